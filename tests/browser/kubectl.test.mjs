@@ -27,7 +27,7 @@ test('a pasted manifest starts a cluster, which a button scales and the console 
   await click('Paste YAML');
   assert.equal(await editor.inputValue(), invalid);
   await editor.fill(manifest);
-  await page.getByText('readinessProbe.httpGet').waitFor();
+  await page.getByText('Deployment shop', { exact: true }).waitFor();
   assert.deepEqual(await axe(page), []);
   await click('Start a new cluster');
 

@@ -47,11 +47,22 @@ pub(crate) struct ParamOverrides {
     /// be repeated.
     #[arg(long = "set", value_name = "NAME=VALUE", value_parser = parse_assignment)]
     assignments: Vec<(String, Value)>,
+    /// For a Kubernetes manifest, the Service that users call.
+    #[arg(long, value_name = "NAME")]
+    service: Option<String>,
 }
 
 impl ParamOverrides {
     /// Overrides the scenario's `system.params`.
     pub(crate) fn apply(&self, scenario: &mut Scenario) -> Result<(), Failure> {
+        if let Some(name) = &self.service {
+            if scenario.system.manifest().is_none() {
+                return Err(Failure::BadInput(
+                    "--service: the scenario has no Kubernetes manifest".to_owned(),
+                ));
+            }
+            scenario.system.set_service(Some(name.clone()));
+        }
         let mut params = Map::new();
         for (name, value) in &self.assignments {
             if params.insert(name.clone(), value.clone()).is_some() {

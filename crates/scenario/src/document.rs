@@ -197,6 +197,7 @@ impl Record for System {
         visitor.optional("nodes", &mut self.nodes);
         visitor.optional("params", &mut self.params);
         let mut manifest = self.manifest().map(str::to_owned);
+        let mut service = self.service().map(str::to_owned);
         self.set_manifest(None);
         let mut code = self.take_code_field();
         let mut recording = self.recording().map(str::to_owned);
@@ -208,6 +209,8 @@ impl Record for System {
         self.set_recording(recording);
         visitor.optional(crate::initial_manifest::FIELD, &mut manifest);
         self.set_manifest(manifest);
+        visitor.optional(crate::initial_manifest::SERVICE_FIELD, &mut service);
+        self.set_service(service);
         visitor.with_default("restart_time", &mut self.restart_time, &mut { Duration::ZERO });
     }
 }

@@ -15,7 +15,7 @@ pub const TEXT_CHARS: usize = 4096;
 /// The length of `notes`, and of any string inside `lesson`, in characters.
 pub const NOTES_CHARS: usize = 16 * 1024;
 /// The length of a Kubernetes manifest, in characters.
-pub const MANIFEST_CHARS: usize = 100_000;
+pub const MANIFEST_CHARS: usize = 8_000_000;
 /// The size of all source files in `system.code` together: 256 KiB.
 pub const CODE_BYTES: usize = 256 * 1024;
 /// The number of files in `system.code`.

@@ -21,6 +21,8 @@ export interface Scenario {
     overrides?: Record<string, Record<string, unknown>>;
     /** The YAML that a Kubernetes cluster starts from. */
     manifest?: string;
+    /** The Service of the manifest that users call. */
+    service?: string;
     restart_time?: string;
   };
   topology?: object;

@@ -1,6 +1,7 @@
 //! The choices that each button offers, and the command line that they produce.
 
 use netsplit_lab::i18n::text::translate;
+use netsplit_lab::present::kubernetes::details::ContainerRole;
 use netsplit_lab::present::kubernetes::spec::{MAX_REPLICAS, next_image};
 use netsplit_lab::present::kubernetes::{Resource, Status, WorkloadStatus};
 
@@ -59,11 +60,18 @@ impl Panel {
         }
     }
 
-    pub(super) fn command_line(self, target: &str, value: &str) -> String {
+    pub(super) fn command_line(self, status: &Status<'_>, target: &str, value: &str) -> String {
         match self {
             Self::Scale => format!("kubectl scale {target} --replicas={value}"),
-            // `*` selects every container, whatever the manifest calls it.
-            Self::RollOut => format!("kubectl set image {target} *={value}"),
+            Self::RollOut => {
+                let workload = find_workload(status, target);
+                let containers = workload.as_ref().map_or(&[][..], WorkloadStatus::containers);
+                let application =
+                    containers.iter().find(|container| container.role == ContainerRole::Application);
+                let name =
+                    application.map(|container| container.name.as_str()).filter(|name| !name.is_empty());
+                format!("kubectl set image {target} {}={value}", name.unwrap_or("*"))
+            }
             Self::RollBack => format!("kubectl rollout undo {target}"),
             Self::Drain => format!("kubectl {value} {target}"),
             Self::DeletePod => format!("kubectl delete pod {target}{value}"),

@@ -22,6 +22,8 @@ pub enum KubectlMsg {
     /// Opens a panel, or closes it if it is open.
     Toggle(Panel),
     SetCluster(String),
+    /// Restarts the run with users calling this Service.
+    SetService(String),
     /// Chooses the workload, node or pod.
     SetTarget(String),
     /// Sets the number of replicas, the image, or the kind of deletion.
@@ -74,7 +76,7 @@ pub struct KubectlState {
     pub recalled: usize,
     pub manifest_text: String,
     /// The result of parsing `manifest_text`, unless that is blank.
-    pub manifest: Option<Result<Manifest, Note>>,
+    pub manifest: Option<Result<Manifest, Vec<Note>>>,
 }
 
 impl KubectlState {

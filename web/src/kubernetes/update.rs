@@ -9,6 +9,7 @@ use super::model::{Exchange, KubectlMsg, ManifestMsg, Panel};
 use crate::app::App;
 use crate::browser;
 use crate::run::actions::{Effects, RunMsg};
+use crate::setup::model::SetupMsg;
 use crate::shell::model::Toast;
 
 const MAX_HISTORY: usize = 30;
@@ -30,6 +31,7 @@ pub(super) fn update(app: &mut App, msg: KubectlMsg) {
             state.cluster = name;
             fill_form(app, None, None);
         }
+        KubectlMsg::SetService(name) => app.dispatch.emit(SetupMsg::SetService(name).into()),
         KubectlMsg::SetTarget(target) => {
             // Replicas and images depend on the workload, but the other choices fit any target.
             let value =
@@ -64,7 +66,7 @@ fn fill_form(app: &mut App, target: Option<String>, value: Option<String>) {
     let first = |choices: Vec<(String, String)>| choices.into_iter().next().unwrap_or_default().0;
     state.target = target.unwrap_or_else(|| first(panel.targets(&cluster.status)));
     state.value = value.unwrap_or_else(|| first(panel.values(&cluster.status, &state.target)));
-    state.line = panel.command_line(&state.target, &state.value);
+    state.line = panel.command_line(&cluster.status, &state.target, &state.value);
 }
 
 /// Runs the command line. After an error the line stays, so that the user can correct it.

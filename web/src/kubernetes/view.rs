@@ -1,6 +1,6 @@
 //! Renders the bar of `kubectl` buttons, and the panel that they open.
 
-use netsplit_lab::i18n::text::raw_message;
+use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::present::kubernetes::spec::MAX_REPLICAS;
 use netsplit_lab::present::kubernetes::{ACTIONS, Kubectl, Response};
 use yew::prelude::*;
@@ -52,12 +52,21 @@ pub(super) fn bar(app: &App) -> Option<El> {
         .class("kubectl-buttons")
         .child(el("b").attr("aria-hidden", true).child("kubectl"))
         .child(select(app, "kubectl-cluster", clusters, &state.cluster, KubectlMsg::SetCluster))
+        .child(service_choice(app, &cluster))
         .children(BUTTONS.into_iter().filter(|(_, kind, ..)| is_unlocked(kind)).map(panel_button))
         .child(is_unlocked("apply").then_some(yaml_button))
         .child(panel_button((Panel::Console, "console", "i-right", "kubectl-console", "kubectl")));
     let panel = state.panel.map(|open| panel(app, &cluster, open));
     let class = if state.panel == Some(Panel::Console) { "kubectl console" } else { "kubectl" };
     Some(el("section").class(class).attr("aria-label", "kubectl").child(buttons).child(panel))
+}
+
+/// Renders the choice of the Service that users call, if the manifest has several. A lesson keeps its own.
+fn service_choice(app: &App, cluster: &Kubectl<'_>) -> Option<El> {
+    let (names, current) = cluster.status.entry_choices();
+    let choice = |name: &str| (name.to_owned(), translate("kubectl-calls", &[("name", name.to_owned())]));
+    let choices = names.into_iter().filter(|_| app.ui.lesson.is_none()).map(choice).collect();
+    select(app, "kubectl-service", choices, current, KubectlMsg::SetService)
 }
 
 /// Renders a drop-down list, unless there is nothing to choose.

@@ -14,8 +14,10 @@ pub enum SetupMsg {
     ChooseAlgorithm { pattern: String, algorithm: String },
     /// Sets the parameter with this id.
     SetParam { section: Section, id: String, value: Value },
-    /// Starts a Kubernetes cluster from this YAML.
-    SetManifest(String),
+    /// Starts a Kubernetes cluster from this YAML, with this many workers.
+    SetManifest(String, Option<u32>),
+    /// Chooses the manifest's Service that users call.
+    SetService(String),
     /// Sets the size of the cluster.
     SetNodeCount(u32),
     /// Sets how long a process takes to start after a crash.
@@ -48,8 +50,11 @@ impl SetupMsg {
             }
             Self::SetNodeCount(count) => scenario.system.nodes = Some(*count),
             Self::SetRestartTime(time) => scenario.system.restart_time = *time,
-            Self::SetManifest(text) => {
+            Self::SetService(name) => scenario.system.set_service(Some(name.clone())),
+            Self::SetManifest(text, workers) => {
                 scenario.system.set_manifest(Some(text.clone()));
+                scenario.system.set_service(None);
+                scenario.system.nodes = *workers;
                 // The commands and the narration refer to the old cluster's workloads and pods.
                 scenario.actions.clear();
                 scenario.branches.iter_mut().for_each(|branch| branch.actions.clear());

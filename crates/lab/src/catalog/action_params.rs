@@ -18,8 +18,9 @@ pub(super) fn declare(algorithm: &str, action: &str) -> Vec<ParamDecl> {
     let ids: &[&str] = match action {
         _ if algorithm != KUBERNETES => &[],
         "scale" => &["workload", "replicas"],
-        "set_image" => &["workload", "image"],
-        "rollout_restart" | "rollout_undo" => &["workload"],
+        "set_image" => &["workload", "container", "image"],
+        "rollout_restart" => &["workload"],
+        "rollout_undo" => &["workload", "revision"],
         "delete_pod" => &["pod", "force"],
         "out_of_service" => &["remove"],
         "apply" => &[initial_manifest::FIELD],
@@ -32,6 +33,7 @@ fn declare_param(id: &str) -> ParamDecl {
     let text = |max| (ParamKind::Text { max }, Control::Text, Value::Null);
     let (kind, control, default) = match id {
         "replicas" => (ParamKind::Int { min: 0, max: MAX_REPLICAS.into() }, Control::Number, Value::Null),
+        "revision" => (ParamKind::Int { min: 0, max: i32::MAX.into() }, Control::Number, Value::Null),
         "force" | "remove" => (ParamKind::Bool, Control::Switch, false.into()),
         "image" => text(MAX_IMAGE_CHARS),
         initial_manifest::FIELD => text(limits::MANIFEST_CHARS as u32),

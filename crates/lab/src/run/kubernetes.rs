@@ -2,29 +2,33 @@
 //!
 //! Call this module through `on_demand!`, so that the page downloads it only with Kubernetes.
 
-use netsplit_protocols::systems::kubernetes::command::{Command, set_initial_objects};
-use netsplit_protocols::systems::kubernetes::spec::Object;
+use netsplit_protocols::systems::kubernetes::KUBERNETES;
+use netsplit_protocols::systems::kubernetes::command::{Command, Options, set_initial_definitions};
 use netsplit_scenario::initial_manifest::FIELD as MANIFEST;
-use netsplit_scenario::{Action, Problem, ProblemMessage, Problems, Scenario};
+use netsplit_scenario::{Action, Problem, ProblemMessage, Problems, Scenario, System, limits};
 use netsplit_sim::declare::Settings;
 use netsplit_sim::{NodeId, Simulation, node};
 use serde_json::Value;
 
 use crate::catalog::action_params::{accepts_node, is_kubectl_kind};
-use crate::catalog::manifest::{Manifest, Note};
+use crate::catalog::manifest::{Manifest, Note, SKIP_VALIDATION};
 use crate::i18n::text::translate;
 use crate::run::design::on_demand;
 use crate::run::setup::{node_index, part_name};
 
 /// The node that runs `kubectl`.
 const OPERATOR: &str = "admin1";
+/// The semantics number from which on saved runs have manifests that the real API accepts.
+const VALIDATED_SINCE: u32 = 2;
+/// The most fields or names that one warning lists.
+const MAX_LISTED: usize = 20;
 
 fn problem(code: &str, path: &str, text: &str) -> Problem {
     Problem::new(code, path, ProblemMessage::verbatim(text), "")
 }
 
 /// Converts an action. The path of a problem is relative to the action.
-fn command(action: &Action) -> Result<Command, Problem> {
+fn command(action: &Action) -> Result<(Command, Options), Problem> {
     let text = |id: &str| action.params.get(id).and_then(Value::as_str).unwrap_or_default().to_owned();
     let flag = |id: &str| action.params.get(id).and_then(Value::as_bool).unwrap_or_default();
     let require =
@@ -37,7 +41,10 @@ fn command(action: &Action) -> Result<Command, Problem> {
         Err(problem("conflict", "node", &translate("kubectl-not-worker", &[("name", name.to_owned())])))
     };
     let workload = text("workload");
-    Ok(match action.kind.as_str() {
+    let mut options = Options::default();
+    options.containers = text("container");
+    options.revision = action.params.get("revision").and_then(Value::as_f64).unwrap_or_default() as u32;
+    let command = match action.kind.as_str() {
         "scale" => {
             Command::Scale { workload, replicas: require("replicas")?.as_f64().unwrap_or_default() as u32 }
         }
@@ -52,9 +59,12 @@ fn command(action: &Action) -> Result<Command, Problem> {
         "out_of_service" => Command::OutOfService { node: worker()?, remove: flag("remove") },
         _ => {
             let manifest = on_demand!(Manifest::parse(require(MANIFEST)?.as_str().unwrap_or_default()));
-            Command::Apply(manifest.map_err(|error| problem("syntax", MANIFEST, &error.to_string()))?.objects)
+            let manifest = manifest.map_err(|error| problem("syntax", MANIFEST, &error.to_string()))?;
+            options.details = on_demand!(Manifest::details(&manifest));
+            Command::Apply(manifest.objects)
         }
-    })
+    };
+    Ok((command, options))
 }
 
 /// Encodes an action for the engine. In a design, it goes to the operator of the cluster that it names.
@@ -63,18 +73,16 @@ pub(crate) fn engine_action(action: &Action, simulation: &dyn Simulation) -> Opt
         .node
         .as_deref()
         .and_then(|node| node_index(simulation, &format!("{}.{OPERATOR}", part_name(node))));
-    Some(node::Action { node: operator.map(NodeId), ..command(action).ok()?.to_action() })
+    let (command, options) = command(action).ok()?;
+    Some(node::Action { node: operator.map(NodeId), ..command.to_action_with(&options) })
 }
 
-fn initial_objects(text: &str) -> Result<Vec<Object>, Note> {
-    let manifest = on_demand!(Manifest::parse(text))?;
-    on_demand!(Manifest::initial_objects(&manifest))
-}
-
-/// Makes the cluster start from a manifest that has passed [`check`].
-pub(crate) fn attach_manifest(settings: &mut Settings, text: &str) {
-    if let Ok(objects) = initial_objects(text) {
-        set_initial_objects(settings, objects);
+/// Makes the cluster start from the manifest of a system that has passed [`check`].
+pub(crate) fn attach_manifest(settings: &mut Settings, system: &System) {
+    if let Ok(manifest) = on_demand!(Manifest::parse(system.manifest().unwrap_or_default()))
+        && let Ok(definitions) = on_demand!(Manifest::initial_definitions(&manifest, system.service()))
+    {
+        set_initial_definitions(settings, definitions);
     }
 }
 
@@ -93,20 +101,103 @@ fn actions(scenario: &Scenario) -> Vec<(String, &Action)> {
     found
 }
 
+/// Adds [`SKIP_VALIDATION`] to each manifest that needs it in a run that was saved before manifests were validated.
+/// The comment stays when the run is edited and saved again, whereas its semantics numbers do not.
+fn exempt_saved_manifests(scenario: &mut Scenario) {
+    // A design's number says nothing about its clusters, but no later version saves an invalid manifest.
+    let is_design = scenario.is_design();
+    if !scenario.semantics.is_some_and(|saved| is_design || saved.algorithm < VALIDATED_SINCE) {
+        return;
+    }
+    let exempted = |text: &str| {
+        let needs_comment =
+            on_demand!(Manifest::parse(text)).is_err() && on_demand!(Manifest::parse_leniently(text)).is_ok();
+        needs_comment.then(|| format!("{}\n{SKIP_VALIDATION}\n", text.trim_end()))
+    };
+    if let Some(text) = scenario.system.manifest().and_then(exempted) {
+        scenario.system.set_manifest(Some(text));
+    }
+    let branches = scenario.branches.iter_mut().flat_map(|branch| &mut branch.actions);
+    for action in scenario.actions.iter_mut().chain(branches) {
+        if let Some(text) = action.params.get(MANIFEST).and_then(Value::as_str).and_then(exempted) {
+            action.params.insert(MANIFEST.to_owned(), text.into());
+        }
+    }
+}
+
+fn parse_manifest(path: &str, text: &str) -> Result<Manifest, Problems> {
+    on_demand!(Manifest::parse_all(text)).map_err(|errors| {
+        let listed = errors.iter().take(limits::PROBLEMS);
+        let list = listed.map(|error| problem("syntax", path, &error.to_string())).collect();
+        Problems { list, more: errors.len().saturating_sub(limits::PROBLEMS) }
+    })
+}
+
 /// Checks what the catalog cannot: required parameters, worker names and the contents of manifests.
-pub(crate) fn check(scenario: &Scenario) -> Result<(), Problems> {
-    if let Some(Err(error)) = scenario.system.manifest().map(initial_objects) {
-        return Err(Problems::one(problem("syntax", "system.manifest", &error.to_string())));
+pub(crate) fn check(scenario: &mut Scenario) -> Result<(), Problems> {
+    exempt_saved_manifests(scenario);
+    if let Some(text) = scenario.system.manifest() {
+        let manifest = parse_manifest("system.manifest", text)?;
+        on_demand!(Manifest::initial_objects(&manifest))
+            .map_err(|error| Problems::one(problem("syntax", "system.manifest", &error.to_string())))?;
+        let services = on_demand!(Manifest::services(&manifest));
+        if let Some(name) =
+            scenario.system.service().filter(|name| !services.iter().any(|known| known == name))
+        {
+            let message_id =
+                if services.is_empty() { "manifest-no-services" } else { "manifest-unknown-service" };
+            let text = translate(message_id, &[("name", name.to_owned()), ("names", list(&services, ", "))]);
+            return Err(Problems::one(problem("unknown_name", "system.service", &text)));
+        }
     }
     for (path, action) in actions(scenario) {
-        command(action).map_err(|problem| {
-            Problems::one(Problem { path: format!("{path}.{}", problem.path), ..problem })
-        })?;
+        match action.params.get(MANIFEST).and_then(Value::as_str) {
+            Some(text) => drop(parse_manifest(&format!("{path}.{MANIFEST}"), text)?),
+            None => drop(command(action).map_err(|problem| {
+                Problems::one(Problem { path: format!("{path}.{}", problem.path), ..problem })
+            })?),
+        }
     }
     Ok(())
 }
 
-/// Lists what is not simulated in each of the scenario's manifests.
+/// Joins the first items, and counts the others.
+fn list(items: &[impl ToString], separator: &str) -> String {
+    let listed = items.iter().take(MAX_LISTED).map(ToString::to_string).collect::<Vec<_>>().join(separator);
+    match items.len().saturating_sub(MAX_LISTED) {
+        0 => listed,
+        more => translate("manifest-list-and-more", &[("names", listed), ("count", more.to_string())]),
+    }
+}
+
+/// Says which Service users call, and which pods have no room.
+fn cluster_warnings(manifest: &Manifest, system: &System) -> Vec<String> {
+    let mut warnings = Vec::new();
+    if let (None, Some(explanation)) = (system.service(), on_demand!(Manifest::entry_explanation(manifest))) {
+        let others = list(&on_demand!(Manifest::services(manifest))[1..], ", ");
+        let choice = translate("manifest-entry-choice", &[("names", others)]);
+        warnings.push(format!("system.service: {explanation} {choice}"));
+    }
+    // Workers with their own settings may have more room.
+    if system.overrides.keys().any(|node| node.starts_with("worker")) {
+        return warnings;
+    }
+    let (capacity, (_, _, default_workers)) =
+        (on_demand!(Manifest::capacity(manifest, system)), KUBERNETES.nodes);
+    let shortage = match capacity.workers {
+        Some(workers) if workers == system.nodes.unwrap_or(default_workers) => None,
+        Some(workers) => Some(translate("manifest-needs-workers", &[("count", workers.to_string())])),
+        None => Some(translate("manifest-too-large", &[])),
+    };
+    warnings.extend(shortage.map(|text| format!("system.nodes: {text}")));
+    if !capacity.oversized.is_empty() {
+        let text = translate("manifest-oversized", &[("names", list(&capacity.oversized, ", "))]);
+        warnings.push(format!("system.{MANIFEST}: {text}"));
+    }
+    warnings
+}
+
+/// Lists likely mistakes in each of the scenario's manifests, and what is not simulated.
 pub(crate) fn manifest_warnings(scenario: &Scenario) -> Vec<String> {
     let initial = scenario.system.manifest().map(|text| ("system".to_owned(), text));
     let applied = actions(scenario)
@@ -115,19 +206,27 @@ pub(crate) fn manifest_warnings(scenario: &Scenario) -> Vec<String> {
     let mut warnings = Vec::new();
     for (path, text) in initial.into_iter().chain(applied) {
         let Ok(manifest) = on_demand!(Manifest::parse(text)) else { continue };
-        if !manifest.ignored.is_empty() {
-            let fields: Vec<String> = manifest.ignored.iter().map(Note::to_string).collect();
-            warnings.push(format!(
-                "{path}.{MANIFEST}: {}: {}",
-                translate("manifest-ignored", &[]),
-                fields.join("; ")
+        // A manifest that is applied later may refer to workloads that are already running.
+        let notes = if path == "system" {
+            warnings.extend(cluster_warnings(&manifest, &scenario.system));
+            on_demand!(Manifest::warnings(&manifest))
+        } else {
+            on_demand!(Manifest::own_warnings(&manifest))
+        };
+        let mut texts: Vec<String> = notes.iter().take(MAX_LISTED).map(Note::to_string).collect();
+        if notes.len() > MAX_LISTED {
+            texts.push(translate(
+                "manifest-more-warnings",
+                &[("count", (notes.len() - MAX_LISTED).to_string())],
             ));
         }
-        // A manifest that is applied later may refer to workloads that are already running.
-        if path == "system" {
-            let notes = on_demand!(Manifest::warnings(&manifest));
-            warnings.extend(notes.iter().map(|note| format!("{path}.{MANIFEST}: {note}")));
+        let ignored = on_demand!(Manifest::ignored_summary(&manifest));
+        for (heading_id, notes) in ["manifest-consequential", "manifest-ignored"].into_iter().zip(ignored) {
+            if !notes.is_empty() {
+                texts.push(format!("{}: {}", translate(heading_id, &[]), list(&notes, "; ")));
+            }
         }
+        warnings.extend(texts.iter().map(|text| format!("{path}.{MANIFEST}: {text}")));
     }
     warnings
 }

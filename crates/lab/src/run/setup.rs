@@ -66,8 +66,8 @@ pub(crate) fn system_setup(scenario: &Scenario, algorithm: &'static Algorithm) -
 /// Builds the simulation for a validated scenario.
 pub(crate) fn build(scenario: &Scenario, algorithm: &'static Algorithm) -> BuiltSystem {
     let mut setup = system_setup(scenario, algorithm);
-    if let Some(text) = scenario.system.manifest() {
-        on_demand!(kubernetes::attach_manifest(&mut setup.settings, text));
+    if scenario.system.manifest().is_some() {
+        on_demand!(kubernetes::attach_manifest(&mut setup.settings, &scenario.system));
     }
     build_from(scenario, algorithm, setup)
 }

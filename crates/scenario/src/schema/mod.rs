@@ -182,6 +182,8 @@ fn system(pattern: &PatternDecl, algorithm: &AlgorithmDecl, names: &ProductNames
     if algorithm.accepts_manifest() {
         schema["properties"][crate::initial_manifest::FIELD] =
             json!({"type": "string", "maxLength": limits::MANIFEST_CHARS});
+        schema["properties"][crate::initial_manifest::SERVICE_FIELD] =
+            json!({"type": "string", "maxLength": limits::NAME_CHARS});
     }
     if algorithm.runs_code() {
         let source = json!({"type": "string", "maxLength": limits::CODE_BYTES});

@@ -192,7 +192,8 @@ impl<'a> Validator<'a> {
     ) {
         let accepts_manifest = algorithm.is_some_and(|algorithm| algorithm.accepts_manifest());
         let mut fields = with_preset(field_names::<System>());
-        fields.retain(|name| accepts_manifest || *name != crate::initial_manifest::FIELD);
+        let manifest_fields = [crate::initial_manifest::FIELD, crate::initial_manifest::SERVICE_FIELD];
+        fields.retain(|name| accepts_manifest || !manifest_fields.contains(name));
         let accepts_code = pattern.is_some_and(|pattern| pattern.id == crate::code::PATTERN);
         fields.retain(|name| accepts_code || ![crate::code::FIELD, crate::recording::FIELD].contains(name));
         let Some(map) = self.check_object("system", value, &fields) else { return };
@@ -207,6 +208,15 @@ impl<'a> Validator<'a> {
         }
         if let Some(value) = map.get(crate::initial_manifest::FIELD) {
             self.check_string("system.manifest", value, limits::MANIFEST_CHARS);
+        }
+        if let Some(value) = map.get(crate::initial_manifest::SERVICE_FIELD).filter(|_| accepts_manifest) {
+            self.check_string("system.service", value, limits::NAME_CHARS);
+            self.require(
+                "system",
+                map,
+                crate::initial_manifest::FIELD,
+                "the manifest that defines the Service",
+            );
         }
         let patterns: Vec<&str> =
             self.catalogue.patterns_with_code().map(|pattern| pattern.id.as_str()).collect();

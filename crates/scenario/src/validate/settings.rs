@@ -66,9 +66,11 @@ impl Validator<'_> {
         let text = value.as_str().map_or_else(|| json::compact(value), |text| text.trim().to_owned());
         // First try the aliases' value tables, which can map one setting to several parameters.
         let translate = |alias: &&'d AliasDecl| {
-            let (_, value) =
-                alias.values.iter().find(|(product_value, _)| product_value.eq_ignore_ascii_case(&text))?;
-            Some((alias.param.as_str(), value.clone()))
+            let value = alias
+                .values
+                .iter()
+                .find_map(|(product_value, value)| match_value(product_value, value, &text))?;
+            Some((alias.param.as_str(), value))
         };
         let translated: Vec<(&str, Value)> = aliases.iter().filter_map(translate).collect();
         if !translated.is_empty() {
@@ -124,6 +126,17 @@ impl Validator<'_> {
         let aliases = algorithm.names().aliases.iter().map(|alias| alias.name.as_str());
         self.check_params_with_aliases(path, &algorithm.params, &aliases.collect::<Vec<_>>(), value);
     }
+}
+
+/// Returns the value of an entry in a value table, if `text` matches it. A product value that ends in `:N`, such as
+/// Docker's `on-failure:N`, matches any count, and passes that count on to a numeric parameter.
+fn match_value(product_value: &str, value: &Value, text: &str) -> Option<Value> {
+    let Some(name) = product_value.strip_suffix(":N") else {
+        return product_value.eq_ignore_ascii_case(text).then(|| value.clone());
+    };
+    let count: u32 =
+        text.split_once(':').filter(|(start, _)| start.eq_ignore_ascii_case(name))?.1.parse().ok()?;
+    Some(if value.is_number() { count.into() } else { value.clone() })
 }
 
 fn is_choice(decl: &ParamDecl) -> bool {

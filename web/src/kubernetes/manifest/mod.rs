@@ -59,9 +59,11 @@ pub(super) fn update(app: &mut App, msg: ManifestMsg) {
             let Some(Ok(manifest)) = &app.kubectl.manifest else { return };
             app.kubectl.error = manifest.initial_objects().err().map(|error| error.text);
             if app.kubectl.error.is_none() {
+                let mut system = app.run.scenario.system.clone();
+                manifest.add_workers(&mut system);
                 app.kubectl.panel = None;
                 app.set_dialog(None);
-                app.dispatch.emit(SetupMsg::SetManifest(text).into());
+                app.dispatch.emit(SetupMsg::SetManifest(text, system.nodes).into());
             }
         }
     }
@@ -80,7 +82,7 @@ fn manifest_of_run(app: &App) -> Option<String> {
 }
 
 fn set_text(state: &mut KubectlState, text: String) {
-    state.manifest = (!text.trim().is_empty()).then(|| Manifest::parse(&text));
+    state.manifest = (!text.trim().is_empty()).then(|| Manifest::parse_all(&text));
     state.manifest_text = text;
 }
 

@@ -10,6 +10,8 @@ use crate::kubernetes::model::ManifestMsg;
 use crate::widgets::dom::{El, el, fragment};
 
 const EXAMPLE: &str = include_str!("example.yaml");
+/// The most items under one heading of the report.
+const MAX_ITEMS: usize = 100;
 
 pub fn sheet(app: &App) -> El {
     let (state, dispatch) = (&app.kubectl, &app.dispatch);
@@ -41,7 +43,7 @@ pub fn sheet(app: &App) -> El {
             None => fragment()
                 .child(el("p").class("lead").child(raw_message("manifest-lead")))
                 .child(button("btn line", "manifest-example", ManifestMsg::Edit(EXAMPLE.to_owned()))),
-            Some(Err(error)) => notes(app, "manifest-invalid", "c-bad", std::slice::from_ref(error)),
+            Some(Err(errors)) => notes(app, "manifest-invalid", "c-bad", errors),
             Some(Ok(manifest)) => report(app, manifest),
         };
     let report = el("div").class("manifest-report").attr("aria-live", "polite").child(report);
@@ -64,11 +66,22 @@ pub fn sheet(app: &App) -> El {
 fn report(app: &App, manifest: &Manifest) -> El {
     let objects =
         manifest.objects.iter().map(|object| el("li").child(format!("{} {}", object.kind(), object.name())));
+    let [consequential, routine] = manifest.ignored_summary();
     fragment()
-        .child(el("h3").child(raw_message("manifest-simulated")))
-        .child(el("ul").children(objects))
+        .child(manifest.entry_explanation().map(|text| el("p").child(text)))
         .child(notes(app, "manifest-warnings", "", &manifest.warnings()))
-        .child(notes(app, "manifest-ignored", "mono", &manifest.ignored))
+        .child(notes(app, "manifest-consequential", "mono", &consequential))
+        .child(list("manifest-simulated", objects))
+        .child(notes(app, "manifest-ignored", "mono", &routine))
+}
+
+/// Lists the first items under a heading, and counts the others.
+fn list(heading_id: &'static str, items: impl ExactSizeIterator<Item = El>) -> El {
+    let more = items.len().saturating_sub(MAX_ITEMS);
+    let rest = (more > 0).then(|| el("li").child(translate("manifest-more", &[("count", more.to_string())])));
+    fragment()
+        .child(el("h3").child(raw_message(heading_id)))
+        .child(el("ul").children(items.take(MAX_ITEMS)).child(rest))
 }
 
 /// Lists notes under a heading, each with a button that selects its line.
@@ -86,5 +99,5 @@ fn notes(app: &App, heading_id: &'static str, class: &'static str, notes: &[Note
             note.text.split_inclusive('.').map(|text| fragment().child(text.to_owned()).child(el("wbr")));
         el("li").child(line).child(el("span").class(class).children(segments))
     };
-    fragment().child(el("h3").child(raw_message(heading_id))).child(el("ul").children(notes.iter().map(item)))
+    list(heading_id, notes.iter().map(item))
 }

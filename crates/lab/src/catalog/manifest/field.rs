@@ -1,28 +1,47 @@
 //! Typed access to the fields of a manifest, which remembers the fields that were read.
 
-use netsplit_protocols::systems::kubernetes::spec::{Amount, Labels, MAX_REPLICAS};
+use std::cell::RefCell;
+
+use netsplit_protocols::systems::kubernetes::spec::{Amount, Labels};
 use netsplit_scenario::json::parse_number;
 use netsplit_scenario::validate::nearest;
 use netsplit_sim::time::{Nanos, SECOND};
 
 use super::Note;
+use super::ignored::is_default;
 use super::yaml::{Node, Shape};
 
-const MAX_NAME_CHARS: usize = 63;
+const MAX_NAME_CHARS: usize = 253;
 const MAX_EXCERPT_CHARS: usize = 60;
 pub(super) const MEBIBYTE: f64 = 1_048_576.0;
-const QUANTITY_SUFFIXES: [(&str, f64); 10] = [
+/// Real fields that resemble a simulated one.
+const SIMILAR_FIELDS: [&str; 1] = ["nodeAffinity"];
+const QUANTITY_SUFFIXES: [(&str, f64); 16] = [
     ("Ki", 1024.0),
     ("Mi", MEBIBYTE),
     ("Gi", 1024.0 * MEBIBYTE),
     ("Ti", MEBIBYTE * MEBIBYTE),
+    ("Pi", 1024.0 * MEBIBYTE * MEBIBYTE),
+    ("Ei", MEBIBYTE * MEBIBYTE * MEBIBYTE),
+    ("n", 1e-9),
+    ("u", 1e-6),
     ("m", 1e-3),
     ("k", 1e3),
     ("M", 1e6),
     ("G", 1e9),
     ("T", 1e12),
+    ("P", 1e15),
+    ("E", 1e18),
     ("", 1.0),
 ];
+/// The booleans of YAML 1.1, which is the version that `kubectl` reads.
+const BOOLEANS: [&str; 8] = ["true", "false", "yes", "no", "on", "off", "y", "n"];
+
+/// Parses a quantity such as `250m`, `0.5`, `128Mi` or `129e6`, in cores or bytes.
+pub(super) fn parse_quantity(text: &str) -> Option<f64> {
+    let scaled = |(suffix, factor): &(&str, f64)| Some(parse_number(text.strip_suffix(suffix)?)? * factor);
+    QUANTITY_SUFFIXES.iter().find_map(scaled).filter(|quantity| *quantity >= 0.0)
+}
 
 /// Returns whether `text` is `name`, apart from its case or a typo.
 pub(super) fn resembles(text: &str, name: &str) -> bool {
@@ -33,17 +52,34 @@ pub(super) fn resembles(text: &str, name: &str) -> bool {
 /// A value in a manifest, with its path from the top of the object.
 #[derive(Clone)]
 pub(super) struct Field<'a> {
-    node: &'a Node,
-    path: String,
+    pub node: &'a Node,
+    pub path: String,
+    /// The errors that the real API would report, but that do not prevent a simulation.
+    rejections: &'a RefCell<Vec<Note>>,
 }
 
 impl<'a> Field<'a> {
-    pub fn root(node: &'a Node) -> Self {
-        Self { node, path: String::new() }
+    pub fn root(node: &'a Node, rejections: &'a RefCell<Vec<Note>>) -> Self {
+        Self { node, path: String::new(), rejections }
     }
 
     pub fn as_root(&self) -> Self {
-        Self::root(self.node)
+        Self::root(self.node, self.rejections)
+    }
+
+    /// Records an error that does not prevent a simulation.
+    pub fn reject(&self, note: Note) {
+        self.rejections.borrow_mut().push(note);
+    }
+
+    /// Like [`Self::reject`], with an [error](Self::error) about this field.
+    pub fn refuse(&self, message_id: &str, args: &[(&str, String)]) {
+        self.reject(self.error(message_id, args));
+    }
+
+    /// Returns a result's value, or [rejects](Self::reject) its error.
+    pub fn tolerate<T>(&self, result: Result<T, Note>) -> Option<T> {
+        result.map_err(|note| self.reject(note)).ok()
     }
 
     pub fn line(&self) -> usize {
@@ -65,10 +101,10 @@ impl<'a> Field<'a> {
     }
 
     /// Returns the children that are not null. Kubernetes treats a null like an absent field.
-    fn children(&self) -> Vec<Self> {
+    pub fn children(&self) -> Vec<Self> {
         let child = |(index, node): (usize, &'a Node)| match self.node.shape {
-            Shape::List => Self { node, path: format!("{}[{index}]", self.path) },
-            _ => Self { node, path: self.path_of(&node.key) },
+            Shape::List => Self { node, path: format!("{}[{index}]", self.path), ..*self },
+            _ => Self { node, path: self.path_of(&node.key), ..*self },
         };
         self.node
             .children
@@ -96,10 +132,47 @@ impl<'a> Field<'a> {
                 }
                 return Ok(None);
             };
-            field = Self { node, path: field.path_of(key) };
+            field = Self { node, path: field.path_of(key), ..*self };
         }
         field.node.is_read.set(true);
         Ok(Some(field))
+    }
+
+    fn find(&self, path: &str) -> Option<&'a Node> {
+        path.split('.').try_fold(self.node, |node, key| {
+            node.children.iter().find(|child| child.key == key && child.shape != Shape::Null)
+        })
+    }
+
+    /// Like [`Self::get`], but marks nothing as read.
+    pub fn peek(&self, path: &str) -> Option<Self> {
+        self.find(path).map(|node| Self { node, path: self.path_of(path), ..*self })
+    }
+
+    /// Returns the text at `path`, which is empty if there is none.
+    pub fn peek_text(&self, path: &str) -> &'a str {
+        self.find(path).map_or("", |node| node.text.trim())
+    }
+
+    /// Returns the items or entries at `path`.
+    pub fn peek_list(&self, path: &str) -> Vec<Self> {
+        self.peek(path).map_or_else(Vec::new, |field| field.children())
+    }
+
+    /// Like [`Self::text`], but marks nothing as read. It is empty for a list or a map.
+    pub fn value(&self) -> &'a str {
+        self.node.text.trim()
+    }
+
+    pub fn is_quoted(&self) -> bool {
+        self.node.is_quoted
+    }
+
+    pub fn is_number_or_boolean(&self) -> bool {
+        let text = self.value();
+        !self.is_quoted()
+            && (parse_number(text).is_some_and(f64::is_finite)
+                || BOOLEANS.iter().any(|boolean| boolean.eq_ignore_ascii_case(text)))
     }
 
     pub fn require(&self, path: &str) -> Result<Self, Note> {
@@ -127,15 +200,30 @@ impl<'a> Field<'a> {
         self.node.is_read.set(false);
     }
 
-    /// Lists the outermost fields that were not read, and warns about those that look misspelled.
-    pub fn collect_unread(&self, unread: &mut Vec<Note>, misspelled: &mut Vec<Note>) {
+    /// Marks the field at `path` and everything in it as read.
+    pub fn accept(&self, path: &str) {
+        fn mark(node: &Node) {
+            node.is_read.set(true);
+            node.children.iter().for_each(mark);
+        }
+        if let Ok(Some(field)) = self.get(path) {
+            mark(field.node);
+        }
+    }
+
+    /// Lists the outermost fields that were not read, and warns about keys that are repeated or look misspelled.
+    pub fn collect_unread(&self, unread: &mut Vec<Self>, warnings: &mut Vec<Note>) {
         for child in self.children() {
+            if child.node.repeats_key && !self.path.is_empty() {
+                warnings.push(child.error("manifest-repeated", &[("name", child.path.clone())]));
+            }
             if child.node.is_read.get() {
-                child.collect_unread(unread, misspelled);
-            } else {
+                child.collect_unread(unread, warnings);
+            } else if !is_default(child.node) {
                 let warning = |key: &String| child.error("manifest-misspelled", &[("name", key.clone())]);
-                misspelled.extend(child.node.intended_key.get().map(warning));
-                unread.push(Note { line: child.line(), text: child.path });
+                let is_known = SIMILAR_FIELDS.contains(&&*child.node.key);
+                warnings.extend(child.node.intended_key.get().filter(|_| !is_known).map(warning));
+                unread.push(child);
             }
         }
     }
@@ -160,13 +248,15 @@ impl<'a> Field<'a> {
     }
 
     pub fn integer(&self, min: u32, max: u32) -> Result<u32, Note> {
-        let text = self.text()?;
-        let number = text
-            .strip_suffix(".0")
-            .unwrap_or(text)
-            .parse()
-            .ok()
-            .filter(|number| (min..=max).contains(number));
+        self.text()?;
+        self.parse_integer(min, max)
+    }
+
+    /// Like [`Self::integer`], but marks nothing as read.
+    pub fn parse_integer(&self, min: u32, max: u32) -> Result<u32, Note> {
+        let is_valid =
+            |number: &f64| number.fract() == 0.0 && (f64::from(min)..=f64::from(max)).contains(number);
+        let number = parse_number(self.value()).filter(is_valid).map(|number| number as u32);
         number.ok_or_else(|| {
             self.error("manifest-expected-integer", &[("min", min.to_string()), ("max", max.to_string())])
         })
@@ -178,13 +268,15 @@ impl<'a> Field<'a> {
     }
 
     pub fn seconds(&self) -> Result<Nanos, Note> {
-        Ok(Nanos::from(self.count()?) * SECOND)
+        // Some durations are 64-bit numbers, and any of those beyond 68 years is as good as forever.
+        let is_huge = self.text()?.parse::<u64>().is_ok_and(|seconds| seconds > i32::MAX as u64);
+        Ok(Nanos::from(if is_huge { i32::MAX as u32 } else { self.count()? }) * SECOND)
     }
 
     /// Reads a number of pods, such as `2` or `25%`.
     pub fn amount(&self) -> Result<Amount, Note> {
         let text = self.text()?;
-        let number = |text: &str| text.parse().ok().filter(|number| *number <= MAX_REPLICAS);
+        let number = |text: &str| text.parse().ok().filter(|number| *number <= i32::MAX as u32);
         let amount = match text.strip_suffix('%') {
             Some(percent) => number(percent).map(Amount::Percent),
             None => number(text).map(Amount::Pods),
@@ -192,16 +284,23 @@ impl<'a> Field<'a> {
         amount.ok_or_else(|| self.error("manifest-expected-amount", &[]))
     }
 
-    /// Reads a quantity such as `250m`, `0.5`, `128Mi` or `129e6`, in cores or bytes.
+    /// Like [`Self::amount`], for a share of the pods that cannot exceed 100%.
+    pub fn share(&self) -> Result<Amount, Note> {
+        let amount = self.amount()?;
+        if matches!(amount, Amount::Percent(101..)) {
+            self.refuse("manifest-above-limit", &[("limit", "100%".to_owned())]);
+        }
+        Ok(amount)
+    }
+
     pub fn quantity(&self) -> Result<f64, Note> {
-        let text = self.text()?;
-        let scaled = |(suffix, factor): &(&str, f64)| {
-            let number = text.strip_suffix(suffix)?;
-            let leading_zero = if number.starts_with('.') { "0" } else { "" };
-            Some(parse_number(&format!("{leading_zero}{number}"))? * factor)
-        };
-        let quantity = QUANTITY_SUFFIXES.iter().find_map(scaled).filter(|quantity| *quantity >= 0.0);
-        quantity.ok_or_else(|| self.error("manifest-expected-quantity", &[]))
+        self.text()?;
+        self.parse_quantity()
+    }
+
+    /// Like [`Self::quantity`], but marks nothing as read.
+    pub fn parse_quantity(&self) -> Result<f64, Note> {
+        parse_quantity(self.value()).ok_or_else(|| self.error("manifest-expected-quantity", &[]))
     }
 
     /// Reads labels and sorts them, so that reordering them does not start a rollout.

@@ -2,21 +2,38 @@
 //!
 //! `yaml` parses the text into a tree. `objects` and `pod` read the simulated fields through `field`, which marks
 //! each one as read. Whatever is left unmarked is reported, so no field can be dropped silently.
+//!
+//! An error that the real API would report, but that does not prevent a simulation, is a *rejection*. Rejections
+//! are errors too, unless the text has the comment [`SKIP_VALIDATION`].
 
+mod entry;
 mod field;
+mod hook;
+mod ignored;
 mod objects;
+mod placement;
 mod pod;
+mod validation;
 mod yaml;
 
+use std::cell::RefCell;
 use std::fmt;
 
-use netsplit_protocols::systems::kubernetes::spec::{MAX_REPLICAS, Object, PodTemplate, Service, selects};
+use netsplit_protocols::systems::kubernetes::details::{Definition, Details, shares_namespace};
+use netsplit_protocols::systems::kubernetes::spec::{Object, PodTemplate, Service, selects};
+use netsplit_protocols::systems::kubernetes::{Capacity, KUBERNETES, capacity};
+use netsplit_scenario::System;
 use netsplit_scenario::limits::MANIFEST_CHARS;
 
+use self::entry::{Candidate, Exposure};
 use self::field::Field;
+use crate::catalog::params::resolve_settings;
 use crate::i18n::text::translate;
 
-const MAX_OBJECTS: usize = 50;
+/// A comment line that turns the errors which only a real cluster would object to into warnings.
+pub const SKIP_VALIDATION: &str = "# netsplit: validate=false";
+const MAX_OBJECTS: usize = 2_000;
+const MAX_PODS: u32 = 5_000;
 
 /// An error or a remark about one line of a manifest.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -48,12 +65,27 @@ impl std::error::Error for Note {}
 pub struct Manifest {
     /// The simulated objects, in the order of the text.
     pub objects: Vec<Object>,
-    /// Every object and field that is not simulated.
+    /// Every object and field that is not simulated. Those that can change the outcome of a run come first.
     pub ignored: Vec<Note>,
-    /// A warning for each ignored field that resembles a simulated one.
-    misspelled: Vec<Note>,
-    /// The line on which each of `objects` starts.
-    lines: Vec<usize>,
+    /// The number of those.
+    consequential: usize,
+    /// The warnings about single fields and objects.
+    remarks: Vec<Note>,
+    /// The rejections, if the text has [`SKIP_VALIDATION`].
+    rejections: Vec<Note>,
+    /// The source of each of `objects`.
+    sources: Vec<Source>,
+    /// The names of the Services that an Ingress or a similar object routes to.
+    backends: Vec<String>,
+}
+
+/// What a manifest says about an [`Object`] beyond its fields.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Source {
+    line: usize,
+    details: Details,
+    /// Set for a Service.
+    candidate: Option<Candidate>,
 }
 
 impl Manifest {
@@ -62,51 +94,184 @@ impl Manifest {
     /// # Errors
     /// Returns the first error. It is also an error if none of the objects is simulated.
     pub fn parse(text: &str) -> Result<Self, Note> {
-        if let Some((end, _)) = text.char_indices().nth(MANIFEST_CHARS) {
+        Self::parse_all(text).map_err(|mut errors| errors.swap_remove(0))
+    }
+
+    /// Like [`Self::parse`], but continues after an error where it can.
+    ///
+    /// # Errors
+    /// Returns at least one error.
+    pub fn parse_all(text: &str) -> Result<Self, Vec<Note>> {
+        let manifest = Self::parse_leniently(text).map_err(|error| vec![error])?;
+        if manifest.rejections.is_empty() || text.lines().any(|line| line.trim() == SKIP_VALIDATION) {
+            return Ok(manifest);
+        }
+        Err(manifest.rejections)
+    }
+
+    /// Parses the text as if it had [`SKIP_VALIDATION`].
+    pub(crate) fn parse_leniently(text: &str) -> Result<Self, Note> {
+        if text.len() > MANIFEST_CHARS
+            && let Some((end, _)) = text.char_indices().nth(MANIFEST_CHARS)
+        {
             let line = text[..end].lines().count();
             return Err(Note::new(line, "manifest-too-long", &[("max", MANIFEST_CHARS.to_string())]));
         }
-        let mut manifest = Self::default();
+        let (mut manifest, mut routine, rejections) = (Self::default(), Vec::new(), RefCell::default());
         for document in yaml::parse(text)? {
-            manifest.add(&Field::root(&document))?;
+            manifest.add(&Field::root(&document, &rejections), ("", ""), &mut routine)?;
         }
+        manifest.consequential = manifest.ignored.len();
+        manifest.ignored.append(&mut routine);
+        manifest.rejections = rejections.into_inner();
+        netsplit_sim::small::sort_by_key(&mut manifest.rejections, |note| note.line as u64);
+        manifest.rejections.dedup();
         if manifest.objects.is_empty() {
-            let line = manifest.ignored.first().map_or(1, |note| note.line);
-            return Err(Note::new(line, "manifest-empty", &[]));
+            let line = manifest.ignored.iter().map(|note| note.line).min().unwrap_or(1);
+            // A missing separator hides every object but the last.
+            return Err(manifest.remarks.pop().unwrap_or_else(|| Note::new(line, "manifest-empty", &[])));
         }
         Ok(manifest)
     }
 
-    fn add(&mut self, document: &Field<'_>) -> Result<(), Note> {
-        let kind = document.require("kind")?.text()?;
-        if kind.ends_with("List") && document.get("items")?.is_some() {
-            return document.list("items")?.iter().try_for_each(|item| self.add(&item.as_root()));
+    /// Adds an object. `inherited` is the kind and API version of the list that it is in. What is not simulated
+    /// goes to `routine`, unless it can change the outcome.
+    fn add(
+        &mut self,
+        document: &Field<'_>,
+        inherited: (&str, &str),
+        routine: &mut Vec<Note>,
+    ) -> Result<(), Note> {
+        let version = document.read("apiVersion", Field::text)?.unwrap_or(inherited.1);
+        let kind = document.read("kind", Field::text)?.unwrap_or(inherited.0);
+        if kind.is_empty() {
+            return Err(document.missing("kind"));
+        }
+        if let Some(repeated) = document.children().iter().find(|field| field.node.repeats_key) {
+            self.remarks.push(repeated.error("manifest-separator", &[("name", repeated.path.clone())]));
+        }
+        if let Some(item_kind) = kind.strip_suffix("List")
+            && document.peek_list("items").iter().all(|item| item.node.shape == yaml::Shape::Map)
+            && document.get("items")?.is_some()
+        {
+            let items = document.list("items")?;
+            return items
+                .iter()
+                .try_for_each(|item| self.add(&item.as_root(), (item_kind, version), routine));
         }
         let line = document.line();
-        let Some(object) = objects::read(kind, document)? else {
-            let name = document.read("metadata.name", Field::text)?.unwrap_or_default();
-            self.ignored.push(Note { line, text: format!("{kind} {name}").trim_end().to_owned() });
+        let Some((object, details)) = objects::read(kind, version, document)? else {
+            entry::collect_backends(kind, document.node, &mut self.backends);
+            let text = format!("{kind} {}", document.peek_text("metadata.name")).trim_end().to_owned();
+            (if ignored::is_consequential_kind(kind) { &mut self.ignored } else { routine })
+                .push(Note { line, text });
             return Ok(());
         };
-        let shares_names =
-            |other: &Object| other.kind() == kind || template(other).and(template(&object)).is_some();
-        if self.objects.iter().any(|other| other.name() == object.name() && shares_names(other)) {
-            return Err(Note::new(
-                line,
-                "manifest-duplicate",
-                &[("name", format!("{kind} {}", object.name()))],
-            ));
+        let mut unread = Vec::new();
+        document.collect_unread(&mut unread, &mut self.remarks);
+        for field in unread {
+            let is_consequential = ignored::is_consequential_field(&field.path, field.node);
+            let note = Note { line: field.line(), text: field.path };
+            (if is_consequential { &mut self.ignored } else { &mut *routine }).push(note);
         }
-        if self.objects.len() == MAX_OBJECTS {
+        let candidate = matches!(object, Object::Service(_)).then(|| Candidate::of(document));
+        self.insert(object, Source { line, details, candidate })
+    }
+
+    /// Adds an object, or replaces an earlier definition of it as `kubectl apply` does.
+    fn insert(&mut self, object: Object, source: Source) -> Result<(), Note> {
+        let line = source.line;
+        let earlier = self.items().position(|(other, Source { details, .. })| {
+            (other.name(), other.kind()) == (object.name(), object.kind())
+                && shares_namespace(&details.namespace, &source.details.namespace)
+        });
+        if let Some(index) = earlier {
+            let name = format!("{} {}", object.kind(), object.name());
+            self.remarks.push(Note::new(line, "manifest-repeated", &[("name", name)]));
+            (self.objects[index], self.sources[index]) = (object, source);
+        } else if self.objects.len() == MAX_OBJECTS {
             return Err(Note::new(line, "manifest-too-many", &[("max", MAX_OBJECTS.to_string())]));
+        } else {
+            self.objects.push(object);
+            self.sources.push(source);
         }
-        document.collect_unread(&mut self.ignored, &mut self.misspelled);
-        self.objects.push(object);
-        self.lines.push(line);
-        if self.objects.iter().map(replicas).sum::<u32>() > MAX_REPLICAS {
-            return Err(Note::new(line, "manifest-too-many-pods", &[("max", MAX_REPLICAS.to_string())]));
+        if self.objects.iter().map(replicas).sum::<u32>() > MAX_PODS {
+            return Err(Note::new(line, "manifest-too-many-pods", &[("max", MAX_PODS.to_string())]));
         }
         Ok(())
+    }
+
+    fn items(&self) -> impl Iterator<Item = (&Object, &Source)> {
+        self.objects.iter().zip(&self.sources)
+    }
+
+    /// Returns the details of each of [`Self::objects`].
+    #[must_use]
+    pub fn details(&self) -> Vec<Details> {
+        self.sources.iter().map(|source| source.details.clone()).collect()
+    }
+
+    /// Returns [`Self::ignored`] with one note for each field or kind: first those that can change the outcome of a
+    /// run, and then the others.
+    #[must_use]
+    pub fn ignored_summary(&self) -> [Vec<Note>; 2] {
+        let (consequential, routine) = self.ignored.split_at(self.consequential.min(self.ignored.len()));
+        [consequential, routine].map(ignored::summarize)
+    }
+
+    /// Returns the workloads that a Service, a budget or an autoscaler applies to. A workload applies to itself.
+    fn targets<'a>(&'a self, object: &'a Object, details: &'a Details) -> impl Iterator<Item = &'a Object> {
+        let is_target = move |(workload, source): &(&Object, &Source)| {
+            let is_selected = template(workload).is_some_and(|template| match object {
+                Object::Service(service) => selects(&service.selector, &template.labels),
+                Object::DisruptionBudget(_) => details.expressions.matches(&template.labels),
+                Object::Autoscaler(autoscaler) => {
+                    autoscaler.workload == workload.name() && details.target_kind == workload.kind()
+                }
+                Object::Deployment(_) | Object::StatefulSet(_) => true,
+            });
+            is_selected && shares_namespace(&details.namespace, &source.details.namespace)
+        };
+        self.items().filter(is_target).map(|(workload, _)| workload)
+    }
+
+    /// Returns the position, the name in the cluster and the exposure of each Service, starting with the one that is
+    /// most likely to be the front end. A name that another namespace has taken gets its own namespace appended.
+    fn ranked_services(&self) -> Vec<(usize, String, Exposure)> {
+        let mut names = std::collections::BTreeSet::new();
+        let mut ranked = std::collections::BTreeMap::new();
+        for (index, (object, Source { details, candidate, .. })) in self.items().enumerate() {
+            let Some(mut candidate) = candidate.clone() else { continue };
+            let name = object.name();
+            if self.backends.iter().any(|backend| backend == name) {
+                candidate.exposure = Exposure::Routed;
+            }
+            let has_pods = self.targets(object, details).any(|workload| replicas(workload) > 0);
+            let rank = std::cmp::Reverse((has_pods, candidate.rank(name)));
+            let name =
+                if names.insert(name) { name.to_owned() } else { format!("{name}.{}", details.namespace) };
+            ranked.insert((rank, index), (index, name, candidate.exposure));
+        }
+        ranked.into_values().collect()
+    }
+
+    /// Returns the names of the Services. Users call the first, unless the scenario chooses another.
+    #[must_use]
+    pub fn services(&self) -> Vec<String> {
+        self.ranked_services().into_iter().map(|(_, name, _)| name).collect()
+    }
+
+    /// Says which Service users call by default and why, if there is more than one.
+    #[must_use]
+    pub fn entry_explanation(&self) -> Option<String> {
+        let [(_, name, exposure), _, ..] = &self.ranked_services()[..] else { return None };
+        let (message_id, kind) = match exposure {
+            Exposure::Routed => ("manifest-entry-routed", ""),
+            Exposure::LoadBalancer => ("manifest-entry-exposed", "LoadBalancer"),
+            Exposure::NodePort => ("manifest-entry-exposed", "NodePort"),
+            Exposure::Internal | Exposure::Headless => ("manifest-entry-guessed", ""),
+        };
+        Some(translate(message_id, &[("name", name.clone()), ("type", kind.to_owned())]))
     }
 
     /// Returns the objects of a cluster that starts from this manifest. Clients need a Service to call, so the
@@ -125,20 +290,52 @@ impl Manifest {
         Ok(objects)
     }
 
-    /// Warns about misspelled fields, and about each Service, budget or autoscaler that matches no workload here.
+    /// Like [`Self::initial_objects`], with each object's details. Users call `service` if it is one of
+    /// [`Self::services`].
+    pub(crate) fn initial_definitions(&self, service: Option<&str>) -> Result<Vec<Definition>, Note> {
+        let (services, mut details) = (self.ranked_services(), self.details());
+        let chosen = services.iter().find(|(_, name, _)| Some(name.as_str()) == service);
+        if let Some((index, ..)) = chosen.or(services.first()) {
+            details[*index].is_entry = true;
+        } else if let Some((_, workload)) = self.items().find(|(object, _)| template(object).is_some()) {
+            let mut added = Details::default();
+            added.namespace.clone_from(&workload.details.namespace);
+            details.push(added);
+        }
+        Ok(self.initial_objects()?.into_iter().zip(details).collect())
+    }
+
+    /// Returns how many workers the pods need with the settings of `system`. That is never fewer than it has.
+    #[must_use]
+    pub fn capacity(&self, system: &System) -> Capacity {
+        let definitions: Vec<Definition> = self.objects.iter().cloned().zip(self.details()).collect();
+        let (_, _, default_workers) = KUBERNETES.nodes;
+        let settings = resolve_settings(KUBERNETES.params, &[&system.params]);
+        capacity(&definitions, &settings, system.nodes.unwrap_or(default_workers))
+    }
+
+    /// Adds workers to `system` if the pods do not fit on those that it has.
+    pub fn add_workers(&self, system: &mut System) {
+        let (_, max_workers, default_workers) = KUBERNETES.nodes;
+        let workers = self.capacity(system).workers.unwrap_or(max_workers);
+        if workers != system.nodes.unwrap_or(default_workers) {
+            system.nodes = Some(workers);
+        }
+    }
+
+    /// Warns about what the real API would reject, and about fields and objects that are misspelled or repeated.
+    pub(crate) fn own_warnings(&self) -> Vec<Note> {
+        let rejected =
+            |note: &Note| Note::new(note.line, "manifest-rejected", &[("reason", note.text.clone())]);
+        self.rejections.iter().map(rejected).chain(self.remarks.iter().cloned()).collect()
+    }
+
+    /// Warns about likely mistakes, including each Service, budget or autoscaler that matches no workload here.
     #[must_use]
     pub fn warnings(&self) -> Vec<Note> {
-        let matches = |object: &Object, workload: &Object| {
-            template(workload).is_some_and(|template| match object {
-                Object::Service(service) => selects(&service.selector, &template.labels),
-                Object::DisruptionBudget(budget) => selects(&budget.selector, &template.labels),
-                Object::Autoscaler(autoscaler) => autoscaler.workload == workload.name(),
-                Object::Deployment(_) | Object::StatefulSet(_) => true,
-            })
-        };
-        let mut notes = self.misspelled.clone();
-        for (object, line) in self.objects.iter().zip(&self.lines) {
-            if !self.objects.iter().any(|workload| matches(object, workload)) {
+        let mut notes = self.own_warnings();
+        for (object, Source { line, details, .. }) in self.items() {
+            if self.targets(object, details).next().is_none() {
                 let name = format!("{} {}", object.kind(), object.name());
                 notes.push(Note::new(*line, "manifest-unmatched", &[("name", name)]));
             }
@@ -147,10 +344,12 @@ impl Manifest {
     }
 }
 
+/// Returns the pods that an object accounts for at the start. An autoscaler adds to the one that is the default.
 fn replicas(object: &Object) -> u32 {
     match object {
         Object::Deployment(deployment) => deployment.replicas.unwrap_or(1),
         Object::StatefulSet(set) => set.replicas.unwrap_or(1),
+        Object::Autoscaler(autoscaler) => autoscaler.min_replicas - 1,
         _ => 0,
     }
 }

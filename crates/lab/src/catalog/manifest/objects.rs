@@ -1,15 +1,16 @@
 //! Reads the five kinds of object that are simulated.
 
+use netsplit_protocols::systems::kubernetes::details::{CpuBasis, Definition, Details, StatefulUpdate};
 use netsplit_protocols::systems::kubernetes::spec::{
-    Autoscaler, BudgetLimit, Deployment, DisruptionBudget, Labels, MAX_REPLICAS, Object, PodTemplate,
-    Service, StatefulSet, Strategy, selects,
+    Autoscaler, BudgetLimit, Deployment, DisruptionBudget, MAX_REPLICAS, Object, PodTemplate, Service,
+    StatefulSet, Strategy,
 };
 
 use super::field::{Field, resembles};
-use super::{Note, pod};
+use super::{Note, placement, pod, validation};
 
-/// Reads an object from its name and its `spec`. Returns `None` for a variant that is not simulated.
-type Reader = fn(String, &Field<'_>) -> Result<Option<Object>, Note>;
+/// Reads an object from its name and its `spec`, and fills in its details. Returns `None` for a variant that is not simulated.
+type Reader = fn(String, &Field<'_>, &mut Details) -> Result<Option<Object>, Note>;
 
 const READERS: [(&str, Reader); 5] = [
     ("Deployment", deployment),
@@ -20,17 +21,42 @@ const READERS: [(&str, Reader); 5] = [
 ];
 
 /// Returns `None` if the object is not simulated.
-pub(super) fn read(kind: &str, document: &Field<'_>) -> Result<Option<Object>, Note> {
+pub(super) fn read(kind: &str, version: &str, document: &Field<'_>) -> Result<Option<Definition>, Note> {
     // A misspelled kind is an error, which is more helpful than listing the object as not simulated.
     let Some((name, reader)) = READERS.iter().find(|(name, _)| resembles(kind, name)) else {
         return Ok(None);
     };
     // Custom resources may reuse a kind, as Knative's Service does. Their API groups are domain names.
-    if document.require("apiVersion")?.text()?.contains('.') {
+    if version.contains('.') {
         return Ok(None);
+    } else if version.is_empty() {
+        return Err(document.missing("apiVersion"));
+    } else if kind != *name {
+        document.require("kind")?.one_of(&[name])?;
     }
-    document.require("kind")?.one_of(&[name])?;
-    reader(document.require("metadata.name")?.name()?, &document.require("spec")?)
+    validation::check(kind, document);
+    let mut details = Details::default();
+    let namespace = document.tolerate(document.read("metadata.namespace", Field::text));
+    namespace.flatten().unwrap_or_default().clone_into(&mut details.namespace);
+    let annotations = document.peek_list("metadata.annotations");
+    let cause = annotations.iter().find(|annotation| annotation.node.key == "kubernetes.io/change-cause");
+    cause.map_or("", Field::value).clone_into(&mut details.change_cause);
+    let object =
+        reader(document.require("metadata.name")?.name()?, &document.require("spec")?, &mut details)?;
+    Ok(object.map(|object| (object, details)))
+}
+
+/// Reads a field that a simulation can do without, so that an error in it is only [rejected](Field::reject).
+fn optional<'a, T>(spec: &Field<'a>, path: &str, convert: fn(&Field<'a>) -> Result<T, Note>) -> Option<T> {
+    spec.tolerate(spec.read(path, convert)).flatten()
+}
+
+/// Reads one of `options`. An absent or empty field gives an empty result.
+fn choice<'a>(parent: &Field<'a>, path: &str, options: &[&str]) -> Result<&'a str, Note> {
+    match parent.get(path)? {
+        Some(field) if !field.text()?.is_empty() => field.one_of(options),
+        _ => Ok(""),
+    }
 }
 
 fn replicas(spec: &Field<'_>) -> Result<Option<u32>, Note> {
@@ -38,33 +64,26 @@ fn replicas(spec: &Field<'_>) -> Result<Option<u32>, Note> {
 }
 
 /// Reads a workload's template, and checks that its selector matches.
-fn template(spec: &Field<'_>) -> Result<PodTemplate, Note> {
-    let template = pod::template(&spec.require("template")?)?;
-    let field = spec.require("selector")?;
-    match selector(&field)? {
-        Some(labels) if labels.is_empty() => return Err(field.missing("matchLabels")),
-        Some(labels) if !selects(&labels, &template.labels) => {
-            return Err(field.error("manifest-selector", &[]));
+fn template(spec: &Field<'_>, details: &mut Details) -> Result<PodTemplate, Note> {
+    let template;
+    (template, details.pod) = pod::template(&spec.require("template")?)?;
+    details.history_limit = optional(spec, "revisionHistoryLimit", Field::count);
+    match spec
+        .tolerate(spec.require("selector").and_then(|field| Ok((placement::selector(&field)?.0, field))))
+    {
+        Some((selector, field)) if selector == Default::default() => {
+            field.reject(field.missing("matchLabels"))
         }
-        Some(_) => {}
-        None => field.ignore(),
+        Some((selector, field)) if !selector.matches(&template.labels) => {
+            field.refuse("manifest-selector", &[])
+        }
+        _ => {}
     }
     Ok(template)
 }
 
-/// Returns `None` if an expression is more than a test for one label's value.
-fn selector(field: &Field<'_>) -> Result<Option<Labels>, Note> {
-    let mut labels = field.read("matchLabels", Field::labels)?.unwrap_or_default();
-    for expression in field.list("matchExpressions")? {
-        let values = expression.list("values")?;
-        let ("In", [value]) = (expression.require("operator")?.text()?, &values[..]) else { return Ok(None) };
-        labels.push((expression.require("key")?.text()?.to_owned(), value.text()?.to_owned()));
-    }
-    Ok(Some(labels))
-}
-
-fn deployment(name: String, spec: &Field<'_>) -> Result<Option<Object>, Note> {
-    let defaults = Deployment::new(&name, template(spec)?);
+fn deployment(name: String, spec: &Field<'_>, details: &mut Details) -> Result<Option<Object>, Note> {
+    let defaults = Deployment::new(&name, template(spec, details)?);
     Ok(Some(Object::Deployment(Deployment {
         replicas: replicas(spec)?,
         strategy: spec.read("strategy", strategy)?.unwrap_or_default(),
@@ -77,84 +96,122 @@ fn deployment(name: String, spec: &Field<'_>) -> Result<Option<Object>, Note> {
 }
 
 fn strategy(field: &Field<'_>) -> Result<Strategy, Note> {
-    if field.read("type", |kind| kind.one_of(&["RollingUpdate", "Recreate"]))? == Some("Recreate") {
+    if choice(field, "type", &["RollingUpdate", "Recreate"])? == "Recreate" {
         return Ok(Strategy::Recreate);
     }
-    let bound = |path| field.read(path, Field::amount).map(|bound| bound.unwrap_or(Strategy::DEFAULT_BOUND));
-    let (max_surge, max_unavailable) =
-        (bound("rollingUpdate.maxSurge")?, bound("rollingUpdate.maxUnavailable")?);
+    let max_surge = field.read("rollingUpdate.maxSurge", Field::amount)?.unwrap_or(Strategy::DEFAULT_BOUND);
+    let max_unavailable =
+        field.read("rollingUpdate.maxUnavailable", Field::share)?.unwrap_or(Strategy::DEFAULT_BOUND);
     if max_surge.round_up(1) == 0 && max_unavailable.round_up(1) == 0 {
         return Err(field.require("rollingUpdate")?.error("manifest-both-zero", &[]));
     }
     Ok(Strategy::RollingUpdate { max_surge, max_unavailable })
 }
 
-fn stateful_set(name: String, spec: &Field<'_>) -> Result<Option<Object>, Note> {
-    if let Some(kind) = spec.get("updateStrategy.type")?
-        && kind.one_of(&["RollingUpdate", "OnDelete"])? == "OnDelete"
-    {
-        kind.ignore();
-    }
-    let policy = spec.read("podManagementPolicy", |policy| policy.one_of(&["OrderedReady", "Parallel"]))?;
-    let is_parallel = policy == Some("Parallel");
+fn stateful_set(name: String, spec: &Field<'_>, details: &mut Details) -> Result<Option<Object>, Note> {
+    details.update = match choice(spec, "updateStrategy.type", &["RollingUpdate", "OnDelete"])? {
+        "OnDelete" => StatefulUpdate::OnDelete,
+        "RollingUpdate" if spec.peek("updateStrategy.rollingUpdate").is_none() => {
+            StatefulUpdate::Unpartitioned
+        }
+        _ => StatefulUpdate::Partition(
+            optional(spec, "updateStrategy.rollingUpdate.partition", Field::count).unwrap_or(0),
+        ),
+    };
+    details.min_ready = optional(spec, "minReadySeconds", Field::seconds).unwrap_or(0);
+    let is_parallel = choice(spec, "podManagementPolicy", &["OrderedReady", "Parallel"])? == "Parallel";
     Ok(Some(Object::StatefulSet(StatefulSet {
         name,
         replicas: replicas(spec)?,
-        template: template(spec)?,
+        template: template(spec, details)?,
         is_parallel,
     })))
 }
 
-fn service(name: String, spec: &Field<'_>) -> Result<Option<Object>, Note> {
+fn service(name: String, spec: &Field<'_>, _: &mut Details) -> Result<Option<Object>, Note> {
+    // These fields decide which Service users call.
+    ["type", "clusterIP", "ports"].iter().for_each(|path| spec.accept(path));
     let selector = spec.read("selector", Field::labels)?.filter(|labels| !labels.is_empty());
     Ok(selector.map(|selector| Object::Service(Service { name, selector })))
 }
 
-/// Reads `autoscaling/v1` or `v2`. An autoscaler that does not use CPU utilization is not simulated.
-fn autoscaler(name: String, spec: &Field<'_>) -> Result<Option<Object>, Note> {
-    if !matches!(spec.require("scaleTargetRef.kind")?.text()?, "Deployment" | "StatefulSet") {
+/// Reads `autoscaling/v1` or `v2`. If no metric is about CPU, only the autoscaler's limits are simulated.
+fn autoscaler(name: String, spec: &Field<'_>, details: &mut Details) -> Result<Option<Object>, Note> {
+    let kind = spec.require("scaleTargetRef.kind")?.text()?;
+    if !matches!(kind, "Deployment" | "StatefulSet") {
         return Ok(None);
     }
+    kind.clone_into(&mut details.target_kind);
     spec.read("scaleTargetRef.apiVersion", Field::text)?;
     let workload = spec.require("scaleTargetRef.name")?.name()?;
-    let defaults = Autoscaler::new(&workload, spec.require("maxReplicas")?.integer(1, MAX_REPLICAS)?);
+    let max_replicas = spec.require("maxReplicas")?.integer(1, i32::MAX as u32)?;
+    let defaults = Autoscaler::new(&workload, max_replicas.min(MAX_REPLICAS));
 
-    let mut target = spec.get("targetCPUUtilizationPercentage")?;
+    let mut target = spec.read("targetCPUUtilizationPercentage", percentage)?;
     let metrics = spec.list("metrics")?;
     for metric in &metrics {
-        let is_cpu_utilization = metric.read("type", Field::text)? == Some("Resource")
-            && metric.read("resource.name", Field::text)? == Some("cpu")
-            && metric.read("resource.target.type", Field::text)? == Some("Utilization");
-        if is_cpu_utilization && target.is_none() {
-            target = Some(metric.require("resource.target.averageUtilization")?);
-        } else {
-            metric.ignore();
+        match metric.tolerate(cpu_target(metric)).flatten().filter(|_| target.is_none()) {
+            Some((percent, basis)) => (target, details.cpu_basis) = (Some(percent), basis),
+            None => metric.ignore(),
         }
     }
-    let target_utilization = match target {
-        Some(target) => target.integer(1, 10_000)?,
-        None if metrics.is_empty() => defaults.target_utilization,
-        None => return Ok(None),
-    };
-    let min_replicas =
-        spec.get("minReplicas")?.map(|min| min.integer(1, defaults.max_replicas)).transpose()?;
-    let window = spec.read("behavior.scaleDown.stabilizationWindowSeconds", Field::seconds)?;
+    let min_replicas = spec.get("minReplicas")?.map(|min| min.integer(1, defaults.max_replicas)).transpose();
+    let window = optional(spec, "behavior.scaleDown.stabilizationWindowSeconds", Field::seconds);
     Ok(Some(Object::Autoscaler(Autoscaler {
         name,
-        min_replicas: min_replicas.unwrap_or(defaults.min_replicas),
-        target_utilization,
+        min_replicas: spec.tolerate(min_replicas).flatten().unwrap_or(defaults.min_replicas),
+        target_utilization: target.unwrap_or(if metrics.is_empty() {
+            defaults.target_utilization
+        } else {
+            0
+        }),
         scale_down_window: window.unwrap_or(defaults.scale_down_window),
         ..defaults
     })))
 }
 
-fn disruption_budget(name: String, spec: &Field<'_>) -> Result<Option<Object>, Note> {
-    let limit = match (spec.read("minAvailable", Field::amount)?, spec.read("maxUnavailable", Field::amount)?)
-    {
+fn percentage(field: &Field<'_>) -> Result<u32, Note> {
+    field.integer(1, i32::MAX as u32)
+}
+
+/// Returns a metric's target in percent, and the amount that it is a percentage of, if the metric is CPU usage.
+fn cpu_target(metric: &Field<'_>) -> Result<Option<(u32, CpuBasis)>, Note> {
+    let (source, basis) = match metric.read("type", Field::text)? {
+        Some("Resource") => (metric.require("resource")?, CpuBasis::Pod),
+        Some("ContainerResource") => {
+            let source = metric.require("containerResource")?;
+            let container = source.require("container")?.text()?.to_owned();
+            (source, CpuBasis::Container(container))
+        }
+        _ => return Ok(None),
+    };
+    if source.require("name")?.text()? != "cpu" {
+        return Ok(None);
+    }
+    Ok(Some(match source.require("target.type")?.one_of(&["Utilization", "AverageValue", "Value"])? {
+        "Utilization" => (percentage(&source.require("target.averageUtilization")?)?, basis),
+        _ => match source.read("target.averageValue", Field::quantity)? {
+            Some(cores) => (100, CpuBasis::Millicores(pod::millicores(cores).max(1))),
+            None => (percentage(&source.require("target.averageUtilization")?)?, basis),
+        },
+    }))
+}
+
+/// A budget without a limit or without a selector is valid, but is not simulated.
+fn disruption_budget(name: String, spec: &Field<'_>, details: &mut Details) -> Result<Option<Object>, Note> {
+    let limit = match (spec.read("minAvailable", Field::share)?, spec.read("maxUnavailable", Field::share)?) {
         (Some(amount), None) => BudgetLimit::MinAvailable(amount),
         (None, Some(amount)) => BudgetLimit::MaxUnavailable(amount),
+        (None, None) => return Ok(None),
         _ => return Err(spec.error("manifest-budget", &[])),
     };
-    let selector = selector(&spec.require("selector")?)?;
-    Ok(selector.map(|selector| Object::DisruptionBudget(DisruptionBudget { name, selector, limit })))
+    let policy = optional(spec, "unhealthyPodEvictionPolicy", |field| {
+        field.one_of(&["IfHealthyBudget", "AlwaysAllow"])
+    });
+    details.always_evicts_unhealthy = policy == Some("AlwaysAllow");
+    let Some((expressions, selector)) = optional(spec, "selector", placement::selector) else {
+        return Ok(None);
+    };
+    details.expressions = expressions;
+    Ok(Some(Object::DisruptionBudget(DisruptionBudget { name, selector, limit })))
 }

@@ -1,57 +1,144 @@
-//! Reads a pod template. The first container is simulated, and the others only add their requests.
+//! Reads a pod template. One container is simulated as the application. The others add their requests and images.
 
+use netsplit_protocols::systems::kubernetes::details::{Container, ContainerRole, PodDetails};
 use netsplit_protocols::systems::kubernetes::spec::{PodTemplate, Probe};
-use netsplit_scenario::Duration;
+use netsplit_sim::digest;
 use netsplit_sim::time::Nanos;
 
-use super::Note;
-use super::field::{Field, MEBIBYTE};
+use super::field::{Field, MEBIBYTE, parse_quantity};
+use super::ignored::is_default;
+use super::validation::{PROBE_HANDLERS, PROBES};
+use super::yaml::{Node, Shape};
+use super::{Note, hook, placement};
 use crate::catalog::action_params::MAX_IMAGE_CHARS;
 
 const UNREACHABLE_TAINT: &str = "node.kubernetes.io/unreachable";
+const DEFAULT_CONTAINER: &str = "kubectl.kubernetes.io/default-container";
+/// An `exec` probe that mentions one of these sends a request to the application.
+const CLIENT_COMMANDS: [&str; 6] = ["curl", "wget", "http", "grpc", "-cli", "ping"];
 
-pub(super) fn template(field: &Field<'_>) -> Result<PodTemplate, Note> {
+pub(super) fn template(field: &Field<'_>) -> Result<(PodTemplate, PodDetails), Note> {
     let spec = field.require("spec")?;
-    let containers = spec.list("containers")?;
-    let container = containers.first().ok_or_else(|| spec.missing("containers"))?;
-    container.read("name", Field::text)?;
-    let image = container.require("image")?;
-    if !(1..=MAX_IMAGE_CHARS as usize).contains(&image.text()?.len()) {
-        return Err(image.error("manifest-expected-image", &[]));
+    let mut fields = spec.list("containers")?;
+    let position = application(field, &fields).ok_or_else(|| spec.missing("containers"))?;
+    let (application, regular) = (fields[position].clone(), fields.len());
+    fields.extend(spec.tolerate(spec.list("initContainers")).unwrap_or_default());
+    let labels = field.read("metadata.labels", Field::labels)?.unwrap_or_default();
+    let defaults = PodTemplate::new(labels, image(&application)?);
+
+    let mut details = PodDetails::default();
+    // The largest request of an init container, and the sum of all others, in cores and bytes.
+    let (mut peak, mut total) = ([0.0_f64; 2], [0.0; 2]);
+    for (index, field) in fields.iter().enumerate() {
+        let mut container = Container::default();
+        container.role = match index {
+            _ if index == position => ContainerRole::Application,
+            _ if index < regular || field.peek_text("restartPolicy") == "Always" => ContainerRole::Sidecar,
+            _ => ContainerRole::Init,
+        };
+        container.name =
+            field.tolerate(field.read("name", Field::text)).flatten().unwrap_or_default().to_owned();
+        container.image = field.tolerate(image(field)).unwrap_or_default().to_owned();
+        let mut requests = [None; 2];
+        for (slot, resource) in ["cpu", "memory"].into_iter().enumerate() {
+            let amount = request(field, resource);
+            requests[slot] = if index < regular { amount? } else { field.tolerate(amount).flatten() };
+            match container.role {
+                ContainerRole::Init => peak[slot] = peak[slot].max(requests[slot].unwrap_or(0.0)),
+                _ => total[slot] += requests[slot].unwrap_or(0.0),
+            }
+        }
+        container.cpu_request = requests[0].map(millicores);
+        details.containers.push(container);
+        let host_port = if spec.peek_text("hostNetwork") == "true" { "containerPort" } else { "hostPort" };
+        let ports = field.peek_list("ports");
+        let ports =
+            ports.iter().filter_map(|port| port.peek(host_port)?.parse_integer(1, u16::MAX.into()).ok());
+        details.host_ports.extend(ports);
+        field.accept("ports");
     }
-    let defaults = PodTemplate::new(field.require("metadata.labels")?.labels()?, image.text()?);
-    Ok(PodTemplate {
-        cpu_request: (total_request(&containers, "cpu")? * 1000.0).round() as u32,
-        memory_request: (total_request(&containers, "memory")? / MEBIBYTE).ceil() as u32,
-        startup_probe: container.read("startupProbe", probe)?,
-        liveness_probe: container.read("livenessProbe", probe)?,
-        readiness_probe: container.read("readinessProbe", probe)?,
-        pre_stop: container.read("lifecycle.preStop", pre_stop)?.unwrap_or(defaults.pre_stop),
+    details.fingerprint = fingerprint(field.node, false);
+    details.placement = spec.tolerate(placement::rules(&spec, &defaults.labels)).unwrap_or_default();
+    details.probes_skip_queue =
+        PROBES.map(|name| application.peek(name).is_some_and(|probe| skips_queue(&probe)));
+    let template = PodTemplate {
+        cpu_request: millicores(total[0].max(peak[0])),
+        memory_request: (total[1].max(peak[1]) / MEBIBYTE).ceil() as u32,
+        startup_probe: application.read("startupProbe", probe)?,
+        liveness_probe: application.read("livenessProbe", probe)?,
+        readiness_probe: application.read("readinessProbe", probe)?,
+        pre_stop: application.read("lifecycle.preStop", hook::pre_stop)?.unwrap_or(defaults.pre_stop),
         grace_period: spec
             .read("terminationGracePeriodSeconds", Field::seconds)?
             .unwrap_or(defaults.grace_period),
         toleration: toleration(&spec, defaults.toleration)?,
         ..defaults
-    })
+    };
+    Ok((template, details))
 }
 
-/// Adds up the containers' requests. As in Kubernetes, a limit without a request also sets the request.
-fn total_request(containers: &[Field<'_>], resource: &str) -> Result<f64, Note> {
-    let mut total = 0.0;
-    for container in containers {
-        if let Some(request) = container.get(&format!("resources.requests.{resource}"))? {
-            total += request.quantity()?;
-        } else if let Some(limit) = container.get(&format!("resources.limits.{resource}"))? {
-            total += limit.quantity()?;
-            // The limit itself is not enforced.
-            limit.ignore();
-        }
+/// Returns the position of the application's container: the one that `kubectl` defaults to if the template says
+/// so, or else the first that has a probe or a port, or else the first.
+fn application(template: &Field<'_>, containers: &[Field<'_>]) -> Option<usize> {
+    let annotations = template.peek_list("metadata.annotations");
+    let named =
+        annotations.iter().find(|annotation| annotation.node.key == DEFAULT_CONTAINER).map(Field::value);
+    let serves = |container: &Field<'_>| {
+        PROBES.iter().any(|name| container.peek(name).is_some()) || !container.peek_list("ports").is_empty()
+    };
+    let position = containers.iter().position(|container| Some(container.peek_text("name")) == named);
+    position.or_else(|| containers.iter().position(serves)).or((!containers.is_empty()).then_some(0))
+}
+
+fn image<'a>(container: &Field<'a>) -> Result<&'a str, Note> {
+    let field = container.require("image")?;
+    let image = Some(field.text()?).filter(|image| (1..=MAX_IMAGE_CHARS as usize).contains(&image.len()));
+    image.ok_or_else(|| field.error("manifest-expected-image", &[]))
+}
+
+pub(super) fn millicores(cores: f64) -> u32 {
+    (cores * 1000.0).round() as u32
+}
+
+/// Reads a container's request. As in Kubernetes, a limit without a request also sets the request.
+fn request(container: &Field<'_>, resource: &str) -> Result<Option<f64>, Note> {
+    if let Some(request) = container.read(&format!("resources.requests.{resource}"), Field::quantity)? {
+        return Ok(Some(request));
     }
-    Ok(total)
+    // The limit itself is not enforced, so it stays unread.
+    container.peek(&format!("resources.limits.{resource}")).as_ref().map(Field::parse_quantity).transpose()
+}
+
+/// Hashes a template as the API server stores it, so that the order of keys, the spelling of quantities and
+/// explicit defaults make no difference. Images are left out, because `kubectl set image` changes them separately.
+fn fingerprint(node: &Node, is_quantity: bool) -> u64 {
+    let has_quantities = matches!(&*node.key, "requests" | "limits");
+    let children = node.children.iter().filter(|child| !is_default(child));
+    let hash = |child: &Node| digest::hashed(&(&child.key, fingerprint(child, has_quantities)));
+    match (node.shape, parse_quantity(&node.text).filter(|_| is_quantity)) {
+        (Shape::List, _) => digest::of(&children.map(hash).collect::<Vec<_>>()),
+        (Shape::Map, _) => {
+            let is_container = node.children.iter().any(|child| child.key == "name");
+            children
+                .filter(|child| !is_container || child.key != "image")
+                .map(hash)
+                .fold(0, u64::wrapping_add)
+        }
+        (_, Some(quantity)) => (quantity * 1000.0).round() as u64,
+        _ => digest::hashed(&node.text),
+    }
+}
+
+/// Returns whether a probe is answered without the application: by the kernel, or by a command that does not call it.
+fn skips_queue(probe: &Field<'_>) -> bool {
+    let calls_application = |word: &Field<'_>| CLIENT_COMMANDS.iter().any(|name| word.value().contains(name));
+    probe.peek("tcpSocket").is_some()
+        || probe.peek("exec").is_some() && !probe.peek_list("exec.command").iter().any(calls_application)
 }
 
 /// Reads a probe's timing. As in Kubernetes, 0 selects the default.
 fn probe(field: &Field<'_>) -> Result<Probe, Note> {
+    PROBE_HANDLERS.iter().for_each(|handler| field.accept(handler));
     let defaults = Probe::default();
     let seconds = |path, default| {
         field.read(path, Field::seconds).map(|time| time.filter(|time| *time > 0).unwrap_or(default))
@@ -69,26 +156,6 @@ fn probe(field: &Field<'_>) -> Result<Probe, Note> {
     })
 }
 
-/// Reads a `sleep` hook, or an `exec` hook that only runs `sleep`.
-fn pre_stop(hook: &Field<'_>) -> Result<Nanos, Note> {
-    if let Some(time) = hook.read("sleep.seconds", Field::seconds)? {
-        return Ok(time);
-    }
-    let mut words = Vec::new();
-    for argument in hook.list("exec.command")? {
-        // `/bin/sleep` is the same as `sleep`.
-        words.extend(argument.text()?.split_whitespace().filter_map(|word| word.rsplit('/').next()));
-    }
-    if let ["sleep", time] | [_, "-c", "sleep", time] = words[..]
-        && let unit = if time.ends_with(['s', 'm', 'h']) { "" } else { "s" }
-        && let Ok(time) = format!("{time}{unit}").parse::<Duration>()
-    {
-        return Ok(time.min(netsplit_scenario::limits::DURATION).0);
-    }
-    hook.ignore();
-    Ok(0)
-}
-
 /// Returns how long the pod tolerates an unreachable node. The first matching toleration decides.
 fn toleration(spec: &Field<'_>, default: Option<Nanos>) -> Result<Option<Nanos>, Note> {
     for toleration in spec.list("tolerations")? {
@@ -97,7 +164,10 @@ fn toleration(spec: &Field<'_>, default: Option<Nanos>) -> Result<Option<Nanos>,
         if (key == UNREACHABLE_TAINT || key.is_empty() && matches_any_key)
             && matches!(toleration.read("effect", Field::text)?, None | Some("" | "NoExecute"))
         {
-            return toleration.read("tolerationSeconds", Field::seconds);
+            // A negative time means at once.
+            let seconds =
+                |time: &Field<'_>| if time.text()?.starts_with('-') { Ok(0) } else { time.seconds() };
+            return toleration.read("tolerationSeconds", seconds);
         }
         toleration.ignore();
     }

@@ -1,16 +1,21 @@
 //! Builds a tree with line numbers from the parser's events, expanding aliases and merge keys.
 
 use std::cell::{Cell, OnceCell};
+use std::collections::BTreeMap;
 
-use saphyr_parser::{Event, Parser, ScalarStyle, StrInput};
+use saphyr_parser::{Event, Parser, ScalarStyle, ScanError, StrInput};
 
 use super::Note;
 
-const MAX_DEPTH: usize = 64;
+const MAX_DEPTH: usize = 128;
 /// The bytes that anchors and aliases may copy. Without a limit, nested aliases grow exponentially.
-const MAX_COPIED_BYTES: usize = 4 << 20;
+const MAX_COPIED_BYTES: usize = 16 << 20;
 /// The size that a node counts as, apart from its text. It is a constant so that all platforms agree.
 const NODE_BYTES: usize = 64;
+/// The bytes that may be parsed again after [`repair`].
+const MAX_REPARSED_BYTES: usize = 16 << 20;
+/// The spaces that [`repair`] puts before a line, which is more than any real indentation.
+const REPAIR_INDENTATION: usize = 2 * MAX_DEPTH;
 const MERGE_KEY: &str = "<<";
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -30,7 +35,11 @@ pub(super) struct Node {
     pub shape: Shape,
     /// The value of a scalar.
     pub text: String,
+    /// Whether a scalar is a string whatever it looks like, because it has quotes or a tag, or is a block.
+    pub is_quoted: bool,
     pub children: Vec<Node>,
+    /// Whether an earlier entry of the same map had this key. As in `kubectl`, the last one wins.
+    pub repeats_key: bool,
     pub is_read: Cell<bool>,
     /// The absent field that this one is probably a misspelling of.
     pub intended_key: OnceCell<String>,
@@ -39,8 +48,7 @@ pub(super) struct Node {
 /// Returns the documents that are not empty.
 pub(super) fn parse(text: &str) -> Result<Vec<Node>, Note> {
     let text = normalize(text);
-    let mut builder = Builder { parser: Parser::new_from_str(&text), anchors: Vec::new(), copied_bytes: 0 };
-    builder.documents().map_err(|error| {
+    documents(text.clone()).map_err(|error| {
         // An unclosed bracket is reported after the last line.
         let error = Note { line: error.line.min(text.lines().count()).max(1), ..error };
         let line = text.lines().nth(error.line.saturating_sub(1)).unwrap_or_default();
@@ -54,6 +62,79 @@ pub(super) fn parse(text: &str) -> Result<Vec<Node>, Note> {
     })
 }
 
+/// Parses the documents, and starts a document again after each [`repair`].
+fn documents(mut text: String) -> Result<Vec<Node>, Note> {
+    let (mut documents, mut copied_bytes, mut reparsed_bytes) = (Vec::new(), 0, 0);
+    let (mut start, mut skipped_lines, mut first_error) = (0, 0, None);
+    loop {
+        let mut builder = Builder {
+            parser: Parser::new_from_str(&text[start..]),
+            skipped_lines,
+            document_line: 1,
+            scan_error: None,
+            anchors: BTreeMap::new(),
+            copied_bytes,
+        };
+        let finished = documents.len();
+        let Err(error) = builder.documents(&mut documents) else { return Ok(documents) };
+        // If repairs do not save a document, its first error is the one to report.
+        let error = first_error.take().filter(|_| documents.len() == finished).unwrap_or(error);
+        let (scan_error, document_line) = (builder.scan_error.take(), builder.document_line);
+        copied_bytes = builder.copied_bytes;
+        drop(builder);
+        let Some(end) = scan_error.and_then(|scan_error| repair(&mut text, start, &scan_error)) else {
+            return Err(error);
+        };
+        start += line_offset(&text[start..], document_line);
+        skipped_lines += document_line - 1;
+        reparsed_bytes += end.saturating_sub(start) + REPAIR_INDENTATION;
+        if reparsed_bytes > MAX_REPARSED_BYTES {
+            return Err(error);
+        }
+        first_error = Some(error);
+    }
+}
+
+fn line_offset(text: &str, line: usize) -> usize {
+    text.split_inclusive('\n').take(line.saturating_sub(1)).map(str::len).sum()
+}
+
+/// Adds the spaces that YAML requires but `kubectl` does not: before a comment, and before the later lines of
+/// brackets and quotes. The error is in `text[start..]`. Returns its offset, or `None` if it is of another kind.
+fn repair(text: &mut String, start: usize, error: &ScanError) -> Option<usize> {
+    let line = start + line_offset(&text[start..], error.marker().line());
+    let offset = line + text[line..].char_indices().nth(error.marker().col())?.0;
+    let indentation = " ".repeat(REPAIR_INDENTATION);
+    match error.info() {
+        "invalid indentation" | "invalid indentation in flow construct" => {
+            text.insert_str(line, &indentation)
+        }
+        "invalid indentation in quoted scalar" => {
+            let end = offset + quoted_length(&text[offset..])?;
+            let indented = text[offset..end].replace('\n', &format!("\n{indentation}"));
+            if indented.len() > MAX_REPARSED_BYTES / 16 || text[offset..end].contains(&indentation) {
+                return None;
+            }
+            text.replace_range(offset..end, &indented);
+        }
+        reason if reason.starts_with("comments must be separated") => text.insert(offset, ' '),
+        _ => return None,
+    }
+    Some(offset)
+}
+
+/// Returns the offset of the quote that closes the one at the start of `text`.
+fn quoted_length(text: &str) -> Option<usize> {
+    let (bytes, mut index) = (text.as_bytes(), 1);
+    loop {
+        match (bytes[0], *bytes.get(index)?, bytes.get(index + 1)) {
+            (b'"', b'\\', _) | (b'\'', b'\'', Some(b'\'')) => index += 2,
+            (quote @ (b'"' | b'\''), byte, _) if byte == quote => return Some(index),
+            _ => index += 1,
+        }
+    }
+}
+
 /// Removes what editors and web pages add: byte order marks, no-break spaces, Markdown fences and a common
 /// indentation. Every line keeps its number.
 fn normalize(text: &str) -> String {
@@ -62,7 +143,14 @@ fn normalize(text: &str) -> String {
     let indentation = |line: &str| line.len() - line.trim_start_matches(' ').len();
     let has_content = |line: &&str| !matches!(line.trim_start().chars().next(), None | Some('#'));
     let common = lines.clone().filter(has_content).map(indentation).min().unwrap_or(0);
-    lines.flat_map(|line| [&line[common.min(indentation(line))..], "\n"]).collect()
+    let (mut normalized, mut previous) = (String::with_capacity(text.len()), "");
+    for line in lines.map(|line| &line[common.min(indentation(line))..]) {
+        // `kubectl` accepts several JSON objects without a separator.
+        let is_closed = previous == "}" || previous.starts_with('{') && previous.ends_with('}');
+        normalized.extend([if is_closed && line.starts_with('{') { "--- " } else { "" }, line, "\n"]);
+        previous = if line.trim().is_empty() { previous } else { line.trim_end() };
+    }
+    normalized
 }
 
 fn syntax_error(line: usize, reason: &str) -> Note {
@@ -71,14 +159,18 @@ fn syntax_error(line: usize, reason: &str) -> Note {
 
 struct Builder<'a> {
     parser: Parser<'a, StrInput<'a>>,
+    /// The number of lines before the parser's text.
+    skipped_lines: usize,
+    /// The line of the parser's text on which the current document starts.
+    document_line: usize,
+    scan_error: Option<ScanError>,
     /// The anchored nodes, by the parser's id.
-    anchors: Vec<(usize, Node)>,
+    anchors: BTreeMap<usize, Node>,
     copied_bytes: usize,
 }
 
 impl Builder<'_> {
-    fn documents(&mut self) -> Result<Vec<Node>, Note> {
-        let mut documents = Vec::new();
+    fn documents(&mut self, documents: &mut Vec<Node>) -> Result<(), Note> {
         while let Some(document) = self.next_node(0)? {
             match document.shape {
                 Shape::Null => {}
@@ -86,14 +178,18 @@ impl Builder<'_> {
                 _ => return Err(Note::new(document.line, "manifest-not-object", &[])),
             }
         }
-        Ok(documents)
+        Ok(())
     }
 
     /// Returns the next node, or `None` at the end of a list, a map or the text.
     fn next_node(&mut self, depth: usize) -> Result<Option<Node>, Note> {
         while let Some(result) = self.parser.next_event() {
-            let (event, span) = result.map_err(|error| syntax_error(error.marker().line(), error.info()))?;
-            let line = span.start.line();
+            let (event, span) = result.map_err(|error| {
+                let error = self.scan_error.insert(error);
+                syntax_error(self.skipped_lines + error.marker().line(), error.info())
+            })?;
+            let line = self.skipped_lines + span.start.line();
+            let is_quoted = matches!(&event, Event::Scalar(_, style, _, tag) if *style != ScalarStyle::Plain || tag.is_some());
             if depth > MAX_DEPTH {
                 return Err(Note::new(line, "manifest-too-complex", &[]));
             }
@@ -111,6 +207,11 @@ impl Builder<'_> {
                 Event::MappingStart(anchor, _) => {
                     (Shape::Map, String::new(), self.entries(depth + 1)?, anchor)
                 }
+                // An error in a document's first token comes before the event for its start.
+                Event::DocumentStart(_) | Event::DocumentEnd => {
+                    self.document_line = span.start.line();
+                    continue;
+                }
                 _ => continue,
             };
             let node = Node {
@@ -118,13 +219,15 @@ impl Builder<'_> {
                 line,
                 shape,
                 text,
+                is_quoted,
                 children,
+                repeats_key: false,
                 is_read: Cell::new(false),
                 intended_key: OnceCell::new(),
             };
             if anchor != 0 {
                 self.count_copy(&node, line, depth)?;
-                self.anchors.push((anchor, node.clone()));
+                self.anchors.insert(anchor, node.clone());
             }
             return Ok(Some(node));
         }
@@ -138,7 +241,7 @@ impl Builder<'_> {
     /// Reads the entries of a map. Its own keys override merged ones, and an earlier merge overrides a later one.
     fn entries(&mut self, depth: usize) -> Result<Vec<Node>, Note> {
         let (mut entries, mut merged) = (Vec::new(), Vec::new());
-        let mut keys = std::collections::BTreeSet::new();
+        let mut positions = BTreeMap::new();
         while let Some(key) = self.next_node(depth)? {
             if matches!(key.shape, Shape::List | Shape::Map) {
                 return Err(Note::new(key.line, "manifest-key", &[]));
@@ -151,21 +254,23 @@ impl Builder<'_> {
                     }
                     merged.extend(source.children);
                 }
-            } else if keys.insert(key.text.clone()) {
-                entries.push(Node { key: key.text, line: key.line, ..value });
-            } else {
-                let message_id = if depth == 1 { "manifest-separator" } else { "manifest-duplicate" };
-                return Err(Note::new(key.line, message_id, &[("name", key.text)]));
+                continue;
+            }
+            let position = *positions.entry(key.text.clone()).or_insert(entries.len());
+            let entry =
+                Node { key: key.text, line: key.line, repeats_key: position < entries.len(), ..value };
+            match entries.get_mut(position) {
+                Some(earlier) => *earlier = entry,
+                None => entries.push(entry),
             }
         }
-        entries.extend(merged.into_iter().filter(|entry| keys.insert(entry.key.clone())));
+        entries.extend(merged.into_iter().filter(|entry| positions.insert(entry.key.clone(), 0).is_none()));
         Ok(entries)
     }
 
     fn expand_alias(&mut self, id: usize, line: usize, depth: usize) -> Result<Node, Note> {
         // The parser rejects unknown anchors, so a missing one encloses its own alias.
-        let anchor = self.anchors.iter().find(|(anchor, _)| *anchor == id);
-        let node = anchor.ok_or_else(|| Note::new(line, "manifest-too-complex", &[]))?.1.clone();
+        let node = self.anchors.get(&id).ok_or_else(|| Note::new(line, "manifest-too-complex", &[]))?.clone();
         self.count_copy(&node, line, depth)?;
         Ok(Node { line, ..node })
     }

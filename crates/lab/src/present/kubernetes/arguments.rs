@@ -14,7 +14,7 @@ const SHORT_FLAGS: [(&str, &str); 7] = [
     ("h", "help"),
 ];
 /// The flags whose value may be the next word.
-const VALUE_FLAGS: [&str; 12] = [
+const VALUE_FLAGS: [&str; 17] = [
     "output",
     "namespace",
     "selector",
@@ -27,8 +27,13 @@ const VALUE_FLAGS: [&str; 12] = [
     "cpu",
     "cpu-percent",
     "to-revision",
+    "revision",
+    "sort-by",
+    "field-selector",
+    "for",
+    "types",
 ];
-/// Common flags that make no difference in a cluster without namespaces, DaemonSets or volumes.
+/// Common flags that make no difference in a console that lists all namespaces, and has no DaemonSets or volumes.
 const NO_OP_FLAGS: [&str; 8] = [
     "all-namespaces",
     "ignore-daemonsets",

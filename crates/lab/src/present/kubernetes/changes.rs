@@ -4,8 +4,9 @@ use netsplit_scenario::{Action, initial_manifest};
 use serde_json::Value;
 
 use super::arguments::{Arguments, unquote, unsupported_flag};
+use super::details::ContainerRole;
 use super::spec::{Autoscaler, MAX_REPLICAS};
-use super::{Kubectl, Resource, usage};
+use super::{Kubectl, Resource, unknown, usage};
 use crate::i18n::text::translate;
 
 const OUT_OF_SERVICE_TAINT: &str = "node.kubernetes.io/out-of-service";
@@ -52,15 +53,32 @@ impl Kubectl<'_> {
     }
 
     fn set_image(&self, args: &mut Arguments<'_>) -> Result<Action, String> {
-        let (Some("image"), Some(assignment)) = (args.next_word(), args.words.pop()) else {
+        let assignments: Vec<&str> = args.words.extract_if(.., |word| word.contains('=')).collect();
+        if args.next_word() != Some("image") || assignments.is_empty() {
             return Err(usage("set"));
-        };
-        // A simulated pod has one container, so its name does not matter.
-        let image =
-            assignment.split_once('=').map(|(_, image)| unquote(image)).filter(|image| !image.is_empty());
-        let image = image.ok_or_else(|| usage("set"))?;
-        let workload = self.workload("set", args)?.name;
-        Ok(self.action("set_image", &[("workload", workload.into()), ("image", image.into())]))
+        }
+        let workload = self.workload("set", args)?;
+        let known: Vec<&str> =
+            workload.containers().iter().map(|container| container.name.as_str()).collect();
+        let (mut names, mut images) = (Vec::new(), Vec::new());
+        for (name, image) in assignments.iter().filter_map(|assignment| assignment.split_once('=')) {
+            let (name, image) = (unquote(name), unquote(image));
+            if image.is_empty() || image.contains(',') {
+                return Err(usage("set"));
+            } else if name != "*" && !known.contains(&name) {
+                return Err(unknown("kubectl-no-container", name, &known));
+            }
+            names.push(name);
+            images.push(image);
+        }
+        let application =
+            workload.containers().iter().find(|container| container.role == ContainerRole::Application);
+        let is_default = names == ["*"] && known.len() == 1
+            || application.is_some_and(|container| names == [&container.name]);
+        let mut params =
+            vec![("workload", workload.name.as_str().into()), ("image", images.join(",").into())];
+        params.extend((!is_default).then(|| ("container", names.join(",").into())));
+        Ok(self.action("set_image", &params))
     }
 
     fn autoscale(&self, args: &mut Arguments<'_>) -> Result<Action, String> {

@@ -5,11 +5,12 @@
 
 mod arguments;
 mod changes;
+mod events;
 mod queries;
 
 pub use netsplit_protocols::systems::kubernetes::command::ACTIONS;
-pub use netsplit_protocols::systems::kubernetes::status::{Resource, Status, WorkloadStatus};
-pub use netsplit_protocols::systems::kubernetes::{REPLACED_BY_MANIFEST, spec};
+pub use netsplit_protocols::systems::kubernetes::status::{Resource, RevisionStatus, Status, WorkloadStatus};
+pub use netsplit_protocols::systems::kubernetes::{REPLACED_BY_MANIFEST, details, spec};
 use netsplit_scenario::Action;
 use netsplit_scenario::validate::nearest;
 
@@ -18,9 +19,10 @@ use crate::catalog::action_params::KUBERNETES;
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
 
-const VERBS: [&str; 13] = [
+const VERBS: [&str; 14] = [
     "get",
     "describe",
+    "events",
     "scale",
     "set",
     "rollout",
@@ -36,10 +38,13 @@ const VERBS: [&str; 13] = [
 
 const USAGE: &str = "\
 kubectl get pods|nodes|deployments|rs|sts|services|hpa|pdb|all [NAME] [-l app=web] [-w]
+kubectl get events [--field-selector type=Warning] [-w]
 kubectl describe pod NAME
 kubectl scale deployment/web --replicas=5
 kubectl set image deployment/web web=web:v2
-kubectl rollout status|history|undo|restart deployment/web
+kubectl rollout status|restart deployment/web
+kubectl rollout history deployment/web [--revision=1]
+kubectl rollout undo deployment/web [--to-revision=1]
 kubectl autoscale deployment/web --min=2 --max=10 --cpu-percent=50
 kubectl drain|cordon|uncordon worker1
 kubectl delete pod NAME [--force]
@@ -66,6 +71,7 @@ pub struct Kubectl<'a> {
     pub status: Status<'a>,
     /// The cluster's name in a design, or empty.
     part: &'a str,
+    experiment: &'a Experiment,
 }
 
 impl Experiment {
@@ -88,7 +94,7 @@ impl Experiment {
             }
             None => self.simulation.as_ref(),
         };
-        Some(Kubectl { status: Status::of(simulation)?, part })
+        Some(Kubectl { status: Status::of(simulation)?, part, experiment: self })
     }
 }
 
@@ -117,6 +123,7 @@ impl Kubectl<'_> {
         }
         let response = match verb.as_str() {
             "get" => self.get(&mut args)?,
+            "events" => self.get_events(&mut args)?,
             "describe" => self.describe(&mut args)?,
             "rollout" => self.rollout(&mut args)?,
             _ => Response::Actions(self.change(&verb, &mut args)?),
@@ -128,17 +135,26 @@ impl Kubectl<'_> {
     fn rollout(&self, args: &mut Arguments<'_>) -> Result<Response, String> {
         let subcommand = args.next_word();
         let workload = self.workload("rollout", args)?;
+        let mut params = vec![("workload", workload.name.as_str().into())];
         let kind = match subcommand {
             Some("status") => return Ok(queries::rollout_status(&workload, args)),
-            Some("history") => return Ok(queries::rollout_history(&workload)),
-            Some("undo") if workload.revisions.len() < 2 => {
-                return Err(translate("kubectl-no-history", &[("name", workload.name)]));
+            Some("history") => {
+                return Ok(queries::rollout_history(&workload, revision(&workload, "revision", args)?));
             }
-            Some("undo") => "rollout_undo",
+            Some("undo") => {
+                match revision(&workload, "to-revision", args)? {
+                    None if workload.history.len() < 2 => {
+                        return Err(translate("kubectl-no-history", &[("name", workload.name)]));
+                    }
+                    None => {}
+                    Some(revision) => params.push(("revision", revision.number.into())),
+                }
+                "rollout_undo"
+            }
             Some("restart") => "rollout_restart",
             _ => return Err(usage("rollout")),
         };
-        Ok(Response::Actions(vec![self.action(kind, &[("workload", workload.name.into())])]))
+        Ok(Response::Actions(vec![self.action(kind, &params)]))
     }
 
     /// Returns the names of the objects that a target selects.
@@ -175,6 +191,25 @@ impl Kubectl<'_> {
         };
         workloads.into_iter().find(is_selected).ok_or_else(|| usage(verb))
     }
+}
+
+/// Consumes a flag that names one of a workload's revisions. As in `kubectl`, 0 is the same as no flag.
+fn revision<'a>(
+    workload: &'a WorkloadStatus,
+    flag: &str,
+    args: &mut Arguments<'_>,
+) -> Result<Option<&'a RevisionStatus>, String> {
+    let Some(number @ 1..) = args.number(flag, 0, i32::MAX as u32)? else { return Ok(None) };
+    workload.history.iter().find(|revision| revision.number == number).map(Some).ok_or_else(|| {
+        let numbers: Vec<String> =
+            workload.history.iter().map(|revision| revision.number.to_string()).collect();
+        let args = [
+            ("name", workload.name.clone()),
+            ("revision", number.to_string()),
+            ("names", numbers.join(", ")),
+        ];
+        translate("kubectl-no-revision", &args)
+    })
 }
 
 /// Returns an error that shows how to use a command.

@@ -1,16 +1,20 @@
 //! Answers the `kubectl` commands that only read. Tables keep kubectl's English headings in every language.
 
 use super::arguments::{Arguments, Target, resource, unsupported_flag};
+use super::details::ContainerRole;
 use super::spec::Labels;
-use super::{Kubectl, Resource, Response, WorkloadStatus};
+use super::{Kubectl, Resource, Response, RevisionStatus, WorkloadStatus};
 use crate::i18n::text::translate;
 
-type Table = Vec<Vec<String>>;
+pub(super) type Table = Vec<Vec<String>>;
 
 impl Kubectl<'_> {
     pub(super) fn get(&self, args: &mut Arguments<'_>) -> Result<Response, String> {
         if let Some(format) = args.flag("output").filter(|format| *format != "wide") {
             return Err(unsupported_flag("output", format));
+        }
+        if matches!(args.words[..], ["events" | "event" | "ev"]) {
+            return self.get_events(args);
         }
         let every = |resource| Target { resource, names: Vec::new() };
         let targets: Vec<Target<'_>> = match args.words[..] {
@@ -43,7 +47,8 @@ impl Kubectl<'_> {
     }
 
     pub(super) fn describe(&self, args: &mut Arguments<'_>) -> Result<Response, String> {
-        let table = self.table(&args.target("describe", None)?, &args.selector()?)?;
+        let target = args.target("describe", None)?;
+        let table = self.table(&target, &args.selector()?)?;
         let block = |row: &Vec<String>| {
             align(
                 &table[0]
@@ -51,7 +56,8 @@ impl Kubectl<'_> {
                     .zip(row)
                     .map(|(heading, cell)| vec![format!("{heading}:"), cell.clone()])
                     .collect(),
-            )
+            ) + "\n"
+                + &self.describe_events(target.resource, &row[0])
         };
         Ok(Response::Output(join(&table[1..].iter().map(block).collect::<Vec<_>>())))
     }
@@ -69,7 +75,9 @@ impl Kubectl<'_> {
 }
 
 pub(super) fn rollout_status(workload: &WorkloadStatus, args: &mut Arguments<'_>) -> Response {
-    let (message_id, count) = if workload.is_stalled {
+    let (message_id, count) = if workload.is_complete {
+        ("kubectl-rollout-done", 0)
+    } else if workload.is_stalled {
         ("kubectl-rollout-stalled", 0)
     } else if workload.updated < workload.replicas {
         ("kubectl-rollout-updating", workload.updated)
@@ -93,10 +101,22 @@ pub(super) fn rollout_status(workload: &WorkloadStatus, args: &mut Arguments<'_>
     if args.flag("watch") == Some("false") { Response::Output(text) } else { Response::Watch(text) }
 }
 
-pub(super) fn rollout_history(workload: &WorkloadStatus) -> Response {
-    let mut table = vec![vec!["REVISION".to_owned(), "IMAGE".to_owned()]];
-    table
-        .extend(workload.revisions.iter().map(|(revision, image)| vec![revision.to_string(), image.clone()]));
+/// Lists a workload's revisions, or the containers of one of them.
+pub(super) fn rollout_history(workload: &WorkloadStatus, revision: Option<&RevisionStatus>) -> Response {
+    let row = |cells: &[&str]| cells.iter().map(|cell| (*cell).to_owned()).collect::<Vec<_>>();
+    let mut table = Table::new();
+    if let Some(revision) = revision {
+        table.push(row(&["CONTAINER", "IMAGE"]));
+        table.extend(revision.containers.iter().map(|container| row(&[&container.name, &container.image])));
+    } else {
+        table.push(row(&["REVISION", "IMAGE", "CHANGE-CAUSE"]));
+        for RevisionStatus { number, change_cause, containers, .. } in &workload.history {
+            let running = containers.iter().filter(|container| container.role != ContainerRole::Init);
+            let images: Vec<&str> = running.map(|container| container.image.as_str()).collect();
+            let cause = if change_cause.is_empty() { "<none>" } else { change_cause };
+            table.push(row(&[&number.to_string(), &images.join(","), cause]));
+        }
+    }
     Response::Output(align(&table))
 }
 
@@ -104,7 +124,7 @@ fn join(blocks: &[String]) -> String {
     if blocks.is_empty() { translate("kubectl-none", &[]) } else { blocks.join("\n\n") }
 }
 
-fn align(table: &Table) -> String {
+pub(super) fn align(table: &Table) -> String {
     let width = |column: usize| table.iter().map(|row| row[column].len()).max().unwrap_or(0);
     let widths: Vec<usize> = (0..table[0].len()).map(width).collect();
     let line = |row: &Vec<String>| {

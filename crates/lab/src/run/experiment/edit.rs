@@ -267,7 +267,7 @@ pub(super) fn validate(scenario: &Scenario) -> Result<Scenario, Problems> {
         on_demand!(crate::run::code::complete(&mut scenario))?;
     }
     if uses_kubectl(&scenario) {
-        on_demand!(kubernetes::check(&scenario))?;
+        on_demand!(kubernetes::check(&mut scenario))?;
     }
     if scenario.has_monitoring() {
         on_demand!(crate::run::monitoring::check_rules(&scenario))?;

@@ -18,14 +18,14 @@ parameters! {
     /// The restart policy and the health check apply to both `web` and `db`.
     pub(crate) struct Config {
         restart: RestartPolicy = RestartPolicy::OPTION,
-        max_retries: u32 = count(0, 0, 1000),
+        max_retries: u32 = count(0, 0, i32::MAX as u64),
         depends_on: DependsOn = DependsOn::OPTION,
         live_restore: bool = switch(false),
         stop_timeout: Nanos = duration(10 * SECOND, 0, HOUR),
         health_check: bool = switch(true).in_group("health"),
         health_interval: Nanos = duration(30 * SECOND, MIN_PERIOD, HOUR).in_group("health"),
         health_timeout: Nanos = duration(30 * SECOND, MIN_PERIOD, HOUR).in_group("health"),
-        health_retries: u32 = count(3, 1, 100).in_group("health"),
+        health_retries: u32 = count(3, 1, 100_000).in_group("health"),
         health_start_period: Nanos = duration(0, 0, HOUR).in_group("health"),
         health_start_interval: Nanos = duration(5 * SECOND, MIN_PERIOD, HOUR).in_group("health"),
         watchdog: bool = switch(false).in_group("health"),
@@ -77,19 +77,37 @@ choices! {
     }
 }
 
+const INTERVAL_ZEROS: &[(&str, Value)] =
+    &[("0", Value::Duration(30 * SECOND)), ("0s", Value::Duration(30 * SECOND))];
+const START_INTERVAL_ZEROS: &[(&str, Value)] =
+    &[("0", Value::Duration(5 * SECOND)), ("0s", Value::Duration(5 * SECOND))];
+
+/// In a health check, 0 selects the default.
 pub(crate) const ALIASES: &[Alias] = &[
     alias("restart", "restart").values(&[
+        ("no", Value::Choice("no")),
+        // YAML 1.1 reads an unquoted `no` as a boolean.
+        ("false", Value::Choice("no")),
+        ("always", Value::Choice("always")),
         ("on-failure", Value::Choice("on_failure")),
+        ("on-failure:N", Value::Choice("on_failure")),
         ("unless-stopped", Value::Choice("unless_stopped")),
     ]),
+    alias("restart", "max_retries").values(&[("on-failure:N", Value::Int(0))]),
     alias("live-restore", "live_restore"),
     alias("stop-timeout", "stop_timeout").unit("s"),
     alias("stop_grace_period", "stop_timeout"),
     alias("health-interval", "health_interval"),
+    alias("health-interval", "health_interval").values(INTERVAL_ZEROS),
     alias("health-timeout", "health_timeout"),
+    alias("health-timeout", "health_timeout").values(INTERVAL_ZEROS),
     alias("health-retries", "health_retries"),
+    alias("health-retries", "health_retries").values(&[("0", Value::Int(3))]),
     alias("health-start-period", "health_start_period"),
     alias("health-start-interval", "health_start_interval"),
+    alias("health-start-interval", "health_start_interval").values(START_INTERVAL_ZEROS),
+    alias("no-healthcheck", "health_check")
+        .values(&[("true", Value::Bool(false)), ("false", Value::Bool(true))]),
 ];
 
 impl Config {

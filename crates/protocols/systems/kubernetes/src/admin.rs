@@ -12,11 +12,11 @@ use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::Text;
 
 use crate::client::{ApiClient, Completion};
-use crate::command::Command;
+use crate::command::{Command, Options, definitions};
+use crate::details::Definition;
 use crate::member::{Component, Context, Timer};
 use crate::message::{Message, Status, Write};
-use crate::objects::{DeletionCause, Key, Node, Object, Objects, Scope, Workload};
-use crate::spec::{self, PodTemplate};
+use crate::objects::{DeletionCause, Key, Node, Object, Objects, Revision, Scope, Template, Workload};
 use crate::topology::Topology;
 
 /// How long `kubectl drain` waits before it repeats an eviction that was refused.
@@ -41,8 +41,10 @@ pub(crate) enum Activity {
 #[derive(Clone, Debug)]
 enum Goal {
     Replicas(Key, u32),
-    Template(Key, PodTemplate),
-    Applied(spec::Object),
+    Template(Key, Template),
+    /// The template and change cause of an earlier revision.
+    Restored(Key, Revision),
+    Applied(Box<Definition>),
     Cordoned(Key, bool),
     OutOfService(Key, bool),
     Deleted(Write),
@@ -57,6 +59,11 @@ impl Goal {
             Self::Template(key, template) => {
                 let workload = cache.workloads.get(key)?;
                 workload.with_spec(workload.replicas, template, workload.policy).into()
+            }
+            Self::Restored(key, Revision { template, change_cause, .. }) => {
+                let workload = cache.workloads.get(key)?;
+                let restored = workload.with_spec(workload.replicas, template, workload.policy);
+                Workload { change_cause: Arc::clone(change_cause), ..restored }.into()
             }
             Self::Applied(manifest) => cache.merged(manifest),
             &Self::Cordoned(key, is_cordoned) => {
@@ -76,7 +83,7 @@ impl Goal {
 }
 
 /// Returns a command's goals, or the reason why it cannot run.
-fn resolve(command: &Command, cache: &Objects, clock: Nanos) -> Result<Vec<Goal>, Text> {
+fn resolve(command: &Command, options: Options, cache: &Objects, clock: Nanos) -> Result<Vec<Goal>, Text> {
     let not_found = |name: &str| Text::new("kubernetes-not-found").with("name", name);
     let find_workload = |name: &str| cache.workload(name).ok_or_else(|| not_found(name));
     let find_node = |name: &str| {
@@ -91,18 +98,35 @@ fn resolve(command: &Command, cache: &Objects, clock: Nanos) -> Result<Vec<Goal>
         Command::Scale { workload, replicas } => Goal::Replicas(find_workload(workload)?.meta.key, *replicas),
         Command::SetImage { workload, image } => {
             let Workload { meta, template, .. } = &**find_workload(workload)?;
-            let image = if image.is_empty() { spec::next_image(&template.image) } else { image.clone() };
-            Goal::Template(meta.key, PodTemplate { image, ..PodTemplate::clone(template) })
+            let mut template = Template::clone(template);
+            for (container, image) in
+                options.containers.split(',').zip(image.split(',').chain(std::iter::repeat("")))
+            {
+                if !template.set_image(container, image) {
+                    return Err(meta.text("kubernetes-no-container").with("container", container));
+                }
+            }
+            Goal::Template(meta.key, template)
         }
         Command::RolloutRestart { workload } => {
             let Workload { meta, template, .. } = &**find_workload(workload)?;
-            let restarted_at = clock.max(template.restarted_at + 1);
-            Goal::Template(meta.key, PodTemplate { restarted_at, ..PodTemplate::clone(template) })
+            let mut template = Template::clone(template);
+            template.base.restarted_at = clock.max(template.restarted_at + 1);
+            Goal::Template(meta.key, template)
         }
         Command::RolloutUndo { workload } => {
-            let Workload { meta, previous_template, .. } = &**find_workload(workload)?;
-            let previous = previous_template.as_deref().ok_or_else(|| meta.text("kubernetes-no-history"))?;
-            Goal::Template(meta.key, previous.clone())
+            let workload = find_workload(workload)?;
+            let (meta, number) = (&workload.meta, options.revision);
+            if number == workload.revision {
+                return Ok(vec![Goal::Restored(meta.key, workload.latest_revision())]);
+            }
+            let revision =
+                cache.history_of(workload).into_iter().rfind(|old| [0, old.number].contains(&number));
+            let missing = || match number {
+                0 => meta.text("kubernetes-no-history"),
+                _ => meta.text("kubernetes-no-revision").with("revision", number),
+            };
+            Goal::Restored(meta.key, revision.ok_or_else(missing)?.clone())
         }
         Command::DeletePod { pod: name, force } => {
             let pods = cache
@@ -118,13 +142,8 @@ fn resolve(command: &Command, cache: &Objects, clock: Nanos) -> Result<Vec<Goal>
             })
         }
         Command::Apply(manifests) => {
-            let goal = |manifest: &spec::Object| match cache.get(cache.merged(manifest).meta().key) {
-                Some(current) if current.kind_name() != manifest.kind() => {
-                    Err(current.meta().text("kubernetes-name-taken").with("kind", current.kind_name()))
-                }
-                _ => Ok(Goal::Applied(manifest.clone())),
-            };
-            return manifests.iter().map(goal).collect();
+            let definitions = definitions(manifests.clone(), options.details);
+            return Ok(definitions.into_iter().map(|definition| Goal::Applied(definition.into())).collect());
         }
         Command::Drain(node) => {
             let key = find_node(node)?.key;
@@ -144,7 +163,7 @@ pub(crate) struct Admin {
     pub client: ApiClient<Activity>,
     /// The command that was started last.
     pub last: Option<(Command, Outcome)>,
-    queue: VecDeque<Command>,
+    queue: VecDeque<(Command, Options)>,
     goals: VecDeque<Goal>,
     /// For each node that is being drained, the earliest time of the next evictions.
     drains: Map<Key, Nanos>,
@@ -170,8 +189,8 @@ impl Admin {
                 self.client.write(Activity::Goal, write, ctx);
             } else if !self.goals.is_empty() {
                 self.finish_goal();
-            } else if let Some(command) = self.queue.pop_front() {
-                succeeded &= self.begin(command, ctx);
+            } else if let Some((command, options)) = self.queue.pop_front() {
+                succeeded &= self.begin(command, options, ctx);
             } else {
                 break;
             }
@@ -182,8 +201,8 @@ impl Admin {
         succeeded
     }
 
-    fn begin(&mut self, command: Command, ctx: &mut Context<'_>) -> bool {
-        match resolve(&command, &self.client.cache, ctx.clock()) {
+    fn begin(&mut self, command: Command, options: Options, ctx: &mut Context<'_>) -> bool {
+        match resolve(&command, options, &self.client.cache, ctx.clock()) {
             Ok(goals) => {
                 self.goals = goals.into();
                 self.last = Some((command, Outcome::Running));
@@ -260,11 +279,11 @@ impl Component for Admin {
         self.client.start(ctx);
     }
 
-    fn command(&mut self, command: Command, ctx: &mut Context<'_>) -> bool {
+    fn command(&mut self, command: Command, options: Options, ctx: &mut Context<'_>) -> bool {
         if ctx.is_refused_by(self.api) {
             return self.fail(command, Text::new("kubernetes-api-refused"), ctx);
         }
-        self.queue.push_back(command);
+        self.queue.push_back((command, options));
         self.advance(ctx)
     }
 

@@ -1,18 +1,23 @@
 //! The state in which a run begins: every workload has been deployed, and its pods are ready if they can be.
 
+use std::sync::Arc;
+
 use netsplit_parts::record::Setup;
 use netsplit_sim::NodeId;
 use netsplit_sim::core::NodeMeta;
+use netsplit_sim::declare::Settings;
+use netsplit_sim::small::Map;
 
-use crate::command::initial_objects;
+use crate::command::{definitions, initial_definitions};
 use crate::controllers::{budget_status, endpoints_of};
+use crate::details::{Definition, PlacementKind};
 use crate::etcd::{Contents, Store};
 use crate::objects::{
     Budget, Key, Kind, Meta, Node, Object, Objects, Phase, Pod, PodStatus, Policy, ReplicaSet,
     ReplicaSetStatus, Rollout, Service, Workload, WorkloadStatus,
 };
 use crate::params::{Config, InitialKind, ProbeTarget};
-use crate::scheduler::Allocation;
+use crate::placement::Allocation;
 use crate::spec::{self, Amount, BudgetLimit, ImageBehavior, PodTemplate, Probe, Strategy};
 
 /// The name of the workload and the Service that the parameters describe.
@@ -84,6 +89,99 @@ fn manifests(config: &Config) -> Vec<spec::Object> {
     manifests
 }
 
+fn node(id: NodeId, name: &str, zone: u16, config: &Config) -> Node {
+    Node {
+        meta: Meta::with_key(Key::of_node(Kind::Node, id), name),
+        id,
+        zone,
+        cpu: config.node_cpu,
+        memory: config.node_memory,
+        is_ready: true,
+        is_cordoned: false,
+        is_tainted: false,
+        is_out_of_service: false,
+    }
+}
+
+/// Returns the objects of the manifests in order, after the autoscalers have enforced their limits.
+fn initial_specs(manifests: &[Definition]) -> Vec<Object> {
+    let (mut objects, mut order) = (Objects::default(), Map::new());
+    for (index, manifest) in (0_u64..).zip(manifests) {
+        let object = objects.merged(manifest);
+        order.get_or_insert_with(object.meta().key, || index);
+        objects.apply(&object.into());
+    }
+    for (_, autoscaler) in objects.autoscalers.clone() {
+        // A workload without replicas has its autoscaler switched off.
+        if let Some(workload) = objects.target_of(&autoscaler).filter(|workload| workload.replicas > 0) {
+            let replicas =
+                workload.replicas.min(autoscaler.spec.max_replicas).max(autoscaler.spec.min_replicas);
+            objects.apply(&Object::from(Workload { replicas, ..Workload::clone(workload) }).into());
+        }
+    }
+    let mut all = objects.all();
+    netsplit_sim::small::sort_by_key(&mut all, |object| order.get(&object.meta().key).copied().unwrap_or(0));
+    all
+}
+
+/// Returns a workload's ReplicaSet, if it is a Deployment, and its desired pods.
+fn initial_pods(workload: &Workload) -> (Option<ReplicaSet>, Vec<Pod>) {
+    let set = (!workload.is_stateful()).then(|| ReplicaSet::new(workload, 1, workload.replicas));
+    let pod = |index| match &set {
+        Some(set) => Pod::of_replica_set(set, index + 1),
+        None => Pod::of_stateful_set(workload, index, &workload.latest_revision()),
+    };
+    let pods = (0..workload.replicas).map(pod).collect();
+    (set, pods)
+}
+
+/// The workers that the pods of a manifest need. Returned by [`capacity`].
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Capacity {
+    /// A number of workers on which all pods fit, apart from the `oversized` ones. It is `None` if even the largest
+    /// cluster is too small.
+    pub workers: Option<u32>,
+    /// The workloads whose pods request more than a whole worker has.
+    pub oversized: Vec<String>,
+}
+
+/// Finds out how many workers with these settings a manifest needs, starting from `workers`. If that number is too
+/// small, the result also leaves room for rollouts.
+#[must_use]
+pub fn capacity(manifests: &[Definition], settings: &Settings, workers: u32) -> Capacity {
+    let config = Config::of(settings);
+    let (mut pods, mut oversized) = (Vec::new(), Vec::new());
+    for object in initial_specs(manifests) {
+        let Object::Workload(workload) = object else { continue };
+        if workload.template.cpu_request <= config.node_cpu
+            && workload.template.memory_request <= config.node_memory
+        {
+            pods.extend(initial_pods(&workload).1.into_iter().map(Arc::new));
+        } else if workload.replicas > 0 {
+            oversized.push(workload.meta.name.to_string());
+        }
+    }
+    // More workers do not help a pod that is waiting for another pod.
+    let has_affinity =
+        |pod: &Pod| pod.template.details.placement.iter().any(|rule| rule.kind == PlacementKind::Affinity);
+    let fits = |workers: &u32| {
+        let (mut objects, mut allocation) = (Objects::default(), Allocation::default());
+        for id in (0..*workers).map(NodeId) {
+            objects.apply(&Object::from(node(id, "", 0, &config)).into());
+        }
+        pods.iter().all(|pod| {
+            allocation.choose(pod, &objects).map(|node| allocation.add(pod, node)).is_ok()
+                || has_affinity(pod)
+        })
+    };
+    let (_, max_workers, _) = crate::KUBERNETES.nodes;
+    let grown = |workers: u32| (workers + workers.div_ceil(4)).min(max_workers);
+    let mut sizes = std::iter::successors(Some(workers), |size| (*size < max_workers).then(|| grown(*size)));
+    let workers = sizes.find(fits).map(|size| if size == workers { size } else { grown(size) });
+    Capacity { workers, oversized }
+}
+
 #[derive(Default)]
 pub(crate) struct Bootstrap {
     pub objects: Objects,
@@ -95,22 +193,13 @@ impl Bootstrap {
     pub fn run(setup: &Setup, config: &Config, workers: &[NodeMeta]) -> Self {
         let mut cluster = Self::default();
         for (id, worker) in (0..).map(NodeId).zip(workers) {
-            let config = Config::of(setup.settings_of(&worker.name));
-            cluster.put(Node {
-                meta: Meta::with_key(Key::of_node(Kind::Node, id), &worker.name),
-                id,
-                zone: worker.zone,
-                cpu: config.node_cpu,
-                memory: config.node_memory,
-                is_ready: true,
-                is_cordoned: false,
-                is_tainted: false,
-                is_out_of_service: false,
-            });
+            cluster.put(node(id, &worker.name, worker.zone, &Config::of(setup.settings_of(&worker.name))));
         }
+        let manifests = initial_definitions(&setup.settings)
+            .unwrap_or_else(|| definitions(manifests(config), Vec::new()));
         let mut allocation = Allocation::default();
-        for manifest in initial_objects(&setup.settings).unwrap_or_else(|| manifests(config)) {
-            match cluster.objects.merged(&manifest) {
+        for object in initial_specs(&manifests) {
+            match object {
                 Object::Workload(workload) => cluster.deploy(Workload::clone(&workload), &mut allocation),
                 object => cluster.put(object),
             }
@@ -134,18 +223,19 @@ impl Bootstrap {
     }
 
     fn deploy(&mut self, workload: Workload, allocation: &mut Allocation) {
-        let set = (!workload.is_stateful()).then(|| ReplicaSet::new(&workload, 1, workload.replicas));
-        let is_ordered = workload.policy == Policy::StatefulSet { is_parallel: false };
+        let (set, desired_pods) = initial_pods(&workload);
+        let is_ordered = matches!(workload.policy, Policy::StatefulSet { is_parallel: false, .. });
+        let defects = [ImageBehavior::Crashes, ImageBehavior::Missing];
+        let works = defects.iter().all(|defect| workload.template.image_that(*defect).is_none());
         let (mut pods, mut ready) = (0, 0);
-        while pods < workload.replicas && (!is_ordered || ready == pods) {
-            let mut pod = match &set {
-                Some(set) => Pod::of_replica_set(set, pods + 1),
-                None => Pod::of_stateful_set(&workload, pods),
-            };
-            pod.node = allocation.choose(&pod, &self.objects);
+        for mut pod in desired_pods {
+            if is_ordered && ready < pods {
+                break;
+            }
+            pod.node = allocation.choose(&pod, &self.objects).ok();
             if let Some(node) = pod.node {
-                allocation.add(&pod, node);
-                if ImageBehavior::of(&pod.template.image) == ImageBehavior::Works {
+                allocation.add(&Arc::new(pod.clone()), node);
+                if works {
                     pod.status = PodStatus { phase: Phase::Running, is_ready: true, restarts: 0 };
                     ready += 1;
                 }

@@ -66,7 +66,7 @@ macro_rules! encode_enum {
     };
 }
 
-pub(crate) use encode_enum;
+pub(crate) use {encode_enum, encode_struct};
 
 macro_rules! encode_integers {
     ($($name:ty),*) => {$(
@@ -126,6 +126,16 @@ impl<T: Encode> Encode for Option<T> {
 
     fn read(input: &mut Iter<'_, u64>) -> Option<Self> {
         Some(if bool::read(input)? { Some(T::read(input)?) } else { None })
+    }
+}
+
+impl Encode for [bool; 3] {
+    fn write(&self, output: &mut Vec<u64>) {
+        self.iter().for_each(|item| item.write(output));
+    }
+
+    fn read(input: &mut Iter<'_, u64>) -> Option<Self> {
+        Some([bool::read(input)?, bool::read(input)?, bool::read(input)?])
     }
 }
 

@@ -21,12 +21,15 @@ mod client;
 pub mod command;
 mod controllers;
 mod database;
+pub mod details;
 mod encoding;
 mod etcd;
+pub mod events;
 mod member;
 mod message;
 mod objects;
 mod params;
+mod placement;
 mod proxy;
 pub mod rules;
 mod scene;
@@ -44,6 +47,7 @@ use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, Leader, OPERATIONS, Start, Uses};
 
+pub use bootstrap::{Capacity, capacity};
 use message::Message;
 pub use params::REPLACED_BY_MANIFEST;
 
@@ -59,6 +63,7 @@ const fn checked(id: &'static str) -> Invariant {
 pub static KUBERNETES: Algorithm = Algorithm {
     id: "kubernetes",
     pattern: OPERATIONS,
+    semantics: 2,
     // The members of etcd come after the workers, and Raft needs their ids to be below 128.
     nodes: (1, 100, 3),
     params: params::Config::TABLE,

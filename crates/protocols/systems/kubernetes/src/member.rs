@@ -15,7 +15,7 @@ use netsplit_sim::{Ctx, NodeId};
 use crate::admin::Admin;
 use crate::api::ApiServer;
 use crate::client::ClientTimer;
-use crate::command::Command;
+use crate::command::{Command, Options};
 use crate::controllers::{ControllerManager, Task};
 use crate::database::Database;
 use crate::etcd::{EtcdMember, EtcdTimer};
@@ -76,7 +76,7 @@ pub(crate) trait Component {
     fn request(&mut self, _request: Request, _ctx: &mut Context<'_>) {}
     fn timer(&mut self, _timer: Timer, _ctx: &mut Context<'_>) {}
     fn connection_lost(&mut self, _peer: NodeId, _ctx: &mut Context<'_>) {}
-    fn command(&mut self, _command: Command, _ctx: &mut Context<'_>) -> bool {
+    fn command(&mut self, _command: Command, _options: Options, _ctx: &mut Context<'_>) -> bool {
         false
     }
     fn demand(&self) -> Nanos {
@@ -105,7 +105,7 @@ macro_rules! component_roles {
                 Component::connection_lost(self, peer, ctx);
             }
             fn act(&mut self, action: &Action, ctx: &mut Context<'_>) -> bool {
-                Command::from_action(action).is_some_and(|command| self.command(command, ctx))
+                Command::from_action(action).is_some_and(|command| self.command(command, Command::options_of(action), ctx))
             }
             fn demand(&self, _: NodeId, _: &Envelope<Message>) -> Nanos {
                 Component::demand(self)

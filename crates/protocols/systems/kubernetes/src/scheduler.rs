@@ -1,7 +1,4 @@
-//! kube-scheduler: binds each new pod to a node.
-//!
-//! A node is feasible if it is ready, is not cordoned, and has room for the pod's requests. Actual usage plays
-//! no part. Among those nodes, the scheduler spreads the pods of one owner, and then prefers the least allocated.
+//! kube-scheduler: binds each new pod to the node that [`crate::placement`] chooses.
 //!
 //! See Kubernetes' `pkg/scheduler/apis/config/v1/default_plugins.go` for the scheduler's plugins and their
 //! weights.
@@ -15,49 +12,9 @@ use netsplit_sim::view::Text;
 use crate::client::ApiClient;
 use crate::member::{Component, Context, LEADER_LEASE, Timer};
 use crate::message::{Message, Write};
-use crate::objects::{Key, Objects, Pod, Scope};
+use crate::objects::{Pod, Scope};
+use crate::placement::{Allocation, Obstacle};
 use crate::topology::Topology;
-
-/// The default of a kubelet's `maxPods`.
-const MAX_PODS: u32 = 110;
-
-#[derive(Clone, Copy, Default)]
-struct Load {
-    pods: u32,
-    cpu: u64,
-    memory: u64,
-}
-
-/// The pod counts and requested resources on each node.
-#[derive(Default)]
-pub(crate) struct Allocation {
-    loads: Map<NodeId, Load>,
-    /// The number of active pods, by their owner and their node.
-    siblings: Map<(Key, NodeId), u32>,
-}
-
-impl Allocation {
-    pub fn add(&mut self, pod: &Pod, node: NodeId) {
-        let load = self.loads.get_or_insert_with(node, Load::default);
-        load.pods += 1;
-        load.cpu += u64::from(pod.template.cpu_request);
-        load.memory += u64::from(pod.template.memory_request);
-        *self.siblings.get_or_insert_with((pod.owner, node), || 0) += u32::from(pod.is_active());
-    }
-
-    /// Returns the best node for `pod`, if it fits on any.
-    pub fn choose(&self, pod: &Pod, objects: &Objects) -> Option<NodeId> {
-        let scores = objects.nodes.values().filter(|node| node.is_schedulable()).filter_map(|node| {
-            let load = self.loads.get(&node.id).copied().unwrap_or_default();
-            let fits = load.pods < MAX_PODS
-                && load.cpu + u64::from(pod.template.cpu_request) <= u64::from(node.cpu)
-                && load.memory + u64::from(pod.template.memory_request) <= u64::from(node.memory);
-            let siblings = self.siblings.get(&(pod.owner, node.id)).copied().unwrap_or(0);
-            fits.then_some((siblings, load.cpu, node.id))
-        });
-        scores.min().map(|(.., node)| node)
-    }
-}
 
 #[derive(Clone, Debug)]
 pub(crate) struct Scheduler {
@@ -94,12 +51,18 @@ impl Scheduler {
         small::sort_by_key(&mut queue, |pod| pod.meta.uid);
         for pod in queue {
             let uid = pod.meta.uid;
-            let Some(node) = allocation.choose(&pod, &self.client.cache) else {
-                self.unschedulable.add(uid);
-                if !already_reported.contains(&uid) {
-                    ctx.notable(|| pod.meta.text("kubernetes-unschedulable"));
+            let node = match allocation.choose(&pod, &self.client.cache) {
+                Ok(node) => node,
+                Err(obstacle) => {
+                    self.unschedulable.add(uid);
+                    if !already_reported.contains(&uid) {
+                        ctx.notable(|| match obstacle {
+                            Obstacle::NoRoom => pod.meta.text("kubernetes-unschedulable"),
+                            Obstacle::Rules => pod.meta.text("kubernetes-unschedulable-rules"),
+                        });
+                    }
+                    continue;
                 }
-                continue;
             };
             ctx.note(|| pod.meta.text("kubernetes-binds").with("node", node));
             allocation.add(&pod, node);

@@ -98,9 +98,9 @@ impl Amount {
 /// A set of interchangeable pods.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Deployment {
-    /// The name, which is unique among Deployments and StatefulSets.
+    /// The name.
     pub name: String,
-    /// The desired number of pods. `None` keeps the current number, or means 1 for a new object.
+    /// The desired number of pods. `None` means 1, but keeps the current number if the previous manifest had none either.
     pub replicas: Option<u32>,
     /// The template for new pods. Any change to it starts a rollout.
     pub template: PodTemplate,
@@ -155,9 +155,9 @@ impl Default for Strategy {
 /// A set of pods with stable identities. A rollout replaces one at a time, from the highest ordinal down.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct StatefulSet {
-    /// The name, which is unique among Deployments and StatefulSets.
+    /// The name.
     pub name: String,
-    /// The desired number of pods. `None` keeps the current number, or means 1 for a new object.
+    /// The desired number of pods. `None` means 1, but keeps the current number if the previous manifest had none either.
     pub replicas: Option<u32>,
     /// The template for new pods. Any change to it starts a rollout.
     pub template: PodTemplate,
@@ -165,7 +165,7 @@ pub struct StatefulSet {
     pub is_parallel: bool,
 }
 
-/// The description of a pod with one container.
+/// The description of a pod and of its application's container.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct PodTemplate {
     /// The labels that Services and disruption budgets select by.
@@ -306,7 +306,7 @@ pub struct Autoscaler {
     pub min_replicas: u32,
     /// The upper limit on replicas.
     pub max_replicas: u32,
-    /// The target CPU use, as a percentage of the pods' requests.
+    /// The target CPU use, as a percentage of the pods' requests. With 0, only the limits apply.
     pub target_utilization: u32,
     /// How long a higher recommendation prevents scaling down.
     pub scale_down_window: Nanos,

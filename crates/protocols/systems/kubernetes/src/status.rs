@@ -5,6 +5,7 @@ use netsplit_sim::small;
 use netsplit_sim::{Cluster, Simulation};
 
 use crate::admin::Outcome;
+use crate::details::{Container, CpuBasis};
 use crate::member::{Components, Member};
 use crate::objects::{Key, Kind, Meta, Objects, Phase, Pod, Rollout, Workload};
 use crate::spec::Labels;
@@ -111,13 +112,38 @@ pub struct WorkloadStatus {
     pub available: u32,
     /// Whether the rollout has exceeded its progress deadline.
     pub is_stalled: bool,
-    /// The number and image of the previous revision, if any, and of the current one.
+    /// The number and the application's image of each revision in `history`.
     pub revisions: Vec<(u32, String)>,
+    /// The revisions that it can be rolled back to, followed by the current one.
+    pub history: Vec<RevisionStatus>,
+    /// Whether the rollout is complete. A StatefulSet's update strategy can leave old pods even then.
+    pub is_complete: bool,
+}
+
+/// One revision of a workload's template.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct RevisionStatus {
+    /// The revision's number. A rollback gives an old template a new number.
+    pub number: u32,
+    /// The `kubernetes.io/change-cause` annotation, or empty.
+    pub change_cause: String,
+    /// The template's containers.
+    pub containers: Vec<Container>,
+}
+
+impl WorkloadStatus {
+    /// Returns the containers of the current template.
+    #[must_use]
+    pub fn containers(&self) -> &[Container] {
+        self.history.last().map_or(&[], |revision| &revision.containers)
+    }
 }
 
 /// A read-only view of a cluster.
 pub struct Status<'a> {
     objects: &'a Objects,
+    initial: &'a Objects,
     /// Whether the operator can reach a working API server.
     pub is_reachable: bool,
     /// Whether the last command is a drain that a disruption budget is holding up.
@@ -139,9 +165,19 @@ impl<'a> Status<'a> {
         let is_new = simulation.now() == 0;
         Some(Self {
             objects: &cluster.api.cache,
+            initial: &cluster.topology.initial,
             is_reachable: is_new || is_connected && cluster.api.is_ready,
             is_drain_blocked: matches!(cluster.admin.last, Some((_, Outcome::Blocked))),
         })
+    }
+
+    /// Returns the names of the Services that the run began with, and the one that users call.
+    #[must_use]
+    pub fn entry_choices(&self) -> (Vec<&'a str>, &'a str) {
+        let mut services: Vec<_> = self.initial.services.values().collect();
+        small::sort_by_key(&mut services, |service| service.meta.uid);
+        let entry = self.initial.entry_service().map_or("", |service| &service.meta.name);
+        (services.into_iter().map(|service| &*service.meta.name).collect(), entry)
     }
 
     /// Returns the Deployments and StatefulSets, oldest first.
@@ -149,7 +185,7 @@ impl<'a> Status<'a> {
     pub fn workloads(&self) -> Vec<WorkloadStatus> {
         let mut workloads: Vec<_> = self.objects.workloads.values().collect();
         small::sort_by_key(&mut workloads, |workload| workload.meta.uid);
-        workloads.into_iter().map(|workload| workload_status(workload)).collect()
+        workloads.into_iter().map(|workload| workload_status(workload, self.objects)).collect()
     }
 
     /// Lists the objects of one type, oldest first. Pods are grouped by owner, in the order of their numbers.
@@ -181,7 +217,7 @@ impl<'a> Status<'a> {
                     rows.push(Row::new(
                         meta,
                         &template.labels,
-                        &[&ready, &status.updated, &status.available, &template.image],
+                        &[&ready, &status.updated, &status.available, &template.images()],
                     ));
                 }
             }
@@ -189,15 +225,22 @@ impl<'a> Status<'a> {
                 Row::new(
                     &set.meta,
                     &set.template.labels,
-                    &[&set.replicas, &set.status.pods, &set.status.ready, &set.template.image],
+                    &[&set.replicas, &set.status.pods, &set.status.ready, &set.template.images()],
                 )
             })),
             Resource::Autoscalers => rows.extend(objects.autoscalers.values().map(|autoscaler| {
                 let spec = &autoscaler.spec;
                 let current =
                     autoscaler.utilization.map_or("<unknown>".to_owned(), |percent| format!("{percent}%"));
-                let targets = format!("cpu: {current}/{}%", spec.target_utilization);
-                let replicas = objects.workload(&spec.workload).map_or(0, |workload| workload.status.pods);
+                let targets = match (&autoscaler.cpu_basis, autoscaler.utilization) {
+                    _ if spec.target_utilization == 0 => "<unknown>".to_owned(),
+                    (CpuBasis::Millicores(target), Some(percent)) => {
+                        format!("cpu: {}m/{target}m", u64::from(*target) * u64::from(percent) / 100)
+                    }
+                    (CpuBasis::Millicores(target), None) => format!("cpu: {current}/{target}m"),
+                    _ => format!("cpu: {current}/{}%", spec.target_utilization),
+                };
+                let replicas = objects.target_of(autoscaler).map_or(0, |workload| workload.status.pods);
                 Row::new(
                     &autoscaler.meta,
                     &[],
@@ -225,8 +268,15 @@ impl<'a> Status<'a> {
         };
         let node = pod.node.and_then(|node| self.objects.nodes.get(&Key::of_node(Kind::Node, node)));
         let node = list(node.map(|node| node.meta.name.to_string()));
-        let ready = if pod.status.is_ready { "1/1" } else { "0/1" };
-        let cells: [&dyn ToString; 5] = [&ready, &status, &pod.status.restarts, &node, &pod.template.image];
+        let containers = pod.template.running_containers().count();
+        let ready = match pod.status.phase {
+            _ if pod.status.is_ready => containers,
+            Phase::Pending | Phase::Completed => 0,
+            _ => containers.saturating_sub(1),
+        };
+        let ready = format!("{ready}/{containers}");
+        let cells: [&dyn ToString; 5] =
+            [&ready, &status, &pod.status.restarts, &node, &pod.template.images()];
         let owner = self.objects.get(pod.owner).map_or(0, |owner| owner.meta().uid);
         Row {
             order: owner << 32 | u64::from(pod.number),
@@ -243,11 +293,13 @@ fn resource_of(workload: &Workload) -> Resource {
     if workload.is_stateful() { Resource::StatefulSets } else { Resource::Deployments }
 }
 
-fn workload_status(workload: &Workload) -> WorkloadStatus {
+fn workload_status(workload: &Workload, objects: &Objects) -> WorkloadStatus {
     let Workload { status, revision, template, .. } = workload;
     // Until the controller has seen a new revision, the status still describes the old one.
     let is_observed = status.observed_revision == *revision;
-    let previous = workload.previous_template.iter().map(|previous| (revision - 1, previous.image.clone()));
+    let latest = workload.latest_revision();
+    let mut history = objects.history_of(workload);
+    history.push(&latest);
     WorkloadStatus {
         name: workload.meta.name.to_string(),
         resource: resource_of(workload),
@@ -257,6 +309,18 @@ fn workload_status(workload: &Workload) -> WorkloadStatus {
         updated: if is_observed { status.updated } else { 0 },
         available: status.available,
         is_stalled: is_observed && status.rollout == Rollout::DeadlineExceeded,
-        revisions: previous.chain([(*revision, template.image.clone())]).collect(),
+        is_complete: status.is_settled && status.observed_generation == workload.meta.generation,
+        revisions: history
+            .iter()
+            .map(|revision| (revision.number, revision.template.image.clone()))
+            .collect(),
+        history: history
+            .iter()
+            .map(|revision| RevisionStatus {
+                number: revision.number,
+                change_cause: revision.change_cause.to_string(),
+                containers: revision.template.details.containers.clone(),
+            })
+            .collect(),
     }
 }

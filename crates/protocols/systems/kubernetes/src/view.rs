@@ -61,20 +61,19 @@ impl Overview for Member {
             desired_pods: workloads.clone().map(|workload| workload.replicas).sum::<u32>().into(),
             active_pods: pods.clone().count() as f64,
             ready_pods: pods.filter(|pod| pod.status.is_ready).count() as f64,
-            updated_pods: workloads.clone().map(|workload| workload.status.updated).sum::<u32>().into(),
+            updated_pods: workloads.map(|workload| workload.status.updated).sum::<u32>().into(),
             running_containers: containers.clone().filter(|container| container.is_running()).count() as f64,
             endpoints: endpoints.len() as f64,
             dead_endpoints: (100 * dead_endpoints.count() / endpoints.len().max(1)) as f64,
             ready_nodes: objects.nodes.values().filter(|node| node.is_ready).count() as f64,
             container_restarts: containers.map(|container| container.status.restarts).sum::<u32>().into(),
             cpu_utilization: objects
-                .autoscalers
-                .values()
-                .find_map(|autoscaler| autoscaler.utilization)
+                .featured_autoscaler()
+                .and_then(|autoscaler| autoscaler.utilization)
                 .map_or(f64::NAN, f64::from),
             update_conflicts: cluster.api.conflicts as f64,
         };
-        let bands = workloads.map(|workload| {
+        let bands = objects.featured_workloads().into_iter().map(|workload| {
             let image = &workload.template.image;
             let status = &workload.status;
             let label = match (status.observed_revision == workload.revision, status.rollout) {

@@ -152,3 +152,18 @@ fn requests_to_a_hung_container_stay_on_the_map() {
     let flows = experiment.stage_snapshot(&experiment.frame(), None, &[]).scene.flows;
     assert_eq!(flows.iter().map(|flow| flow.tone).collect::<Vec<_>>(), [netsplit_sim::scene::Tone::Bad]);
 }
+
+#[test]
+fn settings_accept_the_values_that_docker_does() {
+    for (written, canonical) in [
+        (json!({"restart": "on-failure:3"}), json!({"restart": "on_failure", "max_retries": 3})),
+        (json!({"--restart": "on-failure:5000"}), json!({"restart": "on_failure", "max_retries": 5000})),
+        (json!({"--restart": "always"}), json!({"restart": "always"})),
+        (json!({"restart": false}), json!({"restart": "no"})),
+        (json!({"health-retries": 0, "health-timeout": "5s"}), json!({"health_retries": 3, "health_timeout": "5s"})),
+        (json!({"health-interval": "0s"}), json!({"health_interval": "30s"})),
+    ] {
+        let [written, canonical] = [written, canonical].map(|params| run(params, 1, &[]).document().system.clone());
+        assert_eq!(written, canonical);
+    }
+}

@@ -56,9 +56,10 @@ impl ApiServer {
             return Ok(None);
         }
         let mut charged = None;
-        for budget in self.cache.budgets.values().filter(|budget| pod.matches(&budget.spec.selector)) {
+        for budget in self.cache.budgets.values().filter(|budget| budget.protects(pod)) {
             let status = &budget.status;
-            let is_harmless = !pod.status.is_ready && (1..=status.healthy).contains(&status.desired_healthy);
+            let is_harmless = !pod.status.is_ready
+                && (budget.always_evicts_unhealthy || (1..=status.healthy).contains(&status.desired_healthy));
             if is_harmless || status.disrupted.contains(&pod.meta.uid) {
                 continue;
             }

@@ -42,7 +42,7 @@ impl ControllerManager {
         for (key, autoscaler) in self.client.cache.autoscalers.clone() {
             let (cache, spec, task) = (&self.client.cache, &autoscaler.spec, Task::Sync(key));
             // Scaling a workload to zero switches its autoscaler off.
-            let workload = cache.workload(&spec.workload).filter(|workload| workload.replicas > 0);
+            let workload = cache.target_of(&autoscaler).filter(|workload| workload.replicas > 0);
             let Some(workload) = workload.filter(|_| !self.client.is_awaiting(task)) else { continue };
             let metrics: Vec<PodMetric> = cache
                 .pods_of(workload.meta.key)
@@ -53,9 +53,13 @@ impl ControllerManager {
                     // does not cause a scale-down.
                     let has_started = matches!(pod.status.phase, Phase::Running | Phase::CrashLoopBackOff);
                     let is_ready = pod.status.is_ready || (has_started && usage.is_none());
-                    PodMetric { request: pod.template.cpu_request, usage, is_ready }
+                    PodMetric { request: pod.template.cpu_basis(&autoscaler.cpu_basis), usage, is_ready }
                 })
                 .collect();
+            let text = |id| workload.meta.text(id).with("owner", &*autoscaler.meta.name);
+            if spec.target_utilization > 0 && metrics.iter().any(|metric| metric.request == 0) {
+                ctx.note(|| text("kubernetes-autoscaler-no-request"));
+            }
             let current = workload.replicas;
             let recommendation = recommend(current, spec.target_utilization, &metrics);
             let recommended =
@@ -67,7 +71,7 @@ impl ControllerManager {
                 None => current.min(spec.max_replicas).max(spec.min_replicas),
             };
             if desired != current {
-                let text = |id| workload.meta.text(id).with("from", current).with("to", desired);
+                let text = |id| text(id).with("from", current).with("to", desired);
                 ctx.notable(|| {
                     match utilization.filter(|_| (spec.min_replicas..=spec.max_replicas).contains(&current)) {
                         Some(usage) => text("kubernetes-autoscales")
@@ -89,7 +93,7 @@ impl ControllerManager {
     pub(super) fn apply_recommendation(&mut self, autoscaler: &Autoscaler, ctx: &mut Context<'_>) {
         let key = autoscaler.meta.key;
         let Some(&(current, desired)) = self.autoscaling.decisions.get(&key) else { return };
-        match self.client.cache.workload(&autoscaler.spec.workload) {
+        match self.client.cache.target_of(autoscaler) {
             Some(workload) if workload.replicas == current => {
                 self.update(Task::Sync(key), workload.scaled(desired), ctx)
             }

@@ -11,7 +11,7 @@ use crate::objects::{Budget, BudgetStatus, Objects};
 pub(crate) fn budget_status(budget: &Budget, objects: &Objects) -> BudgetStatus {
     let mut status = BudgetStatus::default();
     let mut workloads = Set::new();
-    for pod in objects.pods.values().filter(|pod| pod.matches(&budget.spec.selector)) {
+    for pod in objects.pods.values().filter(|pod| budget.protects(pod)) {
         workloads.add(pod.workload);
         if pod.is_active() && budget.status.disrupted.contains(&pod.meta.uid) {
             status.disrupted.push(pod.meta.uid);

@@ -11,7 +11,8 @@ use crate::member::Context;
 use crate::objects::{Endpoint, Objects, Service};
 
 pub(crate) fn endpoints_of(service: &Service, objects: &Objects) -> Arc<[Endpoint]> {
-    let pods = objects.pods.values().filter(|pod| pod.is_healthy() && pod.matches(&service.selector));
+    let pods =
+        objects.pods.values().filter(|pod| pod.is_healthy() && service.selects(&pod.meta, &pod.template));
     let mut endpoints: Vec<Endpoint> = pods
         .filter_map(|pod| {
             Some(Endpoint {

@@ -45,6 +45,8 @@ pub(crate) struct ControllerManager {
     pub monitor: nodes::NodeMonitor,
     autoscaling: autoscaler::Autoscaling,
     queue: Set<Task>,
+    /// The revision of the last change that queued a task.
+    pub changed_at: u64,
     /// The earliest timer that is set for each task.
     requeue_at: Map<Task, Nanos>,
     /// When each pod became ready, by UID, if this process saw it happen.
@@ -63,6 +65,7 @@ impl ControllerManager {
             monitor: nodes::NodeMonitor::default(),
             autoscaling: autoscaler::Autoscaling::default(),
             queue: Set::new(),
+            changed_at: 0,
             requeue_at: Map::new(),
             ready_since: Map::new(),
             progressed_at: Map::new(),
@@ -129,14 +132,24 @@ impl ControllerManager {
             Object::Pod(pod) => {
                 keys.extend([pod.owner, pod.workload]);
                 keys.extend(pod.node.map(|node| Key::of_node(Kind::Node, node)));
-                let services = cache.services.values().filter(|service| pod.matches(&service.selector));
+                let services =
+                    cache.services.values().filter(|service| service.selects(&pod.meta, &pod.template));
                 keys.extend(services.map(|service| service.meta.key));
-                keys.extend(cache.budgets.keys());
+                keys.extend(
+                    cache
+                        .budgets
+                        .values()
+                        .filter(|budget| budget.protects(pod))
+                        .map(|budget| budget.meta.key),
+                );
             }
             Object::ReplicaSet(set) => keys.extend([set.meta.key, set.workload]),
             Object::Workload(workload) => keys.extend(cache.budgets.keys().chain([&workload.meta.key])),
             Object::Node(_) | Object::Service(_) | Object::Budget(_) => keys.push(object.meta().key),
             Object::Lease(_) | Object::Autoscaler(_) => {}
+        }
+        if !keys.is_empty() {
+            self.changed_at = cache.revision;
         }
         self.queue.extend(keys.into_iter().map(|key| (Task::Sync(key), ())));
     }
@@ -178,8 +191,8 @@ impl ControllerManager {
             Some(Object::Workload(workload)) => {
                 match workload.policy {
                     Policy::Deployment { .. } => self.sync_deployment(&workload, ctx),
-                    Policy::StatefulSet { is_parallel } => {
-                        self.sync_stateful_set(&workload, is_parallel, ctx)
+                    Policy::StatefulSet { is_parallel, update, .. } => {
+                        self.sync_stateful_set(&workload, is_parallel, update, ctx)
                     }
                 }
                 self.report_workload(&workload, ctx);

@@ -17,7 +17,13 @@ impl ControllerManager {
     pub(super) fn sync_replica_set(&mut self, set: &ReplicaSet, ctx: &mut Context<'_>) {
         let key = set.meta.key;
         let status = self.replica_set_status(set);
-        let text = |id, pod: &Pod| pod.meta.text(id).with("count", status.pods).with("desired", set.replicas);
+        let text = |id, pod: &Pod| {
+            pod.meta
+                .text(id)
+                .with("owner", &*set.meta.name)
+                .with("count", status.pods)
+                .with("desired", set.replicas)
+        };
         let last_number = status.last_pod_number.max(self.last_pod_numbers.get(&key).copied().unwrap_or(0));
         for number in (last_number + 1..).take(set.replicas.saturating_sub(status.pods) as usize) {
             let pod = Pod::of_replica_set(set, number);

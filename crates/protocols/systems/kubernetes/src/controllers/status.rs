@@ -11,12 +11,13 @@ impl ControllerManager {
     /// Returns when a healthy pod has been ready for `minReadySeconds`.
     fn available_at(&self, pod: &Pod) -> Option<Nanos> {
         let policy = self.client.cache.workloads.get(&pod.workload).filter(|_| pod.is_healthy())?.policy;
-        Some(match policy {
-            Policy::Deployment { min_ready, .. } if min_ready > 0 => {
-                self.ready_since.get(&pod.meta.uid).map_or(0, |since| since + min_ready)
-            }
-            _ => 0,
-        })
+        let (Policy::Deployment { min_ready, .. } | Policy::StatefulSet { min_ready, .. }) = policy;
+        Some(
+            self.ready_since
+                .get(&pod.meta.uid)
+                .filter(|_| min_ready > 0)
+                .map_or(0, |since| since + min_ready),
+        )
     }
 
     pub(super) fn is_available(&self, pod: &Pod, now: Nanos) -> bool {
@@ -37,14 +38,18 @@ impl ControllerManager {
             status.ready += u32::from(pod.status.is_ready);
             status.available += u32::from(self.is_available(pod, now));
         }
+        let has_outdated_pod = pods.clone().any(|pod| workload.is_outdated(pod));
         if let Some(at) = pods.filter_map(|pod| self.available_at(pod)).filter(|at| *at > now).min() {
             self.requeue_after(task, at - now, ctx);
         }
-        status.is_settled = [status.pods, status.updated, status.available] == [workload.replicas; 3]
+        status.is_settled = [status.pods, status.available] == [workload.replicas; 2]
+            && !has_outdated_pod
             && !self.client.is_writing(task);
         status.rollout = self.track_rollout(workload, &status, ctx);
         if status != workload.status {
-            self.update(task, Workload { status, ..workload.clone() }, ctx);
+            let is_rolled_out = [status.pods, status.updated, status.ready] == [workload.replicas; 3];
+            let settled = if is_rolled_out { workload.latest_revision() } else { workload.settled.clone() };
+            self.update(task, Workload { status, settled, ..workload.clone() }, ctx);
         }
     }
 

@@ -5,9 +5,10 @@ use std::sync::Arc;
 use netsplit_sim::NodeId;
 use netsplit_sim::time::Nanos;
 
-use super::{Key, Kind, Meta, Object, Objects};
+use super::{Key, Kind, Meta, Template};
+use crate::details::{CpuBasis, Selector, StatefulUpdate, shares_namespace};
 use crate::rules::Bounds;
-use crate::spec::{self, Labels, PodTemplate, Strategy};
+use crate::spec::{self, Labels, Strategy};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Node {
@@ -45,19 +46,32 @@ pub(crate) struct Lease {
 pub(crate) struct Workload {
     pub meta: Meta,
     pub replicas: u32,
-    pub template: Arc<PodTemplate>,
-    /// The template that a rollback returns to.
-    pub previous_template: Option<Arc<PodTemplate>>,
+    /// Whether the manifest that was applied last has `replicas`.
+    pub declares_replicas: bool,
+    pub template: Arc<Template>,
     /// The number of rollouts, counting the initial one.
     pub revision: u32,
+    pub change_cause: Arc<str>,
+    /// The other templates that it has had, oldest first. Each appears once, under its latest number.
+    pub history: Vec<Revision>,
+    pub history_limit: u32,
+    /// The last revision that all pods were ready with, which is a StatefulSet's `currentRevision`.
+    pub settled: Revision,
     pub policy: Policy,
     pub status: WorkloadStatus,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Revision {
+    pub number: u32,
+    pub template: Arc<Template>,
+    pub change_cause: Arc<str>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Policy {
     Deployment { strategy: Strategy, min_ready: Nanos, progress_deadline: Nanos },
-    StatefulSet { is_parallel: bool },
+    StatefulSet { is_parallel: bool, update: StatefulUpdate, min_ready: Nanos },
 }
 
 /// A controller's report on a workload. No count includes terminating pods.
@@ -69,7 +83,7 @@ pub(crate) struct WorkloadStatus {
     pub updated: u32,
     pub ready: u32,
     pub available: u32,
-    /// Whether exactly the desired pods exist, and all are up to date and available.
+    /// Whether exactly the desired pods exist, and all are available and none is due for replacement.
     pub is_settled: bool,
     pub rollout: Rollout,
 }
@@ -97,15 +111,35 @@ impl Workload {
         }
     }
 
+    pub fn latest_revision(&self) -> Revision {
+        Revision {
+            number: self.revision,
+            template: Arc::clone(&self.template),
+            change_cause: Arc::clone(&self.change_cause),
+        }
+    }
+
+    /// Returns whether the controller has to replace one of this workload's pods because of its template.
+    pub fn is_outdated(&self, pod: &Pod) -> bool {
+        let is_exempt = match self.policy {
+            Policy::StatefulSet { update: StatefulUpdate::Partition(ordinal), .. } => pod.number < ordinal,
+            Policy::StatefulSet { update, .. } => update == StatefulUpdate::OnDelete,
+            Policy::Deployment { .. } => false,
+        };
+        !is_exempt && pod.template != self.template
+    }
+
     pub fn scaled(&self, replicas: u32) -> Self {
         self.with_spec(replicas, &self.template, self.policy)
     }
 
     /// Returns a copy with this spec. A different template starts a rollout.
-    pub fn with_spec(&self, replicas: u32, template: &PodTemplate, policy: Policy) -> Self {
+    pub fn with_spec(&self, replicas: u32, template: &Template, policy: Policy) -> Self {
         let mut next = Self { replicas, policy, ..self.clone() };
         if *template != *self.template {
-            next.previous_template = Some(std::mem::replace(&mut next.template, Arc::new(template.clone())));
+            next.history.retain(|revision| *revision.template != *template);
+            next.history.push(self.latest_revision());
+            next.template = Arc::new(template.clone());
             next.revision += 1;
         }
         next.meta.generation += u64::from(next != *self);
@@ -120,8 +154,24 @@ pub(crate) struct ReplicaSet {
     /// Its position among the Deployment's ReplicaSets, from 1.
     pub number: u32,
     pub replicas: u32,
-    pub template: Arc<PodTemplate>,
+    /// The Deployment's size when it last scaled this ReplicaSet.
+    pub sized_for: DeploymentSize,
+    pub template: Arc<Template>,
     pub status: ReplicaSetStatus,
+}
+
+/// A ReplicaSet's `desired-replicas` and `max-replicas` annotations.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct DeploymentSize {
+    pub replicas: u32,
+    pub max_pods: u32,
+}
+
+impl DeploymentSize {
+    pub fn of(deployment: &Workload) -> Self {
+        let replicas = deployment.replicas;
+        Self { replicas, max_pods: deployment.bounds().map_or(replicas, Bounds::max_pods) }
+    }
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -138,10 +188,11 @@ impl ReplicaSet {
         let letter = char::from(b'a' + ((number - 1) % 26) as u8);
         let suffix = letter.to_string().repeat(number.div_ceil(26) as usize);
         Self {
-            meta: Meta::new(Kind::ReplicaSet, &format!("{}-{suffix}", deployment.meta.name)),
+            meta: deployment.meta.child(Kind::ReplicaSet, &format!("{}-{suffix}", deployment.meta.name)),
             workload: deployment.meta.key,
             number,
             replicas,
+            sized_for: DeploymentSize::of(deployment),
             template: Arc::clone(&deployment.template),
             status: ReplicaSetStatus::default(),
         }
@@ -159,7 +210,7 @@ pub(crate) struct Pod {
     pub number: u32,
     /// The number of its ReplicaSet, or the revision of its StatefulSet.
     pub revision: u32,
-    pub template: Arc<PodTemplate>,
+    pub template: Arc<Template>,
     pub node: Option<NodeId>,
     /// Why the pod is terminating, if it is.
     pub deletion: Option<DeletionCause>,
@@ -209,18 +260,24 @@ impl Phase {
 impl Pod {
     pub fn of_replica_set(set: &ReplicaSet, number: u32) -> Self {
         let name = format!("{}{number}", set.meta.name);
-        Self { workload: set.workload, ..Self::new(&name, set.meta.key, number, set.number, &set.template) }
+        Self { workload: set.workload, ..Self::new(&name, &set.meta, number, set.number, &set.template) }
     }
 
-    pub fn of_stateful_set(set: &Workload, ordinal: u32) -> Self {
-        Self::new(&format!("{}-{ordinal}", set.meta.name), set.meta.key, ordinal, set.revision, &set.template)
+    pub fn of_stateful_set(set: &Workload, ordinal: u32, revision: &Revision) -> Self {
+        Self::new(
+            &format!("{}-{ordinal}", set.meta.name),
+            &set.meta,
+            ordinal,
+            revision.number,
+            &revision.template,
+        )
     }
 
-    fn new(name: &str, owner: Key, number: u32, revision: u32, template: &Arc<PodTemplate>) -> Self {
+    fn new(name: &str, owner: &Meta, number: u32, revision: u32, template: &Arc<Template>) -> Self {
         Self {
-            meta: Meta::new(Kind::Pod, name),
-            owner,
-            workload: owner,
+            meta: owner.child(Kind::Pod, name),
+            owner: owner.key,
+            workload: owner.key,
             number,
             revision,
             template: Arc::clone(template),
@@ -247,10 +304,6 @@ impl Pod {
     pub fn is_healthy(&self) -> bool {
         self.is_active() && self.status.is_ready
     }
-
-    pub fn matches(&self, selector: &Labels) -> bool {
-        spec::selects(selector, &self.template.labels)
-    }
 }
 
 /// A Service together with its EndpointSlices.
@@ -258,8 +311,18 @@ impl Pod {
 pub(crate) struct Service {
     pub meta: Meta,
     pub selector: Labels,
+    /// Whether users call it.
+    pub is_entry: bool,
     /// The ready pods, oldest first.
     pub endpoints: Arc<[Endpoint]>,
+}
+
+impl Service {
+    /// Returns whether it selects a pod, or the pods of a workload.
+    pub fn selects(&self, meta: &Meta, template: &Template) -> bool {
+        shares_namespace(&self.meta.namespace, &meta.namespace)
+            && spec::selects(&self.selector, &template.labels)
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -276,6 +339,8 @@ pub(crate) struct Endpoint {
 pub(crate) struct Autoscaler {
     pub meta: Meta,
     pub spec: spec::Autoscaler,
+    pub target_kind: String,
+    pub cpu_basis: CpuBasis,
     /// The latest CPU usage as a percentage of the requests, if it is known.
     pub utilization: Option<u32>,
 }
@@ -285,7 +350,17 @@ pub(crate) struct Autoscaler {
 pub(crate) struct Budget {
     pub meta: Meta,
     pub spec: spec::DisruptionBudget,
+    pub expressions: Selector,
+    pub always_evicts_unhealthy: bool,
     pub status: BudgetStatus,
+}
+
+impl Budget {
+    pub fn protects(&self, pod: &Pod) -> bool {
+        shares_namespace(&self.meta.namespace, &pod.meta.namespace)
+            && spec::selects(&self.spec.selector, &pod.template.labels)
+            && self.expressions.matches(&pod.template.labels)
+    }
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -295,61 +370,4 @@ pub(crate) struct BudgetStatus {
     pub disruptions_allowed: u32,
     /// The UIDs of pods whose eviction has been granted, but that are not terminating yet.
     pub disrupted: Vec<u64>,
-}
-
-impl Objects {
-    /// Returns the object that results from applying a manifest to these objects.
-    pub fn merged(&self, manifest: &spec::Object) -> Object {
-        let meta = |kind| {
-            let fresh = Meta::new(kind, manifest.name());
-            self.get(fresh.key).map_or(fresh, |existing| existing.meta().clone())
-        };
-        let workload = |replicas: Option<u32>, template: &PodTemplate, policy| {
-            let meta = meta(Kind::Workload);
-            match self.workloads.get(&meta.key) {
-                Some(existing) => {
-                    // `kubectl apply` keeps the annotation that `rollout restart` added.
-                    let template =
-                        PodTemplate { restarted_at: existing.template.restarted_at, ..template.clone() };
-                    existing.with_spec(replicas.unwrap_or(existing.replicas), &template, policy)
-                }
-                None => Workload {
-                    meta,
-                    replicas: replicas.unwrap_or(1),
-                    template: Arc::new(template.clone()),
-                    previous_template: None,
-                    revision: 1,
-                    policy,
-                    status: WorkloadStatus::default(),
-                },
-            }
-        };
-        match manifest {
-            spec::Object::Deployment(deployment) => {
-                let spec::Deployment { strategy, min_ready, progress_deadline, .. } = *deployment;
-                let policy = Policy::Deployment { strategy, min_ready, progress_deadline };
-                workload(deployment.replicas, &deployment.template, policy).into()
-            }
-            spec::Object::StatefulSet(set) => {
-                workload(set.replicas, &set.template, Policy::StatefulSet { is_parallel: set.is_parallel })
-                    .into()
-            }
-            spec::Object::Service(service) => {
-                let meta = meta(Kind::Service);
-                let endpoints =
-                    self.services.get(&meta.key).map(|old| Arc::clone(&old.endpoints)).unwrap_or_default();
-                Service { meta, selector: service.selector.clone(), endpoints }.into()
-            }
-            spec::Object::Autoscaler(spec) => {
-                Autoscaler { meta: meta(Kind::Autoscaler), spec: spec.clone(), utilization: None }.into()
-            }
-            spec::Object::DisruptionBudget(spec) => {
-                // Nothing can be evicted until the controller has seen the new limit.
-                let meta = meta(Kind::Budget);
-                let status = self.budgets.get(&meta.key).map(|old| old.status.clone()).unwrap_or_default();
-                Budget { meta, spec: spec.clone(), status: BudgetStatus { disruptions_allowed: 0, ..status } }
-                    .into()
-            }
-        }
-    }
 }

@@ -1,6 +1,8 @@
 //! The objects that the API server stores, and the collection in which every component caches them.
 
+mod apply;
 mod kinds;
+mod template;
 
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
@@ -11,6 +13,7 @@ use netsplit_sim::view::Text;
 use netsplit_sim::{NodeId, draw};
 
 pub(crate) use kinds::*;
+pub(crate) use template::Template;
 
 /// An object's key in etcd: its kind, followed by a hash of its name or by the id of its node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -45,6 +48,8 @@ impl Key {
 pub(crate) struct Meta {
     pub key: Key,
     pub name: Arc<str>,
+    /// Empty if the manifest names none.
+    pub namespace: Arc<str>,
     /// The revision that created the object. It distinguishes objects that had the same name.
     pub uid: u64,
     /// The `resourceVersion`: the revision that last changed the object.
@@ -61,7 +66,20 @@ impl Meta {
     }
 
     pub fn with_key(key: Key, name: &str) -> Self {
-        Self { key, name: name.into(), uid: 0, version: 0, generation: 0, created_at: 0 }
+        Self {
+            key,
+            name: name.into(),
+            namespace: Arc::default(),
+            uid: 0,
+            version: 0,
+            generation: 0,
+            created_at: 0,
+        }
+    }
+
+    /// Returns the metadata of a new object in this one's namespace.
+    pub fn child(&self, kind: Kind, name: &str) -> Self {
+        Self { namespace: Arc::clone(&self.namespace), ..Self::new(kind, name) }
     }
 
     /// Starts a sentence that refers to this object as `$name`.
@@ -233,16 +251,64 @@ impl Objects {
         removed.map(|key| Change { key, object: None }).chain(changed).collect()
     }
 
-    /// Returns the Service that users call, which is the oldest.
+    /// Returns the Service that users call. If none is marked, it is the oldest.
     pub fn entry_service(&self) -> Option<&Arc<Service>> {
-        self.services.values().min_by_key(|service| service.meta.uid)
+        self.services.values().min_by_key(|service| (!service.is_entry, service.meta.uid))
     }
 
     /// Returns the workload with this name, or the oldest one if the name is empty.
     pub fn workload(&self, name: &str) -> Option<&Arc<Workload>> {
-        let matching =
-            self.workloads.values().filter(|workload| name.is_empty() || *workload.meta.name == *name);
-        matching.min_by_key(|workload| workload.meta.uid)
+        match name {
+            "" => self.workloads.values().min_by_key(|workload| workload.meta.uid),
+            _ => self.workloads.get(&Key::named(Kind::Workload, name)),
+        }
+    }
+
+    /// Returns the earlier revisions that a workload can return to, oldest first. A revision that still has pods is
+    /// kept even beyond `revisionHistoryLimit`.
+    pub fn history_of<'a>(&self, workload: &'a Workload) -> Vec<&'a Revision> {
+        let expired = workload.history.len().saturating_sub(workload.history_limit as usize);
+        let is_kept = |(index, revision): &(usize, &Revision)| {
+            *index >= expired || self.pods_of(workload.meta.key).any(|pod| pod.template == revision.template)
+        };
+        workload.history.iter().enumerate().filter(is_kept).map(|(_, revision)| revision).collect()
+    }
+
+    /// Returns whether a workload's pods are behind the Service that users call.
+    pub fn gets_requests(&self, workload: &Workload) -> bool {
+        self.entry_service().is_some_and(|service| service.selects(&workload.meta, &workload.template))
+    }
+
+    /// Returns the autoscaler of the pods that users call, or else any.
+    pub fn featured_autoscaler(&self) -> Option<&Arc<Autoscaler>> {
+        let is_entry = |autoscaler: &&Arc<Autoscaler>| {
+            self.target_of(autoscaler).is_some_and(|target| self.gets_requests(target))
+        };
+        self.autoscalers.values().find(is_entry).or(self.autoscalers.values().next())
+    }
+
+    /// Returns the budget of the pods that users call, or else any.
+    pub fn featured_budget(&self) -> Option<&Arc<Budget>> {
+        let endpoint = self.entry_service().and_then(|service| service.endpoints.first());
+        let pod = endpoint.and_then(|endpoint| self.pods.get(&Key::named(Kind::Pod, &endpoint.name)));
+        let is_entry = |budget: &&Arc<Budget>| pod.is_some_and(|pod| budget.protects(pod));
+        self.budgets.values().find(is_entry).or(self.budgets.values().next())
+    }
+
+    /// Returns the workloads that the board and the timeline have room for. Those that users call come first, then
+    /// those that are changing or have changed, and then the oldest. The result is in the order of the keys.
+    pub fn featured_workloads(&self) -> Vec<&Arc<Workload>> {
+        const MAX_FEATURED: usize = 8;
+        let mut workloads: Vec<_> = self.workloads.values().collect();
+        let entry = self.entry_service();
+        netsplit_sim::small::sort_by_key(&mut workloads, |workload| {
+            let is_entry = entry.is_some_and(|service| service.selects(&workload.meta, &workload.template));
+            let rank = [is_entry, !workload.status.is_settled, workload.meta.generation > 0, true];
+            (rank.iter().take_while(|applies| !**applies).count() as u64) << 48 | workload.meta.uid
+        });
+        workloads.truncate(MAX_FEATURED);
+        netsplit_sim::small::sort_by_key(&mut workloads, |workload| workload.meta.key.0);
+        workloads
     }
 
     /// Returns the pods of a workload or a ReplicaSet, including terminating ones.

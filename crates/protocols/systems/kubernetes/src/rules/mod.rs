@@ -4,4 +4,5 @@ mod autoscaling;
 mod rolling_update;
 
 pub use autoscaling::{AUTOSCALER_PERIOD, PodMetric, Recommendation, Stabilizer, recommend};
+pub(crate) use rolling_update::proportional_sizes;
 pub use rolling_update::{Bounds, SetSize};

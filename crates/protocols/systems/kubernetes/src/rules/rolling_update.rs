@@ -75,6 +75,32 @@ impl Bounds {
     }
 }
 
+/// Divides `max_pods` among the ReplicaSets of a Deployment that is scaled during a rollout, so that scaling does not
+/// advance the rollout. This follows `scale` in `pkg/controller/deployment/sync.go`.
+///
+/// `sets` has each one's replicas and the `max_pods` that those were chosen for, oldest first.
+pub(crate) fn proportional_sizes(sets: &[(u32, u32)], max_pods: u32) -> Vec<u32> {
+    let mut sizes: Vec<u32> = sets.iter().map(|(replicas, _)| *replicas).collect();
+    let mut remaining = i64::from(max_pods) - i64::from(sizes.iter().sum::<u32>());
+    // The largest goes first. Among equals, the newest grows first and the oldest shrinks first.
+    let mut order: Vec<usize> = (0..sets.len()).collect();
+    if remaining > 0 {
+        order.reverse();
+    }
+    netsplit_sim::small::sort_by_key(&mut order, |index| u64::from(u32::MAX - sizes[*index]));
+    for &index in &order {
+        let (replicas, old_max) = (i64::from(sets[index].0), i64::from(sets[index].1.max(1)));
+        let rounded = (2 * replicas * i64::from(max_pods) + old_max) / (2 * old_max);
+        let change = (rounded - replicas).clamp(remaining.min(0), remaining.max(0));
+        sizes[index] = (replicas + change) as u32;
+        remaining -= change;
+    }
+    if let Some(&largest) = order.first() {
+        sizes[largest] = (i64::from(sizes[largest]) + remaining).max(0) as u32;
+    }
+    sizes
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -117,6 +143,15 @@ mod tests {
             let bounds = Bounds::new(Pods(0), Pods(unavailable), 10);
             assert_eq!(bounds.old_set_sizes(&[set(old, ready)], set(unready_new, 0)), [expected]);
         }
+    }
+
+    #[test]
+    fn scaling_during_a_rollout_keeps_the_proportions() {
+        // The example in the Kubernetes documentation: 10 replicas with a surge of 3 are scaled to 15.
+        assert_eq!(proportional_sizes(&[(8, 13), (5, 13)], 18), [11, 7]);
+        assert_eq!(proportional_sizes(&[(8, 13), (5, 13)], 7), [4, 3]);
+        assert_eq!(proportional_sizes(&[(1, 2), (1, 2)], 3), [1, 2]);
+        assert_eq!(proportional_sizes(&[(2, 4), (2, 4)], 3), [1, 2]);
     }
 
     #[test]

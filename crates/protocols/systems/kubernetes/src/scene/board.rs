@@ -7,6 +7,7 @@ use netsplit_sim::{NodeId, text};
 
 use super::Cluster;
 use crate::database::RecordedWrite;
+use crate::details::CpuBasis;
 use crate::objects::{Autoscaler, Budget, Endpoint, Key, Kind, Pod};
 use crate::params::{DatabaseWrites, Entry};
 use crate::spec::split_image;
@@ -20,8 +21,8 @@ const RECENT_WRITE_AGE: Nanos = 2 * SECOND;
 impl Cluster<'_> {
     pub(super) fn lists(&self) -> Vec<Inventory> {
         let mut lists = vec![self.replicas()];
-        lists.extend(self.objects.autoscalers.values().next().map(|autoscaler| self.autoscaler(autoscaler)));
-        lists.extend(self.objects.budgets.values().next().map(|budget| self.budget(budget)));
+        lists.extend(self.objects.featured_autoscaler().map(|autoscaler| self.autoscaler(autoscaler)));
+        lists.extend(self.objects.featured_budget().map(|budget| self.budget(budget)));
         lists.push(if self.has_writers() { self.writes() } else { self.endpoints() });
         lists
     }
@@ -57,7 +58,8 @@ impl Cluster<'_> {
     fn replicas(&self) -> Inventory {
         let is_single = self.objects.workloads.len() == 1;
         let mut rows = Vec::new();
-        for workload in self.objects.workloads.values() {
+        let workloads = self.objects.featured_workloads();
+        for workload in &workloads {
             let name = |kind: &str| if is_single { kind.to_owned() } else { workload.meta.name.to_string() };
             if workload.is_stateful() {
                 let header = Header::new(name("StatefulSet")).id(&*workload.meta.name);
@@ -65,7 +67,7 @@ impl Cluster<'_> {
             }
             for set in self.objects.replica_sets_of(workload.meta.key) {
                 let is_recent = set.template == workload.template
-                    || workload.previous_template.as_ref() == Some(&set.template);
+                    || workload.history.last().is_some_and(|previous| previous.template == set.template);
                 if is_recent || self.objects.pods_of(set.meta.key).next().is_some() {
                     let version = split_image(&set.template.image).1.split('-').next().unwrap_or_default();
                     let header = Header::new(format!("{} {version}", name("ReplicaSet"))).id(&*set.meta.name);
@@ -77,6 +79,13 @@ impl Cluster<'_> {
         let subtitle = match rollout.and_then(|workload| workload.bounds()) {
             Some(bounds) => {
                 text!("scene-kubernetes-bounds", max = bounds.max_pods(), min = bounds.min_available())
+            }
+            None if workloads.len() < self.objects.workloads.len() => {
+                text!(
+                    "scene-kubernetes-some-workloads",
+                    count = workloads.len(),
+                    total = self.objects.workloads.len()
+                )
             }
             None => text!("scene-kubernetes-as-recorded"),
         };
@@ -90,12 +99,13 @@ impl Cluster<'_> {
             ])
     }
 
-    fn autoscaler(&self, Autoscaler { spec, utilization, .. }: &Autoscaler) -> Inventory {
+    fn autoscaler(&self, autoscaler: &Autoscaler) -> Inventory {
+        let Autoscaler { spec, utilization, cpu_basis, .. } = autoscaler;
         let percent =
             |percent: u32| Chip::new(text!("scene-kubernetes-percent", percent = percent)).fill(Fill::Solid);
         let tone = if *utilization > Some(spec.target_utilization) { Tone::Warning } else { Tone::Normal };
         let measured = utilization.map(|value| percent(value).tone(tone));
-        let replicas = self.objects.workload(&spec.workload).map_or(0, |workload| workload.replicas);
+        let replicas = self.objects.target_of(autoscaler).map_or(0, |workload| workload.replicas);
         let label = match self.objects.workloads.len() {
             1 => text!("scene-kubernetes-cpu"),
             _ => spec.workload.clone(),
@@ -103,7 +113,13 @@ impl Cluster<'_> {
         let row = InventoryRow::new(Header::new(label), vec![measured])
             .totals([replicas, spec.min_replicas, spec.max_replicas].map(u64::from));
         Inventory::new("autoscaler", text!("scene-kubernetes-autoscaler"), vec![row])
-            .subtitle(text!("scene-kubernetes-target", percent = spec.target_utilization))
+            .subtitle(match (cpu_basis, spec.target_utilization) {
+                (_, 0) => text!("scene-kubernetes-no-target"),
+                (CpuBasis::Millicores(target), _) => {
+                    text!("scene-kubernetes-fixed-target", millicores = target)
+                }
+                (_, percent) => text!("scene-kubernetes-target", percent = percent),
+            })
             .totals([
                 text!("scene-kubernetes-desired"),
                 text!("scene-kubernetes-minimum"),
@@ -111,8 +127,9 @@ impl Cluster<'_> {
             ])
     }
 
-    fn budget(&self, Budget { spec, status, .. }: &Budget) -> Inventory {
-        let items = self.pod_items(false, &|pod| pod.is_healthy() && pod.matches(&spec.selector));
+    fn budget(&self, budget: &Budget) -> Inventory {
+        let status = &budget.status;
+        let items = self.pod_items(false, &|pod| pod.is_healthy() && budget.protects(pod));
         let row = InventoryRow::new(Header::new(text!("scene-kubernetes-ready")), items)
             .totals([status.desired_healthy, status.disruptions_allowed].map(u64::from));
         Inventory::new("budget", text!("scene-kubernetes-budget"), vec![row])
@@ -120,7 +137,7 @@ impl Cluster<'_> {
     }
 
     fn endpoints(&self) -> Inventory {
-        let latest: &[Endpoint] = self.objects.entry_service().map_or(&[], |service| &service.endpoints);
+        let latest: &[Endpoint] = self.entry.map_or(&[], |service| &service.endpoints);
         let is_current =
             |endpoints: &[Endpoint]| endpoints.iter().map(|e| e.uid).eq(latest.iter().map(|e| e.uid));
         let gets_updates = |node| self.are_connected(node, self.components.topology.api);

@@ -18,8 +18,9 @@ fn pod_count(label: String, count: u64, desired: u64) -> Counter {
 impl Cluster<'_> {
     pub(super) fn counters(&self, routes: &Routes) -> Vec<Counter> {
         // Background jobs run in every pod, whereas only those behind the Service can serve.
-        let is_counted = |template| self.has_writers() || self.gets_requests(template);
-        let workloads = self.objects.workloads.values().filter(|workload| is_counted(&workload.template));
+        let is_counted = |meta, template| self.has_writers() || self.gets_requests(meta, template);
+        let workloads =
+            self.objects.workloads.values().filter(|workload| is_counted(&workload.meta, &workload.template));
         let desired: u64 = workloads.map(|workload| u64::from(workload.replicas)).sum();
         if self.has_writers() {
             let database = self.components.database;
@@ -31,7 +32,9 @@ impl Cluster<'_> {
             ];
         }
         let ready = self.containers().filter(|(_, container)| {
-            container.status.is_ready && !container.is_stopping && is_counted(&container.pod.template)
+            container.status.is_ready
+                && !container.is_stopping
+                && is_counted(&container.pod.meta, &container.pod.template)
         });
         let serving =
             ready.filter(|(node, container)| self.can_serve(*node, container.pod.meta.uid)).count() as u64;
@@ -47,10 +50,9 @@ impl Cluster<'_> {
     }
 
     fn utilization(&self) -> Option<Counter> {
-        let autoscaler = self.objects.autoscalers.values().find(|autoscaler| {
-            self.objects
-                .workload(&autoscaler.spec.workload)
-                .is_some_and(|target| self.gets_requests(&target.template))
+        let autoscaler = self.objects.featured_autoscaler().filter(|autoscaler| {
+            autoscaler.spec.target_utilization > 0
+                && self.objects.target_of(autoscaler).is_some_and(|target| self.objects.gets_requests(target))
         })?;
         let label = text!("scene-kubernetes-cpu");
         let Some(percent) = autoscaler.utilization else {
@@ -61,7 +63,7 @@ impl Cluster<'_> {
     }
 
     fn evictions(&self) -> Option<Counter> {
-        let allowed = self.objects.budgets.values().next()?.status.disruptions_allowed;
+        let allowed = self.objects.featured_budget()?.status.disruptions_allowed;
         let tone = if allowed == 0 { Tone::Warning } else { Tone::Good };
         Some(Counter::count(text!("scene-kubernetes-may-evict"), allowed.into()).tone(tone))
     }

@@ -14,9 +14,8 @@ use netsplit_sim::scene::{Board, Chip, Fill, Group, Scene, SceneContext, Tone};
 use netsplit_sim::text;
 
 use crate::member::Components;
-use crate::objects::{Endpoint, Objects};
+use crate::objects::{Endpoint, Meta, Objects, Service, Template};
 use crate::params::{Config, DatabaseWrites, Entry};
-use crate::spec::{PodTemplate, selects};
 use crate::worker::{Container, Worker};
 
 /// The hues of consecutive revisions. Those that resemble a warning come last.
@@ -29,13 +28,21 @@ const ABBREVIATED_NAME: usize = 5;
 struct Cluster<'a> {
     components: &'a Components<'a>,
     objects: &'a Objects,
+    /// The Service that users call.
+    entry: Option<&'a Service>,
+    /// The UIDs of the workloads, in ascending order.
+    workload_uids: Vec<u64>,
     config: &'a Config,
     context: &'a SceneContext<'a>,
 }
 
 pub(crate) fn scene(components: &Components<'_>, clients: &[u32], context: &SceneContext<'_>) -> Scene {
     let (topology, objects) = (components.topology, components.objects());
-    let cluster = Cluster { components, objects: &objects, config: &topology.config, context };
+    let mut workload_uids: Vec<u64> = objects.workloads.values().map(|workload| workload.meta.uid).collect();
+    netsplit_sim::small::sort_by_key(&mut workload_uids, |uid| *uid);
+    let entry = objects.entry_service().map(|service| &**service);
+    let cluster =
+        Cluster { components, objects: &objects, entry, workload_uids, config: &topology.config, context };
     let routes = cluster.routes();
     let mut scene = Scene::default();
     scene.control.extend(topology.etcd.iter().map(|node| node.0));
@@ -137,13 +144,13 @@ impl Cluster<'_> {
         };
         // Each workload starts two hues after the previous one, so that its first rollout has its own hue too.
         let uid = self.objects.workload(workload).map_or(0, |workload| workload.meta.uid);
-        let older = self.objects.workloads.values().filter(|other| other.meta.uid < uid).count() as u32;
+        let older = self.workload_uids.partition_point(|other| *other < uid) as u32;
         Chip::new(label).hue(hue_of(revision + 2 * older)).fill(Fill::Tinted)
     }
 
-    /// Returns whether pods with this template are behind the Service that users call.
-    fn gets_requests(&self, template: &PodTemplate) -> bool {
-        self.objects.entry_service().is_some_and(|service| selects(&service.selector, &template.labels))
+    /// Returns whether a pod, or the pods of a workload, are behind the Service that users call.
+    fn gets_requests(&self, meta: &Meta, template: &Template) -> bool {
+        self.entry.is_some_and(|service| service.selects(meta, template))
     }
 
     fn legend(&self) -> Vec<Chip> {

@@ -25,7 +25,7 @@ pub(crate) struct Invariants {
     started: Map<(Key, u64), NodeId>,
     /// The highest fencing token among the accepted writes of each database record.
     accepted_tokens: Map<Key, u64>,
-    converged_revision: u64,
+    converged_revision: Option<u64>,
     /// The invariants that have been violated. Each is reported once.
     reported: Set<&'static str>,
     unreported: Vec<Violation>,
@@ -36,14 +36,14 @@ fn has_converged(workload: &Workload, objects: &Objects) -> bool {
     let pods = objects.pods_of(workload.meta.key);
     let active = pods.clone().filter(|pod| pod.is_active());
     let count = active.clone().count() as u32;
-    let is_updated = active.clone().all(|pod| pod.template == workload.template);
+    let is_updated = active.clone().all(|pod| !workload.is_outdated(pod));
     if is_updated && count == workload.replicas {
         return true;
     }
     match workload.bounds() {
         // A rolling update may be waiting for pods to become available.
         Some(_) => !is_updated && count >= workload.replicas && workload.status.available < count,
-        None => pods.clone().any(|pod| !pod.is_healthy()),
+        None => workload.status.available < count || pods.clone().any(|pod| !pod.is_healthy()),
     }
 }
 
@@ -68,7 +68,7 @@ impl Invariants {
     fn check_convergence(&mut self, node: NodeId, controller: &ControllerManager) {
         let cache = &controller.client.cache;
         if !controller.is_idle()
-            || std::mem::replace(&mut self.converged_revision, cache.revision) == cache.revision
+            || self.converged_revision.replace(controller.changed_at) == Some(controller.changed_at)
         {
             return;
         }

@@ -93,6 +93,16 @@ impl Rollouts {
             Object::Workload(workload) => {
                 self.tallies.get_or_insert_with(workload.meta.key, Tally::default).update_limits(workload);
             }
+            Object::ReplicaSet(set) => {
+                // Scaling a Deployment shrinks its ReplicaSets in proportion, whichever of them has the ready pods.
+                if let (Some(Object::ReplicaSet(old)), Some(tally)) =
+                    (old, self.tallies.get_mut(&set.workload))
+                    && old.sized_for.replicas != set.sized_for.replicas
+                {
+                    tally.min_ready =
+                        tally.min_ready.saturating_sub(old.replicas.saturating_sub(set.replicas));
+                }
+            }
             _ => {}
         }
         let (old, new) = (old?.meta(), new?.meta());
@@ -110,7 +120,9 @@ mod tests {
     #[test]
     fn only_a_controller_can_break_the_minimum() {
         let manifest = spec::Object::Deployment(Deployment::new("web", PodTemplate::new(Vec::new(), "web")));
-        let Object::Workload(deployment) = Objects::default().merged(&manifest) else { unreachable!() };
+        let Object::Workload(deployment) = Objects::default().merged(&(manifest, Default::default())) else {
+            unreachable!()
+        };
         let mut pod = Pod::of_replica_set(&ReplicaSet::new(&deployment, 1, 10), 1);
         pod.status.is_ready = true;
         let mut tally = Tally { pods: 10, ready: 9, max_pods: 13, min_ready: 8 };

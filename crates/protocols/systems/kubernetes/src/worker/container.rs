@@ -9,7 +9,7 @@ use netsplit_parts::host::Envelope;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Arg, Text};
 
-use super::probes::{ProbeKind, ProbeState};
+use super::probes::{ProbeKind, ProbeResult, ProbeState};
 use super::requests::Requests;
 use crate::member::{Context, Timer};
 use crate::message::Message;
@@ -135,15 +135,15 @@ impl Container {
     pub(super) fn timer(&mut self, timer: ContainerTimer, ctx: &mut Context<'_>) {
         match timer {
             ContainerTimer::Start => self.start(ctx),
-            ContainerTimer::Listen
-                if ImageBehavior::of(&self.pod.template.image) == ImageBehavior::Crashes =>
-            {
+            ContainerTimer::Listen if self.pod.template.image_that(ImageBehavior::Crashes).is_some() => {
                 ctx.note(|| self.text("kubernetes-container-crashed"));
                 self.exit(ctx);
             }
             ContainerTimer::Listen => self.listen(ctx),
             ContainerTimer::Probe(kind) => self.probe(kind, ctx),
-            ContainerTimer::ProbeTimeout(kind, check) => self.finish_probe(kind, check, false, ctx),
+            ContainerTimer::ProbeTimeout(kind, check) => {
+                self.finish_probe(kind, check, ProbeResult::TimedOut, ctx)
+            }
             ContainerTimer::Job => self.run_job(ctx),
             ContainerTimer::Served(call) => self.respond(call, ctx),
             ContainerTimer::Sigterm => self.send_sigterm(ctx),
@@ -156,14 +156,13 @@ impl Container {
     }
 
     fn start(&mut self, ctx: &mut Context<'_>) {
-        let image = self.pod.template.image.as_str();
-        if ImageBehavior::of(image) == ImageBehavior::Missing {
+        if let Some(image) = self.pod.template.image_that(ImageBehavior::Missing) {
             // The image never appears, so further attempts would change nothing.
             ctx.notable(|| self.text("kubernetes-pull-failed").with("image", image));
             self.status.phase = Phase::ImagePullBackOff;
             return;
         }
-        ctx.note(|| self.text("kubernetes-starts-container").with("image", image));
+        ctx.note(|| self.text("kubernetes-starts-container").with("image", self.pod.template.image.as_str()));
         self.status.phase = Phase::Running;
         self.status.restarts += u32::from(std::mem::replace(&mut self.has_run, true));
         self.starts_at = ctx.elapsed();

@@ -21,6 +21,7 @@ use netsplit_sim::{NodeId, digest};
 
 pub(crate) use container::{Container, ContainerTimer, RunId};
 pub(crate) use probes::ProbeId;
+use probes::ProbeResult;
 
 use crate::client::ApiClient;
 use crate::member::{Component, Context, Timer};
@@ -104,7 +105,7 @@ impl Worker {
         let was_registered = std::mem::replace(&mut self.is_registered, true);
         let write = match self.client.cache.nodes.get(&key) {
             Some(node) if !node.is_ready => {
-                ctx.notable(|| Text::new("kubernetes-node-ready"));
+                ctx.notable(|| Text::new("kubernetes-node-ready").with("node", node.id));
                 Some(Write::Update(Node { is_ready: true, ..Node::clone(node) }.into()))
             }
             None if !was_registered => self.topology.initial.get(key).map(Write::Create),
@@ -183,7 +184,7 @@ impl Component for Worker {
             }
             Message::QueryResult(probe) => {
                 self.with_container(probe.run, ctx, |container, ctx| {
-                    container.finish_probe(probe.kind, probe.check, true, ctx)
+                    container.finish_probe(probe.kind, probe.check, ProbeResult::Passed, ctx)
                 });
             }
             message => match self.client.receive(message, ctx).map(|done| done.tag) {

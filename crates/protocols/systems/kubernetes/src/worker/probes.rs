@@ -1,12 +1,14 @@
 //! Startup, liveness and readiness probes.
 //!
 //! The other two probes wait until the startup probe has passed. A failed startup or liveness probe restarts the
-//! container, whereas a failed readiness probe only takes the pod out of its Services.
+//! container, whereas a failed readiness probe only takes the pod out of its Services. A check waits behind the
+//! requests in the application's queue, so an overloaded pod can fail its probes.
 //!
 //! See Kubernetes' `pkg/kubelet/prober/worker.go` for probe timing and thresholds.
 
 use netsplit_parts::host::Envelope;
 use netsplit_sim::draw::Purpose;
+use netsplit_sim::view::Arg;
 
 use super::container::{Container, ContainerTimer, RunId};
 use crate::member::Context;
@@ -21,6 +23,14 @@ pub(crate) enum ProbeKind {
     Startup,
     Liveness,
     Readiness,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum ProbeResult {
+    Passed,
+    /// The application is not listening, or its queue is full.
+    Refused,
+    TimedOut,
 }
 
 /// Identifies one check of one probe.
@@ -94,34 +104,58 @@ impl Container {
         if !std::mem::replace(&mut state.is_waiting, true) {
             state.checks += 1;
             let check = state.checks;
-            if self.is_listening && probe.checks_database && self.topology.has_database {
-                let query = Message::Query(ProbeId { run: self.run, kind, check });
-                ctx.send_within(self.topology.database, Envelope::Server(query), probe.timeout);
+            let id = ProbeId { run: self.run, kind, check };
+            let is_queued = !self.pod.template.details.probes_skip_queue[kind as usize];
+            if !self.is_listening || is_queued && self.is_full(ctx) {
+                self.finish_probe(kind, check, ProbeResult::Refused, ctx);
+            } else if is_queued && self.enqueue_probe(id, ctx) || !self.answer_probe(id, ctx) {
                 self.set_timer(probe.timeout, ContainerTimer::ProbeTimeout(kind, check), ctx);
-            } else {
-                self.finish_probe(kind, check, self.is_listening, ctx);
             }
         }
         self.set_timer(probe.period, ContainerTimer::Probe(kind), ctx);
+    }
+
+    /// Lets the application handle a check. Returns false if it has to wait for the database.
+    pub(super) fn answer_probe(&mut self, id: ProbeId, ctx: &mut Context<'_>) -> bool {
+        let probe = self.probe_of(id.kind).map(|(probe, _)| probe);
+        let query = probe.filter(|probe| probe.checks_database && self.topology.has_database);
+        match query {
+            Some(probe) => {
+                ctx.send_within(self.topology.database, Envelope::Server(Message::Query(id)), probe.timeout)
+            }
+            None => self.finish_probe(id.kind, id.check, ProbeResult::Passed, ctx),
+        }
+        query.is_none()
     }
 
     pub(super) fn finish_probe(
         &mut self,
         kind: ProbeKind,
         check: u32,
-        succeeded: bool,
+        result: ProbeResult,
         ctx: &mut Context<'_>,
     ) {
         let Some((probe, state)) = self.probe_of(kind) else { return };
         if state.checks != check || !std::mem::take(&mut state.is_waiting) {
             return;
         }
+        let succeeded = result == ProbeResult::Passed;
         (state.successes, state.failures) =
             if succeeded { (state.successes + 1, 0) } else { (0, state.failures + 1) };
         let failures = state.failures;
         let passes = state.successes >= probe.success_threshold;
         let fails = failures >= probe.failure_threshold;
         state.has_passed |= passes;
+        let name = ["startupProbe", "livenessProbe", "readinessProbe"][kind as usize];
+        match result {
+            ProbeResult::Passed => {}
+            ProbeResult::Refused => ctx.note(|| self.text("kubernetes-probe-refused").with("probe", name)),
+            ProbeResult::TimedOut => ctx.note(|| {
+                self.text("kubernetes-probe-timed-out")
+                    .with("probe", name)
+                    .with("timeout", Arg::Time(probe.timeout))
+            }),
+        }
         match kind {
             // A container that is stopping can still become unready.
             _ if self.is_stopping && (kind != ProbeKind::Readiness || succeeded) => {}

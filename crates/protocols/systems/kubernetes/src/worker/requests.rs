@@ -9,6 +9,7 @@ use netsplit_sim::history::Cause;
 use netsplit_sim::time::Nanos;
 
 use super::container::{Container, ContainerTimer};
+use super::probes::ProbeId;
 use crate::member::{Context, Timer};
 use crate::message::{Call, Message, send};
 
@@ -21,6 +22,8 @@ const MILLICORES_PER_CORE: u64 = 1000;
 pub(super) struct Requests {
     /// The id and arrival time of each open request, oldest first.
     open: VecDeque<(u64, Nanos)>,
+    /// The checks in the queue, each with the request that is ahead of it. A check itself takes no time.
+    probes: Vec<(u64, ProbeId)>,
     /// The CPU time used since `sampled_at`.
     cpu_time: Nanos,
     sampled_at: Nanos,
@@ -46,8 +49,19 @@ impl Container {
             .map_or(0, |_| self.requests.open.len() as u64 * self.config.request_time)
     }
 
+    pub(super) fn is_full(&self, ctx: &Context<'_>) -> bool {
+        !ctx.is_attached() && self.requests.open.len() >= MAX_OPEN_REQUESTS
+    }
+
+    /// Puts a probe's check behind the open requests. Returns false if it has none to wait for.
+    pub(super) fn enqueue_probe(&mut self, probe: ProbeId, ctx: &Context<'_>) -> bool {
+        let ahead = self.requests.open.back().filter(|_| !ctx.is_attached());
+        self.requests.probes.extend(ahead.map(|(call, _)| (*call, probe)));
+        ahead.is_some()
+    }
+
     pub(super) fn accept(&mut self, call: Call, ctx: &mut Context<'_>) {
-        if !ctx.is_attached() && self.requests.open.len() >= MAX_OPEN_REQUESTS {
+        if self.is_full(ctx) {
             ctx.count_response(Some(self.run.pod), 503, 0);
             return self.answer(call.id, Answer::Refused(Cause::Overload), ctx);
         }
@@ -89,10 +103,15 @@ impl Container {
         } else {
             self.requests.cpu_time += self.config.request_time;
         }
+        while self.requests.probes.first().is_some_and(|(ahead, _)| *ahead == call) {
+            let (_, probe) = self.requests.probes.remove(0);
+            self.answer_probe(probe, ctx);
+        }
     }
 
     /// Resets the connections of an application that has exited.
     pub(super) fn drop_requests(&mut self, ctx: &mut Context<'_>) {
+        self.requests.probes.clear();
         for (call, _) in std::mem::take(&mut self.requests.open) {
             self.answer(call, Answer::Unsure(Cause::Refused), ctx);
         }

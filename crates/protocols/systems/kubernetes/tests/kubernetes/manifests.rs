@@ -1,6 +1,7 @@
 //! Importing YAML.
 
 use netsplit_lab::catalog::manifest::Manifest;
+use netsplit_lab::scenario::limits::MANIFEST_CHARS;
 use netsplit_sim::time::SECOND;
 use netsplit_system_kubernetes::command::Command;
 use netsplit_system_kubernetes::spec::{Amount, Autoscaler, Object, Strategy};
@@ -29,17 +30,15 @@ fn a_manifest_sets_the_simulated_fields() {
 }
 
 #[test]
-fn everything_else_is_listed_with_its_line() {
+fn everything_else_is_listed_with_its_line_and_what_matters_comes_first() {
     let ignored: Vec<String> =
         Manifest::parse(SHOP).unwrap().ignored.iter().map(ToString::to_string).collect();
     let expected = [
-        "Line 6: metadata.namespace",
-        "Line 20: spec.template.spec.tolerations[0]",
-        "Line 37: spec.template.spec.containers[1].image",
-        "Line 39: spec.template.spec.containers[1].resources.limits.cpu",
-        "Line 41: ConfigMap settings",
-        "Line 53: status",
+        "Line 39: spec.template.spec.containers[1].resources.limits",
         "Line 62: spec.metrics[0]",
+        "Line 20: spec.template.spec.tolerations[0]",
+        "Line 41: ConfigMap settings",
+        "Line 54: status",
     ];
     assert_eq!(ignored, expected);
 }
@@ -86,11 +85,9 @@ fn errors_name_their_line_and_cause() {
         ("*labels", "{app: other}", 9, "does not match"),
         ("\"50%\"", "0", 13, "both be 0"),
         ("Deployment", "Deploymnet", 3, "Expected: Deployment"),
-        ("replicas: 3", "replicas: 1000.0", 70, "total"),
+        ("replicas: 3", "replicas: 1001.0", 8, "from 0 to 1000"),
         ("1.5Gi", "1.5GB", 26, "quantity"),
         ("image: shop", "imag: shop", 23, "containers[0].image is missing"),
-        ("---\n", "", 40, "---"),
-        ("{name: db}", "{name: shop}", 70, "twice"),
     ] {
         let error = Manifest::parse(&SHOP.replacen(from, to, 1)).unwrap_err();
         assert!(error.line == line && error.text.contains(cause), "{to}: {error}");
@@ -104,7 +101,7 @@ fn size_depth_and_alias_expansion_are_bounded() {
         (format!("a0: &a0 x\n{}", doubling.collect::<String>()), "aliases"),
         ("a: &a [*a]".to_owned(), "aliases"),
         ("- ".repeat(10_000), "nested"),
-        ("#".repeat(100_001), "limit"),
+        ("#".repeat(MANIFEST_CHARS + 1), "limit"),
     ] {
         let error = Manifest::parse(&text).unwrap_err();
         assert!(error.text.contains(cause), "{error}");

@@ -1,6 +1,9 @@
 //! Integration tests of Kubernetes.
 
+mod builders;
 mod kubectl;
+mod manifest_behavior;
+mod manifest_validity;
 mod manifests;
 mod node_failures;
 mod probes;

@@ -25,8 +25,8 @@ spec:
           resources:
             requests: {cpu: 0.25, memory: 1.5Gi}
           readinessProbe: &probe
-            periodSeconds: 2
-            failureThreshold: 1
+            {httpGet: {port: 80}, periodSeconds: 2,
+            failureThreshold: 1}
           livenessProbe:
             failureThreshold: 5
             <<: *probe
@@ -34,9 +34,9 @@ spec:
             preStop:
               exec:
                 command: ["/bin/sh", "-c", "sleep 5"]
-        - image: proxy:2
-          resources:
-            limits: {cpu: 50m}
+        - name: proxy
+          image: proxy:2
+          resources: {limits: {cpu: 50m}}
 ---
 apiVersion: v1
 kind: ConfigMap
@@ -50,8 +50,8 @@ items:
     metadata: {name: shop}
     spec:
       selector: {app: shop}
-    status:
-      loadBalancer: {}
+      ports: [{port: 80}]
+    status: {loadBalancer: {ingress: [{ip: 192.0.2.1}]}}
   - apiVersion: autoscaling/v2
     kind: HorizontalPodAutoscaler
     metadata: {name: shop}

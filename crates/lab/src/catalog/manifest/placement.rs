@@ -1,0 +1,73 @@
+//! Reads label selectors, and the rules that limit a pod's nodes.
+
+use netsplit_protocols::systems::kubernetes::details::{PlacementKind, PlacementRule, Selector};
+use netsplit_protocols::systems::kubernetes::spec::Labels;
+
+use super::Note;
+use super::field::Field;
+
+const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
+
+/// Reads `matchLabels` and `matchExpressions`. Also returns the labels that a pod must have exactly.
+pub(super) fn selector(field: &Field<'_>) -> Result<(Selector, Labels), Note> {
+    let mut labels = field.read("matchLabels", Field::labels)?.unwrap_or_default();
+    let mut selector = Selector::default();
+    for (key, value) in &labels {
+        selector.require(key, vec![value.clone()], false);
+    }
+    for expression in field.list("matchExpressions")? {
+        let key = expression.require("key")?.text()?;
+        let operator = expression.require("operator")?.one_of(&["In", "NotIn", "Exists", "DoesNotExist"])?;
+        let values = expression.list("values")?;
+        let values: Vec<String> =
+            values.iter().map(|value| value.text().map(str::to_owned)).collect::<Result<_, _>>()?;
+        match (operator, &values[..]) {
+            ("In" | "NotIn", []) => expression.reject(expression.missing("values")),
+            ("In", [value]) => labels.push((key.to_owned(), value.clone())),
+            _ => {}
+        }
+        selector.require(key, values, matches!(operator, "NotIn" | "DoesNotExist"));
+    }
+    Ok((selector, labels))
+}
+
+/// Reads the rules that the scheduler must obey. Those that it only prefers are not simulated.
+pub(super) fn rules(spec: &Field<'_>, labels: &Labels) -> Result<Vec<PlacementRule>, Note> {
+    let mut rules = Vec::new();
+    for (name, kind) in
+        [("podAntiAffinity", PlacementKind::AntiAffinity), ("podAffinity", PlacementKind::Affinity)]
+    {
+        for term in spec.list(&format!("affinity.{name}.{REQUIRED}"))? {
+            rules.extend(rule(&term, kind, labels)?);
+        }
+    }
+    for constraint in spec.list("topologySpreadConstraints")? {
+        let max_skew = constraint.require("maxSkew")?.integer(1, i32::MAX as u32)?;
+        match constraint.require("whenUnsatisfiable")?.one_of(&["DoNotSchedule", "ScheduleAnyway"])? {
+            "DoNotSchedule" => rules.extend(rule(&constraint, PlacementKind::Spread(max_skew), labels)?),
+            _ => constraint.ignore(),
+        }
+    }
+    Ok(rules)
+}
+
+/// Returns `None` for a rule that selects no pods, or that compares anything other than nodes or zones.
+fn rule(term: &Field<'_>, kind: PlacementKind, labels: &Labels) -> Result<Option<PlacementRule>, Note> {
+    let key = term.require("topologyKey")?.text()?;
+    let is_zonal = matches!(key, "topology.kubernetes.io/zone" | "failure-domain.beta.kubernetes.io/zone");
+    let Some(field) = term.get("labelSelector")?.filter(|_| is_zonal || key == "kubernetes.io/hostname")
+    else {
+        term.ignore();
+        return Ok(None);
+    };
+    let mut rule = PlacementRule::default();
+    (rule.kind, rule.is_zonal, rule.selector) = (kind, is_zonal, selector(&field)?.0);
+    for key in term.list("matchLabelKeys")? {
+        let key = key.text()?;
+        rule.is_per_revision |= matches!(key, "pod-template-hash" | "controller-revision-hash");
+        if let Some((_, value)) = labels.iter().find(|label| label.0 == key) {
+            rule.selector.require(key, vec![value.clone()], false);
+        }
+    }
+    Ok(Some(rule))
+}

@@ -1,0 +1,196 @@
+//! The API server's checks that the simulation does not depend on. They mark no field as read.
+//!
+//! See Kubernetes' `pkg/apis/apps/validation/validation.go` and `pkg/apis/core/validation/validation.go`.
+
+use super::field::Field;
+
+pub(super) const PROBES: [&str; 3] = ["startupProbe", "livenessProbe", "readinessProbe"];
+pub(super) const PROBE_HANDLERS: [&str; 4] = ["httpGet", "tcpSocket", "grpc", "exec"];
+const MAX_LABEL_CHARS: usize = 63;
+const MAX_PORT_NAME_CHARS: usize = 15;
+/// The fields of a spec that must not be quoted.
+const NUMBERS: [&str; 7] = [
+    "replicas",
+    "minReadySeconds",
+    "progressDeadlineSeconds",
+    "revisionHistoryLimit",
+    "minReplicas",
+    "maxReplicas",
+    "template.spec.terminationGracePeriodSeconds",
+];
+
+/// Checks an object of a simulated kind.
+pub(super) fn check(kind: &str, object: &Field<'_>) {
+    let versions: &[&str] = match kind {
+        "Service" => &["v1"],
+        "HorizontalPodAutoscaler" => &["autoscaling/v2", "autoscaling/v1"],
+        "PodDisruptionBudget" => &["policy/v1"],
+        _ => &["apps/v1"],
+    };
+    if let Some(version) = object.peek("apiVersion").filter(|version| !versions.contains(&version.value())) {
+        version.refuse(
+            "manifest-api-version",
+            &[("kind", kind.to_owned()), ("version", versions[0].to_owned())],
+        );
+    }
+    check_metadata(object);
+    let Some(spec) = object.peek("spec") else { return };
+    NUMBERS.iter().filter_map(|path| spec.peek(path)).for_each(|field| check_number(&field));
+    match kind {
+        "Service" => check_service(object, &spec),
+        "Deployment" | "StatefulSet" => check_workload(&spec),
+        _ => {}
+    }
+}
+
+fn check_number(field: &Field<'_>) {
+    if field.is_quoted() {
+        field.refuse("manifest-quoted-number", &[]);
+    }
+}
+
+fn check_string(field: &Field<'_>) {
+    if field.is_number_or_boolean() {
+        field.refuse("manifest-unquoted", &[]);
+    }
+}
+
+fn check_labels(labels: Vec<Field<'_>>) {
+    for label in labels {
+        check_string(&label);
+        let value = label.value();
+        if value.len() > MAX_LABEL_CHARS
+            || !value.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte))
+            || value.trim_matches(['-', '_', '.']) != value
+        {
+            label.refuse("manifest-expected-label", &[]);
+        }
+    }
+}
+
+fn check_metadata(object: &Field<'_>) {
+    check_labels(object.peek_list("metadata.labels"));
+    object.peek_list("metadata.annotations").iter().for_each(check_string);
+}
+
+/// Checks a name that must be a DNS label.
+fn check_name(field: &Field<'_>, max_chars: usize) {
+    let name = field.value();
+    if !(1..=max_chars).contains(&name.len())
+        || !name.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'))
+        || name.trim_matches('-') != name
+    {
+        field.refuse("manifest-expected-short-name", &[("max", max_chars.to_string())]);
+    }
+}
+
+/// Checks the `name` of each item. Items that have one must differ in it.
+fn check_names(items: &[Field<'_>], is_required: bool, max_chars: usize) {
+    let mut names = std::collections::BTreeSet::new();
+    for item in items {
+        match item.peek("name").filter(|name| !name.value().is_empty()) {
+            Some(name) if !names.insert(name.value()) => {
+                name.refuse("manifest-duplicate", &[("name", name.value().to_owned())]);
+            }
+            Some(name) => check_name(&name, max_chars),
+            None if is_required => item.reject(item.missing("name")),
+            None => {}
+        }
+    }
+}
+
+fn check_port(parent: &Field<'_>, key: &str) {
+    let Some(port) = parent.peek(key) else { return parent.reject(parent.missing(key)) };
+    check_number(&port);
+    port.tolerate(port.parse_integer(1, u16::MAX.into()));
+}
+
+fn check_service(object: &Field<'_>, spec: &Field<'_>) {
+    object.peek("metadata.name").inspect(|name| check_name(name, MAX_LABEL_CHARS));
+    check_labels(spec.peek_list("selector"));
+    if let Some(kind) = spec.peek("type").filter(|kind| !kind.value().is_empty()) {
+        kind.tolerate(kind.one_of(&["ClusterIP", "NodePort", "LoadBalancer", "ExternalName"]));
+    }
+    let ports = spec.peek_list("ports");
+    if ports.is_empty() && spec.peek_text("clusterIP") != "None" && spec.peek_text("type") != "ExternalName" {
+        spec.reject(spec.missing("ports"));
+    }
+    check_names(&ports, ports.len() > 1, MAX_LABEL_CHARS);
+    for port in &ports {
+        check_port(port, "port");
+        let node_port = port.peek("nodePort").filter(|node_port| node_port.value() != "0");
+        if let (Some(node_port), "" | "ClusterIP") = (node_port, spec.peek_text("type")) {
+            node_port.refuse("manifest-forbidden", &[("type", "ClusterIP".to_owned())]);
+        }
+    }
+}
+
+fn check_workload(spec: &Field<'_>) {
+    for strategy in ["strategy", "updateStrategy"].iter().filter_map(|path| spec.peek(path)) {
+        let kind = strategy.peek_text("type");
+        if let (Some(settings), "Recreate" | "OnDelete") = (strategy.peek("rollingUpdate"), kind) {
+            settings.refuse("manifest-forbidden", &[("type", kind.to_owned())]);
+        }
+    }
+    let seconds = |path| spec.peek_text(path).parse::<u32>().ok();
+    if let Some(deadline) = spec.peek("progressDeadlineSeconds")
+        && seconds("progressDeadlineSeconds")
+            .is_some_and(|time| time <= seconds("minReadySeconds").unwrap_or(0))
+    {
+        deadline.refuse("manifest-deadline", &[]);
+    }
+    spec.peek("template").inspect(check_metadata);
+    let Some(pod) = spec.peek("template.spec") else { return };
+    if let Some(policy) = pod.peek("restartPolicy").filter(|policy| !policy.value().is_empty()) {
+        policy.tolerate(policy.one_of(&["Always"]));
+    }
+    let containers = [pod.peek_list("containers"), pod.peek_list("initContainers")].concat();
+    check_names(&containers, true, MAX_LABEL_CHARS);
+    let (volumes, claims) = (pod.peek_list("volumes"), spec.peek_list("volumeClaimTemplates"));
+    let names = volumes.iter().map(|volume| volume.peek_text("name"));
+    let names: Vec<&str> = names.chain(claims.iter().map(|claim| claim.peek_text("metadata.name"))).collect();
+    containers.iter().for_each(|container| check_container(container, &names));
+}
+
+fn check_container(container: &Field<'_>, volumes: &[&str]) {
+    let ports = container.peek_list("ports");
+    check_names(&ports, false, MAX_PORT_NAME_CHARS);
+    ports.iter().for_each(|port| check_port(port, "containerPort"));
+    let values = container.peek_list("env").into_iter().filter_map(|variable| variable.peek("value"));
+    values
+        .chain(container.peek_list("command"))
+        .chain(container.peek_list("args"))
+        .for_each(|text| check_string(&text));
+    for name in container.peek_list("volumeMounts").iter().filter_map(|mount| mount.peek("name")) {
+        if !volumes.contains(&name.value()) {
+            name.refuse("manifest-no-volume", &[]);
+        }
+    }
+    for request in container.peek_list("resources.requests") {
+        let limits = container.peek_list("resources.limits");
+        let limit = limits.iter().find(|limit| limit.node.key == request.node.key);
+        let amount = |field: &Field<'_>| field.tolerate(field.parse_quantity());
+        // The margin covers the rounding of equal quantities that are written differently.
+        if let (Some(wanted), Some(allowed)) = (amount(&request), limit.and_then(amount))
+            && wanted > allowed * (1.0 + 1e-12)
+        {
+            request.refuse("manifest-above-limit", &[("limit", limit.map_or("", Field::value).to_owned())]);
+        }
+    }
+    for probe in PROBES.iter().filter_map(|path| container.peek(path)) {
+        if PROBE_HANDLERS.iter().filter(|handler| probe.peek(handler).is_some()).count() != 1 {
+            probe.refuse("manifest-probe-handler", &[]);
+        }
+        for handler in ["httpGet", "tcpSocket", "grpc"].iter().filter_map(|handler| probe.peek(handler)) {
+            if handler.peek("port").is_none() {
+                handler.reject(handler.missing("port"));
+            }
+        }
+        if let Some(threshold) = probe.peek("successThreshold")
+            && probe.node.key != "readinessProbe"
+            && !matches!(threshold.value(), "0" | "1")
+        {
+            threshold.refuse("manifest-success-threshold", &[]);
+        }
+    }
+}

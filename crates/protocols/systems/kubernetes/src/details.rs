@@ -1,0 +1,203 @@
+//! The simulated parts of a manifest that the types in [`crate::spec`] have no field for.
+//!
+//! Those types can be built with struct literals, so they cannot grow. The ones here can.
+
+use netsplit_sim::time::Nanos;
+
+use crate::encoding::{encode_enum, encode_struct};
+use crate::spec::{Labels, Object};
+
+/// An object of a manifest, with its details.
+pub type Definition = (Object, Details);
+
+/// Returns whether two namespaces can be the same. An empty one is the namespace that `kubectl` is set to, which
+/// may be any.
+#[must_use]
+pub fn shares_namespace(first: &str, second: &str) -> bool {
+    first.is_empty() || second.is_empty() || first == second
+}
+
+/// The details of one [`Object`]. Each kind of object uses only its own fields.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub struct Details {
+    /// The object's namespace, or empty if the manifest names none.
+    pub namespace: String,
+    /// The rest of a workload's template.
+    pub pod: PodDetails,
+    /// A workload's `kubernetes.io/change-cause` annotation.
+    pub change_cause: String,
+    /// A workload's `revisionHistoryLimit`, if it is not the default.
+    pub history_limit: Option<u32>,
+    /// A StatefulSet's `updateStrategy`.
+    pub update: StatefulUpdate,
+    /// A StatefulSet's `minReadySeconds`.
+    pub min_ready: Nanos,
+    /// Whether users call this Service. It matters only for the objects that a cluster starts with.
+    pub is_entry: bool,
+    /// The kind of an autoscaler's workload, or empty for either kind.
+    pub target_kind: String,
+    /// The amount of CPU that an autoscaler's target is a percentage of.
+    pub cpu_basis: CpuBasis,
+    /// A disruption budget's `matchExpressions`.
+    pub expressions: Selector,
+    /// Whether a disruption budget has `unhealthyPodEvictionPolicy: AlwaysAllow`.
+    pub always_evicts_unhealthy: bool,
+}
+
+/// How a StatefulSet replaces its pods.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub enum StatefulUpdate {
+    /// The pods from this ordinal up get the new template, and the others keep the old one.
+    Partition(u32),
+    /// `type: RollingUpdate` without a `rollingUpdate` field. A pod is recreated from the old template if its
+    /// ordinal is below the number of pods that still have that template.
+    Unpartitioned,
+    /// A pod gets the new template only when it is deleted.
+    OnDelete,
+}
+
+impl Default for StatefulUpdate {
+    fn default() -> Self {
+        Self::Partition(0)
+    }
+}
+
+/// The amount of CPU that counts as 100% for an autoscaler.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub enum CpuBasis {
+    /// The requests of all containers. The utilization is unknown if one of them has no request.
+    #[default]
+    Pod,
+    /// The request of the container with this name (`ContainerResource`).
+    Container(String),
+    /// A fixed number of millicores (`AverageValue`).
+    Millicores(u32),
+}
+
+/// The details of a [`PodTemplate`](crate::spec::PodTemplate).
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub struct PodDetails {
+    /// A hash of the whole template apart from its images, so that any change to it starts a rollout.
+    pub fingerprint: u64,
+    /// All containers. If this is empty, the pod has one, which is named after its workload.
+    pub containers: Vec<Container>,
+    /// The rules that a node must satisfy to get the pod.
+    pub placement: Vec<PlacementRule>,
+    /// The ports that the pod occupies on its node.
+    pub host_ports: Vec<u32>,
+    /// Whether the startup, liveness and readiness probes are answered without the application, as `tcpSocket` is.
+    pub probes_skip_queue: [bool; 3],
+}
+
+/// One container of a pod.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub struct Container {
+    /// The name, which is unique in the pod.
+    pub name: String,
+    /// The image.
+    pub image: String,
+    /// The requested CPU in millicores, if there is a request.
+    pub cpu_request: Option<u32>,
+    /// Its purpose in the pod.
+    pub role: ContainerRole,
+}
+
+/// The purpose of a [`Container`].
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub enum ContainerRole {
+    /// It serves the requests, and its probes are simulated.
+    #[default]
+    Application,
+    /// It runs beside the application.
+    Sidecar,
+    /// It exits before the application starts.
+    Init,
+}
+
+/// A rule that limits a pod's nodes according to where other pods run.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub struct PlacementRule {
+    /// What the rule demands.
+    pub kind: PlacementKind,
+    /// Whether it compares zones instead of nodes.
+    pub is_zonal: bool,
+    /// The pods that it counts.
+    pub selector: Selector,
+    /// Whether it counts only the pods of the same revision.
+    pub is_per_revision: bool,
+}
+
+/// The demand of a [`PlacementRule`] on a node or zone.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub enum PlacementKind {
+    /// It has none of the selected pods.
+    #[default]
+    AntiAffinity,
+    /// It has one of the selected pods.
+    Affinity,
+    /// It ends up with at most this many more of the selected pods than the emptiest one (`maxSkew`).
+    Spread(u32),
+}
+
+/// A label selector. An empty one matches every pod.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Selector {
+    requirements: Vec<Requirement>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+struct Requirement {
+    key: String,
+    values: Vec<String>,
+    is_negated: bool,
+}
+
+impl Selector {
+    /// Requires the label `key` with one of `values`, or with any value if there are none. `is_negated` requires
+    /// the opposite.
+    pub fn require(&mut self, key: &str, values: Vec<String>, is_negated: bool) {
+        self.requirements.push(Requirement { key: key.to_owned(), values, is_negated });
+    }
+
+    /// Returns whether the labels meet every requirement.
+    #[must_use]
+    pub fn matches(&self, labels: &Labels) -> bool {
+        self.requirements.iter().all(|Requirement { key, values, is_negated }| {
+            let is_match = |label: &(String, String)| {
+                label.0 == *key && (values.is_empty() || values.contains(&label.1))
+            };
+            labels.iter().any(is_match) != *is_negated
+        })
+    }
+}
+
+encode_struct!(Details {
+    namespace,
+    pod,
+    change_cause,
+    history_limit,
+    update,
+    min_ready,
+    is_entry,
+    target_kind,
+    cpu_basis,
+    expressions,
+    always_evicts_unhealthy
+});
+encode_enum!(StatefulUpdate { 0 => Partition(ordinal), 1 => Unpartitioned, 2 => OnDelete });
+encode_enum!(CpuBasis { 0 => Pod, 1 => Container(name), 2 => Millicores(millicores) });
+encode_struct!(PodDetails { fingerprint, containers, placement, host_ports, probes_skip_queue });
+encode_struct!(Container { name, image, cpu_request, role });
+encode_enum!(ContainerRole { 0 => Application, 1 => Sidecar, 2 => Init });
+encode_struct!(PlacementRule { kind, is_zonal, selector, is_per_revision });
+encode_enum!(PlacementKind { 0 => AntiAffinity, 1 => Affinity, 2 => Spread(max_skew) });
+encode_struct!(Selector { requirements });
+encode_struct!(Requirement { key, values, is_negated });

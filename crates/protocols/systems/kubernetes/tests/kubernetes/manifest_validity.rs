@@ -1,0 +1,158 @@
+//! Which manifests open, and what netsplit says about them.
+
+use netsplit_lab::Experiment;
+use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::catalog::manifest::Manifest;
+use netsplit_lab::scenario::{Problems, read};
+use netsplit_sim::time::SECOND;
+use netsplit_system_kubernetes::spec::Object;
+use serde_json::{Value, json};
+
+use super::builders::{deployment, document, manifest, object, service, workload};
+use super::manifests::SHOP;
+use super::support::Run;
+
+fn open(document: &Value) -> Result<Experiment, Problems> {
+    Experiment::open(&read(&document.to_string(), catalog())?)
+}
+
+#[test]
+fn users_call_the_most_exposed_service_unless_the_scenario_chooses() {
+    let backend = json!({"http": {"paths": [{"path": "/", "backend": {"service": {"name": "cart"}}}]}});
+    let ingress = object("networking.k8s.io/v1", "Ingress", "shop", json!({"rules": [backend]}));
+    let application = |kind: &str| -> Vec<Value> {
+        let parts = [("cache", "ClusterIP", 1), ("cart", "ClusterIP", 2), ("store", kind, 3), ("web-ui", "ClusterIP", 4)];
+        let part = |(name, kind, replicas)| [service(name, kind), workload("Deployment", name, json!({"replicas": replicas}))];
+        parts.into_iter().flat_map(part).chain([service("unused", "LoadBalancer")]).collect()
+    };
+    for (objects, endpoints, warning) in [
+        (application("ClusterIP"), 4, "Service web-ui. This is a guess"),
+        (application("NodePort"), 3, "Service store, because its type is NodePort. To call another"),
+        ([application("LoadBalancer"), vec![ingress]].concat(), 2, "Service cart, because an Ingress"),
+    ] {
+        let mut document = document(&objects, &json!({}));
+        let mut run = Run::new(document.clone(), json!([]), json!([]));
+        assert_eq!(run.at(1).metrics(["endpoints"]), [endpoints]);
+        assert!(run.0.diagnostics().document_warnings()[0].contains(warning), "{warning}");
+        document["system"]["service"] = json!("cache");
+        let mut run = Run::new(document.clone(), json!([]), json!([]));
+        assert_eq!(run.at(1).metrics(["endpoints"]), [1]);
+        assert!(run.0.scenario().to_json().contains("\"service\""));
+        document["system"]["service"] = json!("cash");
+        assert!(open(&document).err().unwrap().to_string().starts_with("system.service: The manifest has no"));
+    }
+}
+
+#[test]
+fn what_the_api_accepts_opens() {
+    for (from, to) in [
+        ("      app: shop\n", "      app: other\n      app: shop\n"),
+        ("{name: db}", "{name: shop}"),
+        ("{name: db}", &format!("{{name: {}}}", "d".repeat(100))),
+        ("maxReplicas: 8", "maxReplicas: 5000"),
+        ("\"50%\"", "2000"),
+        ("0.25", "250000u"),
+        ("1.5Gi", "+15e8"),
+        ("tolerationSeconds: 20", "tolerationSeconds: -1"),
+        ("      minAvailable: 2\n", ""),
+        ("  strategy:\n", "  strategy:\n    type: \"\"\n"),
+        ("image: shop:1.4", "image: \"shop:1.4\"# pinned"),
+        ("          image: shop:1.4\n", "          image: shop:1.4\n          args: [\n          \"a\",\n        b\n          ]\n"),
+        ("metadata: {name: settings}", "metadata: {name: settings}\ndata:\n  text: \"one\ntwo\"\n  more: 'it''s\nlong'"),
+        ("metadata: {name: settings}", "metadata: {name: settings}\ndata:\n  page: |\n    {{ .Title }}\n    \t```\n---\n# Empty\n---"),
+        ("kind: ConfigMap", "kind: AllowList\nitems: [a, b]"),
+    ] {
+        assert!(SHOP.contains(from), "{from}");
+        let parsed = Manifest::parse(&SHOP.replacen(from, to, 1));
+        assert!(parsed.as_ref().is_ok_and(|manifest| manifest.objects.len() >= 4), "{to}: {parsed:?}");
+    }
+    let json_objects = format!("{:#}\n{:#}", deployment(json!({})), service("shop", "ClusterIP"));
+    assert_eq!(Manifest::parse(&json_objects).unwrap().objects.len(), 2);
+    let twice = Manifest::parse(&manifest(&[deployment(json!({})), deployment(json!({"replicas": 7}))])).unwrap();
+    assert!(matches!(&twice.objects[..], [Object::Deployment(shop)] if shop.replicas == Some(7)));
+    assert!(twice.warnings()[0].text.contains("defined twice"));
+    let joined = Manifest::parse(&SHOP.replacen("---\n", "", 1)).unwrap();
+    assert!(joined.warnings()[0].text.contains("---"));
+}
+
+#[test]
+fn what_the_api_rejects_is_an_error() {
+    let in_container = |container: Value| deployment(json!({"container": container}));
+    let mut outdated = deployment(json!({}));
+    outdated["apiVersion"] = json!("extensions/v1beta1");
+    for (object, cause) in [
+        (outdated, "Use apiVersion: apps/v1"),
+        (deployment(json!({"strategy": {"type": "Recreate", "rollingUpdate": {"maxSurge": 1}}})), "type is Recreate"),
+        (deployment(json!({"strategy": {"rollingUpdate": {"maxUnavailable": "150%"}}})), "limit of 100%"),
+        (deployment(json!({"replicas": "3"})), "without quotes"),
+        (deployment(json!({"minReadySeconds": 30, "progressDeadlineSeconds": 30})), "greater than minReadySeconds"),
+        (deployment(json!({"pod": {"restartPolicy": "Never"}})), "Expected: Always"),
+        (deployment(json!({"template": {"metadata": {"labels": {"version": 1.5}}}})), "Put 1.5 in quotes"),
+        (deployment(json!({"sidecar": {"name": "shop", "image": "logs"}})), "defined twice"),
+        (in_container(json!({"livenessProbe": {"periodSeconds": 1}})), "exactly one of"),
+        (in_container(json!({"livenessProbe": {"grpc": {"port": 1}, "successThreshold": 2}})), "must be 1"),
+        (in_container(json!({"resources": {"requests": {"cpu": 2}, "limits": {"cpu": "1500m"}}})), "limit of 1500m"),
+        (in_container(json!({"env": [{"name": "PORT", "value": 80}]})), "Put 80 in quotes"),
+        (in_container(json!({"volumeMounts": [{"name": "data", "mountPath": "/"}]})), "volume “data”"),
+        (in_container(json!({"ports": [{"containerPort": 70_000}]})), "65535"),
+        (object("v1", "Service", "shop", json!({"selector": {"app": "shop"}})), "spec.ports is missing"),
+    ] {
+        let errors = Manifest::parse_all(&manifest(&[object])).unwrap_err();
+        assert!(matches!(&errors[..], [error] if error.text.contains(cause)), "{cause}: {errors:?}");
+    }
+}
+
+#[test]
+fn a_link_from_before_validation_keeps_opening_even_after_it_is_saved_again() {
+    let invalid = [deployment(json!({"replicas": "3", "pod": {"affinity": "none"}}))];
+    let mut document = document(&invalid, &json!({}));
+    document["actions"] = json!([{"at": "1s", "kind": "apply", "manifest": manifest(&invalid)}]);
+    assert_eq!(open(&document).err().unwrap().list.len(), 2);
+    document["semantics"] = json!({"engine": 5, "algorithm": 2});
+    assert!(open(&document).is_err());
+    document["semantics"]["algorithm"] = json!(1);
+    let saved_again = Experiment::open(&open(&document).unwrap().scenario()).unwrap();
+    assert!(saved_again.diagnostics().document_warnings()[0].contains("A real cluster would reject this."));
+}
+
+#[test]
+fn a_hook_serves_for_the_sleeps_before_it_stops_the_application() {
+    for (command, seconds, is_listed) in [
+        (json!(["/bin/sleep", "7"]), 7, false),
+        (json!(["bash", "-ec", "sleep 3 && /bin/sleep 4s\n"]), 7, false),
+        (json!(["sh", "-c", "touch /tmp/drain; sleep 7; kill 1; sleep 9"]), 7, true),
+        (json!(["sh", "-c", "nginx -s quit; while pgrep nginx; do sleep 1; done"]), 0, true),
+        (json!(["sh", "-c", "sleep $DELAY"]), 0, true),
+    ] {
+        let shop = deployment(json!({"container": {"lifecycle": {"preStop": {"exec": {"command": command}}}}}));
+        let parsed = Manifest::parse(&manifest(&[shop])).unwrap();
+        let [Object::Deployment(shop)] = &parsed.objects[..] else { panic!("{parsed:?}") };
+        assert_eq!((shop.template.pre_stop / SECOND, parsed.ignored_summary()[0].len()), (seconds, is_listed.into()), "{command}");
+    }
+}
+
+#[test]
+fn a_large_chart_gets_enough_workers_and_a_short_report() {
+    let (services, padding) = (120, "x".repeat(5_000));
+    let mut objects = Vec::new();
+    for index in 0..services {
+        let name = format!("part{index}");
+        let container = json!({"env": [{"name": "A", "value": "b"}], "resources": {"limits": {"cpu": "200m"}}});
+        objects.push(json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": name}, "data": {"a": padding}}));
+        objects.push(workload("Deployment", &name, json!({"replicas": 2, "container": container})));
+        objects.push(service(&name, if index == services - 1 { "LoadBalancer" } else { "ClusterIP" }));
+    }
+    let mut document = document(&objects, &json!({}));
+    let crowded = open(&document).unwrap();
+    let warnings = crowded.diagnostics().document_warnings();
+    assert!(warnings[1].contains("fit on 17 workers"), "{warnings:?}");
+    assert!(warnings[2].contains("can change the outcome") && warnings[2].contains("limits (and 119 more)"), "{warnings:?}");
+    assert!(warnings.concat().len() < 1_000, "{warnings:?}");
+
+    let mut system = crowded.document().system.clone();
+    Manifest::parse(&manifest(&objects)).unwrap().add_workers(&mut system);
+    document["system"]["nodes"] = json!(system.nodes);
+    let mut run = Run::new(document, json!([]), json!([]));
+    assert_eq!(run.at(2).metrics(["ready_pods", "endpoints"]), [2 * services, 2]);
+    assert_eq!(run.failures(0..2), 0);
+}
