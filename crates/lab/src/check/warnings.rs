@@ -53,7 +53,8 @@ impl Diagnostics<'_> {
             return on_demand!(part_warnings(self.experiment));
         }
         let algorithm = self.experiment.instance().algorithm();
-        let setup = system_setup(&self.experiment.scenario, algorithm);
+        let mut setup = system_setup(&self.experiment.scenario, algorithm);
+        setup.settings.set_attachment(self.experiment.instance().settings().attachment().to_vec());
         let scenario = &self.experiment.scenario;
         let short_run = (scenario.duration.0 < step_interval(scenario))
             .then(|| text::translate("warning-short-run", &[("end", scenario.duration.to_string())]));

@@ -2,8 +2,8 @@
 //!
 //! Call this module through `on_demand!`, so that the page downloads it only with Kubernetes.
 
-use netsplit_protocols::systems::kubernetes::KUBERNETES;
 use netsplit_protocols::systems::kubernetes::command::{Command, Options, set_initial_definitions};
+use netsplit_protocols::systems::kubernetes::{KUBERNETES, REPLACED_BY_MANIFEST};
 use netsplit_scenario::initial_manifest::FIELD as MANIFEST;
 use netsplit_scenario::{Action, Problem, ProblemMessage, Problems, Scenario, System, limits};
 use netsplit_sim::declare::Settings;
@@ -170,13 +170,16 @@ fn list(items: &[impl ToString], separator: &str) -> String {
     }
 }
 
-/// Says which Service users call, and which pods have no room.
+/// Says which Service users call, which settings the manifest replaces, and which pods have no room.
 fn cluster_warnings(manifest: &Manifest, system: &System) -> Vec<String> {
     let mut warnings = Vec::new();
     if let (None, Some(explanation)) = (system.service(), on_demand!(Manifest::entry_explanation(manifest))) {
         let others = list(&on_demand!(Manifest::services(manifest))[1..], ", ");
         let choice = translate("manifest-entry-choice", &[("names", others)]);
         warnings.push(format!("system.service: {explanation} {choice}"));
+    }
+    for id in REPLACED_BY_MANIFEST.iter().filter(|id| system.params.contains_key(**id)) {
+        warnings.push(format!("system.params.{id}: {}", translate("manifest-replaces", &[])));
     }
     // Workers with their own settings may have more room.
     if system.overrides.keys().any(|node| node.starts_with("worker")) {

@@ -58,7 +58,7 @@ kubernetes-param-startup-probe = Startup-Probe
 kubernetes-param-probe-period = Probe-Intervall
     .help = Die Zeit zwischen zwei Prüfungen.
 kubernetes-param-probe-timeout = Probe-Timeout
-    .help = Eine Prüfung, die länger dauert, gilt als fehlgeschlagen.
+    .help = Eine Prüfung, die länger dauert, gilt als fehlgeschlagen. Sie wartet hinter den Anfragen in der Warteschlange des Pods.
 kubernetes-param-failure-threshold = Fehlerschwelle
     .help = Eine Probe schlägt nach so vielen erfolglosen Prüfungen in Folge fehl.
 kubernetes-param-proxy-delay = Verzögerung der Endpoints
@@ -227,6 +227,7 @@ kubernetes-no-pods = findet keinen Pod zum Löschen
 kubernetes-no-container = kann das Image nicht setzen, weil { $name } keinen Container namens { $container } hat
 kubernetes-no-history = kann { $name } nicht zurückrollen, weil es keine frühere Revision gibt
 kubernetes-no-revision = kann { $name } nicht zurücksetzen, weil es keine Revision { $revision } gibt
+kubernetes-immutable = kann { $name } nicht anwenden, weil sich { $field } nicht ändern lässt
 kubernetes-api-refused = kann den Befehl nicht ausführen, weil der API-Server die Verbindung abgelehnt hat
 
 role-kubernetes-worker = Worker-Knoten

@@ -58,7 +58,7 @@ kubernetes-param-startup-probe = Startup probe
 kubernetes-param-probe-period = Probe period
     .help = The time between two checks.
 kubernetes-param-probe-timeout = Probe timeout
-    .help = A check that takes longer counts as a failure.
+    .help = A check that takes longer counts as a failure. It waits behind the requests in the pod’s queue.
 kubernetes-param-failure-threshold = Failure threshold
     .help = A probe fails after this many failed checks in a row.
 kubernetes-param-proxy-delay = Endpoint propagation delay
@@ -227,6 +227,7 @@ kubernetes-no-pods = finds no pod to delete
 kubernetes-no-container = cannot set the image because { $name } has no container named { $container }
 kubernetes-no-history = cannot roll back { $name } because it has no previous revision
 kubernetes-no-revision = cannot roll back { $name } because it has no revision { $revision }
+kubernetes-immutable = cannot apply { $name } because its { $field } cannot be changed
 kubernetes-api-refused = cannot run the command because the API server refused the connection
 
 role-kubernetes-worker = Worker node

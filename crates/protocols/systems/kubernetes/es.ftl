@@ -58,7 +58,7 @@ kubernetes-param-startup-probe = Sonda de arranque
 kubernetes-param-probe-period = Periodo de las sondas
     .help = El tiempo entre dos comprobaciones.
 kubernetes-param-probe-timeout = Timeout de las sondas
-    .help = Una comprobación que tarda más cuenta como fallo.
+    .help = Una comprobación que tarda más cuenta como fallo. Espera detrás de las peticiones en la cola del pod.
 kubernetes-param-failure-threshold = Umbral de fallos
     .help = Una sonda falla tras este número de comprobaciones fallidas seguidas.
 kubernetes-param-proxy-delay = Retardo de propagación de endpoints
@@ -227,6 +227,7 @@ kubernetes-no-pods = no encuentra ningún pod que eliminar
 kubernetes-no-container = no puede cambiar la imagen porque { $name } no tiene ningún contenedor llamado { $container }
 kubernetes-no-history = no puede revertir { $name } porque no tiene una revisión anterior
 kubernetes-no-revision = no puede revertir { $name } porque no tiene la revisión { $revision }
+kubernetes-immutable = no puede aplicar { $name } porque su { $field } no se puede cambiar
 kubernetes-api-refused = no puede ejecutar el comando porque el servidor de API rechazó la conexión
 
 role-kubernetes-worker = Nodo worker

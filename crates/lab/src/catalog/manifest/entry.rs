@@ -16,8 +16,11 @@ const BACKEND_FIELDS: [(&str, &str); 6] = [
     ("services", "name"),
     ("destination", "host"),
 ];
-const FRONT_END_WORDS: [&str; 9] = ["front", "web", "www", "ui", "gateway", "proxy", "page", "server", "api"];
-const HTTP_PORTS: [&str; 7] = ["80", "443", "3000", "5000", "8000", "8080", "8443"];
+/// The words in a name that mark a front end, and those that only hint at one.
+const FRONT_END_WORDS: [&[&str]; 2] =
+    [&["front", "web", "www", "ui", "page"], &["gateway", "proxy", "server", "api"]];
+const STANDARD_PORTS: [&str; 2] = ["80", "443"];
+const OTHER_HTTP_PORTS: [&str; 5] = ["3000", "5000", "8000", "8080", "8443"];
 
 /// How a Service can be reached, from the least to the most public.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -33,6 +36,7 @@ pub(super) enum Exposure {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Candidate {
     pub exposure: Exposure,
+    has_standard_port: bool,
     has_http_port: bool,
 }
 
@@ -44,24 +48,27 @@ impl Candidate {
             (_, "None") => Exposure::Headless,
             _ => Exposure::Internal,
         };
+        let mut ports = service.peek_list("spec.ports");
+        ports.retain(|port| {
+            !["metrics", "exporter", "webhook"].iter().any(|word| port.peek_text("name").contains(word))
+        });
         let is_http = |port: &Field<'_>| {
-            port.peek_text("name").starts_with("http") || HTTP_PORTS.contains(&port.peek_text("port"))
+            port.peek_text("name").starts_with("http") || OTHER_HTTP_PORTS.contains(&port.peek_text("port"))
         };
-        Self { exposure, has_http_port: service.peek_list("spec.ports").iter().any(is_http) }
+        Self {
+            exposure,
+            has_standard_port: ports.iter().any(|port| STANDARD_PORTS.contains(&port.peek_text("port"))),
+            has_http_port: ports.iter().any(is_http),
+        }
     }
 
     /// Returns a rank that is higher for a more likely front end.
-    pub fn rank(&self, name: &str) -> (Exposure, bool, usize) {
+    pub fn rank(&self, name: &str) -> (Exposure, [bool; 4]) {
         let has_word = |word: &&str| {
-            let is_match = |part: &str| part != "webhook" && (part.starts_with(word) || part.ends_with(word));
-            name.split('-').any(is_match)
+            name.split('-').any(|part| part != "webhook" && (part.starts_with(word) || part.ends_with(word)))
         };
-        let position = FRONT_END_WORDS.iter().position(has_word).unwrap_or(FRONT_END_WORDS.len());
-        (
-            self.exposure,
-            self.has_http_port || position < FRONT_END_WORDS.len(),
-            FRONT_END_WORDS.len() - position,
-        )
+        let [is_marked, is_hinted] = FRONT_END_WORDS.map(|words| words.iter().any(has_word));
+        (self.exposure, [is_marked, self.has_standard_port, self.has_http_port, is_hinted])
     }
 }
 

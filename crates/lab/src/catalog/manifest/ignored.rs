@@ -5,15 +5,17 @@ use super::yaml::{Node, Shape};
 use crate::i18n::text::translate;
 
 /// The kinds of object that create pods, limit or scale them, or change how requests reach them.
-const CONSEQUENTIAL_KINDS: &str = "CronJob DaemonSet DeploymentConfig DestinationRule HorizontalPodAutoscaler Job \
-    LimitRange NetworkPolicy Pod PodDisruptionBudget PriorityClass ReplicaSet ReplicationController ResourceQuota \
-    Rollout ScaledObject VerticalPodAutoscaler VirtualService";
+const CONSEQUENTIAL_KINDS: &str = "\
+    CronJob DaemonSet Deployment DeploymentConfig DestinationRule HorizontalPodAutoscaler Job LimitRange \
+    NetworkPolicy Pod PodDisruptionBudget PriorityClass ReplicaSet ReplicationController ResourceQuota \
+    Rollout ScaledObject StatefulSet VerticalPodAutoscaler VirtualService";
 /// The fields that affect where a pod runs, when it is ready, how it stops or scales, or which requests it gets.
-const CONSEQUENTIAL_FIELDS: &str = "affinity behavior externalTrafficPolicy hostNetwork initContainers \
-    internalTrafficPolicy lifecycle limits livenessProbe metrics nodeName nodeSelector ordinals paused \
-    persistentVolumeClaim priorityClassName publishNotReadyAddresses readinessGates readinessProbe schedulerName \
-    schedulingGates sessionAffinity startupProbe topologySpreadConstraints trafficDistribution updateStrategy \
-    volumeClaimTemplates";
+const CONSEQUENTIAL_FIELDS: &str = "\
+    affinity behavior externalTrafficPolicy hostNetwork initContainers internalTrafficPolicy lifecycle \
+    limits livenessProbe metrics nodeName nodeSelector ordinals paused persistentVolumeClaim \
+    priorityClassName publishNotReadyAddresses readinessGates readinessProbe schedulerName \
+    schedulingGates sessionAffinity startupProbe topologySpreadConstraints trafficDistribution \
+    updateStrategy volumeClaimTemplates";
 /// The fields of an init container that are no more relevant than in any other container.
 const ROUTINE_FIELDS: &str = "env envFrom imagePullPolicy ports securityContext volumeMounts";
 /// The values that the API server fills in for absent fields.
@@ -58,6 +60,9 @@ pub(super) fn is_consequential_kind(kind: &str) -> bool {
 
 pub(super) fn is_consequential_field(path: &str, node: &Node) -> bool {
     let has_claim = |volume: &Node| volume.children.iter().any(|field| field.key == "persistentVolumeClaim");
+    if node.key == "nodeSelector" && node.children.iter().all(|label| label.text == "linux") {
+        return false;
+    }
     !lists(ROUTINE_FIELDS, &node.key) && path.split(['.', '[']).any(|key| lists(CONSEQUENTIAL_FIELDS, key))
         || node.key == "volumes" && node.children.iter().any(has_claim)
 }

@@ -19,8 +19,8 @@ mod yaml;
 use std::cell::RefCell;
 use std::fmt;
 
-use netsplit_protocols::systems::kubernetes::details::{Definition, Details, shares_namespace};
-use netsplit_protocols::systems::kubernetes::spec::{Object, PodTemplate, Service, selects};
+use netsplit_protocols::systems::kubernetes::details::{Definition, Details, selects_pod, shares_namespace};
+use netsplit_protocols::systems::kubernetes::spec::{Object, Service};
 use netsplit_protocols::systems::kubernetes::{Capacity, KUBERNETES, capacity};
 use netsplit_scenario::System;
 use netsplit_scenario::limits::MANIFEST_CHARS;
@@ -106,7 +106,14 @@ impl Manifest {
         if manifest.rejections.is_empty() || text.lines().any(|line| line.trim() == SKIP_VALIDATION) {
             return Ok(manifest);
         }
-        Err(manifest.rejections)
+        let mut errors = manifest.rejections;
+        if let Some(last) = errors.last_mut() {
+            last.text = translate(
+                "manifest-run-anyway",
+                &[("reason", last.text.clone()), ("comment", SKIP_VALIDATION.to_owned())],
+            );
+        }
+        Err(errors)
     }
 
     /// Parses the text as if it had [`SKIP_VALIDATION`].
@@ -222,9 +229,9 @@ impl Manifest {
     /// Returns the workloads that a Service, a budget or an autoscaler applies to. A workload applies to itself.
     fn targets<'a>(&'a self, object: &'a Object, details: &'a Details) -> impl Iterator<Item = &'a Object> {
         let is_target = move |(workload, source): &(&Object, &Source)| {
-            let is_selected = template(workload).is_some_and(|template| match object {
-                Object::Service(service) => selects(&service.selector, &template.labels),
-                Object::DisruptionBudget(_) => details.expressions.matches(&template.labels),
+            let is_selected = workload.template().is_some_and(|template| match object {
+                Object::Service(service) => selects_pod(&service.selector, workload.name(), &template.labels),
+                Object::DisruptionBudget(_) => details.selector.matches(&template.labels),
                 Object::Autoscaler(autoscaler) => {
                     autoscaler.workload == workload.name() && details.target_kind == workload.kind()
                 }
@@ -280,7 +287,7 @@ impl Manifest {
     /// # Errors
     /// Fails if there is no workload.
     pub fn initial_objects(&self) -> Result<Vec<Object>, Note> {
-        let first = self.objects.iter().find_map(|object| Some((object.name(), template(object)?)));
+        let first = self.objects.iter().find_map(|object| Some((object.name(), object.template()?)));
         let (name, template) = first.ok_or_else(|| Note::new(1, "manifest-no-workload", &[]))?;
         let mut objects = self.objects.clone();
         if !objects.iter().any(|object| matches!(object, Object::Service(_))) {
@@ -297,7 +304,7 @@ impl Manifest {
         let chosen = services.iter().find(|(_, name, _)| Some(name.as_str()) == service);
         if let Some((index, ..)) = chosen.or(services.first()) {
             details[*index].is_entry = true;
-        } else if let Some((_, workload)) = self.items().find(|(object, _)| template(object).is_some()) {
+        } else if let Some((_, workload)) = self.items().find(|(object, _)| object.template().is_some()) {
             let mut added = Details::default();
             added.namespace.clone_from(&workload.details.namespace);
             details.push(added);
@@ -351,13 +358,5 @@ fn replicas(object: &Object) -> u32 {
         Object::StatefulSet(set) => set.replicas.unwrap_or(1),
         Object::Autoscaler(autoscaler) => autoscaler.min_replicas - 1,
         _ => 0,
-    }
-}
-
-fn template(object: &Object) -> Option<&PodTemplate> {
-    match object {
-        Object::Deployment(deployment) => Some(&deployment.template),
-        Object::StatefulSet(set) => Some(&set.template),
-        _ => None,
     }
 }

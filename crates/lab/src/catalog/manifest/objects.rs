@@ -1,10 +1,15 @@
 //! Reads the five kinds of object that are simulated.
 
-use netsplit_protocols::systems::kubernetes::details::{CpuBasis, Definition, Details, StatefulUpdate};
-use netsplit_protocols::systems::kubernetes::spec::{
-    Autoscaler, BudgetLimit, Deployment, DisruptionBudget, MAX_REPLICAS, Object, PodTemplate, Service,
-    StatefulSet, Strategy,
+use netsplit_protocols::systems::kubernetes::details::{
+    CpuBasis, Definition, Details, ScalingBehavior, StatefulUpdate,
 };
+use netsplit_protocols::systems::kubernetes::spec::{
+    Amount, Autoscaler, BudgetLimit, Deployment, DisruptionBudget, MAX_REPLICAS, Object, PodTemplate,
+    Service, StatefulSet, Strategy,
+};
+
+use netsplit_protocols::systems::kubernetes::rules::MAX_POLICY_PERIOD;
+use netsplit_sim::time::SECOND;
 
 use super::field::{Field, resembles};
 use super::{Note, placement, pod, validation};
@@ -77,7 +82,8 @@ fn template(spec: &Field<'_>, details: &mut Details) -> Result<PodTemplate, Note
         Some((selector, field)) if !selector.matches(&template.labels) => {
             field.refuse("manifest-selector", &[])
         }
-        _ => {}
+        Some((selector, _)) => details.selector = selector,
+        None => {}
     }
     Ok(template)
 }
@@ -156,6 +162,7 @@ fn autoscaler(name: String, spec: &Field<'_>, details: &mut Details) -> Result<O
         }
     }
     let min_replicas = spec.get("minReplicas")?.map(|min| min.integer(1, defaults.max_replicas)).transpose();
+    details.behavior = optional(spec, "behavior", behavior);
     let window = optional(spec, "behavior.scaleDown.stabilizationWindowSeconds", Field::seconds);
     Ok(Some(Object::Autoscaler(Autoscaler {
         name,
@@ -168,6 +175,32 @@ fn autoscaler(name: String, spec: &Field<'_>, details: &mut Details) -> Result<O
         scale_down_window: window.unwrap_or(defaults.scale_down_window),
         ..defaults
     })))
+}
+
+fn behavior(field: &Field<'_>) -> Result<ScalingBehavior, Note> {
+    let mut behavior = ScalingBehavior::default();
+    behavior.scale_up_window = field.read("scaleUp.stabilizationWindowSeconds", Field::seconds)?.unwrap_or(0);
+    for (direction, policies) in [("scaleUp", &mut behavior.up), ("scaleDown", &mut behavior.down)] {
+        let Some(rules) = field.get(direction)? else { continue };
+        let mut limits = Vec::new();
+        for policy in rules.list("policies")? {
+            let value = policy.require("value")?.integer(1, i32::MAX as u32)?;
+            let is_relative = policy.require("type")?.one_of(&["Pods", "Percent"])? == "Percent";
+            let seconds = policy.require("periodSeconds")?.integer(1, (MAX_POLICY_PERIOD / SECOND) as u32)?;
+            limits.push((
+                if is_relative { Amount::Percent(value) } else { Amount::Pods(value) },
+                u64::from(seconds) * SECOND,
+            ));
+        }
+        let selection = choice(&rules, "selectPolicy", &["Max", "Min", "Disabled"])?;
+        policies.selects_smallest = selection == "Min";
+        if selection == "Disabled" {
+            policies.limits.clear();
+        } else if !limits.is_empty() {
+            policies.limits = limits;
+        }
+    }
+    Ok(behavior)
 }
 
 fn percentage(field: &Field<'_>) -> Result<u32, Note> {
@@ -212,6 +245,6 @@ fn disruption_budget(name: String, spec: &Field<'_>, details: &mut Details) -> R
     let Some((expressions, selector)) = optional(spec, "selector", placement::selector) else {
         return Ok(None);
     };
-    details.expressions = expressions;
+    details.selector = expressions;
     Ok(Some(Object::DisruptionBudget(DisruptionBudget { name, selector, limit })))
 }

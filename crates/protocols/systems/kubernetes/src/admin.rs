@@ -49,6 +49,8 @@ enum Goal {
     OutOfService(Key, bool),
     Deleted(Write),
     Draining(Key),
+    /// An object that cannot be applied, which does not stop the others.
+    Refused(Text),
 }
 
 impl Goal {
@@ -73,7 +75,7 @@ impl Goal {
                 Node { is_out_of_service, ..Node::clone(cache.nodes.get(&key)?) }.into()
             }
             Self::Deleted(write) => return Some(write.clone()),
-            Self::Draining(_) => return None,
+            Self::Draining(_) | Self::Refused(_) => return None,
         };
         match cache.get(object.meta().key) {
             Some(current) => (current != object).then_some(Write::Update(object)),
@@ -143,7 +145,13 @@ fn resolve(command: &Command, options: Options, cache: &Objects, clock: Nanos) -
         }
         Command::Apply(manifests) => {
             let definitions = definitions(manifests.clone(), options.details);
-            return Ok(definitions.into_iter().map(|definition| Goal::Applied(definition.into())).collect());
+            let goal = |definition: Definition| match cache.immutable_change(&definition) {
+                Some(field) => Goal::Refused(
+                    Text::new("kubernetes-immutable").with("name", definition.0.name()).with("field", field),
+                ),
+                None => Goal::Applied(definition.into()),
+            };
+            return Ok(definitions.into_iter().map(goal).collect());
         }
         Command::Drain(node) => {
             let key = find_node(node)?.key;
@@ -187,6 +195,12 @@ impl Admin {
         while self.client.is_synced && !self.client.is_awaiting(Activity::Goal) {
             if let Some(write) = self.goals.front().and_then(|goal| goal.write(&self.client.cache)) {
                 self.client.write(Activity::Goal, write, ctx);
+            } else if let (Some(Goal::Refused(reason)), Some((_, outcome))) =
+                (self.goals.front(), &mut self.last)
+            {
+                ctx.notable(|| reason.clone());
+                *outcome = Outcome::Failed;
+                self.goals.pop_front();
             } else if !self.goals.is_empty() {
                 self.finish_goal();
             } else if let Some((command, options)) = self.queue.pop_front() {

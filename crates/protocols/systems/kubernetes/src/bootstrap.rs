@@ -24,7 +24,7 @@ use crate::spec::{self, Amount, BudgetLimit, ImageBehavior, PodTemplate, Probe, 
 const NAME: &str = "web";
 const STARTUP_FAILURE_THRESHOLD: u32 = 30;
 
-fn template(config: &Config) -> PodTemplate {
+pub(crate) fn template(config: &Config) -> PodTemplate {
     let probe = Probe {
         period: config.probe_period,
         timeout: config.probe_timeout,

@@ -2,10 +2,10 @@
 //!
 //! Those types can be built with struct literals, so they cannot grow. The ones here can.
 
-use netsplit_sim::time::Nanos;
+use netsplit_sim::time::{Nanos, SECOND};
 
 use crate::encoding::{encode_enum, encode_struct};
-use crate::spec::{Labels, Object};
+use crate::spec::{Amount, Labels, Object};
 
 /// An object of a manifest, with its details.
 pub type Definition = (Object, Details);
@@ -15,6 +15,17 @@ pub type Definition = (Object, Details);
 #[must_use]
 pub fn shares_namespace(first: &str, second: &str) -> bool {
     first.is_empty() || second.is_empty() || first == second
+}
+
+/// Returns whether a Service's selector matches the pod called `name`, or a pod of the workload called `name`.
+/// Besides `labels`, a StatefulSet's pods have their own name as a label.
+#[must_use]
+pub fn selects_pod(selector: &Labels, name: &str, labels: &Labels) -> bool {
+    let is_own_name = |(key, pod): &(String, String)| {
+        key == "statefulset.kubernetes.io/pod-name"
+            && (pod == name || pod.rsplit_once('-').is_some_and(|(workload, _)| workload == name))
+    };
+    selector.iter().all(|label| labels.contains(label) || is_own_name(label))
 }
 
 /// The details of one [`Object`]. Each kind of object uses only its own fields.
@@ -39,8 +50,10 @@ pub struct Details {
     pub target_kind: String,
     /// The amount of CPU that an autoscaler's target is a percentage of.
     pub cpu_basis: CpuBasis,
-    /// A disruption budget's `matchExpressions`.
-    pub expressions: Selector,
+    /// An autoscaler's `behavior`, if it has one.
+    pub behavior: Option<ScalingBehavior>,
+    /// The whole selector of a workload or a disruption budget, including its `matchExpressions`.
+    pub selector: Selector,
     /// Whether a disruption budget has `unhealthyPodEvictionPolicy: AlwaysAllow`.
     pub always_evicts_unhealthy: bool,
 }
@@ -75,6 +88,39 @@ pub enum CpuBasis {
     Container(String),
     /// A fixed number of millicores (`AverageValue`).
     Millicores(u32),
+}
+
+/// The limits on how fast an autoscaler changes the replicas.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub struct ScalingBehavior {
+    /// How long a lower recommendation prevents scaling up.
+    pub scale_up_window: Nanos,
+    /// The limits on scaling up.
+    pub up: ScalingPolicies,
+    /// The limits on scaling down.
+    pub down: ScalingPolicies,
+}
+
+impl Default for ScalingBehavior {
+    fn default() -> Self {
+        let policies = |amounts: &[Amount]| ScalingPolicies {
+            limits: amounts.iter().map(|amount| (*amount, 15 * SECOND)).collect(),
+            selects_smallest: false,
+        };
+        let all = Amount::Percent(100);
+        Self { scale_up_window: 0, up: policies(&[Amount::Pods(4), all]), down: policies(&[all]) }
+    }
+}
+
+/// The limits on scaling in one direction.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub struct ScalingPolicies {
+    /// The change that each policy allows, and the period that it allows it in. Without any, scaling is disabled.
+    pub limits: Vec<(Amount, Nanos)>,
+    /// Whether the policy that allows the smallest change applies, instead of the largest.
+    pub selects_smallest: bool,
 }
 
 /// The details of a [`PodTemplate`](crate::spec::PodTemplate).
@@ -189,11 +235,14 @@ encode_struct!(Details {
     is_entry,
     target_kind,
     cpu_basis,
-    expressions,
+    behavior,
+    selector,
     always_evicts_unhealthy
 });
 encode_enum!(StatefulUpdate { 0 => Partition(ordinal), 1 => Unpartitioned, 2 => OnDelete });
 encode_enum!(CpuBasis { 0 => Pod, 1 => Container(name), 2 => Millicores(millicores) });
+encode_struct!(ScalingBehavior { scale_up_window, up, down });
+encode_struct!(ScalingPolicies { limits, selects_smallest });
 encode_struct!(PodDetails { fingerprint, containers, placement, host_ports, probes_skip_queue });
 encode_struct!(Container { name, image, cpu_request, role });
 encode_enum!(ContainerRole { 0 => Application, 1 => Sidecar, 2 => Init });

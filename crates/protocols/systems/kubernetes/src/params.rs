@@ -7,7 +7,8 @@ use netsplit_sim::declare::{Aspect, Condition, Promise, Settings};
 use netsplit_sim::time::{MICROSECOND, MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Arg, Text};
 
-use crate::spec::MAX_REPLICAS;
+use crate::command::initial_objects;
+use crate::spec::{MAX_REPLICAS, Object};
 
 const MAX_PODS: u64 = MAX_REPLICAS as u64;
 const HOUR: Nanos = 3600 * SECOND;
@@ -170,11 +171,24 @@ pub(crate) fn warnings(setup: &Setup) -> Vec<Text> {
     if config.lease_interval >= config.node_monitor_grace_period {
         warnings.push(Text::new("kubernetes-warning-lease"));
     }
-    let limit = config.probe_period * u64::from(config.failure_threshold);
-    if config.liveness_probe != ProbeTarget::None && !config.startup_probe && config.startup_time > limit {
+    let manifest = initial_objects(&setup.settings);
+    let templates = match &manifest {
+        Some(objects) => objects.iter().filter_map(Object::template).cloned().collect(),
+        None => vec![crate::bootstrap::template(&config)],
+    };
+    let probes = templates
+        .iter()
+        .filter(|template| template.startup_probe.is_none())
+        .filter_map(|template| template.liveness_probe);
+    // The first check comes after the initial delay, but no sooner than after one period.
+    let limits = probes.map(|probe| {
+        let later_checks = probe.period.saturating_mul(u64::from(probe.failure_threshold.saturating_sub(1)));
+        probe.initial_delay.max(probe.period).saturating_add(later_checks)
+    });
+    if let Some(limit) = limits.min().filter(|limit| config.startup_time > *limit) {
         warnings.push(Text::new("kubernetes-warning-startup").with("limit", Arg::Time(limit)));
     }
-    if config.autoscaler && config.min_replicas > config.max_replicas {
+    if manifest.is_none() && config.autoscaler && config.min_replicas > config.max_replicas {
         warnings.push(Text::new("kubernetes-warning-autoscaler"));
     }
     warnings

@@ -53,6 +53,16 @@ impl Object {
         }
     }
 
+    /// Returns the pod template of a workload.
+    #[must_use]
+    pub fn template(&self) -> Option<&PodTemplate> {
+        match self {
+            Self::Deployment(Deployment { template, .. })
+            | Self::StatefulSet(StatefulSet { template, .. }) => Some(template),
+            _ => None,
+        }
+    }
+
     /// Returns the manifest's `metadata.name`.
     #[must_use]
     pub fn name(&self) -> &str {

@@ -160,10 +160,14 @@ fn settings_accept_the_values_that_docker_does() {
         (json!({"--restart": "on-failure:5000"}), json!({"restart": "on_failure", "max_retries": 5000})),
         (json!({"--restart": "always"}), json!({"restart": "always"})),
         (json!({"restart": false}), json!({"restart": "no"})),
-        (json!({"health-retries": 0, "health-timeout": "5s"}), json!({"health_retries": 3, "health_timeout": "5s"})),
+        (
+            json!({"health-retries": 0, "health-timeout": "5s"}),
+            json!({"health_retries": 3, "health_timeout": "5s"}),
+        ),
         (json!({"health-interval": "0s"}), json!({"health_interval": "30s"})),
     ] {
-        let [written, canonical] = [written, canonical].map(|params| run(params, 1, &[]).document().system.clone());
+        let [written, canonical] =
+            [written, canonical].map(|params| run(params, 1, &[]).document().system.clone());
         assert_eq!(written, canonical);
     }
 }

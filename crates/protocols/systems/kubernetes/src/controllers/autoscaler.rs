@@ -66,19 +66,22 @@ impl ControllerManager {
                 recommendation.as_ref().map_or(current, |recommendation| recommendation.replicas);
             let utilization = recommendation.map(|recommendation| recommendation.utilization);
             let stabilizer = self.autoscaling.stabilizers.get_or_insert_with(key, Stabilizer::default);
-            let desired = match utilization {
-                Some(_) => stabilizer.next(ctx.elapsed(), current, recommended, spec),
-                None => current.min(spec.max_replicas).max(spec.min_replicas),
+            // Replicas outside the limits go straight to the nearest limit, whatever the metrics say.
+            let limited = current.min(spec.max_replicas).max(spec.min_replicas);
+            let desired = match &autoscaler.behavior {
+                _ if utilization.is_none() || limited != current => limited,
+                Some(behavior) => {
+                    stabilizer.next_with_behavior(ctx.elapsed(), current, recommended, spec, behavior)
+                }
+                None => stabilizer.next(ctx.elapsed(), current, recommended, spec),
             };
             if desired != current {
                 let text = |id| text(id).with("from", current).with("to", desired);
-                ctx.notable(|| {
-                    match utilization.filter(|_| (spec.min_replicas..=spec.max_replicas).contains(&current)) {
-                        Some(usage) => text("kubernetes-autoscales")
-                            .with("usage", usage)
-                            .with("target", spec.target_utilization),
-                        None => text("kubernetes-autoscales-to-limit"),
-                    }
+                ctx.notable(|| match utilization.filter(|_| limited == current) {
+                    Some(usage) => text("kubernetes-autoscales")
+                        .with("usage", usage)
+                        .with("target", spec.target_utilization),
+                    None => text("kubernetes-autoscales-to-limit"),
                 });
                 self.autoscaling.decisions.insert(key, (current, desired));
                 self.queue.add(task);

@@ -9,7 +9,7 @@ use super::{
     Autoscaler, Budget, BudgetStatus, Key, Kind, Meta, Object, Objects, Policy, Revision, Service, Template,
     Workload, WorkloadStatus,
 };
-use crate::details::{Definition, Details, shares_namespace};
+use crate::details::{Definition, Details, Selector, shares_namespace};
 use crate::spec::{self, PodTemplate};
 
 /// The default of `revisionHistoryLimit`.
@@ -40,6 +40,22 @@ impl Objects {
     pub fn target_of(&self, autoscaler: &Autoscaler) -> Option<&Arc<Workload>> {
         let Autoscaler { meta, spec, target_kind, .. } = autoscaler;
         self.workloads.get(&self.identify(Kind::Workload, target_kind, &spec.workload, &meta.namespace).key)
+    }
+
+    /// Returns the field that the API server would refuse to change if this manifest were applied.
+    pub fn immutable_change(&self, (manifest, details): &Definition) -> Option<&'static str> {
+        let key = self.identify(Kind::Workload, manifest.kind(), manifest.name(), &details.namespace).key;
+        let existing = self.workloads.get(&key)?;
+        let selectors = [&*existing.selector, &details.selector];
+        match (manifest, existing.policy) {
+            _ if !selectors.contains(&&Selector::default()) && selectors[0] != selectors[1] => {
+                Some("spec.selector")
+            }
+            (spec::Object::StatefulSet(set), Policy::StatefulSet { is_parallel, .. }) => {
+                (set.is_parallel != is_parallel).then_some("spec.podManagementPolicy")
+            }
+            _ => None,
+        }
     }
 
     /// Returns the object that results from applying a manifest to these objects.
@@ -76,6 +92,7 @@ impl Objects {
                 spec: spec.clone(),
                 target_kind: details.target_kind.clone(),
                 cpu_basis: details.cpu_basis.clone(),
+                behavior: details.behavior.clone(),
                 utilization: None,
             }
             .into(),
@@ -86,7 +103,7 @@ impl Objects {
                 Budget {
                     meta,
                     spec: spec.clone(),
-                    expressions: details.expressions.clone(),
+                    selector: details.selector.clone(),
                     always_evicts_unhealthy: details.always_evicts_unhealthy,
                     status: BudgetStatus { disruptions_allowed: 0, ..status },
                 }
@@ -112,6 +129,7 @@ impl Objects {
                 meta,
                 replicas: replicas.unwrap_or(1),
                 declares_replicas,
+                selector: Arc::new(details.selector.clone()),
                 settled: Revision {
                     number: 1,
                     template: Arc::clone(&template),

@@ -6,7 +6,7 @@ use netsplit_sim::NodeId;
 use netsplit_sim::time::Nanos;
 
 use super::{Key, Kind, Meta, Template};
-use crate::details::{CpuBasis, Selector, StatefulUpdate, shares_namespace};
+use crate::details::{CpuBasis, ScalingBehavior, Selector, StatefulUpdate, selects_pod, shares_namespace};
 use crate::rules::Bounds;
 use crate::spec::{self, Labels, Strategy};
 
@@ -48,6 +48,8 @@ pub(crate) struct Workload {
     pub replicas: u32,
     /// Whether the manifest that was applied last has `replicas`.
     pub declares_replicas: bool,
+    /// It is kept only to refuse a change, and is empty if no manifest created the workload.
+    pub selector: Arc<Selector>,
     pub template: Arc<Template>,
     /// The number of rollouts, counting the initial one.
     pub revision: u32,
@@ -321,7 +323,7 @@ impl Service {
     /// Returns whether it selects a pod, or the pods of a workload.
     pub fn selects(&self, meta: &Meta, template: &Template) -> bool {
         shares_namespace(&self.meta.namespace, &meta.namespace)
-            && spec::selects(&self.selector, &template.labels)
+            && selects_pod(&self.selector, &meta.name, &template.labels)
     }
 }
 
@@ -341,6 +343,7 @@ pub(crate) struct Autoscaler {
     pub spec: spec::Autoscaler,
     pub target_kind: String,
     pub cpu_basis: CpuBasis,
+    pub behavior: Option<ScalingBehavior>,
     /// The latest CPU usage as a percentage of the requests, if it is known.
     pub utilization: Option<u32>,
 }
@@ -350,7 +353,7 @@ pub(crate) struct Autoscaler {
 pub(crate) struct Budget {
     pub meta: Meta,
     pub spec: spec::DisruptionBudget,
-    pub expressions: Selector,
+    pub selector: Selector,
     pub always_evicts_unhealthy: bool,
     pub status: BudgetStatus,
 }
@@ -359,7 +362,7 @@ impl Budget {
     pub fn protects(&self, pod: &Pod) -> bool {
         shares_namespace(&self.meta.namespace, &pod.meta.namespace)
             && spec::selects(&self.spec.selector, &pod.template.labels)
-            && self.expressions.matches(&pod.template.labels)
+            && self.selector.matches(&pod.template.labels)
     }
 }
 

@@ -2,10 +2,13 @@
 
 use netsplit_sim::time::{Nanos, SECOND};
 
+use crate::details::{ScalingBehavior, ScalingPolicies};
 use crate::spec::Autoscaler;
 
 /// The time between two decisions of an autoscaler.
 pub const AUTOSCALER_PERIOD: Nanos = 15 * SECOND;
+/// The longest period that the API allows in a scaling policy.
+pub const MAX_POLICY_PERIOD: Nanos = 1800 * SECOND;
 /// How far the utilization may deviate from its target without causing a change.
 const TOLERANCE_PERCENT: u64 = 10;
 
@@ -75,6 +78,8 @@ pub fn recommend(current: u32, target: u32, pods: &[PodMetric]) -> Option<Recomm
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Stabilizer {
     recent: Vec<(Nanos, u32)>,
+    /// The pods that recent decisions added or removed, if the autoscaler has a `behavior`.
+    changes: Vec<(Nanos, i64)>,
 }
 
 impl Stabilizer {
@@ -96,11 +101,53 @@ impl Stabilizer {
         self.recent.push((now, recommended));
         highest.min((2 * current).max(4)).max(spec.min_replicas).min(spec.max_replicas)
     }
+
+    /// Like [`Self::next`], for an autoscaler with a `behavior`. This follows
+    /// `normalizeDesiredReplicasWithBehaviors` in `horizontal.go`.
+    pub(crate) fn next_with_behavior(
+        &mut self,
+        now: Nanos,
+        current: u32,
+        recommended: u32,
+        spec: &Autoscaler,
+        behavior: &ScalingBehavior,
+    ) -> u32 {
+        if self.recent.is_empty() {
+            self.recent.push((now, current));
+        }
+        self.recent.retain(|(at, _)| now - at < spec.scale_down_window.max(behavior.scale_up_window));
+        self.changes.retain(|(at, _)| now - at < MAX_POLICY_PERIOD);
+        let within = |window| {
+            self.recent.iter().filter(move |(at, _)| now - at < window).map(|(_, replicas)| *replicas)
+        };
+        let lowest = within(behavior.scale_up_window).fold(recommended, u32::min);
+        let highest = within(spec.scale_down_window).fold(recommended, u32::max);
+        let stabilized = current.max(lowest).min(highest);
+        self.recent.push((now, recommended));
+
+        let fewest = current.saturating_sub(self.allowed_change(now, current, &behavior.down, -1));
+        let most = current.saturating_add(self.allowed_change(now, current, &behavior.up, 1));
+        let desired = stabilized.clamp(fewest, most).max(spec.min_replicas).min(spec.max_replicas);
+        self.changes.extend((desired != current).then_some((now, i64::from(desired) - i64::from(current))));
+        desired
+    }
+
+    /// Returns how many more pods the policies allow to be added, or to be removed if `direction` is -1.
+    fn allowed_change(&self, now: Nanos, current: u32, policies: &ScalingPolicies, direction: i64) -> u32 {
+        let allowed = policies.limits.iter().map(|(amount, period)| {
+            let changed: i64 =
+                self.changes.iter().filter(|(at, _)| now - at < *period).map(|(_, pods)| pods).sum();
+            let at_start = (i64::from(current) - changed).max(0) as u32;
+            (i64::from(amount.round_up(at_start)) - direction * changed).max(0) as u32
+        });
+        (if policies.selects_smallest { allowed.min() } else { allowed.max() }).unwrap_or(0)
+    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::spec::Amount;
 
     /// Parses the usage of pods that request 1,000 millicores. `u` marks an unready pod, and `-` a missing metric.
     fn pods(usage: &str) -> Vec<PodMetric> {
@@ -144,6 +191,21 @@ mod tests {
     #[test]
     fn there_is_no_recommendation_without_metrics() {
         assert_eq!(recommend(2, 50, &pods("- 900u")), None);
+    }
+
+    #[test]
+    fn a_policy_limits_the_change_within_its_period() {
+        let spec = Autoscaler { scale_down_window: 0, ..Autoscaler::new("web", 100) };
+        let (mut behavior, mut stabilizer) = (ScalingBehavior::default(), Stabilizer::default());
+        // The example in the Kubernetes documentation: 4 pods or 10% a minute, whichever is more.
+        behavior.down.limits = vec![(Amount::Pods(4), 60 * SECOND), (Amount::Percent(10), 60 * SECOND)];
+        for (seconds, current, recommended, expected) in
+            [(0, 80, 10, 72), (15, 72, 10, 72), (60, 72, 10, 64), (120, 30, 10, 26), (135, 2, 50, 6)]
+        {
+            let next =
+                stabilizer.next_with_behavior(seconds * SECOND, current, recommended, &spec, &behavior);
+            assert_eq!(next, expected, "{seconds} s");
+        }
     }
 
     #[test]

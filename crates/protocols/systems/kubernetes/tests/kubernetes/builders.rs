@@ -65,7 +65,9 @@ impl Run {
         let text = match self.0.kubectl("").unwrap().interpret(line) {
             Ok(Response::Output(text) | Response::Watch(text)) | Err(text) => text,
             Ok(Response::Actions(actions)) => {
-                actions.into_iter().for_each(|action| drop(self.0.inject_action(action).unwrap()));
+                for action in actions {
+                    self.0.inject_action(action).unwrap();
+                }
                 String::new()
             }
             Ok(Response::NeedsManifest) => panic!("{line} needs a manifest"),

@@ -27,7 +27,8 @@ fn only_a_probe_that_calls_the_application_fails_under_load() {
         ("exec", json!({"command": ["cat", "/tmp/alive"]}), false),
         ("tcpSocket", json!({"port": 80}), false),
     ] {
-        let container = json!({"readinessProbe": null, "livenessProbe": {handler: settings, "periodSeconds": 2}});
+        let container =
+            json!({"readinessProbe": null, "livenessProbe": {handler: settings, "periodSeconds": 2}});
         let objects = [deployment(json!({"replicas": 1, "container": container}))];
         let mut run = Run::new(document(&objects, &json!({"request_time": "100ms"})), json!([]), json!([]));
         assert_eq!(run.at(12).metrics(["container_restarts"]) != [0], restarts, "{handler} {settings}");
@@ -47,14 +48,16 @@ fn any_change_to_the_template_starts_a_rollout_but_its_spelling_does_not() {
         let mut run = start(&[deployment(json!({}))], json!([apply("1s", deployment(patch.clone()))]));
         assert_eq!(run.at(3).logged("creates ReplicaSet").len(), usize::from(rolls_out), "{patch}");
     }
-    let [before, after] = [json!("500m"), json!(0.5)].map(|cpu| deployment(json!({"container": with_cpu(cpu)})));
+    let [before, after] =
+        [json!("500m"), json!(0.5)].map(|cpu| deployment(json!({"container": with_cpu(cpu)})));
     assert!(start(&[before], json!([apply("1s", after)])).at(3).logged("creates ReplicaSet").is_empty());
 }
 
 #[test]
 fn removing_replicas_from_a_manifest_resets_them_once() {
     let without = || deployment(json!({"replicas": null}));
-    let actions = json!([apply("1s", without()), {"at": "3s", "kind": "scale", "replicas": 4}, apply("4s", without())]);
+    let actions =
+        json!([apply("1s", without()), {"at": "3s", "kind": "scale", "replicas": 4}, apply("4s", without())]);
     let mut run = start(&[deployment(json!({}))], actions);
     assert_eq!(run.at(2).metrics(["desired_pods"]), [1]);
     assert_eq!(run.at(6).metrics(["desired_pods"]), [4]);
@@ -93,9 +96,54 @@ fn a_sidecar_without_a_request_stops_only_an_autoscaler_that_needs_it() {
 }
 
 #[test]
+fn an_autoscalers_behavior_limits_its_steps() {
+    for (scale_up, expected) in [
+        (json!({}), 6),
+        (json!({"policies": [{"type": "Pods", "value": 1, "periodSeconds": 60}]}), 3),
+        (json!({"stabilizationWindowSeconds": 120}), 2),
+        (json!({"selectPolicy": "Disabled"}), 2),
+    ] {
+        let mut autoscaler = autoscaler(json!({"type": "Resource", "resource": utilization("cpu")}));
+        autoscaler["spec"]["behavior"] = json!({"scaleUp": scale_up});
+        let shop =
+            deployment(json!({"replicas": 2, "container": {"resources": {"requests": {"cpu": "100m"}}}}));
+        let mut run =
+            Run::new(document(&[shop, autoscaler], &json!({"request_time": "20ms"})), json!([]), json!([]));
+        assert_eq!(run.at(35).metrics(["desired_pods"]), [expected], "{scale_up}");
+    }
+}
+
+#[test]
+fn a_changed_selector_is_refused_but_the_other_objects_are_applied() {
+    let labels = json!({"tier": "front"});
+    let changed = deployment(
+        json!({"replicas": 1, "selector": {"matchLabels": labels}, "template": {"metadata": {"labels": labels}}}),
+    );
+    let text = manifest(&[changed, workload("Deployment", "cart", json!({}))]);
+    let mut run = start(&[deployment(json!({}))], json!([{"at": "1s", "kind": "apply", "manifest": text}]));
+    assert_eq!(run.at(3).metrics(["desired_pods"]), [6]);
+    assert_eq!(run.logged("spec.selector cannot be changed"), [1]);
+}
+
+#[test]
+fn warnings_about_settings_describe_the_manifest() {
+    let warnings = |container: Value, params: Value| {
+        let document = document(&[deployment(json!({"container": container}))], &params);
+        Run::new(document, json!([]), json!([])).0.diagnostics().document_warnings().concat()
+    };
+    assert_eq!(warnings(json!({}), json!({"startup_time": "1m"})), "");
+    let probe = json!({"livenessProbe": {"tcpSocket": {"port": 80}, "periodSeconds": 2}});
+    assert!(warnings(probe, json!({"startup_time": "10s"})).contains("after 6 s"));
+    assert!(warnings(json!({}), json!({"replicas": 9})).starts_with("system.params.replicas: "));
+}
+
+#[test]
 fn a_hook_that_sleeps_before_it_quits_loses_no_request() {
     let hook = json!({"preStop": {"exec": {"command": ["/bin/sh", "-c", "sleep 5; nginx -s quit"]}}});
-    let mut run = start(&[deployment(json!({"container": {"lifecycle": hook}}))], json!([{"at": "1s", "kind": "set_image"}]));
+    let mut run = start(
+        &[deployment(json!({"container": {"lifecycle": hook}}))],
+        json!([{"at": "1s", "kind": "set_image"}]),
+    );
     assert_eq!(run.at(30).metrics(["updated_pods", "running_containers"]), [3, 3]);
     assert_eq!(run.failures(0..30), 0);
 }
@@ -115,14 +163,18 @@ fn a_rollout_sticks_if_every_node_repels_the_new_pod() {
         assert_eq!(run.at(30).metrics(["active_pods", "updated_pods", "ready_pods"]), [4, 1, 3]);
         run.assert_prints(30, "describe pod shop-b1", "Warning FailedScheduling");
         patch["strategy"] = json!({"rollingUpdate": {"maxUnavailable": 1}});
-        assert_eq!(start(&[deployment(patch)], roll_out).at(30).metrics(["updated_pods", "ready_pods"]), [3, 3]);
+        assert_eq!(
+            start(&[deployment(patch)], roll_out).at(30).metrics(["updated_pods", "ready_pods"]),
+            [3, 3]
+        );
     }
 }
 
 #[test]
 fn placement_rules_follow_other_workloads_and_count_cordoned_nodes() {
     let cache = |pod| workload("Deployment", "cache", json!({"replicas": 1, "pod": pod}));
-    let mut run = start(&[cache(json!({})), deployment(json!({"pod": required("podAffinity", "cache")}))], json!([]));
+    let mut run =
+        start(&[cache(json!({})), deployment(json!({"pod": required("podAffinity", "cache")}))], json!([]));
     run.assert_prints(1, "get nodes", "worker1 Ready 4");
     let mut run = start(&[cache(required("podAntiAffinity", "shop")), deployment(json!({}))], json!([]));
     run.assert_prints(1, "get nodes", "worker1 Ready 1 worker2 Ready 2");
@@ -132,7 +184,10 @@ fn placement_rules_follow_other_workloads_and_count_cordoned_nodes() {
         "labelSelector": {"matchLabels": {"app": "shop"}},
     }]});
     let drain = json!([{"at": "1s", "kind": "drain_node", "node": "worker1"}]);
-    assert_eq!(start(&[deployment(json!({"pod": spread}))], drain).at(15).metrics(["active_pods", "ready_pods"]), [3, 2]);
+    assert_eq!(
+        start(&[deployment(json!({"pod": spread}))], drain).at(15).metrics(["active_pods", "ready_pods"]),
+        [3, 2]
+    );
 }
 
 #[test]
@@ -215,15 +270,31 @@ fn the_console_tells_containers_and_revisions_apart() {
         (20, "get pod shop-b1", "2/2 Running 0 worker1 shop:v1,proxy:v2"),
         (20, "set image deploy/shop shop=shop:v2 proxy=proxy:v3-broken", ""),
         (40, "get pod shop-c1", "1/2 CrashLoopBackOff"),
-        (40, "rollout history deploy/shop", "1 shop:v1,proxy:v1 <none> 2 shop:v1,proxy:v2 <none> 3 shop:v2,proxy:v3-broken"),
+        (
+            40,
+            "rollout history deploy/shop",
+            "1 shop:v1,proxy:v1 <none> 2 shop:v1,proxy:v2 <none> 3 shop:v2,proxy:v3-broken",
+        ),
         (40, "rollout history deploy/shop --revision=2", "shop shop:v1 proxy proxy:v2"),
-        (40, "get events --field-selector type=Warning,reason!=Unhealthy", "MESSAGE 12s Warning BackOff pod/shop-c1"),
-        (40, "describe deploy shop", "Normal ScalingReplicaSet controller1 scales ReplicaSet shop-a from 3 to 2"),
+        (
+            40,
+            "get events --field-selector type=Warning,reason!=Unhealthy",
+            "MESSAGE 13s Warning BackOff pod/shop-c1",
+        ),
+        (
+            40,
+            "describe deploy shop",
+            "Normal ScalingReplicaSet controller1 scales ReplicaSet shop-a from 3 to 2",
+        ),
         (40, "describe node worker1", "Events: <none>"),
         (40, "rollout undo deploy/shop --to-revision=7", "no revision 7. Its history has: 1, 2, 3."),
         (40, "rollout undo deploy/shop --to-revision 1", ""),
         (60, "get deploy", "shop 3/3 3 3 shop:v1,proxy:v1"),
-        (60, "rollout history deploy/shop", "CAUSE 2 shop:v1,proxy:v2 <none> 3 shop:v2,proxy:v3-broken <none> 4 shop:v1,"),
+        (
+            60,
+            "rollout history deploy/shop",
+            "CAUSE 2 shop:v1,proxy:v2 <none> 3 shop:v2,proxy:v3-broken <none> 4 shop:v1,",
+        ),
     ] {
         run.assert_prints(second, line, expected);
     }

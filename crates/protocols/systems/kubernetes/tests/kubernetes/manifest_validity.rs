@@ -21,8 +21,15 @@ fn users_call_the_most_exposed_service_unless_the_scenario_chooses() {
     let backend = json!({"http": {"paths": [{"path": "/", "backend": {"service": {"name": "cart"}}}]}});
     let ingress = object("networking.k8s.io/v1", "Ingress", "shop", json!({"rules": [backend]}));
     let application = |kind: &str| -> Vec<Value> {
-        let parts = [("cache", "ClusterIP", 1), ("cart", "ClusterIP", 2), ("store", kind, 3), ("web-ui", "ClusterIP", 4)];
-        let part = |(name, kind, replicas)| [service(name, kind), workload("Deployment", name, json!({"replicas": replicas}))];
+        let parts = [
+            ("cache", "ClusterIP", 1),
+            ("cart", "ClusterIP", 2),
+            ("store", kind, 3),
+            ("web-ui", "ClusterIP", 4),
+        ];
+        let part = |(name, kind, replicas)| {
+            [service(name, kind), workload("Deployment", name, json!({"replicas": replicas}))]
+        };
         parts.into_iter().flat_map(part).chain([service("unused", "LoadBalancer")]).collect()
     };
     for (objects, endpoints, warning) in [
@@ -39,8 +46,28 @@ fn users_call_the_most_exposed_service_unless_the_scenario_chooses() {
         assert_eq!(run.at(1).metrics(["endpoints"]), [1]);
         assert!(run.0.scenario().to_json().contains("\"service\""));
         document["system"]["service"] = json!("cash");
-        assert!(open(&document).err().unwrap().to_string().starts_with("system.service: The manifest has no"));
+        assert!(
+            open(&document).err().unwrap().to_string().starts_with("system.service: The manifest has no")
+        );
     }
+}
+
+#[test]
+fn a_web_port_outranks_a_suggestive_name_and_a_service_can_select_one_stateful_pod() {
+    let one_pod = json!({"statefulset.kubernetes.io/pod-name": "db-1"});
+    let exporter = json!([{"name": "http-metrics", "port": 9101}]);
+    let objects = [
+        workload("StatefulSet", "db", json!({})),
+        object("v1", "Service", "db-proxy", json!({"selector": {"app": "db"}, "ports": exporter})),
+        object("v1", "Service", "console", json!({"selector": one_pod, "ports": [{"port": 80}]})),
+    ];
+    assert_eq!(Manifest::parse(&manifest(&objects)).unwrap().warnings(), []);
+    Run::new(document(&objects, &json!({})), json!([]), json!([])).assert_prints(
+        1,
+        "get ep console",
+        "=db-1 db-1",
+    );
+    assert_eq!(Manifest::parse(&manifest(&objects)).unwrap().services(), ["console", "db-proxy"]);
 }
 
 #[test]
@@ -57,9 +84,18 @@ fn what_the_api_accepts_opens() {
         ("      minAvailable: 2\n", ""),
         ("  strategy:\n", "  strategy:\n    type: \"\"\n"),
         ("image: shop:1.4", "image: \"shop:1.4\"# pinned"),
-        ("          image: shop:1.4\n", "          image: shop:1.4\n          args: [\n          \"a\",\n        b\n          ]\n"),
-        ("metadata: {name: settings}", "metadata: {name: settings}\ndata:\n  text: \"one\ntwo\"\n  more: 'it''s\nlong'"),
-        ("metadata: {name: settings}", "metadata: {name: settings}\ndata:\n  page: |\n    {{ .Title }}\n    \t```\n---\n# Empty\n---"),
+        (
+            "          image: shop:1.4\n",
+            "          image: shop:1.4\n          args: [\n          \"a\",\n        b\n          ]\n",
+        ),
+        (
+            "metadata: {name: settings}",
+            "metadata: {name: settings}\ndata:\n  text: \"one\ntwo\"\n  more: 'it''s\nlong'",
+        ),
+        (
+            "metadata: {name: settings}",
+            "metadata: {name: settings}\ndata:\n  page: |\n    {{ .Title }}\n    \t```\n---\n# Empty\n---",
+        ),
         ("kind: ConfigMap", "kind: AllowList\nitems: [a, b]"),
     ] {
         assert!(SHOP.contains(from), "{from}");
@@ -68,7 +104,8 @@ fn what_the_api_accepts_opens() {
     }
     let json_objects = format!("{:#}\n{:#}", deployment(json!({})), service("shop", "ClusterIP"));
     assert_eq!(Manifest::parse(&json_objects).unwrap().objects.len(), 2);
-    let twice = Manifest::parse(&manifest(&[deployment(json!({})), deployment(json!({"replicas": 7}))])).unwrap();
+    let twice =
+        Manifest::parse(&manifest(&[deployment(json!({})), deployment(json!({"replicas": 7}))])).unwrap();
     assert!(matches!(&twice.objects[..], [Object::Deployment(shop)] if shop.replicas == Some(7)));
     assert!(twice.warnings()[0].text.contains("defined twice"));
     let joined = Manifest::parse(&SHOP.replacen("---\n", "", 1)).unwrap();
@@ -82,16 +119,25 @@ fn what_the_api_rejects_is_an_error() {
     outdated["apiVersion"] = json!("extensions/v1beta1");
     for (object, cause) in [
         (outdated, "Use apiVersion: apps/v1"),
-        (deployment(json!({"strategy": {"type": "Recreate", "rollingUpdate": {"maxSurge": 1}}})), "type is Recreate"),
+        (
+            deployment(json!({"strategy": {"type": "Recreate", "rollingUpdate": {"maxSurge": 1}}})),
+            "type is Recreate",
+        ),
         (deployment(json!({"strategy": {"rollingUpdate": {"maxUnavailable": "150%"}}})), "limit of 100%"),
         (deployment(json!({"replicas": "3"})), "without quotes"),
-        (deployment(json!({"minReadySeconds": 30, "progressDeadlineSeconds": 30})), "greater than minReadySeconds"),
+        (
+            deployment(json!({"minReadySeconds": 30, "progressDeadlineSeconds": 30})),
+            "greater than minReadySeconds",
+        ),
         (deployment(json!({"pod": {"restartPolicy": "Never"}})), "Expected: Always"),
         (deployment(json!({"template": {"metadata": {"labels": {"version": 1.5}}}})), "Put 1.5 in quotes"),
         (deployment(json!({"sidecar": {"name": "shop", "image": "logs"}})), "defined twice"),
         (in_container(json!({"livenessProbe": {"periodSeconds": 1}})), "exactly one of"),
         (in_container(json!({"livenessProbe": {"grpc": {"port": 1}, "successThreshold": 2}})), "must be 1"),
-        (in_container(json!({"resources": {"requests": {"cpu": 2}, "limits": {"cpu": "1500m"}}})), "limit of 1500m"),
+        (
+            in_container(json!({"resources": {"requests": {"cpu": 2}, "limits": {"cpu": "1500m"}}})),
+            "limit of 1500m",
+        ),
         (in_container(json!({"env": [{"name": "PORT", "value": 80}]})), "Put 80 in quotes"),
         (in_container(json!({"volumeMounts": [{"name": "data", "mountPath": "/"}]})), "volume “data”"),
         (in_container(json!({"ports": [{"containerPort": 70_000}]})), "65535"),
@@ -124,10 +170,15 @@ fn a_hook_serves_for_the_sleeps_before_it_stops_the_application() {
         (json!(["sh", "-c", "nginx -s quit; while pgrep nginx; do sleep 1; done"]), 0, true),
         (json!(["sh", "-c", "sleep $DELAY"]), 0, true),
     ] {
-        let shop = deployment(json!({"container": {"lifecycle": {"preStop": {"exec": {"command": command}}}}}));
+        let shop =
+            deployment(json!({"container": {"lifecycle": {"preStop": {"exec": {"command": command}}}}}));
         let parsed = Manifest::parse(&manifest(&[shop])).unwrap();
         let [Object::Deployment(shop)] = &parsed.objects[..] else { panic!("{parsed:?}") };
-        assert_eq!((shop.template.pre_stop / SECOND, parsed.ignored_summary()[0].len()), (seconds, is_listed.into()), "{command}");
+        assert_eq!(
+            (shop.template.pre_stop / SECOND, parsed.ignored_summary()[0].len()),
+            (seconds, is_listed.into()),
+            "{command}"
+        );
     }
 }
 
@@ -137,7 +188,8 @@ fn a_large_chart_gets_enough_workers_and_a_short_report() {
     let mut objects = Vec::new();
     for index in 0..services {
         let name = format!("part{index}");
-        let container = json!({"env": [{"name": "A", "value": "b"}], "resources": {"limits": {"cpu": "200m"}}});
+        let container =
+            json!({"env": [{"name": "A", "value": "b"}], "resources": {"limits": {"cpu": "200m"}}});
         objects.push(json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": name}, "data": {"a": padding}}));
         objects.push(workload("Deployment", &name, json!({"replicas": 2, "container": container})));
         objects.push(service(&name, if index == services - 1 { "LoadBalancer" } else { "ClusterIP" }));
@@ -145,8 +197,11 @@ fn a_large_chart_gets_enough_workers_and_a_short_report() {
     let mut document = document(&objects, &json!({}));
     let crowded = open(&document).unwrap();
     let warnings = crowded.diagnostics().document_warnings();
-    assert!(warnings[1].contains("fit on 17 workers"), "{warnings:?}");
-    assert!(warnings[2].contains("can change the outcome") && warnings[2].contains("limits (and 119 more)"), "{warnings:?}");
+    assert!(warnings[1].contains("fit on 15 workers"), "{warnings:?}");
+    assert!(
+        warnings[2].contains("can change the outcome") && warnings[2].contains("limits (and 119 more)"),
+        "{warnings:?}"
+    );
     assert!(warnings.concat().len() < 1_000, "{warnings:?}");
 
     let mut system = crowded.document().system.clone();

@@ -4,6 +4,7 @@ use netsplit_sim::draw;
 use netsplit_testkit::seeds;
 use serde_json::{Value, json};
 
+use crate::kubernetes::builders::{document, workload};
 use crate::kubernetes::support::{Run, cluster};
 
 const FAULTS: [&str; 9] =
@@ -48,5 +49,32 @@ fn the_cluster_converges_after_random_commands_and_faults() {
         let mut run = Run::new(document, chaos, actions.into());
         let counts = run.at(120).metrics(["active_pods", "updated_pods", "running_containers", "endpoints"]);
         assert_eq!(counts, [5; 4], "seed {seed}");
+    }
+}
+
+#[test]
+fn no_update_strategy_or_placement_rule_breaks_a_guarantee() {
+    let term =
+        json!({"labelSelector": {"matchLabels": {"app": "web"}}, "topologyKey": "kubernetes.io/hostname"});
+    let apart =
+        json!({"affinity": {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [term]}}});
+    let variants = [
+        ("Deployment", json!({"pod": apart, "strategy": {"rollingUpdate": {"maxUnavailable": 1}}})),
+        ("Deployment", json!({"minReadySeconds": 3})),
+        ("StatefulSet", json!({"updateStrategy": {"type": "RollingUpdate"}, "minReadySeconds": 2})),
+        ("StatefulSet", json!({"updateStrategy": {"type": "OnDelete"}, "podManagementPolicy": "Parallel"})),
+        ("StatefulSet", json!({"updateStrategy": {"rollingUpdate": {"partition": 2}}})),
+    ];
+    for seed in seeds(5, 200).range() {
+        let (kind, patch) = &variants[seed as usize % variants.len()];
+        let mut document = document(&[workload(kind, "web", patch.clone())], &json!({"startup_time": "1s"}));
+        document["seed"] = json!(seed);
+        document["workload"]["rate"] = json!(1);
+        let chaos =
+            json!([{"at": "1s", "for": "50s", "kind": "chaos", "kinds": FAULTS, "rate": 0.2, "each": "5s"}]);
+        let actions = (0..12).map(|index| random_command(draw::keyed(draw::mix(seed), index), false));
+        println!("seed {seed}");
+        let mut run = Run::new(document, chaos, actions.collect());
+        assert!(run.at(80).keeps("replicas_converge") && run.keeps("rollout_bounds"));
     }
 }
