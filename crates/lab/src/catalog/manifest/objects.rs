@@ -14,7 +14,8 @@ use netsplit_sim::time::SECOND;
 use super::field::{Field, resembles};
 use super::{Note, placement, pod, validation};
 
-/// Reads an object from its name and its `spec`, and fills in its details. Returns `None` for a variant that is not simulated.
+/// Reads an object from its name and its `spec`, and fills in its details. Returns `None` for a variant that
+/// is not simulated.
 type Reader = fn(String, &Field<'_>, &mut Details) -> Result<Option<Object>, Note>;
 
 const READERS: [(&str, Reader); 5] = [

@@ -166,7 +166,8 @@ impl Cluster<'_> {
                 (false, true) => Note::new(text!("scene-kubernetes-no-updates"), Tone::Warning),
                 (true, true) => text!("scene-kubernetes-up-to-date").into(),
             };
-            let name = if node == service { "Service" } else { self.context.name(node.0) };
+            let name =
+                if node == service { self.service_label() } else { self.context.name(node.0).to_owned() };
             InventoryRow::new(Header::node(node.0).label(name), items.collect()).note(note)
         };
         let list = Inventory::new(

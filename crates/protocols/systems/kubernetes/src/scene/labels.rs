@@ -19,17 +19,13 @@ impl Cluster<'_> {
         let topology = self.components.topology;
         let label = |node: NodeId, kind: String| NodeLabel::new(node.0, kind).hue(0);
         let (controller_state, countdown) = self.controller_state();
-        let service_kind = match self.entry.filter(|_| self.objects.services.len() > 1) {
-            Some(service) => format!("Service {}", service.meta.name),
-            None => "Service".to_owned(),
-        };
         let mut labels = vec![
             label(topology.api, text!("scene-kubernetes-api-server")),
             label(topology.scheduler, text!("scene-kubernetes-scheduler")).state(self.scheduler_state()),
             label(topology.controller, text!("scene-kubernetes-controllers"))
                 .state(controller_state)
                 .countdown(countdown),
-            label(topology.service, service_kind).state(self.service_state()),
+            label(topology.service, self.service_label()).state(self.service_state()),
             label(topology.admin, "kubectl".to_owned()).state(self.admin_state()),
             label(topology.database, text!("scene-kubernetes-database")).state(self.database_state()),
         ];

@@ -128,6 +128,14 @@ impl Cluster<'_> {
         routes
     }
 
+    /// Returns the label of the entry point, which names the Service that users call if there are several.
+    fn service_label(&self) -> String {
+        match self.entry.filter(|_| self.objects.services.len() > 1) {
+            Some(service) => format!("Service {}", service.meta.name),
+            None => "Service".to_owned(),
+        }
+    }
+
     fn has_writers(&self) -> bool {
         self.config.database_writes != DatabaseWrites::Off
     }
