@@ -5,7 +5,7 @@ file-open-keys = Strg+O
 file-drop-hint = Lege ein Szenario, eine Lektion, eine Aufgabe, ein Kubernetes-Manifest, eine Prometheus-Regeldatei oder eine JavaScript-Datei hier ab, um sie zu öffnen
 file-error-title = Fehler beim Öffnen von { $name }
 file-run-unchanged = Dein aktueller Lauf bleibt unverändert.
-file-invalid = Die Datei ist kein gültiges Szenario und keine gültige Lektion. Korrigiere Folgendes und öffne sie erneut.
+file-invalid = Die Datei enthält Fehler. Korrigiere Folgendes und öffne sie erneut.
 file-too-large = Die Datei ist zu groß. Die Obergrenze liegt bei 8 MB.
 file-empty = Die Datei ist leer.
 file-binary = Das ist eine Binärdatei. netsplit öffnet Textdateien im JSON- oder YAML-Format.
@@ -22,6 +22,7 @@ file-system-not-saved = Diese gespeicherte Seite enthält nur die Systeme, die i
 # Files of other kinds.
 file-unknown-kind = Das ist weder ein Szenario noch ein Kubernetes-Manifest oder eine Prometheus-Regeldatei. netsplit liest diese als JSON oder YAML.
 file-several-documents = Ein Szenario muss das einzige Dokument in seiner Datei sein. Entferne die anderen, die vor oder nach einer Zeile mit --- stehen.
+file-repeated-key = Der Schlüssel „{ $name }“ kommt zweimal vor. Entferne einen oder führe die Werte zusammen.
 file-is-compose = Das ist eine Docker-Compose-Datei, die netsplit nicht ausführen kann. Wandle sie mit „kompose convert --stdout“ in ein Kubernetes-Manifest um und öffne dieses.
 file-is-helm = Diese Datei gehört zu einem Helm-Chart. Rendere das Chart mit „helm template“ und öffne die Ausgabe.
 file-is-kustomization = Das ist eine Kustomize-Datei. Rendere sie mit „kubectl kustomize“ und öffne die Ausgabe.

@@ -7,7 +7,7 @@ file-open-keys = Ctrl+O
 file-drop-hint = Drop a scenario, lesson, exercise, Kubernetes manifest, Prometheus rule file or JavaScript file to open it
 file-error-title = Could not open { $name }
 file-run-unchanged = Your current run has not changed.
-file-invalid = The file is not a valid scenario or lesson. Fix the following and open it again.
+file-invalid = The file has errors. Fix the following and open it again.
 file-too-large = The file is too large. The limit is 8 MB.
 file-empty = The file is empty.
 file-binary = This is a binary file. netsplit opens text files in JSON or YAML format.
@@ -25,6 +25,7 @@ file-system-not-saved = This saved page only includes the systems that its run u
 # Files of other kinds. crates/lab/src/catalog/import chooses among these.
 file-unknown-kind = This is not a scenario, a Kubernetes manifest or a Prometheus rule file. netsplit reads those as JSON or YAML.
 file-several-documents = A scenario must be the only document in its file. Remove the others, which follow or precede a line with ---.
+file-repeated-key = The key “{ $name }” appears twice. Remove one, or merge their values.
 file-is-compose = This is a Docker Compose file, which netsplit cannot run. Convert it to a Kubernetes manifest with “kompose convert --stdout”, and open that.
 file-is-helm = This file is part of a Helm chart. Render the chart with “helm template”, and open the output.
 file-is-kustomization = This is a Kustomize file. Render it with “kubectl kustomize”, and open the output.

@@ -5,7 +5,7 @@ file-open-keys = Ctrl+O
 file-drop-hint = Suelta un escenario, una lección, un ejercicio, un manifiesto de Kubernetes, un archivo de reglas de Prometheus o un archivo de JavaScript para abrirlo
 file-error-title = No se pudo abrir { $name }
 file-run-unchanged = Tu ejecución actual no ha cambiado.
-file-invalid = El archivo no es un escenario ni una lección válidos. Corrige lo siguiente y vuelve a abrirlo.
+file-invalid = El archivo tiene errores. Corrige lo siguiente y vuelve a abrirlo.
 file-too-large = El archivo es demasiado grande. El límite es de 8 MB.
 file-empty = El archivo está vacío.
 file-binary = Es un archivo binario. netsplit abre archivos de texto en formato JSON o YAML.
@@ -22,6 +22,7 @@ file-system-not-saved = Esta página guardada solo incluye los sistemas que usa 
 # Files of other kinds.
 file-unknown-kind = Esto no es un escenario, un manifiesto de Kubernetes ni un archivo de reglas de Prometheus. netsplit los lee en JSON o YAML.
 file-several-documents = Un escenario debe ser el único documento de su archivo. Elimina los demás, que están antes o después de una línea con ---.
+file-repeated-key = La clave «{ $name }» aparece dos veces. Elimina una o combina sus valores.
 file-is-compose = Es un archivo de Docker Compose, que netsplit no puede ejecutar. Conviértelo en un manifiesto de Kubernetes con «kompose convert --stdout» y abre el resultado.
 file-is-helm = Este archivo forma parte de un chart de Helm. Genera el chart con «helm template» y abre el resultado.
 file-is-kustomization = Es un archivo de Kustomize. Genéralo con «kubectl kustomize» y abre el resultado.

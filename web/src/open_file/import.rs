@@ -8,6 +8,7 @@ use super::model::{ChosenFile, FileError};
 use crate::app::App;
 use crate::app::msg::BrowserMsg;
 use crate::kubernetes::model::ManifestMsg;
+use crate::navigation::request::LinkProblem;
 use crate::shell::model::Dialog;
 
 /// Converts the file and opens the result. If a cluster is open, a manifest goes to the sheet that can apply it.
@@ -23,7 +24,13 @@ pub(super) fn open(app: &mut App, file: &ChosenFile) {
             app.dispatch.emit(BrowserMsg::FileChosen(Rc::new(imported)).into());
         }
         Err(reason) => {
-            let error = FileError { reason: reason.to_string(), ..file.error("file-invalid") };
+            let reason = reason.to_string();
+            let error = if reason.contains('\n') {
+                let problem = |line: &str| LinkProblem { path: String::new(), message: line.to_owned() };
+                FileError { problems: reason.lines().map(problem).collect(), ..file.error("file-invalid") }
+            } else {
+                FileError { reason, ..file.error("file-invalid") }
+            };
             app.set_dialog(Some(Dialog::BadFile(Rc::new(error))));
         }
     }

@@ -129,6 +129,7 @@ fn an_error_names_the_kind_of_file_or_the_mistake() {
         ("Some notes\n", "not a scenario"),
         ("system: raft\n---\nsystem: kafka\n", "only document"),
         ("system: raft\nfaults:\n\t- at: 1s\n", "Line 3"),
+        ("system: raft\nfaults: []\nfaults: []\n", "Line 3: The key “faults” appears twice"),
         ("sytem: raft\n", "\"system\""),
         ("{\"system\": \"raft\", seed: 2}", "line 1, column"),
         (&DEPLOYMENT.replace("replicas: 2", "replicas: two"), "-: Line 7"),

@@ -17,7 +17,7 @@ use super::files::{OWN_FIELDS, has_known_yaml_field, needs_import};
 use super::manifest::{Manifest, Note, yaml};
 use crate::i18n::text::translate;
 
-/// The reason why a file cannot be converted, in the user's language.
+/// The reason why a file cannot be converted, in the user's language. It has one line for each error.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ImportError(String);
 
@@ -107,11 +107,22 @@ fn parse(text: &str) -> Result<Vec<Value>, SyntaxError> {
     if is_json {
         return json::parse(text).map(|document| vec![document]).map_err(|_| SyntaxError::Json);
     }
-    match yaml::parse(text) {
-        Ok(documents) => Ok(documents.iter().map(values::from_yaml).collect()),
+    let convert = |node| {
+        let document = values::from_yaml(node);
+        // Only `kubectl` accepts a repeated key. A second `faults` or `groups` would silently replace the first.
+        match values::find_repeated_key(node).filter(|_| !is_kubernetes_object(&document)) {
+            Some(entry) => {
+                let text = translate("file-repeated-key", &[("name", entry.key.clone())]);
+                Err(SyntaxError::Yaml(Note { line: entry.line, text }))
+            }
+            None => Ok(document),
+        }
+    };
+    match &yaml::parse(text) {
+        Ok(documents) => documents.iter().map(convert).collect(),
         // This is JSON with other text around it, such as an answer from a chat.
         Err(_) if text.contains("\"system") && !has_known_yaml_field(text) => Err(SyntaxError::Json),
-        Err(note) => Err(SyntaxError::Yaml(note)),
+        Err(note) => Err(SyntaxError::Yaml(note.clone())),
     }
 }
 
@@ -125,11 +136,14 @@ fn is_kubernetes_object(document: &Value) -> bool {
     has_type && has_contents && document["kind"] != "Kustomization"
 }
 
-fn cluster(text: &str, title: &str) -> Result<Scenario, Note> {
+fn cluster(text: &str, title: &str) -> Result<Scenario, ImportError> {
     // Opening the run would find the same errors, but report them under a field that the user did not write.
-    Manifest::parse(text)?.initial_objects()?;
+    let manifest = Manifest::parse_all(text)
+        .map_err(|errors| ImportError(errors.iter().map(Note::to_string).collect::<Vec<_>>().join("\n")))?;
+    manifest.initial_objects()?;
     let mut scenario = default_scenario("operations", "kubernetes");
     scenario.title = title.to_owned();
     scenario.system.set_manifest(Some(text.to_owned()));
+    manifest.add_workers(&mut scenario.system);
     Ok(scenario)
 }

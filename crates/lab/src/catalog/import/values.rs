@@ -11,10 +11,17 @@ pub(super) fn from_yaml(node: &Node) -> Value {
     convert(node, false)
 }
 
+/// Returns the first entry whose key occurs twice in its map.
+pub(super) fn find_repeated_key(node: &Node) -> Option<&Node> {
+    node.children
+        .iter()
+        .find_map(|child| if child.repeats_key { Some(child) } else { find_repeated_key(child) })
+}
+
 fn convert(node: &Node, is_text: bool) -> Value {
     match node.shape {
         Shape::Null => Value::Null,
-        Shape::Scalar if node.is_plain && !is_text => {
+        Shape::Scalar if !node.is_quoted && !is_text => {
             typed(&node.text).unwrap_or_else(|| node.text.clone().into())
         }
         Shape::Scalar => node.text.clone().into(),

@@ -25,7 +25,7 @@ impl Cluster<'_> {
             label(topology.controller, text!("scene-kubernetes-controllers"))
                 .state(controller_state)
                 .countdown(countdown),
-            label(topology.service, "Service".to_owned()).state(self.service_state()),
+            label(topology.service, self.service_label()).state(self.service_state()),
             label(topology.admin, "kubectl".to_owned()).state(self.admin_state()),
             label(topology.database, text!("scene-kubernetes-database")).state(self.database_state()),
         ];

@@ -1,0 +1,92 @@
+//! Chooses the Service that users call. A manifest does not say which one is the front end, so this goes by how each
+//! Service is exposed, and then by its name and ports.
+
+use super::field::Field;
+use super::yaml::{Node, Shape};
+
+/// The kinds of object that route traffic from outside the cluster to Services.
+const ROUTE_KINDS: [&str; 7] =
+    ["Ingress", "HTTPRoute", "GRPCRoute", "Route", "IngressRoute", "HTTPProxy", "VirtualService"];
+/// The fields of those objects that name a Service, each after the field that contains it.
+const BACKEND_FIELDS: [(&str, &str); 6] = [
+    ("service", "name"),
+    ("backend", "serviceName"),
+    ("backendRefs", "name"),
+    ("to", "name"),
+    ("services", "name"),
+    ("destination", "host"),
+];
+/// The words in a name that mark a front end, and those that only hint at one.
+const FRONT_END_WORDS: [&[&str]; 2] =
+    [&["front", "web", "www", "ui", "page"], &["gateway", "proxy", "server", "api"]];
+const STANDARD_PORTS: [&str; 2] = ["80", "443"];
+const OTHER_HTTP_PORTS: [&str; 5] = ["3000", "5000", "8000", "8080", "8443"];
+
+/// How a Service can be reached, from the least to the most public.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Exposure {
+    Headless,
+    Internal,
+    NodePort,
+    LoadBalancer,
+    Routed,
+}
+
+/// A Service that users could call.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Candidate {
+    pub exposure: Exposure,
+    has_standard_port: bool,
+    has_http_port: bool,
+}
+
+impl Candidate {
+    pub fn of(service: &Field<'_>) -> Self {
+        let exposure = match (service.peek_text("spec.type"), service.peek_text("spec.clusterIP")) {
+            ("LoadBalancer", _) => Exposure::LoadBalancer,
+            ("NodePort", _) => Exposure::NodePort,
+            (_, "None") => Exposure::Headless,
+            _ => Exposure::Internal,
+        };
+        let mut ports = service.peek_list("spec.ports");
+        ports.retain(|port| {
+            !["metrics", "exporter", "webhook"].iter().any(|word| port.peek_text("name").contains(word))
+        });
+        let is_http = |port: &Field<'_>| {
+            port.peek_text("name").starts_with("http") || OTHER_HTTP_PORTS.contains(&port.peek_text("port"))
+        };
+        Self {
+            exposure,
+            has_standard_port: ports.iter().any(|port| STANDARD_PORTS.contains(&port.peek_text("port"))),
+            has_http_port: ports.iter().any(is_http),
+        }
+    }
+
+    /// Returns a rank that is higher for a more likely front end.
+    pub fn rank(&self, name: &str) -> (Exposure, [bool; 4]) {
+        let has_word = |word: &&str| {
+            name.split('-').any(|part| part != "webhook" && (part.starts_with(word) || part.ends_with(word)))
+        };
+        let [is_marked, is_hinted] = FRONT_END_WORDS.map(|words| words.iter().any(has_word));
+        (self.exposure, [is_marked, self.has_standard_port, self.has_http_port, is_hinted])
+    }
+}
+
+/// Adds the names of the Services that an object routes to.
+pub(super) fn collect_backends(kind: &str, object: &Node, names: &mut Vec<String>) {
+    fn visit(parent: &str, node: &Node, names: &mut Vec<String>) {
+        if node.shape == Shape::Scalar && BACKEND_FIELDS.contains(&(parent, &node.key)) {
+            // Istio also accepts a Service's full domain name.
+            names.extend(node.text.split('.').next().map(str::to_owned));
+        }
+        let parent = if node.key.is_empty() { parent } else { &node.key };
+        node.children.iter().for_each(|child| visit(parent, child, names));
+    }
+    // A VirtualService without a gateway routes only between pods.
+    let mut fields = object.children.iter().flat_map(|field| &field.children);
+    if ROUTE_KINDS.contains(&kind)
+        && (kind != "VirtualService" || fields.any(|field| field.key == "gateways"))
+    {
+        visit("", object, names);
+    }
+}
