@@ -1,4 +1,7 @@
 //! A broker, which hosts queue replicas and serves the publishers and consumers that are connected to it.
+//!
+//! The entries that arrive during a sync are written together and share the next one (group commit), as in Ra's
+//! write-ahead log (`complete_batch` in `ra_log_wal.erl`).
 
 use std::sync::Arc;
 
@@ -39,6 +42,25 @@ pub struct Queue {
     /// The number of entries that were on disk when this process started. Replaying them must not repeat
     /// their side effects.
     pub(super) replayed: u64,
+    /// Whether the replica holds back its writes until the sync in progress completes.
+    is_batching: bool,
+}
+
+impl Queue {
+    /// Collects the writes that arrive during a sync, so that they share the next one.
+    fn batch_while_syncing(&mut self) {
+        if self.replica.is_syncing() && !std::mem::replace(&mut self.is_batching, true) {
+            self.replica.begin_batch();
+        }
+    }
+
+    /// Handles a completed sync, and writes the batch that has formed in the meantime.
+    fn synced(&mut self, ticket: u64, ctx: &mut RaftCtx<'_>) {
+        self.replica.synced(ticket, ctx);
+        if !self.replica.is_syncing() && std::mem::take(&mut self.is_batching) {
+            self.replica.finish_batch(ctx);
+        }
+    }
 }
 
 /// An applied log entry: queue, index, and the digest of all effects up to that entry.
@@ -110,6 +132,7 @@ impl Broker {
                 fifo: Fifo::new(&plan.config, waiting, plan.keys),
                 applied: 0,
                 replayed: 0,
+                is_batching: false,
             }
         };
         Self {
@@ -166,9 +189,10 @@ impl Broker {
             // A classic queue commits immediately, so these steps may have produced more entries to apply.
             let main = &self.queues[MAIN as usize];
             if !self.is_classic() || main.applied == main.replica.commit {
-                return;
+                break;
             }
         }
+        self.queues.iter_mut().for_each(Queue::batch_while_syncing);
     }
 
     fn talk(&mut self, from: NodeId, talk: Talk, ctx: &mut Ctx<'_, Member>) {
@@ -378,9 +402,8 @@ impl Role<Member> for Broker {
 
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Member>) {
         self.begin();
-        for queue in 0..QUEUES {
-            let replica = &mut self.queues[queue as usize].replica;
-            within(queue, ctx, |ctx| replica.synced(ticket, ctx));
+        for (queue, own) in (0..).zip(&mut self.queues) {
+            within(queue, ctx, |ctx| own.synced(ticket, ctx));
         }
         self.settle(ctx);
     }
