@@ -69,6 +69,8 @@ pub trait Host: Node {
     }
     /// Updates the journal after an event of the front, and returns the invariants that are now violated.
     fn record(journal: &mut Self::Journal, nodes: &mut [Self], core: &Core) -> Vec<Violation>;
+    /// Runs after [`Self::record`], so that the journal can also note the state of the members.
+    fn after_event(_composite: &mut Composite<Self>) {}
     /// Estimates the heap bytes that a clone of the journal allocates.
     fn journal_heap(journal: &Self::Journal) -> usize;
     /// Describes the whole run, in place of [`Node::overview`].
@@ -125,6 +127,11 @@ impl<N: Host> Composite<N> {
         &self.journal
     }
 
+    /// Returns the journal for modification.
+    pub fn journal_mut(&mut self) -> &mut N::Journal {
+        &mut self.journal
+    }
+
     /// Returns the recent load of the front's nodes.
     #[must_use]
     pub fn utilization(&self) -> &Utilization {
@@ -178,6 +185,7 @@ impl<N: Host> Composite<N> {
             let node = violation.nodes.first().copied().unwrap_or_default();
             core.observe(node, crate::history::ObservationKind::Breach(violation));
         }
+        N::after_event(self);
     }
 }
 

@@ -38,7 +38,20 @@ pub(crate) struct Disk {
     pub(crate) stalled_syncs: Vec<u32>,
 }
 
+impl Disk {
+    /// Returns when the device becomes idle, or `Nanos::MAX` if a sync is waiting for a stall to end.
+    pub(crate) fn busy_until(&self) -> Nanos {
+        if self.stalled_syncs.is_empty() { self.free_at } else { Nanos::MAX }
+    }
+}
+
 impl Core {
+    /// Returns how long a node's disk needs for the writes and syncs that are queued, unless it stalls.
+    #[must_use]
+    pub fn disk_backlog(&self, node: NodeId) -> Nanos {
+        self.machines[node.index()].disk.free_at.saturating_sub(self.now)
+    }
+
     /// Counts a write to the page cache, and keeps the device busy for a randomly drawn time.
     pub(crate) fn disk_write(&mut self, node: NodeId) -> Result<(), DiskFull> {
         let key = self.draw_key(node);
