@@ -226,11 +226,15 @@ export interface DesignReport {
   parts: {
     name: string;
     title: string;
-    category: "users" | "service" | "cache" | "cdn" | "api" | "balancer" | "store" | "queue";
+    category: "users" | "service" | "cache" | "cdn" | "api" | "balancer" | "store" | "queue" | "cluster" | "processor";
     nodes: number;
     nodes_up: number;
+    /** The running pods of a service on Kubernetes, whose `nodes` are the worker nodes. */
+    pods?: number;
     calls_per_s: number;
+    /** The load of the busiest resource on the busiest node, and that resource. */
     load: number | null;
+    load_resource: "workers" | "cpu" | "disk" | null;
     p99_ms: number | null;
     error_share: number | null;
     hit_rate: number | null;
@@ -241,9 +245,23 @@ export interface DesignReport {
     /** The hash of the part's own trace, if it is an existing system. */
     trace_hash?: string;
   }[];
-  /** The name of the part that holds up the others, and a sentence about it. */
+  /** The name of the part that did the most harm in the run so far, and a few sentences about the run. */
   bottleneck: string | null;
   summary: string;
+  /** The periods of trouble, oldest first. `part` is null if the evidence does not point to one part. */
+  incidents: {
+    from_ns: number;
+    to_ns: number;
+    part: string | null;
+    cause: "down" | "partition" | "disk" | "slow" | "overload" | "errors" | "timeouts" | "delay" | "startup" | "unclear";
+    failed_requests: number;
+    summary: string;
+  }[];
+  /** The same as `bottleneck` and `summary`, for the last second. */
+  current_bottleneck: string | null;
+  current_summary: string;
+  /** The defaults that the design relies on and that may surprise its author. */
+  assumptions: string[];
   /** The number of requests so far. `Lab.trace` accepts the numbers from 1 to this. */
   requests: number;
   slowest_request: number | null;

@@ -248,7 +248,6 @@ build-badge-missing = { $count ->
 build-exactly-once = Bisher genau einmal
 build-no-duplicates = Beim Consumer ist kein Record doppelt, und keiner fehlt.
 build-job-failed = Job fehlgeschlagen
-build-job-remedy = Die Neustartstrategie von { $job } erlaubt keinen Neustart. Ohne Checkpoints ist das der Standard.
 build-undelivered =
     { $count ->
         [one] { $count } Record ist überfällig

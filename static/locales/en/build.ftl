@@ -245,7 +245,6 @@ build-badge-missing = { $count } missing
 build-exactly-once = Exactly once so far
 build-no-duplicates = The consumer has no duplicate or missing records.
 build-job-failed = Job failed
-build-job-remedy = The restart strategy of { $job } allows no restart, which is the default without checkpoints.
 build-undelivered =
     { $count ->
         [one] { $count } record is overdue

@@ -260,7 +260,6 @@ build-badge-missing = { $count ->
 build-exactly-once = Exactamente una vez, por ahora
 build-no-duplicates = El consumidor no tiene registros duplicados ni perdidos.
 build-job-failed = Job fallido
-build-job-remedy = La estrategia de { $job } no permite reiniciar, que es lo predeterminado sin checkpoints.
 build-undelivered =
     { $count ->
         [one] { $count } registro atrasado

@@ -20,7 +20,11 @@ pub fn operator_notices(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
             .child(el("p").child(sentence))
     };
     let remedy_notice = |remedy: &Remedy| {
-        let name = run.find_action(&remedy.action).map_or(&remedy.action, |action| &action.label);
+        // In a design, the action belongs to the system of one of the parts.
+        let algorithms = run.catalog.patterns.iter().flat_map(|pattern| &pattern.algorithms);
+        let of_part = || algorithms.flat_map(|system| &system.actions).find(|it| it.kind == remedy.action);
+        let action = run.find_action(&remedy.action).or_else(of_part);
+        let name = action.map_or(&remedy.action, |action| &action.label);
         let label = remedy.node.as_ref().map_or_else(|| name.clone(), |node| format!("{name} ({node})"));
         let button = el("button")
             .class("btn solid sm")

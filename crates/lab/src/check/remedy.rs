@@ -3,8 +3,10 @@
 use netsplit_scenario::Action;
 use serde::Serialize;
 
+use crate::check::design;
 use crate::check::period::Period;
 use crate::i18n::text;
+use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 
 /// The step that an operator has to take before the system can serve requests again.
@@ -31,6 +33,9 @@ impl Experiment {
     /// The step that an operator has to take at the cursor, if the system cannot recover on its own.
     #[must_use]
     pub fn remedy(&self) -> Option<Remedy> {
+        if self.design.is_some() {
+            return on_demand!(design::part_remedy(self));
+        }
         let remedy = self.simulation.overview().remedy?;
         Some(Remedy {
             sentence: text::render_text(&remedy.text, |node| self.node_name(node)),

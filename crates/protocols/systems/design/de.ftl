@@ -165,18 +165,95 @@ design-ending-crashed = Abgestürzt
 
 design-idle = Es fließen keine Anfragen.
 design-no-bottleneck = Es gibt keinen Engpass.
+    .past = Es gab keinen Engpass.
 design-healthy = Es gibt keinen Engpass. Am stärksten ausgelastet ist { $part } mit { $load } %.
-design-blocked = { $part } ist der Engpass: Die Antworten sind langsam, und { $waiting } der { $workers } Worker von { $service } warten darauf.
-design-blocked-failing = { $part } ist der Engpass: { $errors } % der Aufrufe schlagen fehl, und { $waiting } der { $workers } Worker von { $service } warten auf eine Antwort.
+    .past = Es gab keinen Engpass. Am stärksten ausgelastet war { $part } mit bis zu { $load } %.
+design-busy-disk = Es gibt keinen Engpass. Die Festplatte von { $part } ist zu { $load } % ausgelastet, aber die Schreibzugriffe stauen sich nicht.
+design-degraded = Es gibt keinen Engpass, obwohl in { $part } nicht alle Knoten laufen (ausgefallen: { $count } von { $nodes }).
 design-saturated = { $part } ist der Engpass: { $load } % Last, { $rate } Aufrufe pro Sekunde und { $queued } in der Queue.
-design-queueing = { $part } ist der Engpass: Es ist kein Worker mehr frei, und die Warteschlange ist auf { $queued } gewachsen.
-design-breaker = { $part } ist die Ursache: Aufrufe schlugen fehl, und ein offener Circuit Breaker weist sie jetzt sofort ab.
-design-down = { $part } ist die Ursache: { $errors } % der Aufrufe schlagen fehl (ausgefallene Knoten: { $down } von { $nodes }).
+    .past = { $part } war der Engpass: { $load } % Last, { $rate } Aufrufe pro Sekunde und { $queued } in der Queue.
+design-queueing = { $part } ist der Engpass: Eine Lastspitze belegt alle Worker, obwohl die mittlere Last nur { $load } % beträgt.
+    .past = { $part } war der Engpass: Eine Lastspitze belegte alle Worker, obwohl die mittlere Last nur { $load } % betrug.
+design-few-workers = { $part } ist der Engpass: Es gibt zu wenige Worker. Sie warten { $share } % ihrer Zeit auf { $target }, obwohl dort keine Überlast herrscht.
+    .past = { $part } war der Engpass: Es gab zu wenige Worker. Sie warteten { $share } % ihrer Zeit auf { $target }, obwohl dort keine Überlast herrschte.
+design-node-full = { $part } ist der Engpass: Bei { $node } stauen sich Aufrufe, obwohl andere Knoten freie Worker haben.
+    .past = { $part } war der Engpass: Bei { $node } stauten sich Aufrufe, obwohl andere Knoten freie Worker hatten.
+design-pods-full = { $part } ist der Engpass: Einige der { $pods } Pods sind voll, sodass Aufrufe dort warten, während andere Pods freie Worker haben.
+    .past = { $part } war der Engpass: Einige der { $pods } Pods waren voll, sodass Aufrufe dort warteten, während andere Pods freie Worker hatten.
+design-cache-misses = { $part } ist der Engpass: Dort landen die Cache-Misses von { $cache }, dessen Trefferquote nur { $hits } % beträgt.
+    .past = { $part } war der Engpass: Dort landeten die Cache-Misses von { $cache }, dessen Trefferquote nur { $hits } % betrug.
+design-disk-saturated = { $part } ist der Engpass: Die Festplatte von { $node } ist zu { $load } % ausgelastet, und Schreibzugriffe warten auf sie.
+    .past = { $part } war der Engpass: Die Festplatte von { $node } war zu { $load } % ausgelastet, und Schreibzugriffe mussten auf sie warten.
+design-consumer-behind = { $part } ist der Engpass und hält mit { $queue } nicht Schritt. Der Rückstau ist auf { $count } gewachsen.
+    .past = { $part } war der Engpass und hielt mit { $queue } nicht Schritt. Der Rückstau wuchs auf { $count }.
+design-consumer-uneven = { $part } ist der Engpass: { $node } schafft seinen Anteil von { $queue } nicht, obwohl andere Instanzen freie Worker haben. Der Rückstau beträgt { $count }.
+    .past = { $part } war der Engpass: { $node } schaffte seinen Anteil von { $queue } nicht, obwohl andere Instanzen freie Worker hatten. Der Rückstau wuchs auf { $count }.
+design-catching-up = { $part } holt den Rückstau aus { $queue } auf. Er ist auf { $count } gesunken.
+design-slow = { $part } ist die Ursache: { $node } braucht { $time } für Arbeit, die { $usual } dauern sollte.
+    .past = { $part } war die Ursache: { $node } brauchte { $time } für Arbeit, die { $usual } dauern sollte.
+design-down = { $part } ist die Ursache: Nicht alle Knoten laufen (ausgefallen: { $count } von { $nodes }).
+    .past = { $part } war die Ursache: Nicht alle Knoten liefen (ausgefallen: { $count } von { $nodes }).
 design-stopped = { $part } ist die Ursache: Keiner seiner Knoten läuft.
-design-worker-down = Ausgefallene Worker-Knoten in { $part }: { $down } von { $nodes }. { $errors } % der Aufrufe von { $service } scheitern.
-design-no-pods = Auf { $part } läuft kein Pod von { $service }, deshalb scheitern { $errors } % der Aufrufe.
-design-pods-unreachable = { $errors } % der Aufrufe über { $part } scheitern, weil sie noch an gestoppte oder unerreichbare Pods von { $service } gehen.
-design-failing = { $part } ist die Ursache: { $errors } % der Aufrufe schlagen fehl.
+    .past = { $part } war die Ursache: Keiner seiner Knoten lief.
+design-cut-off = { $part } ist die Ursache: Eine Netzwerkpartition hat { $count } seiner Knoten abgetrennt.
+    .past = { $part } war die Ursache: Eine Netzwerkpartition hatte { $count } seiner Knoten abgetrennt.
+design-cut-from = Das Netzwerk ist die Ursache: Verbindungen zwischen { $peer } und { $part } sind unterbrochen.
+    .past = Das Netzwerk war die Ursache: Verbindungen zwischen { $peer } und { $part } waren unterbrochen.
+design-slow-link = Das Netzwerk ist die Ursache: Nachrichten zwischen { $peer } und { $part } brauchen viel länger als sonst.
+    .past = Das Netzwerk war die Ursache: Nachrichten zwischen { $peer } und { $part } brauchten viel länger als sonst.
+design-disk-stalled = { $part } ist die Ursache: Auf { $count } seiner Knoten hängt die Festplatte.
+    .past = { $part } war die Ursache: Auf { $count } seiner Knoten hing die Festplatte.
+design-disk-full = { $part } ist die Ursache: Auf { $count } seiner Knoten ist die Festplatte voll.
+    .past = { $part } war die Ursache: Auf { $count } seiner Knoten war die Festplatte voll.
+design-recovering = { $part } ist die Ursache und erholt sich noch von einem Ausfall.
+    .past = { $part } war die Ursache und erholte sich von einem Ausfall.
+design-worker-down = Ausgefallene Worker-Knoten in { $cluster }: { $count } von { $nodes }. Das beeinträchtigt die Aufrufe von { $part }.
+    .past = Ausgefallene Worker-Knoten in { $cluster }: { $count } von { $nodes }. Das beeinträchtigte die Aufrufe von { $part }.
+design-no-pods = { $part } ist die Ursache: Keiner seiner Pods läuft.
+    .past = { $part } war die Ursache: Keiner seiner Pods lief.
+design-pods-unreachable = { $errors } % der Aufrufe von { $part } scheitern, weil sie keinen bereiten Pod erreichen.
+    .past = Aufrufe von { $part } scheiterten, weil sie keinen bereiten Pod erreichten.
+design-failing = { $part } ist die Ursache: { $errors } % der Aufrufe schlagen fehl, obwohl alle Knoten laufen.
+    .past = { $part } war die Ursache: Aufrufe schlugen fehl, obwohl alle Knoten liefen.
+design-breaker = { $part } ist die Ursache: Aufrufe schlugen fehl, und ein offener Circuit Breaker weist sie jetzt sofort ab.
+    .past = { $part } war die Ursache: Aufrufe waren fehlgeschlagen, daher wies ein offener Circuit Breaker sie sofort ab.
+design-timeouts = Aufrufe von { $part } laufen in einen Timeout, obwohl keine Überlast herrscht. Sie dauern im Mittel { $time }, also ist der Timeout vielleicht zu kurz.
+    .past = Aufrufe von { $part } liefen in einen Timeout, obwohl keine Überlast herrschte. Sie dauerten im Mittel { $time }, also ist der Timeout vielleicht zu kurz.
+design-delayed = Aufrufe von { $part } dauern { $time } statt der üblichen { $usual }. Es herrscht keine Überlast, also kann die Verzögerung dort oder im Netzwerk entstehen.
+    .past = Aufrufe von { $part } dauerten { $time } statt der üblichen { $usual }. Es herrschte keine Überlast, also kann die Verzögerung dort oder im Netzwerk entstanden sein.
+design-delayed-in-transit = Das Netzwerk ist die Ursache: Aufrufe von { $part } sind { $time } unterwegs statt der üblichen { $usual }.
+    .past = Das Netzwerk war die Ursache: Aufrufe von { $part } waren { $time } unterwegs statt der üblichen { $usual }.
+design-delayed-behind = Aufrufe über { $router } an { $part } sind { $time } unterwegs statt der üblichen { $usual }. Auf welcher Seite von { $router } sie verzögert werden, ist unklar.
+    .past = Aufrufe über { $router } an { $part } waren { $time } unterwegs statt der üblichen { $usual }. Auf welcher Seite von { $router } sie verzögert wurden, ist unklar.
+design-backlog = Der Rückstau in { $queue } ist auf { $count } gewachsen, obwohl { $part } freie Worker hat. Die Ursache ist unklar.
+    .past = Der Rückstau in { $queue } wuchs auf { $count }, obwohl { $part } freie Worker hatte. Die Ursache ist unklar.
+design-starting = { $part } ist noch nicht bereit.
+    .past = Zu Beginn des Laufs war { $part } noch nicht bereit.
+design-unclear = Einige Aufrufe scheitern oder sind langsam, aber die Messwerte deuten auf keine bestimmte Komponente.
+    .past = Einige Aufrufe scheiterten oder waren langsam, aber die Messwerte deuten auf keine bestimmte Komponente.
+design-job-behind = { $part } ist der Engpass: Der Job hält mit seiner Eingabe nicht Schritt.
+    .past = { $part } war der Engpass: Der Job hielt mit seiner Eingabe nicht Schritt.
+design-job-failed = Der Job in { $part } ist fehlgeschlagen und startet nicht neu, daher staut sich seine Eingabe.
+    .past = Der Job in { $part } schlug fehl und startete nicht von selbst neu, daher staute sich seine Eingabe.
+design-incident-no-failures = Die Auswirkungen dauerten von { $from } s bis { $to } s, aber keine Anfrage schlug fehl.
+design-incident-failures =
+    { $count ->
+        [one] Die Auswirkungen dauerten von { $from } s bis { $to } s, und { $count } Anfrage schlug fehl.
+       *[other] Die Auswirkungen dauerten von { $from } s bis { $to } s, und { $count } Anfragen schlugen fehl.
+    }
+design-more-incidents =
+    { $count ->
+        [one] Es gab { $count } weitere Störung.
+       *[other] Es gab { $count } weitere Störungen.
+    }
+design-run-failures =
+    { $count ->
+        [one] In diesem Lauf schlug { $count } von { $requests } beendeten Anfragen fehl.
+       *[other] In diesem Lauf schlugen { $count } von { $requests } beendeten Anfragen fehl.
+    }
+design-run-latency = Anfragen verbrachten etwa { $share } % ihrer Zeit in Aufrufen von { $part }.
+design-assumes-latency = Jede Nachricht braucht 5 bis 15 ms, wie es für Dateien voreingestellt ist. Setze für ein einzelnes Rechenzentrum network.latency auf 500us, wie im Editor.
+design-assumes-manual-failover = { $part } hat kein automatisches Failover, wie es für Dateien voreingestellt ist. Damit ein Replikat übernimmt, setze den Parameter failover auf timeout, wie im Editor.
 
 design-series-calls = Aufrufe zwischen Komponenten
 design-series-retries = Retries
@@ -228,9 +305,6 @@ scene-design-stale-reads = Veraltete Treffer
 
 # Stream processing.
 design-kind-processor = Stream-Prozessor
-design-job-down = { $part } ist die Ursache: { $down } von { $nodes } Knoten sind ausgefallen, und { $queued } Records warten.
-design-job-behind = { $job } ist der Engpass: { $queued } Records warten im Eingabe-Topic.
-design-job-failed = Der Job in { $job } ist fehlgeschlagen und startet nicht neu, daher staut sich seine Eingabe.
 design-job-overdue =
     { $count ->
         [one] { $consumer } wartet seit mehr als { $time } auf das Ergebnis von { $count } Record.

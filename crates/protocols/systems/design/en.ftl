@@ -163,20 +163,94 @@ design-ending-breaker-open = Circuit breaker open
 design-ending-locked = Locked by another order
 design-ending-crashed = Crashed
 
+# The diagnosis. The page shows a message about the last second, and a report on the whole run uses its .past.
 design-idle = The system is idle because users are not sending any requests.
 design-no-bottleneck = Traffic is flowing, and nothing is overloaded or failing.
+    .past = There was no bottleneck.
 design-healthy = There is no bottleneck. The busiest part is { $part }, at { $load }% load.
-design-blocked = { $part } is the bottleneck: it is slow, and { $waiting } of the { $workers } workers in { $service } are waiting for it.
-design-blocked-failing = { $part } is the bottleneck: { $errors }% of its calls fail, and { $waiting } of the { $workers } workers in { $service } are waiting for it.
+    .past = There was no bottleneck. The busiest part was { $part }, at up to { $load }% load.
+design-busy-disk = There is no bottleneck. The disk of { $part } is busy { $load }% of the time, but writes are not piling up.
+design-degraded = There is no bottleneck, although { $part } has { $count } of { $nodes } nodes crashed or paused.
 design-saturated = { $part } is the bottleneck at { $load }% load, with calls arriving at { $rate }/s and { $queued } waiting in its queue.
-design-queueing = { $part } is the bottleneck: it has no free workers, so calls have to wait ({ $queued } in its queue).
-design-breaker = { $part } is the root cause: its calls failed, and an open circuit breaker now rejects them immediately.
-design-down = { $part } is the root cause: it has { $down } of { $nodes } nodes crashed or paused, and { $errors }% of calls to it are failing.
+    .past = { $part } was the bottleneck at { $load }% load, with calls arriving at { $rate }/s and { $queued } waiting in its queue.
+design-queueing = { $part } is the bottleneck: a burst of calls has used up its workers, although its average load is only { $load }%.
+    .past = { $part } was the bottleneck: a burst of calls used up its workers, although its average load was only { $load }%.
+design-few-workers = { $part } is the bottleneck: it has too few workers. They spend { $share }% of their time waiting for { $target }, which is not overloaded.
+    .past = { $part } was the bottleneck: it had too few workers. They spent { $share }% of their time waiting for { $target }, which was not overloaded.
+design-node-full = { $part } is the bottleneck: calls are queueing at { $node }, although other nodes have free workers.
+    .past = { $part } was the bottleneck: calls queued at { $node }, although other nodes had free workers.
+design-pods-full = { $part } is the bottleneck: some of its { $pods } pods are full, so calls wait there while other pods have free workers.
+    .past = { $part } was the bottleneck: some of its { $pods } pods were full, so calls waited there while other pods had free workers.
+design-cache-misses = { $part } is the bottleneck: it gets the lookups that miss { $cache }, whose hit rate is only { $hits }%.
+    .past = { $part } was the bottleneck: it got the lookups that missed { $cache }, whose hit rate was only { $hits }%.
+design-disk-saturated = { $part } is the bottleneck: the disk of { $node } is busy { $load }% of the time, and writes are waiting for it.
+    .past = { $part } was the bottleneck: the disk of { $node } was busy { $load }% of the time, and writes had to wait for it.
+design-consumer-behind = { $part } is the bottleneck: it cannot keep up with { $queue }, and its backlog has grown to { $count }.
+    .past = { $part } was the bottleneck: it could not keep up with { $queue }, and its backlog grew to { $count }.
+design-consumer-uneven = { $part } is the bottleneck: { $node } cannot keep up with its share of { $queue }, although other instances have free workers. The backlog is { $count }.
+    .past = { $part } was the bottleneck: { $node } could not keep up with its share of { $queue }, although other instances had free workers. The backlog grew to { $count }.
+design-catching-up = { $part } is catching up with { $queue }. Its backlog is down to { $count }.
+design-slow = { $part } is the root cause: { $node } takes { $time } for work that should take { $usual }.
+    .past = { $part } was the root cause: { $node } took { $time } for work that should take { $usual }.
+design-down = { $part } is the root cause: it has { $count } of { $nodes } nodes crashed or paused.
+    .past = { $part } was the root cause: it had { $count } of { $nodes } nodes crashed or paused.
 design-stopped = { $part } is the root cause: all of its nodes are crashed or paused.
-design-worker-down = { $part } has { $down } of { $nodes } worker nodes down, and { $errors }% of calls to { $service } are failing.
-design-no-pods = { $service } has no running pods on { $part }, so { $errors }% of calls are failing.
-design-pods-unreachable = { $errors }% of calls through { $part } are failing because they still go to pods of { $service } that have stopped or are unreachable.
+    .past = { $part } was the root cause: all of its nodes were crashed or paused.
+design-cut-off = { $part } is the root cause: a network partition has cut off { $count } of its nodes.
+    .past = { $part } was the root cause: a network partition cut off { $count } of its nodes.
+design-cut-from = The network is the root cause: links between { $peer } and { $part } are cut.
+    .past = The network was the root cause: links between { $peer } and { $part } were cut.
+design-slow-link = The network is the root cause: messages between { $peer } and { $part } take much longer than usual.
+    .past = The network was the root cause: messages between { $peer } and { $part } took much longer than usual.
+design-disk-stalled = { $part } is the root cause: the disk has stalled on { $count } of its nodes.
+    .past = { $part } was the root cause: the disk stalled on { $count } of its nodes.
+design-disk-full = { $part } is the root cause: the disk is full on { $count } of its nodes.
+    .past = { $part } was the root cause: the disk was full on { $count } of its nodes.
+design-recovering = { $part } is the root cause: it is still recovering from an outage.
+    .past = { $part } was the root cause: it was recovering from an outage.
+design-worker-down = { $cluster } has { $count } of { $nodes } worker nodes down, which disrupts calls to { $part }.
+    .past = { $cluster } had { $count } of { $nodes } worker nodes down, which disrupted calls to { $part }.
+design-no-pods = { $part } is the root cause: it has no running pods.
+    .past = { $part } was the root cause: it had no running pods.
+design-pods-unreachable = { $errors }% of calls to { $part } are failing because they do not reach a pod that is ready.
+    .past = Calls to { $part } failed because they did not reach a pod that was ready.
 design-failing = { $part } is the root cause: { $errors }% of calls to it are failing, even though none of its nodes are down.
+    .past = { $part } was the root cause: calls to it failed, even though none of its nodes were down.
+design-breaker = { $part } is the root cause: its calls failed, and an open circuit breaker now rejects them immediately.
+    .past = { $part } was the root cause: its calls had failed, so an open circuit breaker rejected them immediately.
+design-timeouts = Calls to { $part } are timing out, although it is not overloaded. It takes { $time } on average, so the timeout may be too short.
+    .past = Calls to { $part } timed out, although it was not overloaded. It took { $time } on average, so the timeout may be too short.
+design-delayed = Calls to { $part } take { $time } instead of the usual { $usual }. It is not overloaded, so the delay may be inside it or in the network.
+    .past = Calls to { $part } took { $time } instead of the usual { $usual }. It was not overloaded, so the delay may have been inside it or in the network.
+design-delayed-in-transit = The network is the root cause: calls to { $part } spend { $time } in transit instead of the usual { $usual }.
+    .past = The network was the root cause: calls to { $part } spent { $time } in transit instead of the usual { $usual }.
+design-delayed-behind = Calls through { $router } to { $part } spend { $time } in transit instead of the usual { $usual }. It is unclear on which side of { $router } they are delayed.
+    .past = Calls through { $router } to { $part } spent { $time } in transit instead of the usual { $usual }. It is unclear on which side of { $router } they were delayed.
+design-backlog = The backlog in { $queue } has grown to { $count }, although { $part } has free workers. The cause is unclear.
+    .past = The backlog in { $queue } grew to { $count }, although { $part } had free workers. The cause is unclear.
+design-starting = { $part } is not ready yet.
+    .past = When the run began, { $part } was not ready yet.
+design-unclear = Some calls are failing or slow, but the evidence does not point to one part.
+    .past = Some calls failed or were slow, but the evidence does not point to one part.
+design-job-behind = { $part } is the bottleneck: the job cannot keep up with its input.
+    .past = { $part } was the bottleneck: the job could not keep up with its input.
+design-job-failed = The job in { $part } has failed and will not restart, so its input is piling up.
+    .past = The job in { $part } failed and did not restart by itself, so its input piled up.
+design-incident-no-failures = The effects lasted from { $from } s to { $to } s, but no request failed.
+design-incident-failures =
+    { $count ->
+        [one] The effects lasted from { $from } s to { $to } s, and { $count } request failed.
+       *[other] The effects lasted from { $from } s to { $to } s, and { $count } requests failed.
+    }
+design-more-incidents =
+    { $count ->
+        [one] There was { $count } other incident.
+       *[other] There were { $count } other incidents.
+    }
+design-run-failures = In this run, { $count } of { $requests } finished requests failed.
+design-run-latency = Requests spent about { $share }% of their time in calls to { $part }.
+design-assumes-latency = Each message takes 5 to 15 ms, which is the default for a file. For one data center, set network.latency to 500us, as the Build page does.
+design-assumes-manual-failover = { $part } has no automatic failover, which is the default for a file. To have a replica take over, set its failover parameter to timeout, as the Build page does.
 
 design-series-calls = Calls between parts
 design-series-retries = Retries
@@ -228,9 +302,6 @@ scene-design-stale-reads = Stale cache hits
 
 # Stream processing.
 design-kind-processor = Stream processor
-design-job-down = { $part } is the root cause: with { $down } of its { $nodes } nodes down, { $queued } records are waiting.
-design-job-behind = { $job } is the bottleneck: { $queued } records are waiting in its input topic.
-design-job-failed = The job in { $job } has failed and will not restart, so its input is piling up.
 design-job-overdue =
     { $count ->
         [one] { $consumer } has been waiting more than { $time } for the result of { $count } record.

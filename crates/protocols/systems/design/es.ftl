@@ -165,18 +165,95 @@ design-ending-crashed = Caído
 
 design-idle = No circula ninguna petición.
 design-no-bottleneck = No hay cuello de botella.
+    .past = No hubo cuello de botella.
 design-healthy = No hay cuello de botella. El componente más ocupado es { $part }, con un { $load } % de carga.
-design-blocked = { $part } es el cuello de botella: responde despacio, y { $waiting } de los { $workers } workers de { $service } esperan su respuesta.
-design-blocked-failing = { $part } es el cuello de botella: falla el { $errors } % de sus llamadas, y { $waiting } de los { $workers } workers de { $service } esperan su respuesta.
+    .past = No hubo cuello de botella. El componente más ocupado fue { $part }, con hasta un { $load } % de carga.
+design-busy-disk = No hay cuello de botella. El disco de { $part } está ocupado el { $load } % del tiempo, pero las escrituras no se acumulan.
+design-degraded = No hay cuello de botella, aunque { $part } tiene { $count } de { $nodes } nodos caídos o en pausa.
 design-saturated = { $part } es el cuello de botella: está al { $load } % de carga, con { $rate } llamadas por segundo y { $queued } en su cola.
-design-queueing = { $part } es el cuello de botella: se ha quedado sin workers y su cola ha crecido hasta { $queued }.
-design-breaker = { $part } es la causa: sus llamadas fallaron y ahora un circuit breaker abierto las rechaza de inmediato.
-design-down = { $part } es la causa: falla el { $errors } % de sus llamadas (nodos caídos: { $down } de { $nodes }).
+    .past = { $part } fue el cuello de botella: estuvo al { $load } % de carga, con { $rate } llamadas por segundo y { $queued } en su cola.
+design-queueing = { $part } es el cuello de botella: una ráfaga de llamadas ha agotado sus workers, aunque su carga media es solo del { $load } %.
+    .past = { $part } fue el cuello de botella: una ráfaga de llamadas agotó sus workers, aunque su carga media era solo del { $load } %.
+design-few-workers = { $part } es el cuello de botella: tiene muy pocos workers. Pasan el { $share } % del tiempo esperando a { $target }, que no está sobrecargado.
+    .past = { $part } fue el cuello de botella: tenía muy pocos workers. Pasaban el { $share } % del tiempo esperando a { $target }, que no estaba sobrecargado.
+design-node-full = { $part } es el cuello de botella: las llamadas hacen cola en { $node }, aunque otros nodos tienen workers libres.
+    .past = { $part } fue el cuello de botella: las llamadas hacían cola en { $node }, aunque otros nodos tenían workers libres.
+design-pods-full = { $part } es el cuello de botella: algunos de sus { $pods } pods están llenos, y las llamadas esperan allí mientras otros tienen workers libres.
+    .past = { $part } fue el cuello de botella: algunos de sus { $pods } pods estaban llenos, y las llamadas esperaban allí mientras otros tenían workers libres.
+design-cache-misses = { $part } es el cuello de botella: recibe las consultas que fallan en { $cache }, cuya tasa de aciertos es solo del { $hits } %.
+    .past = { $part } fue el cuello de botella: recibía las consultas que fallaban en { $cache }, cuya tasa de aciertos era solo del { $hits } %.
+design-disk-saturated = { $part } es el cuello de botella: el disco de { $node } está ocupado el { $load } % del tiempo, y las escrituras tienen que esperar.
+    .past = { $part } fue el cuello de botella: el disco de { $node } estuvo ocupado el { $load } % del tiempo, y las escrituras tuvieron que esperar.
+design-consumer-behind = { $part } es el cuello de botella: no sigue el ritmo de { $queue }, y los mensajes pendientes ya son { $count }.
+    .past = { $part } fue el cuello de botella: no siguió el ritmo de { $queue }, y los mensajes pendientes llegaron a { $count }.
+design-consumer-uneven = { $part } es el cuello de botella: { $node } no da abasto con su parte de { $queue }, aunque otras instancias tienen workers libres. Mensajes pendientes: { $count }.
+    .past = { $part } fue el cuello de botella: { $node } no daba abasto con su parte de { $queue }, aunque otras instancias tenían workers libres. Los mensajes pendientes llegaron a { $count }.
+design-catching-up = { $part } se está poniendo al día con { $queue }. Los mensajes pendientes han bajado a { $count }.
+design-slow = { $part } es la causa: { $node } tarda { $time } en un trabajo que debería llevar { $usual }.
+    .past = { $part } fue la causa: { $node } tardaba { $time } en un trabajo que debería llevar { $usual }.
+design-down = { $part } es la causa: tiene { $count } de { $nodes } nodos caídos o en pausa.
+    .past = { $part } fue la causa: tenía { $count } de { $nodes } nodos caídos o en pausa.
 design-stopped = { $part } es la causa: ninguno de sus nodos está en marcha.
-design-worker-down = { $part } tiene { $down } de { $nodes } nodos worker caídos, y falla el { $errors } % de las llamadas a { $service }.
-design-no-pods = { $service } no tiene pods en ejecución en { $part }, así que falla el { $errors } % de las llamadas.
-design-pods-unreachable = El { $errors } % de las llamadas a través de { $part } falla porque aún van a pods de { $service } detenidos o inaccesibles.
-design-failing = { $part } es la causa: falla el { $errors } % de sus llamadas.
+    .past = { $part } fue la causa: ninguno de sus nodos estaba en marcha.
+design-cut-off = { $part } es la causa: una partición de red ha aislado { $count } de sus nodos.
+    .past = { $part } fue la causa: una partición de red aisló { $count } de sus nodos.
+design-cut-from = La red es la causa: hay enlaces cortados entre { $peer } y { $part }.
+    .past = La red fue la causa: había enlaces cortados entre { $peer } y { $part }.
+design-slow-link = La red es la causa: los mensajes entre { $peer } y { $part } tardan mucho más de lo habitual.
+    .past = La red fue la causa: los mensajes entre { $peer } y { $part } tardaban mucho más de lo habitual.
+design-disk-stalled = { $part } es la causa: el disco está bloqueado en { $count } de sus nodos.
+    .past = { $part } fue la causa: el disco se bloqueó en { $count } de sus nodos.
+design-disk-full = { $part } es la causa: el disco está lleno en { $count } de sus nodos.
+    .past = { $part } fue la causa: el disco estaba lleno en { $count } de sus nodos.
+design-recovering = { $part } es la causa: aún se está recuperando de una caída.
+    .past = { $part } fue la causa: se estaba recuperando de una caída.
+design-worker-down = { $cluster } tiene { $count } de { $nodes } nodos worker caídos, lo que afecta a las llamadas a { $part }.
+    .past = { $cluster } tenía { $count } de { $nodes } nodos worker caídos, lo que afectó a las llamadas a { $part }.
+design-no-pods = { $part } es la causa: no tiene pods en ejecución.
+    .past = { $part } fue la causa: no tenía pods en ejecución.
+design-pods-unreachable = El { $errors } % de las llamadas a { $part } falla porque no llegan a un pod que esté listo.
+    .past = Las llamadas a { $part } fallaron porque no llegaban a un pod que estuviera listo.
+design-failing = { $part } es la causa: falla el { $errors } % de sus llamadas, aunque todos sus nodos están en marcha.
+    .past = { $part } fue la causa: sus llamadas fallaban, aunque todos sus nodos estaban en marcha.
+design-breaker = { $part } es la causa: sus llamadas fallaron y ahora un circuit breaker abierto las rechaza de inmediato.
+    .past = { $part } fue la causa: sus llamadas habían fallado, así que un circuit breaker abierto las rechazaba de inmediato.
+design-timeouts = Las llamadas a { $part } agotan su timeout, aunque no está sobrecargado. Tarda { $time } de media, así que el timeout puede ser demasiado corto.
+    .past = Las llamadas a { $part } agotaron su timeout, aunque no estaba sobrecargado. Tardaba { $time } de media, así que el timeout puede ser demasiado corto.
+design-delayed = Las llamadas a { $part } tardan { $time } en lugar de los { $usual } habituales. No está sobrecargado, así que el retraso puede estar en él o en la red.
+    .past = Las llamadas a { $part } tardaban { $time } en lugar de los { $usual } habituales. No estaba sobrecargado, así que el retraso pudo estar en él o en la red.
+design-delayed-in-transit = La red es la causa: las llamadas a { $part } pasan { $time } en tránsito en lugar de los { $usual } habituales.
+    .past = La red fue la causa: las llamadas a { $part } pasaban { $time } en tránsito en lugar de los { $usual } habituales.
+design-delayed-behind = Las llamadas a { $part } a través de { $router } pasan { $time } en tránsito en lugar de los { $usual } habituales. No está claro en qué lado de { $router } se retrasan.
+    .past = Las llamadas a { $part } a través de { $router } pasaban { $time } en tránsito en lugar de los { $usual } habituales. No está claro en qué lado de { $router } se retrasaban.
+design-backlog = Los mensajes pendientes en { $queue } ya son { $count }, aunque { $part } tiene workers libres. La causa no está clara.
+    .past = Los mensajes pendientes en { $queue } llegaron a { $count }, aunque { $part } tenía workers libres. La causa no está clara.
+design-starting = { $part } aún no está listo.
+    .past = Al empezar la ejecución, { $part } aún no estaba listo.
+design-unclear = Algunas llamadas fallan o son lentas, pero los datos no señalan a un componente concreto.
+    .past = Algunas llamadas fallaron o fueron lentas, pero los datos no señalan a un componente concreto.
+design-job-behind = { $part } es el cuello de botella: el job no sigue el ritmo de su entrada.
+    .past = { $part } fue el cuello de botella: el job no siguió el ritmo de su entrada.
+design-job-failed = El job de { $part } ha fallado y no se reiniciará, así que su entrada se acumula.
+    .past = El job de { $part } falló y no se reinició por sí solo, así que su entrada se acumuló.
+design-incident-no-failures = Los efectos duraron de { $from } s a { $to } s, pero no falló ninguna petición.
+design-incident-failures =
+    { $count ->
+        [one] Los efectos duraron de { $from } s a { $to } s, y falló { $count } petición.
+       *[other] Los efectos duraron de { $from } s a { $to } s, y fallaron { $count } peticiones.
+    }
+design-more-incidents =
+    { $count ->
+        [one] Hubo { $count } incidente más.
+       *[other] Hubo { $count } incidentes más.
+    }
+design-run-failures =
+    { $count ->
+        [one] En esta ejecución falló { $count } de { $requests } peticiones terminadas.
+       *[other] En esta ejecución fallaron { $count } de { $requests } peticiones terminadas.
+    }
+design-run-latency = Las peticiones pasaron cerca del { $share } % de su tiempo en llamadas a { $part }.
+design-assumes-latency = Cada mensaje tarda de 5 a 15 ms, el valor predeterminado de un archivo. Para un solo centro de datos, pon network.latency en 500us, como hace el editor.
+design-assumes-manual-failover = { $part } no tiene failover automático, el valor predeterminado de un archivo. Para que una réplica tome el relevo, pon su parámetro failover en timeout, como hace el editor.
 
 design-series-calls = Llamadas entre componentes
 design-series-retries = Reintentos
@@ -228,9 +305,6 @@ scene-design-stale-reads = Aciertos obsoletos
 
 # Stream processing.
 design-kind-processor = Procesador de flujos
-design-job-down = { $part } es la causa: tiene { $down } de { $nodes } nodos caídos, y hay { $queued } registros en espera.
-design-job-behind = { $job } es el cuello de botella: { $queued } registros esperan en su topic de entrada.
-design-job-failed = El job de { $job } ha fallado y no se reiniciará, así que su entrada se acumula.
 design-job-overdue =
     { $count ->
         [one] { $consumer } lleva más de { $time } esperando el resultado de { $count } registro.

@@ -9,7 +9,6 @@ use netsplit_lab::run::design::Workers;
 use netsplit_lab::scenario::catalogue::{Control, ParamDecl, ParamKind};
 use netsplit_lab::scenario::design::{Category, Part};
 
-pub(super) use self::nodes::action_buttons;
 pub(super) use self::steps::step_title;
 use super::edit::Edit;
 use super::fields::Form;

@@ -54,17 +54,17 @@ pub(super) fn node_list(page: &Page<'_>, part: &Part, nodes: &[NodeState]) -> El
     let are_workers = page.editor.design().cluster_of(designs(), &part.name).is_some();
     section(Some(translate(if are_workers { "build-worker-nodes" } else { "label-nodes" }, &[])))
         .child(list.child((nodes.len() > 1).then_some(whole)))
-        .child(el("div").class("acts").child(has_actions.then(|| action_buttons(page, part, "btn sm line"))))
+        .child(el("div").class("acts").child(has_actions.then(|| action_buttons(page, part))))
         .child(placement(page, part, nodes))
 }
 
 /// Renders a button for each operator action that applies to a whole part.
-pub fn action_buttons(page: &Page<'_>, part: &Part, class: &'static str) -> El {
+fn action_buttons(page: &Page<'_>, part: &Part) -> El {
     let declared = designs().find(&part.system).into_iter().flat_map(|decl| &decl.algorithm.actions);
     let actions = declared.filter(|action| action.node != NodeUse::Required && action.node != NodeUse::New);
     fragment().children(actions.map(|decl| {
         let action = Action { kind: decl.kind.clone(), node: Some(part.name.clone()), ..Action::default() };
-        page.button(class, RunMsg::PerformAction(action)).attr("title", &decl.help).child(&decl.label)
+        page.button("btn sm line", RunMsg::PerformAction(action)).attr("title", &decl.help).child(&decl.label)
     }))
 }
 

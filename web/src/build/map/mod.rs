@@ -14,7 +14,6 @@ use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::scenario::design::Category;
 
 use super::guide::next_step;
-use super::inspector::action_buttons;
 use super::kinds::category_of;
 use super::layout::{Layout, OpenCard, Style, WIDE_MAP};
 use super::model::{BuildMsg, can_edit};
@@ -151,21 +150,16 @@ fn diagram(page: &Page<'_>, status: &Status, is_first_run: bool) -> (El, Style) 
 fn guide(page: &Page<'_>) -> Option<El> {
     let design = page.editor.design();
     let wire_start = page.editor.wire_start.as_ref().and_then(|name| design.part(name));
-    let failed_job = page.editor.runs[0].failed_jobs.first().and_then(|name| design.part(name));
-    let (text, button) = match (wire_start, failed_job, next_step(design)) {
+    let (text, button) = match (wire_start, next_step(design)) {
         _ if page.stage.tool.is_some() || !can_edit(page.ui) => return None,
-        (Some(from), ..) => (
+        (Some(from), _) => (
             translate("build-wiring", &[("from", from.label().to_owned())]),
             Some(page.button("btn sm line", BuildMsg::Cancel).child(raw_message("build-cancel"))),
         ),
-        (None, Some(job), _) => (
-            translate("build-job-remedy", &[("job", job.label().to_owned())]),
-            Some(action_buttons(page, job, "btn sm solid")),
-        ),
-        (None, None, Some(next)) => {
+        (None, Some(next)) => {
             (next.text, Some(page.button("btn sm solid", BuildMsg::Edit(next.edit)).child(next.action)))
         }
-        (None, None, None) => (translate("build-next-explore", &[]), None),
+        (None, None) => (translate("build-next-explore", &[]), None),
     };
     let class = if button.is_some() { "build-guide" } else { "build-guide done" };
     Some(el("div").class(class).child(el("p").attr("role", "status").child(text)).child(button))

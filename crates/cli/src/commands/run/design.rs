@@ -9,6 +9,8 @@ use netsplit_lab::present::design::{DesignReport, Waterfall, WaterfallSpan};
 const BAR_WIDTH: u64 = 40;
 /// The number of affected requests that are listed for each guarantee.
 const MAX_LISTED_REQUESTS: usize = 8;
+/// The number of incidents that are listed below the summary.
+const MAX_LISTED_INCIDENTS: usize = 8;
 
 /// A request whose trace to print.
 #[derive(Clone, Copy)]
@@ -46,10 +48,10 @@ impl RequestChoice {
 pub(super) fn write_parts(design: &DesignReport, out: &mut String) {
     let percent = |share: Option<f64>| share.map_or("-".to_owned(), |share| format!("{:.0}%", share * 100.0));
     let width = design.parts.iter().map(|part| part.name.len()).fold("part".len(), usize::max);
-    let _ = writeln!(out, "  {:width$}  {:8}  {:^48} |      in the whole run", "", "", "in the last second");
+    let _ = writeln!(out, "  {:width$}  {:8}  {:^53} |      in the whole run", "", "", "in the last second");
     let mut write_row =
         |[name, category, up, rate, load, p99, errors, hits, calls, retries, failed]: [&str; 11]| {
-            let recent = format!("{up:>5} {rate:>8} {load:>6} {p99:>9} {errors:>7} {hits:>8}");
+            let recent = format!("{up:>7} {rate:>8} {load:>9} {p99:>9} {errors:>7} {hits:>8}");
             let _ = writeln!(
                 out,
                 "  {name:width$}  {category:8}  {recent} | {calls:>8} {retries:>8} {failed:>8}"
@@ -60,12 +62,17 @@ pub(super) fn write_parts(design: &DesignReport, out: &mut String) {
         "failed",
     ]);
     for part in &design.parts {
+        let is_disk_load = part.load_resource == Some("disk");
         write_row([
             &part.name,
             part.category,
-            &format!("{}/{}", part.nodes_up, part.nodes),
+            &match part.pods {
+                Some(1) => "1 pod".to_owned(),
+                Some(pods) => format!("{pods} pods"),
+                None => format!("{}/{}", part.nodes_up, part.nodes),
+            },
             &format!("{:.0}", part.calls_per_s),
-            &percent(part.load),
+            &format!("{}{}", if is_disk_load { "disk " } else { "" }, percent(part.load)),
             &part.p99_ms.map_or("-".to_owned(), |p99| format!("{p99:.1}")),
             &percent(part.error_share),
             &percent(part.hit_rate),
@@ -74,7 +81,20 @@ pub(super) fn write_parts(design: &DesignReport, out: &mut String) {
             &part.failed.to_string(),
         ]);
     }
-    let _ = writeln!(out, "  {}", design.summary);
+    let _ = writeln!(out, "  whole run: {}", design.summary);
+    // The summary describes up to two incidents.
+    if design.incidents.len() > 2 {
+        for incident in design.incidents.iter().take(MAX_LISTED_INCIDENTS) {
+            let _ = writeln!(out, "    {}", incident.summary);
+        }
+        if design.incidents.len() > MAX_LISTED_INCIDENTS {
+            let _ = writeln!(out, "    … (--json lists all {} incidents)", design.incidents.len());
+        }
+    }
+    let _ = writeln!(out, "  last second: {}", design.current_summary);
+    for assumption in &design.assumptions {
+        let _ = writeln!(out, "  assumption: {assumption}");
+    }
 }
 
 /// Lists the requests for which an end-to-end guarantee was violated.

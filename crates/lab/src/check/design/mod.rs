@@ -14,6 +14,7 @@ use self::lost::{Effort, lost_requests};
 use crate::check::assumptions::Threat;
 use crate::check::invariants::evidence_for_promise;
 use crate::check::promises::{CheckResult, Evidence, Scope, run_checks};
+use crate::check::remedy::Remedy;
 use crate::check::terms::checkable_ids;
 use crate::i18n::labels;
 use crate::i18n::numbers::format_time;
@@ -137,6 +138,21 @@ fn lost_request_evidence(design: &Experiment) -> Evidence {
         first: Some((0, first.time)),
         ..Evidence::default()
     }
+}
+
+/// The step that an operator has to take in the first part that cannot recover on its own.
+pub(super) fn part_remedy(design: &Experiment) -> Option<Remedy> {
+    let run = design.design()?;
+    run.design().parts.iter().enumerate().find_map(|(index, part)| {
+        let member = run.member(index)?;
+        let remedy = member.simulation().overview().remedy?;
+        let node_name = |node: u32| design.node_name(member.wiring().hosts[node as usize].0);
+        Some(Remedy {
+            sentence: with_part_title(design, &part.name, render_text(&remedy.text, node_name)),
+            action: remedy.action.to_owned(),
+            node: Some(remedy.node.map_or_else(|| part.name.clone(), node_name)),
+        })
+    })
 }
 
 /// The parts' warnings about their settings.

@@ -2,6 +2,7 @@
 //!
 //! The field names are JSON keys, so compatibility fixes them.
 
+mod diagnosis;
 mod waterfall;
 
 use std::collections::BTreeMap;
@@ -13,9 +14,10 @@ use crate::i18n::text::render_text;
 use crate::present::monitoring::{self, MonitoringReport};
 use crate::present::report::{Report, Verdict, verdicts};
 use crate::run::design::on_demand;
-use crate::run::design::{ACKNOWLEDGED_KEPT, Finding, Run};
+use crate::run::design::{ACKNOWLEDGED_KEPT, Finding, Resource, Run};
 use crate::run::experiment::Experiment;
 
+pub use diagnosis::IncidentReport;
 pub use waterfall::{Waterfall, WaterfallSpan};
 
 /// The most request numbers that a report lists for one guarantee.
@@ -42,10 +44,19 @@ pub struct RunReport {
 pub struct DesignReport {
     /// The parts, in the order of the document.
     pub parts: Vec<PartReport>,
-    /// The name of the part that holds up the others, if there is one.
+    /// The name of the part that did the most harm in the run so far. It is `None` if nothing was wrong, or if the
+    /// evidence does not point to one part.
     pub bottleneck: Option<String>,
-    /// A sentence that names the bottleneck, or says that there is none.
+    /// A few sentences that sum up the run so far.
     pub summary: String,
+    /// The periods of trouble, oldest first.
+    pub incidents: Vec<IncidentReport>,
+    /// The name of the part that held up the others in the last second.
+    pub current_bottleneck: Option<String>,
+    /// A sentence about the last second.
+    pub current_summary: String,
+    /// The defaults that the design relies on and that may surprise its author, each with the way to change it.
+    pub assumptions: Vec<String>,
     /// The number of requests that users have started. Requests are numbered from 1.
     pub requests: u32,
     /// The number of the slowest request that has ended.
@@ -70,17 +81,22 @@ pub struct PartReport {
     pub nodes: u32,
     /// The number of its nodes that are running.
     pub nodes_up: u32,
+    /// The number of its running pods, if it is a service on Kubernetes. Its nodes are then the worker nodes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub pods: Option<u32>,
     /// The calls that started in the last second.
     pub calls_per_s: f64,
-    /// The fraction of its workers that were recently busy, or `None` if it has no limit on them.
+    /// The recent load of the busiest resource on its busiest node, or `None` if it has no limited resource.
     pub load: Option<f64>,
+    /// That resource: "workers", "cpu" or "disk".
+    pub load_resource: Option<&'static str>,
     /// The 99th percentile of the latency in the last second, or `None` if no call ended.
     pub p99_ms: Option<f64>,
     /// The fraction of calls that failed in the last second, or `None` if no call ended.
     pub error_share: Option<f64>,
     /// The fraction of lookups in the last second that were hits, for a cache or a CDN.
     pub hit_rate: Option<f64>,
-    /// The number of calls that are waiting for a worker.
+    /// The number of calls that are waiting for a worker, plus the messages that wait in a queue or for a job.
     pub queued: u32,
     /// The number of calls since the start of the run.
     pub calls: u64,
@@ -111,7 +127,7 @@ impl Experiment {
 
 fn design_report(experiment: &Experiment, run: Run<'_>) -> DesignReport {
     let parts = &run.design().parts;
-    let bottleneck = run.bottleneck();
+    let (bottleneck, diagnosis) = (run.bottleneck(), run.diagnosis());
     let mut affected_requests = BTreeMap::new();
     let mut add = |promise: &str, requests: &mut dyn Iterator<Item = u32>| {
         // Duplicates and missing records violate the same guarantee.
@@ -129,8 +145,12 @@ fn design_report(experiment: &Experiment, run: Run<'_>) -> DesignReport {
     let last_failed = run.ended_requests().find(|(_, span)| span.ending.is_failure());
     DesignReport {
         parts: (0..parts.len()).map(|part| part_report(run, part)).collect(),
-        bottleneck: bottleneck.part.map(|part| parts[part].name.clone()),
-        summary: render_text(&bottleneck.sentence, |node| experiment.node_name(node)),
+        bottleneck: diagnosis.part.map(|part| parts[part].name.clone()),
+        summary: diagnosis::in_past_tense(&diagnosis.summary),
+        incidents: diagnosis.incidents.iter().map(|incident| IncidentReport::new(run, incident)).collect(),
+        assumptions: diagnosis::assumptions(experiment, run),
+        current_bottleneck: bottleneck.part.map(|part| parts[part].name.clone()),
+        current_summary: render_text(&bottleneck.sentence, |node| experiment.node_name(node)),
         requests: run.request_count(),
         slowest_request: slowest.map(|(request, _)| request),
         last_failed_request: last_failed.map(|(request, _)| request),
@@ -146,8 +166,10 @@ fn part_report(run: Run<'_>, index: usize) -> PartReport {
         category: part.category.id(),
         nodes: stats.nodes,
         nodes_up: stats.nodes_up,
+        pods: run.design().cluster_of(index).map(|_| run.workers(index).instances),
         calls_per_s: stats.rate,
         load: stats.load,
+        load_resource: stats.resource.map(Resource::id),
         p99_ms: stats.p99.map(|p99| p99 as f64 / 1e6),
         error_share: stats.errors,
         hit_rate: stats.hit_rate,

@@ -29,7 +29,7 @@ use part::PartRun;
 pub(super) use build::build;
 pub use netsplit_protocols::systems::design::params::Effect;
 pub use netsplit_protocols::systems::design::report::{
-    Bottleneck, PartStats, Segment, SegmentKind, Trace, Version, Workers,
+    Bottleneck, Diagnosis, Incident, PartStats, Resource, Segment, SegmentKind, Trace, Version, Workers,
 };
 pub use netsplit_protocols::systems::design::{
     ACKNOWLEDGED_KEPT, Action, CHARGED_ONCE, EXACTLY_ONCE, Ending, FRESH_CACHE, Finding, PAID_SHIPPED, Run,

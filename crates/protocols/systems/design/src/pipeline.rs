@@ -44,7 +44,7 @@ impl Part {
     }
 
     /// Returns the checkpoint interval of a job whose sink is transactional.
-    fn transaction_length(&self) -> Option<Nanos> {
+    pub(crate) fn transaction_length(&self) -> Option<Nanos> {
         (self.settings.choice("sink") == "transactional")
             .then(|| self.settings.duration("checkpoint_interval"))
     }

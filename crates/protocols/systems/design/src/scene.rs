@@ -22,9 +22,8 @@ impl Design {
         // The longest chain has fewer links than there are parts, and each round settles one more of them.
         for _ in &self.parts {
             for (index, part) in self.parts.iter().enumerate() {
-                let calls = part.calls.into_iter().chain(part.steps.iter().flat_map(|step| step.targets()));
                 let input = part.consumes().or(part.reads_from).map(|queue| (queue, index));
-                for (from, to) in calls.chain(part.writes_to).map(|to| (index, to)).chain(input) {
+                for (from, to) in part.targets().chain(part.writes_to).map(|to| (index, to)).chain(input) {
                     columns[to] = columns[to].max(columns[from] + 1);
                 }
             }

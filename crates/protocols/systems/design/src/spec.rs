@@ -257,6 +257,16 @@ impl Part {
         self.steps.iter().find(|step| step.verb == Verb::Consume).map(|step| step.to)
     }
 
+    /// Iterates over the parts that this one calls.
+    pub(crate) fn targets(&self) -> impl Iterator<Item = usize> {
+        self.calls.into_iter().chain(self.steps.iter().flat_map(Step::targets))
+    }
+
+    /// Iterates over the parts that this one calls, reads from or writes to.
+    pub(crate) fn dependencies(&self) -> impl Iterator<Item = usize> {
+        self.targets().chain(self.consumes()).chain(self.reads_from).chain(self.writes_to)
+    }
+
     /// Returns the longest timeout with which this part calls `target`, or `None` if it never does.
     fn timeout_for(&self, target: usize) -> Option<Nanos> {
         let steps = self.steps.iter().filter(|step| step.targets().any(|part| part == target));
@@ -304,6 +314,17 @@ impl Design {
     #[must_use]
     pub fn cluster_of(&self, service: usize) -> Option<usize> {
         self.parts.iter().position(|part| part.category == Category::Cluster && part.calls == Some(service))
+    }
+
+    /// Returns the service to which a part routes its calls, if the part is a load balancer or a cluster.
+    pub(crate) fn routed_service(&self, part: usize) -> Option<usize> {
+        let part = &self.parts[part];
+        part.calls.filter(|_| matches!(part.category, Category::Balancer | Category::Cluster))
+    }
+
+    /// Returns the load balancer or the cluster that routes calls to a service.
+    pub(crate) fn router_of(&self, service: usize) -> Option<usize> {
+        (0..self.parts.len()).find(|part| self.routed_service(*part) == Some(service))
     }
 
     /// Returns the full names of the nodes of a part that this crate simulates.

@@ -1,5 +1,7 @@
 //! The ledger: an observer's record of every request. Nodes report to it, but can never read it.
 
+pub(crate) mod activity;
+mod backlog;
 mod delivery;
 mod findings;
 mod meter;
@@ -16,8 +18,11 @@ use netsplit_sim::watch::Violation;
 
 use crate::build::Layout;
 use crate::message::Order;
+use crate::report::Observer;
 use crate::sparse::Sparse;
 use crate::spec::Category;
+use activity::{Activity, Sum};
+use backlog::Backlogs;
 pub(crate) use delivery::{Delivery, Ranges};
 pub use findings::Finding;
 use findings::Findings;
@@ -87,6 +92,10 @@ pub(crate) struct Ledger {
     pub ids: Chunked<u64>,
     /// One meter per part.
     pub meters: Vec<Meter>,
+    /// The sums over the spans that have ended.
+    pub activity: Activity,
+    pub backlogs: Backlogs,
+    pub observer: Observer,
     pub findings: Findings,
     pub streams: Streams,
     /// The store and the request of each acknowledged write, if users ask for only one key.
@@ -103,6 +112,9 @@ impl Ledger {
             requests: Sparse::default(),
             ids: Chunked::default(),
             meters: vec![Meter::default(); layout.design.parts.len()],
+            activity: Activity::new(&layout),
+            backlogs: Backlogs::new(layout.design.parts.len()),
+            observer: Observer::new(&layout),
             findings: Findings::new(&layout.design),
             streams: Streams::new(&layout.design),
             single_key_writes: (layout.design.keys() == 1).then(Chunked::default),
@@ -136,6 +148,7 @@ impl Ledger {
             Report::Published { attempt, key } => {
                 if let Some(attempt) = self.open.get(&attempt) {
                     self.streams.acknowledged(&self.layout.design, attempt, key, now);
+                    self.accept_message(usize::from(attempt.target), attempt.id);
                 }
             }
             Report::Read { order, created } => {
@@ -158,7 +171,21 @@ impl Ledger {
         self.end(span.id, Ending::Ok, now);
         if let Some(topic) = self.layout.design.parts[usize::from(part)].writes_to {
             self.meters[topic].count_start(now);
+            self.accept_message(topic, span.id);
         }
+    }
+
+    /// Counts a message that a queue has accepted. If a job reads the queue, the job counts its own backlog.
+    fn accept_message(&mut self, queue: usize, message: u64) {
+        self.activity.parts[queue][Sum::Messages] += 1;
+        if self.layout.design.job_reading(queue).is_none() {
+            self.backlogs.accepted(queue, message);
+        }
+    }
+
+    /// Returns the queue whose message a service processes in this span.
+    fn queue_of(&self, span: &Span) -> Option<usize> {
+        self.layout.design.parts[usize::from(span.part)].consumes()
     }
 
     /// Returns the guarantees that have been violated for the first time since the last call.
@@ -185,6 +212,9 @@ impl Ledger {
         }
         if span.action == Action::Consume {
             self.streams.received(&span, &mut self.findings);
+            if let Some(queue) = self.queue_of(&span) {
+                self.backlogs.taken(queue, span.parent);
+            }
         }
         self.open.insert(span.id, span);
     }
@@ -193,6 +223,7 @@ impl Ledger {
         let Some(span) = self.open.remove(&id) else { return };
         let span = Span { ending, ..span.until(now) };
         self.closed.push(span);
+        self.activity.add(&span);
         let request = self.requests.get_mut(span.order);
         request.spans.1 = self.closed.len() as u32;
         request.succeeded |= span.kind == SpanKind::Request && !ending.is_failure();
@@ -203,6 +234,9 @@ impl Ledger {
         }
         if span.action == Action::Consume && ending.is_failure() {
             self.streams.failed(&span);
+            if let Some(queue) = self.queue_of(&span) {
+                self.backlogs.returned(queue, span.parent);
+            }
         }
         if span.kind == SpanKind::Serve {
             let part = usize::from(span.part);
@@ -222,6 +256,9 @@ impl Ledger {
         self.open.len() * size_of::<(u64, Span)>()
             + lists
             + meters
+            + self.activity.heap()
+            + self.backlogs.heap()
+            + self.observer.heap()
             + self.findings.heap()
             + self.streams.heap()
     }

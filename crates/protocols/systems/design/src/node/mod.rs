@@ -317,6 +317,10 @@ impl Host for Process {
         ledger.take_violations(core.now)
     }
 
+    fn after_event(composite: &mut Composite<Self>) {
+        crate::report::observe(composite);
+    }
+
     fn journal_heap(ledger: &Ledger) -> usize {
         ledger.heap()
     }

@@ -142,6 +142,11 @@ impl Pool {
         self.workers * self.instances()
     }
 
+    /// Returns the distribution of a task's own processing time.
+    pub(crate) fn work(&self) -> &Distribution {
+        &self.work
+    }
+
     pub(crate) fn busy(&self) -> u32 {
         self.running.len() as u32
     }

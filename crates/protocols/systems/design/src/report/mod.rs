@@ -3,8 +3,9 @@
 //! Parts are identified by their index in the design, and requests by their *number*, which counts them from 1 in
 //! the order in which they started.
 
-mod bottleneck;
+mod diagnosis;
 mod holdings;
+mod load;
 mod stats;
 mod streams;
 mod trace;
@@ -20,8 +21,10 @@ use crate::ledger::{Delivery, Finding, Ledger};
 use crate::message::Stored;
 use crate::node::Process;
 use crate::spec::Design;
-pub use bottleneck::Bottleneck;
+pub use diagnosis::{Bottleneck, Diagnosis, Incident};
+pub(crate) use diagnosis::{Observer, observe};
 pub use holdings::Version;
+pub use load::Resource;
 pub use stats::{PartStats, Workers};
 pub use streams::JobTotals;
 pub use trace::{Segment, SegmentKind, Trace};
@@ -67,9 +70,19 @@ impl<'a> Run<'a> {
 
     /// Iterates over a part's nodes that have joined it, and says for each whether it is neither down nor paused.
     pub fn present_nodes(&self, part: usize) -> impl Iterator<Item = (u32, bool)> + use<'a> {
-        let states = &self.composite.core().nodes;
+        let (states, member) = (&self.composite.core().nodes, self.member(part));
+        // A server can exit on its own, which its stand-in does not.
+        let has_exited = move |node: u32| {
+            let server =
+                member.and_then(|member| Some((member.simulation().core(), load::server_of(member, node)?)));
+            server.is_some_and(|(core, server)| {
+                core.nodes[server.index()].incarnation() > 0 && !core.nodes[server.index()].up
+            })
+        };
         let nodes = self.nodes(part).map(|node| (node, &states[node as usize]));
-        nodes.filter(|(_, state)| !state.absent).map(|(node, state)| (node, state.up && !state.paused()))
+        nodes
+            .filter(|(_, state)| !state.absent)
+            .map(move |(node, state)| (node, state.up && !state.paused() && !has_exited(node)))
     }
 
     /// Returns the member that runs a part, if the part is an existing system.

@@ -7,6 +7,7 @@ use netsplit_sim::scene::{Machine, SceneContext};
 use netsplit_sim::time::{Nanos, SECOND};
 
 use super::Run;
+use super::load::{Resource, busiest};
 use crate::ledger::span::Ending;
 use crate::ledger::{Totals, WINDOW};
 use crate::node::Role;
@@ -20,16 +21,19 @@ pub struct PartStats {
     pub rate: f64,
     /// The calls that succeeded per second.
     pub goodput: f64,
-    /// The fraction of its workers that were busy. For an existing system it is that of the busiest server. It is
-    /// `None` if the part has no limit on its workers, like users and load balancers.
+    /// The fraction of the time for which the busiest resource of its busiest running node was busy. It is `None` if
+    /// the part has no limited resource, like users and load balancers, or no running node.
     pub load: Option<f64>,
+    /// That resource.
+    pub resource: Option<Resource>,
     /// The 99th percentile of the latency, including failed calls, or `None` if no call ended.
     pub p99: Option<Nanos>,
     /// The fraction of calls that failed, or `None` if no call ended.
     pub errors: Option<f64>,
     /// The fraction of lookups that were hits, for a cache or a CDN.
     pub hit_rate: Option<f64>,
-    /// The number of calls that are waiting for a worker. For a stream processor, it is that of its unread records.
+    /// The number of calls that are waiting for a worker. A queue adds the messages that wait for its consumers,
+    /// and a stream processor has its unread records.
     pub queued: u32,
     /// The number of its nodes that are running and not paused.
     pub nodes_up: u32,
@@ -67,7 +71,8 @@ impl Run<'_> {
         let failed = ended.clone().filter(|sample| sample.ending.is_failure()).count();
         let mut latencies: Vec<Nanos> = ended.clone().map(|sample| sample.latency).collect();
         netsplit_sim::small::sort_by_key(&mut latencies, |latency| *latency);
-        let (load, queued) = self.load(part);
+        let usages = self.usages(part);
+        let busiest = busiest(&usages);
         let nodes_up = self.present_nodes(part).filter(|(_, is_running)| *is_running).count() as u32;
         let nodes = self.present_nodes(part).count() as u32;
         // A running edge fails only the requests that it could not answer from its cache.
@@ -76,43 +81,16 @@ impl Run<'_> {
         PartStats {
             rate: per_second(meter.recent_starts(now)),
             goodput: per_second(latencies.len() - failed),
-            load,
+            load: busiest.map(|usage| usage.load),
+            resource: busiest.map(|usage| usage.resource),
             p99: (latencies.len() * 99).div_ceil(100).checked_sub(1).map(|rank| latencies[rank]),
             errors: share(failed, latencies.len()),
             hit_rate: share(count(Ending::Hit), count(Ending::Hit) + misses),
-            queued,
+            queued: usages.iter().map(|usage| usage.queued).sum::<u32>() + self.backlog(part),
             nodes_up,
             nodes,
             totals: meter.totals,
         }
-    }
-
-    /// Returns a part's load and the length of its queues.
-    fn load(&self, part: usize) -> (Option<f64>, u32) {
-        // Requests do not pass through a cluster's control plane.
-        if self.design().parts[part].category == Category::Cluster {
-            return (None, 0);
-        }
-        if self.design().parts[part].category == Category::Processor {
-            return (None, self.ledger().streams.jobs[part].unread.len() as u32);
-        }
-        if let Some(member) = self.member(part) {
-            let core = member.simulation().core();
-            let hosts = member.wiring().hosts.iter().enumerate();
-            let servers = hosts.filter(|(_, host)| self.nodes(part).contains(&host.0)).map(|(node, _)| node);
-            let limited = servers.filter(|node| core.meta[*node].workers > 0 && !core.nodes[*node].absent);
-            let load =
-                |node: usize| member.utilization().busy_workers(node) / f64::from(core.meta[node].workers);
-            return (
-                limited.clone().map(load).reduce(f64::max),
-                limited.map(|node| core.nodes[node].queued).sum(),
-            );
-        }
-
-        let busy: f64 =
-            self.nodes(part).map(|node| self.composite.utilization().busy_workers(node as usize)).sum();
-        let Workers { total, queued, .. } = self.workers(part);
-        ((total > 0).then(|| (busy / f64::from(total)).min(1.0)), queued)
     }
 
     /// Returns what a part's workers are doing. Users and existing systems have none.

@@ -2,7 +2,7 @@
 
 use netsplit_sim::view::{Arg, Text};
 
-use super::{PartStats, Run};
+use super::Run;
 use crate::ledger::Delivery;
 use crate::spec::Category;
 
@@ -62,20 +62,5 @@ impl Run<'_> {
         let consumer = self.design().parts[delivery.pipeline.consumer].title.clone();
         let text = Text::new("design-job-overdue").with("consumer", consumer).with("count", count);
         Some(text.with("time", Arg::Time(delivery.deadline())))
-    }
-
-    /// Returns the part that makes a job fall behind, and the sentence that says so.
-    pub(super) fn explain_lag(&self, job: usize, stats: &[PartStats]) -> (usize, Text) {
-        let spec = &self.design().parts[job];
-        let mut suspects = [Some(job), spec.reads_from, spec.writes_to].into_iter().flatten();
-        let (part, text) = match suspects.find(|part| stats[*part].nodes_up < stats[*part].nodes) {
-            _ if self.has_job_failed(job) => (job, Text::new("design-job-failed")),
-            Some(part) => {
-                let PartStats { nodes, nodes_up, .. } = stats[part];
-                (part, Text::new("design-job-down").with("down", nodes - nodes_up).with("nodes", nodes))
-            }
-            None => (job, Text::new("design-job-behind")),
-        };
-        (part, text.with("job", spec.title.clone()).with("queued", stats[job].queued))
     }
 }

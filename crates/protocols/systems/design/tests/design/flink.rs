@@ -257,7 +257,7 @@ fn flink_cannot_keep_a_crashed_consumer_from_repeating_results() {
 #[test]
 fn the_bottleneck_is_the_part_that_makes_the_job_fall_behind() {
     for (node, part, sentence) in
-        [("flink.source1", FLINK, "design-job-down"), ("counts", OUTPUT, "design-stopped")]
+        [("flink.source1", FLINK, "design-down"), ("counts", OUTPUT, "design-stopped")]
     {
         let experiment = run(&exactly_once("20s", crash(node, "3s", "30s")));
         let bottleneck = run_of(&experiment).bottleneck();

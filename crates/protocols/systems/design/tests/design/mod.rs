@@ -1,5 +1,6 @@
 //! Integration tests of designs.
 
+mod diagnosis;
 mod flink;
 mod kubernetes;
 mod laws;

@@ -1,0 +1,65 @@
+//! The diagnosis of a whole run in words, and the defaults that it depends on.
+
+use netsplit_scenario::Scenario;
+use netsplit_sim::view::Text;
+use serde::Serialize;
+
+use crate::i18n::text::{render_attribute, render_text, translate};
+use crate::run::design::{Incident, Run};
+use crate::run::experiment::Experiment;
+
+/// A period of trouble with one cause.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct IncidentReport {
+    /// When its effects began, to the second.
+    pub from_ns: u64,
+    /// When they ended.
+    pub to_ns: u64,
+    /// The name of the part that caused it, or `None` if the evidence does not point to one part.
+    pub part: Option<String>,
+    /// The kind of its [cause](Incident::cause), such as "down" or "overload".
+    pub cause: &'static str,
+    /// The users' requests that failed in that time.
+    pub failed_requests: u64,
+    /// Its cause and its effect in words.
+    pub summary: String,
+}
+
+impl IncidentReport {
+    pub(super) fn new(run: Run<'_>, incident: &Incident) -> Self {
+        Self {
+            from_ns: incident.from,
+            to_ns: incident.to,
+            part: incident.part().map(|part| run.design().parts[part].name.clone()),
+            cause: incident.cause(),
+            failed_requests: incident.failed_requests,
+            summary: in_past_tense(&[incident.sentence.clone(), incident.effect()]),
+        }
+    }
+}
+
+/// Renders sentences of the diagnosis as a paragraph about the past.
+pub(super) fn in_past_tense(sentences: &[Text]) -> String {
+    let no_name = |_| String::new();
+    let render = |text| render_attribute(text, "past", no_name).unwrap_or_else(|| render_text(text, no_name));
+    sentences.iter().map(render).collect::<Vec<_>>().join(" ")
+}
+
+/// States the defaults of a document that differ from what the Build page sets, and from most deployments.
+pub(super) fn assumptions(experiment: &Experiment, run: Run<'_>) -> Vec<String> {
+    let mut assumptions = Vec::new();
+    if experiment.scenario.network.latency == Scenario::default().network.latency {
+        assumptions.push(translate("design-assumes-latency", &[]));
+    }
+    let document = experiment.scenario.design().unwrap_or_default();
+    for (index, (part, written)) in run.design().parts.iter().zip(&document.parts).enumerate() {
+        let has_failover =
+            experiment.algorithm_at(&part.name).params.iter().any(|param| param.id == "failover");
+        let is_manual = has_failover && part.settings.choice("failover") == "by_hand";
+        if is_manual && run.present_nodes(index).count() > 1 && !written.params.contains_key("failover") {
+            assumptions.push(translate("design-assumes-manual-failover", &[("part", part.title.clone())]));
+        }
+    }
+    assumptions
+}

@@ -1,0 +1,150 @@
+//! Finds the part that causes errors, delays or a backlog.
+//!
+//! The diagnosis uses what monitoring could show: the spans, each resource's load, and which nodes are running and
+//! reachable. It never reads the scenario's faults.
+//!
+//! 1. [`symptoms`] measures each part over a window of about a second.
+//! 2. [`search`] starts at every part that has a symptom, and follows the calls to the part that explains it. If
+//!    that leads to several parts, the one that does the most harm is the bottleneck.
+//! 3. [`sentence`] puts the result into words.
+//! 4. [`observer`] repeats this every second of the run, and [`incidents`] joins the results.
+
+mod incidents;
+mod observer;
+mod outage;
+mod search;
+mod sentence;
+mod symptoms;
+
+use netsplit_sim::time::Nanos;
+use netsplit_sim::view::Text;
+
+use super::Run;
+use super::load::Usage;
+pub use incidents::{Diagnosis, Incident};
+pub(crate) use observer::{Observer, observe};
+use outage::{Outage, OutageKind};
+
+/// The part that holds up the design at one moment, and the evidence for it.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Bottleneck {
+    /// The part, or `None` if nothing is wrong or the evidence does not point to one part.
+    pub part: Option<usize>,
+    /// The service and the index of its step in which workers are waiting for that part.
+    pub blocked: Option<(usize, usize)>,
+    /// One sentence that says so.
+    pub sentence: Text,
+}
+
+/// A mean duration that is several times what it usually is.
+#[derive(Clone, Copy, Debug)]
+struct Slowdown {
+    mean: Nanos,
+    usual: Nanos,
+}
+
+/// What is wrong with a part.
+#[derive(Clone, Copy, Debug)]
+enum Cause {
+    Outage(Outage),
+    /// It is a service on Kubernetes without a running pod.
+    NoPods,
+    /// It is a service on Kubernetes whose calls go to pods that do not answer.
+    PodsUnreachable,
+    /// This node takes too long for its own work.
+    Slow(u32, Slowdown),
+    Saturated(Usage),
+    /// It answers with errors.
+    Errors,
+    /// Calls to it time out, although it works at its usual speed.
+    Timeouts,
+    /// Calls to it take too long, and the time is not spent in its workers or queues.
+    Delayed(Slowdown),
+    /// Like `Delayed`, but the calls pass through this load balancer or cluster, which may just as well be at fault.
+    DelayedBehind(usize, Slowdown),
+    /// Messages between it and this other part are late.
+    SlowLink(usize),
+    /// An open circuit breaker keeps calls away from it.
+    Breaker,
+    JobFailed,
+    JobBehind,
+    /// Messages wait for it, although it has free workers.
+    Backlog,
+    /// It is working off a backlog.
+    CatchingUp,
+    /// The run has just begun, and it is still electing a leader or joining its consumer group.
+    Starting,
+    /// Users' requests fail, and no part has a symptom.
+    Unclear,
+}
+
+impl Cause {
+    /// Returns the name of this kind of cause in reports.
+    const fn id(self) -> &'static str {
+        match self {
+            Self::Outage(Outage { kind: OutageKind::CutOff | OutageKind::CutFrom(_), .. }) => "partition",
+            Self::Outage(Outage { kind: OutageKind::DiskStalled | OutageKind::DiskFull, .. }) => "disk",
+            Self::Outage(_) | Self::NoPods | Self::JobFailed => "down",
+            Self::Slow(..) => "slow",
+            Self::Saturated(_) | Self::JobBehind | Self::CatchingUp => "overload",
+            Self::Errors | Self::PodsUnreachable | Self::Breaker => "errors",
+            Self::Timeouts => "timeouts",
+            Self::Delayed(_) | Self::SlowLink(_) => "delay",
+            Self::Starting => "startup",
+            Self::DelayedBehind(..) | Self::Backlog | Self::Unclear => "unclear",
+        }
+    }
+
+    /// Returns true if the evidence is enough to blame the part.
+    const fn blames_part(self) -> bool {
+        !matches!(self, Self::DelayedBehind(..) | Self::Backlog | Self::Starting | Self::Unclear)
+    }
+
+    /// Returns true if this is only a symptom, which often lingers after its cause has gone.
+    const fn is_symptom(self) -> bool {
+        !self.blames_part()
+            || matches!(self, Self::Timeouts | Self::Delayed(_) | Self::Breaker | Self::PodsUnreachable)
+    }
+}
+
+/// A part and what is wrong with it.
+#[derive(Clone, Copy, Debug)]
+struct Finding {
+    part: usize,
+    cause: Cause,
+    /// See [`Bottleneck::blocked`].
+    blocked: Option<(usize, usize)>,
+    /// The failed calls plus the seconds that calls were held up. It ranks findings against each other.
+    harm: f64,
+}
+
+impl Finding {
+    const fn new(part: usize, cause: Cause) -> Self {
+        Self { part, cause, blocked: None, harm: 0.0 }
+    }
+
+    fn culprit(&self) -> Option<usize> {
+        self.cause.blames_part().then_some(self.part)
+    }
+}
+
+/// The fraction of failed calls from which the live sentence reports a part that has no other symptom.
+const NOTICEABLE_FAILURES: f64 = 0.05;
+
+impl Run<'_> {
+    /// Returns the bottleneck of the last second. [`Self::diagnosis`] covers the whole run.
+    #[must_use]
+    pub fn bottleneck(&self) -> Bottleneck {
+        let start = self.ledger().observer.recent_mark(self.now());
+        let evidence = self.evidence(start, &self.mark(), NOTICEABLE_FAILURES);
+        match evidence.root_cause() {
+            Some(finding) => Bottleneck {
+                part: finding.culprit(),
+                blocked: finding.blocked,
+                sentence: evidence.describe(&finding),
+            },
+            None => Bottleneck { part: None, blocked: None, sentence: evidence.describe_health() },
+        }
+    }
+}

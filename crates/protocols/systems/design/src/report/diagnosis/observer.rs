@@ -1,0 +1,184 @@
+//! [`Observer`]: what the diagnosis remembers of the run so far. It is part of the ledger, so it rewinds with the run.
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+use netsplit_sim::Simulation;
+use netsplit_sim::composite::Composite;
+use netsplit_sim::time::{MILLISECOND, Nanos};
+
+use super::incidents::Incidents;
+use super::outage::{Outage, OutageKind};
+use crate::build::Layout;
+use crate::ledger::WINDOW;
+use crate::ledger::activity::{Activity, Sum};
+use crate::node::Process;
+use crate::report::Run;
+use crate::spec::Category;
+
+/// The time between two marks.
+pub(super) const TICK: Nanos = 250 * MILLISECOND;
+/// The metrics in which brokers count the messages that their consumers have not settled.
+const UNSETTLED_SERIES: [&str; 3] = ["lag", "ready", "unacknowledged"];
+
+/// The running sums at one time, where a window can start or end.
+#[derive(Debug)]
+pub(super) struct Mark {
+    pub time: Nanos,
+    pub activity: Activity,
+    /// For each consumer and job, the messages that it has yet to work on.
+    pub waiting: Vec<u32>,
+    /// The users' requests that have failed.
+    pub failed_requests: u64,
+}
+
+/// The past of one part.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct PartMemory {
+    /// Its latest outage, and when it was last seen.
+    pub outage: Option<(Outage, Nanos)>,
+    /// The sum of its nodes' incarnations, which reveals a restart between two marks.
+    incarnations: u32,
+    /// When it was last seen with work but without any success so far.
+    pub unready_at: Option<Nanos>,
+    /// The calls to it while it was healthy, and their time outside its workers and queues.
+    pub baseline: (u64, Nanos),
+    pub peak_load: f64,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Observer {
+    /// The marks of the last second, oldest first. There is always at least one.
+    marks: VecDeque<Arc<Mark>>,
+    next_tick: Nanos,
+    /// The mark up to which `incidents` covers the run.
+    pub(super) diagnosed: Arc<Mark>,
+    pub(super) parts: Vec<PartMemory>,
+    pub(super) incidents: Incidents,
+}
+
+impl Observer {
+    pub(crate) fn new(layout: &Layout) -> Self {
+        let parts = layout.design.parts.len();
+        let start = Arc::new(Mark {
+            time: 0,
+            activity: Activity::new(layout),
+            waiting: vec![0; parts],
+            failed_requests: 0,
+        });
+        Self {
+            marks: VecDeque::from([Arc::clone(&start)]),
+            next_tick: TICK,
+            diagnosed: start,
+            parts: vec![PartMemory::default(); parts],
+            incidents: Incidents::default(),
+        }
+    }
+
+    /// Returns the oldest mark within the second before `now`, or else the latest one.
+    pub(super) fn recent_mark(&self, now: Nanos) -> &Mark {
+        let first_recent = self.marks.partition_point(|mark| mark.time + WINDOW < now);
+        &self.marks[first_recent.min(self.marks.len() - 1)]
+    }
+
+    pub(crate) fn heap(&self) -> usize {
+        self.marks.len() * self.diagnosed.activity.heap() + size_of_val(&self.parts[..])
+    }
+}
+
+/// Takes a mark if one is due, and diagnoses each second that has passed.
+pub(crate) fn observe(composite: &mut Composite<Process>) {
+    let now = composite.now();
+    if now < composite.journal().observer.next_tick {
+        return;
+    }
+    let ends_window = now / WINDOW > composite.journal().observer.diagnosed.time / WINDOW;
+    for queue in (0..composite.journal().meters.len()).filter(|_| ends_window) {
+        if let Some(held) = Run::new(composite).unsettled_messages(queue) {
+            composite.journal_mut().backlogs.limit(queue, held);
+        }
+    }
+
+    let run = Run::new(composite);
+    let (mark, mut observer) = (Arc::new(run.mark()), run.ledger().observer.clone());
+    for (part, memory) in observer.parts.iter_mut().enumerate() {
+        run.remember(part, &mark, memory);
+    }
+    if ends_window {
+        let evidence = run.evidence(&observer.diagnosed, &mark, 0.0);
+        observer.incidents.record(&evidence, &observer.diagnosed, &mark);
+        for (part, (memory, symptoms)) in observer.parts.iter_mut().zip(&evidence.parts).enumerate() {
+            memory.peak_load = memory.peak_load.max(symptoms.busiest.map_or(0.0, |usage| usage.load));
+            if symptoms.is_calm() {
+                memory.baseline.0 += evidence.sums(part)[Sum::Calls];
+                memory.baseline.1 = memory.baseline.1.saturating_add(symptoms.transit_time);
+            }
+        }
+        observer.diagnosed = Arc::clone(&mark);
+    }
+    observer.marks.retain(|old| old.time + WINDOW >= now);
+    observer.marks.push_back(mark);
+    observer.next_tick = (now / TICK + 1) * TICK;
+    composite.journal_mut().observer = observer;
+}
+
+impl Run<'_> {
+    /// Returns the running sums at the current time.
+    pub(super) fn mark(&self) -> Mark {
+        let (parts, nodes) = (&self.design().parts, &self.composite.core().nodes);
+        let mut activity = self.ledger().activity.clone();
+        // The spans of a paused node stay open, but no other part is to blame for that.
+        self.open_spans()
+            .filter(|span| !nodes[span.node as usize].paused())
+            .for_each(|span| activity.add(&span));
+        let waiting = |part: usize| match parts[part].consumes() {
+            Some(queue) => self.backlog(queue) + self.workers(part).queued,
+            None if parts[part].category == Category::Processor => self.backlog(part),
+            None => 0,
+        };
+        let users = (0..parts.len()).filter(|part| parts[*part].category == Category::Users);
+        Mark {
+            time: self.now(),
+            activity,
+            waiting: (0..parts.len()).map(waiting).collect(),
+            failed_requests: users.map(|part| self.ledger().meters[part].totals.failed).sum(),
+        }
+    }
+
+    /// Returns true if a database, a queue or a consumer has work, but has not completed any since the run began.
+    pub(super) fn is_unready(&self, part: usize, mark: &Mark) -> bool {
+        let sums = &mark.activity.parts[part];
+        let has_stuck_calls = sums[Sum::CallTime] > TICK / 2 || sums[Sum::Failed] > 0;
+        let has_unread_messages = mark.waiting[part] > 0 && self.ledger().meters[part].totals.calls == 0;
+        let stores_data = matches!(self.design().parts[part].category, Category::Store | Category::Queue);
+        has_unread_messages || (stores_data && has_stuck_calls && sums[Sum::Succeeded] == 0)
+    }
+
+    fn remember(&self, part: usize, mark: &Mark, memory: &mut PartMemory) {
+        let states = &self.composite.core().nodes;
+        let incarnations = self.nodes(part).map(|node| states[node as usize].incarnation()).sum();
+        let restarts = incarnations - std::mem::replace(&mut memory.incarnations, incarnations);
+        let nodes = self.present_nodes(part).count() as u32;
+        let restart =
+            Outage { kind: OutageKind::Crashed, affected: restarts.min(nodes), nodes, is_over: true };
+        if let Some(outage) = self.outage(part).or((restarts > 0).then_some(restart)) {
+            memory.outage = Some((outage, mark.time));
+        }
+        if self.is_unready(part, mark) {
+            memory.unready_at = Some(mark.time);
+        }
+    }
+
+    /// Returns the most messages that can still be waiting in a queue, according to its brokers. It asks only if
+    /// the ledger counts some, and only brokers that are all in order can tell.
+    fn unsettled_messages(&self, queue: usize) -> Option<u32> {
+        let had_outage =
+            self.ledger().observer.parts[queue].outage.is_some_and(|(_, at)| at + WINDOW > self.now());
+        if self.ledger().backlogs.waiting(queue) == 0 || had_outage || self.outage(queue).is_some() {
+            return None;
+        }
+        let values = self.member(queue)?.simulation().overview().values;
+        let unsettled = values.iter().filter(|(id, _)| UNSETTLED_SERIES.contains(id));
+        unsettled.map(|(_, count)| *count as u32).reduce(|sum, count| sum + count)
+    }
+}

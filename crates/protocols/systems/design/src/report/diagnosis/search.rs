@@ -1,0 +1,273 @@
+//! Follows a symptom to its cause.
+//!
+//! A part that is saturated or failing is often only a victim. It passes the blame on to a part that it calls if its
+//! workers spend much of their time waiting for that part and that part is slow, or if its errors come from there.
+//! Calls have no cycles, so the search ends.
+
+use super::outage::Outage;
+use super::symptoms::Evidence;
+use super::{Cause, Finding, Slowdown};
+use crate::ledger::activity::Sum;
+use crate::params::When;
+use crate::spec::{Category, Part, Step, Verb};
+
+/// The share of its workers' time that a part must spend waiting for a slow part in order to blame it.
+const LARGE_SHARE: f64 = 1.0 / 3.0;
+/// The share of failed calls from which retries and backoff make a part slow for its callers.
+const MANY_FAILURES: f64 = 0.2;
+
+impl Evidence<'_> {
+    pub(super) fn spec(&self, part: usize) -> &Part {
+        &self.run.design().parts[part]
+    }
+
+    /// Returns the cause of the most harmful symptom, or `None` if no part has any.
+    pub(super) fn root_cause(&self) -> Option<Finding> {
+        let troubled =
+            (0..self.parts.len()).filter(|part| self.parts[*part].is_troubled() || self.is_missed(*part));
+        let findings: Vec<Finding> =
+            troubled.map(|part| Finding { harm: self.parts[part].harm, ..self.explain(part) }).collect();
+        // A symptom without an explanation is probably a side effect of a cause that was found elsewhere.
+        let rank = |finding: &Finding| (!finding.cause.is_symptom() && finding.harm >= 1.0, finding.harm);
+        let worst =
+            findings.iter().reduce(|worst, other| if rank(other) > rank(worst) { other } else { worst })?;
+        let blocked =
+            findings.iter().filter(|other| other.part == worst.part).find_map(|other| other.blocked);
+        Some(Finding { blocked, ..*worst })
+    }
+
+    /// Returns true if a part has stopped while it has work, even if nothing has failed yet.
+    fn is_missed(&self, part: usize) -> bool {
+        let is_output = self.run.design().parts.iter().any(|job| job.writes_to == Some(part));
+        let is_called = |part: usize| self.sums(part)[Sum::Calls] > 0;
+        self.parts[part].outage.is_some_and(Outage::has_stopped_part)
+            && (is_output || is_called(part) || self.run.design().router_of(part).is_some_and(is_called))
+    }
+
+    fn outage_of(&self, part: usize) -> Option<Finding> {
+        self.parts[part].outage.map(|outage| Finding::new(part, Cause::Outage(outage)))
+    }
+
+    /// Returns the cause of a part's symptoms.
+    fn explain(&self, part: usize) -> Finding {
+        let symptoms = &self.parts[part];
+        if self.run.has_job_failed(part) {
+            return Finding::new(part, Cause::JobFailed);
+        }
+        let stopped = self.outage_of(part).filter(|_| symptoms.outage.is_some_and(Outage::has_stopped_part));
+        let found = stopped.or_else(|| match self.spec(part).category {
+            Category::Balancer | Category::Cluster => {
+                self.run.design().routed_service(part).map(|service| self.explain(service))
+            }
+            Category::Processor => Some(self.explain_job(part)),
+            Category::Store | Category::Queue => {
+                self.explain_saturation(part).or_else(|| self.outage_of(part))
+            }
+            _ => self.explain_server(part),
+        });
+        found.unwrap_or_else(|| self.name_symptom(part))
+    }
+
+    /// Explains a service, a cache, a CDN or an API.
+    fn explain_server(&self, part: usize) -> Option<Finding> {
+        let (symptoms, design) = (&self.parts[part], self.run.design());
+        let slow = |(node, slowdown): (u32, Slowdown)| Finding::new(part, Cause::Slow(node, slowdown));
+        let slow_step = self.slow_step(part);
+        let is_held_up = symptoms.saturated.is_some() || symptoms.slow_node.is_some() || slow_step.is_some();
+        let is_late = symptoms.has_timeouts || symptoms.is_behind;
+        if design.cluster_of(part).is_some() && self.run.workers(part).instances == 0 {
+            return Some(Finding::new(part, Cause::NoPods));
+        }
+        if symptoms.delay.is_some() || symptoms.refuses_calls || (is_late && !is_held_up) {
+            // Calls or messages do not arrive, so something on their way is out of order.
+            let way = [design.router_of(part), Some(part), self.spec(part).consumes()];
+            // A cluster keeps routing calls without its control plane, so its outage is the least likely cause.
+            let rank = |finding: &Finding| {
+                (
+                    matches!(finding.cause, Cause::Outage(Outage { is_over: true, .. })),
+                    self.spec(finding.part).category == Category::Cluster,
+                )
+            };
+            if let Some(outage) =
+                way.into_iter().flatten().filter_map(|part| self.outage_of(part)).min_by_key(rank)
+            {
+                return Some(outage);
+            }
+        }
+        if let Some(step) = slow_step.filter(|_| is_late || symptoms.saturated.is_some()) {
+            let finding = self.explain(self.target_of(part, step)?);
+            let is_blocked = symptoms.saturated.is_some() && !self.spec(part).steps.is_empty();
+            return Some(Finding {
+                blocked: finding.blocked.or(is_blocked.then_some((part, step))),
+                ..finding
+            });
+        }
+        let own_slowness =
+            symptoms.noticeably_slow_node().or(symptoms.slow_node.filter(|_| symptoms.saturated.is_some()));
+        let failing_target = || {
+            let failures =
+                |target: &usize| self.sums(*target)[Sum::Failed] + self.sums(*target)[Sum::Blocked];
+            let targets = self.spec(part).targets().filter(|target| failures(target) > 0);
+            targets.max_by_key(failures).filter(|_| self.sums(part)[Sum::Errors] > 0)
+        };
+        let saturated_queue =
+            || self.explain_saturation(self.spec(part).consumes().filter(|_| symptoms.is_behind)?);
+        (own_slowness.map(slow))
+            .or_else(|| self.explain_saturation(part))
+            .or_else(|| Some(self.explain(failing_target()?)))
+            .or_else(|| Some(self.explain(self.target_of(part, slow_step?)?)))
+            .or_else(saturated_queue)
+            .or_else(|| self.outage_of(part))
+            .or_else(|| symptoms.slow_node.map(slow))
+    }
+
+    fn explain_saturation(&self, part: usize) -> Option<Finding> {
+        let symptoms = &self.parts[part];
+        let usage = symptoms.saturated?;
+        // A cache that fails sends all of its lookups to the parts behind it.
+        let failing_cache = self.cache_before(part).filter(|cache| {
+            let sums = self.sums(*cache);
+            (sums[Sum::Failed] + sums[Sum::Blocked]) as f64
+                > MANY_FAILURES * self.sums(part)[Sum::Calls] as f64
+        });
+        if let Some(outage) = failing_cache.and_then(|cache| self.outage_of(cache)) {
+            return Some(outage);
+        }
+        let has_lost_workers =
+            self.run.member(part).is_none() && symptoms.outage.is_some_and(|outage| !outage.is_over);
+        let cause = match symptoms.outage {
+            Some(outage) if has_lost_workers => Cause::Outage(outage),
+            _ if symptoms.is_starting && self.spec(part).consumes().is_some() => Cause::Starting,
+            _ if symptoms.is_catching_up => Cause::CatchingUp,
+            _ => Cause::Saturated(usage),
+        };
+        Some(Finding::new(part, cause))
+    }
+
+    fn explain_job(&self, job: usize) -> Finding {
+        let topics = || self.spec(job).dependencies();
+        let cause = if self.parts[job].is_starting { Cause::Starting } else { Cause::JobBehind };
+        (self.outage_of(job))
+            .or_else(|| {
+                topics().find_map(|topic| self.outage_of(topic).or_else(|| self.explain_saturation(topic)))
+            })
+            .unwrap_or(Finding::new(job, cause))
+    }
+
+    /// Describes the symptom of a part for which neither it nor a part that it calls shows a cause.
+    fn name_symptom(&self, part: usize) -> Finding {
+        let (symptoms, sums, design) = (&self.parts[part], self.sums(part), self.run.design());
+        let router = design.router_of(part);
+        let is_caller = |caller: &usize| {
+            Some(*caller) != router && self.spec(*caller).targets().any(|to| to == part || Some(to) == router)
+        };
+        let callers = || (0..self.parts.len()).filter(is_caller);
+        let is_stranded = |caller: &usize| self.parts[*caller].outage.is_some_and(Outage::strands_calls);
+        if symptoms.delay.is_some() || symptoms.has_timeouts || sums[Sum::Blocked] > 0 {
+            if let Some(outage) = callers().find(is_stranded).and_then(|caller| self.outage_of(caller)) {
+                return outage;
+            }
+            // If calls both to a part and from it are delayed, that part is what they have in common.
+            let delayed_caller = callers().find_map(|caller| Some((caller, self.parts[caller].delay?)));
+            if let Some((caller, delay)) = delayed_caller.filter(|_| !symptoms.is_starting) {
+                return Finding::new(caller, Cause::Delayed(delay));
+            }
+        }
+        // The same holds for a consumer whose messages from its queue are late.
+        let delayed_consumer = |caller: usize| {
+            let queue = self.spec(caller).consumes().filter(|_| symptoms.delay.is_some())?;
+            let is_late = self.run.peers_with_late_messages(queue).any(|peer| peer == caller);
+            is_late.then(|| Finding::new(caller, Cause::SlowLink(queue)))
+        };
+        if let Some(slow_link) = callers()
+            .find_map(delayed_consumer)
+            .or_else(|| self.explain_transit(part))
+            .filter(|_| !symptoms.is_starting)
+        {
+            return slow_link;
+        }
+        let has_delayed_target = self.spec(part).targets().any(|target| self.parts[target].delay.is_some());
+        let cause = match (symptoms.delay, router) {
+            _ if symptoms.is_starting => Cause::Starting,
+            _ if symptoms.refuses_calls && design.cluster_of(part).is_some() => Cause::PodsUnreachable,
+            (Some(delay), Some(router)) if !has_delayed_target => Cause::DelayedBehind(router, delay),
+            (Some(delay), _) => Cause::Delayed(delay),
+            _ if symptoms.has_timeouts && sums[Sum::Served] > 0 && sums[Sum::Errors] == 0 => Cause::Timeouts,
+            _ if sums[Sum::Blocked] > sums[Sum::Failed] => Cause::Breaker,
+            _ if symptoms.is_failing => Cause::Errors,
+            _ if symptoms.is_behind => Cause::Backlog,
+            _ => Cause::Unclear,
+        };
+        Finding::new(part, cause)
+    }
+
+    /// Locates a delay within an existing system, if all of that system's late messages are on its links to one part.
+    fn explain_transit(&self, part: usize) -> Option<Finding> {
+        let (symptoms, router) = (&self.parts[part], self.run.design().router_of(part));
+        let system = match self.spec(part).consumes() {
+            Some(queue) if symptoms.is_behind => queue,
+            _ => symptoms.delay.map(|_| router.unwrap_or(part))?,
+        };
+        let mut peers = self.run.peers_with_late_messages(system);
+        let peer = peers.next().filter(|peer| *peer != system && peers.all(|other| other == *peer))?;
+        // The finding belongs to the end of the link that is being called.
+        let (caller, callee) =
+            if self.spec(system).calls == Some(peer) { (system, peer) } else { (peer, system) };
+        Some(Finding::new(callee, Cause::SlowLink(caller)))
+    }
+
+    /// Returns the part that a step calls. Users and CDNs have one step.
+    pub(super) fn target_of(&self, part: usize, step: usize) -> Option<usize> {
+        let spec = self.spec(part);
+        spec.steps.get(step).map(|step| step.to).or(spec.calls)
+    }
+
+    /// Iterates over a part's steps, each with the share of the workers' time that was spent waiting for its target.
+    pub(super) fn wait_shares(&self, part: usize) -> impl Iterator<Item = (usize, f64)> {
+        let sums = self.sums(part);
+        let held = sums[Sum::WorkTime] as f64 + sums.waits.iter().map(|wait| *wait as f64).sum::<f64>();
+        let steps =
+            move |target| (0..sums.waits.len()).filter(move |step| self.target_of(part, *step) == target);
+        // Of several steps with the same target, the one with the longest wait stands for all.
+        (0..sums.waits.len()).filter_map(move |step| {
+            let siblings = steps(self.target_of(part, step));
+            let wait: f64 = siblings.clone().map(|step| sums.waits[step] as f64).sum();
+            (wait > 0.0 && siblings.max_by_key(|step| sums.waits[*step]) == Some(step))
+                .then_some((step, wait / held))
+        })
+    }
+
+    /// Returns the step in which a part's workers wait longest for a part that is slower than it should be.
+    fn slow_step(&self, part: usize) -> Option<usize> {
+        let steps = self.wait_shares(part).filter(|(step, share)| {
+            *share >= LARGE_SHARE && self.target_of(part, *step).is_some_and(|target| self.is_slow(target))
+        });
+        steps.max_by(|a, b| a.1.total_cmp(&b.1)).map(|(step, _)| step)
+    }
+
+    /// Returns true if a part takes longer than it should. A healthy part is not at fault for a caller with too
+    /// few workers, however long its calls take.
+    fn is_slow(&self, part: usize) -> bool {
+        let sums = self.sums(part);
+        let fails_often = sums[Sum::Failed] as f64 > MANY_FAILURES * sums[Sum::Calls] as f64;
+        let part = self.run.design().routed_service(part).unwrap_or(part);
+        let symptoms = &self.parts[part];
+        fails_often
+            || symptoms.has_timeouts
+            || symptoms.delay.is_some()
+            || symptoms.slow_node.is_some()
+            || symptoms.saturated.is_some()
+            || self.slow_step(part).is_some()
+    }
+
+    /// Returns the cache whose misses go to a part.
+    pub(super) fn cache_before(&self, part: usize) -> Option<usize> {
+        let router = self.run.design().router_of(part);
+        self.run.design().parts.iter().find_map(|service| {
+            let gets_misses =
+                |step: &Step| step.config.when == When::Miss && (step.to == part || Some(step.to) == router);
+            let earlier = &service.steps[..service.steps.iter().position(gets_misses)?];
+            earlier.iter().rfind(|step| step.verb == Verb::LookAside).map(|step| step.to)
+        })
+    }
+}

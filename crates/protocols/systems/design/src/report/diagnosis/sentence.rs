@@ -1,0 +1,166 @@
+//! Puts a finding into words. Each message is in the present tense, and has the past tense as its attribute `past`.
+
+use netsplit_sim::Simulation;
+use netsplit_sim::time::Nanos;
+use netsplit_sim::view::{Arg, Text};
+
+use super::outage::{Outage, OutageKind};
+use super::symptoms::{Evidence, SATURATED};
+use super::{Cause, Finding, Slowdown};
+use crate::ledger::activity::Sum;
+use crate::report::PartStats;
+use crate::report::load::{Resource, Usage};
+use crate::spec::Category;
+
+/// The hit rate below which a cache is worth mentioning when the part behind it is saturated.
+const LOW_HIT_RATE: f64 = 0.5;
+/// The share of the time from which one activity dominates.
+pub(super) const MOST: f64 = 0.5;
+
+pub(super) fn percent(fraction: f64) -> u64 {
+    (fraction * 100.0).round() as u64
+}
+
+/// Rounds a mean duration to two significant digits.
+fn roughly(time: Nanos) -> Arg {
+    let step = 10_u64.pow(time.max(1).ilog10().saturating_sub(1));
+    Arg::Time((time + step / 2) / step * step)
+}
+
+fn with_slowdown(id: &'static str, slowdown: Slowdown) -> Text {
+    Text::new(id).with("time", roughly(slowdown.mean)).with("usual", roughly(slowdown.usual))
+}
+
+impl Evidence<'_> {
+    pub(super) fn title(&self, part: usize) -> String {
+        self.spec(part).title.clone()
+    }
+
+    fn node_name(&self, node: u32) -> String {
+        self.run.composite.core().meta[node as usize].name.clone()
+    }
+
+    /// Returns the sentence for a finding. Its load, rate and errors are those on the part's card.
+    pub(super) fn describe(&self, finding: &Finding) -> Text {
+        let (part, design) = (finding.part, self.run.design());
+        let stats = self.run.stats(part);
+        // Behind a load balancer, failed calls are counted at the balancer.
+        let errors = design.router_of(part).and_then(|router| self.run.stats(router).errors).or(stats.errors);
+        let with_errors = |id| Text::new(id).with("errors", percent(errors.unwrap_or(0.0)).max(1));
+        let with_queue = |id| {
+            let queue = self.spec(part).consumes().or(self.spec(part).reads_from).unwrap_or(part);
+            Text::new(id).with("queue", self.title(queue)).with("count", self.parts[part].waiting)
+        };
+        let text = match finding.cause {
+            Cause::Outage(outage) => self.describe_outage(part, outage),
+            Cause::NoPods => Text::new("design-no-pods"),
+            Cause::PodsUnreachable => with_errors("design-pods-unreachable"),
+            Cause::Slow(node, slowdown) => {
+                with_slowdown("design-slow", slowdown).with("node", self.node_name(node))
+            }
+            Cause::Saturated(usage) if self.parts[part].is_behind => {
+                let is_uneven = self.has_idle_nodes(part);
+                with_queue(if is_uneven { "design-consumer-uneven" } else { "design-consumer-behind" })
+                    .with("node", self.node_name(usage.node))
+            }
+            Cause::Saturated(usage) => self.describe_saturation(part, usage, &stats),
+            Cause::Errors => with_errors("design-failing"),
+            Cause::Timeouts => Text::new("design-timeouts").with("time", roughly(self.mean_serve_time(part))),
+            Cause::Delayed(delay) if self.run.member(part).is_some() => {
+                with_slowdown("design-delayed", delay)
+            }
+            Cause::Delayed(delay) => with_slowdown("design-delayed-in-transit", delay),
+            Cause::DelayedBehind(router, delay) => {
+                with_slowdown("design-delayed-behind", delay).with("router", self.title(router))
+            }
+            Cause::SlowLink(peer) => Text::new("design-slow-link").with("peer", self.title(peer)),
+            Cause::Breaker => Text::new("design-breaker"),
+            Cause::JobFailed => Text::new("design-job-failed"),
+            Cause::JobBehind => Text::new("design-job-behind"),
+            Cause::Backlog => with_queue("design-backlog"),
+            Cause::CatchingUp => with_queue("design-catching-up"),
+            Cause::Starting => Text::new("design-starting"),
+            Cause::Unclear => Text::new("design-unclear"),
+        };
+        text.with("part", self.title(part))
+    }
+
+    fn describe_outage(&self, part: usize, outage: Outage) -> Text {
+        let text = match (outage.kind, self.run.design().cluster_of(part)) {
+            _ if outage.is_over => Text::new("design-recovering"),
+            (OutageKind::CutOff, _) => Text::new("design-cut-off"),
+            (OutageKind::CutFrom(peer), _) => Text::new("design-cut-from").with("peer", self.title(peer)),
+            (OutageKind::DiskStalled, _) => Text::new("design-disk-stalled"),
+            (OutageKind::DiskFull, _) => Text::new("design-disk-full"),
+            (_, Some(cluster)) => Text::new("design-worker-down").with("cluster", self.title(cluster)),
+            _ if outage.has_stopped_part() => Text::new("design-stopped"),
+            _ => Text::new("design-down"),
+        };
+        text.with("count", outage.affected).with("nodes", outage.nodes)
+    }
+
+    /// Returns true if some of a part's nodes, or some of its pods, have plenty of free workers.
+    fn has_idle_nodes(&self, part: usize) -> bool {
+        let (usages, workers) = (self.run.usages(part), self.run.workers(part));
+        let mean_load = usages.iter().map(|usage| usage.load).sum::<f64>() / usages.len() as f64;
+        workers.instances > 1
+            && mean_load < SATURATED
+            && f64::from(workers.busy) < SATURATED * f64::from(workers.total)
+    }
+
+    fn describe_saturation(&self, part: usize, usage: Usage, stats: &PartStats) -> Text {
+        let cache = self.cache_before(part).and_then(|cache| Some((cache, self.run.stats(cache).hit_rate?)));
+        let cold_cache = cache.filter(|(_, hit_rate)| *hit_rate < LOW_HIT_RATE);
+        let long_wait = self.wait_shares(part).find(|(_, share)| *share > MOST);
+        let long_wait = long_wait.and_then(|(step, share)| Some((self.target_of(part, step)?, share)));
+        let is_on_pods = self.run.design().cluster_of(part).is_some();
+        let text = match (usage.resource, cold_cache, long_wait) {
+            (Resource::Disk, ..) => Text::new("design-disk-saturated"),
+            (_, Some((cache, hit_rate)), _) => Text::new("design-cache-misses")
+                .with("cache", self.title(cache))
+                .with("hits", percent(hit_rate)),
+            (Resource::Workers, ..) if self.has_idle_nodes(part) && is_on_pods => {
+                Text::new("design-pods-full").with("pods", self.run.workers(part).instances)
+            }
+            (Resource::Workers, ..) if self.has_idle_nodes(part) => Text::new("design-node-full"),
+            (.., Some((target, share))) => Text::new("design-few-workers")
+                .with("target", self.title(target))
+                .with("share", percent(share)),
+            _ if usage.load < SATURATED => Text::new("design-queueing"),
+            _ => Text::new("design-saturated"),
+        };
+        // A queue's own figure also counts the messages that wait for its consumers.
+        let queued: u32 = self.run.usages(part).iter().map(|usage| usage.queued).sum();
+        let text = text.with("node", self.node_name(usage.node)).with("load", percent(usage.load));
+        text.with("rate", stats.rate.round() as u64).with("queued", queued)
+    }
+
+    /// Returns the sentence for a window in which no part has a symptom.
+    pub(super) fn describe_health(&self) -> Text {
+        if let Some(sentence) = self.run.explain_overdue() {
+            return sentence;
+        }
+        let is_used = |part: &usize| self.sums(*part)[Sum::Calls] + self.sums(*part)[Sum::Served] > 0;
+        let used =
+            (0..self.parts.len()).filter(|part| self.spec(*part).category != Category::Users).filter(is_used);
+        let is_down = |outage: &Outage| {
+            matches!(outage.kind, OutageKind::Crashed | OutageKind::Paused) && !outage.is_over
+        };
+        if let Some((part, outage)) =
+            used.clone().find_map(|part| Some((part, self.parts[part].outage.filter(is_down)?)))
+        {
+            let text = Text::new("design-degraded").with("part", self.title(part));
+            return text.with("count", outage.affected).with("nodes", outage.nodes);
+        }
+        let usages = used.clone().filter_map(|part| Some((part, self.parts[part].busiest?)));
+        match usages.max_by_key(|(_, usage)| percent(usage.load)) {
+            Some((part, usage)) => {
+                let is_batching = usage.resource == Resource::Disk && usage.load >= SATURATED;
+                let text = Text::new(if is_batching { "design-busy-disk" } else { "design-healthy" });
+                text.with("part", self.title(part)).with("load", percent(usage.load))
+            }
+            None if used.count() > 0 => Text::new("design-no-bottleneck"),
+            None => Text::new("design-idle"),
+        }
+    }
+}

@@ -1,0 +1,284 @@
+//! [`Evidence`]: the symptoms of each part during one window. Every threshold for a symptom is here.
+
+use netsplit_sim::distribution::Distribution;
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+
+use super::Slowdown;
+use super::observer::{Mark, TICK};
+use super::outage::Outage;
+use crate::ledger::activity::{Activity, PartActivity, Sum};
+use crate::report::Run;
+use crate::report::load::{Resource, Usage, busiest, server_of};
+use crate::spec::Category;
+
+/// The load from which a resource counts as saturated.
+pub(super) const SATURATED: f64 = 0.9;
+/// The same for a consumer with a backlog, whose workers rest while it fetches the next batch.
+const SATURATED_CONSUMER: f64 = 0.7;
+/// The queue length from which a resource counts as saturated, even if its average load has not caught up yet.
+const LONG_QUEUE: u32 = 20;
+/// The wait from which a busy disk counts as saturated. A fast disk that batches its syncs can always be busy, and
+/// still keep up.
+const LONG_DISK_WAIT: Nanos = 5 * MILLISECOND;
+/// How many times its usual duration something must take to count as slow.
+const SLOW_FACTOR: u64 = 3;
+/// The extra time per call from which that matters by itself.
+const NOTICEABLE_DELAY: Nanos = 10 * MILLISECOND;
+/// The extra time of all calls together that may be chance.
+const CHANCE_DELAY: Nanos = 100 * MILLISECOND;
+/// The number of calls that make a baseline.
+const BASELINE_CALLS: u64 = 5;
+/// The time from publishing a record to its result from which a job without windows counts as behind.
+const LONG_JOB_LATENCY: Nanos = 2 * SECOND;
+/// How long after its end an outage can still explain symptoms.
+pub(super) const RECOVERY: Nanos = 10 * SECOND;
+/// How long a part may take to become ready when the run begins.
+const STARTUP: Nanos = 5 * SECOND;
+/// The harm of one waiting message, relative to a failed call.
+const HARM_PER_MESSAGE: f64 = 0.1;
+
+/// The symptoms of one part. A service also has those of the calls through its load balancer or cluster.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Symptoms {
+    pub outage: Option<Outage>,
+    /// Calls to it fail, or an open circuit breaker blocks them.
+    pub is_failing: bool,
+    pub has_timeouts: bool,
+    /// Calls to it fail quickly, although it has not answered them with an error.
+    pub refuses_calls: bool,
+    /// The time that calls to it spent outside its workers and queues. For an existing system, that is all of it.
+    pub transit_time: Nanos,
+    /// That time per call, if it is unusually long.
+    pub delay: Option<Slowdown>,
+    /// Its slowest node, if that node's own work takes unusually long.
+    pub slow_node: Option<(u32, Slowdown)>,
+    pub busiest: Option<Usage>,
+    pub saturated: Option<Usage>,
+    /// The messages that it has yet to work on, if it is a consumer or a job.
+    pub waiting: u32,
+    /// That backlog is long.
+    pub is_behind: bool,
+    pub is_catching_up: bool,
+    pub is_starting: bool,
+    /// See [`Finding::harm`](super::Finding::harm).
+    pub harm: f64,
+}
+
+impl Symptoms {
+    /// Returns its slow node, if the slowdown would matter even to a part with free workers.
+    pub(super) fn noticeably_slow_node(&self) -> Option<(u32, Slowdown)> {
+        self.slow_node.filter(|(_, slowdown)| slowdown.mean >= slowdown.usual + NOTICEABLE_DELAY)
+    }
+
+    pub(super) fn is_troubled(&self) -> bool {
+        let is_slow = self.delay.is_some() || self.noticeably_slow_node().is_some();
+        self.is_failing || is_slow || self.saturated.is_some() || self.is_behind
+    }
+
+    /// Returns true if the window shows how fast the part usually is.
+    pub(super) fn is_calm(&self) -> bool {
+        self.delay.is_none() && self.saturated.is_none() && !self.has_timeouts && !self.is_starting
+    }
+}
+
+pub(super) struct Evidence<'a> {
+    pub run: Run<'a>,
+    /// What happened during the window.
+    activity: Activity,
+    duration: Nanos,
+    pub parts: Vec<Symptoms>,
+}
+
+pub(super) fn seconds(time: Nanos) -> f64 {
+    time as f64 / SECOND as f64
+}
+
+impl<'a> Run<'a> {
+    /// Returns the evidence of the window from `start` to `end`, which is now. A part counts as failing if more
+    /// than the fraction `tolerated_failures` of the calls to it fail.
+    pub(super) fn evidence(&self, start: &Mark, end: &Mark, tolerated_failures: f64) -> Evidence<'a> {
+        let (activity, duration) = (end.activity.since(&start.activity), (end.time - start.time).max(1));
+        let mut evidence = Evidence { run: *self, activity, duration, parts: Vec::new() };
+        let parts = 0..self.design().parts.len();
+        evidence.parts =
+            parts.clone().map(|part| evidence.symptoms(part, start, end, tolerated_failures)).collect();
+        for router in parts {
+            let Some(service) = self.design().routed_service(router) else { continue };
+            let outer = evidence.parts[router].clone();
+            let inner = &mut evidence.parts[service];
+            inner.is_failing |= outer.is_failing;
+            inner.has_timeouts |= outer.has_timeouts;
+            inner.refuses_calls |= outer.refuses_calls;
+            inner.delay = inner.delay.or(outer.delay);
+            inner.is_failing |= inner.outage.is_some() && (inner.has_timeouts || inner.refuses_calls);
+        }
+        evidence
+    }
+
+    /// Iterates over an existing system's messages in flight that take much longer than their link usually does. For
+    /// each, it gives the other part that is involved, or the system itself.
+    pub(super) fn peers_with_late_messages(&self, system: usize) -> impl Iterator<Item = usize> + use<'a> {
+        let part_of = &self.ledger().layout.part_of;
+        self.member(system).into_iter().flat_map(move |member| {
+            let core = member.simulation().core();
+            let late = core.in_flight().filter(|message| {
+                message.at - message.sent
+                    > SLOW_FACTOR * core.median_latency(message.from, message.to) + NOTICEABLE_DELAY
+            });
+            late.map(move |message| {
+                let ends = [message.from, message.to].map(|node| member.wiring().hosts[node.index()]);
+                let mut parts = ends.into_iter().map(|host| usize::from(part_of[host.index()]));
+                parts.find(|part| *part != system).unwrap_or(system)
+            })
+        })
+    }
+}
+
+impl Evidence<'_> {
+    pub(super) fn sums(&self, part: usize) -> &PartActivity {
+        &self.activity.parts[part]
+    }
+
+    /// Returns the mean time of the calls that a part has served, including its queue and its steps.
+    pub(super) fn mean_serve_time(&self, part: usize) -> Nanos {
+        let sums = self.sums(part);
+        (sums[Sum::DirectTime] + sums[Sum::DelegatedTime]) / sums[Sum::Served].max(1)
+    }
+
+    fn symptoms(&self, part: usize, start: &Mark, end: &Mark, tolerated_failures: f64) -> Symptoms {
+        let (run, sums) = (&self.run, self.sums(part));
+        if run.design().parts[part].category == Category::Users {
+            return Symptoms::default();
+        }
+        let memory = &run.ledger().observer.parts[part];
+        let past_outage = memory.outage.filter(|(_, at)| end.time < at + RECOVERY);
+        let outage = run.outage(part).or(past_outage.map(|(outage, _)| Outage { is_over: true, ..outage }));
+        // Calls that were stuck when the part became ready can still time out a second later.
+        let was_unready = memory.unready_at.is_some_and(|at| start.time < at + SECOND + TICK);
+        let is_starting = start.time < STARTUP && (was_unready || run.is_unready(part, end));
+
+        let (served, serve_time) = match run.design().routed_service(part) {
+            Some(service) => (self.sums(service), self.sums(service)[Sum::DelegatedTime]),
+            None => (sums, sums[Sum::DirectTime]),
+        };
+        let failed = sums[Sum::Failed].max(sums[Sum::Errors]) + sums[Sum::Blocked];
+        let ended = (sums[Sum::Succeeded] + sums[Sum::Failed]).max(sums[Sum::Served]) + sums[Sum::Blocked];
+        let tolerated_failures = if outage.is_some() { 0.0 } else { tolerated_failures };
+        // An error can be sent in one window and arrive in the next, so the two counts may differ a little.
+        let sent_errors = served[Sum::Errors] + served[Sum::Rejected];
+        let explained_failures = sums[Sum::TimedOut] + sent_errors + sent_errors.div_ceil(4);
+        let transit_time = sums[Sum::CallTime].saturating_sub(serve_time);
+        // A part that is starting has no baseline yet.
+        let baseline =
+            if is_starting { (BASELINE_CALLS, BASELINE_CALLS * NOTICEABLE_DELAY) } else { memory.baseline };
+        let delay = delay(sums[Sum::Calls], transit_time, baseline);
+        let slow_node = self.slow_node(part);
+
+        let waiting = end.waiting[part];
+        let is_behind = self.is_behind(part, waiting, outage);
+        let usages = run.usages(part);
+        let extra_time = |slowdown: Slowdown, time: Nanos| {
+            seconds(time) * (1.0 - slowdown.usual as f64 / slowdown.mean as f64)
+        };
+        let saturated = self.saturated(part, &usages, is_behind);
+        let harm = failed as f64
+            + f64::from(waiting) * HARM_PER_MESSAGE
+            + seconds(sums[Sum::QueueTime])
+            + delay
+                .or(saturated.map(|_| Slowdown { mean: 1, usual: 0 }))
+                .map_or(0.0, |delay| extra_time(delay, transit_time))
+            + slow_node.map_or(0.0, |(_, slowdown)| extra_time(slowdown, sums[Sum::WorkTime]));
+        Symptoms {
+            outage,
+            is_failing: failed as f64 > tolerated_failures * ended as f64,
+            has_timeouts: sums[Sum::TimedOut] > 0,
+            refuses_calls: sums[Sum::Failed] > explained_failures,
+            transit_time,
+            delay,
+            slow_node,
+            busiest: busiest(&usages),
+            saturated,
+            waiting,
+            is_behind,
+            is_catching_up: is_behind && waiting < start.waiting[part],
+            is_starting,
+            harm,
+        }
+    }
+
+    /// Compares the work of each node with the part's configured processing time.
+    fn slow_node(&self, part: usize) -> Option<(u32, Slowdown)> {
+        /// This draw and its complement give the 0.01st and 99.99th percentiles of a distribution, in either order.
+        const RARE_DRAW: u64 = u64::MAX / 10_000;
+        let slowdown = |node: u32| {
+            let work: &Distribution = self.run.composite.nodes()[node as usize].role.pool()?.work();
+            let ([tasks, time], usual) = (self.activity.work[node as usize], work.mean() as Nanos);
+            let tasks = tasks.max(1);
+            let limit = usual.saturating_mul(SLOW_FACTOR * tasks);
+            // One task may be very slow by chance.
+            let is_slow = time > limit && time - limit > work.sample(RARE_DRAW).max(work.sample(!RARE_DRAW));
+            is_slow.then_some((node, Slowdown { mean: time / tasks, usual }))
+        };
+        self.run.nodes(part).filter_map(slowdown).max_by_key(|(_, slowdown)| slowdown.mean)
+    }
+
+    /// Returns true if more messages wait for a consumer or a job than arrive between two deliveries.
+    fn is_behind(&self, part: usize, waiting: u32, outage: Option<Outage>) -> bool {
+        let (design, spec) = (self.run.design(), &self.run.design().parts[part]);
+        let Some(queue) = spec.consumes().or(spec.reads_from) else { return false };
+        // A transactional job's results become visible only at its checkpoints.
+        let writers = design.parts.iter().filter(|job| job.writes_to == Some(queue));
+        let pause = 2 * writers.filter_map(|job| job.transaction_length()).max().unwrap_or(0);
+        let arriving =
+            self.sums(queue)[Sum::Messages] as f64 * seconds(SECOND + pause) / seconds(self.duration);
+        let has_stopped = outage.is_some_and(|outage| !outage.is_over)
+            && self.run.ledger().meters[part].recent_starts(self.run.now()) == 0;
+        // A job reads records into its buffers long before it works on them.
+        let has_late_results = spec.category == Category::Processor
+            && spec.window() == 0
+            && self.mean_serve_time(part) >= LONG_JOB_LATENCY + pause;
+        let is_long = waiting >= LONG_QUEUE && f64::from(waiting) >= arriving;
+        is_long || (has_stopped && waiting > 0) || has_late_results || self.run.has_job_failed(part)
+    }
+
+    /// Returns the busiest of the resources that make calls wait.
+    fn saturated(&self, part: usize, usages: &[Usage], is_behind: bool) -> Option<Usage> {
+        let sums = self.sums(part);
+        let mean_queue = sums[Sum::QueueTime] as f64 / self.duration as f64;
+        let are_all_busy =
+            usages.iter().map(|usage| usage.load).sum::<f64>() >= SATURATED * usages.len() as f64;
+        let has_long_queue = usages.iter().map(|usage| usage.queued).sum::<u32>() >= LONG_QUEUE;
+        let is_consumer = self.run.design().parts[part].consumes().is_some();
+        let is_saturated = |usage: &Usage| match usage.resource {
+            // A consumer fetches in batches, so its own queue says nothing.
+            Resource::Workers if is_consumer => is_behind && usage.load >= SATURATED_CONSUMER || are_all_busy,
+            Resource::Workers => {
+                let is_overflowing =
+                    has_long_queue || mean_queue >= f64::from(LONG_QUEUE) || sums[Sum::Rejected] > 0;
+                is_overflowing || are_all_busy || (usage.load >= SATURATED && mean_queue >= 1.0)
+            }
+            Resource::Cpu => usage.load >= SATURATED || usage.queued >= LONG_QUEUE,
+            Resource::Disk => usage.load >= SATURATED && self.disk_wait(part, usage.node) >= LONG_DISK_WAIT,
+        };
+        busiest(&usages.iter().copied().filter(is_saturated).collect::<Vec<_>>())
+    }
+
+    /// Returns how long a sync on a server's disk takes, or how long it would have to wait if that is longer.
+    fn disk_wait(&self, part: usize, node: u32) -> Nanos {
+        let wait = self.run.member(part).and_then(|member| {
+            let (core, server) = (member.simulation().core(), server_of(member, node)?);
+            // A stalled disk is an outage, and only matters if a call waits for it.
+            let sync = core.meta[server.index()].sync.mean() as Nanos;
+            (!core.nodes[server.index()].stalled).then(|| core.disk_backlog(server).max(sync))
+        });
+        wait.unwrap_or(0)
+    }
+}
+
+/// Compares the time that calls have taken with a baseline of `(calls, their time)`.
+fn delay(calls: u64, time: Nanos, baseline: (u64, Nanos)) -> Option<Slowdown> {
+    let (calls, usual) = (calls.max(1), baseline.1 / baseline.0.max(1));
+    let limit = (SLOW_FACTOR * usual).max(usual + NOTICEABLE_DELAY).saturating_mul(calls);
+    let is_delayed = baseline.0 >= BASELINE_CALLS && time.saturating_sub(limit) > CHANCE_DELAY;
+    is_delayed.then_some(Slowdown { mean: time / calls, usual })
+}

@@ -1,0 +1,93 @@
+//! A part's load, which is that of its busiest resource on its busiest running node.
+
+use netsplit_sim::NodeId;
+use netsplit_sim::composite::Member;
+
+use super::Run;
+use crate::spec::Category;
+
+/// The resource that a part's load refers to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Resource {
+    /// The workers of a service, a cache, a CDN or an API.
+    Workers,
+    /// The processor of a database server or a broker.
+    Cpu,
+    /// The disk of a database server or a broker.
+    Disk,
+}
+
+impl Resource {
+    /// Returns the resource's name in reports.
+    #[must_use]
+    pub const fn id(self) -> &'static str {
+        match self {
+            Self::Workers => "workers",
+            Self::Cpu => "cpu",
+            Self::Disk => "disk",
+        }
+    }
+}
+
+/// The fraction of the last second for which one resource of one node was busy.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Usage {
+    pub resource: Resource,
+    /// The node, as the front numbers it.
+    pub node: u32,
+    pub load: f64,
+    /// The calls that are waiting for the resource.
+    pub queued: u32,
+}
+
+/// Returns the member's own number for the server that the front's `node` stands for.
+pub(super) fn server_of(member: &Member, node: u32) -> Option<NodeId> {
+    (0..).zip(&member.wiring().hosts).find(|(_, host)| host.0 == node).map(|(server, _)| NodeId(server))
+}
+
+pub(super) fn busiest(usages: &[Usage]) -> Option<Usage> {
+    usages.iter().copied().reduce(|most, usage| if usage.load > most.load { usage } else { most })
+}
+
+impl Run<'_> {
+    /// Returns the usage of each limited resource on a part's running nodes.
+    pub(super) fn usages(&self, part: usize) -> Vec<Usage> {
+        let running = self.present_nodes(part).filter(|(_, is_running)| *is_running).map(|(node, _)| node);
+        let Some(member) = self.member(part) else {
+            let usage = |node: u32| {
+                let pool =
+                    self.composite.nodes()[node as usize].role.pool().filter(|pool| pool.workers() > 0)?;
+                let busy = self.composite.utilization().busy_workers(node as usize);
+                let load = (busy / f64::from(pool.workers())).min(1.0);
+                Some(Usage { resource: Resource::Workers, node, load, queued: pool.queued() })
+            };
+            return running.filter_map(usage).collect();
+        };
+        // Load balancers take no time, and requests do not pass through the control plane of a cluster or a job.
+        if !matches!(self.design().parts[part].category, Category::Store | Category::Queue) {
+            return Vec::new();
+        }
+        let (core, utilization) = (member.simulation().core(), member.utilization());
+        let mut usages = Vec::new();
+        for node in running {
+            let Some(server) = server_of(member, node).map(NodeId::index) else { continue };
+            if core.meta[server].workers > 0 {
+                let load = utilization.busy_workers(server) / f64::from(core.meta[server].workers);
+                usages.push(Usage { resource: Resource::Cpu, node, load, queued: core.nodes[server].queued });
+            }
+            usages.push(Usage {
+                resource: Resource::Disk,
+                node,
+                load: utilization.disk_load(server),
+                queued: 0,
+            });
+        }
+        usages
+    }
+
+    /// Returns the number of messages that wait in a queue for its consumers, or for a stream processor in its input.
+    pub(super) fn backlog(&self, part: usize) -> u32 {
+        self.ledger().backlogs.waiting(part) + self.ledger().streams.jobs[part].unread.len() as u32
+    }
+}

@@ -1,0 +1,114 @@
+//! Measures how often the diagnosis names the part that was given a problem.
+//!
+//! `NETSPLIT_DESIGNS=1000..1500` selects the seeds. With `--nocapture`, the test prints its counts and every miss.
+
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+use netsplit_lab::Experiment;
+use netsplit_sim::time::SECOND;
+use netsplit_system_design::Category;
+use netsplit_testkit::documents::{advance, validate};
+use netsplit_testkit::{quick_or_soak, sample};
+use serde_json::Value;
+
+use super::generator::Generator;
+use crate::design::run_of;
+
+/// A finished run, and what was seen after each of its seconds.
+struct Observed {
+    experiment: Experiment,
+    /// The most calls and messages that were waiting at once.
+    longest_queue: u32,
+    /// The part that the live sentence blamed.
+    live: Vec<Option<String>>,
+}
+
+fn observe(document: &Value) -> Observed {
+    let experiment = Experiment::open_lightweight(&validate(document)).expect("the design is valid");
+    let mut observed = Observed { experiment, longest_queue: 0, live: Vec::new() };
+    for second in 1..=observed.experiment.duration() / SECOND {
+        advance(&mut observed.experiment, second * SECOND);
+        let run = run_of(&observed.experiment);
+        let queued = (0..run.design().parts.len()).map(|part| run.stats(part).queued).sum();
+        // Consumer groups form during the first seconds.
+        observed.longest_queue = observed.longest_queue.max(if second > 5 { queued } else { 0 });
+        observed.live.push(run.bottleneck().part.map(|part| run.design().parts[part].name.clone()));
+    }
+    observed
+}
+
+/// Returns true if a problem had a clear effect, judging only by the totals of the two runs.
+fn has_effect(healthy: &Observed, faulty: &Observed) -> bool {
+    let measure = |observed: &Observed| {
+        let run = run_of(&observed.experiment);
+        let parts = 0..run.design().parts.len();
+        let failed: u64 = parts.clone().map(|part| run.stats(part).totals.failed).sum();
+        let users = parts.into_iter().find(|part| run.design().parts[*part].category == Category::Users);
+        let totals = run.stats(users.expect("there are users")).totals;
+        (failed, totals.call_time / (totals.succeeded + totals.failed).max(1))
+    };
+    let ((failed, latency), (usual_failed, usual_latency)) = (measure(faulty), measure(healthy));
+    failed >= usual_failed + 20
+        || latency >= 2 * usual_latency
+        || faulty.longest_queue >= healthy.longest_queue + 100
+}
+
+fn seeds() -> Range<u64> {
+    let Ok(range) = std::env::var("NETSPLIT_DESIGNS") else {
+        return 0..sample(0..quick_or_soak(16, 300)).count() as u64;
+    };
+    let (first, end) = range.split_once("..").expect("a range such as 0..100");
+    first.parse().expect("a number")..end.parse().expect("a number")
+}
+
+#[test]
+fn the_diagnosis_names_the_injected_problem_and_leaves_healthy_designs_alone() {
+    let mut counts: BTreeMap<(&str, &str), usize> = BTreeMap::new();
+    for seed in seeds() {
+        let mut generator = Generator::new(seed);
+        let design = generator.design();
+        let healthy = observe(&design);
+        let injection = generator.inject(&design, &healthy.experiment);
+        let faulty = observe(&injection.document);
+        let is_felt = has_effect(&healthy, &faulty);
+        let group = if is_felt { "clear effect" } else { "little effect" };
+        let cases = [("healthy", &healthy, &design), (group, &faulty, &injection.document)];
+        for (group, observed, document) in cases {
+            let culprit = Some(&injection.part).filter(|_| group != "healthy");
+            let grade = |blamed: Option<&String>| match blamed {
+                None => "no part",
+                _ if blamed == culprit => "the right part",
+                _ => "a wrong part",
+            };
+            let report = observed.experiment.design_report().expect("a design");
+            let result = grade(report.bottleneck.as_ref());
+            *counts.entry((group, result)).or_default() += 1;
+            let live_group = if culprit.is_some() { "seconds with a problem" } else { "healthy seconds" };
+            for blamed in &observed.live {
+                *counts.entry((live_group, grade(blamed.as_ref()))).or_default() += 1;
+            }
+            let failed: u64 = report.incidents.iter().map(|incident| incident.failed_requests).sum();
+            let users = report.parts.iter().find(|part| part.category == "users").expect("there are users");
+            assert_eq!(failed, users.failed, "seed {seed}: every failed request belongs to an incident");
+            assert!(!format!("{}{}", report.summary, report.current_summary).contains('$'), "{report:?}");
+            if result == "a wrong part" || (result == "no part" && group == "clear effect") {
+                println!(
+                    "seed {seed}, {group}, {} in {}: {}\n{document}",
+                    injection.kind, injection.part, report.summary
+                );
+            }
+        }
+    }
+    for ((group, result), count) in &counts {
+        println!("{group}: blamed {result} in {count}");
+    }
+    let count = |group, result| counts.get(&(group, result)).copied().unwrap_or(0);
+    let missed = count("clear effect", "a wrong part") + count("clear effect", "no part");
+    assert!(
+        count("clear effect", "the right part") > 0 && 19 * missed <= count("clear effect", "the right part"),
+        "{counts:?}"
+    );
+    let false_alarms = count("healthy", "a wrong part") + count("little effect", "a wrong part");
+    assert!(50 * false_alarms <= seeds().count(), "{counts:?}");
+}

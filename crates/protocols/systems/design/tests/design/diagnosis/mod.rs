@@ -1,0 +1,239 @@
+//! The diagnosis of designs whose problem is known.
+
+mod accuracy;
+mod generator;
+
+use netsplit_lab::present::design::{DesignReport, PartReport};
+use netsplit_sim::time::SECOND;
+use netsplit_testkit::documents::{advance, open, run};
+use serde_json::{Value, json};
+
+use crate::design::design;
+
+fn report(document: &Value) -> DesignReport {
+    run(document).design_report().expect("a design")
+}
+
+fn part<'a>(report: &'a DesignReport, name: &str) -> &'a PartReport {
+    report.parts.iter().find(|part| part.name == name).expect("the part exists")
+}
+
+#[track_caller]
+fn assert_blames(report: &DesignReport, part: &str, words: &str) {
+    assert!(
+        report.bottleneck.as_deref() == Some(part) && report.summary.contains(words),
+        "{}",
+        report.summary
+    );
+}
+
+/// Users who write through a service to a queue, which a consumer reads.
+fn with_queue(rate: u32, system: &str, queue: Value, consumer: Value) -> Value {
+    json!([
+        {"name": "users", "system": "users", "params": {"rate": rate, "write_share": 1}, "calls": "shop"},
+        {"name": "shop", "system": "service", "steps": [{"do": "publish", "to": "orders"}]},
+        {"name": "orders", "system": system, "params": queue},
+        {"name": "mailer", "system": "service", "nodes": 1, "params": consumer, "steps": [{"do": "consume", "to": "orders"}]},
+    ])
+}
+
+/// Users who reach a database through a service.
+fn with_database(verb: &str, params: Value) -> Value {
+    json!([
+        {"name": "users", "system": "users", "params": {"rate": 50}, "calls": "shop"},
+        {"name": "shop", "system": "service", "steps": [{"do": verb, "to": "db"}]},
+        {"name": "db", "system": "postgresql", "params": params},
+    ])
+}
+
+#[test]
+fn rabbitmq_accepts_more_messages_than_its_disk_can_sync() {
+    // A message needs two log entries, and the disk manages 250 syncs a second.
+    let report =
+        report(&design("3s", with_queue(300, "rabbitmq", json!({"sync": "4ms"}), json!({})), json!([])));
+    assert_eq!((part(&report, "users").failed, &report.bottleneck), (0, &None), "{}", report.summary);
+    let broker = part(&report, "orders");
+    assert!(broker.load_resource == Some("disk") && broker.load > Some(0.9), "{broker:?}");
+    assert!(broker.p99_ms < Some(30.0), "{broker:?}");
+}
+
+#[test]
+fn a_slow_disk_is_blamed_instead_of_the_service_that_waits_for_it() {
+    let mut systems = with_database("write", json!({"sync": "100ms"}));
+    systems[1]["params"] = json!({"workers": 2});
+    assert_blames(&report(&design("5s", systems, json!([]))), "db", "the disk of db.n");
+}
+
+#[test]
+fn a_dead_instance_is_blamed_instead_of_its_load_balancer() {
+    for (balancer, is_power_cut) in [("nginx", true), ("round_robin", false), ("envoy", true)] {
+        let systems = json!([
+            {"name": "users", "system": "users", "calls": "lb"},
+            {"name": "lb", "system": balancer, "calls": "shop"},
+            {"name": "shop", "system": "service", "nodes": 3},
+        ]);
+        let fault = json!([{"at": "2s", "kind": "crash", "node": "shop.n2", "host": is_power_cut}]);
+        assert_blames(&report(&design("9s", systems, fault)), "shop", "1 of 3 nodes crashed");
+    }
+}
+
+#[test]
+fn every_message_that_waits_for_a_consumer_is_counted_once() {
+    let brokers = [
+        ("rabbitmq", json!({})),
+        ("rabbitmq", json!({"kind": "classic", "prefetch": 1})),
+        ("kafka", json!({})),
+    ];
+    for (system, params) in brokers {
+        let systems = with_queue(60, system, params, json!({"workers": 1, "work": "50ms"}));
+        let experiment = run(&design("8s", systems, json!([])));
+        let report = experiment.design_report().expect("a design");
+        let unprocessed = part(&report, "users").calls - super::totals(&experiment, "mailer").served;
+        let waiting = u64::from(part(&report, "orders").queued + part(&report, "mailer").queued);
+        assert!(waiting > 250 && waiting.abs_diff(unprocessed) <= 4, "{system}: {waiting} of {unprocessed}");
+        assert_blames(&report, "mailer", "could not keep up with orders");
+    }
+}
+
+#[test]
+fn messages_that_a_broker_has_lost_are_not_waiting() {
+    let queue = json!({"kind": "classic", "delivery_mode": "transient"});
+    let faults = json!([
+        {"at": "1s", "kind": "crash", "node": "mailer"},
+        {"at": "4s", "for": "500ms", "kind": "crash", "node": "orders"},
+        {"at": "4s", "kind": "crash", "node": "users"},
+    ]);
+    let mut systems = with_queue(50, "rabbitmq", queue, json!({}));
+    // These users keep the clock of the design running.
+    let others = [
+        json!({"name": "visitors", "system": "users", "params": {"rate": 10}, "calls": "blog"}),
+        json!({"name": "blog", "system": "service"}),
+    ];
+    systems.as_array_mut().expect("a list").extend(others);
+    let mut experiment = open(&design("9s", systems, faults));
+    let waiting = [3, 9].map(|second| {
+        advance(&mut experiment, second * SECOND);
+        part(&experiment.design_report().expect("a design"), "orders").queued
+    });
+    assert!(waiting[0] > 70 && waiting[1] == 0, "{waiting:?}");
+}
+
+#[test]
+fn a_report_describes_an_outage_that_has_ended() {
+    let fault = json!([{"at": "2s", "for": "6s", "kind": "crash", "node": "db"}]);
+    let report = report(&design("12s", with_database("read", json!({})), fault));
+    assert_blames(&report, "db", "all of its nodes were crashed");
+    let [incident] = &report.incidents[..] else { panic!("{:?}", report.incidents) };
+    assert_eq!((incident.from_ns, incident.cause), (2 * SECOND, "down"));
+    assert!((8 * SECOND..=9 * SECOND).contains(&incident.to_ns), "{incident:?}");
+    assert_eq!(incident.failed_requests, part(&report, "users").failed);
+    assert!(
+        report.current_bottleneck.is_none() && report.current_summary.starts_with("There is no bottleneck")
+    );
+}
+
+#[test]
+fn the_diagnosis_does_not_depend_on_how_the_run_is_advanced() {
+    let fault = json!([{"at": "2100ms", "for": "2s", "kind": "pause", "node": "db.leader"}]);
+    let document = design("6s", with_database("write", json!({})), fault);
+    let mut stepped = open(&document);
+    (1..=60).for_each(|step| advance(&mut stepped, step * SECOND / 10));
+    let [stepped, whole] =
+        [stepped, run(&document)].map(|run| run.design_report().expect("a design").incidents);
+    assert!(!whole.is_empty() && stepped == whole, "{stepped:?} and {whole:?}");
+}
+
+#[test]
+fn a_report_names_where_the_time_goes_when_nothing_is_saturated() {
+    let systems = json!([
+        {"name": "users", "system": "users", "params": {"rate": 20}, "calls": "shop"},
+        {"name": "shop", "system": "service", "steps": [{"do": "call", "to": "pay"}]},
+        {"name": "pay", "system": "api", "params": {"work": "400ms"}},
+    ]);
+    let report = report(&design("5s", systems, json!([])));
+    assert!(
+        report.bottleneck.is_none() && report.summary.ends_with("in calls to pay."),
+        "{}",
+        report.summary
+    );
+}
+
+#[test]
+fn a_delay_around_a_load_balancer_is_located_or_reported_as_unclear() {
+    let systems = json!([
+        {"name": "users", "system": "users", "calls": "lb"},
+        {"name": "lb", "system": "haproxy", "calls": "shop"},
+        {"name": "shop", "system": "service"},
+    ]);
+    let with_slow = |links: &[&str]| {
+        let fault = |link| json!({"at": "2s", "kind": "latency", "link": link, "add": "100ms"});
+        report(&design("6s", systems.clone(), links.iter().map(fault).collect()))
+    };
+    assert_blames(&with_slow(&["lb<>shop"]), "shop", "messages between lb and shop");
+    assert_blames(&with_slow(&["users<>lb"]), "lb", "messages between users and lb");
+    let both = with_slow(&["users<>lb", "lb<>shop"]);
+    assert!(both.bottleneck.is_none() && both.summary.contains("unclear"), "{}", both.summary);
+}
+
+#[test]
+fn a_hot_cache_server_sets_the_load_of_its_part() {
+    let systems = json!([
+        {"name": "users", "system": "users", "params": {"rate": 150, "keys": 1, "write_share": 0}, "calls": "shop"},
+        {"name": "shop", "system": "service", "steps": [{"do": "look_aside", "to": "cache"}]},
+        {"name": "cache", "system": "cache", "nodes": 4, "params": {"workers": 1, "work": "10ms"}},
+    ]);
+    let report = report(&design("4s", systems, json!([])));
+    assert!(part(&report, "cache").load > Some(0.99));
+    assert_blames(&report, "cache", "other nodes had free workers");
+}
+
+#[test]
+fn a_service_on_kubernetes_reports_its_pods_and_that_only_some_are_full() {
+    let systems = json!([
+        {"name": "users", "system": "users", "params": {"rate": 120}, "calls": "k8s"},
+        {"name": "k8s", "system": "kubernetes", "params": {"replicas": 12}, "calls": "shop"},
+        {"name": "shop", "system": "service", "params": {"workers": 1, "work": {"kind": "exponential", "mean": "75ms"}}},
+    ]);
+    let mut experiment = open(&design("10s", systems, json!([])));
+    let reports: Vec<DesignReport> = (4..=20)
+        .map(|half_second| {
+            advance(&mut experiment, half_second * SECOND / 2);
+            experiment.design_report().expect("a design")
+        })
+        .collect();
+    assert!(reports.iter().all(|report| part(report, "shop").pods == Some(12)));
+    assert!(reports.iter().any(|report| report.current_summary.contains("some of its 12 pods are full")));
+}
+
+#[test]
+fn a_report_states_the_default_latency_when_workers_wait_for_the_network() {
+    let systems = json!([
+        {"name": "users", "system": "users", "params": {"rate": 150}, "calls": "shop"},
+        {"name": "shop", "system": "service", "params": {"workers": 1, "work": "1ms"}, "steps": [{"do": "look_aside", "to": "cache"}]},
+        {"name": "cache", "system": "cache"},
+    ]);
+    let by_default = report(&json!({"duration": "4s", "systems": systems}));
+    assert_blames(&by_default, "shop", "waiting for cache, which was not overloaded");
+    assert!(by_default.assumptions[0].contains("network.latency"), "{:?}", by_default.assumptions);
+    let nearby = report(&design("4s", systems, json!([])));
+    assert!(nearby.bottleneck.is_none() && nearby.assumptions.is_empty(), "{nearby:?}");
+}
+
+#[test]
+fn a_database_without_automatic_failover_has_a_remedy_that_works() {
+    let fault = json!([{"at": "1s", "kind": "crash", "node": "db.leader"}]);
+    let mut document = design("8s", with_database("read", json!({})), fault);
+    let stuck = run(&document);
+    assert!(
+        stuck.design_report().expect("a design").assumptions[0].starts_with("db has no automatic failover")
+    );
+    let remedy = stuck.report().remedy.expect("a remedy");
+    assert!(remedy.sentence.contains("Promote db.n"), "{}", remedy.sentence);
+
+    document["actions"] = json!([{"at": "3s", "kind": remedy.action, "node": remedy.node}]);
+    let promoted = run(&document);
+    assert_eq!(part(&promoted.design_report().expect("a design"), "users").error_share, Some(0.0));
+    assert_eq!(promoted.remedy(), None);
+    document["systems"][2]["params"] = json!({"failover": "timeout"});
+    assert_eq!(report(&document).assumptions, [""; 0]);
+}
