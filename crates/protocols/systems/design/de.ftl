@@ -170,8 +170,8 @@ design-healthy = Es gibt keinen Engpass. Am stärksten ausgelastet ist { $part }
     .past = Es gab keinen Engpass. Am stärksten ausgelastet war { $part } mit bis zu { $load } %.
 design-busy-disk = Es gibt keinen Engpass. Die Festplatte von { $part } ist zu { $load } % ausgelastet, aber die Schreibzugriffe stauen sich nicht.
 design-degraded = Es gibt keinen Engpass, obwohl in { $part } nicht alle Knoten laufen (ausgefallen: { $count } von { $nodes }).
-design-saturated = { $part } ist der Engpass: { $load } % Last, { $rate } Aufrufe pro Sekunde und { $queued } in der Queue.
-    .past = { $part } war der Engpass: { $load } % Last, { $rate } Aufrufe pro Sekunde und { $queued } in der Queue.
+design-saturated = { $part } ist der Engpass: { $load } % Last, { $rate } Aufrufe pro Sekunde und { $count } in der Queue.
+    .past = { $part } war der Engpass: { $load } % Last, { $rate } Aufrufe pro Sekunde und { $count } in der Queue.
 design-queueing = { $part } ist der Engpass: Eine Lastspitze belegt alle Worker, obwohl die mittlere Last nur { $load } % beträgt.
     .past = { $part } war der Engpass: Eine Lastspitze belegte alle Worker, obwohl die mittlere Last nur { $load } % betrug.
 design-few-workers = { $part } ist der Engpass: Es gibt zu wenige Worker. Sie warten { $share } % ihrer Zeit auf { $target }, obwohl dort keine Überlast herrscht.
@@ -211,8 +211,8 @@ design-worker-down = Ausgefallene Worker-Knoten in { $cluster }: { $count } von 
     .past = Ausgefallene Worker-Knoten in { $cluster }: { $count } von { $nodes }. Das beeinträchtigte die Aufrufe von { $part }.
 design-no-pods = { $part } ist die Ursache: Keiner seiner Pods läuft.
     .past = { $part } war die Ursache: Keiner seiner Pods lief.
-design-pods-unreachable = { $errors } % der Aufrufe von { $part } scheitern, weil sie keinen bereiten Pod erreichen.
-    .past = Aufrufe von { $part } scheiterten, weil sie keinen bereiten Pod erreichten.
+design-pods-unreachable = { $errors } % der Aufrufe von { $part } scheitern, weil sie an Pods gehen, die beendet werden oder nicht bereit sind.
+    .past = Aufrufe von { $part } scheiterten, weil sie an Pods gingen, die beendet wurden oder nicht bereit waren.
 design-failing = { $part } ist die Ursache: { $errors } % der Aufrufe schlagen fehl, obwohl alle Knoten laufen.
     .past = { $part } war die Ursache: Aufrufe schlugen fehl, obwohl alle Knoten liefen.
 design-breaker = { $part } ist die Ursache: Aufrufe schlugen fehl, und ein offener Circuit Breaker weist sie jetzt sofort ab.
@@ -246,11 +246,7 @@ design-more-incidents =
         [one] Es gab { $count } weitere Störung.
        *[other] Es gab { $count } weitere Störungen.
     }
-design-run-failures =
-    { $count ->
-        [one] In diesem Lauf schlug { $count } von { $requests } beendeten Anfragen fehl.
-       *[other] In diesem Lauf schlugen { $count } von { $requests } beendeten Anfragen fehl.
-    }
+design-run-failures = In diesem Lauf schlugen { $share } % der beendeten Anfragen fehl.
 design-run-latency = Anfragen verbrachten etwa { $share } % ihrer Zeit in Aufrufen von { $part }.
 design-assumes-latency = Jede Nachricht braucht 5 bis 15 ms, wie es für Dateien voreingestellt ist. Setze für ein einzelnes Rechenzentrum network.latency auf 500us, wie im Editor.
 design-assumes-manual-failover = { $part } hat kein automatisches Failover, wie es für Dateien voreingestellt ist. Damit ein Replikat übernimmt, setze den Parameter failover auf timeout, wie im Editor.

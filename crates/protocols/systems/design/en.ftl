@@ -171,8 +171,8 @@ design-healthy = There is no bottleneck. The busiest part is { $part }, at { $lo
     .past = There was no bottleneck. The busiest part was { $part }, at up to { $load }% load.
 design-busy-disk = There is no bottleneck. The disk of { $part } is busy { $load }% of the time, but writes are not piling up.
 design-degraded = There is no bottleneck, although { $part } has { $count } of { $nodes } nodes crashed or paused.
-design-saturated = { $part } is the bottleneck at { $load }% load, with calls arriving at { $rate }/s and { $queued } waiting in its queue.
-    .past = { $part } was the bottleneck at { $load }% load, with calls arriving at { $rate }/s and { $queued } waiting in its queue.
+design-saturated = { $part } is the bottleneck at { $load }% load, with calls arriving at { $rate }/s and { $count } waiting in its queue.
+    .past = { $part } was the bottleneck at { $load }% load, with calls arriving at { $rate }/s and { $count } waiting in its queue.
 design-queueing = { $part } is the bottleneck: a burst of calls has used up its workers, although its average load is only { $load }%.
     .past = { $part } was the bottleneck: a burst of calls used up its workers, although its average load was only { $load }%.
 design-few-workers = { $part } is the bottleneck: it has too few workers. They spend { $share }% of their time waiting for { $target }, which is not overloaded.
@@ -212,8 +212,8 @@ design-worker-down = { $cluster } has { $count } of { $nodes } worker nodes down
     .past = { $cluster } had { $count } of { $nodes } worker nodes down, which disrupted calls to { $part }.
 design-no-pods = { $part } is the root cause: it has no running pods.
     .past = { $part } was the root cause: it had no running pods.
-design-pods-unreachable = { $errors }% of calls to { $part } are failing because they do not reach a pod that is ready.
-    .past = Calls to { $part } failed because they did not reach a pod that was ready.
+design-pods-unreachable = { $errors }% of calls to { $part } are failing because they go to pods that exit or are not ready.
+    .past = Calls to { $part } failed because they went to pods that exited or were not ready.
 design-failing = { $part } is the root cause: { $errors }% of calls to it are failing, even though none of its nodes are down.
     .past = { $part } was the root cause: calls to it failed, even though none of its nodes were down.
 design-breaker = { $part } is the root cause: its calls failed, and an open circuit breaker now rejects them immediately.
@@ -247,7 +247,7 @@ design-more-incidents =
         [one] There was { $count } other incident.
        *[other] There were { $count } other incidents.
     }
-design-run-failures = In this run, { $count } of { $requests } finished requests failed.
+design-run-failures = In this run, { $share }% of the finished requests failed.
 design-run-latency = Requests spent about { $share }% of their time in calls to { $part }.
 design-assumes-latency = Each message takes 5 to 15 ms, which is the default for a file. For one data center, set network.latency to 500us, as the Build page does.
 design-assumes-manual-failover = { $part } has no automatic failover, which is the default for a file. To have a replica take over, set its failover parameter to timeout, as the Build page does.

@@ -170,8 +170,8 @@ design-healthy = No hay cuello de botella. El componente más ocupado es { $part
     .past = No hubo cuello de botella. El componente más ocupado fue { $part }, con hasta un { $load } % de carga.
 design-busy-disk = No hay cuello de botella. El disco de { $part } está ocupado el { $load } % del tiempo, pero las escrituras no se acumulan.
 design-degraded = No hay cuello de botella, aunque { $part } tiene { $count } de { $nodes } nodos caídos o en pausa.
-design-saturated = { $part } es el cuello de botella: está al { $load } % de carga, con { $rate } llamadas por segundo y { $queued } en su cola.
-    .past = { $part } fue el cuello de botella: estuvo al { $load } % de carga, con { $rate } llamadas por segundo y { $queued } en su cola.
+design-saturated = { $part } es el cuello de botella: está al { $load } % de carga, con { $rate } llamadas por segundo y { $count } en su cola.
+    .past = { $part } fue el cuello de botella: estuvo al { $load } % de carga, con { $rate } llamadas por segundo y { $count } en su cola.
 design-queueing = { $part } es el cuello de botella: una ráfaga de llamadas ha agotado sus workers, aunque su carga media es solo del { $load } %.
     .past = { $part } fue el cuello de botella: una ráfaga de llamadas agotó sus workers, aunque su carga media era solo del { $load } %.
 design-few-workers = { $part } es el cuello de botella: tiene muy pocos workers. Pasan el { $share } % del tiempo esperando a { $target }, que no está sobrecargado.
@@ -211,8 +211,8 @@ design-worker-down = { $cluster } tiene { $count } de { $nodes } nodos worker ca
     .past = { $cluster } tenía { $count } de { $nodes } nodos worker caídos, lo que afectó a las llamadas a { $part }.
 design-no-pods = { $part } es la causa: no tiene pods en ejecución.
     .past = { $part } fue la causa: no tenía pods en ejecución.
-design-pods-unreachable = El { $errors } % de las llamadas a { $part } falla porque no llegan a un pod que esté listo.
-    .past = Las llamadas a { $part } fallaron porque no llegaban a un pod que estuviera listo.
+design-pods-unreachable = El { $errors } % de las llamadas a { $part } falla porque van a pods que terminan o no están listos.
+    .past = Las llamadas a { $part } fallaron porque iban a pods que terminaban o no estaban listos.
 design-failing = { $part } es la causa: falla el { $errors } % de sus llamadas, aunque todos sus nodos están en marcha.
     .past = { $part } fue la causa: sus llamadas fallaban, aunque todos sus nodos estaban en marcha.
 design-breaker = { $part } es la causa: sus llamadas fallaron y ahora un circuit breaker abierto las rechaza de inmediato.
@@ -246,11 +246,7 @@ design-more-incidents =
         [one] Hubo { $count } incidente más.
        *[other] Hubo { $count } incidentes más.
     }
-design-run-failures =
-    { $count ->
-        [one] En esta ejecución falló { $count } de { $requests } peticiones terminadas.
-       *[other] En esta ejecución fallaron { $count } de { $requests } peticiones terminadas.
-    }
+design-run-failures = En esta ejecución falló el { $share } % de las peticiones terminadas.
 design-run-latency = Las peticiones pasaron cerca del { $share } % de su tiempo en llamadas a { $part }.
 design-assumes-latency = Cada mensaje tarda de 5 a 15 ms, el valor predeterminado de un archivo. Para un solo centro de datos, pon network.latency en 500us, como hace el editor.
 design-assumes-manual-failover = { $part } no tiene failover automático, el valor predeterminado de un archivo. Para que una réplica tome el relevo, pon su parámetro failover en timeout, como hace el editor.

@@ -82,14 +82,12 @@ pub(super) fn write_parts(design: &DesignReport, out: &mut String) {
         ]);
     }
     let _ = writeln!(out, "  whole run: {}", design.summary);
-    // The summary describes up to two incidents.
-    if design.incidents.len() > 2 {
-        for incident in design.incidents.iter().take(MAX_LISTED_INCIDENTS) {
-            let _ = writeln!(out, "    {}", incident.summary);
-        }
-        if design.incidents.len() > MAX_LISTED_INCIDENTS {
-            let _ = writeln!(out, "    … (--json lists all {} incidents)", design.incidents.len());
-        }
+    let mut others = design.incidents.iter().filter(|incident| !design.summary.contains(&incident.summary));
+    for incident in others.by_ref().take(MAX_LISTED_INCIDENTS) {
+        let _ = writeln!(out, "    {}", incident.summary);
+    }
+    if others.next().is_some() {
+        let _ = writeln!(out, "    … (--json lists all {} incidents)", design.incidents.len());
     }
     let _ = writeln!(out, "  last second: {}", design.current_summary);
     for assumption in &design.assumptions {

@@ -26,7 +26,9 @@ fn run_prints_the_parts_and_takes_dotted_parameters() {
     let path = double_charge("design-run.json");
     let output = netsplit(&["run", &path]);
     assert_eq!(output.status.code(), Some(1), "{}", stderr(&output));
-    for expected in ["p99 (ms)", "payments  api", "bottleneck", "charged_once", "--trace"] {
+    for expected in
+        ["p99 (ms)", "payments  api", "payments was the root cause", "assumption:", "charged_once", "--trace"]
+    {
         assert!(stdout(&output).contains(expected), "{expected}: {}", stdout(&output));
     }
     for expected in [

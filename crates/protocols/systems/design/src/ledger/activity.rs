@@ -61,6 +61,8 @@ pub(crate) struct Activity {
     pub parts: Vec<PartActivity>,
     /// For each node, the number of tasks that it has worked on, and the time that this work took.
     pub work: Vec<[u64; 2]>,
+    /// The same, without the open spans.
+    closed_work: Vec<[u64; 2]>,
 }
 
 /// Adds to a sum, which may wrap around in a long overload. Differences between sums stay right.
@@ -79,7 +81,8 @@ impl Activity {
     pub(crate) fn new(layout: &Layout) -> Self {
         let part = |steps: usize| PartActivity { sums: Default::default(), waits: vec![0; steps.max(1)] };
         let parts = layout.design.parts.iter().map(|spec| part(spec.steps.len())).collect();
-        Self { parts, work: vec![[0; 2]; layout.part_of.len()] }
+        let work = vec![[0; 2]; layout.part_of.len()];
+        Self { parts, closed_work: work.clone(), work }
     }
 
     /// Adds a span that has ended, or the part of an open span that has passed.
@@ -115,24 +118,28 @@ impl Activity {
                 let [tasks, time] = &mut self.work[span.node as usize];
                 *tasks += u64::from(work > 0);
                 add(time, work);
+                if ending != Ending::Open {
+                    self.closed_work[span.node as usize] = self.work[span.node as usize];
+                }
             }
             SpanKind::Request | SpanKind::Backoff => {}
         }
     }
 
-    /// Returns what has been added since `earlier`.
+    /// Returns what has been added since `earlier`. The work of a task that was open at that time counts in full, so
+    /// that the mean is that of whole tasks.
     pub(crate) fn since(&self, earlier: &Self) -> Self {
         let mut change = self.clone();
         for (part, earlier) in change.parts.iter_mut().zip(&earlier.parts) {
             subtract(&mut part.sums, &earlier.sums);
             subtract(&mut part.waits, &earlier.waits);
         }
-        subtract(change.work.as_flattened_mut(), earlier.work.as_flattened());
+        subtract(change.work.as_flattened_mut(), earlier.closed_work.as_flattened());
         change
     }
 
     pub(crate) fn heap(&self) -> usize {
         let waits: usize = self.parts.iter().map(|part| size_of_val(&part.waits[..])).sum();
-        size_of_val(&self.parts[..]) + size_of_val(&self.work[..]) + waits
+        size_of_val(&self.parts[..]) + 2 * size_of_val(&self.work[..]) + waits
     }
 }

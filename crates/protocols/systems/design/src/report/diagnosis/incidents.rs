@@ -1,5 +1,6 @@
 //! Joins the findings of consecutive seconds into incidents, and sums up the run.
 
+use std::cmp::Ordering;
 use std::sync::Arc;
 
 use netsplit_sim::time::{Nanos, SECOND};
@@ -38,6 +39,8 @@ pub struct Incident {
     finding: Finding,
     /// When its cause was last seen, rather than only a symptom.
     confirmed_at: Nanos,
+    /// By how much the harm of the seconds that `sentence` fits exceeds that of the others.
+    lead: f64,
     seconds: u32,
     harm: f64,
 }
@@ -87,9 +90,9 @@ impl Incident {
 
     fn extend(&mut self, next: Self) {
         let rank = |incident: &Self| {
-            let Finding { cause, harm, .. } = incident.finding;
+            let cause = incident.finding.cause;
             let is_over = matches!(cause, Cause::Outage(outage) if outage.is_over);
-            (!cause.is_symptom(), !is_over, harm)
+            (!cause.is_symptom(), !is_over)
         };
         if !next.finding.cause.is_symptom() {
             self.confirmed_at = next.to;
@@ -98,7 +101,24 @@ impl Incident {
         self.failed_requests += next.failed_requests;
         self.seconds += 1;
         self.harm += next.harm;
-        if rank(&next) > rank(self) {
+        // A cause is more telling than a symptom. Among equals, the sentence that fits most of the harm wins.
+        let is_more_telling = match rank(&next).cmp(&rank(self)) {
+            Ordering::Less => false,
+            Ordering::Equal if next.sentence.id == self.sentence.id => {
+                self.lead += next.lead;
+                next.finding.harm > self.finding.harm
+            }
+            Ordering::Equal => {
+                let is_overtaken = next.lead > self.lead;
+                self.lead = (self.lead - next.lead).abs();
+                is_overtaken
+            }
+            Ordering::Greater => {
+                self.lead = next.lead;
+                true
+            }
+        };
+        if is_more_telling {
             (self.finding, self.sentence) = (next.finding, next.sentence);
         }
     }
@@ -136,6 +156,7 @@ impl Incidents {
             sentence: evidence.describe(&finding),
             finding,
             confirmed_at: to,
+            lead: finding.harm,
             seconds: 1,
             harm: finding.harm + failed_requests as f64,
         };
@@ -209,8 +230,10 @@ impl Run<'_> {
 
         let worst = worst(&incidents, end.time / TICK * TICK);
         let least_harm = worst.map_or(0.0, |worst| NOTABLE_SHARE * incidents[worst].harm);
-        let others = (0..incidents.len())
-            .filter(|index| Some(*index) != worst && incidents[*index].harm >= least_harm);
+        let others = (0..incidents.len()).filter(|index| {
+            worst.is_none_or(|worst| !incidents[worst].has_cause_of(&incidents[*index]))
+                && incidents[*index].harm >= least_harm
+        });
         let second = others.max_by(|a, b| incidents[*a].harm.total_cmp(&incidents[*b].harm));
         let mut summary = Vec::from_iter(self.describe_failures(end.failed_requests));
         if worst.is_none() {
@@ -230,7 +253,8 @@ impl Run<'_> {
         let parts = self.design().parts.iter().zip(&self.ledger().meters);
         let users = parts.filter(|(part, _)| part.category == Category::Users);
         let ended = failed + users.map(|(_, meter)| meter.totals.succeeded).sum::<u64>();
-        (failed > 0).then(|| Text::new("design-run-failures").with("count", failed).with("requests", ended))
+        let share = percent(failed as f64 / ended.max(1) as f64);
+        (share > 0).then(|| Text::new("design-run-failures").with("share", share))
     }
 
     /// Names the busiest part of a run without incidents, and the part in which requests spent most of their time.

@@ -50,7 +50,7 @@ enum Cause {
     Outage(Outage),
     /// It is a service on Kubernetes without a running pod.
     NoPods,
-    /// It is a service on Kubernetes whose calls go to pods that do not answer.
+    /// It is a service on Kubernetes whose calls go to pods that exit or are not ready.
     PodsUnreachable,
     /// This node takes too long for its own work.
     Slow(u32, Slowdown),

@@ -189,7 +189,9 @@ impl Evidence<'_> {
         let has_delayed_target = self.spec(part).targets().any(|target| self.parts[target].delay.is_some());
         let cause = match (symptoms.delay, router) {
             _ if symptoms.is_starting => Cause::Starting,
-            _ if symptoms.refuses_calls && design.cluster_of(part).is_some() => Cause::PodsUnreachable,
+            _ if (symptoms.refuses_calls || sums[Sum::Errors] > 0) && design.cluster_of(part).is_some() => {
+                Cause::PodsUnreachable
+            }
             (Some(delay), Some(router)) if !has_delayed_target => Cause::DelayedBehind(router, delay),
             (Some(delay), _) => Cause::Delayed(delay),
             _ if symptoms.has_timeouts && sums[Sum::Served] > 0 && sums[Sum::Errors] == 0 => Cause::Timeouts,

@@ -99,13 +99,11 @@ impl Evidence<'_> {
         text.with("count", outage.affected).with("nodes", outage.nodes)
     }
 
-    /// Returns true if some of a part's nodes, or some of its pods, have plenty of free workers.
+    /// Returns true if some of a part's nodes, or some of its pods, have free workers.
     fn has_idle_nodes(&self, part: usize) -> bool {
         let (usages, workers) = (self.run.usages(part), self.run.workers(part));
         let mean_load = usages.iter().map(|usage| usage.load).sum::<f64>() / usages.len() as f64;
-        workers.instances > 1
-            && mean_load < SATURATED
-            && f64::from(workers.busy) < SATURATED * f64::from(workers.total)
+        workers.instances > 1 && mean_load < SATURATED && workers.busy < workers.total
     }
 
     fn describe_saturation(&self, part: usize, usage: Usage, stats: &PartStats) -> Text {
@@ -132,7 +130,7 @@ impl Evidence<'_> {
         // A queue's own figure also counts the messages that wait for its consumers.
         let queued: u32 = self.run.usages(part).iter().map(|usage| usage.queued).sum();
         let text = text.with("node", self.node_name(usage.node)).with("load", percent(usage.load));
-        text.with("rate", stats.rate.round() as u64).with("queued", queued)
+        text.with("rate", stats.rate.round() as u64).with("count", queued)
     }
 
     /// Returns the sentence for a window in which no part has a symptom.

@@ -5,7 +5,7 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
 use super::Slowdown;
 use super::observer::{Mark, TICK};
-use super::outage::Outage;
+use super::outage::{Outage, OutageKind};
 use crate::ledger::activity::{Activity, PartActivity, Sum};
 use crate::report::Run;
 use crate::report::load::{Resource, Usage, busiest, server_of};
@@ -172,7 +172,9 @@ impl Evidence<'_> {
         let baseline =
             if is_starting { (BASELINE_CALLS, BASELINE_CALLS * NOTICEABLE_DELAY) } else { memory.baseline };
         let delay = delay(sums[Sum::Calls], transit_time, baseline);
-        let slow_node = self.slow_node(part);
+        // A pause stretches the work that it interrupts.
+        let was_paused = outage.is_some_and(|outage| outage.kind == OutageKind::Paused);
+        let slow_node = self.slow_node(part).filter(|_| !was_paused);
 
         let waiting = end.waiting[part];
         let is_behind = self.is_behind(part, waiting, outage);
