@@ -104,11 +104,11 @@ fn the_diagnosis_names_the_injected_problem_and_leaves_healthy_designs_alone() {
         println!("{group}: blamed {result} in {count}");
     }
     let count = |group, result| counts.get(&(group, result)).copied().unwrap_or(0);
+    let named = count("clear effect", "the right part");
     let missed = count("clear effect", "a wrong part") + count("clear effect", "no part");
-    assert!(
-        count("clear effect", "the right part") > 0 && 19 * missed <= count("clear effect", "the right part"),
-        "{counts:?}"
-    );
-    let false_alarms = count("healthy", "a wrong part") + count("little effect", "a wrong part");
-    assert!(50 * false_alarms <= seeds().count(), "{counts:?}");
+    // The goal is 95%. A sample that is too small to measure that may have one miss.
+    assert!(named > missed && missed <= (named / 19).max(1), "{counts:?}");
+    let groups = ["healthy", "little effect", "clear effect"];
+    let wrongly_blamed: usize = groups.into_iter().map(|group| count(group, "a wrong part")).sum();
+    assert!(100 * wrongly_blamed <= seeds().count(), "{counts:?}");
 }
