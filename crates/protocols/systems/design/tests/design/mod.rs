@@ -1,6 +1,7 @@
 //! Integration tests of designs.
 
 mod balancers;
+mod diagnosis;
 mod flink;
 mod ignored;
 mod kubernetes;
