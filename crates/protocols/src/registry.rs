@@ -1,9 +1,10 @@
 //! Looks up algorithms in the table of [`crate::systems`], and re-exports the types that describe them.
 
+use netsplit_parts::fault_model::FaultModel;
 pub use netsplit_parts::record::*;
 use netsplit_sim::declare::{Promise, Settings};
 
-use crate::systems::{FOLDERS, SYSTEMS, design, maelstrom};
+use crate::systems::{FAULT_MODELS, FOLDERS, SYSTEMS, design, maelstrom};
 
 /// Every algorithm that can run on its own, in the order of the table.
 pub fn algorithms() -> impl Iterator<Item = &'static Algorithm> + Clone {
@@ -30,10 +31,20 @@ pub fn find(pattern: &str, algorithm: &str) -> Option<&'static Algorithm> {
 /// The folder name of the system that implements an algorithm.
 #[must_use]
 pub fn folder(pattern: &str, algorithm: &str) -> Option<&'static str> {
+    system_index(pattern, algorithm).map(|index| FOLDERS[index])
+}
+
+/// The fault model of the system that implements an algorithm, or the default one if the table lacks it.
+#[must_use]
+pub fn fault_model(algorithm: &Algorithm) -> &'static FaultModel {
+    system_index(algorithm.pattern.id, algorithm.id).map_or(&FaultModel::DEFAULT, |index| FAULT_MODELS[index])
+}
+
+fn system_index(pattern: &str, algorithm: &str) -> Option<usize> {
     let implements = |records: &&[&Algorithm]| {
         records.iter().any(|record| record.pattern.id == pattern && record.id == algorithm)
     };
-    SYSTEMS.iter().position(implements).and_then(|index| FOLDERS.get(index).copied())
+    SYSTEMS.iter().position(implements)
 }
 
 const ALGORITHM_COUNT: usize = {

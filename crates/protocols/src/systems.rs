@@ -1,8 +1,10 @@
 //! The table of systems.
 //!
-//! Each system is a crate in `crates/protocols/systems/` that exports its [`Algorithm`] records as `RECORDS`. Only this table
-//! and this crate's `Cargo.toml` name it. Systems never depend on each other; shared code belongs in [`crate::parts`].
+//! Each system is a crate in `crates/protocols/systems/` that exports its [`Algorithm`] records as `RECORDS`, and its
+//! [`FaultModel`] as `FAULT_MODEL`. Only this table and this crate's `Cargo.toml` name it. Systems never depend on each other;
+//! shared code belongs in [`crate::parts`].
 
+use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::record::Algorithm;
 
 macro_rules! systems {
@@ -10,6 +12,8 @@ macro_rules! systems {
         $(pub use $krate as $folder;)*
         /// The records of every system. The first algorithm of a pattern is that pattern's default.
         pub static SYSTEMS: &[&[&Algorithm]] = &[$($folder::RECORDS),*];
+        /// The fault model of every system, in the same order as [`SYSTEMS`].
+        pub(crate) static FAULT_MODELS: &[&FaultModel] = &[$(&$folder::FAULT_MODEL),*];
         /// The folder name of every system, in the same order as [`SYSTEMS`].
         pub static FOLDERS: &[&str] = &[$(stringify!($folder)),*];
     };

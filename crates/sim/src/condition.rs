@@ -3,6 +3,9 @@
 //! Each entry of the table below is `Variant(id, ids of the faults that can invalidate it)`. The variants
 //! keep their released names for compatibility. `QuickBesideX` means that message delays are small compared
 //! with X.
+//!
+//! A fault invalidates an assumption only if it also touches a node that the assumption is about. Each system
+//! declares those nodes in its `netsplit_parts::fault_model::FaultModel`.
 
 /// Lists the faults that make a node unresponsive or slow, followed by any extra ids.
 macro_rules! node_faults {
@@ -55,7 +58,7 @@ macro_rules! conditions {
 conditions! {
     /// No disk is lost. A crash may still lose unsynced writes.
     NoDiskLost("no-disk-lost", &["disk_lost"]),
-    /// Fewer than half of the disks are lost.
+    /// Fewer disks are lost than an acknowledged write has copies.
     FewDisksLost("few-disks-lost", &["disk_lost"]),
     /// No node crashes or loses its disk between a write and the next sync.
     SyncedInTime("synced-in-time", &["crash", "unsynced_lost", "disk_lost"]),

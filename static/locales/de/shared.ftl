@@ -320,6 +320,14 @@ judged-live-excused = Ab { $time } war mehr als 10 s lang keine Anfrage erfolgre
     [one] {""}
    *[other] {" "}Das geschah { $count }-mal.
  }
+judged-live-overloaded = Ab { $time } war mehr als 10 s lang keine Anfrage erfolgreich, während { $node } überlastet war.{ $count ->
+    [one] {""}
+   *[other] {" "}Das geschah { $count }-mal.
+ }
+judged-live-unsuitable = Ab { $time } war mehr als 10 s lang keine Anfrage erfolgreich.{ $count ->
+    [one] {""}
+   *[other] {" "}Das geschah { $count }-mal.
+ } Das Netzwerk, die Platten oder die Backends sind für diese Garantie zu langsam oder zu unzuverlässig.
 judged-eventual-none = Alle { $replicas } laufenden Replikate haben dieselben Daten.
 judged-eventual = Die { $replicas } Replikate unterscheiden sich in { $count ->
     [one] { $count } Schlüssel
@@ -705,7 +713,7 @@ ending-drawing = Diagramm der Latenz jeder Anfrage. Während eines Ausfalls { $w
 ## The assumptions behind guarantees. Each is a clause that can follow "assuming that", alone or in a list.
 
 condition-no-disk-lost = keine Platte geht verloren
-condition-few-disks-lost = weniger als die Hälfte der Platten geht verloren
+condition-few-disks-lost = es gehen weniger Platten verloren, als ein Write Kopien hat
 condition-no-power-loss = keine Maschine verliert den Strom oder ihre Platte
 condition-synced-in-time = kein Knoten stürzt vor dem Sync seiner Writes ab
 condition-backups-acknowledge = jedes Backup speichert jeden bestätigten Write

@@ -328,6 +328,14 @@ judged-live-excused = No request succeeded for more than 10 s, starting at { $ti
     [one] {""}
    *[other] {" "}This happened { $count } times.
  }
+judged-live-overloaded = No request succeeded for more than 10 s, starting at { $time }, while { $node } was overloaded.{ $count ->
+    [one] {""}
+   *[other] {" "}This happened { $count } times.
+ }
+judged-live-unsuitable = No request succeeded for more than 10 s, starting at { $time }.{ $count ->
+    [one] {""}
+   *[other] {" "}This happened { $count } times.
+ } The network, the disks or the backends are too slow or unreliable for this guarantee.
 judged-eventual-none = All { $replicas } running replicas have the same data.
 judged-eventual = The { $replicas } replicas differ on { $count ->
     [one] { $count } key
@@ -720,7 +728,7 @@ ending-drawing = Chart of each request's latency. { $waited ->
 ## The assumptions behind guarantees. Each is a clause that can follow "assuming that", alone or in a list.
 
 condition-no-disk-lost = no disk is lost
-condition-few-disks-lost = fewer than half of the disks are lost
+condition-few-disks-lost = fewer disks are lost than a write has copies
 condition-no-power-loss = no machine has a power outage or a disk failure
 condition-synced-in-time = no node crashes before its writes are synced to disk
 condition-backups-acknowledge = every backup stores every acknowledged write

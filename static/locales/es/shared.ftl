@@ -320,6 +320,14 @@ judged-live-excused = Ninguna petición tuvo éxito durante más de 10 s a parti
     [one] {""}
    *[other] {" "}Ocurrió { $count } veces.
  }
+judged-live-overloaded = Ninguna petición tuvo éxito durante más de 10 s a partir de los { $time }, mientras { $node } estaba sobrecargado.{ $count ->
+    [one] {""}
+   *[other] {" "}Ocurrió { $count } veces.
+ }
+judged-live-unsuitable = Ninguna petición tuvo éxito durante más de 10 s a partir de los { $time }.{ $count ->
+    [one] {""}
+   *[other] {" "}Ocurrió { $count } veces.
+ } La red, los discos o los backends son demasiado lentos o poco fiables para esta garantía.
 judged-eventual-none = Las { $replicas } réplicas activas tienen los mismos datos.
 judged-eventual = Las { $replicas } réplicas difieren en { $count ->
     [one] { $count } clave
@@ -710,7 +718,7 @@ ending-drawing = Gráfico de la latencia de cada petición. Durante una interrup
 ## The assumptions behind guarantees. Each is a clause that can follow "assuming that", alone or in a list.
 
 condition-no-disk-lost = no se pierde ningún disco
-condition-few-disks-lost = se pierde menos de la mitad de los discos
+condition-few-disks-lost = se pierden menos discos que copias tiene una escritura
 condition-no-power-loss = ninguna máquina se queda sin corriente ni pierde su disco
 condition-synced-in-time = ningún nodo se cae antes de sincronizar sus escrituras en disco
 condition-backups-acknowledge = cada backup guarda todas las escrituras confirmadas

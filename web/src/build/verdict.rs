@@ -11,7 +11,7 @@ use super::page::Page;
 use super::trace::Subject;
 use crate::app::msg::Msg;
 use crate::run::actions::RunMsg;
-use crate::verdict::model::{Tone, VerdictCell, grade_label_id, grade_style, is_fault_active, verdict_cells};
+use crate::verdict::model::{Tone, VerdictCell, grade_label_id, grade_style, verdict_cells};
 use crate::verdict::view::cell_view;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
@@ -24,10 +24,10 @@ pub fn verdict_strip(page: &Page<'_>) -> El {
         |msg: Msg, label: &'static str| fragment().child(" ").child(page.button("link", msg).child(label));
     let trace = |subject: Subject, label: &'static str| link(BuildMsg::Trace(subject).into(), label);
     let [_, availability, network] =
-        verdict_cells(None, &panels.operations, None, &run.frame, &panels.faults);
+        verdict_cells(None, &panels.operations, None, &run.frame, &panels.active_faults);
     let (findings, subject) = findings_cell(session.experiment());
     let request_link = request_to_trace(page).map(|(subject, label)| trace(subject, label));
-    let has_fault = panels.faults.iter().any(|fault| is_fault_active(fault, panels.now));
+    let has_fault = !panels.active_faults.is_empty();
     let finding_link = subject.map(|subject| trace(subject, raw_message("verdict-why")));
     let heal_link = has_fault.then(|| link(RunMsg::HealAll.into(), raw_message("lesson-heal")));
     el("section")

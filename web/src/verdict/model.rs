@@ -76,7 +76,7 @@ pub struct VerdictCell {
 }
 
 /// Returns the correctness, availability and network cells, in that order. `unanswered_grade` tells whether
-/// failing requests would violate a promise.
+/// failing requests would violate a promise, and `faults` are the active ones.
 pub fn verdict_cells(
     consistency: Option<&Consistency>,
     operations: &OperationCounts,
@@ -258,11 +258,6 @@ fn availability_cell(counts: &OperationCounts, unanswered_grade: Option<Grade>) 
     }
 }
 
-/// Whether `fault` has an effect at the time `now` (ns).
-pub fn is_fault_active(fault: &FaultBlock, now: u64) -> bool {
-    fault.from <= now && now < fault.to && !fault.no_effect
-}
-
 /// Adds the failures inside a node that a system reports on its timeline at `now`, such as a hung container.
 pub fn with_process_faults(faults: &[FaultBlock], bands: &[Band], now: u64) -> Vec<FaultBlock> {
     let mut faults = faults.to_vec();
@@ -274,12 +269,12 @@ pub fn with_process_faults(faults: &[FaultBlock], bands: &[Band], now: u64) -> V
     faults
 }
 
+/// Reports the crashed nodes and `faults`, which are the active ones.
 fn network_cell(frame: &Frame, faults: &[FaultBlock]) -> VerdictCell {
     if let Some(partition) = frame.partitions.first() {
         return partition_cell(frame, partition, faults);
     }
-    let active_faults: Vec<&FaultBlock> =
-        faults.iter().filter(|fault| is_fault_active(fault, frame.time)).collect();
+    let active_faults: Vec<&FaultBlock> = faults.iter().collect();
     let crashed_nodes = frame.nodes.iter().filter(|node| node.status() == NodeStatus::Crashed).count() as u64;
     let has_cut_link = frame.links.iter().any(LinkFrame::is_cut);
     if active_faults.is_empty() && crashed_nodes == 0 && !has_cut_link {
@@ -324,10 +319,8 @@ fn partition_cell(frame: &Frame, partition: &PartitionFrame, faults: &[FaultBloc
     let sides: Vec<String> =
         partition.sides.iter().map(describe_side).filter(|side| !side.is_empty()).collect();
     let sides = sides.join(" | ");
-    let other_faults: Vec<&FaultBlock> = faults
-        .iter()
-        .filter(|fault| fault.index != partition.fault && is_fault_active(fault, frame.time))
-        .collect();
+    let other_faults: Vec<&FaultBlock> =
+        faults.iter().filter(|fault| fault.index != partition.fault).collect();
     let detail = if other_faults.is_empty() {
         sides
     } else {
@@ -439,21 +432,15 @@ mod tests {
         };
         let cell = network_cell(&frame, std::slice::from_ref(&partition));
         assert_eq!((cell.title.as_str(), cell.detail.as_str()), ("Partitioned for 3.2 s", "n1 | n2 n3"));
-        // Other active faults are listed too, including a second partition, but no-op faults are not.
+        // Other active faults are listed too, including a second partition.
         let other_fault =
             |index: usize, label: &str| FaultBlock { index, label: label.into(), ..partition.clone() };
-        let no_op = FaultBlock { no_effect: true, ..other_fault(3, "Traffic spike") };
-        let faults =
-            [partition.clone(), other_fault(1, "Crash n3"), other_fault(2, "Partition n1 n2"), no_op.clone()];
+        let faults = [partition.clone(), other_fault(1, "Crash n3"), other_fault(2, "Partition n1 n2")];
         assert_eq!(network_cell(&frame, &faults).detail, "n1 | n2 n3; also Crash n3, Partition n1 n2");
         frame.partitions.clear();
         assert_eq!(network_cell(&frame, &[]).title, "1 node down");
         frame.nodes.clear();
-        assert!(
-            is_fault_active(&partition, frame.time) && !is_fault_active(&no_op, frame.time),
-            "there is nothing to heal"
-        );
-        assert_eq!(network_cell(&frame, &[no_op]).title, "No active faults");
+        assert_eq!(network_cell(&frame, &[]).title, "No active faults");
         let hung = Band {
             lane: "process_faults".into(),
             label: "web is hung".into(),

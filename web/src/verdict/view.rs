@@ -5,8 +5,7 @@ use netsplit_lab::{Consistency, FaultType, Grade, InvariantViolation};
 use yew::prelude::*;
 
 use super::model::{
-    Tone, VerdictCell, guarantees_cell, invariant_cell, is_fault_active, verdict_cells, with_lost_writes,
-    with_process_faults,
+    Tone, VerdictCell, guarantees_cell, invariant_cell, verdict_cells, with_lost_writes, with_process_faults,
 };
 use crate::app::msg::Msg;
 use crate::run::actions::RunMsg;
@@ -22,7 +21,7 @@ use crate::widgets::terms::link_first_term;
 pub fn verdict_bar(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
     let panels = &run.panels;
     let consistency = panels.consistency.as_ref();
-    let faults = with_process_faults(&panels.faults, &panels.bands, run.frame.time);
+    let faults = with_process_faults(&panels.active_faults, &panels.bands, run.frame.time);
     let [consistency_cell, availability, network] =
         verdict_cells(consistency, &panels.operations, panels.availability_grade, &run.frame, &faults);
     let link = |msg: Msg, label: &'static str| {
@@ -54,7 +53,7 @@ pub fn verdict_bar(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
         link(SheetMsg::Open(Some(Sheet::Cap(latest_partition(run)))).into(), raw_message("verdict-cost"))
     });
 
-    let has_active_fault = panels.faults.iter().any(|fault| is_fault_active(fault, panels.now));
+    let has_active_fault = !panels.active_faults.is_empty();
     let heal_link = has_active_fault.then(|| link(RunMsg::HealAll.into(), raw_message("lesson-heal")));
 
     // A partition is not the system's failure, so the network cell never raises an alarm.

@@ -1,16 +1,17 @@
 //! Decides whether faults, actions or the network's own settings break the assumptions of a promise.
 //!
 //! Each assumption is a [`Condition`], such as "no disk is lost". A condition lists the kinds of fault and
-//! action that break it.
+//! action that break it, and a fault must also touch the nodes that the condition is about. For a safety promise, a
+//! broken condition stays broken. [`super::excuses`] has the rules for liveness.
 
 use netsplit_sim::declare::{Condition, Promise, Settings, Value};
+use netsplit_sim::fault::FaultKind;
 use netsplit_sim::network::{Profile, Transport};
 
-use crate::check::design::threat_to_part;
-use crate::run::design::on_demand;
+use crate::check::disruptions::{Disruption, Roles, disks_lost_at, disruptions, groups};
 use crate::run::experiment::Experiment;
 use crate::run::setup::system_setup;
-use crate::run::timeline::faults::{FaultBlock, cuts_power, hits_only_monitoring};
+use crate::run::timeline::faults::FaultBlock;
 use crate::run::timeline::recovery::assumed_timeout;
 
 // A distribution's `sample` maps a uniform `u64` to the corresponding quantile, so a fixed draw selects a
@@ -69,7 +70,7 @@ pub(crate) fn is_too_slow_or_lossy(experiment: &Experiment, promise: &Promise) -
     if is_broken_by_network(experiment, promise.assuming) {
         return true;
     }
-    let Some(timeout) = assumed_timeout(experiment, promise.assuming) else { return false };
+    let Some(timeout) = assumed_timeout(experiment) else { return false };
     // The median time of a disk sync. `Value::Law` holds a distribution.
     let sync_delay = match experiment.instance().settings().get("sync") {
         Some(Value::Law(distribution)) => distribution.sample(MEDIAN_DRAW),
@@ -98,56 +99,37 @@ pub(crate) fn has_failing_backend(experiment: &Experiment, promise: &Promise) ->
         && (is_failing(instance.settings()) || any_override_is_failing())
 }
 
-/// The most that a fault can do to a system, and so the guarantees whose violation it can excuse.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Threat {
-    None,
-    /// It can keep requests from being answered.
-    Liveness,
-    /// It can also lose or corrupt data.
-    Safety,
-}
-
-fn threat(experiment: &Experiment, fault: &FaultBlock) -> Threat {
-    let scripted = experiment.scenario.faults.get(fault.index);
-    match &experiment.wiring {
-        Some(wiring) => on_demand!(threat_to_part(experiment, wiring, fault.index)),
-        None if scripted.is_some_and(|fault| hits_only_monitoring(experiment, fault)) => Threat::None,
-        None => Threat::Safety,
+/// The time (ns) from which a disruption breaks a condition about the nodes with these roles, if it does.
+fn breaks_from(
+    experiment: &Experiment,
+    disruption: &Disruption,
+    condition: Condition,
+    roles: Roles,
+) -> Option<u64> {
+    let span = &disruption.span;
+    if disruption.is_orderly || !condition.broken_by().contains(&disruption.kind) {
+        return None;
+    }
+    match span.fault.kind {
+        FaultKind::Crash { host: false } if condition.survives_process_kill() => None,
+        FaultKind::Crash { .. } if condition == Condition::NoRestart => {
+            let restarts = disruption.victims(experiment, roles).into_iter().map(|node| span.end_on(node));
+            restarts.min().filter(|time| *time < experiment.duration())
+        }
+        // A restart only ends a crash or a pause, and the condition is about those.
+        FaultKind::Restart => None,
+        _ => disruption.touches(experiment, roles).then_some(span.fault.at),
     }
 }
 
 /// Whether a fault breaks one of the conditions.
 pub(crate) fn fault_breaks(experiment: &Experiment, fault: &FaultBlock, conditions: &[Condition]) -> bool {
-    if fault.no_effect || threat(experiment, fault) == Threat::None {
-        return false;
-    }
-    conditions.iter().any(|condition| {
-        let is_listed = condition.broken_by().contains(&fault.kind.as_str());
-        is_listed && !is_tolerated_crash(experiment, fault, *condition)
-    })
-}
-
-/// Whether the fault is a kind of crash that the condition allows, although other crashes break it.
-fn is_tolerated_crash(experiment: &Experiment, fault: &FaultBlock, condition: Condition) -> bool {
-    if fault.kind != "crash" {
-        return false;
-    }
-    let stays_down = fault.to >= experiment.duration();
-    if condition == Condition::NoRestart && stays_down {
-        return true;
-    }
-    condition.survives_process_kill() && keeps_power_on(experiment, fault)
-}
-
-/// Whether a crash kills only the process, and leaves its machine running.
-fn keeps_power_on(experiment: &Experiment, crash: &FaultBlock) -> bool {
-    // A `FaultBlock` has no parameters, so look up the original. Chaos faults are numbered after the
-    // scenario's own.
-    let scripted_faults = &experiment.scenario.faults;
-    let scripted = scripted_faults.get(crash.index).cloned();
-    let from_chaos = || experiment.chaos_faults().into_iter().nth(crash.index - scripted_faults.len());
-    scripted.or_else(from_chaos).is_none_or(|original| !cuts_power(&original))
+    let breaks = |disruption: &Disruption, condition: Condition| {
+        let roles = Roles::of(&groups(experiment, condition, false));
+        breaks_from(experiment, disruption, condition, roles).is_some()
+    };
+    let mut disruptions = disruptions(experiment).into_iter().filter(|it| it.span.index == fault.index);
+    disruptions.any(|disruption| conditions.iter().any(|condition| breaks(&disruption, *condition)))
 }
 
 /// Whether one of the conditions was broken at or before `time` (ns).
@@ -155,17 +137,27 @@ pub(crate) fn is_broken_at(experiment: &Experiment, conditions: &[Condition], ti
     broken_since(experiment, conditions).is_some_and(|since| since <= time)
 }
 
-/// The time (ns) at which a fault, an action or the network itself first breaks one of the conditions.
+/// The time (ns) at which a fault, an action or the network itself first breaks one of a safety promise's conditions.
 pub(crate) fn broken_since(experiment: &Experiment, conditions: &[Condition]) -> Option<u64> {
     if is_broken_by_network(experiment, conditions) {
         return Some(0);
     }
-    // A fault that only threatens liveness excuses the stall that it overlaps, and nothing later.
-    let faults = experiment.faults().into_iter().filter(|fault| {
-        fault_breaks(experiment, fault, conditions) && threat(experiment, fault) == Threat::Safety
-    });
-    let action_breaks =
-        |kind: &str| conditions.iter().any(|condition| condition.broken_by_actions().contains(&kind));
-    let actions = experiment.scenario.actions.iter().filter(|action| action_breaks(&action.kind));
-    faults.map(|fault| fault.from).chain(actions.map(|action| action.at.0)).min()
+    let disruptions = disruptions(experiment);
+    let mut times = Vec::new();
+    for condition in conditions {
+        let groups = groups(experiment, *condition, false);
+        if *condition == Condition::FewDisksLost {
+            times.extend(
+                groups.iter().filter_map(|it| disks_lost_at(experiment, &disruptions, it, it.tolerated)),
+            );
+        } else {
+            let roles = Roles::of(&groups);
+            times.extend(disruptions.iter().filter_map(|it| breaks_from(experiment, it, *condition, roles)));
+        }
+        let actions = experiment.effective_actions();
+        let breaking =
+            actions.filter(|(_, action)| condition.broken_by_actions().contains(&action.id.as_str()));
+        times.extend(breaking.map(|(at, _)| at));
+    }
+    times.into_iter().min()
 }

@@ -1,7 +1,8 @@
 //! Grades and describes violations of a system's invariants.
 //!
 //! A system can tie an invariant to one of its promises (`Algorithm::invariants`). The invariant then shares
-//! that promise's assumptions. Any other invariant must hold under every fault except the loss of a disk.
+//! that promise's assumptions. Any other invariant must hold under every fault except the loss of a disk
+//! that the system depends on.
 
 use netsplit_protocols::registry::Invariant;
 use netsplit_sim::declare::{Aspect, Condition};
@@ -17,7 +18,7 @@ use crate::run::monitors::lost_writes::ACKED_WRITES_SURVIVE;
 use crate::run::monitors::unreachable_keys::EVERY_KEY_REACHED;
 use crate::run::recording::records::ViolationRecord;
 
-/// The condition that every invariant assumes.
+/// The condition that every invariant assumes, unless its promise survives the loss of some disks.
 const BASE_ASSUMPTION: Condition = Condition::NoDiskLost;
 
 /// The invariant that the lab itself monitors in every system that stores data.
@@ -123,6 +124,9 @@ pub(super) fn promised_and_conditions(experiment: &Experiment, invariant: &str) 
         if !conditions.contains(condition) {
             conditions.push(*condition);
         }
+    }
+    if conditions.contains(&Condition::FewDisksLost) {
+        conditions.retain(|condition| *condition != BASE_ASSUMPTION);
     }
     (parent.promised, conditions)
 }

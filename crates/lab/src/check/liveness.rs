@@ -1,24 +1,24 @@
 //! Checks the promise that requests are eventually answered.
 //!
 //! A finite run cannot refute "eventually". This module looks for *stalls* instead: periods in which at least
-//! one request is pending and none succeeds. A stall is a violation if it goes on, with no fault to excuse
-//! it, for longer than the system needs to recover ([`recovery_time`]).
+//! one request is pending and none succeeds. A stall is a violation if it goes on for [`MIN_RECOVERY_TIME`] without
+//! an [excuse](super::excuses), and outlasts the time that the system has to recover from the last one.
 //!
 //! The *cursor* is the run's current position.
 
 use netsplit_checker::{Event, Outcome};
-use netsplit_sim::declare::{Aspect, Condition};
+use netsplit_sim::declare::{Aspect, Promise};
 use netsplit_sim::{NodeId, small};
 
-use crate::check::assumptions::{fault_breaks, has_failing_backend, is_too_slow_or_lossy};
+use crate::check::assumptions::{has_failing_backend, is_too_slow_or_lossy};
+use crate::check::excuses::{Excuse, Failure, excuses, fault_excuses, overloads, serving_roles};
 use crate::check::grade::Grade;
 use crate::check::period::Period;
 use crate::check::promises::Evidence;
-use crate::check::remedy::operator_waits;
 use crate::i18n::numbers::{format_duration, format_time};
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
-use crate::run::timeline::faults::FaultBlock;
+use crate::run::experiment::options::Options;
 use crate::run::timeline::recovery::{MIN_RECOVERY_TIME, recovery_time};
 
 /// If no request is pending for longer than this (ns), the clients have given up, which ends a stall.
@@ -83,101 +83,132 @@ pub(crate) fn find_stalls(experiment: &Experiment) -> (Vec<Stall>, usize) {
     (stalls, success_count)
 }
 
-/// The length (ns) of the longest part of `stall` that no excuse covers. `excuses` must be sorted by start
-/// time.
-fn longest_unexcused(stall: Period, excuses: &[Period]) -> u64 {
-    let mut longest = 0;
-    let mut gap_start = stall.from;
-    for excuse in excuses.iter().filter(|excuse| excuse.from < stall.to && excuse.to > stall.from) {
-        longest = longest.max(excuse.from.saturating_sub(gap_start));
-        gap_start = gap_start.max(excuse.to);
-    }
-    longest.max(stall.to.saturating_sub(gap_start))
-}
-
-/// The periods up to the cursor in which every server was down.
-fn all_servers_down_periods(experiment: &Experiment) -> Vec<Period> {
-    let meta = &experiment.simulation.core().meta;
-    let roles = experiment.instance().algorithm().roles;
-    let is_server =
-        |node: u32| roles.get(usize::from(meta[node as usize].role)).is_none_or(|role| !role.client);
-    let mut periods = Vec::new();
-    let mut running_count = 0_usize;
-    let mut all_down_since = None;
-    let changes = experiment.recorder.lifecycle.iter();
-    for change in changes.filter(|change| change.event <= experiment.events() && is_server(change.node)) {
-        let is_crash = change.crash_lost_writes.is_some();
-        if is_crash {
-            running_count = running_count.saturating_sub(1);
-            all_down_since = (running_count == 0).then_some(change.time);
-        } else {
-            running_count += 1;
-            periods.extend(all_down_since.take().map(|from| Period { from, to: change.time }));
+/// The stalls of a system whose requests carry no data, and so are not in the history. They are found in the charts'
+/// buckets, and lack their first and last bucket.
+fn find_stalls_in_buckets(experiment: &Experiment) -> Vec<Stall> {
+    let metrics = experiment.recorder.metrics();
+    let width = metrics.bucket_width;
+    let max_gap = experiment.scenario.workload.timeout.0.saturating_add(MAX_RETRY_GAP);
+    let mut stalls = Vec::new();
+    let mut current: Option<Stall> = None;
+    for (index, bucket) in (0..experiment.now() / width).zip(&metrics.buckets) {
+        let start = index * width;
+        if bucket.ok > 0 || current.is_some_and(|stall| start.saturating_sub(stall.period.to) > max_gap) {
+            stalls.extend(current.take());
+        }
+        if bucket.ok == 0 && bucket.failed + bucket.timed_out > 0 {
+            current = Some(current.map_or(Stall::starting_at(start + width), |stall| stall.ended_at(start)));
         }
     }
-    periods.extend(all_down_since.map(|from| Period { from, to: experiment.now() }));
-    periods
+    stalls.extend(current);
+    stalls
 }
 
-/// The periods in which the system is not expected to answer, sorted by start time: a fault breaks one of the
-/// conditions, the system is waiting for an operator, or every server is down.
-fn excuses(experiment: &Experiment, conditions: &[Condition]) -> Vec<Period> {
-    let faults = experiment.faults().into_iter().filter(|fault| fault_breaks(experiment, fault, conditions));
-    let mut excuses: Vec<Period> = faults.map(|fault| Period { from: fault.from, to: fault.to }).collect();
-    excuses.extend(operator_waits(experiment));
-    excuses.extend(all_servers_down_periods(experiment));
-    small::sort_by_key(&mut excuses, |excuse| excuse.from);
-    excuses
+/// The parts of a stall between its excuses, each with the time (ns) by which the system should have recovered from
+/// the earlier ones. `excuses` must be sorted by start time.
+fn unexcused_parts(stall: Period, excuses: &[Excuse]) -> Vec<(Period, u64)> {
+    let mut parts = Vec::new();
+    let (mut from, mut recovered_by) = (stall.from, 0);
+    for excuse in excuses.iter().take_while(|excuse| excuse.period.from < stall.to) {
+        if excuse.period.from > from {
+            parts.push((Period { from, to: excuse.period.from }, recovered_by));
+        }
+        from = from.max(excuse.period.to);
+        recovered_by = recovered_by.max(excuse.recovered_by);
+    }
+    if stall.to > from {
+        parts.push((Period { from, to: stall.to }, recovered_by));
+    }
+    parts
 }
 
-/// Checks a liveness promise that assumes `conditions`. Returns `None` if there is no evidence yet, because
-/// no request has succeeded and no stall is long.
-pub(super) fn liveness_evidence(experiment: &Experiment, conditions: &[Condition]) -> Option<Evidence> {
-    let (stalls, success_count) = find_stalls(experiment);
-    let excuses = excuses(experiment, conditions);
+fn is_violation(stall: Period, excuses: &[Excuse]) -> bool {
+    let mut parts = unexcused_parts(stall, excuses).into_iter();
+    parts.any(|(part, recovered_by)| part.length() > MIN_RECOVERY_TIME && part.to > recovered_by)
+}
+
+/// Runs the scenario again up to the cursor, with the samples that show overload and waits for an operator.
+fn replay_with_samples(experiment: &Experiment) -> Experiment {
+    let (scenario, algorithm) = (experiment.scenario.clone(), experiment.instance().algorithm());
+    let mut replay = Experiment::open_unchecked(scenario, algorithm, Options::FORWARD_ONLY);
+    while !replay.advance(experiment.now(), u64::MAX).done {}
+    replay
+}
+
+/// The server whose overload explains the part of a stall that `excuses` do not.
+fn overloaded_server(
+    experiment: &Experiment,
+    promise: &Promise,
+    stall: Period,
+    excuses: &[Excuse],
+) -> Option<NodeId> {
+    let overloads = overloads(experiment, serving_roles(experiment, promise.assuming), stall);
+    let mut all: Vec<Excuse> =
+        excuses.iter().chain(overloads.iter().map(|(_, excuse)| excuse)).copied().collect();
+    small::sort_by_key(&mut all, |excuse| excuse.period.from);
+    overloads.first().filter(|_| !is_violation(stall, &all)).map(|(server, _)| *server)
+}
+
+/// Checks a liveness promise. Returns `None` if there is no evidence yet, because no request in the history has
+/// succeeded and no stall is long.
+pub(super) fn liveness_evidence(experiment: &Experiment, promise: &Promise) -> Option<Evidence> {
+    let (mut stalls, success_count) = find_stalls(experiment);
+    if stalls.is_empty() && promise.promised {
+        stalls = find_stalls_in_buckets(experiment);
+    }
     let long_stalls: Vec<Stall> =
         stalls.iter().filter(|stall| stall.period.length() > MIN_RECOVERY_TIME).copied().collect();
+    if !experiment.options.record_details && !long_stalls.is_empty() {
+        let mut of_faults = fault_excuses(experiment, promise.assuming, Failure::Stall);
+        small::sort_by_key(&mut of_faults, |excuse| excuse.period.from);
+        if long_stalls.iter().any(|stall| is_violation(stall.period, &of_faults)) {
+            return liveness_evidence(&replay_with_samples(experiment), promise);
+        }
+    }
+    let excuses = excuses(experiment, promise.assuming, Failure::Stall);
     if long_stalls.is_empty() {
-        let longest = stalls.iter().map(|stall| longest_unexcused(stall.period, &excuses)).max().unwrap_or(0);
+        let parts = stalls.iter().flat_map(|stall| unexcused_parts(stall.period, &excuses));
+        let longest = parts.map(|(part, _)| part.length()).max().unwrap_or(0);
         let args = [("count", success_count.to_string()), ("longest", format_duration(longest))];
         return (success_count > 0)
             .then(|| Evidence { sentence: translate("judged-live-kept", &args), ..Evidence::default() });
     }
 
-    let recovery_time = recovery_time(experiment, conditions);
-    let is_unexcused = |stall: &&Stall| {
-        let Period { from, to } = stall.period;
-        // Long timeouts justify a slow recovery only if there was something to recover from. That includes an
-        // operator's action: a failed handover deposes the leader, and the next election waits for its timeout.
-        let actions =
-            experiment.scenario.actions.iter().map(|action| Period { from: action.at.0, to: action.at.0 });
-        let mut causes = excuses.iter().copied().chain(actions);
-        let is_recovering =
-            causes.any(|cause| cause.from < to && from < cause.to.saturating_add(recovery_time));
-        let allowance = if is_recovering { recovery_time } else { MIN_RECOVERY_TIME };
-        longest_unexcused(stall.period, &excuses) > allowance
-    };
-    let unexcused_stalls: Vec<Stall> = long_stalls.iter().filter(is_unexcused).copied().collect();
-    let all_excused = unexcused_stalls.is_empty();
-    // No system promises to answer under settings that it warns about.
-    let is_misconfigured = !all_excused && !experiment.diagnostics().setting_warnings().is_empty();
-    let (reported, message_id) = if all_excused {
+    let (mut unexcused, mut overloaded, mut server) = (Vec::new(), Vec::new(), None);
+    for stall in long_stalls.iter().filter(|stall| is_violation(stall.period, &excuses)) {
+        let culprit = overloaded_server(experiment, promise, stall.period, &excuses);
+        server = server.or(culprit);
+        if culprit.is_some() { &mut overloaded } else { &mut unexcused }.push(*stall);
+    }
+    let is_overloaded = unexcused.is_empty() && !overloaded.is_empty();
+    let (reported, message_id) = if is_overloaded {
+        (overloaded, "judged-live-overloaded")
+    } else if unexcused.is_empty() {
         (long_stalls, "judged-live-excused")
-    } else if is_misconfigured {
-        (unexcused_stalls, "judged-live-misconfigured")
+    } else if !experiment.diagnostics().setting_warnings().is_empty() {
+        // No system promises to answer under settings that it warns about.
+        (unexcused, "judged-live-misconfigured")
+    } else if is_too_slow_or_lossy(experiment, promise) || has_failing_backend(experiment, promise) {
+        (unexcused, "judged-live-unsuitable")
     } else {
-        (unexcused_stalls, "judged-live")
+        (unexcused, "judged-live")
     };
 
     let first = reported.first()?;
     let count = reported.len() as u64;
-    let args = [("count", count.to_string()), ("time", format_time(first.period.from))];
+    let args = [
+        ("count", count.to_string()),
+        ("time", format_time(first.period.from)),
+        ("node", server.map_or_else(String::new, |server| experiment.node_name(server.0))),
+    ];
     let records = experiment.instance().history().records();
+    let invocation = first.first_invoke.map(|invoke| (records[invoke].event, records[invoke].time));
     Some(Evidence {
         count,
-        excused: all_excused || is_misconfigured,
+        excused: message_id != "judged-live",
+        overloaded: is_overloaded,
         sentence: translate(message_id, &args),
-        first: first.first_invoke.map(|invoke| (records[invoke].event, records[invoke].time)),
+        first: invocation.or(Some((0, first.period.from))),
         operations: reported.iter().filter_map(|stall| stall.first_invoke).collect(),
         ..Evidence::default()
     })
@@ -185,8 +216,6 @@ pub(super) fn liveness_evidence(experiment: &Experiment, conditions: &[Condition
 
 /// Grades the liveness promise, given that requests are going unanswered at the cursor. Returns `None` if the
 /// system declares nothing about liveness.
-///
-/// The load is not measured. Assumptions about load are taken to hold unless a fault breaks them.
 pub(crate) fn unanswered_grade(experiment: &Experiment) -> Option<Grade> {
     // The availability of the user's code is judged over the whole run.
     if experiment.scenario.system.runs_code() {
@@ -198,20 +227,16 @@ pub(crate) fn unanswered_grade(experiment: &Experiment) -> Option<Grade> {
         return Some(Grade::NeverPromised);
     }
     let now = experiment.now();
-    let recovery_time = recovery_time(experiment, promise.assuming);
-    let is_recent = |end: u64| now <= end.saturating_add(recovery_time);
-    let is_excusing_fault = |fault: &FaultBlock| {
-        fault.from <= now && is_recent(fault.to) && fault_breaks(experiment, fault, promise.assuming)
-    };
-    // In a design, a part's clients belong to other parts.
-    let is_foreign =
-        |id: u32| experiment.wiring.as_ref().is_some_and(|wiring| wiring.clients.contains(&NodeId(id)));
-    let is_excused = experiment.faults().iter().any(is_excusing_fault)
-        // A node is down. An `absent` node is a spare that has not joined yet.
-        || (0..).zip(&experiment.simulation.core().nodes).any(|(id, node)| !node.up && !node.absent && !is_foreign(id))
+    let recovery_time = recovery_time(experiment);
+    let roles = serving_roles(experiment, promise.assuming);
+    let recently = Period { from: now.saturating_sub(recovery_time), to: now };
+    let mut nodes = (0..).map(NodeId).zip(&experiment.simulation.core().nodes);
+    let is_excused = excuses(experiment, promise.assuming, Failure::SomeRequests).iter().any(|it| it.covers(now))
+        // A process can exit without a fault. An `absent` node is a spare that has not joined yet.
+        || nodes.any(|(id, node)| !node.up && !node.absent && roles.has(experiment, id))
         || is_too_slow_or_lossy(experiment, promise)
         || has_failing_backend(experiment, promise)
-        || operator_waits(experiment).last().is_some_and(|wait| is_recent(wait.to))
+        || !overloads(experiment, roles, recently).is_empty()
         || !experiment.diagnostics().setting_warnings().is_empty();
     Some(if is_excused {
         Grade::AssumptionBroken
@@ -225,20 +250,23 @@ pub(crate) fn unanswered_grade(experiment: &Experiment) -> Option<Grade> {
 
 #[cfg(test)]
 mod tests {
+    use netsplit_sim::time::SECOND;
+
     use super::*;
 
     #[test]
-    fn the_unexcused_part_of_a_stall_is_the_longest_gap_between_excuses() {
-        let period = |from: u64, to: u64| Period { from, to };
-        let stall = period(5, 25);
-        assert_eq!(longest_unexcused(stall, &[]), 20);
-        assert_eq!(longest_unexcused(stall, &[period(0, 10)]), 15);
-        assert_eq!(
-            longest_unexcused(stall, &[period(0, 8), period(9, 12), period(10, 11), period(20, 99)]),
-            8
-        );
-        assert_eq!(longest_unexcused(stall, &[period(0, 30)]), 0);
-        assert_eq!(longest_unexcused(stall, &[period(0, 5), period(25, 30)]), 20);
-        assert_eq!(longest_unexcused(stall, &[period(6, 22), period(7, 9)]), 3);
+    fn a_stall_is_a_violation_once_it_outlasts_the_recovery_from_every_excuse() {
+        let period = |from: u64, to: u64| Period { from: from * SECOND, to: to * SECOND };
+        let excuse =
+            |from, to, recovered_by| Excuse { period: period(from, to), recovered_by: recovered_by * SECOND };
+        let stall = period(20, 50);
+        assert!(is_violation(stall, &[]));
+        assert!(is_violation(stall, &[excuse(0, 5, 15)]));
+        assert!(is_violation(stall, &[excuse(0, 30, 45)]));
+        assert!(!is_violation(stall, &[excuse(0, 30, 50)]));
+        assert!(!is_violation(stall, &[excuse(0, 5, 60), excuse(6, 7, 17)]));
+        // A later fault does not excuse what came before it, and no part of 10 s or less counts.
+        assert!(is_violation(stall, &[excuse(35, 50, 60)]));
+        assert!(!is_violation(stall, &[excuse(30, 40, 40)]));
     }
 }

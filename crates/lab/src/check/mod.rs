@@ -18,6 +18,8 @@ pub mod client_impact;
 pub mod code;
 pub mod consistency;
 pub(crate) mod design;
+mod disruptions;
+pub(crate) mod excuses;
 pub mod explain;
 pub mod grade;
 pub mod invariants;

@@ -11,11 +11,11 @@
 //! The *cursor* is the run's current position.
 
 use netsplit_protocols::operations::Object;
-use netsplit_sim::declare::{Aspect, Promise};
+use netsplit_sim::declare::{Aspect, Condition, Promise};
 use serde::Serialize;
 
 use crate::catalog::ids::StringId;
-use crate::check::assumptions::{has_failing_backend, is_broken_at, is_too_slow_or_lossy};
+use crate::check::assumptions::is_broken_at;
 use crate::check::grade::Grade;
 use crate::check::invariants::{evidence_for_promise, invariant_results};
 use crate::check::liveness::liveness_evidence;
@@ -75,6 +75,8 @@ pub(super) struct Evidence {
     pub(super) undecided: bool,
     /// Whether the checker already knows that the promise's assumptions did not hold.
     pub(super) excused: bool,
+    /// Whether the excuse is an overloaded server. Every liveness promise assumes that there is none.
+    pub(super) overloaded: bool,
     pub(super) sentence: String,
     pub(super) first: Option<(u64, u64)>,
     pub(super) operations: Vec<usize>,
@@ -231,12 +233,7 @@ fn promise_evidence(
 ) -> Evidence {
     let from_invariant = || evidence_for_promise(experiment, promise.id);
     let evidence = match promise.aspect {
-        Aspect::Liveness => liveness_evidence(experiment, promise.assuming).map(|evidence| {
-            let excused = evidence.excused
-                || is_too_slow_or_lossy(experiment, promise)
-                || has_failing_backend(experiment, promise);
-            Evidence { excused, ..evidence }
-        }),
+        Aspect::Liveness => liveness_evidence(experiment, promise),
         // The promise that a write is never lost once a client has read it.
         _ if promise.id == "read_lasts" => model_checker.check_reads_survive().or_else(from_invariant),
         _ if experiment.design.is_some() => on_demand!(design::end_to_end_evidence(experiment, promise.id)),
@@ -329,18 +326,27 @@ pub(super) fn grade_evidence(
     } else if !promised {
         Grade::NeverPromised
     } else if evidence.excused
-        || is_broken_at(experiment, conditions, violation_time(experiment, aspect, &evidence))
+        // The liveness checker has already decided, because a fault excuses a stall only for a while.
+        || (aspect != Aspect::Liveness
+            && is_broken_at(experiment, conditions, violation_time(experiment, aspect, &evidence)))
     {
         Grade::AssumptionBroken
     } else {
         Grade::Broken
     };
+    let implied = (evidence.overloaded && !conditions.contains(&Condition::LoadCarried))
+        .then_some(Condition::LoadCarried);
     let title_id = format!("judge-{}", id.replace('_', "-"));
     CheckResult {
         id: id.to_owned(),
         aspect: aspect.id(),
         promised,
-        assuming: conditions.iter().copied().map(text::condition_name).collect(),
+        assuming: conditions
+            .iter()
+            .copied()
+            .chain(implied.filter(|_| promised))
+            .map(text::condition_name)
+            .collect(),
         grade,
         number: evidence.count,
         title: if text::has_message(&title_id) { translate(&title_id, &[]) } else { id.replace('_', " ") },

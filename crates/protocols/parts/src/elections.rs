@@ -23,7 +23,8 @@ pub const DURABLE: Promise = Promise {
     id: "durable",
     aspect: Aspect::Durability,
     promised: true,
-    assuming: &[Condition::FewDisksLost],
+    // A server that has lost its disk can help elect a leader that lacks the write.
+    assuming: &[Condition::NoDiskLost],
     sentence: "",
 };
 

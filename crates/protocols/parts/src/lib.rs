@@ -26,7 +26,8 @@
 //! 3. **Describe the system in an [`Algorithm`](record::Algorithm) record,** and list the record in the
 //!    crate's `RECORDS`. The page, the command line and the shared tests learn everything from it.
 //! 4. **State its [promises](record::Algorithm::promises),** and check its
-//!    [invariants](record::Invariant) in a [`Watch`](netsplit_sim::watch::Watch).
+//!    [invariants](record::Invariant) in a [`Watch`](netsplit_sim::watch::Watch). Export a
+//!    [`FAULT_MODEL`](fault_model) that says which nodes they depend on, and how long recovery takes.
 //! 5. **Write its [texts](#texts)** in `en.ftl`.
 //! 6. **Add [planted bugs](#planted-bugs)** for learners to find.
 //!
@@ -238,6 +239,7 @@ pub mod declare;
 pub mod durable;
 pub mod elections;
 pub mod etcd;
+pub mod fault_model;
 pub mod hashing;
 pub mod host;
 pub mod keyhash;

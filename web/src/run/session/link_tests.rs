@@ -53,7 +53,7 @@ fn visible_state(session: &mut Session) -> Vec<String> {
         &panels.operations,
         panels.availability_grade,
         &frame,
-        &panels.faults,
+        &panels.active_faults,
     );
     let mut state = vec![format!("{panels:?}"), format!("{cells:?}"), format!("{frame:?}")];
     if let Some(results) = session.comparison_results() {

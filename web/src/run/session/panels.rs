@@ -89,6 +89,8 @@ pub struct Panels {
     /// Warnings about conflicting settings.
     pub warnings: Vec<String>,
     pub faults: Vec<FaultBlock>,
+    /// The faults that have an effect at the cursor.
+    pub active_faults: Vec<FaultBlock>,
     /// The intervals drawn in the timeline's lanes.
     pub bands: Vec<Band>,
     /// The timeline lanes that plot a quantity.
@@ -127,6 +129,7 @@ impl Session {
             remedy: experiment.remedy(),
             warnings: experiment.diagnostics().setting_warnings(),
             faults: experiment.faults(),
+            active_faults: experiment.active_faults(),
             bands: experiment.time_series().bands(),
             amounts: experiment.time_series().amounts(),
             // `out_of_line` spares the browser from compiling the chart code until a chart is needed.

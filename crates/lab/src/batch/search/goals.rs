@@ -117,6 +117,8 @@ pub(super) struct Attack {
     pub cuts_power: bool,
     /// Whether a crashed node may restart.
     pub restarts: bool,
+    /// Whether the property is liveness, so that a run goes on until the system has had time to recover.
+    pub tests_recovery: bool,
 }
 
 impl Attack {
@@ -135,6 +137,9 @@ impl Attack {
             outside_kinds: available.iter().copied().filter(is_outside).collect(),
             cuts_power: !terms.conditions.iter().any(|condition| condition.survives_process_kill()),
             restarts: !terms.conditions.contains(&Condition::NoRestart),
+            tests_recovery: terms.aspect == Some(Aspect::Liveness)
+                && terms.promised
+                && !scenario.system.runs_code(),
             conditions: terms.conditions,
         }
     }

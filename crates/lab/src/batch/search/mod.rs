@@ -34,6 +34,7 @@ mod fairness;
 mod goals;
 mod payment;
 mod random_fault;
+mod recovery;
 mod schedule;
 mod shrink;
 
@@ -111,6 +112,8 @@ pub struct Search {
     attacks: Vec<Attack>,
     /// Whether each run gets a [`payment`].
     adds_payment: bool,
+    /// How much longer than the scenario a run may go on to see whether the system recovers (ns).
+    recovery_window: u64,
     census: Census,
     coverage: Coverage,
 }
@@ -142,6 +145,7 @@ impl Search {
         let attacks = goals::attacks(&experiment, scenario, query)?;
         let coverage = Coverage::new(&experiment, &attacks, from);
         let algorithm = experiment.instance().algorithm();
+        let recovery_window = recovery::window(&experiment);
         let census = Census::take(experiment, from);
         Ok(Self {
             base,
@@ -150,6 +154,7 @@ impl Search {
             from,
             attacks,
             adds_payment,
+            recovery_window,
             census,
             coverage,
         })
@@ -167,9 +172,7 @@ impl Search {
         self.violation_in(&experiment, SEARCH_STEP_BUDGET)?;
 
         // That run skipped validation and got its faults along the way, so confirm it with an ordinary replay.
-        let mut scenario = experiment.document().clone();
-        // A storm of messages may have ended the run early.
-        scenario.duration = scenario.duration.min(Duration(experiment.now().next_multiple_of(SECOND)));
+        let scenario = scenario_as_run(&experiment);
         let result = self.violation_in(&replay(&scenario).ok()?, DEFAULT_STEP_BUDGET)?;
         Some(Violation { promise: result.id, grade: result.grade, scenario })
     }
@@ -177,7 +180,7 @@ impl Search {
     /// The scenario that [`Self::attempt`] runs for this seed, whether or not it fails.
     #[must_use]
     pub fn scenario(&self, seed: u64) -> Scenario {
-        schedule::run(self, seed, Options::LIGHTWEIGHT).document().clone()
+        scenario_as_run(&schedule::run(self, seed, Options::LIGHTWEIGHT))
     }
 
     /// The promises and faults that the search tries, and those that it leaves out.
@@ -206,6 +209,14 @@ impl Search {
         });
         results.into_iter().next()
     }
+}
+
+/// The scenario of a run, cut to the time that it ran. It ends early in a storm of messages, or once the system has
+/// recovered.
+fn scenario_as_run(experiment: &Experiment) -> Scenario {
+    let mut scenario = experiment.document().clone();
+    scenario.duration = scenario.duration.min(Duration(experiment.now().next_multiple_of(SECOND)));
+    scenario
 }
 
 /// The scenario's main timeline, with its chaos entries expanded and without anything that only presents it.

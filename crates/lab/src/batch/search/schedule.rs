@@ -9,6 +9,7 @@
 //!   crashed cannot serve a stale read.
 //!
 //! Faults are added while the run advances, because a later fault is aimed at the reaction to an earlier one.
+//! A run that attacks liveness goes on after its faults, as [`recovery`] describes.
 
 use netsplit_scenario::{Scenario, Seed};
 use netsplit_sim::fault::{FaultDeclaration, Target};
@@ -18,7 +19,7 @@ use super::dice::Dice;
 use super::events::Event;
 use super::goals::Attack;
 use super::random_fault::FaultMaker;
-use super::{Search, fairness, payment};
+use super::{Search, fairness, payment, recovery};
 use crate::catalog::defaults::step_interval;
 use crate::run::experiment::Experiment;
 use crate::run::experiment::options::Options;
@@ -150,6 +151,8 @@ pub(super) fn run(search: &Search, seed: u64, options: Options) -> Experiment {
         scenario.faults.iter_mut().for_each(|fault| fairness::heal_by(fault, plan.duration));
     }
     let end = scenario.duration.0;
+    let recovery_window = if attack.tests_recovery { search.recovery_window } else { 0 };
+    scenario.duration.0 += recovery_window;
     if !plan.keeps_seed {
         scenario.seed = Seed::from_value(seed);
     }
@@ -184,7 +187,9 @@ pub(super) fn run(search: &Search, seed: u64, options: Options) -> Experiment {
         if fault.at.0 <= search.from || fault.at.0 >= plan.duration {
             continue;
         }
-        if runs_code {
+        // A node that stays down tests whether the others take over.
+        let stays_down = fault.kind == "crash" && fault.lasts.is_none();
+        if runs_code || (recovery_window > 0 && !stays_down) {
             fairness::heal_by(&mut fault, plan.duration);
         }
 
@@ -205,6 +210,10 @@ pub(super) fn run(search: &Search, seed: u64, options: Options) -> Experiment {
             experiment = open(scenario);
         }
     }
-    advance(&mut experiment, end);
+    let mut is_running = advance(&mut experiment, end);
+    while is_running && !experiment.finished() && recovery::is_in_doubt(&experiment) {
+        let next = (experiment.now() + SECOND).min(experiment.duration());
+        is_running = advance(&mut experiment, next);
+    }
     experiment
 }

@@ -228,6 +228,7 @@ impl Judgment {
                 count: failures().map(|graded| graded.failure.count).sum(),
                 undecided: false,
                 excused: excuse.is_some(),
+                overloaded: false,
                 sentence: with_excuse(&failure.sentence, excuse.as_deref()),
                 first: Some((failure.event, failure.time)),
                 operations: invocations.clone(),

@@ -6,12 +6,8 @@
 mod lost;
 
 use netsplit_protocols::systems::design::spec::Step;
-use netsplit_sim::NodeId;
-use netsplit_sim::composite::Wiring;
-use netsplit_sim::fault::FaultKind;
 
 use self::lost::{Effort, lost_requests};
-use crate::check::assumptions::Threat;
 use crate::check::invariants::evidence_for_promise;
 use crate::check::promises::{CheckResult, Evidence, Scope, run_checks};
 use crate::check::terms::checkable_ids;
@@ -20,7 +16,6 @@ use crate::i18n::numbers::format_time;
 use crate::i18n::text::{render_text, translate};
 use crate::run::design::{ACKNOWLEDGED_KEPT, Finding};
 use crate::run::experiment::Experiment;
-use crate::run::timeline::entry::{EntryKind, Origin};
 
 /// Puts the title of the part `name` in front of the title of one of its checks, or of a sentence about it.
 pub(crate) fn with_part_title(design: &Experiment, name: &str, text: String) -> String {
@@ -34,34 +29,6 @@ pub(crate) fn with_part_title(design: &Experiment, name: &str, text: String) -> 
 pub(crate) fn part_check_title(design: &Experiment, name: &str, id: &str, title: String) -> String {
     let statement = labels::promise_outcome(design.algorithm_at(name), id, true);
     with_part_title(design, name, statement.filter(|_| title == id.replace('_', " ")).unwrap_or(title))
-}
-
-/// Returns the most that a part's fault with this index can do to the part.
-///
-/// A part's clients and consumers run in a service's processes, so the part also gets that service's faults.
-pub(super) fn threat_to_part(part: &Experiment, wiring: &Wiring, index: usize) -> Threat {
-    let entry = part.timeline.entries.iter().find(|entry| entry.origin == Origin::Fault(index));
-    let Some(EntryKind::Fault(fault)) = entry.map(|entry| &entry.kind) else { return Threat::Safety };
-    let nodes = part.simulation.core().selected(&fault.from);
-    let is_client = |node: &NodeId| wiring.clients.contains(node);
-    if !nodes.iter().all(|node| is_client(node) || wiring.delegates.contains(node)) {
-        return Threat::Safety;
-    }
-    match fault.kind {
-        // The open requests of a stopped client go unanswered.
-        FaultKind::Pause | FaultKind::Slow(_) => Threat::Liveness,
-        FaultKind::Crash { .. }
-        | FaultKind::Restart
-        | FaultKind::LoseDisk
-        | FaultKind::LoseUnsynced
-        | FaultKind::StallDisk
-        | FaultKind::FillDisk => {
-            // Without its consumers, a queue can fill up and block its producers.
-            if nodes.iter().all(is_client) { Threat::None } else { Threat::Liveness }
-        }
-        // A client's links and its clock, from which it may take timestamps, are part of the protocol.
-        _ => Threat::Safety,
-    }
 }
 
 /// The results of each part in `scope`. With `only_id`, it checks only the part that this id names.

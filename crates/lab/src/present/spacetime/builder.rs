@@ -13,6 +13,7 @@ use crate::present::trace_window::NO_NODE;
 use crate::run::experiment::Experiment;
 use crate::run::experiment::pacing::WorkLimit;
 use crate::run::time_travel::replay::Replay;
+use crate::run::timeline::spans::FaultSpan;
 
 /// The number of equal intervals into which the window is divided to sample each node's clock.
 const CLOCK_INTERVALS: u64 = 8;
@@ -228,12 +229,11 @@ struct LinkCut {
 
 /// Returns all faults of the run that cut links.
 fn link_cuts(experiment: &Experiment) -> Vec<LinkCut> {
-    let to_cut = |fault: netsplit_sim::fault::Fault| {
-        let end = fault.duration.map_or(u64::MAX, |duration| fault.at.saturating_add(duration));
-        let effect = experiment.simulation.core().cut_effect(&fault)?;
-        Some(LinkCut { start: fault.at, end, effect })
+    let to_cut = |span: &FaultSpan| {
+        let effect = experiment.simulation.core().cut_effect(&span.fault)?;
+        Some(LinkCut { start: span.fault.at, end: span.end, effect })
     };
-    experiment.engine_faults().filter_map(to_cut).collect()
+    experiment.fault_spans().iter().filter_map(to_cut).collect()
 }
 
 /// Returns true if the link is cut or the receiver is down.
@@ -297,24 +297,9 @@ fn lane(experiment: &Experiment, node: u32, window: (u64, u64)) -> Lane {
     Lane { node, name: experiment.node_name(node), born: first_start, down, paused, ..Lane::default() }
 }
 
-/// Returns the periods in which faults paused `node`. A restart ends a pause early.
+/// Returns the periods in which faults paused `node`.
 fn paused_periods(experiment: &Experiment, node: u32) -> Vec<(u64, u64)> {
-    let core = experiment.simulation.core();
-    let mut spans: Vec<(u64, u64)> = Vec::new();
-    for fault in experiment.engine_faults() {
-        let targets_node = || core.selected(&fault.from).iter().any(|target| target.0 == node);
-        match fault.kind {
-            FaultKind::Pause if targets_node() => {
-                spans.push((
-                    fault.at,
-                    fault.duration.map_or(u64::MAX, |duration| fault.at.saturating_add(duration)),
-                ));
-            }
-            FaultKind::Restart if targets_node() => {
-                spans.iter_mut().for_each(|(start, end)| *end = (*end).min(fault.at.max(*start)));
-            }
-            _ => {}
-        }
-    }
-    spans
+    let pauses = experiment.fault_spans().into_iter().filter(|span| span.fault.kind == FaultKind::Pause);
+    let on_node = pauses.filter(|span| span.node_ends.iter().any(|(paused, _)| paused.0 == node));
+    on_node.map(|span| (span.fault.at, span.end_on(NodeId(node)))).collect()
 }

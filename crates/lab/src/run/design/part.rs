@@ -41,7 +41,6 @@ impl PartRun {
         // The monitor for lost writes needs samples, even if the design takes none.
         let options = Options { take_snapshots: design.options.take_snapshots, ..Options::FORWARD_ONLY };
         let mut experiment = Experiment::start(setup.scenario.clone(), setup.algorithm, built, None, options);
-        experiment.wiring = Some(member.wiring().clone().into());
         experiment.set_memory_budget(PART_MEMORY_BUDGET);
         Some(Self { experiment, feed, changed_from: None })
     }

@@ -14,12 +14,9 @@ pub(crate) mod pacing;
 mod statistics;
 pub(crate) mod stepping;
 
-use std::rc::Rc;
-
 use netsplit_protocols::registry::Algorithm;
 use netsplit_scenario::{Problems, Scenario};
 use netsplit_sim::Simulation;
-use netsplit_sim::composite::Wiring;
 use netsplit_sim::core::Core;
 use netsplit_sim::history::Observation;
 
@@ -79,8 +76,6 @@ pub struct Experiment {
     instances: Vec<Instance>,
     /// `None` unless the scenario is a design.
     pub(crate) design: Option<DesignState>,
-    /// If this is the replay of a part of a design, how its nodes are connected to the other parts.
-    pub(crate) wiring: Option<Rc<Wiring>>,
     pub(crate) timeline: Timeline,
     pub(crate) recorder: Recorder,
     pub(crate) time_travel: TimeTravel,
@@ -184,7 +179,6 @@ impl Experiment {
             node_names,
             instances: vec![instance],
             design,
-            wiring: None,
             timeline,
             recorder,
             time_travel,
@@ -205,7 +199,6 @@ impl Experiment {
             node_names: self.node_names.clone(),
             instances: self.instances.clone(),
             design: self.design.clone(),
-            wiring: self.wiring.clone(),
             timeline: self.timeline.clone(),
             recorder: self.recorder.clone(),
             time_travel: self.time_travel.clone(),

@@ -5,7 +5,6 @@
 
 use netsplit_checker::{Cause, Event, History, Outcome};
 use netsplit_protocols::parts::names;
-use netsplit_sim::declare::Aspect;
 use netsplit_sim::history::{Observation, ObservationKind};
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Map;
@@ -13,7 +12,7 @@ use netsplit_sim::view::Text;
 use netsplit_sim::watch::Violation;
 
 use crate::run::experiment::Experiment;
-use crate::run::timeline::recovery::recovery_time;
+use crate::run::timeline::recovery::{aftermath, longest_recovery_time};
 
 /// The id of the invariant that every key is reachable in a healthy cluster.
 pub(crate) const EVERY_KEY_REACHED: &str = "every_key_reached";
@@ -89,18 +88,16 @@ fn healthy_since(experiment: &Experiment) -> Option<u64> {
     // An `absent` node is a spare that has not joined yet.
     let nodes_are_healthy =
         core.nodes.iter().all(|node| node.absent || (node.up && node.queued <= MAX_HEALTHY_QUEUE));
-    let promises = experiment.instance().promises();
-    let liveness = promises.iter().find(|promise| promise.aspect == Aspect::Liveness);
-    let recovery = recovery_time(experiment, liveness.map_or(&[][..], |promise| promise.assuming));
-    let faults = experiment.faults().into_iter().filter(|fault| fault.from <= core.now && !fault.no_effect);
-    let action_times =
-        experiment.scenario.actions.iter().map(|action| action.at.0).filter(|time| *time <= core.now);
+    let recovery = longest_recovery_time(experiment);
+    let faults = experiment.effective_faults().into_iter().filter(|(_, span)| span.fault.at <= core.now);
+    let fault_ends = faults.map(|(_, span)| span.end.saturating_add(aftermath(experiment, &span)));
+    let action_times = experiment.effective_actions().map(|(at, _)| at).filter(|time| *time <= core.now);
     // A node that waits for an operator can be running and yet out of service.
     let recorder = &experiment.recorder;
     let last_wait = recorder.samples.iter().rposition(|sample| sample.awaits_operator);
     let wait_end = last_wait.map(|index| (index as u64 + 1) * recorder.sample_interval);
-    let last_disruption = faults.map(|fault| fault.to).chain(action_times).chain(wait_end).max().unwrap_or(0);
-    let recovered_at = last_disruption + recovery;
+    let last_disruption = fault_ends.chain(action_times).chain(wait_end).max().unwrap_or(0);
+    let recovered_at = last_disruption.saturating_add(recovery);
     (nodes_are_healthy && recovered_at <= core.now).then_some(recovered_at)
 }
 

@@ -3,6 +3,9 @@
 //! A *chaos entry* is an item in the scenario's fault list that generates random faults.
 
 use netsplit_scenario::{Fault, Scenario, Target};
+use netsplit_sim::NodeId;
+use netsplit_sim::fault::{FAULTS, FaultKind};
+use netsplit_sim::small::Map;
 use serde::{Deserialize, Serialize};
 
 use crate::catalog::ids::FaultType;
@@ -10,7 +13,9 @@ use crate::catalog::ids::StringId;
 use crate::catalog::no_op_faults::no_op_reason;
 use crate::i18n::{labels, text};
 use crate::run::experiment::Experiment;
+use crate::run::recording::records::LifecycleEvent;
 use crate::run::timeline::entry::Origin;
+use crate::run::timeline::spans::{FaultSpan, NEVER};
 
 /// A fault as a labeled interval, for drawing on the timeline.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -24,7 +29,7 @@ pub struct FaultBlock {
     /// The start time (ns).
     pub from: u64,
     /// The end time (ns). It equals `from` for an instantaneous fault, and the run's end for one that is
-    /// never healed.
+    /// never healed. A crash or a pause ends when the last of its nodes is restarted.
     pub to: u64,
     /// Whether the fault does nothing, because it found no target or does not apply to this system.
     pub no_effect: bool,
@@ -38,24 +43,26 @@ impl FaultBlock {
     }
 }
 
-pub(crate) fn fault_blocks(experiment: &Experiment) -> Vec<FaultBlock> {
+/// The blocks in the order of their indices. Unlike in [`Experiment::faults`], they may reach beyond the run.
+fn fault_blocks(experiment: &Experiment, spans: &[FaultSpan]) -> Vec<FaultBlock> {
     let scenario = &experiment.scenario;
-    let run_end = experiment.duration();
+    let stops: Map<usize, &FaultSpan> =
+        spans.iter().filter(|span| !span.node_ends.is_empty()).map(|span| (span.index, span)).collect();
     let to_block = |(index, fault): (usize, &Fault)| {
-        let from = fault.at.0.min(run_end);
-        let declared = netsplit_sim::fault::FAULTS.iter().find(|declared| declared.id == fault.kind);
-        let is_instantaneous = declared.is_some_and(|declared| !declared.lasts);
-        let to = match fault.lasts {
-            _ if is_instantaneous => from,
-            Some(duration) => from.saturating_add(duration.0).min(run_end),
-            None => run_end,
+        let (from, stop) = (fault.at.0, stops.get(&index));
+        let declared = FAULTS.iter().find(|declared| declared.id == fault.kind);
+        let to = match stop {
+            Some(span) => span.end,
+            None if declared.is_some_and(|declared| !declared.lasts) => from,
+            None => fault.lasts.map_or(NEVER, |duration| from.saturating_add(duration.0)),
         };
         // Generated faults are numbered after the scenario's own.
         let origin = index.checked_sub(scenario.faults.len()).map_or(Origin::Fault(index), Origin::Chaos);
         let label = fault_label(&experiment.with_leader_resolved(fault, origin));
         let mut no_op_entries = experiment.recorder.no_op_entries.iter();
-        let found_no_target =
-            no_op_entries.any(|(_, entry)| experiment.timeline.origin(*entry) == Some(origin));
+        let found_no_target = no_op_entries
+            .any(|(_, entry)| experiment.timeline.origin(*entry) == Some(origin))
+            && !stop.is_some_and(|span| pauses_later(experiment, span));
         let no_effect = found_no_target
             || (no_op_reason(scenario, &fault.kind).is_some() && !hits_only_monitoring(experiment, fault));
         FaultBlock { index, kind: fault.kind.clone(), label, from, to, no_effect }
@@ -63,11 +70,59 @@ pub(crate) fn fault_blocks(experiment: &Experiment) -> Vec<FaultBlock> {
     scenario.faults.iter().chain(&experiment.chaos_faults()).enumerate().map(to_block).collect()
 }
 
+/// Whether a node starts during its pause. A pause that finds its node down takes effect then.
+fn pauses_later(experiment: &Experiment, span: &FaultSpan) -> bool {
+    let starts_paused = |change: &LifecycleEvent| {
+        let is_paused = |(node, end): &(NodeId, u64)| {
+            node.0 == change.node && (span.fault.at..*end).contains(&change.time)
+        };
+        change.crash_lost_writes.is_none() && span.node_ends.iter().any(is_paused)
+    };
+    span.fault.kind == FaultKind::Pause && experiment.recorder.lifecycle.iter().any(starts_paused)
+}
+
 impl Experiment {
     /// The scenario's faults in document order, followed by those that its chaos entries generate.
     #[must_use]
     pub fn faults(&self) -> Vec<FaultBlock> {
-        fault_blocks(self)
+        let mut blocks = fault_blocks(self, &self.fault_spans());
+        blocks.iter_mut().for_each(|block| self.clip_to_run(block));
+        blocks
+    }
+
+    /// The [faults](Self::faults) that have an effect at the cursor. A label leaves out the nodes that have been
+    /// restarted.
+    #[must_use]
+    pub fn active_faults(&self) -> Vec<FaultBlock> {
+        let (now, spans) = (self.now(), self.fault_spans());
+        let mut blocks = fault_blocks(self, &spans);
+        blocks.retain(|block| !block.no_effect && (block.from..block.to).contains(&now));
+        for block in &mut blocks {
+            self.clip_to_run(block);
+            let Some(span) = spans.iter().find(|span| span.index == block.index) else { continue };
+            let stopped = span.node_ends.iter().filter(|(_, end)| *end > now);
+            if stopped.clone().count() < span.node_ends.len() {
+                let names: Vec<String> = stopped.map(|(node, _)| self.node_name(node.0)).collect();
+                let name = fault_name(&block.kind, span.fault.kind == FaultKind::Crash { host: true });
+                block.label = format!("{name} {}", names.join(" "));
+            }
+        }
+        blocks
+    }
+
+    /// The faults that have an effect at some time, each with the id of its kind.
+    pub(crate) fn effective_faults(&self) -> Vec<(String, FaultSpan)> {
+        let spans = self.fault_spans();
+        let blocks = fault_blocks(self, &spans);
+        let with_kind = |span: FaultSpan| {
+            let block = blocks.get(span.index).filter(|block| !block.no_effect)?;
+            Some((block.kind.clone(), span))
+        };
+        spans.into_iter().filter_map(with_kind).collect()
+    }
+
+    fn clip_to_run(&self, block: &mut FaultBlock) {
+        (block.from, block.to) = (block.from.min(self.duration()), block.to.min(self.duration()));
     }
 
     /// The scenario with its chaos entries replaced by the faults that they generate.
@@ -86,7 +141,7 @@ impl Experiment {
 }
 
 /// Whether a fault affects nothing but the nodes that monitoring has added to the system.
-pub(crate) fn hits_only_monitoring(experiment: &Experiment, fault: &Fault) -> bool {
+fn hits_only_monitoring(experiment: &Experiment, fault: &Fault) -> bool {
     if !experiment.instance().has_overlay {
         return false;
     }
@@ -110,7 +165,7 @@ pub(crate) fn names_mut(target: &mut Target) -> Vec<&mut String> {
 }
 
 /// Whether a fault crashes the whole machine, not only the process.
-pub(crate) fn cuts_power(fault: &Fault) -> bool {
+fn cuts_power(fault: &Fault) -> bool {
     fault.kind == "crash" && fault.params.get("host").is_some_and(|host| *host == true)
 }
 
@@ -126,7 +181,10 @@ pub(crate) fn fault_label(fault: &Fault) -> String {
         Target::Zone(name) | Target::Role(name) => name.clone(),
         Target::All => "all".to_owned(),
     };
-    let name =
-        if cuts_power(fault) { text::translate("fault-crash-host", &[]) } else { labels::fault(&fault.kind) };
+    let name = fault_name(&fault.kind, cuts_power(fault));
     if target.is_empty() { name } else { format!("{name} {target}") }
+}
+
+fn fault_name(kind: &str, cuts_power: bool) -> String {
+    if cuts_power { text::translate("fault-crash-host", &[]) } else { labels::fault(kind) }
 }

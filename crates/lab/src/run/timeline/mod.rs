@@ -12,6 +12,7 @@ pub(crate) mod faults;
 pub(crate) mod leader;
 pub(crate) mod recovery;
 pub(crate) mod resolve;
+pub(crate) mod spans;
 
 use netsplit_sim::NodeId;
 

@@ -1,74 +1,65 @@
-//! How long a system may take to recover after a fault has ended.
-//!
-//! A liveness promise assumes [`Condition`]s. Those named `QuickBesideX` mean that message delays are far
-//! below the timeout X.
+//! How long a system may take to recover after a fault has ended. Each system declares this in its [`FaultModel`].
 
-use netsplit_sim::declare::Condition;
+use netsplit_protocols::parts::fault_model::FaultModel;
+use netsplit_protocols::registry;
+use netsplit_sim::fault::FaultKind;
 
 use crate::run::experiment::Experiment;
-use crate::run::timeline::faults::cuts_power;
+use crate::run::timeline::spans::FaultSpan;
 
 /// The minimum time that a system is given to start up, or to recover after a fault (ns).
 pub(crate) const MIN_RECOVERY_TIME: u64 = 10_000_000_000;
-/// How long a restarted HDFS name node refuses writes after the block reports have arrived (ns). This is
-/// `dfs.namenode.safemode.extension`.
-const SAFE_MODE_EXTENSION: u64 = 30_000_000_000;
-/// The time between the keepalives that a Ceph OSD sends to its monitor (ns). This is
-/// `mon_client_ping_interval` (see `MonClient::tick` in Ceph's source).
-const MON_CLIENT_PING_INTERVAL: u64 = 10_000_000_000;
 
-/// The ids of the parameters that may hold the timeout behind a liveness condition, in order of preference.
-fn timeout_params(condition: Condition) -> &'static [&'static str] {
-    match condition {
-        Condition::QuickBesideElection => &["election_min", "election"],
-        Condition::QuickBesideTimeout => &["election_min", "timeout", "poll"],
-        // Redis Cluster keeps a master marked as failed for two node timeouts, even if it is reachable again
-        // (`CLUSTER_FAIL_UNDO_TIME_MULT` in its source).
-        Condition::OwnerReachable => &["timeout"],
-        Condition::QuickBesideTick => &["tick"],
-        Condition::QuickBesideSession => &["session"],
-        // A failover starts only after the failure detection timeout (`ttl` in Patroni's "Dynamic
-        // Configuration Settings").
-        Condition::PrimaryUp => &["patience", "failover"],
-        _ => &[],
-    }
+pub(crate) fn fault_model(experiment: &Experiment) -> &'static FaultModel {
+    registry::fault_model(experiment.instance().algorithm())
 }
 
-/// The timeout that governs recovery under these conditions (ns). The conditions assume that a one-way delay,
-/// including a disk write, is less than a tenth of it.
-pub(crate) fn assumed_timeout(experiment: &Experiment, conditions: &[Condition]) -> Option<u64> {
+/// The system's failure detection timeout (ns), if it has one.
+pub(crate) fn assumed_timeout(experiment: &Experiment) -> Option<u64> {
     let settings = experiment.instance().settings();
-    let param_ids = conditions.iter().flat_map(|condition| timeout_params(*condition));
-    // A parameter that the system lacks reads as 0.
-    param_ids.map(|id| settings.duration(id)).find(|timeout| *timeout > 0)
+    // A parameter that the algorithm lacks reads as 0.
+    fault_model(experiment)
+        .failure_timeout
+        .iter()
+        .map(|id| settings.duration(id))
+        .find(|timeout| *timeout > 0)
 }
 
-/// How long it can take a node to notice that a peer has rebooted (ns).
-///
-/// A power failure closes no connections. A Ceph OSD therefore learns only from its next keepalive that the
-/// monitor has restarted and has forgotten the OSD's requests.
-fn reboot_detection_time(experiment: &Experiment) -> u64 {
-    let loses_power = || experiment.scenario.faults.iter().chain(&experiment.chaos_faults()).any(cuts_power);
-    if experiment.instance().algorithm().id == "ceph" && loses_power() { MON_CLIENT_PING_INTERVAL } else { 0 }
-}
-
-/// The time that the system is given to recover under these conditions (ns).
+/// The time that the system is given to recover from any fault (ns).
 ///
 /// It covers at least three timeouts, because detecting a failure takes one, and starting an election can
-/// take another.
-pub(crate) fn recovery_time(experiment: &Experiment, conditions: &[Condition]) -> u64 {
-    let recovery =
-        MIN_RECOVERY_TIME.max(assumed_timeout(experiment, conditions).unwrap_or(0).saturating_mul(3));
+/// take another. The clients' timeout counts too, because a client waits that long before it tries another server.
+pub(crate) fn recovery_time(experiment: &Experiment) -> u64 {
+    let settings = experiment.instance().settings();
+    let timers = fault_model(experiment).timers.iter().map(|id| settings.duration(id));
+    let longest =
+        timers.chain(assumed_timeout(experiment)).fold(experiment.scenario.workload.timeout.0, u64::max);
     // A process that exited just before the fault ended is down until its supervisor restarts it.
-    let restart = experiment
-        .scenario
-        .system
-        .restart_time
-        .0
-        .saturating_add(experiment.simulation.core().longest_supervisor_delay());
-    let safe_mode = if conditions.contains(&Condition::OutOfSafeMode) { SAFE_MODE_EXTENSION } else { 0 };
-    recovery
-        .saturating_add(restart)
-        .saturating_add(safe_mode)
-        .saturating_add(reboot_detection_time(experiment))
+    MIN_RECOVERY_TIME
+        .max(longest.saturating_mul(3))
+        .saturating_add(experiment.scenario.system.restart_time.0)
+        .saturating_add(experiment.simulation.core().longest_supervisor_delay())
+}
+
+/// The [`recovery_time`], plus the most that a fault on particular nodes adds to it (ns).
+pub(crate) fn longest_recovery_time(experiment: &Experiment) -> u64 {
+    let dependencies = fault_model(experiment).dependencies.iter();
+    let extras = dependencies.map(|dependency| (dependency.extra_recovery)(experiment.instance().settings()));
+    recovery_time(experiment).saturating_add(extras.max().unwrap_or(0))
+}
+
+/// How long a fault's own effects can outlast it (ns). A delayed message is still on its way, a timestamp from a
+/// wrong clock is still in the future, or a client is still backing off.
+pub(crate) fn aftermath(experiment: &Experiment, span: &FaultSpan) -> u64 {
+    let length = span.end - span.fault.at;
+    let effect = match span.fault.kind {
+        FaultKind::DelayMessage(delay) | FaultKind::Latency(delay) | FaultKind::Reorder(_, delay) => delay,
+        FaultKind::ClockOffset(error) | FaultKind::ClockJump(error) => error.unsigned_abs(),
+        FaultKind::ClockDrift(ppm) => (length as f64 * ppm.abs() / 1e6) as u64,
+        _ => 0,
+    };
+    // The backoff doubles with each retry, so it is never much longer than the outage so far.
+    let workload = &experiment.scenario.workload;
+    let longest_backoff = workload.backoff.0.saturating_mul((1_u64 << workload.retries.min(32)) / 2);
+    effect.saturating_add(longest_backoff.min(length))
 }

@@ -7,6 +7,7 @@ use netsplit_sim::view::Arg;
 use crate::catalog::ids::StringId;
 use crate::check::assumptions::is_broken_at;
 use crate::check::consistency::LINEARIZABLE;
+use crate::check::excuses::is_excused_by;
 use crate::check::grade::Grade;
 use crate::check::invariants::invariant_results;
 use crate::check::liveness::find_stalls;
@@ -101,19 +102,22 @@ impl Violation {
 
 /// Names the assumptions that were not met by `time` (ns).
 fn describe_assumptions(experiment: &Experiment, result: &CheckResult, time: u64) -> String {
+    let is_liveness = result.aspect() == Some(Aspect::Liveness);
+    let is_unmet = |condition: Condition| match is_liveness {
+        true => is_excused_by(experiment, condition, time),
+        false => is_broken_at(experiment, &[condition], time),
+    };
     let unmet_name = |condition: &Condition| {
         let name = text::condition_name(*condition);
-        (result.assuming.contains(&name) && is_broken_at(experiment, &[*condition], time))
-            .then(|| phrase("quoted", &[("text", name)]))
+        (result.assuming.contains(&name) && is_unmet(*condition)).then(|| phrase("quoted", &[("text", name)]))
     };
     let unmet: Vec<String> = Condition::ALL.iter().filter_map(unmet_name).collect();
     if unmet.is_empty() {
-        // A stall can also be excused by the settings, or by a wait for an operator.
+        // A stall can also be excused by the settings, by overload, or by a wait for an operator.
         return translate("verdict-assumption-broken", &[]);
     }
-    // Assumptions about load are not measured. Any fault that could break one excuses a stall.
-    let id =
-        if result.aspect() == Some(Aspect::Liveness) { "assumption-doubtful" } else { "assumption-broken" };
+    // Any fault that could break an assumption excuses a stall, whether or not it did.
+    let id = if is_liveness { "assumption-doubtful" } else { "assumption-broken" };
     phrase(id, &[("count", unmet.len().to_string()), ("assumptions", join_list(&unmet))])
 }
 

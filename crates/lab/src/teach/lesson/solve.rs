@@ -67,13 +67,8 @@ fn interventions(solution: &Solution) -> Vec<(u64, Intervention<'_>)> {
 }
 
 fn end_active_faults(experiment: &mut Experiment) {
-    let now = experiment.now();
-    let is_active =
-        |fault: &Fault| fault.at.0 <= now && fault.lasts.is_none_or(|length| fault.at.0 + length.0 > now);
-    let faults = &experiment.document().faults;
-    let active_indices: Vec<usize> = (0..faults.len()).filter(|index| is_active(&faults[*index])).collect();
-    for index in active_indices {
-        experiment.end_fault(index);
+    for fault in experiment.active_faults() {
+        experiment.end_fault(fault.index);
     }
 }
 

@@ -1,11 +1,15 @@
 //! How systems behave under faults, tested through scenario documents as users run them.
 //!
+//! - `active`: the list of active faults agrees with the simulator.
 //! - `cases`: scenarios that several systems must handle alike.
+//! - `excuses`: which faults excuse a violation, and for how long.
 //! - `fidelity`: checks that `docs/fidelity.md` is up to date.
 //! - `figures`: collects the systems' measurements of real products for that page.
 //! - `matrix`: every kind of node against every kind of fault, and random faults over random settings.
 
+mod active;
 mod cases;
+mod excuses;
 mod fidelity;
 mod figures;
 mod matrix;

@@ -26,12 +26,16 @@ pub use protocol::{Gossip, Held, Replica, Version};
 use netsplit_parts::client::{REQUESTS, Route};
 use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, duration};
+use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::build_hosted;
 use netsplit_parts::record::{Algorithm, EVENTUAL_CONSISTENCY, REPLICATION, Setup, Uses};
 use netsplit_parts::{choices, parameters};
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&ANTI_ENTROPY];
+
+/// Every promise depends on every server.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 
 /// Anti-entropy with last-writer-wins.
 pub static ANTI_ENTROPY: Algorithm = Algorithm {

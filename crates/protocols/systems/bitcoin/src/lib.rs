@@ -28,6 +28,7 @@ mod wallet;
 
 use std::rc::Rc;
 
+use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::record::{Algorithm, EVENTUAL_CONSISTENCY, Hues, Setup, Start, Uses};
 use netsplit_sim::declare::{Layout, NodeRole, Settings, Value};
 use netsplit_sim::time::SECOND;
@@ -42,6 +43,9 @@ use topology::Topology;
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&BITCOIN];
+
+/// Every promise depends on every node.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 
 /// The roles, in the order of the nodes.
 const ROLES: &[NodeRole] = &[

@@ -28,6 +28,7 @@ use netsplit_parts::client::{ClientConfig, JOBS, Route};
 use netsplit_parts::common_params::SERVICE_TIME;
 use netsplit_parts::declare::{concat_kinds, duration};
 use netsplit_parts::elections::synchronous_promises;
+use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, Uses};
@@ -35,6 +36,9 @@ use netsplit_parts::{choices, parameters};
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&BULLY];
+
+/// An election involves every server.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT.with_timers(&["patience", "timeout", "check"]);
 
 /// The bully algorithm.
 pub static BULLY: Algorithm = Algorithm {

@@ -40,6 +40,7 @@ pub use watch::Watch;
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, count, duration, switch};
+use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::hashing::ring_position;
 use netsplit_parts::host::{Envelope, Hosted, library_cluster};
 use netsplit_parts::names;
@@ -50,6 +51,9 @@ use netsplit_parts::{parameters, roles};
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&CACHE_SERVERS];
+
+/// Only the database stores anything that must survive.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT.depending_on(&[Dependency::disks(&["database"])]);
 
 /// Client-sharded cache servers in front of a database.
 pub static CACHE_SERVERS: Algorithm = Algorithm {

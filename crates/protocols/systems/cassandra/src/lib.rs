@@ -62,6 +62,7 @@ pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::concat_kinds;
+use netsplit_parts::fault_model::{Dependency, FaultModel, Harm, HarmfulAction};
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
@@ -70,6 +71,17 @@ use netsplit_parts::record::{
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&CASSANDRA];
+
+/// A replacement node streams from the other replicas, so whatever only the dead node had is lost.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
+    .depending_on(&[
+        Dependency::disks(&["server"]).tolerating(params::spare_copies),
+        Dependency::liveness(&["server"]).tolerating(params::spare_replicas),
+    ])
+    .with_actions(&[
+        HarmfulAction::new("add_node", Harm::Replaces).only_if(|settings| Config::of(settings).replace),
+        HarmfulAction::new("decommission", Harm::Removes),
+    ]);
 
 /// The declaration of Cassandra: its parameters, messages and promises.
 pub static CASSANDRA: Algorithm = Algorithm {

@@ -218,6 +218,19 @@ const fn promise(id: &'static str, aspect: Aspect, assuming: &'static [Condition
     Promise { id, aspect, promised: true, assuming, sentence: "" }
 }
 
+/// How many disks can be lost without losing an acknowledged write.
+pub(super) fn spare_copies(settings: &Settings, nodes: u32) -> u32 {
+    let config = Config::of(settings);
+    config.promised_responses(config.write).min(nodes / 2 + 1).saturating_sub(1)
+}
+
+/// How many of a key's replicas can be down while its reads and writes still succeed.
+pub(super) fn spare_replicas(settings: &Settings, nodes: u32) -> u32 {
+    let config = Config::of(settings);
+    let needs_all = config.read == Level::All || config.write == Level::All;
+    if needs_all || config.replication > nodes { 0 } else { (config.replication - 1) / 2 }
+}
+
 /// The guarantees under these settings. A planted bug does not change them.
 pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);

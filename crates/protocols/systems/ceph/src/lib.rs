@@ -45,6 +45,7 @@ use std::sync::Arc;
 use netsplit_sim::declare::{ActionKind, NodeRole};
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Map;
+use netsplit_sim::time::SECOND;
 use netsplit_sim::view::Text;
 use netsplit_sim::{Cluster, Simulation};
 
@@ -62,6 +63,7 @@ pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::concat_kinds;
+use netsplit_parts::fault_model::{Dependency, FaultModel, Harm, HarmfulAction};
 use netsplit_parts::host::{Envelope, Hosted, library_cluster};
 use netsplit_parts::names;
 use netsplit_parts::node_roles::CLIENT;
@@ -70,6 +72,18 @@ use netsplit_parts::roles;
 
 /// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&CEPH];
+
+/// A power failure closes no connections, so an OSD learns only from its next keepalive that the monitor has
+/// restarted and has forgotten the OSD's requests. That takes up to 10 s (`mon_client_ping_interval`; see
+/// `MonClient::tick` in Ceph's source).
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
+    .depending_on(&[
+        Dependency::disks(&["osd"]).tolerating(|settings, _| Config::of(settings).required_copies() - 1),
+        Dependency::disks(&["monitor"]),
+        Dependency::liveness(&["osd"]),
+        Dependency::liveness(&["monitor"]).with_extra_recovery(|_| 10 * SECOND),
+    ])
+    .with_actions(&[HarmfulAction::new("mark_out", Harm::Removes)]);
 
 /// Ceph.
 pub static CEPH: Algorithm = Algorithm {

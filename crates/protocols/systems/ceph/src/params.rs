@@ -143,7 +143,7 @@ impl Config {
 pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);
     let row = |id, aspect, assuming| Promise { id, aspect, promised: true, assuming, sentence: "" };
-    let lease = &[Condition::FewDisksLost, Condition::SameRate];
+    let lease = &[Condition::NoDiskLost, Condition::SameRate];
     vec![
         row("linearizable", Aspect::Consistency, lease),
         row("all_copies", Aspect::Durability, &[]),

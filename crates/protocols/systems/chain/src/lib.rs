@@ -40,6 +40,7 @@ use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, duration};
 use netsplit_parts::elections::{DURABLE, LINEARIZABLE, LIVE};
+use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Envelope, Hosted, hosted_cluster};
 use netsplit_parts::node_roles::{CLIENT, SERVER};
 use netsplit_parts::record::{Algorithm, Invariant, Setup};
@@ -47,6 +48,14 @@ use netsplit_parts::{choices, parameters, roles};
 
 /// The algorithms that this crate exports to the registry.
 pub static RECORDS: &[&Algorithm] = &[&CHAIN];
+
+/// The master shortens the chain around servers that have crashed.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
+    .depending_on(&[
+        Dependency::liveness(&["server"]).tolerating(|_, nodes| nodes - 1),
+        Dependency::liveness(&["master"]),
+    ])
+    .with_timers(&["patience"]);
 
 /// Chain replication.
 pub static CHAIN: Algorithm = Algorithm {

@@ -42,12 +42,16 @@ use chart::Rings;
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, count, duration};
+use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::record::{Algorithm, Hues, Invariant, SHARDING, Setup};
 use netsplit_parts::{choices, parameters};
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&CONSISTENT_HASHING];
+
+/// Every promise depends on every server.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 
 /// The declaration of consistent hashing: its parameters, messages and promises.
 pub static CONSISTENT_HASHING: Algorithm = Algorithm {

@@ -52,6 +52,7 @@ pub use value::Value;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::concat_kinds;
+use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::operations::{Model, Object, ReplicatedType};
 use netsplit_parts::record::{
@@ -60,6 +61,9 @@ use netsplit_parts::record::{
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&TEXT, &COUNTER, &SET, &REGISTER];
+
+/// Every promise depends on every server.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 
 const fn asks(data: ReplicatedType, functions: &'static [(Function, u32)]) -> Object {
     Object { model: Model::Replicated(data), functions, promise: "linearizable", aside: false }

@@ -21,6 +21,7 @@ mod sparse;
 pub mod spec;
 
 use netsplit_parts::declare::{gauge, total};
+use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, Pattern, Uses};
 use netsplit_sim::declare::{ActionKind, Layout, NodeRole};
@@ -35,6 +36,9 @@ pub use spec::{Category, Design, PART_KINDS, PartKind};
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&DESIGN];
+
+/// The payment provider's disk holds the idempotency keys. Each part has its own system's fault model.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT.depending_on(&[Dependency::disks(&["api"])]);
 
 /// The pattern of designs. Pickers do not list it, because a design is built instead of picked.
 pub static ARCHITECTURE: Pattern = Pattern { id: "architecture" };

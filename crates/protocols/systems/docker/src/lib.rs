@@ -19,6 +19,7 @@ mod scene;
 mod view;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
+use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::hosted_cluster;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
@@ -31,6 +32,9 @@ use params::Config;
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&DOCKER];
+
+/// Every promise depends on the host.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 
 /// A Docker host that serves a website.
 pub static DOCKER: Algorithm = Algorithm {

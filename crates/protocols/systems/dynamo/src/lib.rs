@@ -52,6 +52,7 @@ pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::concat_kinds;
+use netsplit_parts::fault_model::{Dependency, FaultModel, Harm, HarmfulAction};
 use netsplit_parts::host::{Hosted, library_cluster};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
@@ -60,6 +61,15 @@ use netsplit_parts::record::{
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&DYNAMO];
+
+/// A request needs R or W of the N nodes that hold its key.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
+    .depending_on(&[
+        Dependency::disks(&["server"]).tolerating(params::spare_copies),
+        Dependency::liveness(&["server"]).tolerating(params::spare_replicas),
+    ])
+    .with_timers(&["patience"])
+    .with_actions(&[HarmfulAction::new("decommission", Harm::Removes)]);
 
 /// The declaration of Dynamo: its parameters, messages and promises.
 pub static DYNAMO: Algorithm = Algorithm {

@@ -112,15 +112,29 @@ const fn promise(id: &'static str, aspect: Aspect, assuming: &'static [Condition
     Promise { id, aspect, promised: true, assuming, sentence: "" }
 }
 
+/// How many disks can be lost without losing an acknowledged write.
+pub(super) fn spare_copies(settings: &Settings, nodes: u32) -> u32 {
+    let config = Config::of(settings);
+    config.write.min(config.copies).min(nodes) - 1
+}
+
+/// How many of a key's nodes can be down while its reads and writes still succeed.
+pub(super) fn spare_replicas(settings: &Settings, nodes: u32) -> u32 {
+    let config = Config::of(settings);
+    config.copies.min(nodes).saturating_sub(config.read.max(config.write))
+}
+
 /// The guarantees under these settings. A planted bug does not change them.
 pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);
     let (read, write) = (config.read.min(config.copies), config.write.min(config.copies));
     let kept: &[Condition] = match config.storage {
-        Storage::Durable if write == 1 => &[Condition::NoDiskLost],
-        Storage::Durable => &[Condition::FewDisksLost],
+        Storage::Durable => &[Condition::NoDiskLost],
         Storage::Buffered | Storage::OneDurable => &[Condition::SyncedInTime],
     };
+    // A write outlives the loss of some of its copies, although a read may then miss it.
+    let has_spare_copies = config.storage == Storage::Durable && write > 1;
+    let survives = if has_spare_copies { &[Condition::FewDisksLost] } else { kept };
     let live: &[Condition] = match (read, write) {
         (1, 1) => &[Condition::OneReachable],
         _ => &[Condition::EnoughReachable],
@@ -142,7 +156,7 @@ pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
             promised: config.anti_entropy,
             ..promise("eventual", Aspect::Consistency, &[Condition::WritesStop, Condition::AllReachable])
         },
-        promise("durable", Aspect::Durability, kept),
+        promise("durable", Aspect::Durability, survives),
         promise("available", Aspect::Liveness, live),
     ]
 }

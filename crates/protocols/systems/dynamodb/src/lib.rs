@@ -45,7 +45,7 @@ mod watch;
 use std::sync::Arc;
 
 use netsplit_sim::core::NodeMeta;
-use netsplit_sim::declare::NodeRole;
+use netsplit_sim::declare::{Condition, NodeRole};
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
@@ -62,6 +62,7 @@ pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::concat_kinds;
+use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
@@ -73,6 +74,16 @@ use netsplit_sim::history::Function;
 
 /// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&DYNAMODB];
+
+/// Routers store nothing, and each partition survives the crash of one of its three replicas.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
+    .depending_on(&[
+        Dependency::disks(&["storage", "log_node", "region"]),
+        Dependency::of(&[Condition::DriftBounded], &["storage", "log_node", "region"]),
+        Dependency::liveness(&["storage"]).tolerating(|_, _| 1),
+        Dependency::liveness(&["log_node", "router", "region"]),
+    ])
+    .with_timers(&["lease", "silence"]);
 
 /// Amazon DynamoDB.
 pub static DYNAMODB: Algorithm = Algorithm {

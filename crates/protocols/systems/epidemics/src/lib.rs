@@ -39,6 +39,7 @@ pub use site::Site;
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, count, duration, real, switch};
+use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, EVENTUAL_CONSISTENCY, Invariant, Plot, REPLICATION, Setup, Uses};
@@ -46,6 +47,9 @@ use netsplit_parts::{choices, parameters};
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&EPIDEMICS];
+
+/// Every promise depends on every server.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 
 /// The epidemic algorithms of Demers et al.
 pub static EPIDEMICS: Algorithm = Algorithm {

@@ -31,6 +31,7 @@ pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::concat_kinds;
+use netsplit_parts::fault_model::{Dependency, FaultModel, minority};
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_roles::{CLIENT, SERVER};
 use netsplit_parts::operations::Object;
@@ -39,6 +40,11 @@ use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION,
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&ETCD];
+
+/// Watchers and lock contenders are applications, so no promise depends on them.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
+    .depending_on(&[Dependency::disks(&["server"]), Dependency::liveness(&["server"]).tolerating(minority)])
+    .with_failure_timeout(&["election"]);
 
 /// etcd, with clients that watch and lock.
 pub static ETCD: Algorithm = Algorithm {

@@ -36,6 +36,7 @@ mod view;
 use std::sync::Arc;
 
 use netsplit_parts::connector::Topics;
+use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::record::{Algorithm, DATA_PROCESSING, Hues, Setup, Start, Uses};
 use netsplit_sim::declare::{ActionKind, Layout, NodeRole, Value};
 use netsplit_sim::time::SECOND;
@@ -50,6 +51,10 @@ use task::TaskManager;
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&FLINK];
+
+/// Tasks restore their state from a checkpoint, so only the disks with checkpoints, input and output matter.
+pub static FAULT_MODEL: FaultModel =
+    FaultModel::DEFAULT.depending_on(&[Dependency::disks(&["jobmanager", "log", "store"])]);
 
 /// A Flink job between a replayable log and an output store.
 pub static FLINK: Algorithm = Algorithm {

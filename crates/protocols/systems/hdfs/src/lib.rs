@@ -60,6 +60,7 @@ pub use watch::Watch;
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, count, switch};
+use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Envelope, Hosted, library_cluster};
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::record::{Algorithm, Invariant, Leader, Setup};
@@ -67,6 +68,17 @@ use netsplit_parts::{choices, parameters, roles};
 
 /// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&HDFS];
+
+/// Clients write to the pipeline themselves. After a fault, the NameNode may stay in safe mode for
+/// `dfs.namenode.safemode.extension`.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT.depending_on(&[
+    Dependency::of(
+        &[Condition::NoMessageLost, Condition::NobodyPauses],
+        &["datanode", "namenode", "journalnode", "client"],
+    ),
+    Dependency::liveness(&["datanode", "namenode", "journalnode"])
+        .with_extra_recovery(|settings| Config::of(settings).extension()),
+]);
 
 /// HDFS.
 pub static HDFS: Algorithm = Algorithm {
@@ -261,7 +273,8 @@ fn promises(settings: &Settings) -> Vec<Promise> {
         promise("pipeline", Aspect::Durability, &[]),
         Promise {
             promised: config.hsync,
-            ..promise("durable", Aspect::Durability, &[Condition::FewDisksLost])
+            // Failures can shrink a pipeline to a single DataNode.
+            ..promise("durable", Aspect::Durability, &[Condition::NoDiskLost])
         },
         // "HDFS Architecture", Safemode: a NameNode starts in safe mode, and leaves it 30 s after enough blocks are reported.
         promise("live", Aspect::Liveness, &[Condition::AllReachable, Condition::OutOfSafeMode]),

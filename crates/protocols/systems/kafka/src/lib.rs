@@ -87,6 +87,7 @@ pub use watch::Watch;
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::connector::Connectors;
 use netsplit_parts::declare::concat_kinds;
+use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Envelope, Hosted, library_cluster};
 use netsplit_parts::keyhash::kafka_partition;
 use netsplit_parts::names;
@@ -99,6 +100,14 @@ use connector::Direction;
 
 /// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&KAFKA];
+
+/// Records, offsets and metadata are on the brokers and controllers, and producers do not wait for consumers.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
+    .depending_on(&[
+        Dependency::disks(&["broker", "controller"]),
+        Dependency::liveness(&["broker", "controller"]),
+    ])
+    .with_failure_timeout(&["session"]);
 
 /// Kafka's parameters, roles, messages and promises.
 pub static KAFKA: Algorithm = Algorithm {

@@ -41,14 +41,22 @@ mod worker;
 
 use netsplit_parts::client::REQUESTS;
 use netsplit_parts::declare::concat_kinds;
+use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, Leader, OPERATIONS, Start, Uses};
+use netsplit_sim::declare::Condition;
 
 use message::Message;
 pub use params::REPLACED_BY_MANIFEST;
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&KUBERNETES];
+
+/// The cluster's state is in etcd, and the database keeps its fencing token in memory.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT.depending_on(&[
+    Dependency::disks(&["etcd_member"]),
+    Dependency::of(&[Condition::NoRestart], &["database"]),
+]);
 
 /// Links the promise `id` to the invariant of the same name.
 const fn checked(id: &'static str) -> Invariant {

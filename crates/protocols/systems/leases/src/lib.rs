@@ -41,6 +41,7 @@ use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, count, duration};
 use netsplit_parts::elections::LINEARIZABLE;
+use netsplit_parts::fault_model::{Dependency, FaultModel, minority};
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::paxos;
@@ -51,6 +52,21 @@ use worker::Worker;
 
 /// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&LEASES];
+
+/// Workers store nothing, and any one of them can hold the lease. The store's clock plays no part in it.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
+    .depending_on(&[
+        Dependency::disks(&["lock", "store"]),
+        Dependency::of(
+            &[Condition::SameRate, Condition::ClocksLeftAlone, Condition::NobodyPauses],
+            &["worker", "lock"],
+        ),
+        Dependency::liveness(&["worker"]).tolerating(|_, nodes| nodes - 1),
+        Dependency::liveness(&["lock"]).tolerating(minority),
+        Dependency::liveness(&["store"]),
+    ])
+    .with_failure_timeout(&["poll"])
+    .with_timers(&["ttl"]);
 
 /// A lock service, the workers that compete for its lease, and the store that they write to.
 pub static LEASES: Algorithm = Algorithm {

@@ -25,6 +25,7 @@ pub mod weighted_random;
 
 pub use system::{Balancer, Ledger, Peer, Tier, cluster, cluster_with};
 
+use netsplit_parts::fault_model::{FaultModel, Harm, HarmfulAction};
 use netsplit_parts::record::Algorithm;
 
 /// The algorithms that this crate registers. The first is the default.
@@ -42,3 +43,7 @@ pub static RECORDS: &[&Algorithm] = &[
     &bounded_hash::ALGORITHM,
     &maglev::ALGORITHM,
 ];
+
+/// Every promise depends on every node behind the clients.
+pub static FAULT_MODEL: FaultModel =
+    FaultModel::DEFAULT.with_actions(&[HarmfulAction::new("decommission", Harm::Removes)]);

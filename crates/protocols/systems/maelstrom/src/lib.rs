@@ -28,6 +28,8 @@ pub mod text;
 pub mod topology;
 pub mod workload;
 
+use netsplit_parts::fault_model::FaultModel;
+
 pub use backlog::BACKLOG_LIMIT;
 pub use client::Client;
 pub use directory::Directory;
@@ -40,3 +42,6 @@ pub use records::{CODE, DEFAULT_NODES, MAX_NODES, RECORDS, record_of};
 pub use server::{Server, Source};
 pub use services::Service;
 pub use testbed::Testbed;
+
+/// Every promise depends on every node and service.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;

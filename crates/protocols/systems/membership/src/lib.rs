@@ -37,6 +37,7 @@ pub use message::{Gossip, State, Update};
 
 use netsplit_parts::common_params::SERVICE_TIME;
 use netsplit_parts::declare::{count, duration, real, switch};
+use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
     Algorithm, EVENTUAL_CONSISTENCY, Invariant, LEADER_ELECTION, Preset, PresetValue, Setup, Start, Uses,
@@ -45,6 +46,9 @@ use netsplit_parts::{choices, parameters};
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&MEMBERSHIP];
+
+/// Every promise depends on every member.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 
 /// Group membership with a choice of failure detectors.
 pub static MEMBERSHIP: Algorithm = Algorithm {

@@ -67,12 +67,24 @@ pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, NearestServers, REQUESTS, Readers, Route};
 use netsplit_parts::declare::concat_kinds;
+use netsplit_parts::fault_model::{Dependency, FaultModel, Harm, HarmfulAction};
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup};
 
 /// The algorithms that this crate exports to the registry.
 pub static RECORDS: &[&Algorithm] = &[&MONGODB, &SHARDED];
+
+/// Routers store nothing. An initial sync begins by deleting the data of the member.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
+    .depending_on(&[
+        Dependency::disks(&["server", "mongod", "config"]),
+        Dependency::liveness(&["server"]).tolerating(params::spare_members),
+        Dependency::liveness(&["mongod", "config", "router"]),
+    ])
+    .with_failure_timeout(&["election"])
+    .with_timers(&["silence", "heartbeat"])
+    .with_actions(&[HarmfulAction::new(RESYNC.id, Harm::Wipes)]);
 
 const RESYNC: ActionKind = ActionKind { id: "resync", label: "", on_node: true };
 const INITIATE: ActionKind = ActionKind { id: "initiate", label: "", on_node: true };

@@ -134,6 +134,16 @@ pub(super) static PRESETS: &[Preset] = &[Preset {
     }],
 }];
 
+/// How many members can be down while a set still elects a primary and meets its write concern.
+pub(super) fn spare_members(settings: &Settings, members: u32) -> u32 {
+    let needed = match Config::of(settings).write_concern {
+        WriteConcern::Majority | WriteConcern::One => 1,
+        WriteConcern::Two => 2,
+        WriteConcern::Three => 3,
+    };
+    members.saturating_sub(needed.max(members / 2 + 1))
+}
+
 /// The guarantees for these settings. A planted bug does not change them.
 pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);

@@ -41,6 +41,7 @@ pub use state::{Change, State};
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, duration};
+use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
@@ -50,6 +51,9 @@ use netsplit_parts::{choices, parameters};
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&MULTI_LEADER];
+
+/// Every promise depends on every server.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 
 /// Asynchronous multi-leader replication.
 pub static MULTI_LEADER: Algorithm = Algorithm {

@@ -29,6 +29,7 @@ use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, count, duration};
 use netsplit_parts::elections::{DURABLE, LINEARIZABLE, LIVE, timing_warnings};
+use netsplit_parts::fault_model::{Dependency, FaultModel, minority};
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::parameters;
 use netsplit_parts::paxos;
@@ -37,6 +38,12 @@ use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION,
 
 /// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&MULTI_PAXOS];
+
+/// Requests are answered while a majority of the servers is up.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
+    .depending_on(&[Dependency::liveness(&["server"]).tolerating(minority)])
+    .with_failure_timeout(&["election_min"])
+    .with_timers(&["election_max"]);
 
 /// Paxos with a stable leader and a replicated log.
 pub static MULTI_PAXOS: Algorithm = Algorithm {

@@ -29,6 +29,7 @@ use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, duration};
 use netsplit_parts::elections::{DURABLE, LINEARIZABLE, LIVE};
+use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::paxos::PlantedBug;
 use netsplit_parts::record::{Algorithm, LEADER_ELECTION, Setup};
@@ -36,6 +37,10 @@ use netsplit_parts::{choices, parameters};
 
 /// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&PAXOS];
+
+/// Each client stays with one proposer, so every server counts.
+pub static FAULT_MODEL: FaultModel =
+    FaultModel::DEFAULT.with_failure_timeout(&["timeout"]).with_timers(&["pause"]);
 
 /// Single-decree Paxos.
 pub static PAXOS: Algorithm = Algorithm {

@@ -22,12 +22,16 @@ use netsplit_sim::view::{Arg, Text};
 pub use protocol::{Machine, Peer, Say, Wait};
 
 use netsplit_parts::declare::{count, duration};
+use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, Setup, TIME, Uses};
 use netsplit_parts::{choices, parameters};
 
 /// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&PING];
+
+/// Every promise depends on every machine.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 
 /// The distributed ping.
 pub static PING: Algorithm = Algorithm {

@@ -14,6 +14,7 @@ mod scene;
 
 use netsplit_parts::client::REQUESTS;
 use netsplit_parts::declare::{concat, distribution, duration, real};
+use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Hues, Invariant, OPERATIONS, Start, Uses};
@@ -24,6 +25,9 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
 /// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&PROMETHEUS];
+
+/// Only Prometheus stores anything.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT.depending_on(&[Dependency::disks(&["prometheus"])]);
 
 /// A monitored application. `build` has no access to a document's rules; [`monitoring::standalone`] takes them.
 pub static PROMETHEUS: Algorithm = Algorithm {

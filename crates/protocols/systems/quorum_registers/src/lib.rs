@@ -38,6 +38,7 @@ pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::{concat_kinds, count, distribution, duration, switch};
+use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Hosted, hosted_cluster, library_cluster};
 use netsplit_parts::record::{Algorithm, Invariant, Setup, Uses};
 use netsplit_parts::workload::Arrivals;
@@ -45,6 +46,16 @@ use netsplit_parts::{choices, parameters};
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&QUORUM_REGISTERS];
+
+/// A client that coordinates its own requests takes their tags from its own clock.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
+    .depending_on(&[
+        Dependency::disks(&["server"])
+            .tolerating(|settings, nodes| Config::of(settings).quorums(nodes).1 - 1),
+        Dependency::of(&[Condition::ClocksLeftAlone, Condition::SameRate], &["server", "client"]),
+        Dependency::liveness(&["server"]).tolerating(spare_replicas),
+    ])
+    .with_timers(&["patience"]);
 
 /// The declaration of quorum registers: their parameters, messages and promises.
 pub static QUORUM_REGISTERS: Algorithm = Algorithm {
@@ -137,6 +148,14 @@ impl Config {
 
 const fn promise(id: &'static str, aspect: Aspect, assuming: &'static [Condition]) -> Promise {
     Promise { id, aspect, promised: true, assuming, sentence: "" }
+}
+
+/// How many of a key's replicas can be down while its reads and writes still succeed.
+fn spare_replicas(settings: &Settings, servers: u32) -> u32 {
+    let config = Config::of(settings);
+    let (r, w) = config.quorums(servers);
+    let can_avoid_any = config.ask == Ask::All && config.coordinator != Place::First;
+    if can_avoid_any { config.copies.min(servers) - r.max(w) } else { 0 }
 }
 
 fn promises(settings: &Settings) -> Vec<Promise> {

@@ -63,6 +63,7 @@ pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::concat_kinds;
+use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Envelope, Hosted, hosted_cluster};
 use netsplit_parts::node_roles::{CLIENT, SERVER};
 use netsplit_parts::operations::Object;
@@ -72,6 +73,13 @@ use netsplit_parts::roles;
 
 /// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&RABBITMQ];
+
+/// Consumers store nothing, but a queue that nobody drains can block its publishers.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT.depending_on(&[
+    Dependency::disks(&["server"]),
+    Dependency::liveness(&["server"]).tolerating(params::spare_brokers),
+    Dependency::liveness(&["consumer"]),
+]);
 
 /// The consumers' operations in the history. A delivery completes when the consumer has processed the
 /// message.

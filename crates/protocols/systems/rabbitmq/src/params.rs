@@ -187,6 +187,11 @@ pub(super) fn rules() -> RaftConfig {
     }
 }
 
+/// How many brokers can be down while the queue stays available. A classic queue has no replicas.
+pub(super) fn spare_brokers(settings: &Settings, brokers: u32) -> u32 {
+    u32::from(Config::of(settings).kind != Kind::Classic && brokers >= 3)
+}
+
 /// The guarantees that these settings give to publishers and consumers.
 pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);

@@ -24,12 +24,20 @@ pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::concat_kinds;
+use netsplit_parts::fault_model::{Dependency, FaultModel, Harm, HarmfulAction, minority};
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::raft::{Members, Raft};
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup};
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&RAFT];
+
+/// Requests are answered while a majority of the servers is up.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
+    .depending_on(&[Dependency::liveness(&["server"]).tolerating(minority)])
+    .with_failure_timeout(&["election_min"])
+    .with_timers(&["election_max"])
+    .with_actions(&[HarmfulAction::new("remove_node", Harm::Removes)]);
 
 /// Raft, replicating a key-value store.
 pub static RAFT: Algorithm = Algorithm {

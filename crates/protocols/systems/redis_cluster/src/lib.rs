@@ -53,6 +53,7 @@ pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::concat_kinds;
+use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::keyhash::redis_slot;
 use netsplit_parts::names;
@@ -62,6 +63,10 @@ use netsplit_parts::record::{
 
 /// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&REDIS_CLUSTER];
+
+/// A master stays marked as failed for two node timeouts, even if it is reachable again
+/// (`CLUSTER_FAIL_UNDO_TIME_MULT` in Redis's source).
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT.with_failure_timeout(&["timeout"]);
 
 /// Redis Cluster.
 pub static REDIS_CLUSTER: Algorithm = Algorithm {

@@ -34,6 +34,7 @@ use netsplit_parts::client::{ClientConfig, JOBS, Route};
 use netsplit_parts::common_params::SERVICE_TIME;
 use netsplit_parts::declare::{concat_kinds, duration};
 use netsplit_parts::elections::synchronous_promises;
+use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, Uses};
@@ -43,6 +44,9 @@ const ORDER: Purpose = Purpose::named("ring.order");
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&RING];
+
+/// An election involves every server.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT.with_timers(&["retry", "timeout", "check"]);
 
 /// The Chang-Roberts ring election.
 pub static RING: Algorithm = Algorithm {

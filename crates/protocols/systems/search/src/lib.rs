@@ -45,6 +45,7 @@ pub use watch::Watch;
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::corpus;
 use netsplit_parts::declare::{concat_kinds, count, distribution, duration, real};
+use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Envelope, Hosted, hosted_cluster};
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
@@ -53,6 +54,9 @@ use netsplit_parts::{choices, parameters, roles};
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&SEARCH];
+
+/// A query needs the root and a leaf of every shard.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT.with_timers(&["timeout"]);
 
 /// Scatter-gather search.
 pub static SEARCH: Algorithm = Algorithm {

@@ -43,12 +43,21 @@ pub use server::{Server, Timer};
 use netsplit_parts::client::{ClientConfig, REQUESTS, Readers, Route};
 use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, count, duration, message_kind, switch};
+use netsplit_parts::fault_model::{Dependency, FaultModel, minority};
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::record::{Algorithm, Invariant, Setup};
 use netsplit_parts::{choices, parameters};
 
 /// The algorithms that this crate exports to the registry.
 pub static RECORDS: &[&Algorithm] = &[&SINGLE_LEADER, &classic::ASYNCHRONOUS, &classic::SYNCHRONOUS];
+
+/// A failover starts only after the failure detection timeout (`ttl` in Patroni's "Dynamic Configuration
+/// Settings"), and a semi-synchronous leader waits for its followers until it falls back.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
+    .depending_on(&[Dependency::liveness(&["server"])
+        .tolerating(minority)
+        .with_extra_recovery(fallback_time)])
+    .with_failure_timeout(&["patience", "failover"]);
 
 /// Single-leader replication.
 pub static SINGLE_LEADER: Algorithm = Algorithm {
@@ -255,6 +264,12 @@ const ACCURATE_WITHOUT_RESTART: &[Condition] = &[
     Condition::NoForcedPromotion,
     Condition::NoRestart,
 ];
+
+/// How long a leader waits for its followers before it acknowledges writes without them.
+fn fallback_time(settings: &Settings) -> Nanos {
+    let config = Config::of(settings);
+    if config.replication == Replication::SemiSynchronous { config.fallback } else { 0 }
+}
 
 fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);

@@ -40,6 +40,7 @@ use message::GROUPS;
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, count, duration, switch};
+use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Hosted, library_cluster};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Hues, Invariant, Leader, REPLICATION, SHARDING, Setup, Uses};
@@ -48,6 +49,17 @@ use netsplit_parts::{choices, parameters};
 
 /// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&SPANNER];
+
+/// Each group survives the crash of one of its three replicas. A wrong clock stays wrong until its next poll of the
+/// time masters, and the locks of a crashed client stay until they time out.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
+    .depending_on(&[
+        Dependency::liveness(&["server"]).tolerating(|_, _| 1),
+        Dependency::liveness(&["client"]).tolerating(|_, nodes| nodes),
+        Dependency::of(&[Condition::ClocksHonest], &["server"])
+            .with_extra_recovery(|settings| Config::of(settings).poll),
+    ])
+    .with_timers(&["lease", "timeout", "patience"]);
 
 /// Spanner.
 pub static SPANNER: Algorithm = Algorithm {

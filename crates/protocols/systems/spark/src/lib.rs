@@ -33,6 +33,7 @@ mod view;
 
 use std::sync::Arc;
 
+use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::record::{Algorithm, DATA_PROCESSING, Hues, Setup, Start, Uses};
 use netsplit_sim::core::NodeMeta;
 use netsplit_sim::declare::{ActionKind, NodeRole, Value};
@@ -48,6 +49,9 @@ use store::Store;
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&SPARK];
+
+/// The store holds the input and the output. Whatever a host's disk loses is recomputed from its lineage.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT.depending_on(&[Dependency::disks(&["store"])]);
 
 /// The id of the action that kills a host's executor, and leaves its disk and its shuffle service alone.
 pub const KILL_EXECUTOR: &str = "kill_executor";

@@ -35,6 +35,7 @@ use message::COORDINATOR;
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, duration, switch};
+use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, Leader, REPLICATION, Setup};
@@ -42,6 +43,9 @@ use netsplit_parts::{choices, parameters};
 
 /// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&TWO_PHASE_COMMIT];
+
+/// A transaction needs the coordinator and all of its participants.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT.with_timers(&["timeout", "patience"]);
 
 /// Two-phase commit.
 pub static TWO_PHASE_COMMIT: Algorithm = Algorithm {

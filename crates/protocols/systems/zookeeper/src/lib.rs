@@ -45,6 +45,7 @@ pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::concat_kinds;
+use netsplit_parts::fault_model::{Dependency, FaultModel, minority};
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_roles::{CLIENT, SERVER};
 use netsplit_parts::operations::Object;
@@ -52,6 +53,18 @@ use netsplit_parts::record::{Algorithm, LEADER_ELECTION, REPLICATION, Setup};
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&ZOOKEEPER];
+
+/// Lock contenders are applications, so no promise depends on them. A new leader waits up to `initLimit` ticks for
+/// its followers.
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
+    .depending_on(&[
+        Dependency::disks(&["server"]),
+        Dependency::liveness(&["server"]).tolerating(minority).with_extra_recovery(|settings| {
+            let config = Config::of(settings);
+            config.tick * config.init_limit
+        }),
+    ])
+    .with_failure_timeout(&["tick"]);
 
 /// ZooKeeper, with clients that contend for a lock.
 pub static ZOOKEEPER: Algorithm = Algorithm {

@@ -1,0 +1,186 @@
+//! The faults and harmful actions of a run, and whether they touch the nodes that a condition is about.
+//!
+//! Each system declares those nodes as the [`Dependency`] entries of its fault model.
+
+use netsplit_protocols::parts::fault_model::{Dependency, Harm};
+use netsplit_sim::NodeId;
+use netsplit_sim::declare::Condition;
+use netsplit_sim::fault::{FAULTS, Fault, FaultKind, Selector, Target};
+use netsplit_sim::small::{self, Set};
+
+use crate::run::experiment::Experiment;
+use crate::run::timeline::recovery::fault_model;
+use crate::run::timeline::spans::{FaultSpan, selected};
+
+/// A fault that has an effect, or the fault that an operator's action amounts to.
+pub(super) struct Disruption {
+    /// The id of the fault's kind.
+    pub kind: &'static str,
+    pub span: FaultSpan,
+    /// Whether this is a node's orderly departure, which loses no data.
+    pub is_orderly: bool,
+    target: Target,
+}
+
+/// Lists the disruptions of the whole run, including those after the cursor.
+pub(super) fn disruptions(experiment: &Experiment) -> Vec<Disruption> {
+    let new = |kind: &str, span, is_orderly| {
+        let declared = FAULTS.iter().find(|declared| declared.id == kind)?;
+        Some(Disruption { kind: declared.id, span, is_orderly, target: declared.target })
+    };
+    let faults = experiment.effective_faults().into_iter();
+    let mut all: Vec<Disruption> = faults.filter_map(|(kind, span)| new(&kind, span, false)).collect();
+    let fault_count = all.len();
+
+    let core = experiment.simulation.core();
+    for (at, action) in experiment.effective_actions() {
+        let mut declared = fault_model(experiment).actions.iter();
+        let harmful =
+            declared.find(|it| it.id == action.id && (it.applies)(experiment.instance().settings()));
+        let has_failed_node = || all[..fault_count].iter().any(|fault| fault.span.end > at);
+        let (id, kind) = match harmful.map(|harmful| harmful.harm) {
+            Some(Harm::Removes) => ("crash", FaultKind::Crash { host: false }),
+            Some(Harm::Replaces) if !has_failed_node() => continue,
+            Some(_) => ("disk_lost", FaultKind::LoseDisk),
+            None => continue,
+        };
+        // An action that names no node adds a spare one.
+        let node =
+            action.node.or_else(|| Some(NodeId(core.meta.iter().position(|meta| meta.absent)? as u32)));
+        let from = node.into_iter().map(Selector::Node).collect();
+        let fault = Fault { at, duration: None, kind, from, to: Vec::new(), message: None, directed: false };
+        all.extend(new(id, FaultSpan::new(core, usize::MAX, fault), id == "crash"));
+    }
+    all
+}
+
+impl Disruption {
+    pub(super) fn is_crash(&self) -> bool {
+        matches!(self.span.fault.kind, FaultKind::Crash { .. })
+    }
+
+    pub(super) fn is_on_nodes(&self) -> bool {
+        self.target == Target::Node
+    }
+
+    /// The nodes with these roles that a fault on nodes hits. Empty for any other fault.
+    pub(super) fn victims(&self, experiment: &Experiment, roles: Roles) -> Vec<NodeId> {
+        if self.is_on_nodes() { roles.select(experiment, &self.span.fault.from) } else { Vec::new() }
+    }
+
+    /// Whether it hits a node with one of these roles, or a link between two such nodes. A change in traffic
+    /// touches every node.
+    pub(super) fn touches(&self, experiment: &Experiment, roles: Roles) -> bool {
+        let fault = &self.span.fault;
+        let select = |selectors: &[Selector]| roles.select(experiment, selectors);
+        match (self.target, &fault.kind, fault.message) {
+            (Target::Traffic, ..) => true,
+            (Target::Node, ..) => !select(&fault.from).is_empty(),
+            (.., Some(message)) => roles.has(experiment, message.from) && roles.has(experiment, message.to),
+            (_, FaultKind::Partition(groups), _) => {
+                let count = select(&[Selector::All]).len();
+                groups.iter().any(|group| (1..count).contains(&select(group).len()))
+            }
+            _ => {
+                // A fault without receivers affects the links to all nodes.
+                let receivers = select(if fault.to.is_empty() { &[Selector::All] } else { &fault.to });
+                select(&fault.from).iter().any(|sender| receivers.iter().any(|receiver| receiver != sender))
+            }
+        }
+    }
+}
+
+/// A set of a system's roles, with one bit for each index in `Algorithm::roles`.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Roles(u64);
+
+impl Roles {
+    fn matching(experiment: &Experiment, matches: &dyn Fn(&str, bool) -> bool) -> Self {
+        let roles = (0..u64::BITS).zip(experiment.instance().algorithm().roles);
+        Self(roles.filter(|(_, role)| matches(role.id, role.client)).map(|(index, _)| 1 << index).sum())
+    }
+
+    pub(super) fn clients(experiment: &Experiment) -> Self {
+        Self::matching(experiment, &|_, is_client| is_client)
+    }
+
+    pub(super) fn of_node(experiment: &Experiment, node: NodeId) -> Self {
+        Self(experiment.simulation.core().meta.get(node.index()).map_or(0, |meta| 1 << meta.role))
+    }
+
+    pub(super) fn of(groups: &[Group]) -> Self {
+        groups.iter().fold(Self::default(), |all, group| all.and(group.roles))
+    }
+
+    pub(super) fn and(self, other: Self) -> Self {
+        Self(self.0 | other.0)
+    }
+
+    /// Whether a node has one of the roles. The nodes that monitoring adds have none.
+    pub(super) fn has(self, experiment: &Experiment, node: NodeId) -> bool {
+        self.0 & Self::of_node(experiment, node).0 != 0
+    }
+
+    fn select(self, experiment: &Experiment, selectors: &[Selector]) -> Vec<NodeId> {
+        let mut nodes = selected(experiment.simulation.core(), selectors);
+        nodes.retain(|node| self.has(experiment, *node));
+        nodes
+    }
+}
+
+/// A [`Dependency`] with the values that it has in one run.
+pub(super) struct Group {
+    pub roles: Roles,
+    /// The number of its nodes at the start of the run.
+    pub size: usize,
+    pub tolerated: usize,
+    pub extra_recovery: u64,
+}
+
+/// The groups of nodes that a condition is about. `is_liveness` says whether a liveness promise assumes it.
+pub(super) fn groups(experiment: &Experiment, condition: Condition, is_liveness: bool) -> Vec<Group> {
+    let declared = fault_model(experiment).dependencies;
+    let is_named = declared.iter().any(|dependency| dependency.conditions.contains(&condition));
+    let applies = |dependency: &&Dependency| {
+        dependency.conditions.contains(&condition)
+            || (is_liveness && !is_named && dependency.conditions.is_empty())
+    };
+    let settings = experiment.instance().settings();
+    let meta = &experiment.simulation.core().meta;
+    // A node with settings of its own, such as an arbiter, may be unable to stand in for another.
+    let has_equal_nodes =
+        !experiment.scenario.system.overrides.keys().any(|name| meta.iter().any(|it| it.name == *name));
+    let to_group = |dependency: &Dependency, roles: Roles| {
+        let size = meta.iter().filter(|meta| !meta.absent && roles.0 & (1 << meta.role) != 0).count();
+        let can_tolerate = size > 0 && has_equal_nodes;
+        let tolerated = if can_tolerate { (dependency.tolerated)(settings, size as u32) as usize } else { 0 };
+        Group { roles, size, tolerated, extra_recovery: (dependency.extra_recovery)(settings) }
+    };
+    let with_roles =
+        |it: &Dependency| to_group(it, Roles::matching(experiment, &|id, _| it.roles.contains(&id)));
+    let mut groups: Vec<Group> = declared.iter().filter(applies).map(with_roles).collect();
+    if groups.is_empty() {
+        let servers = Roles::matching(experiment, &|_, is_client| !is_client);
+        groups.push(to_group(&Dependency::liveness(&[]), servers));
+    }
+    groups
+}
+
+/// The time (ns) by which more than `limit` nodes of a group have lost their disks.
+pub(super) fn disks_lost_at(
+    experiment: &Experiment,
+    disruptions: &[Disruption],
+    group: &Group,
+    limit: usize,
+) -> Option<u64> {
+    let mut losses: Vec<&Disruption> = disruptions.iter().filter(|it| it.kind == "disk_lost").collect();
+    small::sort_by_key(&mut losses, |loss| loss.span.fault.at);
+    let mut lost = Set::new();
+    let exceeds_limit = |loss: &&Disruption| {
+        for node in loss.victims(experiment, group.roles) {
+            lost.add(node.0);
+        }
+        lost.len() > limit
+    };
+    losses.into_iter().find(exceeds_limit).map(|loss| loss.span.fault.at)
+}

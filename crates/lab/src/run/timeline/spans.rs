@@ -1,0 +1,140 @@
+//! When each fault is active. Verdicts, the status line, the timeline and the diagrams all derive from this.
+//!
+//! A fault lasts for its duration, except that a `restart` ends the crashes and pauses of its nodes early.
+
+use netsplit_sim::core::Core;
+use netsplit_sim::fault::{Fault, FaultKind, Selector};
+use netsplit_sim::small::{self, Map};
+use netsplit_sim::{NodeId, node};
+
+use crate::run::experiment::Experiment;
+use crate::run::timeline::entry::{EntryKind, Origin};
+
+/// The end of a fault that is never healed.
+pub(crate) const NEVER: u64 = u64::MAX;
+
+/// A fault in the simulator's form, with the time at which it really ends.
+pub(crate) struct FaultSpan {
+    /// The [`FaultBlock::index`](super::FaultBlock::index).
+    pub index: usize,
+    pub fault: Fault,
+    /// The time (ns) at which it has ended on all of its nodes. For an instant fault, this is its start.
+    pub end: u64,
+    /// For a crash or a pause, its nodes in ascending order, each with the time (ns) at which it ends there.
+    pub node_ends: Vec<(NodeId, u64)>,
+}
+
+impl FaultSpan {
+    pub(crate) fn new(core: &Core, index: usize, fault: Fault) -> Self {
+        let length = if fault.kind.is_instant() { 0 } else { fault.duration.unwrap_or(NEVER) };
+        let end = fault.at.saturating_add(length);
+        let stops_nodes = matches!(fault.kind, FaultKind::Crash { .. } | FaultKind::Pause);
+        let nodes = if stops_nodes { selected(core, &fault.from) } else { Vec::new() };
+        Self { index, fault, end, node_ends: nodes.into_iter().map(|node| (node, end)).collect() }
+    }
+
+    /// The time (ns) at which the fault ends on one of its nodes.
+    pub(crate) fn end_on(&self, node: NodeId) -> u64 {
+        self.position(node).map_or(self.end, |position| self.node_ends[position].1)
+    }
+
+    fn position(&self, node: NodeId) -> Option<usize> {
+        self.node_ends.binary_search_by_key(&node.0, |(node, _)| node.0).ok()
+    }
+}
+
+/// Like [`Core::selected`], but does not visit every node to find a single one.
+pub(crate) fn selected(core: &Core, selectors: &[Selector]) -> Vec<NodeId> {
+    match selectors {
+        [Selector::Node(node)] if node.index() < core.nodes.len() => vec![*node],
+        _ => core.selected(selectors),
+    }
+}
+
+/// The crashes or the pauses of one node.
+#[derive(Default)]
+struct Holds {
+    /// The simulator's count of them. Each scheduled end lowers it, even that of a fault that a restart has ended.
+    count: u32,
+    spans: Vec<usize>,
+}
+
+/// Ends each crash and pause when the simulator lets its node run again.
+fn apply_restarts(core: &Core, spans: &mut [FaultSpan]) {
+    // Each edge is `(time, span, is_start)`. The spans are in the order in which they were scheduled, and the
+    // sort is stable, so simultaneous edges keep the simulator's order.
+    let mut edges = Vec::new();
+    for (position, span) in spans.iter().enumerate() {
+        edges.push((span.fault.at, position, true));
+        if !span.node_ends.is_empty() && span.end != NEVER {
+            edges.push((span.end, position, false));
+        }
+    }
+    small::sort_by_key(&mut edges, |(time, ..)| *time);
+
+    // The key is the node, and whether the holds are pauses.
+    let mut holds: Map<(u32, bool), Holds> = Map::new();
+    for (time, position, is_start) in edges {
+        let is_restart = spans[position].fault.kind == FaultKind::Restart;
+        let is_pause = spans[position].fault.kind == FaultKind::Pause;
+        let mut released = Vec::new();
+        if is_restart {
+            let nodes = selected(core, &spans[position].fault.from);
+            released.extend(nodes.iter().flat_map(|node| [(node.0, false), (node.0, true)]));
+        }
+        for (node, _) in &spans[position].node_ends {
+            let held = holds.get_or_insert_with((node.0, is_pause), Holds::default);
+            if is_start {
+                held.count += 1;
+                held.spans.push(position);
+            } else if held.count > 1 {
+                held.count -= 1;
+            } else {
+                released.push((node.0, is_pause));
+            }
+        }
+        for key in released {
+            for held in holds.remove(&key).unwrap_or_default().spans {
+                let span = &mut spans[held];
+                if let Some(position) = span.position(NodeId(key.0)) {
+                    span.node_ends[position].1 = span.node_ends[position].1.min(time);
+                }
+            }
+        }
+    }
+    for span in spans {
+        span.end = span.node_ends.iter().map(|(_, end)| *end).max().unwrap_or(span.end);
+    }
+}
+
+impl Experiment {
+    /// The timeline's faults in the order of their starts. A fault on the leader selects no node until the run has
+    /// reached it.
+    pub(crate) fn fault_spans(&self) -> Vec<FaultSpan> {
+        let core = self.core_with_overlay();
+        let indices = self.timeline.entries.iter().filter_map(|entry| match entry.origin {
+            Origin::Fault(index) => Some(index),
+            Origin::Chaos(index) => Some(self.scenario.faults.len() + index),
+            Origin::Action(_) | Origin::Operation(_) => None,
+        });
+        let mut spans: Vec<FaultSpan> = indices
+            .zip(self.engine_faults())
+            .map(|(index, fault)| FaultSpan::new(core, index, fault))
+            .collect();
+        if spans.iter().any(|span| span.fault.kind == FaultKind::Restart) {
+            apply_restarts(core, &mut spans);
+        }
+        spans
+    }
+
+    /// The operator actions with their times (ns), except those that had no effect.
+    pub(crate) fn effective_actions(&self) -> impl Iterator<Item = (u64, &node::Action)> {
+        (0u32..).zip(&self.timeline.entries).filter_map(|(index, entry)| {
+            let (Origin::Action(_), EntryKind::Action(action)) = (entry.origin, &entry.kind) else {
+                return None;
+            };
+            let had_effect = self.recorder.no_op_entries.iter().all(|(_, no_op)| *no_op != index);
+            had_effect.then_some((entry.at, action))
+        })
+    }
+}

@@ -1,0 +1,147 @@
+//! A fault excuses a violation only if it touches what the guarantee depends on. It excuses a stall only until the
+//! system has had time to recover.
+
+use netsplit_lab::Grade::{self, AssumptionBroken, Broken};
+use netsplit_protocols::registry;
+use netsplit_sim::time::SECOND;
+use netsplit_testkit::documents::{run, run_until};
+use netsplit_testkit::results::verdict;
+use serde_json::{Value, json};
+
+#[test]
+fn fault_models_name_only_what_their_systems_declare() {
+    for records in netsplit_protocols::systems::SYSTEMS {
+        let model = registry::fault_model(records[0]);
+        let name = records[0].id;
+        for role in model.dependencies.iter().flat_map(|dependency| dependency.roles) {
+            assert!(records.iter().flat_map(|it| it.roles).any(|it| it.id == *role), "{name}: {role}");
+        }
+        for id in model.failure_timeout.iter().chain(model.timers) {
+            assert!(records.iter().flat_map(|it| it.params).any(|it| it.id == *id), "{name}: {id}");
+        }
+        for action in model.actions {
+            assert!(
+                records.iter().flat_map(|it| it.actions).any(|it| it.id == action.id),
+                "{name}: {action:?}"
+            );
+        }
+    }
+}
+
+/// From 5 s on, every request times out, because a round trip takes longer than the client waits. No assumption covers that.
+fn stalled(system: &Value, faults: &Value) -> Value {
+    json!({"duration": "20s", "system": system, "faults": faults, "network": {"latency": "5ms"},
+        "workload": {"clients": 1, "start": "5s", "timeout": "2ms", "think": "500ms"}})
+}
+
+fn stall_grade(system: &str, faults: &Value) -> Grade {
+    verdict(&run(&stalled(&json!(system), faults)), "live").grade()
+}
+
+#[test]
+fn a_fault_that_has_ended_does_not_excuse_a_later_stall() {
+    for faults in [
+        json!([]),
+        json!([{"at": "1s", "for": "100ms", "kind": "partition", "node": "n3"}]),
+        json!([{"at": "1s", "kind": "crash", "all": true}, {"at": "2s", "kind": "restart", "all": true}]),
+        json!([{"at": "1s", "kind": "pause", "node": "n3"}, {"at": "2s", "kind": "restart", "node": "n3"}]),
+        json!([{"at": "1s", "kind": "disk_lost", "node": "n3"}]),
+    ] {
+        assert_eq!(stall_grade("single_leader", &faults), Broken, "{faults}");
+    }
+    for faults in [
+        json!([{"at": "1s", "kind": "pause", "node": "n3"}]),
+        json!([{"at": "1s", "for": "11s", "kind": "partition", "node": "n3"}]),
+        json!([{"at": "1s", "kind": "disk_lost", "nodes": ["n2", "n3"]}]),
+        // The messages that were sent during the fault are still on their way.
+        json!([{"at": "1s", "for": "1s", "kind": "latency", "node": "n1", "add": "15s"}]),
+    ] {
+        assert_eq!(stall_grade("single_leader", &faults), AssumptionBroken, "{faults}");
+    }
+}
+
+#[test]
+fn an_active_fault_excuses_a_stall_only_if_the_system_needs_its_nodes() {
+    let grade = |system, kind: &str, nodes: &[&str]| {
+        stall_grade(system, &json!([{"at": "1s", "kind": kind, "nodes": nodes}]))
+    };
+    assert_eq!(grade("etcd", "crash", &["n1"]), Broken);
+    assert_eq!(grade("etcd", "crash", &["n1", "n2"]), AssumptionBroken);
+    assert_eq!(grade("kafka", "partition", &["k1"]), Broken);
+    assert_eq!(grade("kafka", "partition", &["b1"]), AssumptionBroken);
+    assert_eq!(grade("kafka", "partition", &["c1"]), AssumptionBroken);
+}
+
+#[test]
+fn overload_is_an_unmet_assumption_with_or_without_an_earlier_fault() {
+    let found = |faults: Value| {
+        let live = verdict(
+            &run(&json!({"duration": "20s", "faults": faults,
+            "system": {"algorithm": "single_leader", "params": {"service": "100ms"}},
+            "workload": {"mode": "open", "rate": 40, "start": "3s"}})),
+            "live",
+        );
+        assert_eq!(live.grade(), AssumptionBroken);
+        assert!(live.assuming.iter().any(|condition| condition.contains("capacity")), "{live:?}");
+        live.found.expect("there is a stall")
+    };
+    for faults in [json!([]), json!([{"at": "1s", "for": "100ms", "kind": "partition", "node": "n3"}])] {
+        assert!(found(faults).contains("while n1 was overloaded"));
+    }
+}
+
+#[test]
+fn a_stall_is_found_even_if_requests_carry_no_data() {
+    assert_eq!(stall_grade("bully", &json!([])), Broken);
+    assert_eq!(
+        stall_grade("bully", &json!([{"at": "1s", "kind": "partition", "node": "n2"}])),
+        AssumptionBroken
+    );
+}
+
+#[test]
+fn only_the_disk_with_the_input_and_the_output_excuses_a_wrong_result_in_spark() {
+    let grade = |nodes: &[&str]| {
+        let system = json!({"algorithm": "spark", "params": {"broken": "skips_lost_blocks"}});
+        let faults = json!([{"at": "12500ms", "kind": "disk_lost", "nodes": nodes}]);
+        verdict(&run(&json!({"duration": "60s", "system": system, "faults": faults})), "correct_result")
+            .grade()
+    };
+    assert_eq!(grade(&["host2"]), Broken);
+    assert_eq!(grade(&["host2", "store1"]), AssumptionBroken);
+}
+
+#[test]
+fn a_fault_on_a_client_does_not_excuse_its_servers() {
+    // With this planted bug, the leader acknowledges a write before a follower has it.
+    let system =
+        json!({"algorithm": "single_leader", "params": {"replication": "synchronous", "broken": "early"}});
+    for kind in ["disk_lost", "pause", "partition"] {
+        for (node, expected) in [("c1", Broken), ("n3", AssumptionBroken)] {
+            let document = json!({"system": system, "faults": [{"at": "1ms", "kind": kind, "node": node}]});
+            let grade = verdict(&run_until(&document, 2 * SECOND), "acknowledged_is_copied").grade();
+            assert_eq!(grade, expected, "{kind} {node}");
+        }
+    }
+}
+
+/// B reaches n1 and n2. Then n4 replaces n2 and streams from n3, so a read at n3 and n4 misses B.
+#[test]
+fn a_replaced_node_has_lost_its_disk() {
+    let write =
+        |at, value| json!({"at": at, "client": "c1", "f": "write", "key": "x", "value": value, "node": "n2"});
+    let experiment = run(&json!({
+        "duration": "55s",
+        "system": {"algorithm": "cassandra", "nodes": 3, "params": {
+            "write": "quorum", "read": "quorum", "replace": true, "hinted_handoff": false, "scale": 5,
+            "commitlog_sync": "batch", "speculative_retry": false}},
+        "network": {"latency": "5ms"},
+        "workload": {"clients": 2, "start": "55s", "timeout": "3s"},
+        "operations": [write("1s", "A"), write("4s", "B"), {"at": "50s", "client": "c2", "f": "read", "key": "x", "node": "n3"}],
+        "faults": [
+            {"at": "3s", "for": "6s", "kind": "partition", "node": "n3"},
+            {"at": "14s", "kind": "crash", "node": "n2", "host": true},
+            {"at": "40s", "kind": "pause", "node": "n1"}],
+        "actions": [{"at": "20s", "kind": "add_node", "node": "n4"}]}));
+    assert_eq!(verdict(&experiment, "overlap").grade(), AssumptionBroken);
+}
