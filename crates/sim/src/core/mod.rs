@@ -193,6 +193,12 @@ impl Core {
         self.machines.iter().map(|machine| machine.max_supervisor_delay).max().unwrap_or(0)
     }
 
+    /// Returns the time by which links with limited bandwidth have transmitted everything that was sent so far.
+    #[must_use]
+    pub fn links_drained_at(&self) -> Nanos {
+        self.link_free_at.values().copied().max().unwrap_or(0)
+    }
+
     /// Returns the time at which a restarting node will be running again, or `None` if it is not restarting.
     #[must_use]
     pub fn starts_at(&self, node: NodeId) -> Option<Nanos> {

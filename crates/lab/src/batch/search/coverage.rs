@@ -33,7 +33,7 @@ pub struct Coverage {
     pub nodes: u32,
     /// The number of clients.
     pub clients: u32,
-    /// The length of the longest runs (ns).
+    /// The length of the longest runs (ns), not counting the time that a system then gets to recover.
     pub duration: u64,
     /// The earliest time at which a fault is injected (ns).
     pub from: u64,

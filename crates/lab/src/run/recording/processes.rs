@@ -72,10 +72,11 @@ impl Processes {
         }
     }
 
-    /// Adds a release that never completes for each lock of a crashed client, because the lock may become
-    /// free at any later time.
+    /// Retires a crashed client's processes, because it restarts with a new session. Adds a release that never
+    /// completes for each of its locks, because the lock may become free at any later time.
     #[inline(never)]
     pub(crate) fn client_crashed(&mut self, client: u32, history: &mut History, time: u64, event: u64) {
+        self.idle.remove(&client);
         let mut client_locks = Map::new();
         for ((holder, key), process) in std::mem::take(&mut self.locks) {
             let locks = if holder == client { &mut client_locks } else { &mut self.locks };

@@ -48,12 +48,13 @@ pub(crate) fn longest_recovery_time(experiment: &Experiment) -> u64 {
     recovery_time(experiment).saturating_add(extras.max().unwrap_or(0))
 }
 
-/// How long a fault's own effects can outlast it (ns). A delayed message is still on its way, a timestamp from a
+/// How long a fault's own effects can outlast it (ns). Delayed or queued messages are still on their way, a timestamp from a
 /// wrong clock is still in the future, or a client is still backing off.
 pub(crate) fn aftermath(experiment: &Experiment, span: &FaultSpan) -> u64 {
     let length = span.end - span.fault.at;
     let effect = match span.fault.kind {
         FaultKind::DelayMessage(delay) | FaultKind::Latency(delay) | FaultKind::Reorder(_, delay) => delay,
+        FaultKind::Bandwidth(_) => experiment.simulation.core().links_drained_at().saturating_sub(span.end),
         FaultKind::ClockOffset(error) | FaultKind::ClockJump(error) => error.unsigned_abs(),
         FaultKind::ClockDrift(ppm) => (length as f64 * ppm.abs() / 1e6) as u64,
         _ => 0,

@@ -2,9 +2,10 @@
 //! system has had time to recover.
 
 use netsplit_lab::Grade::{self, AssumptionBroken, Broken};
+use netsplit_lab::batch::search::{Query, Search};
 use netsplit_protocols::registry;
 use netsplit_sim::time::SECOND;
-use netsplit_testkit::documents::{run, run_until};
+use netsplit_testkit::documents::{run, run_until, validate};
 use netsplit_testkit::results::verdict;
 use serde_json::{Value, json};
 
@@ -91,6 +92,29 @@ fn overload_is_an_unmet_assumption_with_or_without_an_earlier_fault() {
 }
 
 #[test]
+fn a_bandwidth_limit_excuses_a_stall_until_its_backlog_has_been_transmitted() {
+    let faults = json!([{"at": "200ms", "for": "7s", "kind": "bandwidth", "all": true, "bytes_per_s": 1000}]);
+    let document = json!({"duration": "20s", "system": "etcd", "faults": faults});
+    assert_eq!(verdict(&run(&document), "live").grade(), AssumptionBroken);
+}
+
+#[test]
+fn a_client_that_restarts_has_a_new_session() {
+    let operation = |at, f, node| json!({"at": at, "client": "c1", "f": f, "key": "x", "node": node});
+    let mut write = operation("3s", "write", "n3");
+    write["value"] = 1.into();
+    let experiment = run(&json!({
+        "duration": "5s", "system": {"algorithm": "zookeeper", "nodes": 3}, "workload": {"clients": 1, "start": "5s"},
+        "operations": [write, operation("4s", "read", "n1")],
+        "faults": [
+            {"at": "2600ms", "kind": "cut", "link": "n1<>n2"},
+            {"at": "2600ms", "kind": "cut", "link": "n1<>n3"},
+            {"at": "3500ms", "for": "100ms", "kind": "crash", "node": "c1"}]}));
+    assert!(verdict(&experiment, "linearizable").number > 0, "the read is stale");
+    assert_eq!(verdict(&experiment, "sequential").grade(), Grade::Kept);
+}
+
+#[test]
 fn a_stall_is_found_even_if_requests_carry_no_data() {
     assert_eq!(stall_grade("bully", &json!([])), Broken);
     assert_eq!(
@@ -123,6 +147,19 @@ fn a_fault_on_a_client_does_not_excuse_its_servers() {
             assert_eq!(grade, expected, "{kind} {node}");
         }
     }
+}
+
+#[test]
+fn a_promise_that_survives_some_lost_disks_is_excused_only_by_more() {
+    let notes = |nodes: &[&str]| {
+        let faults = json!([{"at": "1s", "kind": "disk_lost", "nodes": nodes}]);
+        let scenario = validate(&json!({"duration": "2s", "system": "quorum_registers", "faults": faults}));
+        let mut query = Query::default();
+        query.promise = Some("durable".to_owned());
+        Search::new(&scenario, &query).expect("valid").coverage().notes
+    };
+    assert!(notes(&["n1"]).is_empty());
+    assert!(notes(&["n1", "n2"])[0].contains("breaks an assumption"));
 }
 
 /// B reaches n1 and n2. Then n4 replaces n2 and streams from n3, so a read at n3 and n4 misses B.

@@ -8,9 +8,11 @@ use std::sync::Mutex;
 use netsplit_lab::batch::search::{DEFAULT_RUNS, Query, shrink};
 use netsplit_lab::scenario::{Duration, Scenario};
 use netsplit_lab::{Grade, gallery};
-use netsplit_protocols::{registry, systems};
-use netsplit_testkit::for_each_in_parallel;
+use netsplit_protocols::registry::{self, Algorithm};
+use netsplit_protocols::systems;
 use netsplit_testkit::stories::{alternative_of, story};
+use netsplit_testkit::{documents, for_each_in_parallel};
+use serde_json::json;
 
 use crate::search::{first_violation, grade};
 
@@ -85,21 +87,44 @@ fn planted_bugs_are_found() {
     println!("The search found {} of those bugs. The median number of faults is {median}.", sizes.len());
 }
 
-/// Searches each system with its default settings and workload, dividing the runs among its algorithms.
+/// Designs in which a service uses a cache, a database and a queue.
+fn correct_designs() -> Vec<Scenario> {
+    let stores = [("postgresql", "kafka"), ("mongodb", "rabbitmq"), ("cassandra", "kafka")];
+    let design = |(store, queue)| {
+        documents::validate(&json!({"systems": [
+            {"name": "users", "system": "users", "params": {"rate": 20, "write_share": 0.5}, "calls": "app"},
+            {"name": "app", "system": "service", "steps": [
+                {"do": "look_aside", "to": "cache"},
+                {"do": "read", "to": "db", "when": "miss"},
+                {"do": "write", "to": "db", "when": "write"},
+                {"do": "publish", "to": "queue", "when": "write"}]},
+            {"name": "cache", "system": "cache"},
+            {"name": "db", "system": store},
+            {"name": "queue", "system": queue}]}))
+    };
+    stores.map(design).into()
+}
+
+/// Each of a system's algorithms with its default settings and workload.
+fn correct_scenarios(name: &str) -> Vec<Scenario> {
+    let is_own = |algorithm: &&Algorithm| registry::folder(algorithm.pattern.id, algorithm.id) == Some(name);
+    let scenarios = registry::algorithms().filter(is_own).map(|it| Scenario::new(it.pattern.id, it.id));
+    if name == "design" { correct_designs() } else { scenarios.collect() }
+}
+
+/// Searches each system, dividing the runs among its algorithms. The user's own programs have no correct default.
 fn assert_correct_systems_hold(runs: u64, duration: Duration) {
     let failures = Mutex::new(Vec::new());
-    let selected = systems::FOLDERS.iter().filter(|name| is_selected(name));
+    let selected = systems::FOLDERS.iter().filter(|name| **name != "maelstrom" && is_selected(name));
     for_each_in_parallel(selected, |name| {
-        let algorithms: Vec<_> = registry::algorithms()
-            .filter(|algorithm| registry::folder(algorithm.pattern.id, algorithm.id) == Some(*name))
-            .collect();
-        for algorithm in &algorithms {
-            let mut scenario = Scenario::new(algorithm.pattern.id, algorithm.id);
+        let scenarios = correct_scenarios(name);
+        assert!(!scenarios.is_empty(), "{name} is not searched");
+        let runs = runs.div_ceil(scenarios.len() as u64);
+        for mut scenario in scenarios {
             // Bitcoin finds a block only every 600 seconds.
-            scenario.duration = Duration(duration.0 * if algorithm.id == "bitcoin" { 600 } else { 1 });
-            let runs = runs.div_ceil(algorithms.len() as u64);
+            scenario.duration = Duration(duration.0 * if *name == "bitcoin" { 600 } else { 1 });
             let Some((seed, violation)) = first_violation(&scenario, &Query::default(), runs) else {
-                eprintln!("{name}, {}: nothing in {runs} runs", algorithm.id);
+                eprintln!("{name}, {}: nothing in {runs} runs", scenario.system.algorithm);
                 continue;
             };
             let shrunk =

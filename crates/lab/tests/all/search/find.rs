@@ -84,6 +84,22 @@ fn an_outage_during_a_fault_is_no_violation_when_attacking_all_promises() {
     assert_eq!(first_violation(&scenario, &query, 3), None);
 }
 
+/// With this planted bug, each timeout uses up one of a backend's connections for good.
+#[test]
+fn finds_a_failure_to_recover_that_shows_only_after_the_end_of_the_scenario() {
+    let balancer = |bug: &str| {
+        let params = format!(r#"{{"maxconn": 1, "response_timeout": "200ms"{bug}}}"#);
+        read(&format!(
+            r#"{{"duration": "4s", "system": {{"algorithm": "round_robin", "nodes": 1, "params": {params}}}}}"#
+        ))
+    };
+    let query = with_faults(query("answers"), &["pause"]);
+    let (seed, violation) = first_violation(&balancer(r#", "broken": "leak""#), &query, 20).expect("a stall");
+    assert!(seed > 0 && violation.grade == Grade::Broken);
+    assert!(violation.scenario.faults.iter().all(|fault| fault.lasts.is_some()), "every fault has healed");
+    assert_eq!(first_violation(&balancer(""), &query, 20), None);
+}
+
 #[test]
 fn a_search_from_a_moment_keeps_the_past_and_replaces_the_future() {
     let mut scenario = raft_with_local_reads();
