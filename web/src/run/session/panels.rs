@@ -89,6 +89,8 @@ pub struct Panels {
     /// Warnings about conflicting settings.
     pub warnings: Vec<String>,
     pub faults: Vec<FaultBlock>,
+    /// The faults that have an effect at the cursor.
+    pub active_faults: Vec<FaultBlock>,
     /// The intervals drawn in the timeline's lanes.
     pub bands: Vec<Band>,
     /// The timeline lanes that plot a quantity.
@@ -128,6 +130,7 @@ impl Session {
             warnings: [experiment.diagnostics().setting_warnings(), ignored_settings(experiment.document())]
                 .concat(),
             faults: experiment.faults(),
+            active_faults: experiment.active_faults(),
             bands: experiment.time_series().bands(),
             amounts: experiment.time_series().amounts(),
             // `out_of_line` spares the browser from compiling the chart code until a chart is needed.
