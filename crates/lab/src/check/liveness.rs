@@ -19,7 +19,7 @@ use crate::i18n::numbers::{format_duration, format_time};
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
 use crate::run::experiment::options::Options;
-use crate::run::recording::stalls::StallTracker;
+use crate::run::recording::stalls::{MAX_RETRY_GAP, StallTracker};
 use crate::run::timeline::recovery::{MIN_RECOVERY_TIME, recovery_time};
 
 /// A period in which clients waited and no request succeeded.
@@ -74,7 +74,9 @@ fn find_stalls_in_buckets(experiment: &Experiment) -> Vec<Stall> {
             stalls.extend(current.take());
         }
         if bucket.ok == 0 && bucket.failed + bucket.timed_out > 0 {
-            current = Some(current.map_or(Stall::starting_at(start + width), |stall| stall.ended_at(start)));
+            let (from, to) =
+                current.map_or((start + width, start + width), |stall| (stall.period.from, start));
+            current = Some(Stall { period: Period { from, to }, first_invoke: None });
         }
     }
     stalls.extend(current);

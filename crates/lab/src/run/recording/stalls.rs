@@ -2,7 +2,7 @@
 //! are both derived from them.
 
 /// If no request is pending for longer than this (ns), the clients have given up, which ends a stall.
-const MAX_RETRY_GAP: u64 = 1_000_000_000;
+pub(crate) const MAX_RETRY_GAP: u64 = 1_000_000_000;
 /// A wait is unusually long if it exceeds both this multiple of the median latency and [`MIN_LONG_WAIT`].
 const LONG_WAIT_FACTOR: u64 = 4;
 /// 50 ms, in ns.

@@ -50,7 +50,6 @@ pub const PURGE: &str = "purge";
 /// parameters, and its `build` gives a design without parts.
 pub static DESIGN: Algorithm = Algorithm {
     id: "design",
-    semantics: 2,
     pattern: &ARCHITECTURE,
     semantics: 2,
     nodes: (0, 0, 0),

@@ -244,7 +244,9 @@ impl Generator {
             "cut link" => json!({"kind": "cut", "link": link}),
             "slow link" => json!({"kind": "latency", "link": link, "add": self.pick(&["50ms", "300ms"])}),
             "lossy link" => json!({"kind": "loss", "link": link, "p": 0.2}),
-            "slow network" => json!({"kind": "latency", "node": target, "add": self.pick(&["50ms", "300ms"])}),
+            "slow network" => {
+                json!({"kind": "latency", "node": target, "add": self.pick(&["50ms", "300ms"])})
+            }
             "slow node" => {
                 let has_short_work = matches!(category, Category::Cache | Category::Store | Category::Queue);
                 json!({"kind": "slow", "node": target, "factor": self.pick(&[10, 50]) * if has_short_work { 30 } else { 1 }})

@@ -177,7 +177,8 @@ fn a_delay_around_a_load_balancer_is_located_or_reported_as_unclear() {
 
 #[test]
 fn a_burst_of_work_that_is_meant_to_take_long_is_not_slow() {
-    let users = json!({"rate": 1, "traffic": "flash_sale", "peak_at": "1s", "peak_for": "1s", "peak_factor": 60});
+    let users =
+        json!({"rate": 1, "traffic": "flash_sale", "peak_at": "1s", "peak_for": "1s", "peak_factor": 60});
     let systems = json!([
         {"name": "users", "system": "users", "params": users, "calls": "reports"},
         {"name": "reports", "system": "api", "params": {"work": "3s"}},
