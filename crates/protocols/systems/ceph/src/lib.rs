@@ -88,7 +88,7 @@ pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
 /// Ceph.
 pub static CEPH: Algorithm = Algorithm {
     id: "ceph",
-    semantics: 3,
+    semantics: 4,
     pattern: SHARDING,
     also: &[REPLICATION],
     nodes: (3, 30, 12),

@@ -180,7 +180,8 @@ impl Monitor {
     }
 
     /// Marks a booting OSD up. If an earlier incarnation is still up on the map, that one is marked down
-    /// first, because the restart lost its in-memory state.
+    /// first, because the restart lost its in-memory state. The two changes never share a map, or its peers would not
+    /// notice them (`OSDMonitor::prepare_boot`).
     fn boot(&mut self, osd: u32, life: u32, ctx: &mut Ctx<'_, Member>) {
         self.beacons.insert(osd, ctx.elapsed());
         let state = self.newest().osds[osd as usize];
@@ -188,11 +189,12 @@ impl Monitor {
             return self.answer(osd, ctx);
         }
         self.askers.add(osd);
+        let was_up = self.saving.as_ref().unwrap_or(&self.maps).last().is_up(osd);
         let draft = self.draft(ctx);
         let epoch = draft.epoch;
         let state = &mut draft.osds[osd as usize];
-        if state.up {
-            (state.up, state.dead) = (false, true);
+        if state.up || was_up {
+            (state.up, state.dead) = (false, state.life != life);
             self.boots.insert(osd, life);
             return;
         }

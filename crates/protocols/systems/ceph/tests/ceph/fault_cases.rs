@@ -150,3 +150,15 @@ fn an_operator_rebuilds_a_lost_monitor_store_from_the_osds() {
     assert_eq!((x.remedy(), results::successes_and_failures(&x, 13..16).1), (None, 0));
     assert_eq!(results::verdict(&x, "linearizable").verdict, "kept");
 }
+
+/// The paused monitor gets the failure reports and the boot message at once.
+#[test]
+fn an_osd_that_reboots_before_it_is_marked_down_serves_again() {
+    let experiment = netsplit_testkit::documents::run(&serde_json::json!({
+        "seed": 1379, "duration": "15s", "system": "ceph",
+        "workload": {"clients": 1, "keys": 1, "read_share": 0},
+        "faults": [
+            {"at": "130ms", "for": "1100ms", "kind": "pause", "node": "mon1"},
+            {"at": "200ms", "kind": "unsynced_lost", "node": "leader"}]}));
+    assert!(netsplit_testkit::results::successes(&experiment, 12..15) > 0);
+}
