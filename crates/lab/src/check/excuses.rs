@@ -35,7 +35,11 @@ impl Excuse {
     }
 
     pub(super) fn covers(&self, time: u64) -> bool {
-        (self.period.from..=self.recovered_by).contains(&time)
+        self.overlaps(Period { from: time, to: time })
+    }
+
+    fn overlaps(&self, period: Period) -> bool {
+        self.period.from <= period.to && period.from <= self.recovered_by
     }
 }
 
@@ -141,10 +145,11 @@ pub(super) fn fault_excuses(
     let other_faults = action_count..excuses.len();
     for (crashes, tolerated) in crashes_by_group {
         for Crash { excuse, recovery_time, .. } in &crashes {
-            // The other nodes may be unable to take over if they have yet to recover from a fault of their own.
+            // Another fault can keep the other nodes from taking over.
             let Period { from, to } = excuse.period;
-            let is_weakened = excuses[other_faults.clone()].iter().any(|other| other.covers(from));
-            if tolerated == 0 || is_weakened || nodes_down(&crashes, from) > tolerated {
+            let failover = Period { from, to: from.saturating_add(*recovery_time) };
+            let is_weakened = excuses[other_faults.clone()].iter().any(|other| other.overlaps(failover));
+            if tolerated == 0 || is_weakened || nodes_down(&crashes, failover) > tolerated {
                 excuses.push(*excuse);
             } else {
                 excuses.extend([from, to].map(|time| Excuse::new(time, time, *recovery_time)));
@@ -154,10 +159,10 @@ pub(super) fn fault_excuses(
     excuses
 }
 
-/// The number of nodes that are down at `time` (ns), or may still be recovering.
-fn nodes_down(crashes: &[Crash], time: u64) -> usize {
+/// The number of nodes that are down, or may still be recovering, at some time in a period.
+fn nodes_down(crashes: &[Crash], period: Period) -> usize {
     let mut nodes = Set::new();
-    crashes.iter().filter(|crash| crash.excuse.covers(time) && nodes.add(crash.node.0)).count()
+    crashes.iter().filter(|crash| crash.excuse.overlaps(period) && nodes.add(crash.node.0)).count()
 }
 
 /// Whether a fault or an action that breaks this condition excuses a stall at `time` (ns).

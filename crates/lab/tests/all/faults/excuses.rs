@@ -91,6 +91,45 @@ fn overload_is_an_unmet_assumption_with_or_without_an_earlier_fault() {
     }
 }
 
+/// The search found these stalls. In each, the system behaves as the real one does.
+#[test]
+fn a_stall_that_a_system_is_known_to_have_is_excused() {
+    let crash = |node| json!([{"at": "100ms", "kind": "crash", "node": node}]);
+    for (seed, system, faults) in [
+        // The chain waits for the last server that had the data.
+        (
+            1353,
+            json!("chain"),
+            json!([
+            {"at": "100ms", "kind": "crash", "node": "n1"},
+            {"at": "200ms", "for": "100ms", "kind": "crash", "nodes": ["n2", "n3", "n4"]}]),
+        ),
+        // The first region has only two replicas.
+        (1141, json!({"algorithm": "dynamodb", "params": {"regions": 2}}), crash("leader")),
+        // The broker resends its command after 10 s.
+        (
+            1353,
+            json!({"algorithm": "rabbitmq", "nodes": 5}),
+            json!([
+            {"at": "54ms", "for": "580ms", "kind": "crash", "node": "n2"},
+            {"at": "700ms", "for": "1s", "kind": "disk_full", "nodes": ["n2", "n3", "n4"]}]),
+        ),
+    ] {
+        let workload = json!({"clients": 1, "keys": 1, "read_share": 0});
+        let document = json!({"seed": seed, "duration": "13s", "system": system, "workload": workload, "faults": faults});
+        assert_eq!(verdict(&run(&document), "live").grade(), AssumptionBroken, "{system}");
+    }
+}
+
+#[test]
+fn a_balancer_that_may_eject_every_backend_does_not_promise_to_answer() {
+    let answers = |max_percent: u32| {
+        let params = json!({"outlier_errors": 3, "outlier_max_percent": max_percent});
+        verdict(&run_until(&json!({"system": {"algorithm": "round_robin", "params": params}}), 0), "answers")
+    };
+    assert!(answers(50).promised && !answers(100).promised);
+}
+
 #[test]
 fn a_bandwidth_limit_excuses_a_stall_until_its_backlog_has_been_transmitted() {
     let faults = json!([{"at": "200ms", "for": "7s", "kind": "bandwidth", "all": true, "bytes_per_s": 1000}]);

@@ -10,6 +10,7 @@ use netsplit_lab::scenario::{Duration, Scenario};
 use netsplit_lab::{Grade, gallery};
 use netsplit_protocols::registry::{self, Algorithm};
 use netsplit_protocols::systems;
+use netsplit_sim::declare::Settings;
 use netsplit_testkit::stories::{alternative_of, story};
 use netsplit_testkit::{documents, for_each_in_parallel};
 use serde_json::json;
@@ -105,11 +106,23 @@ fn correct_designs() -> Vec<Scenario> {
     stores.map(design).into()
 }
 
-/// Each of a system's algorithms with its default settings and workload.
+/// One client that writes one key. A key that never recovers then stalls every request.
+fn with_one_key(mut scenario: Scenario) -> Scenario {
+    (scenario.workload.clients, scenario.workload.keys, scenario.workload.read_share) = (1, 1, 0.0);
+    scenario
+}
+
+/// Each of a system's algorithms with its default settings and workload, and again with one key if it has keys.
 fn correct_scenarios(name: &str) -> Vec<Scenario> {
     let is_own = |algorithm: &&Algorithm| registry::folder(algorithm.pattern.id, algorithm.id) == Some(name);
-    let scenarios = registry::algorithms().filter(is_own).map(|it| Scenario::new(it.pattern.id, it.id));
-    if name == "design" { correct_designs() } else { scenarios.collect() }
+    let mut scenarios = if name == "design" { correct_designs() } else { Vec::new() };
+    for algorithm in registry::algorithms().filter(is_own) {
+        let scenario = Scenario::new(algorithm.pattern.id, algorithm.id);
+        let has_keys = (algorithm.uses)(&Settings::defaults(algorithm.params)).keys;
+        scenarios.extend(has_keys.then(|| with_one_key(scenario.clone())));
+        scenarios.push(scenario);
+    }
+    scenarios
 }
 
 /// Searches each system, dividing the runs among its algorithms. The user's own programs have no correct default.

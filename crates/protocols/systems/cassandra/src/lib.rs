@@ -76,7 +76,9 @@ pub static RECORDS: &[&Algorithm] = &[&CASSANDRA];
 pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
     .depending_on(&[
         Dependency::disks(&["server"]).tolerating(params::spare_copies),
-        Dependency::liveness(&["server"]).tolerating(params::spare_replicas),
+        Dependency::liveness(&["server"])
+            .tolerating(params::spare_replicas)
+            .with_extra_recovery(params::detection_time),
     ])
     .with_actions(&[
         HarmfulAction::new("add_node", Harm::Replaces).only_if(|settings| Config::of(settings).replace),

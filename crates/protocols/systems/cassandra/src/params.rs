@@ -224,6 +224,14 @@ pub(super) fn spare_copies(settings: &Settings, nodes: u32) -> u32 {
     config.promised_responses(config.write).min(nodes / 2 + 1).saturating_sub(1)
 }
 
+/// How long reads can keep waiting for a dead replica, unless they speculate. The failure detector convicts it
+/// after the threshold times ln 10 heartbeat intervals, and estimates an interval at up to two rounds of gossip.
+pub(super) fn detection_time(settings: &Settings) -> Nanos {
+    let config = Config::of(settings);
+    let speculates = config.speculative_retry && !config.lwt;
+    if speculates { 0 } else { Nanos::from(config.phi_convict_threshold) * 2 * config.gossip() * 231 / 100 }
+}
+
 /// How many of a key's replicas can be down while its reads and writes still succeed.
 pub(super) fn spare_replicas(settings: &Settings, nodes: u32) -> u32 {
     let config = Config::of(settings);

@@ -75,12 +75,13 @@ use netsplit_sim::history::Function;
 /// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&DYNAMODB];
 
-/// Routers store nothing, and each partition survives the crash of one of its three replicas.
+/// Routers store nothing, and a partition survives the crash of one replica if its region has three.
 pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
     .depending_on(&[
         Dependency::disks(&["storage", "log_node", "region"]),
         Dependency::of(&[Condition::DriftBounded], &["storage", "log_node", "region"]),
-        Dependency::liveness(&["storage"]).tolerating(|_, _| 1),
+        Dependency::liveness(&["storage"])
+            .tolerating(|settings, nodes| u32::from(nodes / Config::of(settings).regions >= 3)),
         Dependency::liveness(&["log_node", "router", "region"]),
     ])
     .with_timers(&["lease", "silence"]);

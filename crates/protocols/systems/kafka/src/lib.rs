@@ -105,7 +105,10 @@ pub static RECORDS: &[&Algorithm] = &[&KAFKA];
 pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
     .depending_on(&[
         Dependency::disks(&["broker", "controller"]),
-        Dependency::liveness(&["broker", "controller"]),
+        // A request to a broker that lost power ends only at the request timeout. That can overlap with two of the
+        // three session timeouts in the recovery time.
+        Dependency::liveness(&["broker", "controller"])
+            .with_extra_recovery(|settings| REQUEST.saturating_sub(2 * Config::of(settings).session)),
     ])
     .with_failure_timeout(&["session"]);
 

@@ -25,7 +25,7 @@ pub mod weighted_random;
 
 pub use system::{Balancer, Ledger, Peer, Tier, cluster, cluster_with};
 
-use netsplit_parts::fault_model::{FaultModel, Harm, HarmfulAction};
+use netsplit_parts::fault_model::{Dependency, FaultModel, Harm, HarmfulAction};
 use netsplit_parts::record::Algorithm;
 
 /// The algorithms that this crate registers. The first is the default.
@@ -45,5 +45,7 @@ pub static RECORDS: &[&Algorithm] = &[
 ];
 
 /// Every promise depends on every node behind the clients.
-pub static FAULT_MODEL: FaultModel =
-    FaultModel::DEFAULT.with_actions(&[HarmfulAction::new("decommission", Harm::Removes)]);
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
+    .depending_on(&[Dependency::liveness(&["balancer", "backend", "router", "database"])
+        .with_extra_recovery(system::declare::readmission_time)])
+    .with_actions(&[HarmfulAction::new("decommission", Harm::Removes)]);

@@ -74,10 +74,11 @@ use netsplit_parts::roles;
 /// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&RABBITMQ];
 
-/// Consumers store nothing, but a queue that nobody drains can block its publishers.
+/// Consumers store nothing, but a queue that nobody drains can block its publishers. A broker resends a lost
+/// command only after a while.
 pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT.depending_on(&[
     Dependency::disks(&["server"]),
-    Dependency::liveness(&["server"]).tolerating(params::spare_brokers),
+    Dependency::liveness(&["server"]).tolerating(params::spare_brokers).with_extra_recovery(|_| line::AGAIN),
     Dependency::liveness(&["consumer"]),
 ]);
 

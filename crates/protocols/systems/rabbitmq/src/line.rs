@@ -18,7 +18,7 @@ use netsplit_parts::client::{Answer, Request};
 use netsplit_parts::raft::Command;
 
 /// How long a broker waits without progress before it resends its commands (ns; `TIMER_TIME`).
-const AGAIN: Nanos = 10 * SECOND;
+pub(super) const AGAIN: Nanos = 10 * SECOND;
 /// The maximum number of dead letters in flight to the dead-letter queue
 /// (`dead_letter_worker_consumer_prefetch`).
 const BURIALS: usize = 32;

@@ -3,11 +3,12 @@
 use netsplit_sim::Simulation;
 use netsplit_sim::declare::{ActionKind, Aspect, Condition, Layout, NodeRole, Promise, Settings, Value};
 use netsplit_sim::distribution::Distribution;
-use netsplit_sim::time::MILLISECOND;
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::Text;
 
 use super::super::presets::PRESETS;
 use super::super::rule::Make;
+use super::balancer::outlier::LONGEST;
 use super::balancer::view::Measured;
 use super::message::MESSAGES;
 use super::params::{Balancing, Tiers};
@@ -83,24 +84,51 @@ fn warnings(setup: &Setup) -> Vec<Text> {
     (1..parts).contains(&limit).then(warning).into_iter().collect()
 }
 
+/// How long health checks can keep a backend out of rotation after it has recovered.
+pub(crate) fn readmission_time(settings: &Settings) -> Nanos {
+    let set = Balancing::of(settings);
+    let active = set.check_interval.saturating_mul(u64::from(set.check_rise) + 1);
+    let passive = if set.max_fails > 0 { set.fail_timeout } else { 0 };
+    // Each ejection of a backend lasts longer than the one before.
+    let ejection =
+        if detects_outliers(&set) { set.outlier_ejection.max(LONGEST) + set.outlier_interval } else { 0 };
+    active.max(passive).max(ejection)
+}
+
+fn detects_outliers(set: &Balancing) -> bool {
+    set.outlier_errors > 0 || set.outlier_success > 0
+}
+
+/// Whether a few errors can take every backend out of rotation for longer than a brief outage.
+fn can_eject_all(set: &Balancing) -> bool {
+    let by_outliers = detects_outliers(set) && set.outlier_max_percent == 100;
+    let by_failures = set.max_fails > 0 && set.fail_timeout > 10 * SECOND;
+    set.panic_threshold == 0 && (by_outliers || by_failures)
+}
+
 fn promises(settings: &Settings) -> Vec<Promise> {
     let set = Balancing::of(settings);
     let checks = set.max_fails > 0 || set.outlier_errors > 0 || set.check_interval > 0;
     let retries = set.retries > 0;
+    let ejects_all = can_eject_all(&set);
     vec![
         Promise {
             id: "answers",
             aspect: Aspect::Liveness,
-            promised: true,
+            promised: !ejects_all,
             assuming: &[Condition::LoadCarried, Condition::BackendsWork, Condition::BalancerUp],
-            sentence: "",
+            sentence: if ejects_all { "ejects-all" } else { "" },
         },
         Promise {
             id: "survives_backend_failure",
             aspect: Aspect::Liveness,
-            promised: checks,
+            promised: checks && !ejects_all,
             assuming: &[Condition::OthersCarry, Condition::ChecksSee],
-            sentence: if checks { "survives-with-checks" } else { "survives-without-checks" },
+            sentence: match checks {
+                _ if ejects_all => "survives-ejects-all",
+                true => "survives-with-checks",
+                false => "survives-without-checks",
+            },
         },
         Promise {
             id: "no_request_lost",

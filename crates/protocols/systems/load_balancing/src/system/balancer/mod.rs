@@ -7,7 +7,7 @@
 mod attempt;
 mod call;
 mod handshake;
-mod outlier;
+pub(super) mod outlier;
 mod passive;
 mod peers;
 mod probe;

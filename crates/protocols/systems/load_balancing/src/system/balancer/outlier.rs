@@ -14,7 +14,7 @@ use netsplit_sim::math;
 use netsplit_sim::time::{Nanos, SECOND};
 
 /// The longest ejection (Envoy `max_ejection_time`).
-const LONGEST: Nanos = 300 * SECOND;
+pub(in crate::system) const LONGEST: Nanos = 300 * SECOND;
 /// The requests that a backend needs in an interval for its success rate to count
 /// (`success_rate_request_volume`).
 const VOLUME: u32 = 100;
