@@ -138,7 +138,11 @@ pub(super) fn fault_excuses(
                 Failure::Stall if is_listed("crash") => group.tolerated,
                 Failure::Stall => group.size.saturating_sub(1),
             };
-            crashes_by_group.push((crashes, tolerated));
+            if tolerated == 0 {
+                excuses.extend(crashes.iter().map(|crash| crash.excuse));
+            } else {
+                crashes_by_group.push((crashes, tolerated));
+            }
         }
     }
 
@@ -149,7 +153,7 @@ pub(super) fn fault_excuses(
             let Period { from, to } = excuse.period;
             let failover = Period { from, to: from.saturating_add(*recovery_time) };
             let is_weakened = excuses[other_faults.clone()].iter().any(|other| other.overlaps(failover));
-            if tolerated == 0 || is_weakened || nodes_down(&crashes, failover) > tolerated {
+            if is_weakened || nodes_down(&crashes, failover) > tolerated {
                 excuses.push(*excuse);
             } else {
                 excuses.extend([from, to].map(|time| Excuse::new(time, time, *recovery_time)));

@@ -104,6 +104,15 @@ fn a_stall_that_a_system_is_known_to_have_is_excused() {
             {"at": "100ms", "kind": "crash", "node": "n1"},
             {"at": "200ms", "for": "100ms", "kind": "crash", "nodes": ["n2", "n3", "n4"]}]),
         ),
+        // The master is down when the chain needs to be shortened.
+        (
+            3269,
+            json!("chain"),
+            json!([
+            {"at": "100ms", "for": "2s", "kind": "crash", "node": "m1"},
+            {"at": "100ms", "kind": "crash", "nodes": ["n1", "n2", "n3"]},
+            {"at": "2200ms", "for": "23ms", "kind": "crash", "node": "n4"}]),
+        ),
         // The first region has only two replicas.
         (1141, json!({"algorithm": "dynamodb", "params": {"regions": 2}}), crash("leader")),
         // The broker resends its command after 10 s.
