@@ -210,9 +210,16 @@ impl Server {
     }
 }
 
+/// The ticket of the sync that saves the initial standings, which nothing waits for.
+const STANDING_TICKET: u64 = u64::MAX;
+
 impl Role<Member> for Server {
     fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Member>) {
         self.act(None, ctx, |replica, turn| replica.start(disk, turn));
+        if ctx.incarnation() == 0 {
+            // Without its standing on disk, a replica that restarts cannot tell that it may vote.
+            ctx.sync(STANDING_TICKET);
+        }
         ctx.set_timer(TICK, Timer::Tick);
     }
 
@@ -260,6 +267,9 @@ impl Role<Member> for Server {
     }
 
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Member>) {
+        if ticket == STANDING_TICKET {
+            return;
+        }
         self.act(Some((ticket >> TICKET_GROUP_SHIFT) as u32), ctx, |replica, turn| {
             replica.log(turn, |core, ctx| core.synced(ticket, ctx));
         });

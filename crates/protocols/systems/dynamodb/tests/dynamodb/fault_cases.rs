@@ -82,3 +82,12 @@ fn writes_stop_while_every_disk_is_full_or_hung() {
         assert_eq!(results::verdict(&x, "durable").verdict, "kept");
     }
 }
+
+#[test]
+fn replicas_that_lose_power_just_after_they_are_created_still_vote() {
+    let experiment = netsplit_testkit::documents::run(&serde_json::json!({
+        "duration": "8s", "system": "dynamodb",
+        "workload": {"clients": 1, "keys": 1, "read_share": 0},
+        "faults": [{"at": "6ms", "for": "51ms", "kind": "crash", "nodes": ["n2", "n3"], "host": true}]}));
+    assert!(netsplit_testkit::results::successes(&experiment, 6..8) > 0);
+}
