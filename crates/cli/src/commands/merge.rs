@@ -36,8 +36,8 @@ pub(crate) fn run(args: &MergeArgs) -> Result<(), Failure> {
         return find::report::finish(&find::merge::merge(&args.parts, args.seeds.as_ref())?, args.json);
     }
     let (scenario, all_results) = read_parts(&args.parts)?;
-    let total_count = all_results.len();
-    let results = sort_and_deduplicate(all_results)?;
+    let total_count: usize = all_results.values().map(Vec::len).sum();
+    let results = combine_analyses(all_results)?;
     let gaps = find_gaps(&results, args.seeds.as_ref());
     if !gaps.is_empty() {
         return Err(Failure::BadInput(format!(
@@ -57,10 +57,13 @@ pub(crate) fn run(args: &MergeArgs) -> Result<(), Failure> {
     check_expectations(&expected_promises, &summary)
 }
 
+/// Results by the version of the analysis that produced their metrics and verdicts.
+type ResultsByAnalysis = BTreeMap<u32, Vec<SeedResult>>;
+
 /// Reads all parts, and returns their scenario and their results. Fails if the parts have different scenarios.
-fn read_parts(paths: &[PathBuf]) -> Result<(Value, Vec<SeedResult>), Failure> {
+fn read_parts(paths: &[PathBuf]) -> Result<(Value, ResultsByAnalysis), Failure> {
     let mut first_scenario = None;
-    let mut results = Vec::new();
+    let mut results = ResultsByAnalysis::new();
     let mut versions = BTreeSet::new();
     for path in paths {
         let (header, part_results) =
@@ -78,7 +81,7 @@ fn read_parts(paths: &[PathBuf]) -> Result<(Value, Vec<SeedResult>), Failure> {
             return Err(Failure::with_context(path.display(), message));
         }
         versions.insert(header.netsplit);
-        results.extend(part_results);
+        results.entry(header.analysis).or_default().extend(part_results);
     }
     if versions.len() > 1 {
         let versions = output::printable(&Vec::from_iter(versions).join(", "));
@@ -100,6 +103,51 @@ pub(super) fn different_releases(path: &Path, other: &Path) -> Failure {
     Failure::with_context(path.display(), message)
 }
 
+/// Returns one result per seed, in order, from the newest analysis that has the seed. A result from an older analysis
+/// loses the metrics that have been redefined since, so that no summary mixes two definitions.
+fn combine_analyses(by_analysis: ResultsByAnalysis) -> Result<Vec<SeedResult>, Failure> {
+    let newest = by_analysis.keys().next_back().copied().unwrap_or_default();
+    let mut combined: BTreeMap<u64, SeedResult> = BTreeMap::new();
+    let (mut older_count, mut omitted) = (0, BTreeSet::new());
+    for (analysis, results) in by_analysis.into_iter().rev() {
+        for mut result in sort_and_deduplicate(results)? {
+            if let Some(newer) = combined.get(&result.seed) {
+                if (&newer.trace_hash, newer.events) != (&result.trace_hash, result.events) {
+                    return Err(conflict(result.seed));
+                }
+                continue;
+            }
+            if analysis < newest {
+                older_count += 1;
+                let is_redefined =
+                    |metric: &String, _: &mut f64| part_file::is_redefined(metric, analysis, newest);
+                omitted.extend(result.values.extract_if(.., is_redefined).map(|(metric, _)| metric));
+            }
+            combined.insert(result.seed, result);
+        }
+    }
+    if older_count > 0 {
+        eprintln!(
+            "note: an earlier release of netsplit analyzed {older_count} of the {} seeds, and its verdicts may follow \
+             other rules. Run those seeds again for a uniform summary.",
+            combined.len()
+        );
+    }
+    if !omitted.is_empty() {
+        let metrics = output::printable(&Vec::from_iter(omitted).join(", "));
+        eprintln!(
+            "note: these metrics omit those seeds, because the releases may define them differently: {metrics}"
+        );
+    }
+    Ok(combined.into_values().collect())
+}
+
+fn conflict(seed: u64) -> Failure {
+    Failure::BadInput(format!(
+        "the parts have conflicting results for seed {seed}. Run the parts that contain it again."
+    ))
+}
+
 /// Sorts results by seed and keeps one per seed. Fails if two results for the same seed disagree.
 fn sort_and_deduplicate(mut results: Vec<SeedResult>) -> Result<Vec<SeedResult>, Failure> {
     results.sort_by_key(|result| result.seed);
@@ -110,10 +158,7 @@ fn sort_and_deduplicate(mut results: Vec<SeedResult>) -> Result<Vec<SeedResult>,
                 share_entries(&mut previous.values, &mut result.values);
                 share_entries(&mut previous.verdicts, &mut result.verdicts);
                 if *previous != result {
-                    return Err(Failure::BadInput(format!(
-                        "the parts have conflicting results for seed {}. Run the parts that contain it again.",
-                        result.seed
-                    )));
+                    return Err(conflict(result.seed));
                 }
             }
             _ => unique.push(result),

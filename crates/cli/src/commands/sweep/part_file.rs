@@ -19,6 +19,18 @@ use serde_json::value::RawValue;
 use crate::Failure;
 
 const FORMAT_VERSION: u32 = 1;
+/// The version of the rules that turn a run into metrics and verdicts. Raise it when they give another result for the
+/// same trace, and list the affected metrics in [`REDEFINED_METRICS`].
+const ANALYSIS_VERSION: u32 = 1;
+/// The metrics and groups of metrics whose definition has changed, each with the analysis version that changed it.
+const REDEFINED_METRICS: [(&str, u32); 6] = [
+    ("latency_ms", 1),
+    ("latency_from_intended_ms", 1),
+    ("longest_write_outage_ms", 1),
+    ("operations.unanswered", 1),
+    ("lost_writes", 1),
+    ("dropped", 1),
+];
 const PROGRAM_VERSION: &str = env!("CARGO_PKG_VERSION");
 
 /// The first line of a part file.
@@ -28,6 +40,9 @@ pub(crate) struct Header {
     netsplit_sweep: u32,
     /// The version of the program that wrote the file.
     pub netsplit: String,
+    /// The [`ANALYSIS_VERSION`] of the program that wrote the file.
+    #[serde(default)]
+    pub analysis: u32,
     /// The first seed.
     from: u64,
     /// One past the last seed.
@@ -42,11 +57,22 @@ impl Header {
         Self {
             netsplit_sweep: FORMAT_VERSION,
             netsplit: PROGRAM_VERSION.to_owned(),
+            analysis: ANALYSIS_VERSION,
             from: seeds.start,
             to: seeds.end,
             scenario: to_value(scenario),
         }
     }
+}
+
+/// Whether a metric may mean something else in the analysis version `newer` than in `older`. This holds for every
+/// metric if `newer` is unknown to this program.
+pub(crate) fn is_redefined(metric: &str, older: u32, newer: u32) -> bool {
+    let group = metric.split_once('.').map_or(metric, |(group, _)| group);
+    newer > ANALYSIS_VERSION
+        || REDEFINED_METRICS
+            .iter()
+            .any(|(name, version)| [metric, group].contains(name) && (older + 1..=newer).contains(version))
 }
 
 /// Writes a part file atomically: it writes to a temporary file, and renames that file when it is complete.

@@ -5,7 +5,7 @@ use std::fs;
 
 use serde_json::Value;
 
-use crate::command::{netsplit, stderr, stdout, temp_file};
+use crate::command::{netsplit, small_scenario, stderr, stdout, temp_file};
 
 fn stored(name: &str) -> String {
     format!("{}/tests/all/command/stored/{name}", env!("CARGO_MANIFEST_DIR"))
@@ -57,6 +57,41 @@ fn sweep_parts_merge_if_they_agree_with_each_other() {
     // The parts share a seed, for which a later release reports one more metric.
     let with_metric = edited("sweep-b.jsonl", "\"values\":{", "\"values\":{\"added\":1,");
     assert_eq!(run_json(&["merge", &a, &with_metric], 0).0["spreads"]["added"]["count"], 2);
+}
+
+#[test]
+fn sweep_parts_with_different_definitions_are_not_averaged() {
+    // A part with the current analysis version and other figures for seed 1, which both stored parts contain.
+    let fresh = temp_file("stored-fresh.jsonl", "");
+    let scenario = temp_file("stored-small.json", &small_scenario());
+    let output = netsplit(&["sweep", &scenario, "--seeds", "0..1", "--out", &fresh]);
+    assert!(output.status.success(), "{}", stderr(&output));
+    let first_line = |text: String| serde_json::from_str::<Value>(text.lines().next().expect("a header"));
+    let mut header = first_line(read("sweep-b.jsonl")).expect("JSON");
+    header["analysis"] =
+        first_line(fs::read_to_string(&fresh).expect("written")).expect("JSON")["analysis"].take();
+    header["to"] = 2.into();
+    let mut result: Value =
+        serde_json::from_str(read("sweep-b.jsonl").lines().nth(1).expect("a seed")).expect("JSON");
+    result["values"]["latency_ms.p99"] = 60.into();
+    result["values"]["longest_write_outage_ms"] = 300.into();
+    result["verdicts"]["live"] = "undecided".into();
+    let new = temp_file("stored-new.jsonl", &format!("{header}\n{result}\n"));
+
+    let [a, b] = ["sweep-a.jsonl", "sweep-b.jsonl"].map(stored);
+    let (old, notes) = run_json(&["merge", &a, &b], 0);
+    assert!(old["spreads"]["latency_ms.p99"]["count"] == 3 && !notes.contains("earlier release"), "{notes}");
+    let (mixed, notes) = run_json(&["merge", &a, &new, &b], 0);
+    assert_eq!(mixed, run_json(&["merge", &new, &b, &a], 0).0);
+    assert_eq!(mixed["spreads"]["latency_ms.p99"]["mean"], 60.0);
+    assert_eq!(mixed["spreads"]["longest_write_outage_ms"]["mean"], 300.0);
+    assert_eq!(mixed["spreads"]["operations.ok"], old["spreads"]["operations.ok"]);
+    assert_eq!(mixed["verdicts"]["live"]["undecided"], 1);
+    assert!(notes.contains("2 of the 3 seeds") && notes.contains("latency_ms.p99"), "{notes}");
+
+    result["trace_hash"] = "0".repeat(32).into();
+    let other_run = temp_file("stored-other-run.jsonl", &format!("{header}\n{result}\n"));
+    assert!(stderr(&netsplit(&["merge", &a, &other_run])).contains("conflicting results for seed 1"));
 }
 
 #[test]
