@@ -56,11 +56,10 @@ pub fn last_node_diff(experiment: &mut Experiment, node: u32) -> Option<NodeDiff
     }
     // A fault on several nodes produces several events in one simulation step, and a replay cannot stop inside
     // a step. So approach the event one step at a time to find where its step starts.
-    let max_events_per_step = experiment.node_names.len() as u64 + 1;
     let mut step_start = event.saturating_sub(1);
     let end = experiment.frontier();
     let mut replay = Replay::before_event(experiment, event);
-    replay.run_to_event(experiment, event.saturating_sub(max_events_per_step), end);
+    replay.run_to_event(experiment, event.saturating_sub(experiment.max_events_per_step()), end);
     while replay.simulation.events() < event {
         step_start = replay.simulation.events();
         replay.run_to_event(experiment, step_start + 1, end);

@@ -42,8 +42,9 @@ impl TraceWindow {
                 Some(&mut window.observations),
             );
         }
-        // The replay can overshoot, because a fault on several nodes produces several events in one step.
+        // A replay cannot stop inside a step, and a fault on several nodes produces several events in one.
         window.records.truncate(window.records.partition_point(|record| record.event <= to));
+        window.observations.retain(|observation| observation.event <= to);
         window
     }
 

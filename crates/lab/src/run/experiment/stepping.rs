@@ -69,13 +69,24 @@ impl Experiment {
         self.events() > before
     }
 
-    /// Runs until `event` events have been processed in total, or the run ends. Ignores stop conditions.
+    /// The most events in one step: a fault on all nodes produces one event for itself and one per node.
+    pub(crate) fn max_events_per_step(&self) -> u64 {
+        self.node_names.len() as u64 + 1
+    }
+
+    /// The number of steps that cannot produce more than `events` events, but at least 1. The simulator's budget
+    /// counts steps, so a larger one could run past those events.
+    pub(crate) fn steps_within(&self, events: u64) -> u64 {
+        (events / self.max_events_per_step()).max(1)
+    }
+
+    /// Runs to the end of the step that contains event number `event`, or until the run ends. Ignores stop conditions.
     pub fn run_to_event(&mut self, event: u64) {
         // Stop if a pass runs no event, which means that the run has ended.
         let mut before = None;
         while self.events() < event && before != Some(self.events()) {
             before = Some(self.events());
-            self.run_until(self.duration(), event - self.events());
+            self.run_until(self.duration(), self.steps_within(event - self.events()));
         }
     }
 
@@ -87,11 +98,9 @@ impl Experiment {
         }
         self.restore_if_closer(|position| position.events < start_event);
 
-        // Get close without overshooting. One step can be many events: a fault on all nodes produces one
-        // event for itself and one per node.
-        let max_events_per_step = self.node_names.len() as u64 + 1;
+        // Get close without overshooting.
         loop {
-            let safe_steps = (start_event - 1 - self.events()) / max_events_per_step;
+            let safe_steps = (start_event - 1 - self.events()) / self.max_events_per_step();
             if safe_steps == 0 {
                 break;
             }

@@ -38,8 +38,9 @@ impl Replay {
         Self { simulation: start.fork(), scheduled }
     }
 
-    /// Runs the events that are due up to time `until`, but at most `budget` of them. Returns true if it has
-    /// finished, by reaching `until` or a resource limit, and false if the budget ran out first.
+    /// Runs the events that are due up to time `until`, but at most `budget` of them, plus the rest of the step
+    /// that the last one belongs to. Returns true if it has finished, by reaching `until` or a resource limit, and
+    /// false if the budget ran out first.
     pub(crate) fn run(&mut self, experiment: &Experiment, until: u64, budget: u64) -> bool {
         let last_event = self.simulation.events().saturating_add(budget);
         loop {
@@ -52,10 +53,10 @@ impl Replay {
             let next_entry_time = next_entry.map(|entry| entry.at).filter(|time| *time <= until);
             // Stop just before the next entry, which is scheduled only when all earlier events have run.
             let batch_end = next_entry_time.map_or(until, |time| time - 1);
-            match self.simulation.run(batch_end, remaining) {
+            match self.simulation.run(batch_end, experiment.steps_within(remaining)) {
                 // A resource limit has ended the run.
                 Stop::Limit => return true,
-                // The budget is used up, which the next pass reports.
+                // The next pass continues, or reports that the budget is used up.
                 Stop::Events => {}
                 // Every event up to `batch_end` has run.
                 Stop::Time | Stop::Idle => match next_entry_time {
@@ -66,11 +67,10 @@ impl Replay {
         }
     }
 
-    /// Runs until `event` events have been processed in total, or until time `until`.
+    /// Runs to the end of the step that contains event number `event`, or until time `until`.
     pub(crate) fn run_to_event(&mut self, experiment: &Experiment, event: u64, until: u64) {
-        let mut done = false;
-        while self.simulation.events() < event && !done {
-            done = self.run(experiment, until, event - self.simulation.events());
+        if self.simulation.events() < event {
+            self.run(experiment, until, event - self.simulation.events());
         }
     }
 
@@ -88,8 +88,7 @@ impl Replay {
             let budget = EVENTS_PER_SLICE.min(event - self.simulation.events());
             done = self.run(experiment, experiment.now(), budget);
             self.simulation.drain(&mut observations);
-            // A fault on several nodes produces several events but uses up only one, so a slice can overshoot.
-            for observation in observations.iter().filter(|observation| observation.event <= event) {
+            for observation in &observations {
                 counter.observe(observation, &self.simulation.core().lists);
             }
         }
