@@ -25,7 +25,7 @@ told-alone = { $count ->
 told-lost = { $count ->
     [one] { $count } bestätigter Write
    *[other] { $count } bestätigte Writes
- } verloren
+ } verloren, nach eigener Zählung
 ring-title = Der Ring aus Sicht dieses Knotens
 
 ## Values that a breakpoint can watch
@@ -689,6 +689,10 @@ ending-served = { $count ->
     [one] Es gab keinen Ausfall, aber { $count } Anfrage blieb unbeantwortet.
    *[other] Es gab keinen Ausfall, aber { $count } Anfragen blieben unbeantwortet.
  }
+ending-served-after-startup = { $count ->
+    [one] Bis auf { $count } Anfrage
+   *[other] Bis auf { $count } Anfragen
+ } während des Starts wurde jede Anfrage beantwortet.
 ending-contradicted = Clients sahen inkonsistente Ergebnisse.
 ending-lost = { $count ->
     [0] Kein bestätigter Write ging

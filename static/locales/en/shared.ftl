@@ -26,7 +26,7 @@ told-alone = { $count ->
 told-lost = { $count ->
     [one] { $count } acknowledged write
    *[other] { $count } acknowledged writes
- } lost
+ } lost, by its own count
 ring-title = This node's view of the ring
 
 ## Values that a breakpoint can watch
@@ -704,6 +704,11 @@ ending-served = { $count ->
     [one] There was no outage, but { $count } request went unanswered.
    *[other] There was no outage, but { $count } requests went unanswered.
  }
+# Every unanswered request was sent before the first fault and the first success.
+ending-served-after-startup = { $count ->
+    [one] Apart from { $count } request
+   *[other] Apart from { $count } requests
+ } during startup, every request was answered.
 ending-contradicted = Clients saw inconsistent results.
 ending-lost = { $count ->
     [0] No acknowledged writes were

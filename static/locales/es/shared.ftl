@@ -25,7 +25,7 @@ told-alone = { $count ->
 told-lost = { $count ->
     [one] { $count } escritura confirmada perdida
    *[other] { $count } escrituras confirmadas perdidas
- }
+ }, según su propio recuento
 ring-title = El anillo según este nodo
 
 ## Values that a breakpoint can watch
@@ -694,6 +694,10 @@ ending-served = { $count ->
     [one] No hubo interrupción, pero { $count } petición quedó sin respuesta.
    *[other] No hubo interrupción, pero { $count } peticiones quedaron sin respuesta.
  }
+ending-served-after-startup = { $count ->
+    [one] Salvo { $count } petición
+   *[other] Salvo { $count } peticiones
+ } durante el arranque, todas recibieron respuesta.
 ending-contradicted = Los clientes vieron resultados inconsistentes.
 ending-lost = { $count ->
     [0] No se perdió ninguna escritura confirmada

@@ -100,6 +100,7 @@ fn the_client_impact_matches_the_run() {
 #[test]
 fn gaps_between_successful_requests_are_not_an_outage() {
     for (id, expected) in [
+        ("snapshot", "Apart from 2 requests during startup, every request was answered."),
         ("one-more-shard", "There was no outage, but 2 requests went unanswered."),
         (
             "acknowledged-then-gone",
