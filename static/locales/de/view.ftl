@@ -445,7 +445,7 @@ inside-life = Inkarnation { $number }
 inside-lost = { $count ->
     [one] { $count } Schreibvorgang
    *[other] { $count } Schreibvorgänge
-} verloren
+} ohne fsync verloren
 inside-since = läuft seit { $time } ({ $life })
 inside-down = ausgefallen seit { $time }
 inside-lives = Laufzeit

@@ -446,8 +446,8 @@ inside-own-clock = Local time
 # An incarnation lasts from a process's start to its next crash.
 inside-life = incarnation { $number }
 inside-lost = { $count ->
-    [one] { $count } write
-   *[other] { $count } writes
+    [one] { $count } unsynced disk write
+   *[other] { $count } unsynced disk writes
 } lost
 inside-since = up since { $time } ({ $life })
 inside-down = down since { $time }

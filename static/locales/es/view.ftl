@@ -449,8 +449,8 @@ inside-own-clock = Hora local
 # An incarnation lasts from a process's start to its next crash.
 inside-life = encarnación { $number }
 inside-lost = { $count ->
-    [one] { $count } escritura perdida
-   *[other] { $count } escrituras perdidas
+    [one] { $count } escritura en disco sin fsync perdida
+   *[other] { $count } escrituras en disco sin fsync perdidas
 }
 inside-since = activo desde { $time } ({ $life })
 inside-down = caído desde { $time }

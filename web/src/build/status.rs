@@ -104,7 +104,7 @@ impl Status {
             };
         }
         let Some(run) = experiment.design() else { return has_changed };
-        self.parts = (0..self.design.parts.len()).map(|part| run.stats(part)).collect();
+        self.parts = experiment.part_stats();
         let frame = experiment.frame();
         let names = self.design.nodes(designs());
         let nodes_of = |index: usize| {

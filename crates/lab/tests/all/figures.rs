@@ -1,7 +1,7 @@
 //! Every figure equals what the client history gives, wherever it is shown. The expected values are computed here, from
 //! the history alone.
 
-use netsplit_checker::{Call, Event, Outcome};
+use netsplit_checker::{Call, Cause, Event, Outcome};
 use netsplit_lab::batch::compare::Pair;
 use netsplit_lab::present::export::history::history_line;
 use netsplit_lab::present::export::metrics::prometheus;
@@ -9,7 +9,7 @@ use netsplit_lab::run::recording::{Latency, WriteOutage};
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::{Experiment, gallery, workbench_scenario};
 use netsplit_protocols::registry;
-use netsplit_sim::scene::{Scene, count};
+use netsplit_sim::scene::{Board, Chip, Scene, count, duration};
 use netsplit_sim::text;
 use netsplit_testkit::stories::{open, seek_to, seek_to_end, story};
 use netsplit_testkit::{documents, for_each_in_parallel, quick_or_soak, sample};
@@ -71,6 +71,10 @@ fn is_close(shown: f64, expected: f64) -> bool {
     (shown - expected).abs() <= 0.01 * expected + 0.002
 }
 
+fn agrees(shown: Option<f64>, expected: Option<f64>) -> bool {
+    shown.zip(expected).map_or(shown.is_some() == expected.is_some(), |(a, b)| is_close(a, b))
+}
+
 fn assert_latency(shown: Option<Latency>, durations: &[f64], at: &str) {
     assert_eq!(shown.map_or(0, |shown| shown.count), durations.len() as u64, "{at}");
     let Some(shown) = shown else { return };
@@ -101,6 +105,8 @@ fn check_moment(experiment: &Experiment, at: &str) {
     assert_eq!(counts.open, ages.len() as u64, "{at}");
     assert_eq!(metrics.latency_ms.map_or(0, |latency| latency.unanswered), failed_count + overdue, "{at}");
 
+    check_status_line(experiment, &all, at);
+
     assert_latency(experiment.latency_by_outcome().ok, &ok, at);
     assert_latency(experiment.latency_by_outcome().failed, &failed, at);
     // The oldest waiting requests count, and none is left out that has outlasted all finished ones.
@@ -116,19 +122,93 @@ fn check_moment(experiment: &Experiment, at: &str) {
     if let Some(outage) = metrics.longest_write_outage.filter(|outage| outage.ms > 0.0) {
         check_outage(&all, outage, now, at);
     }
-    let lost = metrics.own.get("lost_writes").map(|lost| *lost as u64);
-    if let Some((lost, durable)) = lost.zip(report.verdicts.iter().find(|it| it.promise == "durable")) {
-        assert_eq!(lost, durable.number, "{at}");
+    let durable = report.verdicts.iter().find(|it| it.promise == "durable").map(|it| it.number);
+    let charted = metrics.own.get("lost_writes").map(|lost| *lost as u64);
+    if let Some((charted, durable)) = charted.zip(durable) {
+        assert_eq!(charted, durable, "{at}");
     }
+    // Where writes can conflict, the counter shows those that the conflicts have overwritten.
+    let has_conflicts = report.verdicts.iter().any(|it| it.promise == "no_write_dropped");
+    let lost =
+        if has_conflicts { metrics.own.get("dropped").map(|it| *it as u64) } else { charted.or(durable) };
     let expected = [
         (text!("scene-requests-answered"), Some(ok_count)),
         (text!("scene-requests-failed"), Some(failed_count)),
         (text!("scene-writes-lost"), lost),
         (text!("scene-writes-being-lost"), lost),
+        (text!("scene-rabbitmq-lost-total"), durable),
     ];
     for counter in scene(experiment).counters {
         if let Some((_, Some(value))) = expected.iter().find(|(label, _)| *label == counter.label) {
             assert_eq!(counter.value, count(*value), "{at}: {}", counter.label);
+        }
+    }
+}
+
+/// Compares the status line's waiting and overdue requests, and its last second, with the history.
+fn check_status_line(experiment: &Experiment, requests: &[Request], at: &str) {
+    const RESOLUTION: u64 = SECOND / 20;
+    let (now, tally) = (experiment.now(), experiment.tally());
+    let with = |succeeded: Option<bool>| requests.iter().filter(move |it| it.succeeded() == succeeded);
+    assert_eq!(tally.open_count(), with(None).count() as u64, "{at}");
+    let window_start = (now / RESOLUTION * RESOLUTION + RESOLUTION).saturating_sub(SECOND);
+    let is_recent = |request: &&Request| request.end.is_some_and(|(end, _)| end >= window_start);
+    let recent = |succeeded| with(Some(succeeded)).filter(is_recent).count() as u64;
+    assert_eq!(tally.last_second(now), (recent(true), recent(false)), "{at}");
+    let total: u64 = with(Some(true)).filter_map(|it| Some(it.end?.0 - it.start)).sum();
+    let limit =
+        total.checked_div(with(Some(true)).count() as u64).map_or(SECOND, |mean| SECOND.min(8 * mean));
+    let warm_up = experiment.document().workload.warm_up.0;
+    let overdue = with(None).filter(|it| it.start >= warm_up && now - it.start > limit).count();
+    assert_eq!(experiment.operation_counts().2, overdue as u64, "{at}");
+}
+
+/// The durations (ms) of the requests that ended in `from < end <= to`, as `[successes, failures]`.
+fn ended_between(requests: &[Request], from: u64, to: u64) -> [Vec<f64>; 2] {
+    let is_inside =
+        |request: &&Request| request.end.is_some_and(|(end, _)| (from + 1..=to).contains(&end.max(1)));
+    [true, false].map(|succeeded| {
+        let matching = requests.iter().filter(is_inside).filter(|it| it.succeeded() == Some(succeeded));
+        matching.map(|request| request.millis(to)).collect()
+    })
+}
+
+/// Compares the dashboard's true series with the history.
+fn check_dashboard(experiment: &Experiment, id: &str) {
+    let Some(dashboard) = experiment.monitoring() else { return };
+    let (all, step) = (requests(experiment), dashboard.truth_step());
+    let ids = ["request_rate", "error_rate", "error_ratio", "latency_p50", "latency_mean", "latency_p99"];
+    let series = ids.map(|id| dashboard.truth(id, 0));
+    assert_eq!(series[0].len() as u64, experiment.now() / step, "{id}");
+    for (time, _) in series[0].clone() {
+        // A point covers the fewest steps that have enough requests, within 5 steps and 6 seconds.
+        let window = |needed: usize| {
+            let max_steps = (6 * SECOND / step).clamp(1, 5).min(time / step);
+            let ended = |steps: u64| ended_between(&all, time - steps * step, time);
+            let steps =
+                (1..max_steps).find(|steps| ended(*steps).concat().len() >= needed).unwrap_or(max_steps);
+            (ended(steps), (steps * step) as f64 / 1e9)
+        };
+        let shown = |index: usize| series[index].iter().find(|(at, _)| *at == time).map(|(_, value)| *value);
+        let (ended, seconds) = window(150);
+        let (durations, failed) = (ended.concat(), ended[1].len() as f64);
+        let total = durations.len() as f64;
+        let ratio = |part: f64| (total > 0.0).then(|| part / total);
+        assert_eq!(
+            [0, 1, 2].map(shown),
+            [Some(total / seconds), Some(failed / seconds), ratio(failed)],
+            "{id} at {time}"
+        );
+        let millis = |index| shown(index).map(|seconds| seconds * 1e3);
+        assert!(agrees(millis(4), ratio(durations.iter().sum())), "{id} at {time}");
+        assert!(agrees(millis(3), quantile(durations, 0.5)), "{id} at {time}");
+        // The p99 also includes the oldest of the requests that are waiting at that time.
+        let mut counted = window(500).0.concat();
+        let mut waiting =
+            all.iter().filter(|it| it.start <= time && it.end.is_none_or(|(end, _)| end > time));
+        while !agrees(millis(5), quantile(counted.clone(), 0.99)) {
+            let oldest = waiting.next().unwrap_or_else(|| panic!("{id} at {time}: p99 is {:?}", millis(5)));
+            counted.push((time - oldest.start) as f64 / 1e6);
         }
     }
 }
@@ -171,9 +251,7 @@ fn check_charts(experiment: &Experiment, id: &str) {
         for (shown, expected) in
             [(point("latency", 0), median), (point("latency_by_outcome", 1), quantile(failed, 0.99))]
         {
-            let agrees =
-                shown.zip(expected).map_or(shown.is_some() == expected.is_some(), |(a, b)| is_close(a, b));
-            assert!(agrees, "{id}, bucket {index}: {shown:?} instead of {expected:?}");
+            assert!(agrees(shown, expected), "{id}, bucket {index}: {shown:?} instead of {expected:?}");
         }
     }
 }
@@ -186,6 +264,7 @@ fn check_run(id: &str, scenario: &Scenario, max_events: u64) {
     experiment.record_calls();
     experiment.advance(scenario.duration.0, max_events);
     check_charts(&experiment, id);
+    check_dashboard(&experiment, id);
     // The earlier moments lie behind the frontier, where the figures are counted again.
     let end = experiment.now();
     for time in [end, end / 3 * 2, end / 3] {
@@ -242,6 +321,143 @@ fn lost_writes_are_one_number_and_mark_their_clients() {
     let pair = Pair::new(experiment, seek_to(&scenario, 0));
     let rows = pair.comparison().rows();
     assert_eq!(rows.iter().find(|row| row.id == "lost_writes").and_then(|row| row.a), Some(lost as f64));
+}
+
+#[test]
+fn the_counters_of_queues_and_shards_count_the_lost_writes_in_the_history() {
+    // A shard's primary acknowledges writes on its own, while it is cut off from its secondaries.
+    let cut = |link: &str| json!({"at": "3s", "for": "3s", "kind": "cut", "link": link});
+    let sharded = documents::validate(&json!({
+        "duration": "9s",
+        "system": {"algorithm": "mongodb_sharded", "nodes": 3, "params": {
+            "configs": 1, "routers": 1, "write_concern": "1", "election": "1s", "heartbeat": "200ms", "silence": "1s",
+        }},
+        "workload": {"clients": 2, "keys": 40, "think": "50ms", "read_share": 0},
+        "faults": [cut("n1<>n2"), cut("n1<>n3")],
+    }));
+    let deposed = seek_to(&sharded, 5_900_000_000);
+    check_moment(&deposed, "before the rollback");
+    assert_eq!(scene(&deposed).counters[2].label, text!("scene-writes-being-lost"));
+    for (scenario, label) in [
+        (story("rabbitmq-transient"), text!("scene-rabbitmq-lost-total")),
+        (story("broken-rabbitmq-early-confirm"), text!("scene-rabbitmq-lost-total")),
+        (story("redis-isolated-master"), text!("scene-writes-lost")),
+        (sharded, text!("scene-writes-lost")),
+    ] {
+        let experiment = seek_to_end(&scenario);
+        check_moment(&experiment, &scenario.title);
+        let counters = scene(&experiment).counters;
+        assert!(
+            counters.iter().any(|it| it.label == label && it.value != count(0)),
+            "{}: {counters:?}",
+            scenario.title
+        );
+    }
+}
+
+/// A service that crashes during the warm-up, pauses, and crashes again. The charts' buckets are one second wide.
+fn stalling_design(pause: &str, seconds: u64) -> Experiment {
+    let mut experiment = open(&documents::validate(&json!({
+        "duration": "200s",
+        "workload": {"warm_up": "1s"},
+        "systems": [
+            {"name": "users", "system": "users", "params": {"rate": 120, "timeout": "2s"}, "calls": "app"},
+            {"name": "app", "system": "service", "nodes": 1, "params": {"work": "20ms"}},
+        ],
+        "monitoring": {"scrape_interval": "1s"},
+        "faults": [
+            {"at": "300ms", "for": "100ms", "kind": "crash", "node": "app.n1"},
+            {"at": "2700ms", "for": pause, "kind": "pause", "node": "app.n1"},
+            {"at": "8s", "for": "1s", "kind": "crash", "node": "app.n1"},
+        ],
+    })));
+    experiment.record_calls();
+    experiment.seek(seconds * SECOND);
+    experiment
+}
+
+#[test]
+fn a_design_has_one_p99_on_its_card_report_picture_and_chart() {
+    let mut experiment = stalling_design("3s", 11);
+    assert!(experiment.monitoring().is_some());
+    check_dashboard(&experiment, "a stalling design");
+    let chart = experiment.time_series().charts().into_iter().find(|it| it.id == "latency").expect("a chart");
+    assert_eq!(chart.bucket, SECOND);
+    // At 3 s, the only slow requests are those that are still waiting.
+    assert!(chart.lines[1].1[2] > Some(250.0), "{chart:?}");
+    for (second, charted) in (1..).zip(&chart.lines[1].1) {
+        experiment.seek(second * SECOND);
+        check_moment(&experiment, &format!("a stalling design at {second} s"));
+        let card = experiment.part_stats()[0].p99.expect("requests");
+        assert_eq!(Some(card), charted.map(|millis| (millis * 1e6).round() as u64), "at {second} s");
+        assert_eq!(experiment.design_report().expect("a design").parts[0].p99_ms, Some(card as f64 / 1e6));
+        let picture = scene(&experiment);
+        assert_eq!(picture.counters[1].label, text!("scene-requests-failed"));
+        let Some(Board::Views(table)) = picture.board else { panic!("no table") };
+        let chip = &table.rows[0].cells[2][0];
+        assert_eq!(*chip, Chip::new(duration(card)).fill(chip.fill));
+    }
+}
+
+#[test]
+fn the_rows_of_a_comparison_equal_each_history() {
+    let [a, b] = ["3s", "500ms"].map(|pause| stalling_design(pause, 10));
+    let pair = Pair::new(a, b);
+    let rows = pair.comparison().rows();
+    for (side, experiment) in [&pair.a, &pair.b].into_iter().enumerate() {
+        let shown = |id: &str| rows.iter().find(|row| row.id == id).and_then(|row| [row.a, row.b][side]);
+        let mut all = requests(experiment);
+        all.retain(|request| request.start >= SECOND);
+        let [ok, failed] = ended_between(&all, 0, 10 * SECOND);
+        let is_timeout = |it: &&Request| {
+            matches!(it.end, Some((_, Outcome::Fail(Cause::Timeout) | Outcome::Unknown(Cause::Timeout))))
+        };
+        let timed_out = all.iter().filter(is_timeout).count();
+        assert_eq!((timed_out > 0, failed.len() > timed_out), (side == 0, true));
+        for (id, expected) in [
+            ("operations.ok", ok.len() as f64),
+            ("operations.failed", (failed.len() - timed_out) as f64),
+            ("operations.timed_out", timed_out as f64),
+            ("operations.unanswered", failed.len() as f64),
+            ("goodput_per_s", ok.len() as f64 / 9.0),
+        ] {
+            assert_eq!(shown(id), Some(expected), "{id}");
+        }
+        let finished = [&ok[..], &failed].concat();
+        assert!(agrees(shown("latency_ms.mean"), Some(finished.iter().sum::<f64>() / finished.len() as f64)));
+        assert!(agrees(shown("latency_ms.max"), quantile(finished.clone(), 1.0)));
+        for (name, durations) in [
+            ("latency_ms", finished),
+            ("latency_by_outcome_ms.ok", ok),
+            ("latency_by_outcome_ms.failed", failed),
+        ] {
+            for (percentile, rank) in [("p50", 0.5), ("p99", 0.99)] {
+                let id = format!("{name}.{percentile}");
+                assert!(agrees(shown(&id), quantile(durations.clone(), rank)), "{id}: {:?}", shown(&id));
+            }
+        }
+    }
+}
+
+#[test]
+fn running_to_an_event_stops_there_after_a_fault_on_many_nodes() {
+    let scenario = |crash_at: &str| {
+        documents::validate(&json!({
+            "duration": "2s", "system": {"algorithm": "raft", "nodes": 5},
+            "faults": [
+                {"at": "1s", "for": "1ms", "kind": "pause", "nodes": ["n1", "n2", "n3", "n4", "n5"]},
+                {"at": crash_at, "kind": "crash", "node": "n1"},
+            ],
+        }))
+    };
+    let (early, late) = (scenario("1100ms"), scenario("1900ms"));
+    let crash_event = seek_to(&early, 1_100_000_000 - 1).events() + 1;
+    let mut experiment = open(&early);
+    experiment.run_to_event(crash_event - 1);
+    assert_eq!(experiment.events(), crash_event - 1);
+    // The search for the first difference replays both runs to many events.
+    let pair = Pair::new(seek_to_end(&early), seek_to_end(&late));
+    assert_eq!(pair.comparison().divergence().map(|it| it.event), Some(crash_event));
 }
 
 #[test]

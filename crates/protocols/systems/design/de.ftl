@@ -294,7 +294,6 @@ scene-design-bottleneck = Engpass
 scene-design-legend-bottleneck = Der Engpass
 scene-design-legend-part = Andere Komponenten
 scene-design-goodput = Erfolge pro Sekunde
-scene-design-failed = Fehlgeschlagen
 scene-design-charged-twice = Doppelt abgebucht
 scene-design-unshipped = Bezahlt, nicht versandt
 scene-design-stale-reads = Veraltete Treffer

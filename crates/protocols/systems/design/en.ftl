@@ -295,7 +295,6 @@ scene-design-bottleneck = bottleneck
 scene-design-legend-bottleneck = The bottleneck
 scene-design-legend-part = Other parts
 scene-design-goodput = Successes per second
-scene-design-failed = Failed requests
 scene-design-charged-twice = Charged twice
 scene-design-unshipped = Paid but not shipped
 scene-design-stale-reads = Stale cache hits

@@ -294,7 +294,6 @@ scene-design-bottleneck = cuello de botella
 scene-design-legend-bottleneck = El cuello de botella
 scene-design-legend-part = Otros componentes
 scene-design-goodput = Éxitos por segundo
-scene-design-failed = Peticiones fallidas
 scene-design-charged-twice = Cobrados dos veces
 scene-design-unshipped = Pagados sin enviar
 scene-design-stale-reads = Aciertos obsoletos

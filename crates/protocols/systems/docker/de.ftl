@@ -110,7 +110,6 @@ breach-docker-unhealthy = { $container } ist ungesund, läuft aber weiter und er
 scene-docker-host = Host
 scene-docker-serving = Container bereit
 scene-docker-restarts = Neustarts von web
-scene-docker-failed = Gescheiterte Anfragen
 scene-docker-board = Container im Zeitverlauf
 scene-docker-site = Website
 scene-docker-up = verfügbar

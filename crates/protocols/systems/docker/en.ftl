@@ -110,7 +110,6 @@ breach-docker-unhealthy = { $container } is unhealthy, but keeps running and rec
 scene-docker-host = Host
 scene-docker-serving = Containers serving
 scene-docker-restarts = Restarts of web
-scene-docker-failed = Failed requests
 scene-docker-board = Containers over time
 scene-docker-site = Website
 scene-docker-up = up

@@ -110,7 +110,6 @@ breach-docker-unhealthy = { $container } no está sano, pero sigue en marcha y r
 scene-docker-host = Host
 scene-docker-serving = Contenedores listos
 scene-docker-restarts = Reinicios de web
-scene-docker-failed = Peticiones fallidas
 scene-docker-board = Historial de contenedores
 scene-docker-site = Sitio web
 scene-docker-up = disponible

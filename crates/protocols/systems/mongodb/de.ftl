@@ -138,7 +138,7 @@ mongodb-committed = von Mehrheit committet
 mongodb-durable = auf der Platte
 mongodb-source = Sync-Quelle
 mongodb-waiting = wartende Antworten
-mongodb-lost = bestätigt und zurückgerollt
+mongodb-lost = nach der Antwort zurückgerollt
 mongodb-members = Mitglieder
 mongodb-rollbacks = Rollbacks
 mongodb-majority = committete Werte
@@ -330,7 +330,6 @@ scene-mongodb-copied = Dokumente kopiert
 scene-mongodb-busiest = Heißester Shard
 scene-mongodb-of-inserts = der Inserts
 scene-mongodb-stale-routers = Veraltete Router
-scene-mongodb-writes-rolled-back = Writes verworfen
 scene-mongodb-key-space = Schlüsselraum
 scene-mongodb-scale =
     { $count ->

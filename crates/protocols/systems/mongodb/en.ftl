@@ -141,7 +141,7 @@ mongodb-committed = majority-committed
 mongodb-durable = on disk
 mongodb-source = sync source
 mongodb-waiting = pending replies
-mongodb-lost = acknowledged writes rolled back
+mongodb-lost = writes rolled back after replying
 mongodb-members = members
 mongodb-rollbacks = rollbacks
 mongodb-majority = majority-committed values
@@ -316,7 +316,6 @@ scene-mongodb-copied = Documents copied
 scene-mongodb-busiest = Busiest shard
 scene-mongodb-of-inserts = of inserts
 scene-mongodb-stale-routers = Stale routers
-scene-mongodb-writes-rolled-back = Writes rolled back
 scene-mongodb-key-space = Key space
 scene-mongodb-scale =
     { $count ->

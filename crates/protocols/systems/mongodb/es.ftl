@@ -141,7 +141,7 @@ mongodb-committed = commit de la mayoría
 mongodb-durable = en disco
 mongodb-source = origen de replicación
 mongodb-waiting = respuestas en espera
-mongodb-lost = escrituras confirmadas deshechas
+mongodb-lost = escrituras deshechas tras responder
 mongodb-members = miembros
 mongodb-rollbacks = rollbacks
 mongodb-majority = valores con commit
@@ -333,7 +333,6 @@ scene-mongodb-copied = Docs. copiados
 scene-mongodb-busiest = Shard más cargado
 scene-mongodb-of-inserts = de inserts
 scene-mongodb-stale-routers = Routers obsoletos
-scene-mongodb-writes-rolled-back = Revertidas
 scene-mongodb-key-space = Espacio de claves
 scene-mongodb-scale =
     { $count ->

@@ -103,11 +103,11 @@ scene-search-queries =
         [one] { $count } Anfrage
        *[other] { $count } Anfragen
     }
-scene-search-median = Median-Latenz
-scene-search-p99 = p99-Latenz
+scene-search-median = Aktueller Median
+scene-search-p99 = Aktuelles p99
+scene-search-at-root = an der Wurzel
 scene-search-partial-results = Teilergebnisse
 scene-search-extra-queries = Zusatzanfragen
-scene-search-failed-searches = Gescheiterte Suchen
 scene-search-percent = { $percent } %
 scene-search-no-search = Noch keine Suche
 scene-search-title = Suche nach „{ $query }“

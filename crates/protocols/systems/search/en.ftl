@@ -98,11 +98,11 @@ scene-search-queries =
         [one] { $count } query
        *[other] { $count } queries
     }
-scene-search-median = Median latency
-scene-search-p99 = p99 latency
+scene-search-median = Recent median
+scene-search-p99 = Recent p99
+scene-search-at-root = at the root
 scene-search-partial-results = Partial results
 scene-search-extra-queries = Extra queries
-scene-search-failed-searches = Failed searches
 scene-search-percent = { $percent }%
 scene-search-no-search = No search yet
 scene-search-title = Search for “{ $query }”

@@ -103,11 +103,11 @@ scene-search-queries =
         [one] { $count } consulta
        *[other] { $count } consultas
     }
-scene-search-median = Latencia mediana
-scene-search-p99 = Latencia p99
+scene-search-median = Mediana reciente
+scene-search-p99 = p99 reciente
+scene-search-at-root = en la raíz
 scene-search-partial-results = Resultados parciales
 scene-search-extra-queries = Consultas extra
-scene-search-failed-searches = Búsquedas fallidas
 scene-search-percent = { $percent } %
 scene-search-no-search = Aún no hay búsquedas
 scene-search-title = Búsqueda de «{ $query }»

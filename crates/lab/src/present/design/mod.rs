@@ -3,6 +3,7 @@
 //! The field names are JSON keys, so compatibility fixes them.
 
 mod diagnosis;
+pub(super) mod stats;
 mod waterfall;
 
 use std::collections::BTreeMap;
@@ -93,7 +94,8 @@ pub struct PartReport {
     pub load: Option<f64>,
     /// That resource: "workers", "cpu" or "disk".
     pub load_resource: Option<&'static str>,
-    /// The 99th percentile of the latency in the last second, or `None` if no call ended.
+    /// The 99th percentile of the latency in the last second, or `None` if no call ended. For users, it includes
+    /// the requests that are still waiting.
     pub p99_ms: Option<f64>,
     /// The fraction of calls that failed in the last second, or `None` if no call ended.
     pub error_share: Option<f64>,
@@ -152,7 +154,7 @@ fn design_report(experiment: &Experiment, run: Run<'_>) -> DesignReport {
     let slowest = run.ended_requests().max_by_key(|(_, span)| span.end - span.start);
     let last_failed = run.ended_requests().find(|(_, span)| span.ending.is_failure());
     DesignReport {
-        parts: (0..parts.len()).map(|part| part_report(run, part)).collect(),
+        parts: (0..parts.len()).map(|part| part_report(experiment, run, part)).collect(),
         bottleneck: diagnosis.part.map(|part| parts[part].name.clone()),
         summary: diagnosis::in_past_tense(&diagnosis.summary),
         incidents: diagnosis.incidents.iter().map(|incident| IncidentReport::new(run, incident)).collect(),
@@ -166,8 +168,8 @@ fn design_report(experiment: &Experiment, run: Run<'_>) -> DesignReport {
     }
 }
 
-fn part_report(run: Run<'_>, index: usize) -> PartReport {
-    let (part, stats) = (&run.design().parts[index], run.stats(index));
+fn part_report(experiment: &Experiment, run: Run<'_>, index: usize) -> PartReport {
+    let (part, stats) = (&run.design().parts[index], stats::part_stats(experiment, run, index));
     PartReport {
         name: part.name.clone(),
         title: part.title.clone(),

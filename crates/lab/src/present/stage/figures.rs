@@ -8,13 +8,13 @@ use netsplit_sim::text;
 
 use crate::run::experiment::Experiment;
 use crate::run::monitors::lost_writes::{
-    ACKED_WRITES_SURVIVE, DROPPED_WRITES_SERIES, reported_writes, series_values,
+    ACKED_WRITES_SURVIVE, DROPPED_WRITES_SERIES, count_if_cheap, reported_writes, series_values,
 };
 
 /// How long a client is marked after its writes were lost (ns).
 const MARK_DURATION: u64 = 12_000_000_000;
 
-/// Sets the counters of answered and failed requests and of writes lost to conflicts, and marks the clients whose writes were lost.
+/// Sets the counters of answered and failed requests and of lost writes, and marks the clients whose writes were lost.
 pub(super) fn complete(experiment: &Experiment, scene: &mut Scene) {
     let charts_lost_writes = experiment.recorder.lost_writes().is_some();
     for counter in &mut scene.counters {
@@ -24,12 +24,17 @@ pub(super) fn complete(experiment: &Experiment, scene: &mut Scene) {
             // A system may show its failures as mere warnings.
             let tone = if counter.tone == Tone::Warning { Tone::Warning } else { Tone::Bad };
             *counter = Counter::problem(counter.label.clone(), experiment.operation_counts().1, tone);
-        } else if counter.label == text!("scene-writes-lost")
-            && !charts_lost_writes
-            && let Some((_, count)) =
+        } else if counter.label == text!("scene-writes-lost") && !charts_lost_writes {
+            if let Some((_, count)) =
                 series_values(experiment).iter().find(|(id, _)| *id == DROPPED_WRITES_SERIES)
-        {
-            *counter = Counter::problem(counter.label.clone(), *count as u64, Tone::Bad);
+            {
+                *counter = Counter::problem(counter.label.clone(), *count as u64, Tone::Bad);
+            } else if reported_writes(experiment, 0).next().is_none()
+                && let Some(count @ 1..) = count_if_cheap(experiment)
+            {
+                // The loss is reported only once the deposed leader has discarded the writes.
+                *counter = Counter::problem(text!("scene-writes-being-lost"), count, Tone::Warning);
+            }
         }
     }
     if charts_lost_writes {

@@ -173,15 +173,23 @@ fn count_at_cursor(experiment: &Experiment) -> Option<u64> {
     Some(Survivors::new(versions, records).missing_writes().len() as u64)
 }
 
-/// Like [`count_at_cursor`], but fast enough for every picture. A long history gives the count at the last sample, and a
-/// system without the series [`LOST_WRITES_SERIES`] gives the writes that have been reported.
-pub(crate) fn count_for_picture(experiment: &Experiment) -> u64 {
-    if experiment.recorder.lost_writes().is_none() {
-        return reported_writes(experiment, 0).count() as u64;
-    }
+/// Like [`count_at_cursor`], but `None` if the history is too long to search for every picture.
+pub(crate) fn count_if_cheap(experiment: &Experiment) -> Option<u64> {
     let is_short = experiment.instance().history().prefix(experiment.events()).len() <= SHORT_HISTORY_RECORDS;
-    let exact = is_short.then(|| count_at_cursor(experiment)).flatten();
-    exact.unwrap_or_else(|| experiment.recorder.lost_writes_at(experiment.now()))
+    is_short.then(|| count_at_cursor(experiment)).flatten()
+}
+
+/// Like [`count_at_cursor`], but fast enough for every picture. A long history gives the count of the last search. A
+/// system without the series [`LOST_WRITES_SERIES`] has none until its first loss has been reported.
+pub(crate) fn count_for_picture(experiment: &Experiment) -> u64 {
+    if experiment.recorder.lost_writes().is_some() {
+        return count_if_cheap(experiment)
+            .unwrap_or_else(|| experiment.recorder.lost_writes_at(experiment.now()));
+    }
+    match reported_writes(experiment, 0).count() as u64 {
+        0 => 0,
+        reported => count_if_cheap(experiment).unwrap_or(reported),
+    }
 }
 
 /// The history indices of the writes that have been reported as lost from `first_event` up to the cursor.

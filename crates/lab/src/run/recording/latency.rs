@@ -118,17 +118,17 @@ impl LatencyHistogram {
 
     /// The ages (ns) of the open requests that count beside the finished ones in this histogram: those that are overdue,
     /// or older than its 99th percentile. The others have only just begun, and would make the system look faster than it
-    /// is. Requests that began before `since` are left out.
-    pub(super) fn waiting_ages(&self, tally: &Tally, since: u64, now: u64) -> Vec<u64> {
+    /// is. `open_starts` has the start times of some of the open requests in `tally`.
+    pub(super) fn waiting_ages(
+        &self,
+        open_starts: impl Iterator<Item = u64>,
+        tally: &Tally,
+        now: u64,
+    ) -> Vec<u64> {
         let last_overdue_start = tally.overdue_start_times(now).max();
         let p99 = self.quantile(0.99).unwrap_or(f64::INFINITY);
         let counts = |start: &u64| Some(*start) <= last_overdue_start || (now - start) as f64 / 1e6 > p99;
-        tally
-            .open_start_times()
-            .filter(|start| *start >= since)
-            .filter(counts)
-            .map(|start| now - start)
-            .collect()
+        open_starts.filter(counts).map(|start| now - start).collect()
     }
 
     /// The estimated size in memory.
@@ -149,6 +149,18 @@ impl LatencyHistogram {
             max: self.max as f64 / 1e6,
         })
     }
+}
+
+/// The 99th percentile (ms) that a bucket of the charts would have with these finished and open requests.
+pub(crate) fn recent_p99(
+    latencies: impl Iterator<Item = u64>,
+    open_starts: impl Iterator<Item = u64>,
+    tally: &Tally,
+    now: u64,
+) -> Option<f64> {
+    let mut finished = LatencyHistogram::new(BUCKET_DIGITS);
+    latencies.for_each(|nanos| finished.add(nanos));
+    finished.with(&finished.waiting_ages(open_starts, tally, now)).quantile(0.99)
 }
 
 /// The latencies of a set of finished requests. A histogram takes several KB, so those that would equal `all` are not

@@ -192,7 +192,8 @@ impl OperationMetrics {
         overdue_count: u64,
     ) -> (Option<Latency>, Option<Latency>) {
         let all = &self.latencies.all;
-        let ages = all.waiting_ages(tally, self.warm_up, now);
+        let ages =
+            all.waiting_ages(tally.open_start_times().filter(|start| *start >= self.warm_up), tally, now);
         let unanswered = self.failed + self.timed_out + overdue_count;
         let from_intended = self.latencies.intended().unwrap_or(all);
         (all.with(&ages).summarize(unanswered), from_intended.with(&ages).summarize(unanswered))

@@ -223,7 +223,8 @@ impl Recorder {
     /// The ages of the open requests that count in the bucket that ends now, if there are any.
     fn waiting_ages(&self, tally: &Tally, now: u64) -> Option<Box<LatencyHistogram>> {
         let bucket = self.samples.len() / SAMPLES_PER_BUCKET as usize;
-        let ages = self.finished_latencies(bucket..bucket + 1).waiting_ages(tally, 0, now);
+        let ages =
+            self.finished_latencies(bucket..bucket + 1).waiting_ages(tally.open_start_times(), tally, now);
         (!ages.is_empty()).then(|| Box::new(LatencyHistogram::new(BUCKET_DIGITS).with(&ages)))
     }
 

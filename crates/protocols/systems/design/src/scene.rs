@@ -64,7 +64,15 @@ fn percent(fraction: f64) -> String {
     text!("scene-design-percent", value = (fraction * 100.0).round() as u64)
 }
 
-pub(crate) fn build(run: &Run<'_>) -> Scene {
+impl Run<'_> {
+    /// Returns the design's picture, with the statistics that `stats` gives for each part.
+    #[must_use]
+    pub fn scene(&self, stats: &dyn Fn(usize) -> PartStats) -> Scene {
+        build(self, stats)
+    }
+}
+
+fn build(run: &Run<'_>, stats: &dyn Fn(usize) -> PartStats) -> Scene {
     let design = run.design();
     let (columns, bottleneck) = (design.columns(), run.bottleneck().part);
     let headings = ["scene-design-rate", "scene-design-load", "scene-design-p99", "scene-design-errors"];
@@ -74,7 +82,7 @@ pub(crate) fn build(run: &Run<'_>) -> Scene {
     let mut scene = Scene::default();
     scene.columns = vec![Group::default().column(); columns.iter().max().map_or(0, |last| last + 1)];
     for (index, part) in design.parts.iter().enumerate() {
-        let stats = run.stats(index);
+        let stats = stats(index);
         let is_bottleneck = bottleneck == Some(index);
         let note = if is_bottleneck {
             Note::new(text!("scene-design-bottleneck"), Tone::Warning)
@@ -110,7 +118,7 @@ fn counters(run: &Run<'_>) -> Vec<Counter> {
     let failed = stats_of(run, true).map(|users| users.totals.failed).sum();
     let mut counters = vec![
         Counter::count(text!("scene-design-goodput"), goodput.round() as u64),
-        Counter::problem(text!("scene-design-failed"), failed, Tone::Warning),
+        Counter::problem(text!("scene-requests-failed"), failed, Tone::Warning),
     ];
     let promises = run.design().promises();
     let relevant =

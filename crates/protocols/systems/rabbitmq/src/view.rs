@@ -39,7 +39,7 @@ measures! {
         disordered: total(),
         /// Messages dropped without being processed.
         dropped: total(),
-        /// Transient messages lost in a broker restart.
+        /// Transient messages that a broker discarded when it restarted, whether or not they had been confirmed.
         lost: total(),
         /// Blocked connections.
         shut: gauge(),

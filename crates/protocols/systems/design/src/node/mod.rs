@@ -338,6 +338,7 @@ impl Host for Process {
     }
 
     fn scene_of(composite: &Composite<Self>, _context: &SceneContext<'_>) -> Scene {
-        scene::build(&Run::new(composite))
+        let run = Run::new(composite);
+        run.scene(&|part| run.stats(part))
     }
 }

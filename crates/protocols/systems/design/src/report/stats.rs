@@ -8,7 +8,7 @@ use netsplit_sim::time::{Nanos, SECOND};
 
 use super::Run;
 use super::load::{Resource, busiest};
-use crate::ledger::span::{Ending, SpanKind};
+use crate::ledger::span::Ending;
 use crate::ledger::{Totals, WINDOW};
 use crate::node::Role;
 use crate::spec::Category;
@@ -26,8 +26,7 @@ pub struct PartStats {
     pub load: Option<f64>,
     /// That resource.
     pub resource: Option<Resource>,
-    /// The 99th percentile of the latency, including failed calls and users' requests that are still waiting, or
-    /// `None` if there are none.
+    /// The 99th percentile of the latency, including failed calls, or `None` if no call ended.
     pub p99: Option<Nanos>,
     /// The fraction of calls that failed, or `None` if no call ended.
     pub errors: Option<f64>,
@@ -60,6 +59,11 @@ pub struct Workers {
     pub in_step: Vec<u32>,
 }
 
+impl PartStats {
+    /// The time that rates, latencies and errors cover.
+    pub const WINDOW: Nanos = WINDOW;
+}
+
 impl Run<'_> {
     /// Returns a part's statistics.
     #[must_use]
@@ -84,7 +88,7 @@ impl Run<'_> {
             goodput: per_second(latencies.len() - failed),
             load: busiest.map(|usage| usage.load),
             resource: busiest.map(|usage| usage.resource),
-            p99: self.p99(part, &latencies),
+            p99: (latencies.len() * 99).div_ceil(100).checked_sub(1).map(|rank| latencies[rank]),
             errors: share(failed, latencies.len()),
             hit_rate: share(count(Ending::Hit), count(Ending::Hit) + misses),
             queued: usages.iter().map(|usage| usage.queued).sum::<u32>() + self.backlog(part),
@@ -92,23 +96,6 @@ impl Run<'_> {
             nodes,
             totals: meter.totals,
         }
-    }
-
-    /// Returns the 99th percentile of the sorted latencies of a part's recent calls. As in the latency chart, a user's
-    /// request that is still waiting counts with its age once that exceeds the percentile or a second.
-    fn p99(&self, part: usize, latencies: &[Nanos]) -> Option<Nanos> {
-        let p99 =
-            |sorted: &[Nanos]| (sorted.len() * 99).div_ceil(100).checked_sub(1).map(|rank| sorted[rank]);
-        if self.design().parts[part].category != Category::Users {
-            return p99(latencies);
-        }
-        let usual_wait = p99(latencies).unwrap_or(SECOND).min(SECOND);
-        let open = self.ledger().open.values();
-        let requests = open.filter(|span| span.kind == SpanKind::Request && usize::from(span.part) == part);
-        let mut all = latencies.to_vec();
-        all.extend(requests.map(|span| self.now() - span.start).filter(|age| *age > usual_wait));
-        netsplit_sim::small::sort_by_key(&mut all, |latency| *latency);
-        p99(&all)
     }
 
     /// Returns what a part's workers are doing. Users and existing systems have none.

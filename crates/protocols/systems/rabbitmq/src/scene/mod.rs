@@ -100,11 +100,11 @@ fn unavailable(snapshot: &Snapshot<'_>) -> Vec<Counter> {
 /// Shows the worst problem that the queue has had, or else how the work is shared.
 fn counters(snapshot: &Snapshot<'_>, fifo: &Fifo) -> Vec<Counter> {
     let blocked = snapshot.brokers.iter().map(|broker| broker.gate.shut().len() as u64).sum();
-    let failed = snapshot.publishers.iter().map(|(_, client)| client.counts().1).sum();
     let problems = [
-        (text!("scene-rabbitmq-lost-total"), fifo.counts.lost + fifo.counts.dropped, Tone::Bad),
+        (text!("scene-rabbitmq-lost-total"), snapshot.context.lost_writes, Tone::Bad),
+        (text!("scene-rabbitmq-dropped-total"), fifo.counts.dropped, Tone::Bad),
         (text!("scene-rabbitmq-blocked-total"), blocked, Tone::Warning),
-        (text!("scene-rabbitmq-failed-total"), failed, Tone::Bad),
+        (text!("scene-requests-failed"), snapshot.context.core.tally.failed, Tone::Bad),
         (text!("scene-rabbitmq-duplicates"), fifo.counts.repeated, Tone::Warning),
         (text!("scene-rabbitmq-redelivered"), fifo.counts.redelivered, Tone::Warning),
     ];

@@ -107,10 +107,10 @@ fn finished(snapshot: &Snapshot<'_>) -> Phase<Tray> {
     let counts = snapshot.fifo.map_or_else(Counts::default, |fifo| fifo.counts);
     let mut trays = vec![Tray::default().with(counts.done.min(MAX_ACKNOWLEDGED), 0, Fill::Faded)];
     let discarded = || Tray::new(Header::default().id("discarded"));
-    let (lost, dropped) = (count(counts.lost), count(counts.dropped));
+    let lost = snapshot.context.lost_writes;
     for (messages, note) in [
-        (counts.lost, text!("scene-rabbitmq-lost", count = lost)),
-        (counts.dropped, text!("scene-rabbitmq-dropped", count = dropped)),
+        (lost, text!("scene-rabbitmq-lost", count = count(lost))),
+        (counts.dropped, text!("scene-rabbitmq-dropped", count = count(counts.dropped))),
     ] {
         trays.extend(
             (messages > 0)

@@ -159,7 +159,9 @@ fn counters(cluster: &Cluster<'_>, any_server: &Server) -> Vec<Counter> {
         (sum(&|server| server.discarded.0), sum(&|server| cluster.stranded_writes(server)));
     // With WAIT, no client was told that these writes succeeded.
     let tone = |tone: Tone| if any_server.plan.config.wait > 0 { Tone::Normal } else { tone };
-    let writes = if discarded > 0 {
+    let writes = if cluster.context.lost_writes > 0 {
+        Counter::problem(text!("scene-writes-lost"), cluster.context.lost_writes, Tone::Bad)
+    } else if discarded > 0 {
         Counter::count(text!("scene-redis-discarded"), discarded).tone(tone(Tone::Bad))
     } else if stranded > 0 {
         Counter::count(text!("scene-redis-unreplicated"), stranded).tone(tone(Tone::Warning))

@@ -93,11 +93,11 @@ fn counters(root: &Root, context: &SceneContext<'_>) -> Vec<Counter> {
             text!("scene-search-percent", percent = decimal(share, 0)),
         )
     } else {
-        Counter::problem(text!("scene-search-failed-searches"), failed, Tone::Bad)
+        Counter::problem(text!("scene-requests-failed"), failed, Tone::Bad)
     };
     vec![
-        Counter::new(text!("scene-search-median"), percentile(50)),
-        Counter::new(text!("scene-search-p99"), percentile(99)),
+        Counter::new(text!("scene-search-median"), percentile(50)).unit(text!("scene-search-at-root")),
+        Counter::new(text!("scene-search-p99"), percentile(99)).unit(text!("scene-search-at-root")),
         outcome,
     ]
 }

@@ -34,7 +34,7 @@ pub(super) fn build(
     map::draw(&snapshot, clients, &mut scene);
     scene.board = Some(Board::KeySpace(key_space::board(&snapshot)));
     scene.legend = key_space::legend();
-    scene.counters = vec![progress(&snapshot), pressure(&snapshot, clients), rolled_back(&snapshot)];
+    scene.counters = vec![progress(&snapshot), pressure(&snapshot, clients), lost_writes(&snapshot, context)];
     scene
 }
 
@@ -59,14 +59,13 @@ fn pressure(snapshot: &Snapshot<'_>, clients: &[(usize, &Client)]) -> Counter {
     Counter::problem(text!("scene-requests-waiting"), waiting, Tone::Warning)
 }
 
-/// Acknowledged writes that shards have rolled back. Shards with one member cannot, so they count stale routers.
-fn rolled_back(snapshot: &Snapshot<'_>) -> Counter {
+/// The acknowledged writes that are lost. Shards with one member cannot roll back, so they count stale routers.
+fn lost_writes(snapshot: &Snapshot<'_>, context: &SceneContext<'_>) -> Counter {
     if snapshot.plan.config.members == 1 {
         let stale = snapshot.routers.iter().filter(|(_, router)| snapshot.is_stale(router)).count();
         return Counter::problem(text!("scene-mongodb-stale-routers"), stale as u64, Tone::Warning);
     }
-    let lost = snapshot.shards.iter().flat_map(|shard| &shard.members.all).map(|server| server.lost).sum();
-    Counter::problem(text!("scene-mongodb-writes-rolled-back"), lost, Tone::Bad)
+    Counter::problem(text!("scene-writes-lost"), context.lost_writes, Tone::Bad)
 }
 
 fn shard_id(shard: u8) -> String {
