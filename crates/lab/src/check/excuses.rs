@@ -43,7 +43,7 @@ impl Excuse {
     }
 }
 
-/// What is to be excused.
+/// The kind of failure that needs an excuse.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Failure {
     /// No request succeeds. A crash that the system is built to survive excuses this only while it fails over.

@@ -19,7 +19,7 @@ pub(super) fn window(experiment: &Experiment) -> u64 {
     if scenario.workload.start >= scenario.duration || scenario.workload.stop.is_some() {
         return 0;
     }
-    let parts = experiment.graded_members().into_iter().filter_map(|name| experiment.part(name));
+    let parts = experiment.graded_members().filter_map(|name| experiment.part(name));
     let recovery =
         parts.map(|part| longest_recovery_time(&part)).fold(longest_recovery_time(experiment), u64::max);
     let room = limits::max_duration(&scenario.system.algorithm).0.saturating_sub(scenario.duration.0);

@@ -79,7 +79,7 @@ pub struct Manifest {
     backends: Vec<String>,
 }
 
-/// What a manifest says about an [`Object`] beyond its fields.
+/// The position and the further details of an [`Object`] in a manifest.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Source {
     line: usize,

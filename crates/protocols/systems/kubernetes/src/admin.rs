@@ -41,7 +41,7 @@ pub(crate) enum Activity {
 #[derive(Clone, Debug)]
 enum Goal {
     Replicas(Key, u32),
-    Template(Key, Template),
+    Template(Key, Box<Template>),
     /// The template and change cause of an earlier revision.
     Restored(Key, Revision),
     Applied(Box<Definition>),
@@ -108,13 +108,13 @@ fn resolve(command: &Command, options: Options, cache: &Objects, clock: Nanos) -
                     return Err(meta.text("kubernetes-no-container").with("container", container));
                 }
             }
-            Goal::Template(meta.key, template)
+            Goal::Template(meta.key, Box::new(template))
         }
         Command::RolloutRestart { workload } => {
             let Workload { meta, template, .. } = &**find_workload(workload)?;
             let mut template = Template::clone(template);
             template.base.restarted_at = clock.max(template.restarted_at + 1);
-            Goal::Template(meta.key, template)
+            Goal::Template(meta.key, Box::new(template))
         }
         Command::RolloutUndo { workload } => {
             let workload = find_workload(workload)?;

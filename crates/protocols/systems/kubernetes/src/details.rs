@@ -170,7 +170,7 @@ pub enum ContainerRole {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub struct PlacementRule {
-    /// What the rule demands.
+    /// The rule's requirement.
     pub kind: PlacementKind,
     /// Whether it compares zones instead of nodes.
     pub is_zonal: bool,

@@ -1,4 +1,4 @@
-//! What a load balancer in a design does with writes, keys and requests that nobody is waiting for.
+//! Tests a design's load balancers with writes, keys and abandoned requests.
 
 use netsplit_lab::Experiment;
 use netsplit_system_design::{Finding, SpanKind};

@@ -36,7 +36,7 @@ struct Situation {
     changes: Value,
 }
 
-/// What a user can see of a run. The trace hash would also cover fields of messages that nobody reads.
+/// The visible results of a run. The trace hash would also cover fields of messages that nobody reads.
 #[derive(PartialEq)]
 struct Outcome {
     spans: Vec<Span>,
