@@ -1,9 +1,13 @@
 //! The entry point through which users reach the Service.
+//!
+//! Like ingress-nginx with its default `retry-non-idempotent: false`, it does not resend a write that a pod may have
+//! received.
 
 use std::sync::Arc;
 
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request, next_number};
 use netsplit_parts::host::Envelope;
+use netsplit_parts::proxy::Header;
 use netsplit_sim::history::Cause;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{Nanos, SECOND};
@@ -17,6 +21,7 @@ use crate::objects::Scope;
 use crate::params::Entry;
 use crate::proxy::Proxy;
 use crate::topology::Topology;
+use crate::worker::CONNECTION_REFUSED;
 
 const HEALTH_CHECK_INTERVAL: Nanos = 5 * SECOND;
 /// A worker gets no requests once it has missed this many health checks.
@@ -43,6 +48,8 @@ pub(crate) struct ServiceEntry {
     last_call: u64,
     /// The number of health checks that each worker has not answered, with [`Entry::NodePort`].
     unanswered_checks: Map<NodeId, u32>,
+    /// The workers that have sent nothing since their connection was lost, so that a request needs a new one.
+    disconnected: Vec<NodeId>,
 }
 
 impl ServiceEntry {
@@ -56,6 +63,7 @@ impl ServiceEntry {
             open: Map::new(),
             last_call: 0,
             unanswered_checks: Map::new(),
+            disconnected: Vec::new(),
         }
     }
 
@@ -88,17 +96,20 @@ impl ServiceEntry {
         self.last_call = next_number(self.last_call, ctx.incarnation());
         let retry_after = self.topology.config.retry_after;
         let may_retry = retry_after > 0 && failed_worker.is_none();
-        let limit = if may_retry { retry_after } else { self.topology.request_timeout };
+        let is_write = Header::of(&request.operation).is_write;
+        let limit = if may_retry && !is_write { retry_after } else { self.topology.request_timeout };
         let call = Call { id: self.last_call, operation: request.operation };
         ctx.send_within(worker, Envelope::Server(Message::Forward { call, pod }), limit);
         let timeout = ctx.set_timer(limit, Timer::CallTimeout(call.id));
         self.open.insert(call.id, OpenRequest { request, worker, may_retry, timeout });
     }
 
-    fn finish(&mut self, call: u64, answer: Answer, ctx: &mut Context<'_>) {
+    /// Ends an attempt. `was_refused` says that no pod can have received it.
+    fn finish(&mut self, call: u64, answer: Answer, was_refused: bool, ctx: &mut Context<'_>) {
         let Some(open) = self.open.remove(&call) else { return };
         ctx.cancel(open.timeout);
-        if open.may_retry && !matches!(answer, Answer::Ok(_)) {
+        let is_safe = was_refused || !Header::of(&open.request.operation).is_write;
+        if open.may_retry && is_safe && !matches!(answer, Answer::Ok(_)) {
             self.forward(open.request, Some(open.worker), ctx);
         } else {
             self.reply(&open.request, answer, ctx);
@@ -137,8 +148,9 @@ impl Component for ServiceEntry {
     }
 
     fn receive(&mut self, from: NodeId, message: Message, ctx: &mut Context<'_>) {
+        self.disconnected.retain(|worker| *worker != from);
         match message {
-            Message::Served { call, answer } => self.finish(call, answer, ctx),
+            Message::Served { call, answer } => self.finish(call, answer, answer == CONNECTION_REFUSED, ctx),
             Message::HealthCheck => {
                 self.unanswered_checks.insert(from, 0);
             }
@@ -158,7 +170,7 @@ impl Component for ServiceEntry {
                 self.proxy.sync();
                 ctx.note(|| Text::new("kubernetes-routes").with("count", self.proxy.endpoints.len() as u64));
             }
-            Timer::CallTimeout(call) => self.finish(call, Answer::Unsure(Cause::Timeout), ctx),
+            Timer::CallTimeout(call) => self.finish(call, Answer::Unsure(Cause::Timeout), false, ctx),
             Timer::HealthCheck => self.check_workers(ctx),
             _ => {}
         }
@@ -166,10 +178,12 @@ impl Component for ServiceEntry {
 
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Context<'_>) {
         self.client.connection_lost(peer, ctx);
+        let was_refused = self.disconnected.contains(&peer);
+        self.disconnected.extend((!was_refused).then_some(peer));
         let calls: Vec<u64> =
             self.open.iter().filter(|(_, open)| open.worker == peer).map(|(call, _)| *call).collect();
         for call in calls {
-            self.finish(call, Answer::Unsure(Cause::Refused), ctx);
+            self.finish(call, Answer::Unsure(Cause::Refused), was_refused, ctx);
         }
     }
 

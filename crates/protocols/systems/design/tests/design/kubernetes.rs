@@ -130,3 +130,22 @@ fn a_deployed_service_has_no_instances_of_its_own() {
         assert_eq!(validate(document, catalog()).expect_err(expected).list[0].message.id, expected);
     }
 }
+
+#[test]
+fn the_entry_point_resends_a_write_only_if_no_pod_has_received_it() {
+    let run_with = |write_share: u32, bank_time: &str, faults: Value| {
+        let systems = json!([
+            {"name": "users", "system": "users", "params": {"rate": 20, "write_share": write_share}, "calls": "k8s"},
+            {"name": "k8s", "system": "kubernetes", "params": {"retry_after": "200ms"}, "calls": "shop"},
+            {"name": "shop", "system": "service", "steps": [{"do": "call", "to": "bank"}]},
+            {"name": "bank", "system": "api", "params": {"work": bank_time}},
+        ]);
+        run(&design("3s", systems, faults))
+    };
+    let charges_twice = |write_share| {
+        run_of(&run_with(write_share, "300ms", json!([]))).findings(Finding::ChargedTwice).count() > 0
+    };
+    assert_eq!([0, 1].map(charges_twice), [true, false]);
+    let crashed = run_with(1, "1ms", json!([{"at": "1s", "kind": "crash", "node": "k8s.worker2"}]));
+    assert!(totals(&crashed, "users").failed <= 1, "{:?}", totals(&crashed, "users"));
+}

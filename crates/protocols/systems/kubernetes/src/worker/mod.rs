@@ -23,6 +23,7 @@ pub(crate) use container::{Container, ContainerTimer, RunId};
 pub(crate) use probes::ProbeId;
 use probes::ProbeResult;
 
+pub(crate) use self::requests::CONNECTION_REFUSED;
 use crate::client::ApiClient;
 use crate::member::{Component, Context, Timer};
 use crate::message::{Call, Message, Write, send};
@@ -148,11 +149,7 @@ impl Worker {
             }
         }
         ctx.note(|| Text::new("kubernetes-refuses"));
-        send(
-            self.topology.service,
-            Message::Served { call: call.id, answer: requests::CONNECTION_REFUSED },
-            ctx,
-        );
+        send(self.topology.service, Message::Served { call: call.id, answer: CONNECTION_REFUSED }, ctx);
     }
 }
 

@@ -13,7 +13,7 @@ use super::probes::ProbeId;
 use crate::member::{Context, Timer};
 use crate::message::{Call, Message, send};
 
-pub(super) const CONNECTION_REFUSED: Answer = Answer::Refused(Cause::Refused);
+pub(crate) const CONNECTION_REFUSED: Answer = Answer::Refused(Cause::Refused);
 /// A container rejects requests once this many are open.
 const MAX_OPEN_REQUESTS: usize = 128;
 const MILLICORES_PER_CORE: u64 = 1000;
