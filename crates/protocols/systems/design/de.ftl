@@ -170,8 +170,11 @@ design-healthy = Es gibt keinen Engpass. Am stärksten ausgelastet ist { $part }
     .past = Es gab keinen Engpass. Am stärksten ausgelastet war { $part } mit bis zu { $load } %.
 design-busy-disk = Es gibt keinen Engpass. Die Festplatte von { $part } ist zu { $load } % ausgelastet, aber die Schreibzugriffe stauen sich nicht.
 design-degraded = Es gibt keinen Engpass, obwohl in { $part } nicht alle Knoten laufen (ausgefallen: { $count } von { $nodes }).
+design-degraded-cluster = Es gibt keinen Engpass, obwohl in { $cluster } nicht alle Worker-Knoten laufen (ausgefallen: { $count } von { $nodes }).
 design-saturated = { $part } ist der Engpass: { $load } % Last, { $rate } Aufrufe pro Sekunde und { $count } in der Queue.
     .past = { $part } war der Engpass: { $load } % Last, { $rate } Aufrufe pro Sekunde und { $count } in der Queue.
+design-retry-storm = { $part } ist der Engpass: { $load } % Last und { $rate } Aufrufe pro Sekunde, davon { $share } % Wiederholungen.
+    .past = { $part } war der Engpass: { $load } % Last und { $rate } Aufrufe pro Sekunde, davon { $share } % Wiederholungen.
 design-queueing = { $part } ist der Engpass: Eine Lastspitze belegt alle Worker, obwohl die mittlere Last nur { $load } % beträgt.
     .past = { $part } war der Engpass: Eine Lastspitze belegte alle Worker, obwohl die mittlere Last nur { $load } % betrug.
 design-few-workers = { $part } ist der Engpass: Es gibt zu wenige Worker. Sie warten { $share } % ihrer Zeit auf { $target }, obwohl dort keine Überlast herrscht.
@@ -191,16 +194,22 @@ design-consumer-uneven = { $part } ist der Engpass: { $node } schafft seinen Ant
 design-catching-up = { $part } holt den Rückstau aus { $queue } auf. Er ist auf { $count } gesunken.
 design-slow = { $part } ist die Ursache: { $node } braucht { $time } für Arbeit, die { $usual } dauern sollte.
     .past = { $part } war die Ursache: { $node } brauchte { $time } für Arbeit, die { $usual } dauern sollte.
+design-slow-part = { $part } ist die Ursache und braucht { $time } für Arbeit, die { $usual } dauern sollte.
+    .past = { $part } war die Ursache und brauchte { $time } für Arbeit, die { $usual } dauern sollte.
 design-down = { $part } ist die Ursache: Nicht alle Knoten laufen (ausgefallen: { $count } von { $nodes }).
     .past = { $part } war die Ursache: Nicht alle Knoten liefen (ausgefallen: { $count } von { $nodes }).
 design-stopped = { $part } ist die Ursache: Keiner seiner Knoten läuft.
     .past = { $part } war die Ursache: Keiner seiner Knoten lief.
 design-cut-off = { $part } ist die Ursache: Eine Netzwerkpartition hat { $count } seiner Knoten abgetrennt.
     .past = { $part } war die Ursache: Eine Netzwerkpartition hatte { $count } seiner Knoten abgetrennt.
+design-isolated = { $part } ist die Ursache: Eine Netzwerkpartition hat alle seine Knoten abgetrennt.
+    .past = { $part } war die Ursache: Eine Netzwerkpartition hatte alle seine Knoten abgetrennt.
 design-cut-from = Das Netzwerk ist die Ursache: Verbindungen zwischen { $peer } und { $part } sind unterbrochen.
     .past = Das Netzwerk war die Ursache: Verbindungen zwischen { $peer } und { $part } waren unterbrochen.
 design-slow-link = Das Netzwerk ist die Ursache: Nachrichten zwischen { $peer } und { $part } brauchen viel länger als sonst.
     .past = Das Netzwerk war die Ursache: Nachrichten zwischen { $peer } und { $part } brauchten viel länger als sonst.
+design-distant = Die Entfernung zu { $part } ist die Ursache: Die Aufrufe gehen an { $node }, { $latency } von { $peer } entfernt. Sie dauern { $time } statt zuvor { $usual }.
+    .past = Die Entfernung zu { $part } war die Ursache: Die Aufrufe gingen an { $node }, { $latency } von { $peer } entfernt. Sie dauerten { $time } statt zuvor { $usual }.
 design-disk-stalled = { $part } ist die Ursache: Auf { $count } seiner Knoten hängt die Festplatte.
     .past = { $part } war die Ursache: Auf { $count } seiner Knoten hing die Festplatte.
 design-disk-full = { $part } ist die Ursache: Auf { $count } seiner Knoten ist die Festplatte voll.
@@ -235,11 +244,19 @@ design-job-behind = { $part } ist der Engpass: Der Job hält mit seiner Eingabe 
     .past = { $part } war der Engpass: Der Job hielt mit seiner Eingabe nicht Schritt.
 design-job-failed = Der Job in { $part } ist fehlgeschlagen und startet nicht neu, daher staut sich seine Eingabe.
     .past = Der Job in { $part } schlug fehl und startete nicht von selbst neu, daher staute sich seine Eingabe.
+design-incident-period = Die Auswirkungen dauerten von { $from } s bis { $to } s.
 design-incident-no-failures = Die Auswirkungen dauerten von { $from } s bis { $to } s, aber keine Anfrage schlug fehl.
 design-incident-failures =
     { $count ->
         [one] Die Auswirkungen dauerten von { $from } s bis { $to } s, und { $count } Anfrage schlug fehl.
        *[other] Die Auswirkungen dauerten von { $from } s bis { $to } s, und { $count } Anfragen schlugen fehl.
+    }
+design-incident-ongoing = Die Auswirkungen begannen bei { $from } s und hielten bei { $to } s noch an.
+design-incident-ongoing-no-failures = Die Auswirkungen begannen bei { $from } s und hielten bei { $to } s noch an, aber keine Anfrage schlug fehl.
+design-incident-ongoing-failures =
+    { $count ->
+        [one] Die Auswirkungen begannen bei { $from } s und hielten bei { $to } s noch an. { $count } Anfrage schlug fehl.
+       *[other] Die Auswirkungen begannen bei { $from } s und hielten bei { $to } s noch an. { $count } Anfragen schlugen fehl.
     }
 design-more-incidents =
     { $count ->

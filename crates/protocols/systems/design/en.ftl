@@ -171,8 +171,11 @@ design-healthy = There is no bottleneck. The busiest part is { $part }, at { $lo
     .past = There was no bottleneck. The busiest part was { $part }, at up to { $load }% load.
 design-busy-disk = There is no bottleneck. The disk of { $part } is busy { $load }% of the time, but writes are not piling up.
 design-degraded = There is no bottleneck, although { $part } has { $count } of { $nodes } nodes crashed or paused.
+design-degraded-cluster = There is no bottleneck, although { $cluster } has { $count } of { $nodes } worker nodes down.
 design-saturated = { $part } is the bottleneck at { $load }% load, with calls arriving at { $rate }/s and { $count } waiting in its queue.
     .past = { $part } was the bottleneck at { $load }% load, with calls arriving at { $rate }/s and { $count } waiting in its queue.
+design-retry-storm = { $part } is the bottleneck at { $load }% load: calls are arriving at { $rate }/s, and { $share }% of them are retries.
+    .past = { $part } was the bottleneck at { $load }% load: calls arrived at { $rate }/s, and { $share }% of them were retries.
 design-queueing = { $part } is the bottleneck: a burst of calls has used up its workers, although its average load is only { $load }%.
     .past = { $part } was the bottleneck: a burst of calls used up its workers, although its average load was only { $load }%.
 design-few-workers = { $part } is the bottleneck: it has too few workers. They spend { $share }% of their time waiting for { $target }, which is not overloaded.
@@ -192,16 +195,22 @@ design-consumer-uneven = { $part } is the bottleneck: { $node } cannot keep up w
 design-catching-up = { $part } is catching up with { $queue }. Its backlog is down to { $count }.
 design-slow = { $part } is the root cause: { $node } takes { $time } for work that should take { $usual }.
     .past = { $part } was the root cause: { $node } took { $time } for work that should take { $usual }.
+design-slow-part = { $part } is the root cause: it takes { $time } for work that should take { $usual }.
+    .past = { $part } was the root cause: it took { $time } for work that should take { $usual }.
 design-down = { $part } is the root cause: it has { $count } of { $nodes } nodes crashed or paused.
     .past = { $part } was the root cause: it had { $count } of { $nodes } nodes crashed or paused.
 design-stopped = { $part } is the root cause: all of its nodes are crashed or paused.
     .past = { $part } was the root cause: all of its nodes were crashed or paused.
 design-cut-off = { $part } is the root cause: a network partition has cut off { $count } of its nodes.
     .past = { $part } was the root cause: a network partition cut off { $count } of its nodes.
+design-isolated = { $part } is the root cause: a network partition has cut it off.
+    .past = { $part } was the root cause: a network partition cut it off.
 design-cut-from = The network is the root cause: links between { $peer } and { $part } are cut.
     .past = The network was the root cause: links between { $peer } and { $part } were cut.
 design-slow-link = The network is the root cause: messages between { $peer } and { $part } take much longer than usual.
     .past = The network was the root cause: messages between { $peer } and { $part } took much longer than usual.
+design-distant = The distance to { $part } is the root cause: calls go to { $node }, which is { $latency } away from { $peer }. They take { $time } instead of the earlier { $usual }.
+    .past = The distance to { $part } was the root cause: calls went to { $node }, which is { $latency } away from { $peer }. They took { $time } instead of the earlier { $usual }.
 design-disk-stalled = { $part } is the root cause: the disk has stalled on { $count } of its nodes.
     .past = { $part } was the root cause: the disk stalled on { $count } of its nodes.
 design-disk-full = { $part } is the root cause: the disk is full on { $count } of its nodes.
@@ -236,11 +245,19 @@ design-job-behind = { $part } is the bottleneck: the job cannot keep up with its
     .past = { $part } was the bottleneck: the job could not keep up with its input.
 design-job-failed = The job in { $part } has failed and will not restart, so its input is piling up.
     .past = The job in { $part } failed and did not restart by itself, so its input piled up.
+design-incident-period = The effects lasted from { $from } s to { $to } s.
 design-incident-no-failures = The effects lasted from { $from } s to { $to } s, but no request failed.
 design-incident-failures =
     { $count ->
         [one] The effects lasted from { $from } s to { $to } s, and { $count } request failed.
        *[other] The effects lasted from { $from } s to { $to } s, and { $count } requests failed.
+    }
+design-incident-ongoing = The effects began at { $from } s and had not ended by { $to } s.
+design-incident-ongoing-no-failures = The effects began at { $from } s and had not ended by { $to } s, but no request failed.
+design-incident-ongoing-failures =
+    { $count ->
+        [one] The effects began at { $from } s and had not ended by { $to } s. By then, { $count } request had failed.
+       *[other] The effects began at { $from } s and had not ended by { $to } s. By then, { $count } requests had failed.
     }
 design-more-incidents =
     { $count ->

@@ -170,8 +170,11 @@ design-healthy = No hay cuello de botella. El componente más ocupado es { $part
     .past = No hubo cuello de botella. El componente más ocupado fue { $part }, con hasta un { $load } % de carga.
 design-busy-disk = No hay cuello de botella. El disco de { $part } está ocupado el { $load } % del tiempo, pero las escrituras no se acumulan.
 design-degraded = No hay cuello de botella, aunque { $part } tiene { $count } de { $nodes } nodos caídos o en pausa.
+design-degraded-cluster = No hay cuello de botella, aunque { $cluster } tiene { $count } de { $nodes } nodos worker caídos.
 design-saturated = { $part } es el cuello de botella: está al { $load } % de carga, con { $rate } llamadas por segundo y { $count } en su cola.
     .past = { $part } fue el cuello de botella: estuvo al { $load } % de carga, con { $rate } llamadas por segundo y { $count } en su cola.
+design-retry-storm = { $part } es el cuello de botella: está al { $load } % de carga, con { $rate } llamadas por segundo, y el { $share } % son reintentos.
+    .past = { $part } fue el cuello de botella: estuvo al { $load } % de carga, con { $rate } llamadas por segundo, y el { $share } % eran reintentos.
 design-queueing = { $part } es el cuello de botella: una ráfaga de llamadas ha agotado sus workers, aunque su carga media es solo del { $load } %.
     .past = { $part } fue el cuello de botella: una ráfaga de llamadas agotó sus workers, aunque su carga media era solo del { $load } %.
 design-few-workers = { $part } es el cuello de botella: tiene muy pocos workers. Pasan el { $share } % del tiempo esperando a { $target }, que no está sobrecargado.
@@ -191,16 +194,22 @@ design-consumer-uneven = { $part } es el cuello de botella: { $node } no da abas
 design-catching-up = { $part } se está poniendo al día con { $queue }. Los mensajes pendientes han bajado a { $count }.
 design-slow = { $part } es la causa: { $node } tarda { $time } en un trabajo que debería llevar { $usual }.
     .past = { $part } fue la causa: { $node } tardaba { $time } en un trabajo que debería llevar { $usual }.
+design-slow-part = { $part } es la causa: tarda { $time } en un trabajo que debería llevar { $usual }.
+    .past = { $part } fue la causa: tardaba { $time } en un trabajo que debería llevar { $usual }.
 design-down = { $part } es la causa: tiene { $count } de { $nodes } nodos caídos o en pausa.
     .past = { $part } fue la causa: tenía { $count } de { $nodes } nodos caídos o en pausa.
 design-stopped = { $part } es la causa: ninguno de sus nodos está en marcha.
     .past = { $part } fue la causa: ninguno de sus nodos estaba en marcha.
 design-cut-off = { $part } es la causa: una partición de red ha aislado { $count } de sus nodos.
     .past = { $part } fue la causa: una partición de red aisló { $count } de sus nodos.
+design-isolated = { $part } es la causa: una partición de red ha aislado todos sus nodos.
+    .past = { $part } fue la causa: una partición de red aisló todos sus nodos.
 design-cut-from = La red es la causa: hay enlaces cortados entre { $peer } y { $part }.
     .past = La red fue la causa: había enlaces cortados entre { $peer } y { $part }.
 design-slow-link = La red es la causa: los mensajes entre { $peer } y { $part } tardan mucho más de lo habitual.
     .past = La red fue la causa: los mensajes entre { $peer } y { $part } tardaban mucho más de lo habitual.
+design-distant = La distancia a { $part } es la causa: las llamadas van a { $node }, que está a { $latency } de { $peer }. Tardan { $time } en lugar de los { $usual } de antes.
+    .past = La distancia a { $part } fue la causa: las llamadas iban a { $node }, que está a { $latency } de { $peer }. Tardaban { $time } en lugar de los { $usual } de antes.
 design-disk-stalled = { $part } es la causa: el disco está bloqueado en { $count } de sus nodos.
     .past = { $part } fue la causa: el disco se bloqueó en { $count } de sus nodos.
 design-disk-full = { $part } es la causa: el disco está lleno en { $count } de sus nodos.
@@ -235,11 +244,19 @@ design-job-behind = { $part } es el cuello de botella: el job no sigue el ritmo 
     .past = { $part } fue el cuello de botella: el job no siguió el ritmo de su entrada.
 design-job-failed = El job de { $part } ha fallado y no se reiniciará, así que su entrada se acumula.
     .past = El job de { $part } falló y no se reinició por sí solo, así que su entrada se acumuló.
+design-incident-period = Los efectos duraron de { $from } s a { $to } s.
 design-incident-no-failures = Los efectos duraron de { $from } s a { $to } s, pero no falló ninguna petición.
 design-incident-failures =
     { $count ->
         [one] Los efectos duraron de { $from } s a { $to } s, y falló { $count } petición.
        *[other] Los efectos duraron de { $from } s a { $to } s, y fallaron { $count } peticiones.
+    }
+design-incident-ongoing = Los efectos empezaron a los { $from } s y continuaban a los { $to } s.
+design-incident-ongoing-no-failures = Los efectos empezaron a los { $from } s y continuaban a los { $to } s, pero no falló ninguna petición.
+design-incident-ongoing-failures =
+    { $count ->
+        [one] Los efectos empezaron a los { $from } s y continuaban a los { $to } s. Falló { $count } petición.
+       *[other] Los efectos empezaron a los { $from } s y continuaban a los { $to } s. Fallaron { $count } peticiones.
     }
 design-more-incidents =
     { $count ->

@@ -43,10 +43,13 @@ fn stats_of<'a>(run: &'a Run<'_>, users: bool) -> impl Iterator<Item = PartStats
 pub(crate) fn overview(run: &Run<'_>) -> ClusterView {
     let stats: Vec<PartStats> = stats_of(run, false).collect();
     let found = |finding| run.findings(finding).count() as f64;
+    // A job's backlog is already counted in its topic.
+    let jobs = (0..run.design().parts.len()).filter(|part| run.design().parts[*part].reads_from.is_some());
+    let unread: u32 = jobs.map(|job| run.stats(job).queued).sum();
     let measured = Measured {
         calls: stats.iter().map(|part| part.totals.calls).sum::<u64>() as f64,
         retries: stats.iter().map(|part| part.totals.retries).sum::<u64>() as f64,
-        queued: stats.iter().map(|part| part.queued).sum::<u32>().into(),
+        queued: (stats.iter().map(|part| part.queued).sum::<u32>() - unread).into(),
         hit_rate: stats.iter().find_map(|part| part.hit_rate).map_or(f64::NAN, |rate| 100.0 * rate),
         charged_twice: found(Finding::ChargedTwice),
         unshipped: found(Finding::Unshipped),

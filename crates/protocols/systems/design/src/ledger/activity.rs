@@ -10,8 +10,10 @@ use crate::build::Layout;
 /// A count of spans, or the sum of their durations.
 #[derive(Clone, Copy)]
 pub(crate) enum Sum {
-    /// The attempts to call the part. This and the next five are measured at its callers.
+    /// The attempts to call the part. This and the next six are measured at its callers.
     Calls,
+    /// The attempts that repeat an earlier one.
+    Retries,
     Succeeded,
     Failed,
     /// The failed attempts that timed out.
@@ -62,7 +64,7 @@ pub(crate) struct Activity {
     /// For each node, the number of tasks that it has worked on, and the time that this work took.
     pub work: Vec<[u64; 2]>,
     /// The same, without the open spans.
-    closed_work: Vec<[u64; 2]>,
+    pub closed_work: Vec<[u64; 2]>,
 }
 
 /// Adds to a sum, which may wrap around in a long overload. Differences between sums stay right.
@@ -97,6 +99,7 @@ impl Activity {
             SpanKind::Attempt if ending == Ending::BreakerOpen => target[Sum::Blocked] += 1,
             SpanKind::Attempt => {
                 target[Sum::Calls] += 1;
+                target[Sum::Retries] += u64::from(span.attempt > 0);
                 add(&mut target[Sum::CallTime], duration);
                 target[Sum::TimedOut] += u64::from(ending == Ending::Timeout);
                 // If the caller crashed, the call has neither succeeded nor failed at its target.
@@ -135,6 +138,7 @@ impl Activity {
             subtract(&mut part.waits, &earlier.waits);
         }
         subtract(change.work.as_flattened_mut(), earlier.closed_work.as_flattened());
+        subtract(change.closed_work.as_flattened_mut(), earlier.closed_work.as_flattened());
         change
     }
 

@@ -86,8 +86,10 @@ impl Run<'_> {
         usages
     }
 
-    /// Returns the number of messages that wait in a queue for its consumers, or for a stream processor in its input.
+    /// Returns the number of messages that wait in a queue for its consumers or its stream processor. A stream
+    /// processor has the same number as its input.
     pub(super) fn backlog(&self, part: usize) -> u32 {
-        self.ledger().backlogs.waiting(part) + self.ledger().streams.jobs[part].unread.len() as u32
+        let job = self.design().job_reading(part).unwrap_or(part);
+        self.ledger().backlogs.waiting(part) + self.ledger().streams.jobs[job].unread.len() as u32
     }
 }

@@ -1,19 +1,21 @@
 //! Finds the part that causes errors, delays or a backlog.
 //!
-//! The diagnosis uses what monitoring could show: the spans, each resource's load, and which nodes are running and
-//! reachable. It never reads the scenario's faults.
+//! The diagnosis uses what monitoring could show: the spans, each resource's load, the latency of links, and which
+//! nodes are running and reachable. It never reads the scenario's faults.
 //!
 //! 1. [`symptoms`] measures each part over a window of about a second.
 //! 2. [`search`] starts at every part that has a symptom, and follows the calls to the part that explains it. If
 //!    that leads to several parts, the one that does the most harm is the bottleneck.
 //! 3. [`sentence`] puts the result into words.
-//! 4. [`observer`] repeats this every second of the run, and [`incidents`] joins the results.
+//! 4. [`observer`] repeats this every second of the run, [`incidents`] joins the results, and [`summary`] sums them up.
 
 mod incidents;
+mod links;
 mod observer;
 mod outage;
 mod search;
 mod sentence;
+mod summary;
 mod symptoms;
 
 use netsplit_sim::time::Nanos;
@@ -21,9 +23,11 @@ use netsplit_sim::view::Text;
 
 use super::Run;
 use super::load::Usage;
-pub use incidents::{Diagnosis, Incident};
+pub use incidents::Incident;
+use links::Flight;
 pub(crate) use observer::{Observer, observe};
 use outage::{Outage, OutageKind};
+pub use summary::Diagnosis;
 
 /// The part that holds up the design at one moment, and the evidence for it.
 #[derive(Clone, Debug, PartialEq)]
@@ -65,6 +69,8 @@ enum Cause {
     DelayedBehind(usize, Slowdown),
     /// Messages between it and this other part are late.
     SlowLink(usize),
+    /// Calls to it take longer than before, because they go to a node that is far away.
+    Distant(Flight, Slowdown),
     /// An open circuit breaker keeps calls away from it.
     Breaker,
     JobFailed,
@@ -90,7 +96,7 @@ impl Cause {
             Self::Saturated(_) | Self::JobBehind | Self::CatchingUp => "overload",
             Self::Errors | Self::PodsUnreachable | Self::Breaker => "errors",
             Self::Timeouts => "timeouts",
-            Self::Delayed(_) | Self::SlowLink(_) => "delay",
+            Self::Delayed(_) | Self::SlowLink(_) | Self::Distant(..) => "delay",
             Self::Starting => "startup",
             Self::DelayedBehind(..) | Self::Backlog | Self::Unclear => "unclear",
         }
@@ -99,6 +105,10 @@ impl Cause {
     /// Returns true if the evidence is enough to blame the part.
     const fn blames_part(self) -> bool {
         !matches!(self, Self::DelayedBehind(..) | Self::Backlog | Self::Starting | Self::Unclear)
+    }
+
+    const fn is_recovery(self) -> bool {
+        matches!(self, Self::Outage(Outage { is_over: true, .. }))
     }
 
     /// Returns true if this is only a symptom, which often lingers after its cause has gone.
@@ -138,11 +148,11 @@ impl Run<'_> {
     pub fn bottleneck(&self) -> Bottleneck {
         let start = self.ledger().observer.recent_mark(self.now());
         let evidence = self.evidence(start, &self.mark(), NOTICEABLE_FAILURES);
-        match evidence.root_cause() {
+        match evidence.causes().first() {
             Some(finding) => Bottleneck {
                 part: finding.culprit(),
                 blocked: finding.blocked,
-                sentence: evidence.describe(&finding),
+                sentence: evidence.describe(finding),
             },
             None => Bottleneck { part: None, blocked: None, sentence: evidence.describe_health() },
         }

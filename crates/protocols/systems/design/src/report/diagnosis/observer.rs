@@ -37,6 +37,10 @@ pub(super) struct Mark {
 pub(super) struct PartMemory {
     /// Its latest outage, and when it was last seen.
     pub outage: Option<(Outage, Nanos)>,
+    /// Its outage at the latest mark.
+    pub current_outage: Option<Outage>,
+    /// The seconds in which it has answered calls normally since that last changed.
+    pub healthy_seconds: u32,
     /// The sum of its nodes' incarnations, which reveals a restart between two marks.
     incarnations: u32,
     /// When it was last seen with work but without any success so far.
@@ -110,6 +114,8 @@ pub(crate) fn observe(composite: &mut Composite<Process>) {
         for (part, (memory, symptoms)) in observer.parts.iter_mut().zip(&evidence.parts).enumerate() {
             memory.peak_load = memory.peak_load.max(symptoms.busiest.map_or(0.0, |usage| usage.load));
             if symptoms.is_calm() {
+                memory.healthy_seconds +=
+                    u32::from(!symptoms.is_failing && evidence.sums(part)[Sum::Succeeded] > 0);
                 memory.baseline.0 += evidence.sums(part)[Sum::Calls];
                 memory.baseline.1 = memory.baseline.1.saturating_add(symptoms.transit_time);
             }
@@ -161,7 +167,11 @@ impl Run<'_> {
         let nodes = self.present_nodes(part).count() as u32;
         let restart =
             Outage { kind: OutageKind::Crashed, affected: restarts.min(nodes), nodes, is_over: true };
-        if let Some(outage) = self.outage(part).or((restarts > 0).then_some(restart)) {
+        let current = self.outage(part);
+        if std::mem::replace(&mut memory.current_outage, current) != current || restarts > 0 {
+            memory.healthy_seconds = 0;
+        }
+        if let Some(outage) = current.or((restarts > 0).then_some(restart)) {
             memory.outage = Some((outage, mark.time));
         }
         if self.is_unready(part, mark) {

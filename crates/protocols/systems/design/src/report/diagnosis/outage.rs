@@ -17,7 +17,7 @@ pub(super) enum OutageKind {
     DiskFull,
 }
 
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Outage {
     pub kind: OutageKind,
     /// The number of nodes that it affects.

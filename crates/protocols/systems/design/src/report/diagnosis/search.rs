@@ -4,7 +4,7 @@
 //! workers spend much of their time waiting for that part and that part is slow, or if its errors come from there.
 //! Calls have no cycles, so the search ends.
 
-use super::outage::Outage;
+use super::outage::{Outage, OutageKind};
 use super::symptoms::Evidence;
 use super::{Cause, Finding, Slowdown};
 use crate::ledger::activity::Sum;
@@ -15,25 +15,50 @@ use crate::spec::{Category, Part, Step, Verb};
 const LARGE_SHARE: f64 = 1.0 / 3.0;
 /// The share of failed calls from which retries and backoff make a part slow for its callers.
 const MANY_FAILURES: f64 = 0.2;
+/// The number of errors that can be in flight between two windows.
+const FEW_FAILURES: u64 = 2;
 
 impl Evidence<'_> {
     pub(super) fn spec(&self, part: usize) -> &Part {
         &self.run.design().parts[part]
     }
 
-    /// Returns the cause of the most harmful symptom, or `None` if no part has any.
-    pub(super) fn root_cause(&self) -> Option<Finding> {
+    /// Returns the cause of the most harmful symptom, followed by the other parts that have a problem of their own.
+    pub(super) fn causes(&self) -> Vec<Finding> {
         let troubled =
             (0..self.parts.len()).filter(|part| self.parts[*part].is_troubled() || self.is_missed(*part));
-        let findings: Vec<Finding> =
+        let mut findings: Vec<Finding> =
             troubled.map(|part| Finding { harm: self.parts[part].harm, ..self.explain(part) }).collect();
         // A symptom without an explanation is probably a side effect of a cause that was found elsewhere.
         let rank = |finding: &Finding| (!finding.cause.is_symptom() && finding.harm >= 1.0, finding.harm);
-        let worst =
-            findings.iter().reduce(|worst, other| if rank(other) > rank(worst) { other } else { worst })?;
-        let blocked =
-            findings.iter().filter(|other| other.part == worst.part).find_map(|other| other.blocked);
-        Some(Finding { blocked, ..*worst })
+        let worst = |findings: &[Finding]| {
+            findings
+                .iter()
+                .copied()
+                .reduce(|worst, other| if rank(&other) > rank(&worst) { other } else { worst })
+        };
+        let mut causes = Vec::new();
+        while let Some(cause) = worst(&findings) {
+            let blocked =
+                findings.iter().filter(|other| other.part == cause.part).find_map(|other| other.blocked);
+            causes.push(Finding { blocked, ..cause });
+            findings.retain(|other| other.part != cause.part && self.stands_alone(other));
+        }
+        causes
+    }
+
+    /// Returns true if a finding does harm, and cannot be a side effect of a problem in another part.
+    fn stands_alone(&self, finding: &Finding) -> bool {
+        let is_own = match finding.cause {
+            Cause::Outage(outage) => !outage.is_over,
+            Cause::Slow(..) | Cause::NoPods | Cause::JobFailed => true,
+            Cause::Errors => self.spec(finding.part).category == Category::Api,
+            Cause::Saturated(_) => {
+                self.parts[finding.part].is_behind && !self.parts[finding.part].is_starting
+            }
+            _ => false,
+        };
+        is_own && finding.harm >= 1.0
     }
 
     /// Returns true if a part has stopped while it has work, even if nothing has failed yet.
@@ -61,11 +86,29 @@ impl Evidence<'_> {
             }
             Category::Processor => Some(self.explain_job(part)),
             Category::Store | Category::Queue => {
-                self.explain_saturation(part).or_else(|| self.outage_of(part))
+                self.explain_saturation(part).or_else(|| self.explain_storage(part))
             }
             _ => self.explain_server(part),
         });
         found.unwrap_or_else(|| self.name_symptom(part))
+    }
+
+    /// Explains a database or a queue that is not saturated. These are built to tolerate an outage of some nodes, so
+    /// one that coincides with a delay need not be its cause.
+    fn explain_storage(&self, part: usize) -> Option<Finding> {
+        let symptoms = &self.parts[part];
+        let Some(delay) = symptoms.delay.filter(|_| !symptoms.is_starting) else {
+            return self.outage_of(part);
+        };
+        // Clients that have lost their server also try distant ones, but those calls fail.
+        let long_flight = self.run.long_flight(part, delay.mean - delay.usual, delay.usual);
+        if let Some(flight) = long_flight.filter(|_| !symptoms.is_failing) {
+            return Some(Finding::new(part, Cause::Distant(flight, delay)));
+        }
+        // A partition delays messages too, but a crash does not.
+        let has_crash = symptoms.outage.is_some_and(|outage| outage.kind == OutageKind::Crashed);
+        let has_slow_link = has_crash && self.run.round_trip_of_slow_link(part, delay.mean).is_some();
+        self.outage_of(part).filter(|_| !has_slow_link && !symptoms.tolerates_outage)
     }
 
     /// Explains a service, a cache, a CDN or an API.
@@ -83,10 +126,7 @@ impl Evidence<'_> {
             let way = [design.router_of(part), Some(part), self.spec(part).consumes()];
             // A cluster keeps routing calls without its control plane, so its outage is the least likely cause.
             let rank = |finding: &Finding| {
-                (
-                    matches!(finding.cause, Cause::Outage(Outage { is_over: true, .. })),
-                    self.spec(finding.part).category == Category::Cluster,
-                )
+                (finding.cause.is_recovery(), self.spec(finding.part).category == Category::Cluster)
             };
             if let Some(outage) =
                 way.into_iter().flatten().filter_map(|part| self.outage_of(part)).min_by_key(rank)
@@ -187,6 +227,9 @@ impl Evidence<'_> {
             return slow_link;
         }
         let has_delayed_target = self.spec(part).targets().any(|target| self.parts[target].delay.is_some());
+        // The last errors from a part that it calls can reach its callers a window later.
+        let may_pass_errors_on =
+            sums[Sum::Failed] <= FEW_FAILURES && self.spec(part).targets().next().is_some();
         let cause = match (symptoms.delay, router) {
             _ if symptoms.is_starting => Cause::Starting,
             _ if (symptoms.refuses_calls || sums[Sum::Errors] > 0) && design.cluster_of(part).is_some() => {
@@ -196,7 +239,7 @@ impl Evidence<'_> {
             (Some(delay), _) => Cause::Delayed(delay),
             _ if symptoms.has_timeouts && sums[Sum::Served] > 0 && sums[Sum::Errors] == 0 => Cause::Timeouts,
             _ if sums[Sum::Blocked] > sums[Sum::Failed] => Cause::Breaker,
-            _ if symptoms.is_failing => Cause::Errors,
+            _ if symptoms.is_failing && !may_pass_errors_on => Cause::Errors,
             _ if symptoms.is_behind => Cause::Backlog,
             _ => Cause::Unclear,
         };

@@ -14,6 +14,8 @@ use crate::spec::Category;
 
 /// The hit rate below which a cache is worth mentioning when the part behind it is saturated.
 const LOW_HIT_RATE: f64 = 0.5;
+/// The share of retries among the calls to a saturated part from which they are worth mentioning.
+const MANY_RETRIES: f64 = 1.0 / 3.0;
 /// The share of the time from which one activity dominates.
 pub(super) const MOST: f64 = 0.5;
 
@@ -56,7 +58,9 @@ impl Evidence<'_> {
             Cause::NoPods => Text::new("design-no-pods"),
             Cause::PodsUnreachable => with_errors("design-pods-unreachable"),
             Cause::Slow(node, slowdown) => {
-                with_slowdown("design-slow", slowdown).with("node", self.node_name(node))
+                let is_whole_part = self.slow_nodes(part).count() as u32 >= stats.nodes_up;
+                with_slowdown(if is_whole_part { "design-slow-part" } else { "design-slow" }, slowdown)
+                    .with("node", self.node_name(node))
             }
             Cause::Saturated(usage) if self.parts[part].is_behind => {
                 let is_uneven = self.has_idle_nodes(part);
@@ -74,6 +78,10 @@ impl Evidence<'_> {
                 with_slowdown("design-delayed-behind", delay).with("router", self.title(router))
             }
             Cause::SlowLink(peer) => Text::new("design-slow-link").with("peer", self.title(peer)),
+            Cause::Distant(flight, delay) => with_slowdown("design-distant", delay)
+                .with("peer", self.title(flight.peer))
+                .with("node", self.node_name(flight.node))
+                .with("latency", roughly(flight.latency)),
             Cause::Breaker => Text::new("design-breaker"),
             Cause::JobFailed => Text::new("design-job-failed"),
             Cause::JobBehind => Text::new("design-job-behind"),
@@ -88,6 +96,7 @@ impl Evidence<'_> {
     fn describe_outage(&self, part: usize, outage: Outage) -> Text {
         let text = match (outage.kind, self.run.design().cluster_of(part)) {
             _ if outage.is_over => Text::new("design-recovering"),
+            (OutageKind::CutOff, _) if outage.affected == outage.nodes => Text::new("design-isolated"),
             (OutageKind::CutOff, _) => Text::new("design-cut-off"),
             (OutageKind::CutFrom(peer), _) => Text::new("design-cut-from").with("peer", self.title(peer)),
             (OutageKind::DiskStalled, _) => Text::new("design-disk-stalled"),
@@ -112,11 +121,16 @@ impl Evidence<'_> {
         let long_wait = self.wait_shares(part).find(|(_, share)| *share > MOST);
         let long_wait = long_wait.and_then(|(step, share)| Some((self.target_of(part, step)?, share)));
         let is_on_pods = self.run.design().cluster_of(part).is_some();
+        let called = self.sums(self.run.design().router_of(part).unwrap_or(part));
+        let retries = called[Sum::Retries] as f64 / called[Sum::Calls].max(1) as f64;
         let text = match (usage.resource, cold_cache, long_wait) {
             (Resource::Disk, ..) => Text::new("design-disk-saturated"),
             (_, Some((cache, hit_rate)), _) => Text::new("design-cache-misses")
                 .with("cache", self.title(cache))
                 .with("hits", percent(hit_rate)),
+            _ if retries >= MANY_RETRIES && usage.load >= SATURATED => {
+                Text::new("design-retry-storm").with("share", percent(retries))
+            }
             (Resource::Workers, ..) if self.has_idle_nodes(part) && is_on_pods => {
                 Text::new("design-pods-full").with("pods", self.run.workers(part).instances)
             }
@@ -147,7 +161,10 @@ impl Evidence<'_> {
         if let Some((part, outage)) =
             used.clone().find_map(|part| Some((part, self.parts[part].outage.filter(is_down)?)))
         {
-            let text = Text::new("design-degraded").with("part", self.title(part));
+            let text = match self.run.design().cluster_of(part) {
+                Some(cluster) => Text::new("design-degraded-cluster").with("cluster", self.title(cluster)),
+                None => Text::new("design-degraded").with("part", self.title(part)),
+            };
             return text.with("count", outage.affected).with("nodes", outage.nodes);
         }
         let usages = used.clone().filter_map(|part| Some((part, self.parts[part].busiest?)));

@@ -3,9 +3,9 @@
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
-use super::Slowdown;
 use super::observer::{Mark, TICK};
 use super::outage::{Outage, OutageKind};
+use super::{Cause, Finding, Slowdown};
 use crate::ledger::activity::{Activity, PartActivity, Sum};
 use crate::report::Run;
 use crate::report::load::{Resource, Usage, busiest, server_of};
@@ -21,9 +21,9 @@ const LONG_QUEUE: u32 = 20;
 /// still keep up.
 const LONG_DISK_WAIT: Nanos = 5 * MILLISECOND;
 /// How many times its usual duration something must take to count as slow.
-const SLOW_FACTOR: u64 = 3;
+pub(super) const SLOW_FACTOR: u64 = 3;
 /// The extra time per call from which that matters by itself.
-const NOTICEABLE_DELAY: Nanos = 10 * MILLISECOND;
+pub(super) const NOTICEABLE_DELAY: Nanos = 10 * MILLISECOND;
 /// The extra time of all calls together that may be chance.
 const CHANCE_DELAY: Nanos = 100 * MILLISECOND;
 /// The number of calls that make a baseline.
@@ -32,6 +32,8 @@ const BASELINE_CALLS: u64 = 5;
 const LONG_JOB_LATENCY: Nanos = 2 * SECOND;
 /// How long after its end an outage can still explain symptoms.
 pub(super) const RECOVERY: Nanos = 10 * SECOND;
+/// The number of healthy seconds after which a database is known to tolerate its outage.
+const TOLERATED_SECONDS: u32 = 3;
 /// How long a part may take to become ready when the run begins.
 const STARTUP: Nanos = 5 * SECOND;
 /// The harm of one waiting message, relative to a failed call.
@@ -41,6 +43,10 @@ const HARM_PER_MESSAGE: f64 = 0.1;
 #[derive(Clone, Debug, Default)]
 pub(super) struct Symptoms {
     pub outage: Option<Outage>,
+    /// The outage began at the very end of the window.
+    pub is_outage_new: bool,
+    /// It is a database that has worked normally in spite of that outage, and no call to it fails.
+    pub tolerates_outage: bool,
     /// Calls to it fail, or an open circuit breaker blocks them.
     pub is_failing: bool,
     pub has_timeouts: bool,
@@ -114,24 +120,6 @@ impl<'a> Run<'a> {
         }
         evidence
     }
-
-    /// Iterates over an existing system's messages in flight that take much longer than their link usually does. For
-    /// each, it gives the other part that is involved, or the system itself.
-    pub(super) fn peers_with_late_messages(&self, system: usize) -> impl Iterator<Item = usize> + use<'a> {
-        let part_of = &self.ledger().layout.part_of;
-        self.member(system).into_iter().flat_map(move |member| {
-            let core = member.simulation().core();
-            let late = core.in_flight().filter(|message| {
-                message.at - message.sent
-                    > SLOW_FACTOR * core.median_latency(message.from, message.to) + NOTICEABLE_DELAY
-            });
-            late.map(move |message| {
-                let ends = [message.from, message.to].map(|node| member.wiring().hosts[node.index()]);
-                let mut parts = ends.into_iter().map(|host| usize::from(part_of[host.index()]));
-                parts.find(|part| *part != system).unwrap_or(system)
-            })
-        })
-    }
 }
 
 impl Evidence<'_> {
@@ -143,6 +131,19 @@ impl Evidence<'_> {
     pub(super) fn mean_serve_time(&self, part: usize) -> Nanos {
         let sums = self.sums(part);
         (sums[Sum::DirectTime] + sums[Sum::DelegatedTime]) / sums[Sum::Served].max(1)
+    }
+
+    /// Rates how well this window shows a finding, so that an incident can take its figures from the best one.
+    pub(super) fn severity(&self, finding: &Finding) -> f64 {
+        match finding.cause {
+            // The mean is most reliable if many tasks have finished, but lowest when the slowdown is ending.
+            Cause::Slow(node, slowdown) => {
+                self.activity.closed_work[node as usize][1] as f64 * slowdown.mean as f64
+            }
+            // The queue can be longest after the calls that filled it have stopped coming.
+            Cause::Saturated(_) if !self.parts[finding.part].is_behind => self.run.stats(finding.part).rate,
+            _ => finding.harm,
+        }
     }
 
     fn symptoms(&self, part: usize, start: &Mark, end: &Mark, tolerated_failures: f64) -> Symptoms {
@@ -171,10 +172,17 @@ impl Evidence<'_> {
         // A part that is starting has no baseline yet.
         let baseline =
             if is_starting { (BASELINE_CALLS, BASELINE_CALLS * NOTICEABLE_DELAY) } else { memory.baseline };
-        let delay = delay(sums[Sum::Calls], transit_time, baseline);
+        // A link that has been slow from the start has spoiled the baseline, but its own latency can replace that.
+        let delay = delay(sums[Sum::Calls], transit_time, baseline).or_else(|| {
+            let transit = transit_time / sums[Sum::Calls].max(1);
+            let may_be_delayed = transit > NOTICEABLE_DELAY && !is_starting;
+            let round_trip = may_be_delayed.then(|| run.round_trip_of_slow_link(part, transit))??;
+            delay(sums[Sum::Calls], transit_time, (BASELINE_CALLS, BASELINE_CALLS * round_trip))
+        });
         // A pause stretches the work that it interrupts.
         let was_paused = outage.is_some_and(|outage| outage.kind == OutageKind::Paused);
-        let slow_node = self.slow_node(part).filter(|_| !was_paused);
+        let slow_node =
+            self.slow_nodes(part).max_by_key(|(_, slowdown)| slowdown.mean).filter(|_| !was_paused);
 
         let waiting = end.waiting[part];
         let is_behind = self.is_behind(part, waiting, outage);
@@ -192,6 +200,11 @@ impl Evidence<'_> {
             + slow_node.map_or(0.0, |(_, slowdown)| extra_time(slowdown, sums[Sum::WorkTime]));
         Symptoms {
             outage,
+            is_outage_new: outage.is_some() && past_outage.is_none(),
+            tolerates_outage: run.design().parts[part].category == Category::Store
+                && memory.healthy_seconds >= TOLERATED_SECONDS
+                && memory.current_outage == run.outage(part)
+                && failed == 0,
             is_failing: failed as f64 > tolerated_failures * ended as f64,
             has_timeouts: sums[Sum::TimedOut] > 0,
             refuses_calls: sums[Sum::Failed] > explained_failures,
@@ -209,19 +222,22 @@ impl Evidence<'_> {
     }
 
     /// Compares the work of each node with the part's configured processing time.
-    fn slow_node(&self, part: usize) -> Option<(u32, Slowdown)> {
+    pub(super) fn slow_nodes(&self, part: usize) -> impl Iterator<Item = (u32, Slowdown)> {
         /// This draw and its complement give the 0.01st and 99.99th percentiles of a distribution, in either order.
         const RARE_DRAW: u64 = u64::MAX / 10_000;
-        let slowdown = |node: u32| {
+        let slowdown = move |node: u32| {
             let work: &Distribution = self.run.composite.nodes()[node as usize].role.pool()?.work();
             let ([tasks, time], usual) = (self.activity.work[node as usize], work.mean() as Nanos);
             let tasks = tasks.max(1);
             let limit = usual.saturating_mul(SLOW_FACTOR * tasks);
             // One task may be very slow by chance.
             let is_slow = time > limit && time - limit > work.sample(RARE_DRAW).max(work.sample(!RARE_DRAW));
-            is_slow.then_some((node, Slowdown { mean: time / tasks, usual }))
+            // Unfinished tasks count with only their time so far, which lowers the mean.
+            let [finished, finished_time] = self.activity.closed_work[node as usize];
+            let mean = (time / tasks).max(finished_time / finished.max(1));
+            is_slow.then_some((node, Slowdown { mean, usual }))
         };
-        self.run.nodes(part).filter_map(slowdown).max_by_key(|(_, slowdown)| slowdown.mean)
+        self.run.nodes(part).filter_map(slowdown)
     }
 
     /// Returns true if more messages wait for a consumer or a job than arrive between two deliveries.

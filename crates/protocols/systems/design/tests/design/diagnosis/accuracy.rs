@@ -30,7 +30,10 @@ fn observe(document: &Value) -> Observed {
     for second in 1..=observed.experiment.duration() / SECOND {
         advance(&mut observed.experiment, second * SECOND);
         let run = run_of(&observed.experiment);
-        let queued = (0..run.design().parts.len()).map(|part| run.stats(part).queued).sum();
+        // A job's backlog is already counted in its topic.
+        let parts =
+            (0..run.design().parts.len()).filter(|part| run.design().parts[*part].reads_from.is_none());
+        let queued = parts.map(|part| run.stats(part).queued).sum();
         // Consumer groups form during the first seconds.
         observed.longest_queue = observed.longest_queue.max(if second > 5 { queued } else { 0 });
         observed.live.push(run.bottleneck().part.map(|part| run.design().parts[part].name.clone()));

@@ -2,6 +2,7 @@
 
 mod accuracy;
 mod generator;
+mod incidents;
 
 use netsplit_lab::present::design::{DesignReport, PartReport};
 use netsplit_sim::time::SECOND;

@@ -1,0 +1,140 @@
+//! Sums up a run from its incidents.
+
+use netsplit_sim::view::Text;
+
+use super::Cause;
+use super::incidents::Incident;
+use super::observer::{Mark, Observer, TICK};
+use super::sentence::{MOST, percent};
+use super::symptoms::Evidence;
+use crate::ledger::activity::Sum;
+use crate::report::Run;
+use crate::spec::Category;
+
+/// The share of the worst incident's harm from which the summary also mentions a second one.
+const NOTABLE_SHARE: f64 = 0.1;
+
+/// The diagnosis of a run from its start to the current time.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Diagnosis {
+    /// The incidents, oldest first. Every failed request belongs to one of them.
+    pub incidents: Vec<Incident>,
+    /// The part that did the most harm, or `None` if nothing was wrong or the evidence does not point to one part.
+    pub part: Option<usize>,
+    /// The sentences that sum up the run. A message that has the attribute `past` stands for that attribute.
+    pub summary: Vec<Text>,
+}
+
+/// Returns the index of the incident that did the most harm. Incidents with the same cause count together, and an
+/// overload that first appears right after another incident counts toward that trigger. A slow start
+/// counts only if it has not ended.
+fn worst(incidents: &[Incident]) -> Option<usize> {
+    let mut causes: Vec<(usize, f64)> = Vec::new();
+    let mut cause_of: Vec<usize> = Vec::new();
+    for (index, incident) in incidents.iter().enumerate() {
+        let trigger = incidents[..index].iter().position(|before| incident.is_triggered_by(before));
+        let known = causes.iter().position(|(first, _)| incidents[*first].has_cause_of(incident));
+        let cause = known.or(trigger.map(|trigger| cause_of[trigger])).unwrap_or(causes.len());
+        if cause == causes.len() {
+            causes.push((index, 0.0));
+        }
+        causes[cause].1 += incident.harm;
+        if incidents[causes[cause].0].has_cause_of(incident)
+            && incident.harm > incidents[causes[cause].0].harm
+        {
+            causes[cause].0 = index;
+        }
+        cause_of.push(cause);
+    }
+    let lasting = causes.iter().filter(|(index, _)| {
+        !matches!(incidents[*index].finding.cause, Cause::Starting) || incidents[*index].is_ongoing
+    });
+    lasting.max_by(|a, b| a.1.total_cmp(&b.1)).map(|(index, _)| *index)
+}
+
+impl Run<'_> {
+    /// Returns the diagnosis of the whole run so far. [`Self::bottleneck`] covers only the last second.
+    #[must_use]
+    pub fn diagnosis(&self) -> Diagnosis {
+        let (observer, end) = (&self.ledger().observer, self.mark());
+        let mut log = observer.incidents.clone();
+        let (diagnosed, recent) = (&*observer.diagnosed, observer.recent_mark(end.time));
+        let evidence =
+            self.evidence(if recent.time < diagnosed.time { recent } else { diagnosed }, &end, 0.0);
+        if end.time >= diagnosed.time + TICK || end.failed_requests > diagnosed.failed_requests {
+            log.record(&evidence, diagnosed, &end);
+        }
+        let incidents = log.into_list(end.time / TICK * TICK);
+
+        let worst = worst(&incidents);
+        let least_harm = worst.map_or(0.0, |worst| NOTABLE_SHARE * incidents[worst].harm);
+        let others = (0..incidents.len()).filter(|index| {
+            worst.is_none_or(|worst| !incidents[worst].has_cause_of(&incidents[*index]))
+                && incidents[*index].harm >= least_harm
+        });
+        let second = others.max_by(|a, b| incidents[*a].harm.total_cmp(&incidents[*b].harm));
+        let mut summary = Vec::from_iter(self.describe_failures(end.failed_requests));
+        if worst.is_none() {
+            summary.extend(self.describe_healthy_run(&evidence, &end));
+        }
+        for incident in worst.into_iter().chain(second).map(|index| &incidents[index]) {
+            summary.extend([incident.sentence.clone(), incident.effect()]);
+        }
+        let unmentioned = incidents.len() - worst.iter().chain(&second).count();
+        summary.extend(
+            (unmentioned > 0).then(|| Text::new("design-more-incidents").with("count", unmentioned as u64)),
+        );
+        Diagnosis { part: worst.and_then(|worst| incidents[worst].part()), incidents, summary }
+    }
+
+    fn describe_failures(&self, failed: u64) -> Option<Text> {
+        let parts = self.design().parts.iter().zip(&self.ledger().meters);
+        let users = parts.filter(|(part, _)| part.category == Category::Users);
+        let ended = failed + users.map(|(_, meter)| meter.totals.succeeded).sum::<u64>();
+        let share = percent(failed as f64 / ended.max(1) as f64);
+        (share > 0).then(|| Text::new("design-run-failures").with("share", share))
+    }
+
+    /// Names the busiest part of a run without incidents, and the part in which requests spent most of their time.
+    fn describe_healthy_run(&self, last_second: &Evidence<'_>, end: &Mark) -> Vec<Text> {
+        let whole_run = self.evidence(&Observer::new(&self.ledger().layout).diagnosed, end, 0.0);
+        let peak = |part: usize| {
+            let current = last_second.parts[part].busiest?.load;
+            Some((part, percent(self.ledger().observer.parts[part].peak_load.max(current))))
+        };
+        let parts = 0..self.design().parts.len();
+        let is_idle = parts.clone().all(|part| whole_run.sums(part)[Sum::Calls] == 0);
+        let health = self.explain_overdue().unwrap_or_else(|| {
+            match parts.clone().filter_map(peak).max_by_key(|peak| peak.1) {
+                _ if is_idle => Text::new("design-idle"),
+                Some((part, load)) => {
+                    Text::new("design-healthy").with("part", whole_run.title(part)).with("load", load)
+                }
+                None => Text::new("design-no-bottleneck"),
+            }
+        });
+        let users = parts.filter(|part| self.design().parts[*part].category == Category::Users);
+        let entry = users.max_by_key(|part| whole_run.sums(*part).waits[0]).filter(|_| !is_idle);
+        let slowest_target = |(part, share): &(usize, f64)| {
+            let sums = whole_run.sums(*part);
+            let inside = sums[Sum::DirectTime] + sums[Sum::DelegatedTime];
+            let router =
+                self.design().router_of(*part).map_or(0, |router| whole_run.sums(router)[Sum::CallTime]);
+            // The network and the queue take their share before a worker gets the call.
+            let held = match sums[Sum::CallTime] + router {
+                0 => 1.0,
+                total => (inside.saturating_sub(sums[Sum::QueueTime]) as f64 / total as f64).min(1.0),
+            };
+            let (step, wait) = whole_run.wait_shares(*part).find(|(_, wait)| share * held * wait > MOST)?;
+            let target = whole_run.target_of(*part, step)?;
+            Some((self.design().routed_service(target).unwrap_or(target), share * held * wait))
+        };
+        // The first two are the users and the part that they call, which has all of the time.
+        let slowest = std::iter::successors(entry.map(|users| (users, 1.0)), slowest_target).skip(2).last();
+        let latency = slowest.map(|(part, share)| {
+            Text::new("design-run-latency").with("part", whole_run.title(part)).with("share", percent(share))
+        });
+        [health].into_iter().chain(latency).collect()
+    }
+}

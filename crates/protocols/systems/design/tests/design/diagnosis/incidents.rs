@@ -1,0 +1,127 @@
+//! The causes, times and figures of incidents, also when several things go wrong.
+
+use netsplit_sim::time::SECOND;
+use serde_json::{Value, json};
+
+use super::{assert_blames, part, report, with_database, with_queue};
+use crate::design::design;
+
+/// Users who read from a database and pay through an API.
+fn with_payments() -> Value {
+    let steps = json!([
+        {"do": "read", "to": "db", "when": "read"},
+        {"do": "call", "to": "pay", "when": "write", "timeout": "300ms"},
+    ]);
+    json!([
+        {"name": "users", "system": "users", "params": {"rate": 50, "write_share": 0.5}, "calls": "shop"},
+        {"name": "shop", "system": "service", "params": {"workers": 32}, "steps": steps},
+        {"name": "db", "system": "postgresql"},
+        {"name": "pay", "system": "api", "params": {"work": "30ms"}},
+    ])
+}
+
+#[test]
+fn simultaneous_problems_are_separate_incidents_with_their_own_failures() {
+    let faults = json!([
+        {"at": "2s", "for": "4s", "kind": "crash", "node": "db"},
+        {"at": "2s", "for": "4s", "kind": "slow", "node": "pay", "factor": 40},
+    ]);
+    let report = report(&design("10s", with_payments(), faults));
+    assert_eq!(report.incidents.len(), 2, "{:?}", report.incidents);
+    for incident in &report.incidents {
+        let failed_calls = part(&report, incident.part.as_ref().expect("a part")).failed;
+        assert!(incident.from_ns == 2 * SECOND && incident.to_ns >= 6 * SECOND, "{incident:?}");
+        assert!(incident.failed_requests.abs_diff(failed_calls) <= 2, "{incident:?}: {failed_calls}");
+    }
+    assert!(report.summary.contains("it took 1.2 s for work that should take 30 ms"), "{}", report.summary);
+}
+
+#[test]
+fn a_failover_to_a_distant_zone_is_blamed_on_the_distance() {
+    let fault = json!([{"at": "2s", "kind": "crash", "node": "db.n1", "host": true}]);
+    let mut document = design("14s", with_database("read", json!({"failover": "timeout"})), fault);
+    document["topology"] = json!({
+        "zones": [{"name": "near", "nodes": ["users", "shop", "db.n1"]}, {"name": "far", "nodes": ["db.n2", "db.n3"]}],
+        "zone_latency": [{"from": "near", "to": "far", "latency": "40ms"}],
+    });
+    let report = report(&document);
+    assert_eq!(report.incidents[0].cause, "down");
+    let last = &report.incidents.last().expect("an incident").summary;
+    assert!(last.contains("40 ms away from shop") && last.contains("had not ended by 14 s"), "{last}");
+}
+
+#[test]
+fn a_crashed_replica_is_not_blamed_for_a_slow_link() {
+    for crash_at in ["1s", "5s"] {
+        let faults = json!([
+            {"at": crash_at, "kind": "crash", "node": "db.n3"},
+            {"at": "5s", "kind": "latency", "link": "shop<>db", "add": "100ms"},
+        ]);
+        let report = report(&design("9s", with_database("read", json!({})), faults));
+        assert_blames(&report, "db", "messages between shop and db");
+    }
+}
+
+#[test]
+fn a_link_that_is_slow_from_the_start_is_found() {
+    for target in ["db", "pay"] {
+        let fault =
+            json!([{"at": "0s", "kind": "latency", "link": format!("shop<>{target}"), "add": "100ms"}]);
+        assert_blames(
+            &report(&design("7s", with_payments(), fault)),
+            target,
+            "The network was the root cause",
+        );
+    }
+}
+
+#[test]
+fn an_incident_lasts_until_its_backlog_is_gone() {
+    let systems = with_queue(50, "rabbitmq", json!({}), json!({"workers": 1, "work": "12ms"}));
+    let fault = json!([{"at": "2s", "for": "3s", "kind": "crash", "node": "mailer"}]);
+    let report = report(&design("14s", systems, fault));
+    let [incident] = &report.incidents[..] else { panic!("{:?}", report.incidents) };
+    assert!(incident.from_ns == 2 * SECOND && incident.to_ns >= 7 * SECOND, "{incident:?}");
+    assert!(incident.summary.contains("The effects lasted"), "{incident:?}");
+}
+
+#[test]
+fn a_backlog_does_not_deny_the_failures_of_another_incident() {
+    let systems = with_queue(30, "rabbitmq", json!({}), json!({"workers": 1, "work": "80ms"}));
+    let fault = json!([{"at": "4s", "for": "1s", "kind": "crash", "node": "shop.n1"}]);
+    let report = report(&design("7s", systems, fault));
+    let [backlog, crash] = &report.incidents[..] else { panic!("{:?}", report.incidents) };
+    assert!(
+        backlog.summary.ends_with("had not ended by 7 s.") && crash.failed_requests > 0,
+        "{}",
+        report.summary
+    );
+}
+
+#[test]
+fn a_retry_storm_is_told_apart_from_heavy_traffic() {
+    let with_retries = |retries: u32| {
+        let step = json!({"do": "call", "to": "stock", "timeout": "100ms", "retries": retries});
+        let systems = json!([
+            {"name": "users", "system": "users", "params": {"rate": 60}, "calls": "shop"},
+            {"name": "shop", "system": "service", "params": {"workers": 100}, "steps": [step]},
+            {"name": "stock", "system": "service", "nodes": 1, "params": {"workers": 1, "work": "20ms"}},
+        ]);
+        report(&design("5s", systems, json!([])))
+    };
+    assert_blames(&with_retries(3), "stock", "of them were retries");
+    assert_blames(&with_retries(0), "stock", "waiting in its queue");
+}
+
+#[test]
+fn a_topic_shows_the_records_that_its_job_has_not_read() {
+    let systems = json!([
+        {"name": "users", "system": "users", "params": {"rate": 50, "write_share": 1}, "calls": "site"},
+        {"name": "site", "system": "service", "steps": [{"do": "publish", "to": "clicks"}]},
+        {"name": "clicks", "system": "kafka"},
+        {"name": "flink", "system": "flink", "reads_from": "clicks"},
+    ]);
+    let report = report(&design("6s", systems, json!([{"at": "3s", "kind": "crash", "node": "flink"}])));
+    let [topic, job] = ["clicks", "flink"].map(|name| part(&report, name).queued);
+    assert!(topic > 100 && topic == job, "{topic} and {job}");
+}
