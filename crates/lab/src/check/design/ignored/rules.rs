@@ -269,18 +269,8 @@ const KUBERNETES: &[Rule] = &[
     ),
 ];
 
+/// Flink itself warns about the settings of a restart strategy that is not in effect.
 const FLINK: &[Rule] = &[
     ("window allowed_lateness out_of_orderness idle_timeout", Is("aggregation", "running")),
     ("unaligned checkpoint_timeout tolerable_failures snapshot_time", Off("checkpoint_interval")),
-    (
-        "restart_delay restart_attempts failure_interval backoff_multiplier max_backoff backoff_jitter backoff_reset",
-        Both(&Off("checkpoint_interval"), &Is("restart_strategy", "default")),
-    ),
-    ("restart_delay", Is("restart_strategy", "none")),
-    ("restart_attempts", Is("restart_strategy", "default none exponential_delay")),
-    ("failure_interval", Is("restart_strategy", "default none fixed_delay exponential_delay")),
-    (
-        "backoff_multiplier max_backoff backoff_jitter backoff_reset",
-        Is("restart_strategy", "none fixed_delay failure_rate"),
-    ),
 ];
