@@ -19,8 +19,12 @@ fn a_sweep_does_not_retain_completed_operations() {
     let mut scenario = default_scenario("load_balancing", "round_robin");
     scenario.workload.mode = Mode::Open;
     (scenario.duration, scenario.workload.rate) = (Duration::from_secs(100), 1000.0);
-    let bytes = peak_bytes(|| drop(sweep::run_seed(&scenario, 1)));
-    assert!(bytes < 4 << 20, "{bytes} bytes for 100,000 requests");
+    // With 6 backends, requests stall, and the verdict needs a second run with samples of the load.
+    for (backends, limit) in [(50, 4 << 20), (6, 14 << 20)] {
+        scenario.system.nodes = Some(backends);
+        let bytes = peak_bytes(|| drop(sweep::run_seed(&scenario, 1)));
+        assert!(bytes < limit, "{bytes} bytes for 100,000 requests to {backends} backends");
+    }
 }
 
 #[test]

@@ -109,7 +109,7 @@ fn is_violation(stall: Period, excuses: &[Excuse]) -> bool {
 /// Runs the scenario again up to the cursor, with the samples that show overload and waits for an operator.
 fn replay_with_samples(experiment: &Experiment) -> Experiment {
     let (scenario, algorithm) = (experiment.scenario.clone(), experiment.instance().algorithm());
-    let mut replay = Experiment::open_unchecked(scenario, algorithm, Options::FORWARD_ONLY);
+    let mut replay = Experiment::open_unchecked(scenario, algorithm, Options::SAMPLED);
     while !replay.advance(experiment.now(), u64::MAX).done {}
     replay
 }
@@ -137,7 +137,7 @@ pub(super) fn liveness_evidence(experiment: &Experiment, promise: &Promise) -> O
     }
     let long_stalls: Vec<Stall> =
         stalls.iter().filter(|stall| stall.period.length() > MIN_RECOVERY_TIME).copied().collect();
-    if !experiment.options.record_details && !long_stalls.is_empty() {
+    if !experiment.options.take_samples && !long_stalls.is_empty() {
         let mut of_faults = fault_excuses(experiment, promise.assuming, Failure::Stall);
         small::sort_by_key(&mut of_faults, |excuse| excuse.period.from);
         if long_stalls.iter().any(|stall| is_violation(stall.period, &of_faults)) {

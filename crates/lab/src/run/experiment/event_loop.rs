@@ -158,7 +158,7 @@ impl Experiment {
         if self.options.take_snapshots {
             max_events = max_events.min(events_until(self.time_travel.snapshots.next_due_event()));
         }
-        let until = if self.options.record_details { self.recorder.next_sample_time() } else { u64::MAX };
+        let until = if self.options.take_samples { self.recorder.next_sample_time() } else { u64::MAX };
         BatchLimits { until, max_events }
     }
 
@@ -214,9 +214,7 @@ impl Experiment {
             self.time_travel.limit = Some("more than 200,000,000 events");
         }
         // A batch that stopped at its event limit may have left events at this time, so its sample waits.
-        if self.options.record_details
-            && stop != Stop::Events
-            && self.now() >= self.recorder.next_sample_time()
+        if self.options.take_samples && stop != Stop::Events && self.now() >= self.recorder.next_sample_time()
         {
             let lost_writes = self.poll_lost_writes();
             self.poll_unreachable_keys();

@@ -3,8 +3,10 @@
 /// Selects what an experiment records and watches. No option affects the simulation itself.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Options {
-    /// Keep the event log and take samples.
+    /// Keep the event log.
     pub record_details: bool,
+    /// Take samples of the nodes' load and of the system's series.
+    pub take_samples: bool,
     /// Take snapshots. Without them, seeking backward replays the run from its start.
     pub take_snapshots: bool,
     /// Evaluate the system's invariants after each event.
@@ -13,12 +15,15 @@ pub(crate) struct Options {
 
 impl Options {
     /// For interactive use.
-    pub(super) const FULL: Self = Self { record_details: true, take_snapshots: true, watch_invariants: true };
+    pub(super) const FULL: Self =
+        Self { record_details: true, take_samples: true, take_snapshots: true, watch_invariants: true };
     /// For runs that must get the same grades as with [`Self::FULL`], but are never rewound.
     pub(crate) const FORWARD_ONLY: Self = Self { take_snapshots: false, ..Self::FULL };
     /// For measurements.
     pub(crate) const LIGHTWEIGHT: Self =
-        Self { record_details: false, take_snapshots: false, watch_invariants: false };
+        Self { record_details: false, take_samples: false, take_snapshots: false, watch_invariants: false };
+    /// For finding out why a run stalled.
+    pub(crate) const SAMPLED: Self = Self { take_samples: true, ..Self::LIGHTWEIGHT };
     /// For runs that are graded and then discarded.
     pub(crate) const SWEEP: Self = Self { watch_invariants: true, ..Self::LIGHTWEIGHT };
 }
