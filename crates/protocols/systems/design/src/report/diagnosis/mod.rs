@@ -48,7 +48,7 @@ struct Slowdown {
     usual: Nanos,
 }
 
-/// What is wrong with a part.
+/// The cause of a part's symptoms.
 #[derive(Clone, Copy, Debug)]
 enum Cause {
     Outage(Outage),

@@ -136,6 +136,10 @@ impl Evidence<'_> {
         }
         if let Some(step) = slow_step.filter(|_| is_late || symptoms.saturated.is_some()) {
             let finding = self.explain(self.target_of(part, step)?);
+            // A part whose calls merely time out works at its usual speed, so it does not explain the lack of workers.
+            if matches!(finding.cause, Cause::Timeouts) && symptoms.saturated.is_some() {
+                return self.explain_saturation(part);
+            }
             let is_blocked = symptoms.saturated.is_some() && !self.spec(part).steps.is_empty();
             return Some(Finding {
                 blocked: finding.blocked.or(is_blocked.then_some((part, step))),

@@ -89,7 +89,7 @@ impl Symptoms {
 
 pub(super) struct Evidence<'a> {
     pub run: Run<'a>,
-    /// What happened during the window.
+    /// The calls and the work during the window.
     activity: Activity,
     duration: Nanos,
     pub parts: Vec<Symptoms>,

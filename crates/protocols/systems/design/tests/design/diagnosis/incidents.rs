@@ -37,6 +37,16 @@ fn simultaneous_problems_are_separate_incidents_with_their_own_failures() {
 }
 
 #[test]
+fn a_short_timeout_does_not_hide_too_few_workers() {
+    let mut parts = with_payments();
+    parts[1]["params"]["workers"] = 1.into();
+    parts[1]["steps"][1]["timeout"] = "110ms".into();
+    parts[3]["params"] = json!({});
+    let report = report(&design("4s", parts, json!([])));
+    assert_eq!(report.bottleneck.as_deref(), Some("shop"), "{}", report.summary);
+}
+
+#[test]
 fn a_failover_to_a_distant_zone_is_blamed_on_the_distance() {
     let fault = json!([{"at": "2s", "kind": "crash", "node": "db.n1", "host": true}]);
     let mut document = design("14s", with_database("read", json!({"failover": "timeout"})), fault);
