@@ -12,6 +12,7 @@ use netsplit_lab::scenario::catalogue::{
     AlgorithmDecl, Catalogue, Control, ParamDecl, ParamKind, PatternDecl, PresetValueDecl,
 };
 use netsplit_lab::scenario::document::Mode;
+use netsplit_lab::workbench_scenario;
 use serde_json::Value;
 use yew::prelude::*;
 
@@ -379,9 +380,15 @@ impl SetupPanel<'_> {
     fn collapsed_group(&self, section: Section, name: &str, decls: &[&ParamDecl]) -> El {
         let mut changed_count = 0u64;
         let mut controls = fragment();
+        // The workload that an algorithm starts with is not a change that the user made.
+        let system = &self.props.scenario.system;
+        let initial =
+            (section == Section::Workload).then(|| workbench_scenario(&system.pattern, &system.algorithm));
         for decl in decls {
             let value = params::get(&self.props.scenario, section, decl);
-            if !decl.values_equal(&value, &decl.default) {
+            let is_initial =
+                initial.as_ref().is_some_and(|initial| params::get(initial, section, decl) == value);
+            if !is_initial && !decl.values_equal(&value, &decl.default) {
                 changed_count += 1;
             }
             controls = controls.child(self.setting_control(section, decl));
