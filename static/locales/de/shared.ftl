@@ -201,7 +201,7 @@ verdict-checked = { $count ->
    *[other] { $count } Operationen
  } geprüft{ $unknown ->
     [0] {""}
-   *[other] , { $unknown } mit unbekanntem Ergebnis
+   *[other] , { $unknown } ungewiss
  }.
 verdict-promised = Dieses System garantiert Linearisierbarkeit: Jeder Lesezugriff liefert den zuletzt geschriebenen Wert.
 verdict-not-promised = Dieses System garantiert keine Linearisierbarkeit. Lesezugriffe können also veraltete Werte liefern.

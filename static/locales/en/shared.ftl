@@ -208,7 +208,7 @@ verdict-checked = { $count ->
    *[other] { $count } operations
  } checked{ $unknown ->
     [0] {""}
-   *[other] , { $unknown } with an unknown outcome
+   *[other] , { $unknown } indeterminate
  }.
 verdict-promised = This system guarantees linearizability: every read returns the latest write.
 verdict-not-promised = This system does not guarantee linearizability, so reads may be stale.

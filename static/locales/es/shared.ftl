@@ -201,7 +201,7 @@ verdict-checked = { $count ->
    *[other] { $count } operaciones comprobadas
  }{ $unknown ->
     [0] {""}
-   *[other] , { $unknown } con resultado desconocido
+   *[other] , { $unknown } en duda
  }.
 verdict-promised = Este sistema garantiza la linealizabilidad: cada lectura devuelve la última escritura.
 verdict-not-promised = Este sistema no garantiza la linealizabilidad, así que puede haber lecturas obsoletas.

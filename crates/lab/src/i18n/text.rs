@@ -338,10 +338,7 @@ mod tests {
     fn only_counts_get_digit_grouping() {
         let args =
             [("count", "1101".to_owned()), ("unknown", "2,345".to_owned()), ("number", "1234".to_owned())];
-        assert_eq!(
-            translate("verdict-checked", &args),
-            "1,101 operations checked, 2,345 with an unknown outcome."
-        );
+        assert_eq!(translate("verdict-checked", &args), "1,101 operations checked, 2,345 indeterminate.");
         let mut out = String::new();
         render_with("\u{1}number\u{2} of \u{1}count\u{2}", &args, &mut out);
         assert_eq!(out, "1234 of 1,101");
