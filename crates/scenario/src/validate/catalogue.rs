@@ -112,7 +112,11 @@ fn check_product_names(validator: &mut Validator<'_>, path: &str, algorithm: &La
             report(validator, "unknown_name", &path, &format!("no parameter \"{}\"", alias.param));
             continue;
         };
-        if alias.name != alias.param && algorithm.params.iter().any(|other| other.id == alias.name) {
+        // One value can set several parameters, as Docker's `on-failure:3` sets the policy and its limit.
+        let extends_namesake = !alias.values.is_empty()
+            && names.aliases.iter().any(|other| other.name == alias.name && other.param == alias.name);
+        let has_namesake = algorithm.params.iter().any(|other| other.id == alias.name);
+        if alias.name != alias.param && has_namesake && !extends_namesake {
             report(validator, "duplicate", &path, "another parameter has this name");
         }
         if !alias.unit.is_empty() && !matches!(param.kind, ParamKind::Duration { .. }) {
