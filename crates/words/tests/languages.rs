@@ -121,7 +121,7 @@ fn the_glossary_has_each_term_in_each_language() {
 }
 
 /// Messages whose count is never one, so that they need no singular form.
-const ALWAYS_PLURAL: [&str; 15] = [
+const ALWAYS_PLURAL: [&str; 16] = [
     "breach-lease-holders",
     "breach-spark-files",
     "breach-spark-result-extra-file",
@@ -131,6 +131,7 @@ const ALWAYS_PLURAL: [&str; 15] = [
     "lanes-held",
     "lanes-held-short",
     "lesson-check-long",
+    "manifest-needs-workers",
     "share-length",
     "share-long",
     "share-short",
