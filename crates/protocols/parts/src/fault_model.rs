@@ -1,4 +1,4 @@
-//! What a system's promises depend on, and how long it takes to recover.
+//! Declares the nodes that a system's promises depend on, and its recovery time.
 //!
 //! A promise's [`Condition`]s say which kinds of fault can excuse a violation. The [`FaultModel`] says which nodes
 //! such a fault has to touch, and for how long it excuses unanswered requests after it has ended. Each system
@@ -123,7 +123,7 @@ pub fn minority(_: &Settings, nodes: u32) -> u32 {
 pub struct HarmfulAction {
     /// The action's id.
     pub id: &'static str,
-    /// What it does to the node that it names.
+    /// Its effect on the node that it names.
     pub harm: Harm,
     /// Returns whether it does so with these settings.
     pub applies: fn(&Settings) -> bool,

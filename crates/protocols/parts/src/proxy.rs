@@ -1,4 +1,4 @@
-//! What a load balancer and the services of a design tell each other about a request.
+//! The information about a request that a load balancer exchanges with the services of a design.
 //!
 //! A request's body is opaque to the balancer, which sees only its [`Header`]. A backend runs in the process of a
 //! service instance, and the two exchange a [`Notice`] when one has news about a request that the backend has
