@@ -127,7 +127,7 @@ fn check_moment(experiment: &Experiment, at: &str) {
     if let Some((charted, durable)) = charted.zip(durable) {
         assert_eq!(charted, durable, "{at}");
     }
-    // Where writes can conflict, the counter shows those that the conflicts have overwritten.
+    // If writes can conflict, the counter shows those that the conflicts have overwritten.
     let has_conflicts = report.verdicts.iter().any(|it| it.promise == "no_write_dropped");
     let lost =
         if has_conflicts { metrics.own.get("dropped").map(|it| *it as u64) } else { charted.or(durable) };
