@@ -132,7 +132,11 @@ cassandra-leaves = beginnt die Außerbetriebnahme (Decommission)
 cassandra-left = hat seine Zeilen an andere Knoten gestreamt und den Ring verlassen
 cassandra-unavailable = lehnt die Anfrage für { $key } mit Unavailable ab (nötige Replikate: { $needs }, erreichbar: { $up })
 cassandra-write-timeout = meldet für { $key } nach 2 s WriteTimeout mit { $acks } von { $needs } Bestätigungen und keiner von { $silent }; das Ergebnis ist unbekannt
-cassandra-read-timeout = meldet für { $key } nach 5 s ReadTimeout mit { $answers } von { $needs } Antworten, weil { $silent } nicht geantwortet hat
+cassandra-read-timeout = meldet für { $key } nach 5 s ReadTimeout mit { $answers } von { $needs } Antworten, weil { $count ->
+    [1] { $silent } nicht geantwortet hat
+    [2] { $silent } und { $last } nicht geantwortet haben
+   *[other] { $count } Replikate, darunter { $silent } und { $last }, nicht geantwortet haben
+ }
 cassandra-hint = speichert einen Hint, weil { $node } den Write auf { $key } verpasst hat
 cassandra-no-hint = speichert keinen Hint, obwohl { $node } den Write auf { $key } verpasst hat
 cassandra-replays = schickt { $count ->

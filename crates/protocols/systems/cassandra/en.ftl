@@ -132,7 +132,11 @@ cassandra-leaves = starts to decommission
 cassandra-left = has streamed its rows to other nodes and left the ring
 cassandra-unavailable = rejects the request for { $key } as Unavailable (replicas required: { $needs }, alive: { $up })
 cassandra-write-timeout = returns WriteTimeout for { $key } after 2 s with { $acks } of { $needs } acknowledgments and none from { $silent }, so the outcome is unknown
-cassandra-read-timeout = returns ReadTimeout for { $key } after 5 s with { $answers } of { $needs } responses, because { $silent } has not responded
+cassandra-read-timeout = returns ReadTimeout for { $key } after 5 s with { $answers } of { $needs } responses, because { $count ->
+    [1] { $silent } has
+    [2] { $silent } and { $last } have
+   *[other] { $count } replicas, including { $silent } and { $last }, have
+ } not responded
 cassandra-hint = stores a hint because { $node } missed the write to { $key }
 cassandra-no-hint = stores no hint, although { $node } missed the write to { $key }
 cassandra-replays = replays { $count ->

@@ -132,7 +132,11 @@ cassandra-leaves = inicia su baja (decommission)
 cassandra-left = ha enviado sus filas a otros nodos y ha salido del anillo
 cassandra-unavailable = rechaza la petición de { $key } con Unavailable (réplicas necesarias: { $needs }, activas: { $up })
 cassandra-write-timeout = devuelve WriteTimeout para { $key } tras 2 s con { $acks } de { $needs } confirmaciones y ninguna de { $silent }, así que el resultado es desconocido
-cassandra-read-timeout = devuelve ReadTimeout para { $key } tras 5 s con { $answers } de { $needs } respuestas, porque { $silent } no ha respondido
+cassandra-read-timeout = devuelve ReadTimeout para { $key } tras 5 s con { $answers } de { $needs } respuestas, porque { $count ->
+    [1] { $silent } no ha respondido
+    [2] { $silent } y { $last } no han respondido
+   *[other] { $count } réplicas, entre ellas { $silent } y { $last }, no han respondido
+ }
 cassandra-hint = guarda un hint porque { $node } no recibió la escritura en { $key }
 cassandra-no-hint = no guarda un hint, aunque { $node } no recibió la escritura en { $key }
 cassandra-replays = envía { $count ->

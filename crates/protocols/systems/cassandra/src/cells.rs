@@ -78,6 +78,7 @@ pub struct Store {
 }
 
 impl Storage for Store {
+    const COUNTS_WHILE_DOWN: bool = true;
     type Write = Change;
 
     fn apply(&mut self, write: Change) {

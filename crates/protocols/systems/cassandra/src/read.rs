@@ -278,6 +278,8 @@ impl Server {
     pub(super) fn read_timeout(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
         let Some(Open { request, work: Work::Read(reading), .. }) = self.open.get(&id) else { return };
         let (request, needs, silent) = (*request, reading.needs, reading.silent.first().copied());
+        // Speculative retries may have asked further replicas.
+        let (silent_count, last_asked) = (reading.silent.len() as u64, reading.silent.last().copied());
         let heard = match reading.phase {
             Phase::Repair => needs - reading.waits,
             Phase::Digests | Phase::Data => reading.rows.len() + reading.digests.len(),
@@ -285,7 +287,9 @@ impl Server {
         self.close(id);
         self.pace.add(TIMEOUT, ctx.elapsed());
         self.explain_wait(&request, silent, ctx, || {
-            Text::new("cassandra-read-timeout").with("answers", heard as u64).with("needs", needs as u64)
+            let text =
+                Text::new("cassandra-read-timeout").with("answers", heard as u64).with("needs", needs as u64);
+            text.with("count", silent_count).with("last", last_asked.unwrap_or_default())
         });
         self.reply(&request, Answer::Refused(Cause::Timeout), ctx);
     }

@@ -138,6 +138,7 @@ pub enum Write {
 }
 
 impl Storage for Disk {
+    const COUNTS_WHILE_DOWN: bool = true;
     type Write = Write;
 
     fn apply(&mut self, write: Write) {

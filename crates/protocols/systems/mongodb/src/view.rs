@@ -183,14 +183,16 @@ pub(super) fn cluster(servers: &[(usize, &Server)], up: &[bool]) -> ClusterView 
 }
 
 /// The most advanced member of any majority has all committed entries, so its oplog defines the order of
-/// writes. The order is unknown if that oplog has been truncated.
+/// writes. The order is unknown if that oplog has been truncated, or if there is no primary and a member is down, because
+/// that member may return with newer writes and win the election.
 pub(super) fn data(servers: &[(usize, &Server)], up: &[bool]) -> StoredData {
     let held = || servers.iter().map(|(_, server)| *server).filter(|server| !server.arbiter());
     let live = || servers.iter().filter(|(at, _)| up[*at]).map(|(_, server)| *server);
     let Some(set) = servers.first().map(|(_, server)| &server.set) else { return StoredData::default() };
     let votes = live().filter(|server| server.seat().votes).count();
     let best = live().filter(|server| !server.arbiter()).max_by_key(|server| server.oplog.last());
-    let whole = best.filter(|server| votes >= set.majority() && server.oplog.base().at == 0);
+    let is_settled = live().any(|server| server.writable) || live().count() == servers.len();
+    let whole = best.filter(|server| is_settled && votes >= set.majority() && server.oplog.base().at == 0);
     let writes = |server: &Server| {
         let writes = server.oplog.iter().filter_map(|(_, entry)| match entry.op {
             Op::Write(_, operation) => Some((operation.key, operation.value)),

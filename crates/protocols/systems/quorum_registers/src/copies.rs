@@ -28,6 +28,7 @@ pub struct Copies {
 }
 
 impl Storage for Copies {
+    const COUNTS_WHILE_DOWN: bool = true;
     type Write = Change;
 
     fn apply(&mut self, write: Change) {

@@ -67,14 +67,15 @@ impl Logs {
 }
 
 /// The shard's most advanced running member, or `None` if no majority is running or that member's oplog has
-/// been truncated.
+/// been truncated. It is also `None` while a member that is down could return with newer writes and win the election.
 fn best<'a>(plan: &Plan, set: usize, nodes: &[(usize, &'a Member)], up: &[bool]) -> Option<&'a Server> {
     let live = || {
         let members = plan.sets[set].iter().filter(|node| up[node.index()]);
         members.filter_map(|node| nodes.get(node.index())?.1.shard()).map(|shard| &shard.server)
     };
     let most = live().max_by_key(|server| server.oplog.last())?;
-    (live().count() > plan.sets[set].len() / 2 && most.oplog.base().at == 0).then_some(most)
+    let is_settled = live().any(|server| server.writable) || live().count() == plan.sets[set].len();
+    (is_settled && live().count() > plan.sets[set].len() / 2 && most.oplog.base().at == 0).then_some(most)
 }
 
 /// Each key's values, oldest first. `None` if a shard has no majority, or if a client deleted a key, which a
