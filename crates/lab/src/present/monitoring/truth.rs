@@ -18,13 +18,17 @@ impl Dashboard<'_> {
     /// Returns the time between two points of a true series (ns).
     #[must_use]
     pub fn truth_step(&self) -> u64 {
-        self.experiment.recorder.metrics().bucket_width
+        self.board_truth_step().unwrap_or(self.experiment.recorder.metrics().bucket_width)
     }
 
     /// Returns one of the [`TRUTHS`](netsplit_scenario::monitoring::TRUTHS) from the time `from` (ns) to the cursor.
     /// Rates are per second and latencies are in seconds. A ratio or a latency has a gap where no request ended.
     #[must_use]
     pub fn truth(&self, id: &str, from: u64) -> Vec<(u64, f64)> {
+        // A board that draws the truth is on the same screen, so its series is used.
+        if let Some(series) = self.board_truth(id, from) {
+            return series;
+        }
         let step = self.truth_step();
         let indices = from.div_ceil(step).max(1)..=self.experiment.now() / step;
         indices.filter_map(|index| Some((index * step, self.true_value(id, index as usize)?))).collect()

@@ -1,4 +1,4 @@
-//! The ground truth, measured at the application's clients. The board draws it behind the dashboard's line.
+//! The ground truth, measured at the application's clients. The board and the page's dashboard both draw it.
 
 use std::rc::Rc;
 
@@ -76,14 +76,31 @@ impl Reality {
         }
     }
 
+    /// Returns the current slot's 99th percentile. As in the latency chart, a request that is still waiting at the end of
+    /// the slot counts with its age if it is overdue, or older than the percentile of the finished ones.
+    fn p99_with_waiting(&self, core: &Core) -> Option<Nanos> {
+        let end = (self.slots.len() as u64 + 1) * self.slot_width;
+        let mut latencies = self.latencies.clone();
+        let finished = percentile(&mut latencies, 99).unwrap_or(Nanos::MAX);
+        let last_overdue_start = core.tally.overdue_start_times(end).max();
+        let counts = |start: &&Nanos| Some(**start) <= last_overdue_start || end - **start > finished;
+        latencies.extend(self.start_times.values().filter(counts).map(|start| end - start));
+        percentile(&mut latencies, 99)
+    }
+
+    pub(crate) fn slot_width(&self) -> Nanos {
+        self.slot_width
+    }
+
     pub(crate) fn update(&mut self, apps: &[Process], core: &Core) {
         while (self.slots.len() as u64) < core.now.saturating_sub(1) / self.slot_width {
+            let p99 = self.p99_with_waiting(core);
             self.slots.push(Slot {
                 requests: self.latencies.len() as u32,
                 errors: std::mem::take(&mut self.errors),
                 total_latency: self.latencies.iter().sum(),
                 p50: percentile(&mut self.latencies, 50),
-                p99: percentile(&mut self.latencies, 99),
+                p99,
                 counters: self.counters.iter().sum(),
             });
             self.latencies.clear();

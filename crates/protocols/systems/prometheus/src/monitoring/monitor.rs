@@ -58,6 +58,19 @@ impl<'a> Monitor<'a> {
         &self.run.journal().config
     }
 
+    /// Returns the time between the points of [`Self::board_truth`], if the system's board draws a true series.
+    #[must_use]
+    pub fn board_truth_step(&self) -> Option<Nanos> {
+        Some(self.run.journal().reality.as_ref()?.slot_width())
+    }
+
+    /// Returns a true series since `from` as the system's board draws it, if it does. Each value is at the end of its step.
+    #[must_use]
+    pub fn board_truth(&self, id: &str, from: Nanos) -> Option<Vec<(Nanos, f64)>> {
+        let corners = self.run.journal().reality.as_ref()?.series(id, from.saturating_sub(1));
+        Some(corners.into_iter().skip(1).step_by(2).collect())
+    }
+
     /// Returns whether Prometheus's process is running.
     #[must_use]
     pub fn is_server_up(&self) -> bool {
