@@ -105,6 +105,11 @@ cell-requests = { $count } von { $all } Anfragen{ $asked ->
     [0] .
    *[other] , { $asked } offen.
 }
+cell-requests-older = { $count } von { $all } Anfragen, { $asked ->
+    [0] dazu { $older } von früher offen.
+   *[other] { $asked } offen, dazu { $older } von früher.
+}
+cell-requests-startup = { $count } von { $all } Anfragen. { $failed } Fehler, bevor der erste Leader bereit war.
 cell-unanswered = { $span ->
     [run] Ganzer Lauf
    *[second] Letzte Sekunde

@@ -24,6 +24,7 @@ scene-writes-lost = Verlorene Writes
 scene-writes-being-lost = Writes gehen verloren
 scene-client-lost-writes = frühere Writes verloren
 scene-requests-answered = Beantwortete Anfragen
+scene-answered-per-second = Antworten/s
 scene-requests-failed = Gescheiterte Anfragen
 scene-requests-waiting = Wartende Anfragen
 scene-servers-up = Laufende Server

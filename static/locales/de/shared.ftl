@@ -309,6 +309,10 @@ judged-live-kept = { $count ->
     [one] { $count } Anfrage war
    *[other] { $count } Anfragen waren
  } erfolgreich. Außerhalb von Störungen dauerte es höchstens { $longest } bis zur nächsten erfolgreichen Antwort.
+judged-live-no-stall = { $count ->
+    [one] { $count } Anfrage war
+   *[other] { $count } Anfragen waren
+ } erfolgreich, und das System blieb nie länger als 10 s ohne Antwort.
 judged-live = Ab { $time } war mehr als 10 s lang keine Anfrage erfolgreich, ohne dass eine Störung das erklärt.{ $count ->
     [one] {""}
    *[other] {" "}Das geschah { $count }-mal.
@@ -566,7 +570,7 @@ compare-goodput-per-s = Goodput
 compare-operations-ok = Erfolgreich
 compare-operations-failed = Fehlgeschlagen
 compare-operations-timed-out = Timeouts
-compare-operations-unanswered = Unbeantwortet (Fehler, Timeout oder wartet noch)
+compare-operations-unanswered = Unbeantwortet (Fehler, Timeout oder überfällig)
 compare-longest-queue = Längste Queue
 compare-same = gleich
 compare-near = fast gleich
@@ -574,8 +578,8 @@ compare-none = nur in A
 compare-only = nur in B
 compare-higher = { $times }× höher
 compare-lower = { $times }× niedriger
-compare-above = { $count } mehr
-compare-below = { $count } weniger
+compare-above = { $count } höher
+compare-below = { $count } niedriger
 compare-contents = Beide Läufe haben dieselben Ereignisse, aber ab Ereignis { $event } bei { $time } unterscheidet sich ihr Inhalt: { $a }.
 compare-diverges = Die Läufe unterscheiden sich erstmals bei Ereignis { $event } ({ $time }). A: { $a }. B: { $b }.
 

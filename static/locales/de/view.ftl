@@ -306,6 +306,7 @@ timeline-fault = Störung: { $what }, bei { $from }
 timeline-fault-to = Störung: { $what }, von { $from } bis { $to }
 timeline-name = Zeitleiste
 timeline-most = Spitze: { $count } pro { $time }
+timeline-startup = { $count } Fehler, bevor der erste Leader bereit war
 branches-title = Zweige
 branches-first = Zweig: { $name }
 branches-leaving = Zweig: { $name }, ab { $time }
@@ -316,9 +317,16 @@ violations-count = { $count ->
    *[other] { $count } Verletzungen
 }
 violations-breaches = { $count ->
-    [one] { $count } Invariantenverletzung
-   *[other] { $count } Invariantenverletzungen
-}
+    [one] { $count } Verletzung
+   *[other] { $count } Verletzungen
+} im System
+violations-both = { $count ->
+    [one] { $count } Verletzung
+   *[other] { $count } Verletzungen
+} bei Clients und { $all } im System
+# $what is one of the three counts above.
+violations-allowed = { $what }. Dieses System lässt das zu.
+violations-excused = { $what }. Eine Annahme war nicht erfüllt.
 # $run is "A" or "B" in a comparison, and "none" otherwise.
 violations-one = Verletzung { $number } von { $all }{ $run ->
     [none] {""}
@@ -649,7 +657,7 @@ compare-unanswered = { $count ->
    *[other] { $count } Anfragen
 } unbeantwortet
 compare-answered = alle Anfragen beantwortet
-compare-slowest = Das langsamste Prozent der Anfragen brauchte mindestens { $time }.
+compare-slowest = Das langsamste Prozent der Anfragen brauchte bisher mindestens { $time }.
 compare-no-answer = Noch keine Antworten.
 compare-go = Dorthin springen
 compare-part = Erster Unterschied
@@ -663,6 +671,8 @@ charts-table = { $what }: als Tabelle anzeigen
 charts-warm-up = Die Aufwärmphase bis { $time } erscheint in den Diagrammen, zählt aber nicht zu den Summen.
 charts-read = { $what } bei { $time }: { $values }
 charts-play = Starte den Lauf, um Daten zu sehen
+charts-period-second = Raten und Perzentile der letzten Sekunde
+charts-period-bucket = Werte der { $time } an der senkrechten Linie
 split-map = Zuordnung der Schlüssel
 split-moved = gemessen
 split-theory = erwartet

@@ -103,6 +103,17 @@ cell-requests = { $count } of { $all } { $all ->
     [0] .
    *[other] , { $asked } still waiting.
 }
+cell-requests-older = { $count } of { $all } { $all ->
+    [one] request
+   *[other] requests
+}, { $asked ->
+    [0] plus { $older } still waiting from earlier.
+   *[other] { $asked } still waiting, plus { $older } from earlier.
+}
+cell-requests-startup = { $count } of { $all } { $all ->
+    [one] request
+   *[other] requests
+}. { $failed } failed before the first leader was ready.
 cell-unanswered = No responses in { $span ->
     [run] the whole run
    *[second] the last second

@@ -24,6 +24,7 @@ scene-writes-lost = Writes lost
 scene-writes-being-lost = Writes being lost
 scene-client-lost-writes = earlier writes lost
 scene-requests-answered = Requests answered
+scene-answered-per-second = Answered per second
 scene-requests-failed = Requests failed
 scene-requests-waiting = Requests waiting
 scene-servers-up = Servers up

@@ -317,6 +317,10 @@ judged-live-kept = { $count ->
     [one] { $count } request
    *[other] { $count } requests
  } succeeded. While no fault was active, the longest wait for a successful response was { $longest }.
+judged-live-no-stall = { $count ->
+    [one] { $count } request
+   *[other] { $count } requests
+ } succeeded, and the system never stopped answering for more than 10 s.
 judged-live = No request succeeded for more than 10 s, starting at { $time }, and no fault explains it.{ $count ->
     [one] {""}
    *[other] {" "}This happened { $count } times.
@@ -573,7 +577,7 @@ compare-goodput-per-s = Goodput
 compare-operations-ok = Succeeded
 compare-operations-failed = Failed
 compare-operations-timed-out = Timed out
-compare-operations-unanswered = Unanswered (failed, timed out or still waiting)
+compare-operations-unanswered = Unanswered (failed, timed out or overdue)
 compare-longest-queue = Longest queue
 # B's value relative to A's.
 compare-same = same
@@ -582,8 +586,8 @@ compare-none = only in A
 compare-only = only in B
 compare-higher = { $times }× higher
 compare-lower = { $times }× lower
-compare-above = { $count } more
-compare-below = { $count } less
+compare-above = { $count } higher
+compare-below = { $count } lower
 compare-contents = Both runs have the same events, but the data in those events differs, starting with event { $event } at { $time }: { $a }.
 compare-diverges = The runs first differ at event { $event } ({ $time }). A: { $a }. B: { $b }.
 

@@ -309,6 +309,7 @@ timeline-fault = Fault: { $what }, at { $from }
 timeline-fault-to = Fault: { $what }, from { $from } to { $to }
 timeline-name = Timeline
 timeline-most = peak: { $count } per { $time }
+timeline-startup = { $count } failed before the first leader was ready
 branches-title = Branches
 branches-first = Branch: { $name }
 branches-leaving = Branch: { $name }, starting at { $time }
@@ -319,9 +320,16 @@ violations-count = { $count ->
    *[other] { $count } violations
 }
 violations-breaches = { $count ->
-    [one] { $count } invariant violation
-   *[other] { $count } invariant violations
-}
+    [one] { $count } violation
+   *[other] { $count } violations
+} inside the system
+violations-both = { $count ->
+    [one] { $count } violation
+   *[other] { $count } violations
+} seen by clients and { $all } inside the system
+# $what is one of the three counts above.
+violations-allowed = { $what }. This system allows that.
+violations-excused = { $what }. An assumption was not met.
 # $run is "A" or "B" in a comparison, and "none" otherwise.
 violations-one = Violation { $number } of { $all }{ $run ->
     [none] {""}
@@ -652,7 +660,7 @@ compare-unanswered = { $count ->
    *[other] { $count } requests
 } unanswered
 compare-answered = all requests answered
-compare-slowest = The slowest 1% of requests took { $time } or more.
+compare-slowest = So far, the slowest 1% of requests took { $time } or more.
 compare-no-answer = No responses yet.
 compare-go = Jump to it
 compare-part = Where the runs diverge
@@ -666,6 +674,8 @@ charts-table = { $what }: view as table
 charts-warm-up = The run starts with a warm-up of { $time }, which appears in the charts but not in the totals.
 charts-read = { $what } at { $time }: { $values }
 charts-play = Press Play to see data
+charts-period-second = Rates and percentiles cover the last second.
+charts-period-bucket = Values cover the { $time } at the vertical line.
 split-map = Key ownership
 split-moved = measured
 split-theory = expected

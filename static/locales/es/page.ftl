@@ -108,6 +108,11 @@ cell-requests = { $count } de { $all } peticiones{ $asked ->
     [0] .
    *[other] , { $asked } en espera.
 }
+cell-requests-older = { $count } de { $all } peticiones, { $asked ->
+    [0] más { $older } de antes en espera.
+   *[other] { $asked } en espera, más { $older } de antes.
+}
+cell-requests-startup = { $count } de { $all } peticiones. { $failed } sin éxito antes de que el primer líder estuviera listo.
 cell-unanswered = { $span ->
     [run] En total
    *[second] Último segundo

@@ -24,6 +24,7 @@ scene-writes-lost = Escrituras perdidas
 scene-writes-being-lost = Escrituras por perderse
 scene-client-lost-writes = escrituras perdidas
 scene-requests-answered = Peticiones respondidas
+scene-answered-per-second = Respuestas/s
 scene-requests-failed = Peticiones fallidas
 scene-requests-waiting = Peticiones en espera
 scene-servers-up = Servidores activos

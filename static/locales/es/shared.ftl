@@ -309,6 +309,10 @@ judged-live-kept = { $count ->
     [one] { $count } petición tuvo
    *[other] { $count } peticiones tuvieron
  } éxito. Salvo durante los fallos, la espera más larga por una respuesta correcta fue de { $longest }.
+judged-live-no-stall = { $count ->
+    [one] { $count } petición tuvo
+   *[other] { $count } peticiones tuvieron
+ } éxito, y el sistema nunca dejó de responder durante más de 10 s.
 judged-live = Ninguna petición tuvo éxito durante más de 10 s a partir de los { $time }, y ningún fallo lo explica.{ $count ->
     [one] {""}
    *[other] {" "}Ocurrió { $count } veces.
@@ -565,7 +569,7 @@ compare-goodput-per-s = Goodput
 compare-operations-ok = Con éxito
 compare-operations-failed = Fallidas
 compare-operations-timed-out = Timeouts
-compare-operations-unanswered = Sin respuesta (fallo, timeout o aún en espera)
+compare-operations-unanswered = Sin respuesta (fallo, timeout o con retraso)
 compare-longest-queue = Cola más larga
 compare-same = igual
 compare-near = casi igual

@@ -312,6 +312,7 @@ timeline-fault = Fallo: { $what }, a los { $from }
 timeline-fault-to = Fallo: { $what }, de { $from } a { $to }
 timeline-name = Línea de tiempo
 timeline-most = máximo: { $count } cada { $time }
+timeline-startup = { $count } sin éxito antes de que el primer líder estuviera listo
 branches-title = Ramas
 branches-first = Rama: { $name }
 branches-leaving = Rama: { $name }, desde { $time }
@@ -322,9 +323,16 @@ violations-count = { $count ->
    *[other] { $count } violaciones
 }
 violations-breaches = { $count ->
-    [one] { $count } violación de invariante
-   *[other] { $count } violaciones de invariantes
-}
+    [one] { $count } violación
+   *[other] { $count } violaciones
+} dentro del sistema
+violations-both = { $count ->
+    [one] { $count } violación
+   *[other] { $count } violaciones
+} en los clientes y { $all } dentro del sistema
+# $what is one of the three counts above.
+violations-allowed = { $what }. Este sistema lo permite.
+violations-excused = { $what }. No se cumplió un supuesto.
 # $run is "A" or "B" in a comparison, and "none" otherwise.
 violations-one = Violación { $number } de { $all }{ $run ->
     [none] {""}
@@ -652,7 +660,7 @@ compare-unanswered = { $count ->
    *[other] { $count } peticiones
 } sin respuesta
 compare-answered = todas las peticiones respondidas
-compare-slowest = El 1 % más lento de las peticiones tardó { $time } o más.
+compare-slowest = Hasta ahora, el 1 % más lento de las peticiones tardó { $time } o más.
 compare-no-answer = Aún no hay respuestas.
 compare-go = Ir a ese evento
 compare-part = Primera diferencia
@@ -666,6 +674,8 @@ charts-table = { $what }: ver como tabla
 charts-warm-up = El calentamiento dura hasta { $time }. Aparece en los gráficos, pero no cuenta en los totales.
 charts-read = { $what } a los { $time }: { $values }
 charts-play = Pulsa Reproducir para ver datos
+charts-period-second = Tasas y percentiles del último segundo
+charts-period-bucket = Valores de los { $time } en la línea vertical
 split-map = Asignación de claves
 split-moved = medido
 split-theory = esperado

@@ -27,6 +27,8 @@ pub mod model;
 pub mod page;
 mod palette;
 mod placement;
+#[cfg(test)]
+mod screen_tests;
 mod status;
 #[cfg(test)]
 mod tests;

@@ -53,7 +53,7 @@ pub fn request_to_trace(page: &Page<'_>) -> Option<(Subject, &'static str)> {
 }
 
 /// Reports the most serious end-to-end problem so far, and the requests that have it.
-fn findings_cell(experiment: &Experiment) -> (VerdictCell, Option<Subject>) {
+pub(super) fn findings_cell(experiment: &Experiment) -> (VerdictCell, Option<Subject>) {
     let found = Subject::FINDINGS.map(|subject| (subject, subject.requests(experiment).len() as u64));
     let mut problems = found.into_iter().filter(|(_, count)| *count > 0);
     let cell = |tone: Tone, icon: &'static str, title: String, short_title: String, detail: String| {
@@ -82,8 +82,8 @@ fn findings_cell(experiment: &Experiment) -> (VerdictCell, Option<Subject>) {
         (false, true) => (Tone::Ok, "build-charged-once", "build-nothing-lost"),
         (false, false) => (Tone::Ok, "build-no-data-lost", "build-writes-kept"),
     };
-    let [title, short_title, detail] =
-        [title, "build-no-data-lost-short", detail].map(|id| translate(id, &[]));
+    let short_title = if promises.is_empty() { title } else { "build-no-data-lost-short" };
+    let [title, short_title, detail] = [title, short_title, detail].map(|id| translate(id, &[]));
     (cell(tone, "i-ok", title, short_title, detail), None)
 }
 

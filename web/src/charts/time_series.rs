@@ -1,8 +1,8 @@
 //! Draws one line chart over time, with the faults shaded behind it.
 //!
 //! A line has one optional sample per *bucket*, a fixed slice of time. Its *current value* is the sample at
-//! the *readout*, the time that the user is pointing at. Without a readout, it is the latest sample before
-//! the playhead.
+//! the *readout*, the time that the user is pointing at. Without a readout, it is the run's value at the
+//! playhead, or else the latest sample before it.
 //!
 //! Lengths are in SVG units, and a chart is 344 units wide. The CSS classes are `tt` (title), `tv` (value),
 //! `ax` (axis label), `gridl` (grid line), `ln` (line), `lnlab` (a line's label), `wash` (fault shading),
@@ -67,9 +67,15 @@ pub struct TimeSeries<'a> {
 }
 
 impl<'a> TimeSeries<'a> {
-    /// Lays out `chart` with a plot area of the given height.
-    pub fn new(chart: &'a Chart, window: &'a TimeWindow, height: f64, colors: LineColors) -> Self {
-        let lines = styled_lines(chart, window, colors);
+    /// Lays out `chart` with a plot area of the given height. `values` are those of its lines at the playhead.
+    pub fn new(
+        chart: &'a Chart,
+        values: &[Option<f64>],
+        window: &'a TimeWindow,
+        height: f64,
+        colors: LineColors,
+    ) -> Self {
+        let lines = styled_lines(chart, values, window, colors);
         let label_placement = if lines.len() > 1 && lines.iter().any(|line| line.label.len() > 10) {
             LabelPlacement::Rows
         } else if lines.len() <= 3 {
@@ -299,7 +305,12 @@ impl<'a> TimeSeries<'a> {
 ///
 /// With up to three series, failures are red and dashed, and the other lines are solid, lighter and dotted in
 /// turn. With more, each series gets a hue.
-fn styled_lines<'a>(chart: &'a Chart, window: &TimeWindow, colors: LineColors) -> Vec<Line<'a>> {
+fn styled_lines<'a>(
+    chart: &'a Chart,
+    values: &[Option<f64>],
+    window: &TimeWindow,
+    colors: LineColors,
+) -> Vec<Line<'a>> {
     let mut neutral_classes = ["ln", "ln soft"].into_iter();
     let mut lines = Vec::new();
     for (index, (label, samples)) in chart.lines.iter().enumerate() {
@@ -313,17 +324,15 @@ fn styled_lines<'a>(chart: &'a Chart, window: &TimeWindow, colors: LineColors) -
         } else {
             neutral_classes.next().unwrap_or("ln soft dots").to_owned()
         };
-        lines.push(Line {
-            label,
-            samples,
-            current_value: current_value(samples, chart.bucket.max(1), window),
-            class,
-        });
+        let at_playhead = values.get(index).copied().filter(|_| window.readout_time.is_none());
+        let current_value =
+            at_playhead.unwrap_or_else(|| current_sample(samples, chart.bucket.max(1), window));
+        lines.push(Line { label, samples, current_value, class });
     }
     lines
 }
 
-fn current_value(samples: &[Option<f64>], bucket_ns: u64, window: &TimeWindow) -> Option<f64> {
+fn current_sample(samples: &[Option<f64>], bucket_ns: u64, window: &TimeWindow) -> Option<f64> {
     if let Some(time) = window.readout_time {
         return samples.get((time / bucket_ns) as usize).copied().flatten();
     }

@@ -12,6 +12,7 @@ use super::time_series::{LineColors, PLOT_HEIGHT, TimeSeries};
 use super::window::TimeWindow;
 use crate::app::msg::Msg;
 use crate::run::model::Run;
+use crate::run::session::panels::Panels;
 use crate::util::format;
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
@@ -24,7 +25,7 @@ const MAX_TABLE_ROWS: usize = 60;
 pub fn chart_list(run: &Run, settings: &ChartSettings, dispatch: &Callback<Msg>) -> El {
     let panels = &run.panels;
     let window = selected_window(run, settings);
-    let lay_out = |chart| TimeSeries::new(chart, &window, PLOT_HEIGHT, LineColors::BySeries);
+    let lay_out = |chart| lay_out_chart(panels, chart, &window);
     let chart_view = |chart| {
         let drawing = lay_out(chart).draw(&panels.faults);
         interactive_chart(chart, drawing, &window, settings, dispatch)
@@ -47,11 +48,32 @@ pub fn chart_list(run: &Run, settings: &ChartSettings, dispatch: &Callback<Msg>)
     let bucket_ns = panels.charts.first().map_or(1, |chart| chart.bucket);
     readout::attach_listeners(el("div"), dispatch, &window, bucket_ns)
         .class("charts")
+        .child(period_note(window.readout_time.map(|_| bucket_ns)))
         .child(fault_strip(run, &window))
         .children(other_charts.iter().chain(moved_charts).map(chart_view))
         .child(time_axis(&window))
         .children(panels.plots.iter().map(theory_plot))
         .child(el("p").class("sr").attr("role", "status").child(announcement))
+}
+
+/// Lays out one of the panels' charts.
+pub fn lay_out_chart<'a>(panels: &Panels, chart: &'a Chart, window: &'a TimeWindow) -> TimeSeries<'a> {
+    let values = panels.charts.iter().zip(&panels.chart_values).find(|(other, _)| other.id == chart.id);
+    TimeSeries::new(
+        chart,
+        values.map_or(&[], |(_, values)| values),
+        window,
+        PLOT_HEIGHT,
+        LineColors::BySeries,
+    )
+}
+
+/// Says which period the values in the charts' headings cover: the bucket at the readout, or else the last second.
+pub fn period_note(bucket_ns: Option<u64>) -> El {
+    el("p").class("hint period").child(match bucket_ns {
+        Some(bucket_ns) => translate("charts-period-bucket", &[("time", format::duration(bucket_ns))]),
+        None => raw_message("charts-period-second").to_owned(),
+    })
 }
 
 /// Whether a chart has its own time axis.
@@ -63,13 +85,20 @@ pub enum TimeAxis {
 
 /// Renders a chart that has one line for each of two runs, and covers the whole run. In a stack of charts, only
 /// the last one needs an axis.
-pub fn comparison_chart(run: &Run, chart: &Chart, plot_height: f64, axis: TimeAxis) -> El {
+pub fn comparison_chart(
+    run: &Run,
+    chart: &Chart,
+    values: &[Option<f64>],
+    plot_height: f64,
+    axis: TimeAxis,
+) -> El {
     let window = whole_run_window(run);
     // The headings above the two stages already explain what A and B are.
     let lines =
         chart.lines.iter().zip(["A", "B"]).map(|((_, samples), name)| (name.to_owned(), samples.clone()));
     let chart = Chart { lines: lines.collect(), ..chart.clone() };
-    let drawing = TimeSeries::new(&chart, &window, plot_height, LineColors::ByRun).draw(&run.panels.faults);
+    let drawing =
+        TimeSeries::new(&chart, values, &window, plot_height, LineColors::ByRun).draw(&run.panels.faults);
     el("div").class("chart").child(drawing).child((axis == TimeAxis::Visible).then(|| time_axis(&window)))
 }
 

@@ -11,7 +11,7 @@ use super::model::{CompareMsg, Comparison};
 use super::view::shows_two_runs;
 use crate::app::msg::Msg;
 use crate::charts::time_series::PLOT_HEIGHT;
-use crate::charts::view::{TimeAxis, comparison_chart};
+use crate::charts::view::{TimeAxis, comparison_chart, period_note};
 use crate::charts::window::{PLOT_LEFT, PLOT_RIGHT};
 use crate::run::model::Run;
 use crate::run::session::second_run::ComparisonResults;
@@ -51,7 +51,7 @@ pub fn comparison_results(run: &Run, comparison: &Comparison, location: ResultsL
     let charts = results.charts.iter().enumerate().map(|(index, chart)| {
         let needs_axis = location == ResultsLocation::MetricsPanel || index == last_index;
         let axis = if needs_axis { TimeAxis::Visible } else { TimeAxis::Hidden };
-        comparison_chart(run, chart, plot_height(chart), axis)
+        comparison_chart(run, chart, &results.chart_values[index], plot_height(chart), axis)
     });
     let compared_until = translate("compare-reached", &[("time", format::time(results.compared_until))]);
     let numbers = el("div")
@@ -62,7 +62,7 @@ pub fn comparison_results(run: &Run, comparison: &Comparison, location: ResultsL
         .child(results_table(run, results))
         .child(el("p").class("hint").child(compared_until))
         .child(el("p").class("hint").child(raw_message("label-same")).child("."));
-    let time_series = el("div").class("over").children(charts);
+    let time_series = el("div").class("over").children(charts).child(period_note(None));
     let latency = results.charts.iter().any(|chart| chart.id == "p99").then(|| latency_chart(results));
     let class = if latency.is_some() { "res" } else { "res clientless" };
     Some(el("div").class(class).child(latency).child(time_series).child(numbers))

@@ -4,7 +4,7 @@
 //! queue, and a *counter* is the number of events in the bucket.
 
 use netsplit_lab::AmountLane;
-use netsplit_lab::i18n::text::translate;
+use netsplit_lab::i18n::text::{translate, translate_count};
 
 use super::axis::{Axis, LaneArea};
 use crate::util::format;
@@ -20,12 +20,14 @@ pub(super) struct Counterpart<'a> {
 }
 
 /// Draws the bars, scaled so that the largest value fills the lane. A label after the last bar gives the
-/// current value of a gauge, or the peak of a counter.
+/// current value of a gauge, or the peak of a counter. The first `startup_failures` failures are no outage, so they are
+/// gray.
 pub(super) fn amount_bars(
     axis: &Axis,
     amounts: &AmountLane,
     area: LaneArea,
     counterpart: Option<Counterpart>,
+    startup_failures: u64,
 ) -> El {
     let peak_of = |amounts: &AmountLane| amounts.values.iter().copied().max().unwrap_or(0);
     let peak = peak_of(amounts);
@@ -37,10 +39,12 @@ pub(super) fn amount_bars(
     let bottom = area.top + area.height;
 
     // Consecutive buckets with the same value form one bar.
-    let mut path_data = String::new();
-    let mut first_bucket = 0;
+    let (mut startup_data, mut path_data) = (String::new(), String::new());
+    let (mut first_bucket, mut total) = (0, 0);
+    let startup_failures = if amounts.is_failures() { startup_failures } else { 0 };
     for (bucket, value) in amounts.values.iter().enumerate() {
-        if amounts.values.get(bucket + 1) == Some(value) {
+        total += value;
+        if amounts.values.get(bucket + 1) == Some(value) && total > startup_failures {
             continue;
         }
         if *value > 0 {
@@ -48,13 +52,15 @@ pub(super) fn amount_bars(
             let height = (area.height * *value as f64 / scale_max as f64).max(2.0);
             let left = bucket_x(first_bucket);
             let right = bucket_x(bucket + 1).max(left + 1.0);
-            path_data += &format!("M{left:.1} {bottom}v-{height:.1}H{right:.1}V{bottom}z");
+            *if total > startup_failures { &mut path_data } else { &mut startup_data } +=
+                &format!("M{left:.1} {bottom}v-{height:.1}H{right:.1}V{bottom}z");
         }
         first_bucket = bucket + 1;
     }
 
     let label = match amounts.values.last().filter(|_| amounts.gauge) {
         Some(current) => format::count(*current),
+        None if total <= startup_failures => translate_count("timeline-startup", total),
         None => translate(
             "timeline-most",
             &[("count", peak.to_string()), ("time", format::duration(amounts.bucket))],
@@ -69,5 +75,6 @@ pub(super) fn amount_bars(
     };
     fragment()
         .child(path(class, path_data))
+        .child((startup_failures > 0).then(|| path("amount", startup_data)))
         .child(label_fits.then(|| svg_text("ax", px(label_x), px(area.top + 12.0)).child(label)))
 }

@@ -68,6 +68,10 @@ pub fn timeline_view(
         band_lanes: &session.lanes,
         bands: &panels.bands,
         amounts: visible_amounts(&panels.amounts, is_design, has_clients),
+        startup_failures: panels
+            .startup
+            .filter(|_| compared.is_none())
+            .map_or(0, |it| it.failed_with_warm_up),
         has_requests: is_design,
     };
     let lanes_b = compared.map(|(results, second_run)| SystemLanes {
@@ -75,6 +79,7 @@ pub fn timeline_view(
         band_lanes: &second_run.lanes,
         bands: &results.bands,
         amounts: visible_amounts(&results.amounts, is_design, has_clients),
+        startup_failures: 0,
         has_requests: is_design,
     });
 
@@ -188,6 +193,8 @@ struct SystemLanes<'a> {
     band_lanes: &'a [(String, String)],
     bands: &'a [Band],
     amounts: &'a [AmountLane],
+    /// The number of failures that are due to the first election. A comparison draws all failures alike.
+    startup_failures: u64,
     has_requests: bool,
 }
 
@@ -213,9 +220,9 @@ impl SystemLanes<'_> {
                 let counterpart = other_run
                     .and_then(|other_run| other_run.amounts.iter().find(|other| other.lane == amounts.lane))
                     .map(|amounts| Counterpart { amounts, run_class });
-                fragment()
-                    .child(lane_label(axis, &self.role.prefix_label(&amounts.label), lane))
-                    .child(amount_bars(axis, amounts, axis.lane_area(lane), counterpart))
+                fragment().child(lane_label(axis, &self.role.prefix_label(&amounts.label), lane)).child(
+                    amount_bars(axis, amounts, axis.lane_area(lane), counterpart, self.startup_failures),
+                )
             });
         let request_label = self.has_requests.then(|| {
             let label = self.role.prefix_label(raw_message("build-lane"));

@@ -84,21 +84,28 @@ impl<'a> RunFindings<'a> {
         markers
     }
 
-    /// Counts the violations of each kind, and adds their grade if they all have the same one.
+    /// Counts the violations that clients saw and those inside the system, and says so if none of them breaks a promise.
     fn summary(&self) -> String {
-        let consistency_count =
-            || translate_count("violations-count", self.consistency_violations.len() as u64);
-        let invariant_count =
-            || translate_count("violations-breaches", self.invariant_violations.len() as u64);
-        let counts = match (self.consistency_violations, self.invariant_violations) {
-            ([], []) => raw_message("violations-none").to_owned(),
-            (_, []) => consistency_count(),
-            ([], _) => invariant_count(),
-            _ => format!("{}, {}", consistency_count(), invariant_count()),
+        let (visible, internal) = (self.consistency_violations.len(), self.invariant_violations.len());
+        let counts = match (visible, internal) {
+            (0, 0) => return raw_message("violations-none").to_owned(),
+            (_, 0) => translate_count("violations-count", visible as u64),
+            (0, _) => translate_count("violations-breaches", internal as u64),
+            _ => {
+                translate("violations-both", &[("count", visible.to_string()), ("all", internal.to_string())])
+            }
         };
-        let mut grades = self.grades.violations.iter().chain(&self.grades.invariant_violations);
-        let first_grade = grades.next().copied().unwrap_or_default();
-        if grades.all(|grade| *grade == first_grade) { counts + &grade_suffix(first_grade) } else { counts }
+        let all_are = |grade| {
+            self.grades.violations.iter().chain(&self.grades.invariant_violations).all(|it| *it == grade)
+        };
+        let args = [("what", counts.clone())];
+        if all_are(Grade::NeverPromised) {
+            translate("violations-allowed", &args)
+        } else if all_are(Grade::AssumptionBroken) {
+            translate("violations-excused", &args)
+        } else {
+            counts
+        }
     }
 }
 

@@ -32,6 +32,10 @@ pub struct OperationCounts {
     pub window_ok: u64,
     /// Operations that failed within the window. Open operations do not count.
     pub window_failed: u64,
+    /// The overdue operations that became overdue within the window.
+    pub window_overdue: u64,
+    /// Whether every failure so far is due to the first election.
+    pub only_startup_failed: bool,
 }
 
 /// The severity of a result, which determines its color.
@@ -204,7 +208,8 @@ fn operations_cell(counts: &OperationCounts) -> VerdictCell {
     }
 }
 
-/// Reports the share of requests that succeeded within the window. Overdue requests count as unanswered.
+/// Reports the share of requests that succeeded within the window. Requests that became overdue in it count as
+/// unanswered.
 fn availability_cell(counts: &OperationCounts, unanswered_grade: Option<Grade>) -> VerdictCell {
     let window_arg = ("span", if counts.covers_whole_run { "run" } else { "second" }.to_owned());
     if counts.window_ok + counts.window_failed == 0 {
@@ -226,10 +231,16 @@ fn availability_cell(counts: &OperationCounts, unanswered_grade: Option<Grade>) 
         };
     }
 
-    let total = counts.window_ok + counts.window_failed + counts.overdue;
+    let total = counts.window_ok + counts.window_failed + counts.window_overdue;
     let all_succeeded = counts.window_ok == total;
-    let ((tone, icon), grade_label_id) = if all_succeeded {
+    let older_overdue = counts.overdue.saturating_sub(counts.window_overdue);
+    // Until a request succeeds, the waiting ones are waiting for the election too.
+    let is_startup =
+        counts.only_startup_failed && counts.window_failed > 0 && (counts.overdue == 0 || counts.ok == 0);
+    let ((tone, icon), grade_label_id) = if all_succeeded && older_overdue == 0 {
         ((Tone::Ok, "i-ok"), "")
+    } else if is_startup {
+        ((Tone::Plain, "i-list"), "")
     } else if counts.window_failed == 0 {
         // Overdue requests may still succeed, so they do not violate a promise yet.
         ((Tone::Warn, "i-warn"), "")
@@ -246,14 +257,21 @@ fn availability_cell(counts: &OperationCounts, unanswered_grade: Option<Grade>) 
     let detail_args = [
         ("count", counts.window_ok.to_string()),
         ("all", total.to_string()),
-        ("asked", counts.overdue.to_string()),
+        ("asked", counts.window_overdue.to_string()),
+        ("older", older_overdue.to_string()),
+        ("failed", counts.window_failed.to_string()),
     ];
+    let detail_id = match older_overdue {
+        _ if is_startup => "cell-requests-startup",
+        0 => "cell-requests",
+        _ => "cell-requests-older",
+    };
     VerdictCell {
         tone,
         icon,
         short_title: translate("cell-served-short", std::slice::from_ref(&share_arg)),
         title: translate("cell-served", &[share_arg, window_arg]),
-        detail: translate("cell-requests", &detail_args),
+        detail: translate(detail_id, &detail_args),
         grade_label_id,
     }
 }
@@ -395,6 +413,7 @@ mod tests {
             ok: 900,
             open: 250,
             overdue: 245,
+            window_overdue: 245,
             window_ok: 735,
             ..OperationCounts::default()
         };
@@ -402,6 +421,11 @@ mod tests {
         assert_eq!((cells[1].tone, cells[1].title.as_str()), (Tone::Warn, "75% answered in the last second"));
         assert_eq!(cells[1].detail, "735 of 980 requests, 245 still waiting.");
         assert_eq!(cells[0].detail, "None failed, 245 still waiting.");
+        // Requests that were already overdue a second ago are no part of the last second.
+        let stuck = OperationCounts { window_overdue: 0, ..spike };
+        let [_, cell, _] = verdict_cells(None, &stuck, None, &Frame::default(), &[]);
+        assert_eq!((cell.tone, cell.title.as_str()), (Tone::Warn, "100% answered in the last second"));
+        assert_eq!(cell.detail, "735 of 735 requests, plus 245 still waiting from earlier.");
         // 99.9% must not be rounded up to 100%.
         let finished = OperationCounts {
             ok: 999,
@@ -411,7 +435,7 @@ mod tests {
             window_failed: 1,
             ..spike
         };
-        let finished = OperationCounts { open: 0, overdue: 0, ..finished };
+        let finished = OperationCounts { open: 0, overdue: 0, window_overdue: 0, ..finished };
         let cells = verdict_cells(None, &finished, None, &Frame::default(), &[]);
         assert_eq!((cells[1].tone, cells[1].title.as_str()), (Tone::Warn, "99% answered over the whole run"));
     }

@@ -109,7 +109,14 @@ fn metric_card(run: &Run, screen: &FirstScreen) -> El {
         x += SPARKLINE_WIDTH / SPARKLINE_POINTS as f64;
         latest = *value;
     }
-    let dot = el("circle").attr("cx", px(x)).attr("cy", px(y(latest))).attr("r", "4");
+    // The figures about requests are those of the status line.
+    let second = run.session.as_ref().map(|session| session.experiment().last_second()).unwrap_or_default();
+    latest = match screen.number.as_str() {
+        "ok" => second.rate(second.ok),
+        "p99" => second.p99.unwrap_or(latest),
+        _ => latest,
+    };
+    let dot = el("circle").attr("cx", px(x)).attr("cy", px(y(latest.min(y_max)))).attr("r", "4");
     let sparkline = el("svg")
         .attr("viewBox", "0 0 310 40")
         .attr("aria-hidden", true)

@@ -3,8 +3,11 @@
 use std::fmt::Write as _;
 
 use clap::Args;
-use netsplit_lab::batch::compare::{self, Pair};
-use netsplit_lab::scenario::Compare;
+use netsplit_lab::Experiment;
+use netsplit_lab::batch::compare::{self, MetricComparison, Pair};
+use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::catalog::design::designs;
+use netsplit_lab::scenario::{Compare, Scenario};
 use serde_json::json;
 
 use super::EVENTS_PER_BATCH;
@@ -49,24 +52,60 @@ pub(crate) fn run(args: &CompareArgs) -> Result<(), Failure> {
         }));
     }
 
-    let mut out = format!("A: {title_a}\nB: {title_b}\n");
-    let format_value =
-        |value: Option<f64>| value.map_or_else(|| "-".to_owned(), |value| format!("{value:.2}"));
-    for metric in &metrics {
-        let label = format!("{} {}", metric.label, metric.unit);
-        let [a, b] = [metric.a, metric.b].map(format_value);
-        // A phrase such as "16.2× lower" or "same".
-        let difference = &metric.words;
-        let _ = writeln!(out, "  {label:<44} {a:>18} {b:>18}  {difference}");
-    }
+    let [setup_a, setup_b] = describe_runs(&scenario, &pair);
+    let mut rows = vec![[String::new(), "A".to_owned(), "B".to_owned(), "B compared with A".to_owned()]];
+    rows.extend(metrics.iter().map(metric_row));
     for verdict in &verdicts {
-        let [a, b] =
-            [&verdict.a, &verdict.b].map(|grade| output::grade_label(grade.as_deref().unwrap_or("-")));
-        let _ = writeln!(out, "  {:<44} {a:>18} {b:>18}", verdict.promise);
+        let [a, b] = [&verdict.a, &verdict.b]
+            .map(|grade| output::grade_label(grade.as_deref().unwrap_or("-")).to_owned());
+        rows.push([verdict.promise.clone(), a, b, String::new()]);
+    }
+    let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0);
+    let (label_width, value_width) = (width(0), width(1).max(width(2)));
+    let mut out = output::printable(&format!("A: {setup_a}\nB: {setup_b}\n"));
+    for [label, a, b, difference] in &rows {
+        let line = format!("  {label:<label_width$}  {a:>value_width$}  {b:>value_width$}  {difference}");
+        let _ = writeln!(out, "{}", line.trim_end());
     }
     match &divergence {
         Some(divergence) => out.push_str(&compare::describe_divergence(divergence)),
         None => out.push_str("The two runs are identical."),
     }
     output::print_line(&out)
+}
+
+/// The cells of a metric's row. Counts have no decimals.
+fn metric_row(metric: &MetricComparison) -> [String; 4] {
+    let is_count =
+        metric.unit.is_empty() && metric.a.iter().chain(&metric.b).all(|value| value.fract() == 0.0);
+    let decimals = if is_count { 0 } else { 2 };
+    let [a, b] = [metric.a, metric.b]
+        .map(|value| value.map_or_else(|| "-".to_owned(), |value| format!("{value:.decimals$}")));
+    let unit = if metric.unit.is_empty() { String::new() } else { format!(" ({})", metric.unit) };
+    [metric.label.clone() + &unit, a, b, metric.words.clone()]
+}
+
+/// Names what sets each run apart: its title, and its values of the settings that `compare` changes.
+fn describe_runs(scenario: &Scenario, pair: &Pair) -> [String; 2] {
+    let compare = scenario.compare.clone().unwrap_or_default();
+    let describe = |run: &Experiment, title: &String, letter: &str, branch: Option<String>| {
+        let document = run.document();
+        let mut facts = Vec::from_iter((title != letter).then(|| title.clone()));
+        facts.extend(branch);
+        let declared = catalog().algorithm(&document.system.pattern, &document.system.algorithm);
+        let nodes =
+            declared.filter(|_| compare.nodes.is_some()).map(|declared| declared.node_count(document));
+        facts.extend(nodes.map(|nodes| format!("nodes = {nodes}")));
+        let params = match document.design() {
+            Some(design) => design.params(designs()),
+            None => declared.map(|declared| declared.params.clone()).unwrap_or_default(),
+        };
+        for param in params.iter().filter(|param| compare.params.contains_key(&param.id)) {
+            let value = document.system.params.get(&param.id).unwrap_or(&param.default);
+            facts.push(format!("{} = {value}", param.id));
+        }
+        if facts.is_empty() { "the scenario as it is".to_owned() } else { facts.join(", ") }
+    };
+    let branch = compare.branch.as_ref().map(|name| format!("the branch \"{name}\""));
+    [describe(&pair.a, &pair.titles.0, "A", None), describe(&pair.b, &pair.titles.1, "B", branch)]
 }

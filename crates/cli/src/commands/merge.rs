@@ -133,6 +133,9 @@ fn combine_analyses(by_analysis: ResultsByAnalysis) -> Result<Vec<SeedResult>, F
             combined.len()
         );
     }
+    if newest < part_file::ANALYSIS_VERSION {
+        note_earlier_rules(newest, combined.values());
+    }
     if !omitted.is_empty() {
         let metrics = output::printable(&Vec::from_iter(omitted).join(", "));
         eprintln!(
@@ -140,6 +143,21 @@ fn combine_analyses(by_analysis: ResultsByAnalysis) -> Result<Vec<SeedResult>, F
         );
     }
     Ok(combined.into_values().collect())
+}
+
+/// Warns that even the newest of the results, which have the version `analysis`, follow other rules than this release.
+fn note_earlier_rules<'a>(analysis: u32, results: impl Iterator<Item = &'a SeedResult>) {
+    eprintln!(
+        "note: all parts come from an earlier release of netsplit, whose verdicts may follow other rules. Run the sweep \
+         again for current results."
+    );
+    let is_redefined = |metric: &&str| part_file::is_redefined(metric, analysis, part_file::ANALYSIS_VERSION);
+    let metrics = results.flat_map(|result| result.values.keys().map(String::as_str));
+    let redefined: BTreeSet<&str> = metrics.filter(is_redefined).collect();
+    if !redefined.is_empty() {
+        let metrics = output::printable(&Vec::from_iter(redefined).join(", "));
+        eprintln!("note: this release defines these metrics differently: {metrics}");
+    }
 }
 
 fn conflict(seed: u64) -> Failure {

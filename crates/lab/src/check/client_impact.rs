@@ -96,8 +96,7 @@ pub(crate) fn client_impact(experiment: &Experiment, from: u64) -> ClientImpact 
     });
 
     // The totals cover the whole run, so that they agree with the verdict and the report.
-    let all_requests = Requests::since(experiment, 0);
-    let acked_writes = all_requests.acked_writes;
+    let acked_writes = Requests::since(experiment, 0).acked_writes;
     let lost_writes = if acked_writes > 0 { ModelChecker::new(experiment).lost_write_count() } else { None };
     let (answered, failed, overdue) = experiment.operation_counts();
     let unanswered = failed + overdue;
@@ -116,8 +115,9 @@ pub(crate) fn client_impact(experiment: &Experiment, from: u64) -> ClientImpact 
             translate(message_id, &[("time", format_wait(outage.length()))])
         }
         None => {
+            let startup = experiment.startup().filter(|startup| startup.last_failure_ns < from);
             let is_only_startup =
-                unanswered > 0 && unanswered == all_requests.startup_failures(experiment, from);
+                unanswered > 0 && startup.is_some_and(|startup| startup.failed == unanswered);
             let message_id = if is_only_startup { "ending-served-after-startup" } else { "ending-served" };
             translate(message_id, &[("count", unanswered.to_string())])
         }
@@ -224,16 +224,6 @@ impl Requests {
         let owners = &experiment.recorder.process_owners;
         let clients = invocations.map(|(record, _)| owners[record.process as usize] as usize).collect();
         Self { waits: waits.into_iter().flatten().collect(), clients, acked_writes }
-    }
-
-    /// Counts the requests that failed before `from` (ns) and before the first fault, and were sent before any had
-    /// succeeded, as happens until the first leader is elected. The warm-up is excluded.
-    fn startup_failures(&self, experiment: &Experiment, from: u64) -> u64 {
-        let first_success = self.waits.iter().filter(|wait| wait.answered).map(|wait| wait.end()).min();
-        let startup = experiment.document().workload.warm_up.0..first_success.unwrap_or(0);
-        let deadline = experiment.faults().iter().map(|fault| fault.from).fold(from, u64::min);
-        let failed = self.waits.iter().filter(|wait| !wait.answered && wait.end() < deadline);
-        failed.filter(|wait| startup.contains(&wait.at)).count() as u64
     }
 
     /// The latency (ns) above which a wait is unusually long.

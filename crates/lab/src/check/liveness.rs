@@ -128,11 +128,24 @@ fn overloaded_server(
     overloads.first().filter(|_| !is_violation(stall, &all)).map(|(server, _)| *server)
 }
 
-/// Checks a liveness promise. Returns `None` if there is no evidence yet, because no request in the history has
-/// succeeded and no stall is long.
+/// The evidence for a system whose requests carry no data, if the buckets show no long stall. They would miss one in which
+/// requests only wait, so there is no evidence if any request has waited that long.
+fn evidence_without_history(experiment: &Experiment) -> Option<Evidence> {
+    let (successes, ..) = experiment.operation_counts();
+    let longest_finished = (experiment.recorder.metrics().max_latency()? * 1e6) as u64;
+    let ages = experiment.tally().open_start_times().map(|start| experiment.now() - start);
+    (successes > 0 && ages.fold(longest_finished, u64::max) <= MIN_RECOVERY_TIME).then(|| Evidence {
+        sentence: translate("judged-live-no-stall", &[("count", successes.to_string())]),
+        ..Evidence::default()
+    })
+}
+
+/// Checks a liveness promise. Returns `None` if there is no evidence yet, because no request has succeeded and
+/// no stall is long.
 pub(super) fn liveness_evidence(experiment: &Experiment, promise: &Promise) -> Option<Evidence> {
     let (mut stalls, success_count) = find_stalls(experiment);
-    if stalls.is_empty() && promise.promised {
+    let uses_buckets = stalls.is_empty() && promise.promised;
+    if uses_buckets {
         stalls = find_stalls_in_buckets(experiment);
     }
     let long_stalls: Vec<Stall> =
@@ -143,6 +156,9 @@ pub(super) fn liveness_evidence(experiment: &Experiment, promise: &Promise) -> O
         if long_stalls.iter().any(|stall| is_violation(stall.period, &of_faults)) {
             return liveness_evidence(&replay_with_samples(experiment), promise);
         }
+    }
+    if long_stalls.is_empty() && uses_buckets {
+        return evidence_without_history(experiment);
     }
     let excuses = excuses(experiment, promise.assuming, Failure::Stall);
     if long_stalls.is_empty() {

@@ -21,6 +21,7 @@ pub(crate) mod design;
 mod disruptions;
 pub(crate) mod excuses;
 pub mod explain;
+pub mod failures;
 pub mod grade;
 pub mod invariants;
 pub(crate) mod liveness;

@@ -194,7 +194,7 @@ pub fn promise(algorithm: &Algorithm, promise: &Promise) -> String {
 }
 
 /// Returns the name of a metric of any system. A series that shares a chart with others is prefixed with the
-/// chart's name. A metric that is not a series uses the message `value-ID`.
+/// chart's name, unless it has that name. A metric that is not a series uses the message `value-ID`.
 pub(crate) fn metric(id: &str) -> String {
     let mut all_series = registry::records()
         .flat_map(|algorithm| algorithm.series.iter().map(move |series| (algorithm, series)));
@@ -202,7 +202,8 @@ pub(crate) fn metric(id: &str) -> String {
         Some((algorithm, series)) if series.chart.is_empty() => self::series(algorithm, series),
         Some((algorithm, series)) => {
             let chart = text::translate(&format!("chart-{}", series.chart), &[]);
-            format!("{chart}, {}", self::series(algorithm, series))
+            let line = self::series(algorithm, series);
+            if line == chart { line } else { format!("{chart}, {line}") }
         }
         None => text::translate(&format!("value-{}", id.replace('_', "-")), &[]),
     }

@@ -131,8 +131,10 @@ fn check_moment(experiment: &Experiment, at: &str) {
     let has_conflicts = report.verdicts.iter().any(|it| it.promise == "no_write_dropped");
     let lost =
         if has_conflicts { metrics.own.get("dropped").map(|it| *it as u64) } else { charted.or(durable) };
+    let second = experiment.last_second();
     let expected = [
         (text!("scene-requests-answered"), Some(ok_count)),
+        (text!("scene-answered-per-second"), Some(second.rate(second.ok).round() as u64)),
         (text!("scene-requests-failed"), Some(failed_count)),
         (text!("scene-writes-lost"), lost),
         (text!("scene-writes-being-lost"), lost),
@@ -147,17 +149,24 @@ fn check_moment(experiment: &Experiment, at: &str) {
 
 /// Compares the status line's waiting and overdue requests, and its last second, with the history.
 fn check_status_line(experiment: &Experiment, requests: &[Request], at: &str) {
-    const RESOLUTION: u64 = SECOND / 20;
     let (now, tally) = (experiment.now(), experiment.tally());
     let with = |succeeded: Option<bool>| requests.iter().filter(move |it| it.succeeded() == succeeded);
     assert_eq!(tally.open_count(), with(None).count() as u64, "{at}");
-    let window_start = (now / RESOLUTION * RESOLUTION + RESOLUTION).saturating_sub(SECOND);
-    let is_recent = |request: &&Request| request.end.is_some_and(|(end, _)| end >= window_start);
-    let recent = |succeeded| with(Some(succeeded)).filter(is_recent).count() as u64;
-    assert_eq!(tally.last_second(now), (recent(true), recent(false)), "{at}");
+    let is_recent = |request: &&Request| request.end.is_some_and(|(end, _)| end + SECOND > now);
+    let [ok, failed]: [Vec<f64>; 2] = [true, false]
+        .map(|succeeded| with(Some(succeeded)).filter(is_recent).map(|it| it.millis(now)).collect());
+    let second = experiment.last_second();
+    assert_eq!((second.ok, second.unsuccessful()), (ok.len() as u64, failed.len() as u64), "{at}");
+    assert!(agrees(second.p50, quantile([&ok[..], &failed].concat(), 0.5)), "{at}");
+    assert!(
+        agrees(second.p99_ok, quantile(ok, 0.99)) && agrees(second.p99_failed, quantile(failed, 0.99)),
+        "{at}"
+    );
     let total: u64 = with(Some(true)).filter_map(|it| Some(it.end?.0 - it.start)).sum();
     let limit =
         total.checked_div(with(Some(true)).count() as u64).map_or(SECOND, |mean| SECOND.min(8 * mean));
+    let newly_overdue = with(None).filter(|it| (limit + 1..=limit + SECOND).contains(&(now - it.start)));
+    assert_eq!(second.newly_overdue, newly_overdue.count() as u64, "{at}");
     let warm_up = experiment.document().workload.warm_up.0;
     let overdue = with(None).filter(|it| it.start >= warm_up && now - it.start > limit).count();
     assert_eq!(experiment.operation_counts().2, overdue as u64, "{at}");
@@ -179,11 +188,13 @@ fn check_dashboard(experiment: &Experiment, id: &str) {
     let (all, step) = (requests(experiment), dashboard.truth_step());
     let ids = ["request_rate", "error_rate", "error_ratio", "latency_p50", "latency_mean", "latency_p99"];
     let series = ids.map(|id| dashboard.truth(id, 0));
-    assert_eq!(series[0].len() as u64, experiment.now() / step, "{id}");
+    // A board ends a step only at the first event after it, and never combines steps.
+    let is_from_board = dashboard.board_truth_step().is_some();
+    assert!(experiment.now() / step - series[0].len() as u64 <= u64::from(is_from_board), "{id}");
     for (time, _) in series[0].clone() {
         // A point covers the fewest steps that have enough requests, within 5 steps and 6 seconds.
         let window = |needed: usize| {
-            let max_steps = (6 * SECOND / step).clamp(1, 5).min(time / step);
+            let max_steps = if is_from_board { 1 } else { (6 * SECOND / step).clamp(1, 5).min(time / step) };
             let ended = |steps: u64| ended_between(&all, time - steps * step, time);
             let steps =
                 (1..max_steps).find(|steps| ended(*steps).concat().len() >= needed).unwrap_or(max_steps);
@@ -374,6 +385,41 @@ fn stalling_design(pause: &str, seconds: u64) -> Experiment {
     experiment.record_calls();
     experiment.seek(seconds * SECOND);
     experiment
+}
+
+#[test]
+fn the_last_second_is_counted_again_far_behind_the_frontier() {
+    let mut experiment = open(&documents::validate(&json!({
+        "duration": "8s",
+        "system": {"algorithm": "round_robin", "params": {"service": "10us"}},
+        "workload": {"mode": "open", "rate": 9000},
+    })));
+    experiment.seek(SECOND + SECOND / 3);
+    let at_frontier = experiment.last_second();
+    experiment.seek(8 * SECOND);
+    experiment.seek(SECOND + SECOND / 3);
+    assert!(at_frontier.ok > 8000);
+    assert_eq!(experiment.last_second(), at_frontier);
+}
+
+#[test]
+fn the_board_of_prometheus_and_the_dashboard_show_one_true_p99() {
+    let mut experiment = open(&documents::validate(&json!({
+        "duration": "9s", "system": "prometheus", "workload": {"timeout": "5s"},
+        "monitoring": {"scrape_interval": "15s", "panel": {"query": "up", "truth": "latency_p99"}},
+        "faults": [{"at": "3500ms", "for": "3s", "kind": "pause", "node": "app1"}],
+    })));
+    experiment.record_calls();
+    for (time, is_slow) in [(3 * SECOND + SECOND / 4, false), (6 * SECOND + SECOND / 4, true)] {
+        experiment.seek(time);
+        let (_, truth) =
+            experiment.monitoring().expect("monitored").truth("latency_p99", 0).pop().expect("a point");
+        let counter = &scene(&experiment).counters[1];
+        let millis: f64 =
+            counter.value.replace(|c: char| !c.is_ascii_digit() && c != '.', "").parse().expect("a number");
+        assert!((millis - truth * 1e3).abs() < 0.1 && (truth > 2.0) == is_slow, "{counter:?} and {truth}");
+    }
+    check_dashboard(&experiment, "a paused instance");
 }
 
 #[test]

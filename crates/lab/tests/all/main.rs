@@ -15,6 +15,7 @@ mod design_verdicts;
 mod designs;
 mod election_stories;
 mod export;
+mod false_alarms;
 mod faults;
 mod figures;
 mod frames;

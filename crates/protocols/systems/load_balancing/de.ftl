@@ -376,7 +376,6 @@ scene-lb-share-of-requests = { $percent } % der Anfragen
 scene-lb-percent = { $percent } %
 scene-lb-hedged-copy = zweite Kopie
 scene-lb-original = Original
-scene-lb-answered-per-second = Antworten/s
 scene-lb-clients-moved = Clients umgezogen
 scene-lb-in-rotation = In Rotation
 scene-lb-hedged-requests = Zweite Kopien

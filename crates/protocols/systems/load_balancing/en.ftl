@@ -373,7 +373,6 @@ scene-lb-share-of-requests = { $percent }% of requests
 scene-lb-percent = { $percent }%
 scene-lb-hedged-copy = hedged copy
 scene-lb-original = original
-scene-lb-answered-per-second = Answered per second
 scene-lb-clients-moved = Clients moved
 scene-lb-in-rotation = In rotation
 scene-lb-hedged-requests = Hedged requests

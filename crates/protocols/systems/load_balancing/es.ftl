@@ -379,7 +379,6 @@ scene-lb-share-of-requests = { $percent } % del tráfico
 scene-lb-percent = { $percent } %
 scene-lb-hedged-copy = segunda copia
 scene-lb-original = original
-scene-lb-answered-per-second = Respuestas/s
 scene-lb-clients-moved = Clientes movidos
 scene-lb-in-rotation = En rotación
 scene-lb-hedged-requests = Segundas copias

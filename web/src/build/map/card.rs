@@ -224,7 +224,7 @@ impl Card<'_> {
 }
 
 /// Returns the line under a part's title: its most urgent or most telling fact, and its rate.
-fn subtitle(part: &Part, stats: &PartStats, running_pods: Option<u32>) -> String {
+pub(in crate::build) fn subtitle(part: &Part, stats: &PartStats, running_pods: Option<u32>) -> String {
     if stats.nodes_up < stats.nodes {
         let down = stats.nodes - stats.nodes_up;
         // A service on Kubernetes may have no pods on the nodes that are down.

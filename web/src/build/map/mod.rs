@@ -1,6 +1,6 @@
 //! The architecture map, which takes the place of the stage: a headline, the cards and wires, and the next step.
 
-mod card;
+pub mod card;
 mod details;
 mod instances;
 pub mod interior;

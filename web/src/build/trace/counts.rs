@@ -122,7 +122,7 @@ fn counts(page: &Page<'_>, run: usize, experiment: &Experiment) -> Option<Vec<Co
     );
     counts.push(problem("build-count-failed", Subject::Failed, failed));
     if page.run.is_comparing() {
-        counts.push(plain("compare-latency-ms-mean", format::duration(waited / ended.max(1))));
+        counts.push(plain("build-count-latency", format::duration(waited / ended.max(1))));
     }
     Some(counts)
 }

@@ -1,4 +1,5 @@
 //! The timeline's lane of response times. Each dot is a request at the time of its answer, and a click traces it.
+//! An overdue request is at the playhead, with its age.
 
 use std::fmt::Write;
 
@@ -6,7 +7,7 @@ use netsplit_lab::i18n::text::{raw_message, translate};
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::log::Sample;
+use super::log::{RequestLog, Sample};
 use super::update::TraceMsg;
 use crate::build::page::Page;
 use crate::util::{format, math};
@@ -39,7 +40,7 @@ impl Scale {
         // Rejections take next to no time, and would push every other dot up.
         let fastest = samples().filter(|sample| !sample.has_failed).map(|sample| sample.latency).min();
         let fastest = fastest.unwrap_or(0).max(1_000_000) as f64;
-        let slowest = samples().map(|sample| sample.latency).max().unwrap_or(0) as f64;
+        let slowest = logs.iter().map(RequestLog::slowest).max().unwrap_or(0) as f64;
         Self {
             duration: page.run.timeline_end.max(1) as f64,
             fastest,
@@ -74,10 +75,10 @@ pub fn request_lane(page: &Page<'_>, run: usize) -> El {
         .attr("aria-hidden", true)
         .child(scale.dots("ok", log.samples().filter(|sample| !sample.has_failed)))
         .child(scale.dots("failed", log.samples().filter(|sample| sample.has_failed)))
+        .child(scale.dots("overdue", log.overdue.iter().copied()))
         .child(scale.dots("flagged", log.flagged.iter().copied()))
         .children(["ring", "gap", "center"].map(|class| scale.dots(class, traced.into_iter())));
     let has_room_for_hint = page.run.panels.frontier as f64 <= 0.8 * scale.duration;
-    let top = translate("build-lane-top", &[("time", format::duration(two_digits(scale.slowest as u64)))]);
     let name = raw_message("build-lane-name");
     let button = el("button")
         .attr("aria-label", if run == 0 { name.to_owned() } else { format!("B: {name}") })
@@ -87,11 +88,19 @@ pub fn request_lane(page: &Page<'_>, run: usize) -> El {
         .class("build-requests")
         .child(button)
         .child(drawing)
-        .child(el("small").attr("aria-hidden", true).child(top))
+        .child(el("small").attr("aria-hidden", true).child(lane_maximum(log)))
         .child(
             has_room_for_hint
                 .then(|| el("span").attr("aria-hidden", true).child(raw_message("build-lane-hint"))),
         )
+}
+
+/// States the run's longest response time, if it has any requests.
+pub fn lane_maximum(log: &RequestLog) -> String {
+    match log.slowest() {
+        0 => String::new(),
+        slowest => translate("build-lane-top", &[("time", format::duration(two_digits(slowest)))]),
+    }
 }
 
 /// Rounds up to two significant digits.

@@ -14,6 +14,8 @@ const MAX_COLUMNS: u64 = 400;
 const FIRST_COLUMN_WIDTH: u64 = 10_000_000;
 /// The most requests that are kept for each kind of end-to-end problem.
 const MAX_FLAGGED: usize = 200;
+/// The most overdue requests that are kept.
+const MAX_OVERDUE: usize = 40;
 
 /// A request that has ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -52,6 +54,10 @@ pub struct RequestLog {
     losses: Vec<LostRequest>,
     /// A sample of `found`.
     pub flagged: Vec<Sample>,
+    /// A sample of the requests that are overdue at the cursor, as if they ended there.
+    pub overdue: Vec<Sample>,
+    /// The age of the oldest open request (ns).
+    longest_wait: u64,
 }
 
 impl RequestLog {
@@ -80,6 +86,19 @@ impl RequestLog {
             }
         }
         self.read_until = since.max(run.now());
+
+        let (tally, now) = (experiment.tally(), run.now());
+        let starts =
+            tally.overdue_start_times(now).step_by(tally.overdue_count(now) as usize / MAX_OVERDUE + 1);
+        self.overdue = starts
+            .map(|start| Sample { request: 0, end: now, latency: now - start, has_failed: false })
+            .collect();
+        self.longest_wait = tally.open_start_times().min().map_or(0, |start| now - start);
+    }
+
+    /// The longest response time so far (ns), counting a request that is still waiting with its age.
+    pub fn slowest(&self) -> u64 {
+        self.samples().map(|sample| sample.latency).fold(self.longest_wait, u64::max)
     }
 
     /// Collects the end-to-end problems up to the cursor, which can take a look at each part's whole history.

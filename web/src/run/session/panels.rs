@@ -1,5 +1,6 @@
 //! The snapshot of the run that the panels display.
 
+use netsplit_lab::check::failures::Startup;
 use netsplit_lab::check::remedy::Remedy;
 use netsplit_lab::check::warnings::ignored_settings;
 use netsplit_lab::{
@@ -71,6 +72,8 @@ pub struct Panels {
     pub frontier: u64,
     pub duration: u64,
     pub operations: OperationCounts,
+    /// The requests that failed during the first election.
+    pub startup: Option<Startup>,
     /// The number of landmarks (see [`Session::landmarks`]) up to the cursor.
     pub landmarks_passed: usize,
     /// The number of landmarks simulated so far.
@@ -97,6 +100,8 @@ pub struct Panels {
     pub amounts: Vec<AmountLane>,
     /// Metrics over time.
     pub charts: Vec<Chart>,
+    /// For each chart, the values of its lines at the cursor.
+    pub chart_values: Vec<Vec<Option<f64>>>,
     /// Metrics plotted against each other.
     pub plots: Vec<Plot>,
     /// The latest event log entries up to the cursor.
@@ -114,13 +119,23 @@ impl Session {
         let experiment = self.branches.current();
         let now = experiment.now();
         let landmarks = self.landmarks();
+        let startup = experiment.startup();
+        let build_charts = || {
+            let series = experiment.time_series();
+            let charts = series.charts();
+            (series.current_values(&charts), charts, series.plots())
+        };
+        // `out_of_line` spares the browser from compiling the chart code until a chart is needed.
+        let (chart_values, charts, plots) =
+            if charts { out_of_line(build_charts) } else { Default::default() };
         Panels {
             landmarks_passed: landmarks.partition_point(|time| *time <= now),
             landmark_count: landmarks.len(),
             now,
             frontier: experiment.frontier(),
             duration: experiment.duration(),
-            operations: self.operation_counts(),
+            operations: self.operation_counts(startup),
+            startup,
             consistency: experiment.checks().consistency(),
             violations: EventMark::from_pairs(experiment.checks().violations()),
             invariant_violations: EventMark::from_pairs(experiment.checks().invariant_violation_marks()),
@@ -133,21 +148,25 @@ impl Session {
             active_faults: experiment.active_faults(),
             bands: experiment.time_series().bands(),
             amounts: experiment.time_series().amounts(),
-            // `out_of_line` spares the browser from compiling the chart code until a chart is needed.
-            charts: if charts { out_of_line(|| experiment.time_series().charts()) } else { Vec::new() },
-            plots: if charts { out_of_line(|| experiment.time_series().plots()) } else { Vec::new() },
+            charts,
+            chart_values,
+            plots,
             log: experiment.event_log().page(None, log_entries, 0),
             branches: self.branches.list(),
         }
     }
 
-    fn operation_counts(&self) -> OperationCounts {
+    fn operation_counts(&self, startup: Option<Startup>) -> OperationCounts {
         let experiment = self.branches.current();
         let tally = experiment.tally();
         let finished = experiment.finished();
         let (ok, failed, overdue) = experiment.operation_counts();
-        let (window_ok, window_failed) =
-            if finished { (ok, failed) } else { tally.last_second(experiment.now()) };
+        let (window_ok, window_failed, window_overdue) = if finished {
+            (ok, failed, overdue)
+        } else {
+            let second = experiment.last_second();
+            (second.ok, second.unsuccessful(), second.newly_overdue)
+        };
         OperationCounts {
             ok,
             failed,
@@ -156,6 +175,8 @@ impl Session {
             covers_whole_run: finished,
             window_ok,
             window_failed,
+            window_overdue,
+            only_startup_failed: startup.is_some_and(|startup| tally.failed <= startup.failed_with_warm_up),
         }
     }
 }

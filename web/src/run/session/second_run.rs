@@ -298,11 +298,13 @@ impl Session {
     /// Compares both runs up to the cursor.
     pub fn comparison_results(&self) -> Option<ComparisonResults> {
         let (both, second_run) = (self.both_runs()?, self.second_run.as_ref()?);
+        let charts = both.charts();
         Some(ComparisonResults {
             titles: second_run.titles.clone(),
             bands: both.b.time_series().bands(),
             amounts: both.b.time_series().amounts(),
-            charts: both.charts(),
+            chart_values: both.current_values(&charts),
+            charts,
             latency_curves: both.curves().into(),
             rows: both.rows(),
             verdicts: both.verdicts(),
@@ -339,6 +341,8 @@ pub struct ComparisonResults {
     pub amounts: Vec<AmountLane>,
     /// Charts with one line per run.
     pub charts: Vec<Chart>,
+    /// For each chart, the values of both runs at the cursor.
+    pub chart_values: Vec<Vec<Option<f64>>>,
     /// The latency distribution of each run.
     pub latency_curves: Pair<LatencyCurve>,
     /// Summary metrics of both runs.

@@ -11,8 +11,8 @@ use netsplit_lab::i18n::numbers::{format_duration, format_time};
 use netsplit_lab::present::design::RunReport;
 use netsplit_lab::present::export::history::history_line;
 use netsplit_lab::present::monitoring::MonitoringReport;
-use netsplit_lab::present::report::{Metrics, Verdict};
-use netsplit_lab::run::recording::{Latency, LatencyByOutcome};
+use netsplit_lab::present::report::Verdict;
+use netsplit_lab::run::recording::Latency;
 use netsplit_lab::scenario::{Duration, Seed};
 
 use super::EVENTS_PER_BATCH;
@@ -140,7 +140,8 @@ fn check_expectations(expected_promises: &[String], verdicts: &[Verdict]) -> Res
     if message.is_empty() { Ok(()) } else { Err(Failure::CheckFailed(Some(message.trim_end().to_owned()))) }
 }
 
-fn format_report(RunReport { report, latency_by_outcome_ms, design, monitoring, .. }: &RunReport) -> String {
+fn format_report(run_report: &RunReport) -> String {
+    let RunReport { report, design, monitoring, .. } = run_report;
     let mut out = String::new();
     let title = if report.title.is_empty() { "untitled" } else { &report.title };
     let _ = writeln!(out, "{title}");
@@ -155,7 +156,7 @@ fn format_report(RunReport { report, latency_by_outcome_ms, design, monitoring, 
         describe_ending(&report.ended)
     );
     let _ = writeln!(out, "  trace hash: {}", report.trace_hash);
-    write_metrics(&report.metrics, latency_by_outcome_ms, &mut out);
+    write_metrics(run_report, &mut out);
     if let Some(design) = design {
         design::write_parts(design, &mut out);
     }
@@ -177,7 +178,12 @@ fn format_report(RunReport { report, latency_by_outcome_ms, design, monitoring, 
     for label in &report.no_effect {
         let _ = writeln!(out, "  fault had no effect: {label}");
     }
-    for verdict in &report.verdicts {
+    for (index, verdict) in report.verdicts.iter().enumerate() {
+        // An invariant that is the whole of a guarantee would repeat that guarantee's violation.
+        let is_same = |other: &Verdict| (&other.found, &other.verdict) == (&verdict.found, &verdict.verdict);
+        if verdict.aspect == "invariant" && report.verdicts[..index].iter().any(is_same) {
+            continue;
+        }
         // A design has many parts, so omit what a part neither guarantees nor violates.
         if verdict.promise.contains('.') && !verdict.promised && verdict.number == 0 {
             continue;
@@ -189,11 +195,14 @@ fn format_report(RunReport { report, latency_by_outcome_ms, design, monitoring, 
             0 => ", held in this run",
             _ => ", violated in this run",
         };
-        let _ = writeln!(out, "  {} ({grade}{outcome}): {}", verdict.promise, verdict.sentence);
-        let violation_count = verdict.number;
+        // If the system says nothing about a consistency model, the sentence is only the model's name.
+        let is_only_name = verdict.aspect != "invariant" && !verdict.sentence.ends_with('.');
+        let text = verdict.found.as_ref().filter(|_| is_only_name).unwrap_or(&verdict.sentence);
+        let _ = writeln!(out, "  {} ({grade}{outcome}): {text}", verdict.promise);
         // Omit the details of a property that was neither promised nor violated.
         if let Some(details) = &verdict.found
-            && (violation_count > 0 || verdict.promised)
+            && !is_only_name
+            && (verdict.number > 0 || verdict.promised)
         {
             let _ = writeln!(out, "    {details}");
         }
@@ -243,16 +252,41 @@ fn describe_ending(ended: &str) -> String {
     }
 }
 
-fn write_metrics(metrics: &Metrics, by_outcome: &LatencyByOutcome, out: &mut String) {
+/// Lists the causes of failures, each with the faults that were active during its first failure.
+fn write_failures(RunReport { report, first_failures, startup, .. }: &RunReport, out: &mut String) {
+    for (cause, count) in &report.metrics.operations.by_cause {
+        let _ = writeln!(out, "    {cause}: {count}");
+        if let Some(first) =
+            first_failures.iter().find(|first| first.cause == cause && !first.faults.is_empty())
+        {
+            let _ = writeln!(
+                out,
+                "      the first was sent at {} and ended at {}, during: {}",
+                format_time(first.sent_ns),
+                format_time(first.ended_ns),
+                one_line(&first.faults.join("; "))
+            );
+        }
+    }
+    if let Some(startup) = startup {
+        let requests = if startup.failed == 1 { "request was" } else { "requests were" };
+        let _ = writeln!(
+            out,
+            "    startup: {} unsuccessful {requests} sent before the first leader was ready. To avoid that, set workload.start.",
+            startup.failed
+        );
+    }
+}
+
+fn write_metrics(run_report: &RunReport, out: &mut String) {
+    let (metrics, by_outcome) = (&run_report.report.metrics, &run_report.latency_by_outcome_ms);
     let operations = &metrics.operations;
     let _ = writeln!(
         out,
         "  operations: {} succeeded, {} failed, {} timed out, {} in progress; goodput {:.1}/s",
         operations.ok, operations.failed, operations.timed_out, operations.open, metrics.goodput_per_s
     );
-    for (cause, count) in &operations.by_cause {
-        let _ = writeln!(out, "    {cause}: {count}");
-    }
+    write_failures(run_report, out);
     let finished = operations.ok + operations.failed + operations.timed_out;
     let mut write_latency = |name: &str, latency: Option<Latency>| {
         let Some(latency) = latency else { return };
@@ -275,8 +309,12 @@ fn write_metrics(metrics: &Metrics, by_outcome: &LatencyByOutcome, out: &mut Str
     if let Some(outage) = metrics.longest_write_outage {
         let description = if outage.ms > 0.0 {
             let duration = format_duration((outage.ms * 1e6).round() as u64);
-            let ongoing_note = if outage.ongoing { "; no write has succeeded since" } else { "" };
-            format!("{duration}, from {}{ongoing_note}", format_time(outage.from_ns))
+            let note = match run_report.startup.and_then(|startup| startup.first_success_ns) {
+                _ if outage.ongoing => "; no write has succeeded since",
+                Some(first_success) if outage.from_ns < first_success => "; it began during startup",
+                _ => "",
+            };
+            format!("{duration}, from {}{note}", format_time(outage.from_ns))
         } else {
             "none".to_owned()
         };

@@ -13,6 +13,7 @@ use crate::i18n::labels;
 use crate::i18n::numbers::format_decimal;
 use crate::i18n::text::translate;
 use crate::present::charts::Chart;
+use crate::present::charts::current::CurrentValues;
 use crate::present::report::{Metrics, Report};
 use crate::run::branches::compared_scenario;
 use crate::run::experiment::Experiment;
@@ -202,6 +203,20 @@ impl Comparison<'_> {
             })
         };
         CHARTS.iter().filter_map(build_chart).collect()
+    }
+
+    /// The values of both runs at their cursors, for each of the [`Self::charts`]. Rates and percentiles cover the
+    /// [last second](Experiment::last_second).
+    #[must_use]
+    pub fn current_values(&self, charts: &[Chart]) -> Vec<Vec<Option<f64>>> {
+        let runs = [self.a, self.b].map(CurrentValues::new);
+        let value = |run: &CurrentValues<'_>, id: &str| {
+            let spec = CHARTS.iter().find(|spec| spec.id == id);
+            let (chart, lines) = spec.map_or((id, &[0][..]), |spec| (spec.source_chart, spec.source_lines));
+            let values = run.of_chart(chart);
+            lines.iter().map(|line| *values.get(*line)?).sum()
+        };
+        charts.iter().map(|chart| runs.iter().map(|run| value(run, &chart.id)).collect()).collect()
     }
 
     /// The latency distributions of `a` and `b`.

@@ -5,11 +5,13 @@
 //! The *cursor* is the current position in the run, and the *frontier* is the furthest time that has been
 //! simulated. They differ after a rewind.
 
+pub(crate) mod current;
 mod lanes;
 mod series;
 
 use serde::{Deserialize, Serialize};
 
+use crate::present::charts::current::CurrentValues;
 use crate::run::experiment::Experiment;
 use crate::run::recording::recorder::SAMPLES_PER_BUCKET;
 
@@ -110,6 +112,13 @@ impl TimeSeries<'_> {
     #[must_use]
     pub fn charts(&self) -> Vec<Chart> {
         series::charts(self.experiment)
+    }
+
+    /// Returns the value of each line of each of the run's `charts` at the cursor. Rates and percentiles cover the
+    /// [last second](Experiment::last_second). The chart of queue lengths has no values.
+    #[must_use]
+    pub fn current_values(&self, charts: &[Chart]) -> Vec<Vec<Option<f64>>> {
+        CurrentValues::new(self.experiment).of_charts(charts)
     }
 
     /// Returns the bands of all timeline lanes, up to the frontier.

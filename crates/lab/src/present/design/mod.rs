@@ -10,6 +10,7 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
+use crate::check::failures::{FirstFailure, Startup, first_failures, startup};
 use crate::check::promises::Scope;
 use crate::i18n::text::render_text;
 use crate::present::monitoring::{self, MonitoringReport};
@@ -34,6 +35,12 @@ pub struct RunReport {
     pub report: Report,
     /// The latency of successes and of failures.
     pub latency_by_outcome_ms: LatencyByOutcome,
+    /// The first unsuccessful request for each cause in [`Operations::by_cause`](crate::run::recording::Operations).
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub first_failures: Vec<FirstFailure>,
+    /// `None` unless requests failed because the system had yet to elect its first leader.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub startup: Option<Startup>,
     /// `None` for a single system.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub design: Option<DesignReport>,
@@ -94,8 +101,8 @@ pub struct PartReport {
     pub load: Option<f64>,
     /// That resource: "workers", "cpu" or "disk".
     pub load_resource: Option<&'static str>,
-    /// The 99th percentile of the latency in the last second, or `None` if no call ended. For users, it includes
-    /// the requests that are still waiting.
+    /// The 99th percentile of the latency in the last second, including the calls that are still waiting, or `None`
+    /// if there are no calls.
     pub p99_ms: Option<f64>,
     /// The fraction of calls that failed in the last second, or `None` if no call ended.
     pub error_share: Option<f64>,
@@ -122,6 +129,8 @@ impl Experiment {
         RunReport {
             report,
             latency_by_outcome_ms: self.latency_by_outcome(),
+            first_failures: first_failures(self),
+            startup: startup(self, &self.metrics()).filter(|startup| startup.failed > 0),
             design: self.design_report(),
             monitoring: monitoring.flatten(),
         }

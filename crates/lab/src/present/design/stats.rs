@@ -3,14 +3,15 @@
 use netsplit_protocols::systems::design::Category;
 use netsplit_sim::scene::Scene;
 
-use crate::run::design::{PartStats, Run, Span, SpanKind};
+use crate::run::design::{PartStats, Run};
 use crate::run::experiment::Experiment;
 use crate::run::recording::latency::recent_p99;
 
 impl Experiment {
     /// The statistics of each part at the cursor. It is empty for a single system.
     ///
-    /// Unlike in [`Run::stats`], the users' p99 is that of the latency chart, which includes waiting requests.
+    /// Unlike in [`Run::stats`], the p99 includes waiting calls, and the users' figures are those of
+    /// [`Self::last_second`].
     #[must_use]
     pub fn part_stats(&self) -> Vec<PartStats> {
         let Some(run) = self.design() else { return Vec::new() };
@@ -20,16 +21,25 @@ impl Experiment {
 
 pub(super) fn part_stats(experiment: &Experiment, run: Run<'_>, part: usize) -> PartStats {
     let mut stats = run.stats(part);
-    if run.design().parts[part].category == Category::Users {
-        let now = run.now();
-        let is_request = |span: &Span| span.kind == SpanKind::Request && usize::from(span.part) == part;
-        let recent = run.ended_spans().take_while(|span| span.end + PartStats::WINDOW > now);
-        let latencies = recent.filter(|span| is_request(span)).map(|span| span.end - span.start);
-        let open_starts = run.open_spans().filter(is_request).map(|span| span.start);
-        let p99 = recent_p99(latencies, open_starts, experiment.tally(), now);
-        stats.p99 = p99.map(|millis| (millis * 1e6).round() as u64);
-    }
+    let open_starts: Vec<u64> = run.open_calls(part).map(|span| span.start).collect();
+    let p99 = if run.design().parts[part].category == Category::Users {
+        let second = experiment.last_second_of(run.nodes(part), &open_starts);
+        let ended = second.ok + second.unsuccessful();
+        stats.goodput = second.rate(second.ok);
+        stats.errors = (ended > 0).then(|| second.unsuccessful() as f64 / ended as f64);
+        second.p99
+    } else {
+        recent_p99(run.recent_latencies(part), &open_starts, experiment.tally(), run.now())
+    };
+    stats.p99 = p99.map(|millis| (millis * 1e6).round() as u64);
     stats
+}
+
+/// The calls per second to all parts but the users, as the sum of the rates on their cards.
+pub(crate) fn calls_per_second(experiment: &Experiment) -> Option<f64> {
+    let run = experiment.design()?;
+    let called = run.design().parts.iter().enumerate().filter(|(_, part)| part.category != Category::Users);
+    Some(called.map(|(part, _)| run.stats(part).rate).sum())
 }
 
 /// The picture of a design, or `None` for a single system.

@@ -20,6 +20,11 @@ pub(super) fn complete(experiment: &Experiment, scene: &mut Scene) {
     for counter in &mut scene.counters {
         if counter.label == text!("scene-requests-answered") {
             *counter = Counter::count(counter.label.clone(), experiment.operation_counts().0);
+        } else if counter.label == text!("scene-answered-per-second") {
+            let second = experiment.last_second();
+            let tone = if second.unsuccessful() > second.ok { Tone::Bad } else { Tone::Normal };
+            *counter =
+                Counter::count(counter.label.clone(), second.rate(second.ok).round() as u64).tone(tone);
         } else if counter.label == text!("scene-requests-failed") {
             // A system may show its failures as mere warnings.
             let tone = if counter.tone == Tone::Warning { Tone::Warning } else { Tone::Bad };

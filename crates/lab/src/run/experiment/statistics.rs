@@ -2,13 +2,16 @@
 //!
 //! The *cursor* is the run's current position, and the *frontier* is the furthest position simulated so far.
 
+use std::ops::Range;
 use std::rc::Rc;
 
 use netsplit_sim::history::Tally;
+use netsplit_sim::time::SECOND;
 
 use crate::run::experiment::Experiment;
+use crate::run::recording::last_second::LastSecond;
 use crate::run::recording::latency::LatencyByOutcome;
-use crate::run::recording::metrics::OperationMetrics;
+use crate::run::recording::metrics::{Bucket, OperationMetrics};
 use crate::run::recording::recorder::OperationCounter;
 use crate::run::time_travel::replay::Replay;
 
@@ -27,20 +30,45 @@ impl Experiment {
             if self.is_at_frontier() {
                 return self.recorder.metrics().clone();
             }
-            // Add 1 so that a snapshot exactly at the cursor qualifies too.
-            let event = self.events() + 1;
-            let snapshot = self.time_travel.snapshots.latest(|snapshot| snapshot.events < event);
-            let mut counter = OperationCounter::from_checkpoint(&snapshot.checkpoint);
-            if let Some(steps) = self.time_travel.step_log.steps(snapshot.events + 1, self.events()) {
-                for observation in steps.flat_map(|step| &step.observations) {
-                    counter.observe(observation, &self.simulation.core().lists);
-                }
-            } else {
-                let mut replay = Replay { simulation: snapshot.restore(), scheduled: snapshot.scheduled };
-                replay.count_operations(self, &mut counter);
-            }
-            counter.into_metrics()
+            self.recount_operations(self.now()).into_metrics()
         })
+    }
+
+    /// Counts the operations up to the cursor again, from the latest snapshot that is no later than `from` (ns).
+    fn recount_operations(&self, from: u64) -> OperationCounter {
+        let snapshots = &self.time_travel.snapshots;
+        let snapshot = snapshots.latest(|snapshot| snapshot.events <= self.events() && snapshot.now <= from);
+        let mut counter = OperationCounter::from_checkpoint(&snapshot.checkpoint, self.now());
+        if let Some(steps) = self.time_travel.step_log.steps(snapshot.events + 1, self.events()) {
+            for observation in steps.flat_map(|step| &step.observations) {
+                counter.observe(observation, &self.simulation.core().lists);
+            }
+        } else {
+            let mut replay = Replay { simulation: snapshot.restore(), scheduled: snapshot.scheduled };
+            replay.count_operations(self, &mut counter);
+        }
+        counter
+    }
+
+    /// The clients' requests in the second up to the cursor.
+    #[must_use]
+    pub fn last_second(&self) -> LastSecond {
+        let open_starts: Vec<u64> = self.tally().open_start_times().collect();
+        self.last_second_of(0..u32::MAX, &open_starts)
+    }
+
+    /// Like [`Self::last_second`], but for only some clients, whose open requests began at `open_starts`.
+    pub(crate) fn last_second_of(&self, clients: Range<u32>, open_starts: &[u64]) -> LastSecond {
+        let (tally, now) = (self.tally(), self.now());
+        let logged = self.recorder.requests.last_second(tally.ok + tally.failed, now);
+        let requests =
+            logged.unwrap_or_else(|| self.recount_operations(now.saturating_sub(SECOND)).last_second);
+        let mut ended = Bucket::new();
+        requests
+            .iter()
+            .filter(|request| clients.contains(&request.client))
+            .for_each(|request| ended.add(request));
+        LastSecond::new(&ended, open_starts, tally, now)
     }
 
     /// The number of overdue operations at the cursor, excluding those from the warm-up.

@@ -131,6 +131,11 @@ impl LatencyHistogram {
         open_starts.filter(counts).map(|start| now - start).collect()
     }
 
+    /// The 99th percentile (ms) of these latencies and the [waiting ages](Self::waiting_ages).
+    pub(super) fn p99_with_waiting(&self, open_starts: &[u64], tally: &Tally, now: u64) -> Option<f64> {
+        self.with(&self.waiting_ages(open_starts.iter().copied(), tally, now)).quantile(0.99)
+    }
+
     /// The estimated size in memory.
     pub(super) fn bytes(&self) -> usize {
         self.histogram.distinct_values() * size_of::<u32>() + size_of::<Self>()
@@ -151,16 +156,16 @@ impl LatencyHistogram {
     }
 }
 
-/// The 99th percentile (ms) that a bucket of the charts would have with these finished and open requests.
+/// The 99th percentile (ms) that a bucket of the charts would have with these finished and open calls.
 pub(crate) fn recent_p99(
     latencies: impl Iterator<Item = u64>,
-    open_starts: impl Iterator<Item = u64>,
+    open_starts: &[u64],
     tally: &Tally,
     now: u64,
 ) -> Option<f64> {
     let mut finished = LatencyHistogram::new(BUCKET_DIGITS);
     latencies.for_each(|nanos| finished.add(nanos));
-    finished.with(&finished.waiting_ages(open_starts, tally, now)).quantile(0.99)
+    finished.p99_with_waiting(open_starts, tally, now)
 }
 
 /// The latencies of a set of finished requests. A histogram takes several KB, so those that would equal `all` are not

@@ -8,6 +8,7 @@ use std::rc::Rc;
 
 use netsplit_checker::Cause;
 use netsplit_sim::history::{Outcome, Tally};
+use netsplit_sim::time::SECOND;
 use serde::Serialize;
 
 use crate::run::recording::latency::{BUCKET_DIGITS, Latencies, Latency, LatencyByOutcome, TOTAL_DIGITS};
@@ -58,6 +59,48 @@ pub struct Operations {
     pub retries: u64,
 }
 
+/// A request of the workload that has ended. Times are in nanoseconds.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct EndedRequest {
+    pub time: u64,
+    pub latency: u64,
+    /// The time from the intended start to the invocation.
+    pub start_delay: u64,
+    pub client: u32,
+    /// `None` if it succeeded.
+    pub failure: Option<Cause>,
+}
+
+impl EndedRequest {
+    pub(super) fn new(client: u32, op: &OpenOperation, completion: &Completion) -> Self {
+        Self {
+            time: completion.time,
+            latency: completion.time.saturating_sub(op.invoked),
+            start_delay: op.invoked.saturating_sub(op.intended),
+            client,
+            failure: match completion.outcome {
+                Outcome::Ok(_) => None,
+                Outcome::Fail(cause) | Outcome::Unknown(cause) => Some(to_checker_cause(cause)),
+            },
+        }
+    }
+
+    /// Whether it ended less than a second before `now`, or later.
+    pub(crate) fn is_recent(&self, now: u64) -> bool {
+        self.time + SECOND > now
+    }
+}
+
+/// The unsuccessful requests that were sent before any request had succeeded.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct EarlyFailures {
+    pub count: u64,
+    pub count_after_warm_up: u64,
+    /// The time at which the last of them ended (ns).
+    pub last_end: u64,
+    pub first_success: Option<u64>,
+}
+
 /// The operations that completed in one time interval of the charts. Like a sample, it includes the end of the interval
 /// but not its start.
 #[derive(Clone, Debug)]
@@ -66,6 +109,21 @@ pub(crate) struct Bucket {
     pub failed: u64,
     pub timed_out: u64,
     pub latencies: Latencies,
+}
+
+impl Bucket {
+    pub(crate) fn new() -> Self {
+        Self { ok: 0, failed: 0, timed_out: 0, latencies: Latencies::new(BUCKET_DIGITS) }
+    }
+
+    pub(crate) fn add(&mut self, request: &EndedRequest) {
+        match request.failure {
+            None => self.ok += 1,
+            Some(Cause::Timeout) => self.timed_out += 1,
+            Some(_) => self.failed += 1,
+        }
+        self.latencies.add(request.latency, request.start_delay, request.failure.is_none());
+    }
 }
 
 /// The metrics of all operations so far.
@@ -83,6 +141,10 @@ pub(crate) struct OperationMetrics {
     retries: u64,
     /// The number of unsuccessful operations for each of [`Cause::ALL`].
     causes: [u64; 6],
+    /// The start and end (ns) of the first of those operations.
+    pub first_failures: [Option<(u64, u64)>; 6],
+    /// Unlike the totals, these include the warm-up.
+    pub early_failures: EarlyFailures,
     /// The recorder updates this, because it knows which operations are writes.
     pub write_outages: WriteOutages,
     latencies: Latencies,
@@ -100,6 +162,8 @@ impl OperationMetrics {
             timed_out: 0,
             retries: 0,
             causes: [0; 6],
+            first_failures: [None; 6],
+            early_failures: EarlyFailures::default(),
             write_outages: WriteOutages::new(warm_up),
             latencies: Latencies::new(TOTAL_DIGITS),
         }
@@ -124,26 +188,24 @@ impl OperationMetrics {
     }
 
     /// Counts a completion.
-    pub(crate) fn add(&mut self, op: &OpenOperation, completion: &Completion) {
-        let failure = match completion.outcome {
-            Outcome::Ok(_) => None,
-            Outcome::Fail(cause) | Outcome::Unknown(cause) => Some(to_checker_cause(cause)),
-        };
-        let latency = completion.time.saturating_sub(op.invoked);
-        let start_delay = op.invoked.saturating_sub(op.intended);
+    pub(crate) fn add(&mut self, request: &EndedRequest, attempts: u32) {
+        let EndedRequest { time, latency, start_delay, failure, .. } = *request;
+        let invoked = time - latency;
+        self.bucket_at(time).add(request);
 
-        let bucket = self.bucket_at(completion.time);
-        match failure {
-            None => bucket.ok += 1,
-            Some(Cause::Timeout) => bucket.timed_out += 1,
-            Some(_) => bucket.failed += 1,
+        let early = &mut self.early_failures;
+        if failure.is_none() {
+            early.first_success.get_or_insert(time);
+        } else if early.first_success.is_none_or(|first_success| invoked < first_success) {
+            early.count += 1;
+            early.count_after_warm_up += u64::from(invoked >= self.warm_up);
+            early.last_end = time;
         }
-        bucket.latencies.add(latency, start_delay, failure.is_none());
 
-        if op.invoked < self.warm_up {
+        if invoked < self.warm_up {
             return;
         }
-        self.retries += u64::from(completion.attempts.saturating_sub(1));
+        self.retries += u64::from(attempts.saturating_sub(1));
         match failure {
             None => self.ok += 1,
             Some(Cause::Timeout) => self.timed_out += 1,
@@ -151,6 +213,7 @@ impl OperationMetrics {
         }
         if let Some(index) = Cause::ALL.iter().position(|cause| Some(*cause) == failure) {
             self.causes[index] += 1;
+            self.first_failures[index].get_or_insert((invoked, time));
         }
         self.latencies.add(latency, start_delay, failure.is_none());
     }
@@ -158,8 +221,7 @@ impl OperationMetrics {
     fn bucket_at(&mut self, time: u64) -> &mut Bucket {
         let index = (time.saturating_sub(1) / self.bucket_width) as usize;
         while self.buckets.len() <= index {
-            let latencies = Latencies::new(BUCKET_DIGITS);
-            self.buckets.push(Rc::new(Bucket { ok: 0, failed: 0, timed_out: 0, latencies }));
+            self.buckets.push(Rc::new(Bucket::new()));
         }
         Rc::make_mut(&mut self.buckets[index])
     }
@@ -211,6 +273,11 @@ impl OperationMetrics {
     pub(crate) fn share_within(&self, max_latency: u64, overdue_count: u64) -> Option<f64> {
         let total = self.latencies.all.count() + overdue_count;
         (total > 0).then(|| self.latencies.successes().count_within(max_latency) as f64 / total as f64)
+    }
+
+    /// The longest latency of a finished operation (ms).
+    pub(crate) fn max_latency(&self) -> Option<f64> {
+        self.latencies.all.quantile(1.0)
     }
 
     /// The cumulative latency distribution, as `(milliseconds, fraction answered)` points. It ends below 1 if

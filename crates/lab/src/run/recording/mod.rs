@@ -2,6 +2,7 @@
 //! operations.
 
 pub(super) mod chunked_list;
+pub(crate) mod last_second;
 pub(crate) mod latency;
 pub(crate) mod metrics;
 mod processes;
@@ -10,6 +11,7 @@ pub(crate) mod records;
 pub(crate) mod stalls;
 pub(crate) mod write_outage;
 
+pub use last_second::LastSecond;
 pub use latency::{Latency, LatencyByOutcome};
 pub use metrics::{Operations, bucket_width};
 pub use write_outage::WriteOutage;

@@ -21,8 +21,9 @@ use netsplit_sim::small::Map;
 
 use crate::run::monitors::lost_writes::{DROPPED_WRITES_SERIES, LOST_WRITES_SERIES, NO_WRITE_DROPPED};
 use crate::run::recording::chunked_list::ChunkedList;
+use crate::run::recording::last_second::RequestLog;
 use crate::run::recording::latency::{BUCKET_DIGITS, LatencyHistogram};
-use crate::run::recording::metrics::{OperationMetrics, bucket_width};
+use crate::run::recording::metrics::{EndedRequest, OperationMetrics, bucket_width};
 use crate::run::recording::processes::{Processes, to_call};
 use crate::run::recording::records::{
     ActiveBands, Completion, HistoryEntry, LifecycleEvent, LogEvent, LogRecord, OpenOperation, Sample,
@@ -57,6 +58,7 @@ pub(crate) struct Checkpoint {
     state: MutableState,
     /// The number of records in the instance's history.
     pub history_len: usize,
+    ended_requests: u64,
     no_op_entries_len: usize,
     samples_len: usize,
     band_changes_len: usize,
@@ -76,6 +78,7 @@ pub(crate) struct Recorder {
     /// The client that owns each process in the history.
     pub process_owners: Vec<u32>,
     pub log: ChunkedList<LogRecord>,
+    pub requests: RequestLog,
     /// The timeline entries that had no effect, as `(event, entry index)`.
     pub no_op_entries: Vec<(u64, u32)>,
     /// The time between two samples (ns).
@@ -113,17 +116,20 @@ impl MutableState {
         self.open.get_or_insert_with(client, Map::new).insert(op.operation.number, op);
     }
 
-    /// Tracks a completion, and returns the operation if it was open.
+    /// Tracks a completion, and returns the operation if it was open. A request of the workload is passed to `log`.
     fn end(
         &mut self,
         client: u32,
         number: u64,
         completion: &Completion,
         lists: &Lists,
+        log: &mut dyn FnMut(EndedRequest),
     ) -> Option<OpenOperation> {
         let op = self.open.get_mut(&client)?.remove(&number)?;
         if number < Operation::FIRST_BACKGROUND {
-            self.metrics.add(&op, completion);
+            let request = EndedRequest::new(client, &op, completion);
+            self.metrics.add(&request, completion.attempts);
+            log(request);
             if is_write(&op.operation, lists) {
                 self.metrics.write_outages.end(op.invoked, completion.time, completion.outcome);
             }
@@ -133,17 +139,23 @@ impl MutableState {
 }
 
 /// Continues the metrics from a checkpoint during a replay, without recording anything else.
-pub(crate) struct OperationCounter(MutableState);
+pub(crate) struct OperationCounter {
+    state: MutableState,
+    /// The time of the cursor (ns).
+    now: u64,
+    /// The requests that ended in the second up to `now`, since the checkpoint.
+    pub last_second: Vec<EndedRequest>,
+}
 
 impl OperationCounter {
-    pub(crate) fn from_checkpoint(checkpoint: &Checkpoint) -> Self {
-        Self(checkpoint.state.clone())
+    pub(crate) fn from_checkpoint(checkpoint: &Checkpoint, now: u64) -> Self {
+        Self { state: checkpoint.state.clone(), now, last_second: Vec::new() }
     }
 
     pub(crate) fn observe(&mut self, observation: &Observation, lists: &Lists) {
         match observation.what {
             ObservationKind::Invoke(operation, intended) => {
-                self.0.begin(
+                self.state.begin(
                     observation.node.0,
                     OpenOperation { operation, invoked: observation.time, intended, history_entry: None },
                     lists,
@@ -152,14 +164,17 @@ impl OperationCounter {
             ObservationKind::Complete(number, outcome, attempts) => {
                 let completion =
                     Completion { event: observation.event, time: observation.time, outcome, attempts };
-                self.0.end(observation.node.0, number, &completion, lists);
+                let mut log = |request: EndedRequest| {
+                    self.last_second.extend(request.is_recent(self.now).then_some(request));
+                };
+                self.state.end(observation.node.0, number, &completion, lists, &mut log);
             }
             _ => {}
         }
     }
 
     pub(crate) fn into_metrics(self) -> OperationMetrics {
-        self.0.metrics
+        self.state.metrics
     }
 }
 
@@ -179,6 +194,7 @@ impl Recorder {
             objects: algorithm.operations,
             process_owners: Vec::new(),
             log: ChunkedList::new(),
+            requests: RequestLog::new(),
             no_op_entries: Vec::new(),
             sample_interval: bucket / SAMPLES_PER_BUCKET,
             samples: Vec::new(),
@@ -375,7 +391,7 @@ impl Recorder {
         history: &mut History,
     ) -> Option<LogEvent> {
         let OpenOperation { operation, history_entry, .. } =
-            self.state.end(client, number, &completion, lists)?;
+            self.state.end(client, number, &completion, lists, &mut |request| self.requests.push(request))?;
         let outcome = completion.outcome;
         if let Some(HistoryEntry { invocation, process }) = history_entry {
             history.complete(invocation, to_checker_outcome(outcome), completion.time, completion.event);
@@ -402,6 +418,7 @@ impl Recorder {
         let waiting = self.samples.iter().filter_map(|sample| Some(sample.waiting.as_ref()?.bytes()));
         samples.chain(waiting).sum::<usize>()
             + self.log.unshared_len(others.map(|other| &other.log)) * LOG_RECORD_BYTES
+            + self.requests.bytes()
             + 8 * self.process_owners.len()
             + self.state.metrics.total_bytes()
     }
@@ -411,6 +428,7 @@ impl Recorder {
         Checkpoint {
             state: self.state.clone(),
             history_len: history.records().len(),
+            ended_requests: self.requests.total(),
             no_op_entries_len: self.no_op_entries.len(),
             samples_len: self.samples.len(),
             band_changes_len: self.band_changes.len(),
@@ -431,6 +449,7 @@ impl Recorder {
         self.state = checkpoint.state.clone();
         self.process_owners.truncate(checkpoint.state.processes.count as usize);
 
+        self.requests.truncate(checkpoint.ended_requests);
         self.no_op_entries.truncate(checkpoint.no_op_entries_len);
         self.samples.truncate(checkpoint.samples_len);
         self.band_changes.truncate(checkpoint.band_changes_len);

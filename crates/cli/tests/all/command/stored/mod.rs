@@ -80,7 +80,12 @@ fn sweep_parts_with_different_definitions_are_not_averaged() {
 
     let [a, b] = ["sweep-a.jsonl", "sweep-b.jsonl"].map(stored);
     let (old, notes) = run_json(&["merge", &a, &b], 0);
-    assert!(old["spreads"]["latency_ms.p99"]["count"] == 3 && !notes.contains("earlier release"), "{notes}");
+    assert_eq!(old["spreads"]["latency_ms.p99"]["count"], 3);
+    assert!(
+        notes.contains("all parts come from an earlier release") && notes.contains("latency_ms.p99"),
+        "{notes}"
+    );
+    assert_eq!(run_json(&["merge", &fresh], 0).1, "");
     let (mixed, notes) = run_json(&["merge", &a, &new, &b], 0);
     assert_eq!(mixed, run_json(&["merge", &new, &b, &a], 0).0);
     assert_eq!(mixed["spreads"]["latency_ms.p99"]["mean"], 60.0);

@@ -266,7 +266,7 @@ impl Ledger {
 
 /// Returns true if a span counts toward its target's statistics. Those are measured at the callers if possible, so
 /// that a part that is down has errors.
-fn is_metered(span: &Span) -> bool {
+pub(crate) fn is_metered(span: &Span) -> bool {
     match span.kind {
         SpanKind::Request => true,
         SpanKind::Attempt => span.ending != Ending::BreakerOpen,

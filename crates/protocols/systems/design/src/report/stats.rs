@@ -8,8 +8,8 @@ use netsplit_sim::time::{Nanos, SECOND};
 
 use super::Run;
 use super::load::{Resource, busiest};
-use crate::ledger::span::Ending;
-use crate::ledger::{Totals, WINDOW};
+use crate::ledger::span::{Ending, Span};
+use crate::ledger::{Totals, WINDOW, is_metered};
 use crate::node::Role;
 use crate::spec::Category;
 
@@ -96,6 +96,16 @@ impl Run<'_> {
             nodes,
             totals: meter.totals,
         }
+    }
+
+    /// Iterates over the latencies of the calls to a part that ended in the last second.
+    pub fn recent_latencies(&self, part: usize) -> impl Iterator<Item = Nanos> {
+        self.ledger().meters[part].recent_ends(self.now()).map(|sample| sample.latency)
+    }
+
+    /// Iterates over the calls to a part that have not ended. For users, these are their requests.
+    pub fn open_calls(&self, part: usize) -> impl Iterator<Item = Span> {
+        self.open_spans().filter(move |span| usize::from(span.target) == part && is_metered(span))
     }
 
     /// Returns what a part's workers are doing. Users and existing systems have none.

@@ -1,0 +1,61 @@
+//! The wording and layout of the reports that `run` and `compare` print.
+
+use serde_json::{Value, json};
+
+use super::{netsplit, stdout, temp_file};
+
+fn report(command: &str, file_name: &str, document: &Value) -> String {
+    stdout(&netsplit(&[command, &temp_file(file_name, &document.to_string())]))
+}
+
+#[test]
+fn compare_names_the_setting_and_aligns_its_columns() {
+    let document = json!({
+        "duration": "2s", "compare": {"params": {"api.workers": 1}},
+        "systems": [
+            {"name": "users", "system": "users", "calls": "api"},
+            {"name": "api", "system": "service", "params": {"workers": 7}}],
+    });
+    let text = report("compare", "report-compare.json", &document);
+    assert!(text.starts_with("A: api.workers = 7\nB: api.workers = 1\n"), "{text}");
+    let row = |label: &str| text.lines().find(|line| line.trim_start().starts_with(label)).expect(label);
+    assert!(!row("Succeeded").contains('.') && !row("Calls between parts  ").contains(','), "{text}");
+    assert_eq!(row("Timed out").len(), row("End-to-end problems, Orders paid").len(), "{text}");
+}
+
+#[test]
+fn run_says_why_requests_failed() {
+    let text = report("run", "report-startup.json", &json!({"duration": "1s", "system": "raft"}));
+    assert!(text.contains("6 unsuccessful requests were sent before the first leader was ready"), "{text}");
+    assert!(text.contains("sequential (held): No violations"), "{text}");
+
+    let document = json!({
+        "duration": "3s", "system": {"algorithm": "cassandra", "nodes": 3},
+        "faults": [{"at": "1s", "kind": "pause", "nodes": ["n1", "n2"]}],
+    });
+    let text = report("run", "report-timeout.json", &document);
+    assert!(text.contains("during: Pause n1") && !text.contains("startup"), "{text}");
+}
+
+#[test]
+fn run_lists_a_violation_once() {
+    // n3 misses the write, and then forms a quorum with the node that has replaced n2.
+    let params = json!({"replace": true, "hinted_handoff": false, "speculative_retry": false, "scale": 5,
+        "write": "quorum", "read": "quorum", "commitlog_sync": "batch"});
+    let write =
+        |at, value| json!({"at": at, "client": "c1", "f": "write", "key": "x", "value": value, "node": "n2"});
+    let document = json!({
+        "duration": "52s", "system": {"algorithm": "cassandra", "nodes": 3, "params": params},
+        "network": {"latency": "5ms"},
+        "workload": {"clients": 2, "think": "1h", "start": "52s", "timeout": "3s"},
+        "operations": [
+            write("1s", "A"), write("4s", "B"), {"at": "50s", "client": "c2", "f": "read", "key": "x", "node": "n3"}],
+        "faults": [
+            {"at": "3s", "for": "6s", "kind": "partition", "groups": [["n3"], ["n1", "n2", "c1", "c2"]]},
+            {"at": "14s", "kind": "crash", "node": "n2", "host": true},
+            {"at": "40s", "kind": "pause", "node": "n1"}],
+        "actions": [{"at": "20s", "kind": "add_node", "node": "n4"}],
+    });
+    let text = report("run", "report-violation.json", &document);
+    assert_eq!(text.matches("had already been acknowledged").count(), 1, "{text}");
+}

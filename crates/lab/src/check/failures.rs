@@ -1,0 +1,78 @@
+//! Says why requests failed: because the system was still starting, or while faults were active.
+
+use netsplit_checker::Cause;
+use netsplit_protocols::registry::Leader;
+use serde::Serialize;
+
+use crate::run::experiment::Experiment;
+use crate::run::recording::metrics::OperationMetrics;
+use crate::run::timeline::leader::leader_at;
+use crate::run::timeline::recovery::recovery_time;
+
+/// The requests that failed because they were sent before the first leader was ready.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Startup {
+    /// The number of those requests, excluding the warm-up.
+    pub failed: u64,
+    /// Their number including the warm-up. They are the first failures of the run.
+    #[serde(skip)]
+    pub failed_with_warm_up: u64,
+    /// The time at which the last of them ended (ns).
+    pub last_failure_ns: u64,
+    /// The time of the first successful response (ns), if there has been one.
+    pub first_success_ns: Option<u64>,
+}
+
+/// The first request that ended unsuccessfully for one cause.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct FirstFailure {
+    /// The id of the cause, such as "timeout".
+    pub cause: &'static str,
+    /// The time at which the request was sent (ns).
+    pub sent_ns: u64,
+    /// The time at which it ended (ns).
+    pub ended_ns: u64,
+    /// The labels of the faults that were active in between.
+    pub faults: Vec<String>,
+}
+
+impl Experiment {
+    /// The requests that failed during the first election, up to the frontier. It is `None` if none did, or if a fault or
+    /// a failure to start could explain them.
+    #[must_use]
+    pub fn startup(&self) -> Option<Startup> {
+        startup(self, self.recorder.metrics())
+    }
+}
+
+/// Like [`Experiment::startup`], but as far as `metrics` go.
+pub(crate) fn startup(experiment: &Experiment, metrics: &OperationMetrics) -> Option<Startup> {
+    let (early, algorithm) = (metrics.early_failures, experiment.instance().algorithm());
+    let initial_state = || experiment.time_travel.starting_point(&|position| position.events == 0).0;
+    let is_startup = early.count > 0
+        && !matches!(algorithm.leader, Leader::None)
+        && early.first_success.unwrap_or(experiment.frontier()) < recovery_time(experiment)
+        && experiment.faults().iter().all(|fault| fault.no_effect || fault.from > early.last_end)
+        && leader_at(0, initial_state(), algorithm).is_none();
+    is_startup.then_some(Startup {
+        failed: early.count_after_warm_up,
+        failed_with_warm_up: early.count,
+        last_failure_ns: early.last_end,
+        first_success_ns: early.first_success,
+    })
+}
+
+/// The first failure of each cause up to the cursor, excluding the warm-up.
+pub(crate) fn first_failures(experiment: &Experiment) -> Vec<FirstFailure> {
+    let faults = experiment.faults();
+    let describe = |(cause, times): (Cause, Option<(u64, u64)>)| {
+        let (sent_ns, ended_ns) = times?;
+        let active =
+            faults.iter().filter(|fault| !fault.no_effect && fault.from <= ended_ns && fault.to >= sent_ns);
+        let faults = active.map(|fault| fault.label.clone()).collect();
+        Some(FirstFailure { cause: cause.id(), sent_ns, ended_ns, faults })
+    };
+    Cause::ALL.into_iter().zip(experiment.metrics().first_failures).filter_map(describe).collect()
+}
