@@ -3,7 +3,6 @@
 
 use netsplit_checker::{Call, Cause, Event, Outcome};
 use netsplit_lab::batch::compare::Pair;
-use netsplit_lab::i18n::text::render_localized;
 use netsplit_lab::present::export::history::history_line;
 use netsplit_lab::present::export::metrics::prometheus;
 use netsplit_lab::run::recording::{Latency, WriteOutage};
@@ -416,7 +415,8 @@ fn the_board_of_prometheus_and_the_dashboard_show_one_true_p99() {
         let (_, truth) =
             experiment.monitoring().expect("monitored").truth("latency_p99", 0).pop().expect("a point");
         let counter = &scene(&experiment).counters[1];
-        let value = render_localized(counter.value.clone());
+        // A scene has a placeholder for the decimal separator.
+        let value = counter.value.replace('\u{fdd2}', ".");
         let millis: f64 =
             value.replace(|c: char| !c.is_ascii_digit() && c != '.', "").parse().expect("a number");
         assert!((millis - truth * 1e3).abs() < 0.1 && (truth > 2.0) == is_slow, "{counter:?} and {truth}");
