@@ -168,11 +168,23 @@ design-no-bottleneck = Es gibt keinen Engpass.
     .past = Es gab keinen Engpass.
 design-healthy = Es gibt keinen Engpass. Am stärksten ausgelastet ist { $part } mit { $load } %.
     .past = Es gab keinen Engpass. Am stärksten ausgelastet war { $part } mit bis zu { $load } %.
+design-low-load = Es gibt keinen Engpass. Die Last liegt überall unter { $load } %.
+    .past = Es gab keinen Engpass. Die Last blieb überall unter { $load } %.
+design-brief-peak = Es gab keinen anhaltenden Engpass, obwohl { $part } { $load } % Last erreichte.
 design-busy-disk = Es gibt keinen Engpass. Die Festplatte von { $part } ist zu { $load } % ausgelastet, aber die Schreibzugriffe stauen sich nicht.
-design-degraded = Es gibt keinen Engpass, obwohl in { $part } nicht alle Knoten laufen (ausgefallen: { $count } von { $nodes }).
+design-degraded = Es gibt keinen Engpass, obwohl in { $part } { $count } von { $nodes } { $unit ->
+            [instances] Instanzen
+           *[other] Knoten
+        } { $kind ->
+            [pause] angehalten
+           *[other] ausgefallen
+        } { $count ->
+            [one] ist
+           *[other] sind
+        }.
 design-degraded-cluster = Es gibt keinen Engpass, obwohl in { $cluster } nicht alle Worker-Knoten laufen (ausgefallen: { $count } von { $nodes }).
 design-saturated = { $part } ist der Engpass: { $load } % Last, { $rate } Aufrufe pro Sekunde und { $count } in der Queue.
-    .past = { $part } war der Engpass: { $load } % Last, { $rate } Aufrufe pro Sekunde und { $count } in der Queue.
+    .past = { $part } war der Engpass: { $load } % Last, bis zu { $rate } Aufrufe pro Sekunde und bis zu { $count } in der Queue.
 design-retry-storm = { $part } ist der Engpass: { $load } % Last und { $rate } Aufrufe pro Sekunde, davon { $share } % Wiederholungen.
     .past = { $part } war der Engpass: { $load } % Last und { $rate } Aufrufe pro Sekunde, davon { $share } % Wiederholungen.
 design-queueing = { $part } ist der Engpass: Eine Lastspitze belegt alle Worker, obwohl die mittlere Last nur { $load } % beträgt.
@@ -196,16 +208,74 @@ design-slow = { $part } ist die Ursache: { $node } braucht { $time } für Arbeit
     .past = { $part } war die Ursache: { $node } brauchte { $time } für Arbeit, die { $usual } dauern sollte.
 design-slow-part = { $part } ist die Ursache und braucht { $time } für Arbeit, die { $usual } dauern sollte.
     .past = { $part } war die Ursache und brauchte { $time } für Arbeit, die { $usual } dauern sollte.
-design-down = { $part } ist die Ursache: Nicht alle Knoten laufen (ausgefallen: { $count } von { $nodes }).
-    .past = { $part } war die Ursache: Nicht alle Knoten liefen (ausgefallen: { $count } von { $nodes }).
-design-stopped = { $part } ist die Ursache: Keiner seiner Knoten läuft.
-    .past = { $part } war die Ursache: Keiner seiner Knoten lief.
-design-cut-off = { $part } ist die Ursache: Eine Netzwerkpartition hat { $count } seiner Knoten abgetrennt.
-    .past = { $part } war die Ursache: Eine Netzwerkpartition hatte { $count } seiner Knoten abgetrennt.
-design-isolated = { $part } ist die Ursache: Eine Netzwerkpartition hat alle seine Knoten abgetrennt.
-    .past = { $part } war die Ursache: Eine Netzwerkpartition hatte alle seine Knoten abgetrennt.
+design-down = { $part } ist die Ursache: { $count } von { $nodes } { $unit ->
+            [instances] Instanzen
+           *[other] Knoten
+        } { $count ->
+            [one] ist
+           *[other] sind
+        } { $kind ->
+            [pause] angehalten
+           *[other] ausgefallen
+        }.
+    .past = { $part } war die Ursache: { $count } von { $nodes } { $unit ->
+            [instances] Instanzen
+           *[other] Knoten
+        } { $count ->
+            [one] war
+           *[other] waren
+        } { $kind ->
+            [pause] angehalten
+           *[other] ausgefallen
+        }.
+design-stopped = { $part } ist die Ursache: Alle { $unit ->
+            [instances] Instanzen
+           *[other] Knoten
+        } sind { $kind ->
+            [pause] angehalten
+           *[other] ausgefallen
+        }.
+    .past = { $part } war die Ursache: Alle { $unit ->
+            [instances] Instanzen
+           *[other] Knoten
+        } waren { $kind ->
+            [pause] angehalten
+           *[other] ausgefallen
+        }.
+design-only-node-down = { $part } ist die Ursache: Die Komponente ist { $kind ->
+            [pause] angehalten
+           *[other] ausgefallen
+        }.
+    .past = { $part } war die Ursache: Die Komponente war { $kind ->
+            [pause] angehalten
+           *[other] ausgefallen
+        }.
+design-cut-off = { $part } ist die Ursache: Eine Netzwerkpartition hat { $count } der { $nodes } { $unit ->
+            [instances] Instanzen
+           *[other] Knoten
+        } von { $lost ->
+            [one] { $peer }
+           *[other] { $peers } und { $peer }
+        } getrennt.
+    .past = { $part } war die Ursache: Eine Netzwerkpartition hatte { $count } der { $nodes } { $unit ->
+            [instances] Instanzen
+           *[other] Knoten
+        } von { $lost ->
+            [one] { $peer }
+           *[other] { $peers } und { $peer }
+        } getrennt.
+design-isolated = { $part } ist die Ursache: Eine Netzwerkpartition hat die Komponente von { $lost ->
+            [one] { $peer }
+           *[other] { $peers } und { $peer }
+        } getrennt.
+    .past = { $part } war die Ursache: Eine Netzwerkpartition hatte die Komponente von { $lost ->
+            [one] { $peer }
+           *[other] { $peers } und { $peer }
+        } getrennt.
 design-cut-from = Das Netzwerk ist die Ursache: Verbindungen zwischen { $peer } und { $part } sind unterbrochen.
     .past = Das Netzwerk war die Ursache: Verbindungen zwischen { $peer } und { $part } waren unterbrochen.
+design-cut-inside = Das Netzwerk ist die Ursache: Verbindungen zwischen den Knoten von { $part } sind unterbrochen.
+    .past = Das Netzwerk war die Ursache: Verbindungen zwischen den Knoten von { $part } waren unterbrochen.
 design-slow-link = Das Netzwerk ist die Ursache: Nachrichten zwischen { $peer } und { $part } brauchen viel länger als sonst.
     .past = Das Netzwerk war die Ursache: Nachrichten zwischen { $peer } und { $part } brauchten viel länger als sonst.
 design-distant = Die Entfernung zu { $part } ist die Ursache: Die Aufrufe gehen an { $node }, { $latency } von { $peer } entfernt. Sie dauern { $time } statt zuvor { $usual }.
@@ -214,8 +284,41 @@ design-disk-stalled = { $part } ist die Ursache: Auf { $count } seiner Knoten h�
     .past = { $part } war die Ursache: Auf { $count } seiner Knoten hing die Festplatte.
 design-disk-full = { $part } ist die Ursache: Auf { $count } seiner Knoten ist die Festplatte voll.
     .past = { $part } war die Ursache: Auf { $count } seiner Knoten war die Festplatte voll.
+design-shut-down = { $part } ist die Ursache: { $count } seiner Knoten { $count ->
+            [one] hat
+           *[other] haben
+        } sich wegen einer vollen Festplatte beendet.
+    .past = { $part } war die Ursache: { $count } seiner Knoten { $count ->
+            [one] hatte
+           *[other] hatten
+        } sich wegen einer vollen Festplatte beendet.
+design-two-outages = { $part } ist die Ursache und zugleich von { $kind ->
+            [crash] einem Absturz
+            [pause] einer Pause
+            [partition] einer Netzwerkpartition
+            [stall] einer hängenden Festplatte
+           *[full] einer vollen Festplatte
+        } und { $other ->
+            [crash] einem Absturz
+            [pause] einer Pause
+            [partition] einer Netzwerkpartition
+            [stall] einer hängenden Festplatte
+           *[full] einer vollen Festplatte
+        } betroffen. Es ist unklar, was davon den Schaden verursacht.
+    .past = { $part } war die Ursache und zugleich von { $kind ->
+            [crash] einem Absturz
+            [pause] einer Pause
+            [partition] einer Netzwerkpartition
+            [stall] einer hängenden Festplatte
+           *[full] einer vollen Festplatte
+        } und { $other ->
+            [crash] einem Absturz
+            [pause] einer Pause
+            [partition] einer Netzwerkpartition
+            [stall] einer hängenden Festplatte
+           *[full] einer vollen Festplatte
+        } betroffen. Es ist unklar, was davon den Schaden verursacht hat.
 design-recovering = { $part } ist die Ursache und erholt sich noch von einem Ausfall.
-    .past = { $part } war die Ursache und erholte sich von einem Ausfall.
 design-worker-down = Ausgefallene Worker-Knoten in { $cluster }: { $count } von { $nodes }. Das beeinträchtigt die Aufrufe von { $part }.
     .past = Ausgefallene Worker-Knoten in { $cluster }: { $count } von { $nodes }. Das beeinträchtigte die Aufrufe von { $part }.
 design-no-pods = { $part } ist die Ursache: Keiner seiner Pods läuft.
@@ -246,24 +349,36 @@ design-job-failed = Der Job in { $part } ist fehlgeschlagen und startet nicht ne
     .past = Der Job in { $part } schlug fehl und startete nicht von selbst neu, daher staute sich seine Eingabe.
 design-incident-period = Die Auswirkungen dauerten von { $from } s bis { $to } s.
 design-incident-no-failures = Die Auswirkungen dauerten von { $from } s bis { $to } s, aber keine Anfrage schlug fehl.
-design-incident-failures =
-    { $count ->
-        [one] Die Auswirkungen dauerten von { $from } s bis { $to } s, und { $count } Anfrage schlug fehl.
-       *[other] Die Auswirkungen dauerten von { $from } s bis { $to } s, und { $count } Anfragen schlugen fehl.
-    }
+design-incident-failures = Die Auswirkungen dauerten von { $from } s bis { $to } s. Dadurch { $count ->
+            [one] schlug { $count } Anfrage
+           *[other] schlugen { $count } Anfragen
+        } fehl.
 design-incident-ongoing = Die Auswirkungen begannen bei { $from } s und hielten bei { $to } s noch an.
 design-incident-ongoing-no-failures = Die Auswirkungen begannen bei { $from } s und hielten bei { $to } s noch an, aber keine Anfrage schlug fehl.
-design-incident-ongoing-failures =
-    { $count ->
-        [one] Die Auswirkungen begannen bei { $from } s und hielten bei { $to } s noch an. { $count } Anfrage schlug fehl.
-       *[other] Die Auswirkungen begannen bei { $from } s und hielten bei { $to } s noch an. { $count } Anfragen schlugen fehl.
-    }
+design-incident-ongoing-failures = Die Auswirkungen begannen bei { $from } s und hielten bei { $to } s noch an. Dadurch { $count ->
+            [one] schlug { $count } Anfrage
+           *[other] schlugen { $count } Anfragen
+        } fehl.
+design-second-incident = Ein weiterer Vorfall entstand durch { $cause ->
+            [down] einen Ausfall von { $part }
+            [partition] eine Netzwerkpartition, die { $part } betraf
+            [disk] ein Festplattenproblem in { $part }
+            [slow] langsame Verarbeitung in { $part }
+            [overload] eine Überlastung von { $part }
+            [errors] Fehler von { $part }
+            [timeouts] Timeouts bei Aufrufen von { $part }
+            [delay] verzögerte Aufrufe von { $part }
+           *[other] mehrere Störungen in { $part }
+        }.
 design-more-incidents =
     { $count ->
         [one] Es gab { $count } weitere Störung.
        *[other] Es gab { $count } weitere Störungen.
     }
-design-run-failures = In diesem Lauf schlugen { $share } % der beendeten Anfragen fehl.
+design-run-failures = In diesem Lauf { $count ->
+            [one] schlug { $count } Anfrage
+           *[other] schlugen { $count } Anfragen
+        } fehl, also { $share } % der beendeten Anfragen.
 design-run-latency = Anfragen verbrachten etwa { $share } % ihrer Zeit in Aufrufen von { $part }.
 design-assumes-latency = Jede Nachricht braucht 5 bis 15 ms, wie es für Dateien voreingestellt ist. Setze für ein einzelnes Rechenzentrum network.latency auf 500us, wie im Editor.
 design-assumes-manual-failover = { $part } hat kein automatisches Failover, wie es für Dateien voreingestellt ist. Damit ein Replikat übernimmt, setze den Parameter failover auf timeout, wie im Editor.
@@ -337,6 +452,8 @@ design-ignored-value = { $setting } hat keine Wirkung, solange { $other } den We
 design-ignored-all-off = { $setting } wirkt nur, wenn eine dieser Einstellungen eingeschaltet ist: { $others }.
 design-ignored-no-reads = { $setting } hat keine Wirkung, weil kein Schritt aus dieser Komponente liest.
 design-ignored-no-writes = { $setting } hat keine Wirkung, weil kein Schritt in diese Komponente schreibt.
+design-ignored-only-reads = { $setting } hat keine Wirkung, weil die Nutzer keine Schreibzugriffe senden.
+design-ignored-only-writes = { $setting } hat keine Wirkung, weil die Nutzer keine Lesezugriffe senden.
 design-ignored-no-consumer = { $setting } hat keine Wirkung, weil kein Dienst aus dieser Komponente konsumiert.
 design-ignored-no-publisher = { $setting } hat keine Wirkung, weil kein Dienst an diese Komponente publiziert.
 design-ignored-no-transactions = { $setting } hat keine Wirkung, weil kein Job mit transaktionaler Senke in dieses Topic schreibt.

@@ -169,11 +169,26 @@ design-no-bottleneck = Traffic is flowing, and nothing is overloaded or failing.
     .past = There was no bottleneck.
 design-healthy = There is no bottleneck. The busiest part is { $part }, at { $load }% load.
     .past = There was no bottleneck. The busiest part was { $part }, at up to { $load }% load.
+design-low-load = There is no bottleneck. Every part is below { $load }% load.
+    .past = There was no bottleneck. Every part stayed below { $load }% load.
+design-brief-peak = There was no lasting bottleneck, although { $part } reached { $load }% load.
 design-busy-disk = There is no bottleneck. The disk of { $part } is busy { $load }% of the time, but writes are not piling up.
-design-degraded = There is no bottleneck, although { $part } has { $count } of { $nodes } nodes crashed or paused.
-design-degraded-cluster = There is no bottleneck, although { $cluster } has { $count } of { $nodes } worker nodes down.
+design-degraded = There is no bottleneck, although { $count } of the { $nodes } { $unit ->
+            [instances] instances
+           *[other] nodes
+        } of { $part } { $count ->
+            [one] is
+           *[other] are
+        } { $kind ->
+            [pause] paused
+           *[other] down
+        }.
+design-degraded-cluster = There is no bottleneck, although { $count } of the { $nodes } worker nodes of { $cluster } { $count ->
+            [one] is
+           *[other] are
+        } down.
 design-saturated = { $part } is the bottleneck at { $load }% load, with calls arriving at { $rate }/s and { $count } waiting in its queue.
-    .past = { $part } was the bottleneck at { $load }% load, with calls arriving at { $rate }/s and { $count } waiting in its queue.
+    .past = { $part } was the bottleneck at { $load }% load, with calls arriving at up to { $rate }/s and up to { $count } waiting in its queue.
 design-retry-storm = { $part } is the bottleneck at { $load }% load: calls are arriving at { $rate }/s, and { $share }% of them are retries.
     .past = { $part } was the bottleneck at { $load }% load: calls arrived at { $rate }/s, and { $share }% of them were retries.
 design-queueing = { $part } is the bottleneck: a burst of calls has used up its workers, although its average load is only { $load }%.
@@ -197,16 +212,74 @@ design-slow = { $part } is the root cause: { $node } takes { $time } for work th
     .past = { $part } was the root cause: { $node } took { $time } for work that should take { $usual }.
 design-slow-part = { $part } is the root cause: it takes { $time } for work that should take { $usual }.
     .past = { $part } was the root cause: it took { $time } for work that should take { $usual }.
-design-down = { $part } is the root cause: it has { $count } of { $nodes } nodes crashed or paused.
-    .past = { $part } was the root cause: it had { $count } of { $nodes } nodes crashed or paused.
-design-stopped = { $part } is the root cause: all of its nodes are crashed or paused.
-    .past = { $part } was the root cause: all of its nodes were crashed or paused.
-design-cut-off = { $part } is the root cause: a network partition has cut off { $count } of its nodes.
-    .past = { $part } was the root cause: a network partition cut off { $count } of its nodes.
-design-isolated = { $part } is the root cause: a network partition has cut it off.
-    .past = { $part } was the root cause: a network partition cut it off.
+design-down = { $part } is the root cause: { $count } of its { $nodes } { $unit ->
+            [instances] instances
+           *[other] nodes
+        } { $count ->
+            [one] is
+           *[other] are
+        } { $kind ->
+            [pause] paused
+           *[other] down
+        }.
+    .past = { $part } was the root cause: { $count } of its { $nodes } { $unit ->
+            [instances] instances
+           *[other] nodes
+        } { $count ->
+            [one] was
+           *[other] were
+        } { $kind ->
+            [pause] paused
+           *[other] down
+        }.
+design-stopped = { $part } is the root cause: all of its { $unit ->
+            [instances] instances
+           *[other] nodes
+        } are { $kind ->
+            [pause] paused
+           *[other] down
+        }.
+    .past = { $part } was the root cause: all of its { $unit ->
+            [instances] instances
+           *[other] nodes
+        } were { $kind ->
+            [pause] paused
+           *[other] down
+        }.
+design-only-node-down = { $part } is the root cause: it is { $kind ->
+            [pause] paused
+           *[other] down
+        }.
+    .past = { $part } was the root cause: it was { $kind ->
+            [pause] paused
+           *[other] down
+        }.
+design-cut-off = { $part } is the root cause: a network partition has cut off { $count } of its { $nodes } { $unit ->
+            [instances] instances
+           *[other] nodes
+        } from { $lost ->
+            [one] { $peer }
+           *[other] { $peers } and { $peer }
+        }.
+    .past = { $part } was the root cause: a network partition cut off { $count } of its { $nodes } { $unit ->
+            [instances] instances
+           *[other] nodes
+        } from { $lost ->
+            [one] { $peer }
+           *[other] { $peers } and { $peer }
+        }.
+design-isolated = { $part } is the root cause: a network partition has cut it off from { $lost ->
+            [one] { $peer }
+           *[other] { $peers } and { $peer }
+        }.
+    .past = { $part } was the root cause: a network partition cut it off from { $lost ->
+            [one] { $peer }
+           *[other] { $peers } and { $peer }
+        }.
 design-cut-from = The network is the root cause: links between { $peer } and { $part } are cut.
     .past = The network was the root cause: links between { $peer } and { $part } were cut.
+design-cut-inside = The network is the root cause: links between the nodes of { $part } are cut.
+    .past = The network was the root cause: links between the nodes of { $part } were cut.
 design-slow-link = The network is the root cause: messages between { $peer } and { $part } take much longer than usual.
     .past = The network was the root cause: messages between { $peer } and { $part } took much longer than usual.
 design-distant = The distance to { $part } is the root cause: calls go to { $node }, which is { $latency } away from { $peer }. They take { $time } instead of the earlier { $usual }.
@@ -215,10 +288,49 @@ design-disk-stalled = { $part } is the root cause: the disk has stalled on { $co
     .past = { $part } was the root cause: the disk stalled on { $count } of its nodes.
 design-disk-full = { $part } is the root cause: the disk is full on { $count } of its nodes.
     .past = { $part } was the root cause: the disk was full on { $count } of its nodes.
+design-shut-down = { $part } is the root cause: { $count ->
+            [one] { $count } of its nodes has shut down because its disk filled up.
+           *[other] { $count } of its nodes have shut down because their disks filled up.
+        }
+    .past = { $part } was the root cause: { $count ->
+            [one] { $count } of its nodes shut down because its disk filled up.
+           *[other] { $count } of its nodes shut down because their disks filled up.
+        }
+design-two-outages = { $part } is the root cause: it is affected by both { $kind ->
+            [crash] a crash
+            [pause] a pause
+            [partition] a network partition
+            [stall] a stalled disk
+           *[full] a full disk
+        } and { $other ->
+            [crash] a crash
+            [pause] a pause
+            [partition] a network partition
+            [stall] a stalled disk
+           *[full] a full disk
+        }. It is unclear which of the two does the harm.
+    .past = { $part } was the root cause: it was affected by both { $kind ->
+            [crash] a crash
+            [pause] a pause
+            [partition] a network partition
+            [stall] a stalled disk
+           *[full] a full disk
+        } and { $other ->
+            [crash] a crash
+            [pause] a pause
+            [partition] a network partition
+            [stall] a stalled disk
+           *[full] a full disk
+        }. It is unclear which of the two did the harm.
 design-recovering = { $part } is the root cause: it is still recovering from an outage.
-    .past = { $part } was the root cause: it was recovering from an outage.
-design-worker-down = { $cluster } has { $count } of { $nodes } worker nodes down, which disrupts calls to { $part }.
-    .past = { $cluster } had { $count } of { $nodes } worker nodes down, which disrupted calls to { $part }.
+design-worker-down = { $count } of the { $nodes } worker nodes of { $cluster } { $count ->
+            [one] is
+           *[other] are
+        } down, which disrupts calls to { $part }.
+    .past = { $count } of the { $nodes } worker nodes of { $cluster } { $count ->
+            [one] was
+           *[other] were
+        } down, which disrupted calls to { $part }.
 design-no-pods = { $part } is the root cause: it has no running pods.
     .past = { $part } was the root cause: it had no running pods.
 design-pods-unreachable = { $errors }% of calls to { $part } are failing because they go to pods that exit or are not ready.
@@ -247,24 +359,36 @@ design-job-failed = The job in { $part } has failed and will not restart, so its
     .past = The job in { $part } failed and did not restart by itself, so its input piled up.
 design-incident-period = The effects lasted from { $from } s to { $to } s.
 design-incident-no-failures = The effects lasted from { $from } s to { $to } s, but no request failed.
-design-incident-failures =
-    { $count ->
-        [one] The effects lasted from { $from } s to { $to } s, and { $count } request failed.
-       *[other] The effects lasted from { $from } s to { $to } s, and { $count } requests failed.
-    }
+design-incident-failures = The effects lasted from { $from } s to { $to } s, and { $count } { $count ->
+            [one] request
+           *[other] requests
+        } failed as a result.
 design-incident-ongoing = The effects began at { $from } s and had not ended by { $to } s.
 design-incident-ongoing-no-failures = The effects began at { $from } s and had not ended by { $to } s, but no request failed.
-design-incident-ongoing-failures =
-    { $count ->
-        [one] The effects began at { $from } s and had not ended by { $to } s. By then, { $count } request had failed.
-       *[other] The effects began at { $from } s and had not ended by { $to } s. By then, { $count } requests had failed.
-    }
+design-incident-ongoing-failures = The effects began at { $from } s and had not ended by { $to } s, and { $count } { $count ->
+            [one] request
+           *[other] requests
+        } failed as a result.
+design-second-incident = A separate incident was caused by { $cause ->
+            [down] an outage of { $part }
+            [partition] a network partition that affected { $part }
+            [disk] a disk problem in { $part }
+            [slow] slow work in { $part }
+            [overload] an overload of { $part }
+            [errors] errors from { $part }
+            [timeouts] timeouts of calls to { $part }
+            [delay] delayed calls to { $part }
+           *[other] several faults in { $part }
+        }.
 design-more-incidents =
     { $count ->
         [one] There was { $count } other incident.
        *[other] There were { $count } other incidents.
     }
-design-run-failures = In this run, { $share }% of the finished requests failed.
+design-run-failures = In this run, { $count } { $count ->
+            [one] request
+           *[other] requests
+        } failed, or { $share }% of those that finished.
 design-run-latency = Requests spent about { $share }% of their time in calls to { $part }.
 design-assumes-latency = Each message takes 5 to 15 ms, which is the default for a file. For one data center, set network.latency to 500us, as the Build page does.
 design-assumes-manual-failover = { $part } has no automatic failover, which is the default for a file. To have a replica take over, set its failover parameter to timeout, as the Build page does.
@@ -338,6 +462,8 @@ design-ignored-value = { $setting } has no effect while { $other } is { $value }
 design-ignored-all-off = { $setting } has no effect unless one of these settings is turned on: { $others }.
 design-ignored-no-reads = { $setting } has no effect, because no step reads from this part.
 design-ignored-no-writes = { $setting } has no effect, because no step writes to this part.
+design-ignored-only-reads = { $setting } has no effect, because the users send no writes.
+design-ignored-only-writes = { $setting } has no effect, because the users send no reads.
 design-ignored-no-consumer = { $setting } has no effect, because no service consumes from this part.
 design-ignored-no-publisher = { $setting } has no effect, because no service publishes to this part.
 design-ignored-no-transactions = { $setting } has no effect, because no job with a transactional sink writes to this topic.

@@ -168,11 +168,20 @@ design-no-bottleneck = No hay cuello de botella.
     .past = No hubo cuello de botella.
 design-healthy = No hay cuello de botella. El componente más ocupado es { $part }, con un { $load } % de carga.
     .past = No hubo cuello de botella. El componente más ocupado fue { $part }, con hasta un { $load } % de carga.
+design-low-load = No hay cuello de botella. Ningún componente llega al { $load } % de carga.
+    .past = No hubo cuello de botella. Ningún componente llegó al { $load } % de carga.
+design-brief-peak = No hubo ningún cuello de botella duradero, aunque { $part } llegó al { $load } % de carga.
 design-busy-disk = No hay cuello de botella. El disco de { $part } está ocupado el { $load } % del tiempo, pero las escrituras no se acumulan.
-design-degraded = No hay cuello de botella, aunque { $part } tiene { $count } de { $nodes } nodos caídos o en pausa.
+design-degraded = No hay cuello de botella, aunque { $part } tiene { $count } de sus { $nodes } { $unit ->
+            [instances] instancias
+           *[other] nodos
+        } { $kind ->
+            [pause] en pausa
+           *[other] fuera de servicio
+        }.
 design-degraded-cluster = No hay cuello de botella, aunque { $cluster } tiene { $count } de { $nodes } nodos worker caídos.
 design-saturated = { $part } es el cuello de botella: está al { $load } % de carga, con { $rate } llamadas por segundo y { $count } en su cola.
-    .past = { $part } fue el cuello de botella: estuvo al { $load } % de carga, con { $rate } llamadas por segundo y { $count } en su cola.
+    .past = { $part } fue el cuello de botella: estuvo al { $load } % de carga, con hasta { $rate } llamadas por segundo y hasta { $count } en su cola.
 design-retry-storm = { $part } es el cuello de botella: está al { $load } % de carga, con { $rate } llamadas por segundo, y el { $share } % son reintentos.
     .past = { $part } fue el cuello de botella: estuvo al { $load } % de carga, con { $rate } llamadas por segundo, y el { $share } % eran reintentos.
 design-queueing = { $part } es el cuello de botella: una ráfaga de llamadas ha agotado sus workers, aunque su carga media es solo del { $load } %.
@@ -196,16 +205,74 @@ design-slow = { $part } es la causa: { $node } tarda { $time } en un trabajo que
     .past = { $part } fue la causa: { $node } tardaba { $time } en un trabajo que debería llevar { $usual }.
 design-slow-part = { $part } es la causa: tarda { $time } en un trabajo que debería llevar { $usual }.
     .past = { $part } fue la causa: tardaba { $time } en un trabajo que debería llevar { $usual }.
-design-down = { $part } es la causa: tiene { $count } de { $nodes } nodos caídos o en pausa.
-    .past = { $part } fue la causa: tenía { $count } de { $nodes } nodos caídos o en pausa.
-design-stopped = { $part } es la causa: ninguno de sus nodos está en marcha.
-    .past = { $part } fue la causa: ninguno de sus nodos estaba en marcha.
-design-cut-off = { $part } es la causa: una partición de red ha aislado { $count } de sus nodos.
-    .past = { $part } fue la causa: una partición de red aisló { $count } de sus nodos.
-design-isolated = { $part } es la causa: una partición de red ha aislado todos sus nodos.
-    .past = { $part } fue la causa: una partición de red aisló todos sus nodos.
+design-down = { $part } es la causa: { $count } de sus { $nodes } { $unit ->
+            [instances] instancias
+           *[other] nodos
+        } { $count ->
+            [one] está
+           *[other] están
+        } { $kind ->
+            [pause] en pausa
+           *[other] fuera de servicio
+        }.
+    .past = { $part } fue la causa: { $count } de sus { $nodes } { $unit ->
+            [instances] instancias
+           *[other] nodos
+        } { $count ->
+            [one] estaba
+           *[other] estaban
+        } { $kind ->
+            [pause] en pausa
+           *[other] fuera de servicio
+        }.
+design-stopped = { $part } es la causa: { $unit ->
+            [instances] todas sus instancias
+           *[other] todos sus nodos
+        } están { $kind ->
+            [pause] en pausa
+           *[other] fuera de servicio
+        }.
+    .past = { $part } fue la causa: { $unit ->
+            [instances] todas sus instancias
+           *[other] todos sus nodos
+        } estaban { $kind ->
+            [pause] en pausa
+           *[other] fuera de servicio
+        }.
+design-only-node-down = { $part } es la causa: está { $kind ->
+            [pause] en pausa
+           *[other] fuera de servicio
+        }.
+    .past = { $part } fue la causa: estaba { $kind ->
+            [pause] en pausa
+           *[other] fuera de servicio
+        }.
+design-cut-off = { $part } es la causa: una partición de red ha separado { $count } de sus { $nodes } { $unit ->
+            [instances] instancias
+           *[other] nodos
+        } de { $lost ->
+            [one] { $peer }
+           *[other] { $peers } y { $peer }
+        }.
+    .past = { $part } fue la causa: una partición de red separó { $count } de sus { $nodes } { $unit ->
+            [instances] instancias
+           *[other] nodos
+        } de { $lost ->
+            [one] { $peer }
+           *[other] { $peers } y { $peer }
+        }.
+design-isolated = { $part } es la causa: una partición de red lo ha separado de { $lost ->
+            [one] { $peer }
+           *[other] { $peers } y { $peer }
+        }.
+    .past = { $part } fue la causa: una partición de red lo separó de { $lost ->
+            [one] { $peer }
+           *[other] { $peers } y { $peer }
+        }.
 design-cut-from = La red es la causa: hay enlaces cortados entre { $peer } y { $part }.
     .past = La red fue la causa: había enlaces cortados entre { $peer } y { $part }.
+design-cut-inside = La red es la causa: hay enlaces cortados entre los nodos de { $part }.
+    .past = La red fue la causa: había enlaces cortados entre los nodos de { $part }.
 design-slow-link = La red es la causa: los mensajes entre { $peer } y { $part } tardan mucho más de lo habitual.
     .past = La red fue la causa: los mensajes entre { $peer } y { $part } tardaban mucho más de lo habitual.
 design-distant = La distancia a { $part } es la causa: las llamadas van a { $node }, que está a { $latency } de { $peer }. Tardan { $time } en lugar de los { $usual } de antes.
@@ -214,8 +281,41 @@ design-disk-stalled = { $part } es la causa: el disco está bloqueado en { $coun
     .past = { $part } fue la causa: el disco se bloqueó en { $count } de sus nodos.
 design-disk-full = { $part } es la causa: el disco está lleno en { $count } de sus nodos.
     .past = { $part } fue la causa: el disco estaba lleno en { $count } de sus nodos.
+design-shut-down = { $part } es la causa: { $count } de sus nodos se { $count ->
+            [one] ha
+           *[other] han
+        } detenido por tener el disco lleno.
+    .past = { $part } fue la causa: { $count } de sus nodos se { $count ->
+            [one] detuvo
+           *[other] detuvieron
+        } por tener el disco lleno.
+design-two-outages = { $part } es la causa: sufre a la vez { $kind ->
+            [crash] una caída
+            [pause] una pausa
+            [partition] una partición de red
+            [stall] un disco bloqueado
+           *[full] un disco lleno
+        } y { $other ->
+            [crash] una caída
+            [pause] una pausa
+            [partition] una partición de red
+            [stall] un disco bloqueado
+           *[full] un disco lleno
+        }. No está claro cuál de los dos problemas causa el daño.
+    .past = { $part } fue la causa: sufrió a la vez { $kind ->
+            [crash] una caída
+            [pause] una pausa
+            [partition] una partición de red
+            [stall] un disco bloqueado
+           *[full] un disco lleno
+        } y { $other ->
+            [crash] una caída
+            [pause] una pausa
+            [partition] una partición de red
+            [stall] un disco bloqueado
+           *[full] un disco lleno
+        }. No está claro cuál de los dos problemas causó el daño.
 design-recovering = { $part } es la causa: aún se está recuperando de una caída.
-    .past = { $part } fue la causa: se estaba recuperando de una caída.
 design-worker-down = { $cluster } tiene { $count } de { $nodes } nodos worker caídos, lo que afecta a las llamadas a { $part }.
     .past = { $cluster } tenía { $count } de { $nodes } nodos worker caídos, lo que afectó a las llamadas a { $part }.
 design-no-pods = { $part } es la causa: no tiene pods en ejecución.
@@ -246,24 +346,36 @@ design-job-failed = El job de { $part } ha fallado y no se reiniciará, así que
     .past = El job de { $part } falló y no se reinició por sí solo, así que su entrada se acumuló.
 design-incident-period = Los efectos duraron de { $from } s a { $to } s.
 design-incident-no-failures = Los efectos duraron de { $from } s a { $to } s, pero no falló ninguna petición.
-design-incident-failures =
-    { $count ->
-        [one] Los efectos duraron de { $from } s a { $to } s, y falló { $count } petición.
-       *[other] Los efectos duraron de { $from } s a { $to } s, y fallaron { $count } peticiones.
-    }
+design-incident-failures = Los efectos duraron de { $from } s a { $to } s, y por ello { $count ->
+            [one] falló { $count } petición
+           *[other] fallaron { $count } peticiones
+        }.
 design-incident-ongoing = Los efectos empezaron a los { $from } s y continuaban a los { $to } s.
 design-incident-ongoing-no-failures = Los efectos empezaron a los { $from } s y continuaban a los { $to } s, pero no falló ninguna petición.
-design-incident-ongoing-failures =
-    { $count ->
-        [one] Los efectos empezaron a los { $from } s y continuaban a los { $to } s. Falló { $count } petición.
-       *[other] Los efectos empezaron a los { $from } s y continuaban a los { $to } s. Fallaron { $count } peticiones.
-    }
+design-incident-ongoing-failures = Los efectos empezaron a los { $from } s y continuaban a los { $to } s. Por ello { $count ->
+            [one] falló { $count } petición
+           *[other] fallaron { $count } peticiones
+        }.
+design-second-incident = La causa de otro incidente fue { $cause ->
+            [down] una caída de { $part }
+            [partition] una partición de red que afectó a { $part }
+            [disk] un problema de disco en { $part }
+            [slow] la lentitud de { $part }
+            [overload] una sobrecarga de { $part }
+            [errors] una serie de errores de { $part }
+            [timeouts] una serie de timeouts en las llamadas a { $part }
+            [delay] un retraso en las llamadas a { $part }
+           *[other] una combinación de fallos en { $part }
+        }.
 design-more-incidents =
     { $count ->
         [one] Hubo { $count } incidente más.
        *[other] Hubo { $count } incidentes más.
     }
-design-run-failures = En esta ejecución falló el { $share } % de las peticiones terminadas.
+design-run-failures = En esta ejecución { $count ->
+            [one] falló { $count } petición
+           *[other] fallaron { $count } peticiones
+        }, el { $share } % de las terminadas.
 design-run-latency = Las peticiones pasaron cerca del { $share } % de su tiempo en llamadas a { $part }.
 design-assumes-latency = Cada mensaje tarda de 5 a 15 ms, el valor predeterminado de un archivo. Para un solo centro de datos, pon network.latency en 500us, como hace el editor.
 design-assumes-manual-failover = { $part } no tiene failover automático, el valor predeterminado de un archivo. Para que una réplica tome el relevo, pon su parámetro failover en timeout, como hace el editor.
@@ -337,6 +449,8 @@ design-ignored-value = { $setting } no tiene efecto mientras { $other } sea { $v
 design-ignored-all-off = { $setting } no tiene efecto salvo que se active uno de estos ajustes: { $others }.
 design-ignored-no-reads = { $setting } no tiene efecto, porque ningún paso lee de este componente.
 design-ignored-no-writes = { $setting } no tiene efecto, porque ningún paso escribe en este componente.
+design-ignored-only-reads = { $setting } no tiene efecto, porque los usuarios no envían escrituras.
+design-ignored-only-writes = { $setting } no tiene efecto, porque los usuarios no envían lecturas.
 design-ignored-no-consumer = { $setting } no tiene efecto, porque ningún servicio consume de este componente.
 design-ignored-no-publisher = { $setting } no tiene efecto, porque ningún servicio publica en este componente.
 design-ignored-no-transactions = { $setting } no tiene efecto, porque ningún job con un sink transaccional escribe en este topic.

@@ -105,19 +105,10 @@ fn idle_step(place: Place<'_>, index: usize) -> Option<&'static str> {
     let has = |step: &Step, id: &str, value: &str| step.params.get(id).is_some_and(|other| other == value);
     let is_used = |condition: &str| later.iter().any(|step| has(step, "when", condition));
     let survives_failure = |step: &Step| is_lookup(step) || has(step, "on_failure", "continue");
-    let senders = || place.all().filter(|other| other.is_source() && other.reaches(place.part));
-    // The messages that a queue starts with count as writes.
-    let write_shares = || {
-        senders().map(|sender| {
-            if sender.category() == Some(Category::Users) { sender.number("write_share") } else { 1.0 }
-        })
-    };
     Some(match step.kind {
         StepKind::Consume => return None,
-        _ if has(step, "when", "write") && write_shares().all(|share| share <= 0.0) => {
-            "design-step-no-writes"
-        }
-        _ if has(step, "when", "read") && write_shares().all(|share| share >= 1.0) => "design-step-no-reads",
+        _ if has(step, "when", "write") && place.gets_only_reads() => "design-step-no-writes",
+        _ if has(step, "when", "read") && place.gets_only_writes() => "design-step-no-reads",
         _ if has(step, "when", "error") && !earlier.iter().any(survives_failure) => "design-step-no-errors",
         StepKind::LookAside if !is_used("miss") && !is_used("marked") => "design-step-unused-lookup",
         _ => return None,

@@ -108,14 +108,43 @@ impl<'a> Place<'a> {
         self.category() == Some(Category::Users) || self.number("waiting") > 0.0
     }
 
+    /// Iterates over the sources whose work can reach the part, and returns the share of writes of each. The messages
+    /// that a queue starts with count as writes.
+    fn write_shares(self) -> impl Iterator<Item = f64> {
+        let sources = self.all().filter(move |other| other.is_source() && other.reaches(self.part));
+        sources.map(|source| {
+            if source.category() == Some(Category::Users) { source.number("write_share") } else { 1.0 }
+        })
+    }
+
+    /// Returns whether every request that reaches the part is a read.
+    pub(super) fn gets_only_reads(self) -> bool {
+        self.write_shares().all(|share| share <= 0.0)
+    }
+
+    /// Returns whether every request that reaches the part is a write.
+    pub(super) fn gets_only_writes(self) -> bool {
+        self.write_shares().all(|share| share >= 1.0)
+    }
+
     /// Returns whether any work can reach the part.
     pub(super) fn is_active(self) -> bool {
         self.all().any(|other| other.is_source() && other.reaches(self.part))
     }
 
-    /// Returns whether a step of one of these kinds uses the part.
+    /// Returns false if one of the part's steps is only for a kind of request that never reaches it.
+    fn can_run(self, step: &Step) -> bool {
+        match step.params.get("when").and_then(Value::as_str) {
+            Some("write") => !self.gets_only_reads(),
+            Some("read") => !self.gets_only_writes(),
+            _ => true,
+        }
+    }
+
+    /// Returns whether a step of one of these kinds uses the part. A step that never runs does not count.
     pub(super) fn is_used_by(self, kinds: &[StepKind]) -> bool {
-        let mut steps = self.design.parts.iter().flat_map(|part| &part.steps);
+        let mut steps =
+            self.all().flat_map(|place| place.part.steps.iter().filter(move |step| place.can_run(step)));
         steps.any(|step| {
             kinds.contains(&step.kind) && targets(step).chain([&step.to]).any(|to| *to == self.part.name)
         })

@@ -60,6 +60,9 @@ const NO_WRITES: Condition = Because("design-ignored-no-writes", |it| {
     !it.place.is_used_by(&[Write, Outbox, LookAside, Invalidate, Mark])
 });
 const NO_CONSUMER: Condition = Because("design-ignored-no-consumer", |it| !it.place.is_used_by(&[Consume]));
+const ONLY_READS: Condition =
+    Because("design-ignored-only-reads", |it| it.place.gets_only_reads() && !is_asked_to_undo(it.place));
+const ONLY_WRITES: Condition = Because("design-ignored-only-writes", |it| it.place.gets_only_writes());
 const ONE_NODE: Condition = Because("design-ignored-one-node", |it| it.place.nodes() == 1);
 
 const USERS: &[Rule] = &[
@@ -136,7 +139,7 @@ fn has_side_effects(settings: Settings<'_>) -> bool {
     behind.iter().any(|part| part.category() == Some(Category::Api) && part.value("effect") != "none")
 }
 
-/// Returns whether the compensation of another service's step can reach a service.
+/// Returns whether the compensation of another service's step can reach a part.
 fn is_asked_to_undo(service: Place<'_>) -> bool {
     let steps = service.design.parts.iter().flat_map(|part| &part.steps);
     let mut behind =
@@ -181,6 +184,9 @@ const BALANCER: &[Rule] = &[
     ("non_idempotent retry_non_idempotent", Both(&Off("retries"), &NO_HEDGING)),
     ("non_idempotent retry_non_idempotent", Both(&Is("retry_on", "connect"), &NO_HEDGING)),
     ("non_idempotent", Is("retry_non_idempotent", "true")),
+    // Writes and compensations are never idempotent, and `non_idempotent` is the share of reads that are not either.
+    ("retry_non_idempotent", Both(&ONLY_READS, &Off("non_idempotent"))),
+    ("non_idempotent", ONLY_WRITES),
     ("hedge_after", NO_HEDGING),
     ("queue_max queue_timeout", Off("maxconn")),
     (

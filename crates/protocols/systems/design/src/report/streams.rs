@@ -1,5 +1,6 @@
 //! The totals and the lag of the stream processors.
 
+use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, Text};
 
 use super::Run;
@@ -47,6 +48,14 @@ impl Run<'_> {
     #[must_use]
     pub fn overdue_records(&self) -> u64 {
         self.ledger().streams.deliveries.iter().map(|delivery| self.overdue_in(delivery)).sum()
+    }
+
+    /// Returns the number of records in a job's pipeline that are older than `age` and whose results its consumer has
+    /// not received. It is 0 for any other part.
+    pub(super) fn records_in_job(&self, job: usize, age: Nanos) -> u32 {
+        let deliveries =
+            self.ledger().streams.deliveries.iter().filter(|delivery| delivery.pipeline.job == job);
+        deliveries.map(|delivery| delivery.undelivered(self.now().saturating_sub(age)) as u32).sum()
     }
 
     fn overdue_in(&self, delivery: &Delivery) -> u64 {

@@ -285,6 +285,20 @@ fn the_bottleneck_is_the_part_that_makes_the_job_fall_behind() {
 }
 
 #[test]
+fn a_crashed_sink_is_reported_from_the_time_of_the_crash() {
+    for (sink, isolation) in [("transactional", "read_committed"), ("plain", "read_uncommitted")] {
+        let experiment = run(&pipeline(sink, isolation, "14s", crash("flink.sink1", "7s", "3s")));
+        let report = experiment.design_report().expect("a design");
+        let [incident] = &report.incidents[..] else { panic!("{:?}", report.incidents) };
+        assert_eq!(incident.from_ns, 7 * SECOND, "{incident:?}");
+        assert!(
+            incident.summary.starts_with("flink was the root cause: 1 of its 7 nodes was down."),
+            "{incident:?}"
+        );
+    }
+}
+
+#[test]
 fn a_failed_job_is_reported_until_it_is_submitted_again() {
     let mut document = pipeline("plain", "read_committed", "20s", crash("flink.counter1", "4s", "1s"));
     document["systems"][FLINK]["params"]["checkpoint_interval"] = "0s".into();

@@ -52,6 +52,27 @@ fn a_step_that_is_pointless_gets_one_warning() {
 }
 
 #[test]
+fn settings_for_a_kind_of_request_that_the_users_never_send_get_a_warning() {
+    let warned = |write_share: f64, balancer: Value, database: Value| {
+        let steps =
+            json!([{"do": "read", "to": "db", "when": "read"}, {"do": "write", "to": "db", "when": "write"}]);
+        let mut warnings = warnings(json!([
+            {"name": "users", "system": "users", "params": {"write_share": write_share}, "calls": "lb"},
+            {"name": "lb", "system": "nginx", "params": balancer, "calls": "app"},
+            {"name": "app", "system": "service", "steps": steps},
+            {"name": "db", "system": "dynamodb", "params": database}]));
+        warnings.retain(|warning| warning.contains("has no effect"));
+        warnings.len()
+    };
+    let [resends, some_reads] = [json!({"retry_non_idempotent": true}), json!({"non_idempotent": 20})];
+    assert_eq!(warned(0.0, resends.clone(), json!({"write_units": 7})), 2);
+    assert_eq!(warned(0.5, resends, json!({"write_units": 7})), 0);
+    assert_eq!(warned(1.0, some_reads.clone(), json!({"read_units": 7})), 2);
+    assert_eq!(warned(0.0, some_reads, json!({"read_units": 7})), 0);
+    assert_eq!(warned(0.0, json!({"retry_non_idempotent": true, "non_idempotent": 20}), json!({})), 1);
+}
+
+#[test]
 fn a_consumer_processes_the_messages_that_its_queue_starts_with() {
     let systems = json!([
         {"name": "queue", "system": "rabbitmq", "params": {"waiting": 30}},

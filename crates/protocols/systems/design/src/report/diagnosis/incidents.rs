@@ -18,6 +18,8 @@ const MAX_GAP: Nanos = 2 * SECOND;
 /// Anything less can happen by chance in a healthy design.
 const MIN_SECONDS: u32 = 3;
 const MIN_HARM: f64 = 20.0;
+/// The same for an outage, which does not happen by chance.
+const MIN_OUTAGE_HARM: f64 = 1.0;
 /// An overload that follows another incident and is over within this time is only the end of that incident.
 const AFTERMATH: Nanos = 2 * SECOND;
 
@@ -37,6 +39,8 @@ pub struct Incident {
     pub(super) finding: Finding,
     /// How well that second shows the cause. See [`Evidence::severity`].
     severity: f64,
+    /// The longest queue of its part at the end of a second.
+    longest_queue: u32,
     /// One bit for each part that has had a backlog during it.
     backlogs: u64,
     /// Whether any request has failed during it, for whatever cause.
@@ -78,6 +82,15 @@ impl Incident {
         };
         let text = Text::new(id).with("from", self.from / SECOND).with("to", self.to.div_ceil(SECOND));
         text.with("count", self.failed_requests)
+    }
+
+    /// Takes the current length of its part's queue into account, and puts the longest one into its sentence.
+    pub(super) fn note_queue(&mut self, length: u32) {
+        self.longest_queue = self.longest_queue.max(length);
+        if matches!(self.finding.cause, Cause::Saturated(_) | Cause::Backlog) {
+            self.sentence.args.retain(|(name, _)| *name != "count");
+            self.sentence.args.push(("count", self.longest_queue.into()));
+        }
     }
 
     /// Returns true if this is an overload that began when an incident of another kind ended.
@@ -139,13 +152,27 @@ impl Incident {
             }
         };
         if is_more_telling {
+            if next.finding.part != self.finding.part {
+                self.longest_queue = 0;
+            }
             (self.finding, self.sentence, self.severity) = (next.finding, next.sentence, next.severity);
         }
+        if next.finding.part == self.finding.part {
+            self.note_queue(next.longest_queue);
+        }
+    }
+
+    /// Returns the longest pause after which it can continue. The effects of an outage can appear well after its end,
+    /// such as at a job's next checkpoint.
+    const fn longest_gap(&self) -> Nanos {
+        if matches!(self.finding.cause, Cause::Outage(_)) { RECOVERY } else { MAX_GAP }
     }
 
     fn is_reported(&self, now: Nanos) -> bool {
         let is_whole_run = self.from == 0 && self.to == now;
-        let is_lasting = self.seconds >= MIN_SECONDS || self.harm >= MIN_HARM || is_whole_run;
+        let least_harm =
+            if matches!(self.finding.cause, Cause::Outage(_)) { MIN_OUTAGE_HARM } else { MIN_HARM };
+        let is_lasting = self.seconds >= MIN_SECONDS || self.harm >= least_harm || is_whole_run;
         self.failed_requests > 0 || (is_lasting && !matches!(self.finding.cause, Cause::Starting))
     }
 }
@@ -163,7 +190,7 @@ impl Incidents {
     pub(super) fn record(&mut self, evidence: &Evidence<'_>, start: &Mark, end: &Mark) {
         // A mark is taken at the first event after its tick.
         let [from, to] = [start.time, end.time].map(|time| time / TICK * TICK);
-        for ended in self.open.extract_if(.., |incident| incident.to + MAX_GAP < from) {
+        for ended in self.open.extract_if(.., |incident| incident.to + incident.longest_gap() < from) {
             if ended.is_reported(Nanos::MAX) {
                 Arc::make_mut(&mut self.earlier).push(ended);
             }
@@ -186,9 +213,10 @@ impl Incidents {
             from,
             to,
             failed_requests,
-            sentence: evidence.describe(finding),
+            sentence: evidence.describe(&finding.without_recovery()),
             finding: *finding,
             severity: evidence.severity(finding),
+            longest_queue: evidence.queue_length(finding.part),
             backlogs,
             saw_failures: failed > 0,
             is_ongoing: false,
@@ -215,8 +243,12 @@ impl Incidents {
     }
 
     fn add(&mut self, next: Incident, is_main: bool) {
-        let same = self.open.iter().position(|open| open.has_cause_of(&next));
-        let latest = (0..self.open.len()).filter(|index| self.open[*index].to < next.to);
+        let is_recent = |open: &Incident| open.to + MAX_GAP >= next.from;
+        let is_recovery = next.finding.cause.is_recovery();
+        let same =
+            self.open.iter().rposition(|open| open.has_cause_of(&next) && (is_recent(open) || is_recovery));
+        let latest = (0..self.open.len())
+            .filter(|index| self.open[*index].to < next.to && is_recent(&self.open[*index]));
         let latest = latest.max_by_key(|index| (self.open[*index].to, self.open[*index].harm as u64));
         let related = latest.filter(|index| is_main && self.open[*index].continues_with(&next));
         match same.or(related) {

@@ -3,6 +3,7 @@
 use netsplit_sim::time::Nanos;
 use netsplit_sim::{NodeId, Simulation};
 
+use super::outage::NodeSet;
 use super::symptoms::{NOTICEABLE_DELAY, SLOW_FACTOR};
 use crate::report::Run;
 
@@ -13,6 +14,8 @@ pub(super) struct Flight {
     pub peer: usize,
     /// The node at the part's own end.
     pub node: u32,
+    /// The node at the other end.
+    peer_node: u32,
     duration: Nanos,
     /// The median latency of its link.
     pub latency: Nanos,
@@ -39,6 +42,7 @@ impl Run<'_> {
             (member.is_some() || (part_of(node) == part && is_caller(peer))).then(|| Flight {
                 peer,
                 node,
+                peer_node: other,
                 duration: message.at - message.sent,
                 latency: core.median_latency(message.from, message.to),
             })
@@ -50,6 +54,22 @@ impl Run<'_> {
     pub(super) fn peers_with_late_messages(&self, system: usize) -> impl Iterator<Item = usize> + use<> {
         let flights = if self.member(system).is_some() { self.flights(system) } else { Vec::new() };
         flights.into_iter().filter(Flight::is_late).map(|flight| flight.peer)
+    }
+
+    /// Returns true if a part has an outage of the nodes in `outage`, and its messages between other nodes are late.
+    pub(super) fn has_other_late_messages(&self, part: usize, outage: NodeSet) -> bool {
+        let core = self.composite.core();
+        let is_in_order = |node: u32| core.nodes[node as usize].up && self.set_of(part, node) & outage == 0;
+        let is_unexplained = |flight: Flight| {
+            let [a, b] = [flight.node, flight.peer_node].map(NodeId);
+            flight.is_late()
+                && is_in_order(a.0)
+                && is_in_order(b.0)
+                && !core.is_cut(a, b)
+                && !core.is_cut(b, a)
+        };
+        let route = [Some(part), self.design().router_of(part)].into_iter().flatten();
+        outage != 0 && route.flat_map(|part| self.flights(part)).any(is_unexplained)
     }
 
     /// Returns the message with the median duration among those between a part and other parts.

@@ -3,7 +3,7 @@
 //! The diagnosis uses what monitoring could show: the spans, each resource's load, the latency of links, and which
 //! nodes are running and reachable. It never reads the scenario's faults.
 //!
-//! 1. [`symptoms`] measures each part over a window of about a second.
+//! 1. [`symptoms`] measures each part over a window of about a second, and [`suspects`] ranks its outages.
 //! 2. [`search`] starts at every part that has a symptom, and follows the calls to the part that explains it. If
 //!    that leads to several parts, the one that does the most harm is the bottleneck.
 //! 3. [`sentence`] puts the result into words.
@@ -16,6 +16,7 @@ mod outage;
 mod search;
 mod sentence;
 mod summary;
+mod suspects;
 mod symptoms;
 
 use netsplit_sim::time::Nanos;
@@ -89,9 +90,13 @@ impl Cause {
     /// Returns the name of this kind of cause in reports.
     const fn id(self) -> &'static str {
         match self {
-            Self::Outage(Outage { kind: OutageKind::CutOff | OutageKind::CutFrom(_), .. }) => "partition",
-            Self::Outage(Outage { kind: OutageKind::DiskStalled | OutageKind::DiskFull, .. }) => "disk",
-            Self::Outage(_) | Self::NoPods | Self::JobFailed => "down",
+            Self::Outage(Outage { rival: Some(_), .. }) => "unclear",
+            Self::Outage(outage) => match outage.kind {
+                OutageKind::Crashed | OutageKind::Paused => "down",
+                OutageKind::CutOff(_) | OutageKind::CutFrom(_) | OutageKind::CutInside => "partition",
+                OutageKind::DiskStalled | OutageKind::DiskFull | OutageKind::ShutDown => "disk",
+            },
+            Self::NoPods | Self::JobFailed => "down",
             Self::Slow(..) => "slow",
             Self::Saturated(_) | Self::JobBehind | Self::CatchingUp => "overload",
             Self::Errors | Self::PodsUnreachable | Self::Breaker => "errors",
@@ -132,6 +137,14 @@ struct Finding {
 impl Finding {
     const fn new(part: usize, cause: Cause) -> Self {
         Self { part, cause, blocked: None, harm: 0.0 }
+    }
+
+    /// Returns the same finding, but for a recovery the outage itself, which is what a report names as the cause.
+    const fn without_recovery(mut self) -> Self {
+        if let Cause::Outage(outage) = &mut self.cause {
+            outage.is_over = false;
+        }
+        self
     }
 
     fn culprit(&self) -> Option<usize> {

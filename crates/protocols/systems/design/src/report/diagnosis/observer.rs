@@ -7,8 +7,9 @@ use netsplit_sim::Simulation;
 use netsplit_sim::composite::Composite;
 use netsplit_sim::time::{MILLISECOND, Nanos};
 
+use super::Cause;
 use super::incidents::Incidents;
-use super::outage::{Outage, OutageKind};
+use super::suspects::{Suspect, Suspects};
 use crate::build::Layout;
 use crate::ledger::WINDOW;
 use crate::ledger::activity::{Activity, Sum};
@@ -33,16 +34,13 @@ pub(super) struct Mark {
 }
 
 /// The past of one part.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct PartMemory {
-    /// Its latest outage, and when it was last seen.
-    pub outage: Option<(Outage, Nanos)>,
-    /// Its outage at the latest mark.
-    pub current_outage: Option<Outage>,
-    /// The seconds in which it has answered calls normally since that last changed.
-    pub healthy_seconds: u32,
-    /// The sum of its nodes' incarnations, which reveals a restart between two marks.
-    incarnations: u32,
+    pub suspects: Suspects,
+    /// When late messages that its outages do not explain were last seen.
+    pub late_messages_at: Option<Nanos>,
+    /// The end of the first of the consecutive seconds in which it has had symptoms.
+    pub troubled_since: Option<Nanos>,
     /// When it was last seen with work but without any success so far.
     pub unready_at: Option<Nanos>,
     /// The calls to it while it was healthy, and their time outside its workers and queues.
@@ -111,11 +109,21 @@ pub(crate) fn observe(composite: &mut Composite<Process>) {
     if ends_window {
         let evidence = run.evidence(&observer.diagnosed, &mark, 0.0);
         observer.incidents.record(&evidence, &observer.diagnosed, &mark);
+        let findings = evidence.findings();
         for (part, (memory, symptoms)) in observer.parts.iter_mut().zip(&evidence.parts).enumerate() {
             memory.peak_load = memory.peak_load.max(symptoms.busiest.map_or(0.0, |usage| usage.load));
+            let blamed = findings.iter().filter(|finding| finding.part == part).find_map(|finding| {
+                match finding.cause {
+                    Cause::Outage(outage) => Some(outage),
+                    _ => None,
+                }
+            });
+            let is_healthy =
+                symptoms.is_calm() && !symptoms.is_failing && evidence.sums(part)[Sum::Succeeded] > 0;
+            memory.suspects.judge(blamed, is_healthy, now);
+            let is_troubled = symptoms.is_troubled() && !symptoms.is_starting;
+            memory.troubled_since = is_troubled.then(|| memory.troubled_since.unwrap_or(now));
             if symptoms.is_calm() {
-                memory.healthy_seconds +=
-                    u32::from(!symptoms.is_failing && evidence.sums(part)[Sum::Succeeded] > 0);
                 memory.baseline.0 += evidence.sums(part)[Sum::Calls];
                 memory.baseline.1 = memory.baseline.1.saturating_add(symptoms.transit_time);
             }
@@ -156,23 +164,13 @@ impl Run<'_> {
         let sums = &mark.activity.parts[part];
         let has_stuck_calls = sums[Sum::CallTime] > TICK / 2 || sums[Sum::Failed] > 0;
         let has_unread_messages = mark.waiting[part] > 0 && self.ledger().meters[part].totals.calls == 0;
-        let stores_data = matches!(self.design().parts[part].category, Category::Store | Category::Queue);
-        has_unread_messages || (stores_data && has_stuck_calls && sums[Sum::Succeeded] == 0)
+        has_unread_messages || (self.stores_data(part) && has_stuck_calls && sums[Sum::Succeeded] == 0)
     }
 
     fn remember(&self, part: usize, mark: &Mark, memory: &mut PartMemory) {
-        let states = &self.composite.core().nodes;
-        let incarnations = self.nodes(part).map(|node| states[node as usize].incarnation()).sum();
-        let restarts = incarnations - std::mem::replace(&mut memory.incarnations, incarnations);
-        let nodes = self.present_nodes(part).count() as u32;
-        let restart =
-            Outage { kind: OutageKind::Crashed, affected: restarts.min(nodes), nodes, is_over: true };
-        let current = self.outage(part);
-        if std::mem::replace(&mut memory.current_outage, current) != current || restarts > 0 {
-            memory.healthy_seconds = 0;
-        }
-        if let Some(outage) = current.or((restarts > 0).then_some(restart)) {
-            memory.outage = Some((outage, mark.time));
+        memory.suspects = self.suspects(part);
+        if self.has_other_late_messages(part, memory.suspects.nodes()) {
+            memory.late_messages_at = Some(mark.time);
         }
         if self.is_unready(part, mark) {
             memory.unready_at = Some(mark.time);
@@ -182,9 +180,8 @@ impl Run<'_> {
     /// Returns the most messages that can still be waiting in a queue, according to its brokers. It asks only if
     /// the ledger counts some, and only brokers that are all in order can tell.
     fn unsettled_messages(&self, queue: usize) -> Option<u32> {
-        let had_outage =
-            self.ledger().observer.parts[queue].outage.is_some_and(|(_, at)| at + WINDOW > self.now());
-        if self.ledger().backlogs.waiting(queue) == 0 || had_outage || self.outage(queue).is_some() {
+        let is_recent = |suspect: &Suspect| suspect.last_seen + WINDOW > self.now();
+        if self.ledger().backlogs.waiting(queue) == 0 || self.suspects(queue).list.iter().any(is_recent) {
             return None;
         }
         let values = self.member(queue)?.simulation().overview().values;

@@ -4,7 +4,7 @@
 //! workers spend much of their time waiting for that part and that part is slow, or if its errors come from there.
 //! Calls have no cycles, so the search ends.
 
-use super::outage::{Outage, OutageKind};
+use super::outage::Outage;
 use super::symptoms::Evidence;
 use super::{Cause, Finding, Slowdown};
 use crate::ledger::activity::Sum;
@@ -23,12 +23,16 @@ impl Evidence<'_> {
         &self.run.design().parts[part]
     }
 
-    /// Returns the cause of the most harmful symptom, followed by the other parts that have a problem of their own.
-    pub(super) fn causes(&self) -> Vec<Finding> {
+    /// Returns the cause of each part's symptoms.
+    pub(super) fn findings(&self) -> Vec<Finding> {
         let troubled =
             (0..self.parts.len()).filter(|part| self.parts[*part].is_troubled() || self.is_missed(*part));
-        let mut findings: Vec<Finding> =
-            troubled.map(|part| Finding { harm: self.parts[part].harm, ..self.explain(part) }).collect();
+        troubled.map(|part| Finding { harm: self.parts[part].harm, ..self.explain(part) }).collect()
+    }
+
+    /// Returns the cause of the most harmful symptom, followed by the other parts that have a problem of their own.
+    pub(super) fn causes(&self) -> Vec<Finding> {
+        let mut findings = self.findings();
         // A symptom without an explanation is probably a side effect of a cause that was found elsewhere.
         let rank = |finding: &Finding| (!finding.cause.is_symptom() && finding.harm >= 1.0, finding.harm);
         let worst = |findings: &[Finding]| {
@@ -65,12 +69,21 @@ impl Evidence<'_> {
     fn is_missed(&self, part: usize) -> bool {
         let is_output = self.run.design().parts.iter().any(|job| job.writes_to == Some(part));
         let is_called = |part: usize| self.sums(part)[Sum::Calls] > 0;
-        self.parts[part].outage.is_some_and(Outage::has_stopped_part)
+        self.parts[part].outage().is_some_and(Outage::has_stopped_part)
             && (is_output || is_called(part) || self.run.design().router_of(part).is_some_and(is_called))
     }
 
     fn outage_of(&self, part: usize) -> Option<Finding> {
-        self.parts[part].outage.map(|outage| Finding::new(part, Cause::Outage(outage)))
+        self.outage_behind(part, part)
+    }
+
+    /// Returns an outage of `part` if it can be the cause of the symptoms of `victim`.
+    fn outage_behind(&self, victim: usize, part: usize) -> Option<Finding> {
+        let symptoms = &self.parts[part];
+        let suspect = symptoms.suspect.filter(|_| !symptoms.is_outage_incidental)?;
+        let came_later = self.parts[victim].troubled_since.is_some_and(|since| since < suspect.since);
+        let is_cleared = suspect.is_minor && came_later && !symptoms.refuses_calls;
+        (!is_cleared).then_some(Finding::new(part, Cause::Outage(suspect.outage)))
     }
 
     /// Returns the cause of a part's symptoms.
@@ -79,7 +92,8 @@ impl Evidence<'_> {
         if self.run.has_job_failed(part) {
             return Finding::new(part, Cause::JobFailed);
         }
-        let stopped = self.outage_of(part).filter(|_| symptoms.outage.is_some_and(Outage::has_stopped_part));
+        let stopped =
+            self.outage_of(part).filter(|_| symptoms.outage().is_some_and(Outage::has_stopped_part));
         let found = stopped.or_else(|| match self.spec(part).category {
             Category::Balancer | Category::Cluster => {
                 self.run.design().routed_service(part).map(|service| self.explain(service))
@@ -93,8 +107,7 @@ impl Evidence<'_> {
         found.unwrap_or_else(|| self.name_symptom(part))
     }
 
-    /// Explains a database or a queue that is not saturated. These are built to tolerate an outage of some nodes, so
-    /// one that coincides with a delay need not be its cause.
+    /// Explains a database or a queue that is not saturated.
     fn explain_storage(&self, part: usize) -> Option<Finding> {
         let symptoms = &self.parts[part];
         let Some(delay) = symptoms.delay.filter(|_| !symptoms.is_starting) else {
@@ -105,10 +118,7 @@ impl Evidence<'_> {
         if let Some(flight) = long_flight.filter(|_| !symptoms.is_failing) {
             return Some(Finding::new(part, Cause::Distant(flight, delay)));
         }
-        // A partition delays messages too, but a crash does not.
-        let has_crash = symptoms.outage.is_some_and(|outage| outage.kind == OutageKind::Crashed);
-        let has_slow_link = has_crash && self.run.round_trip_of_slow_link(part, delay.mean).is_some();
-        self.outage_of(part).filter(|_| !has_slow_link && !symptoms.tolerates_outage)
+        self.outage_of(part)
     }
 
     /// Explains a service, a cache, a CDN or an API.
@@ -123,14 +133,20 @@ impl Evidence<'_> {
         }
         if symptoms.delay.is_some() || symptoms.refuses_calls || (is_late && !is_held_up) {
             // Calls or messages do not arrive, so something on their way is out of order.
-            let way = [design.router_of(part), Some(part), self.spec(part).consumes()];
+            let queue = self.spec(part).consumes();
+            let writer = design.parts.iter().position(|job| queue.is_some() && job.writes_to == queue);
+            let way = [design.router_of(part), Some(part), queue, writer].into_iter().flatten();
             // A cluster keeps routing calls without its control plane, so its outage is the least likely cause.
             let rank = |finding: &Finding| {
-                (finding.cause.is_recovery(), self.spec(finding.part).category == Category::Cluster)
+                let suspect = self.parts[finding.part].suspect;
+                (
+                    suspect.is_some_and(|suspect| suspect.is_excused && suspect.is_minor),
+                    finding.cause.is_recovery(),
+                    suspect.is_some_and(|suspect| suspect.is_minor),
+                    self.spec(finding.part).category == Category::Cluster,
+                )
             };
-            if let Some(outage) =
-                way.into_iter().flatten().filter_map(|part| self.outage_of(part)).min_by_key(rank)
-            {
+            if let Some(outage) = way.filter_map(|other| self.outage_behind(part, other)).min_by_key(rank) {
                 return Some(outage);
             }
         }
@@ -178,8 +194,8 @@ impl Evidence<'_> {
             return Some(outage);
         }
         let has_lost_workers =
-            self.run.member(part).is_none() && symptoms.outage.is_some_and(|outage| !outage.is_over);
-        let cause = match symptoms.outage {
+            self.run.member(part).is_none() && symptoms.outage().is_some_and(|outage| !outage.is_over);
+        let cause = match symptoms.outage() {
             Some(outage) if has_lost_workers => Cause::Outage(outage),
             _ if symptoms.is_starting && self.spec(part).consumes().is_some() => Cause::Starting,
             _ if symptoms.is_catching_up => Cause::CatchingUp,
@@ -191,10 +207,11 @@ impl Evidence<'_> {
     fn explain_job(&self, job: usize) -> Finding {
         let topics = || self.spec(job).dependencies();
         let cause = if self.parts[job].is_starting { Cause::Starting } else { Cause::JobBehind };
+        let is_minor =
+            |finding: &Finding| self.parts[finding.part].suspect.is_some_and(|suspect| suspect.is_minor);
         (self.outage_of(job))
-            .or_else(|| {
-                topics().find_map(|topic| self.outage_of(topic).or_else(|| self.explain_saturation(topic)))
-            })
+            .or_else(|| topics().filter_map(|topic| self.outage_behind(job, topic)).min_by_key(is_minor))
+            .or_else(|| topics().find_map(|topic| self.explain_saturation(topic)))
             .unwrap_or(Finding::new(job, cause))
     }
 
@@ -206,7 +223,7 @@ impl Evidence<'_> {
             Some(*caller) != router && self.spec(*caller).targets().any(|to| to == part || Some(to) == router)
         };
         let callers = || (0..self.parts.len()).filter(is_caller);
-        let is_stranded = |caller: &usize| self.parts[*caller].outage.is_some_and(Outage::strands_calls);
+        let is_stranded = |caller: &usize| self.parts[*caller].outage().is_some_and(Outage::strands_calls);
         if symptoms.delay.is_some() || symptoms.has_timeouts || sums[Sum::Blocked] > 0 {
             if let Some(outage) = callers().find(is_stranded).and_then(|caller| self.outage_of(caller)) {
                 return outage;

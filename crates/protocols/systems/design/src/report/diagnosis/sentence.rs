@@ -16,6 +16,8 @@ use crate::spec::Category;
 const LOW_HIT_RATE: f64 = 0.5;
 /// The share of retries among the calls to a saturated part from which they are worth mentioning.
 const MANY_RETRIES: f64 = 1.0 / 3.0;
+/// The load in percent below which it does not matter which part is the busiest.
+pub(super) const LOW_LOAD: u64 = 5;
 /// The share of the time from which one activity dominates.
 pub(super) const MOST: f64 = 0.5;
 
@@ -94,17 +96,36 @@ impl Evidence<'_> {
     }
 
     fn describe_outage(&self, part: usize, outage: Outage) -> Text {
+        let is_whole_part = outage.affected == outage.nodes;
         let text = match (outage.kind, self.run.design().cluster_of(part)) {
             _ if outage.is_over => Text::new("design-recovering"),
-            (OutageKind::CutOff, _) if outage.affected == outage.nodes => Text::new("design-isolated"),
-            (OutageKind::CutOff, _) => Text::new("design-cut-off"),
+            _ if let Some(rival) = outage.rival => {
+                Text::new("design-two-outages").with("other", rival.variant().to_owned())
+            }
+            (OutageKind::CutOff(peers), _) => {
+                let peers = (0..self.parts.len()).filter(|peer| peers >> peer & 1 == 1);
+                let mut titles: Vec<String> = peers.map(|peer| self.title(peer)).collect();
+                let text = Text::new(if is_whole_part { "design-isolated" } else { "design-cut-off" });
+                let text =
+                    text.with("lost", titles.len() as u64).with("peer", titles.pop().unwrap_or_default());
+                text.with("peers", titles.join(", "))
+            }
             (OutageKind::CutFrom(peer), _) => Text::new("design-cut-from").with("peer", self.title(peer)),
+            (OutageKind::CutInside, _) => Text::new("design-cut-inside"),
             (OutageKind::DiskStalled, _) => Text::new("design-disk-stalled"),
             (OutageKind::DiskFull, _) => Text::new("design-disk-full"),
+            (OutageKind::ShutDown, _) => Text::new("design-shut-down"),
             (_, Some(cluster)) => Text::new("design-worker-down").with("cluster", self.title(cluster)),
-            _ if outage.has_stopped_part() => Text::new("design-stopped"),
+            _ if outage.nodes == 1 => Text::new("design-only-node-down"),
+            _ if is_whole_part => Text::new("design-stopped"),
             _ => Text::new("design-down"),
         };
+        self.with_outage(text, part, outage)
+    }
+
+    fn with_outage(&self, text: Text, part: usize, outage: Outage) -> Text {
+        let unit = if self.spec(part).category == Category::Service { "instances" } else { "nodes" };
+        let text = text.with("kind", outage.kind.variant().to_owned()).with("unit", unit.to_owned());
         text.with("count", outage.affected).with("nodes", outage.nodes)
     }
 
@@ -141,10 +162,8 @@ impl Evidence<'_> {
             _ if usage.load < SATURATED => Text::new("design-queueing"),
             _ => Text::new("design-saturated"),
         };
-        // A queue's own figure also counts the messages that wait for its consumers.
-        let queued: u32 = self.run.usages(part).iter().map(|usage| usage.queued).sum();
         let text = text.with("node", self.node_name(usage.node)).with("load", percent(usage.load));
-        text.with("rate", stats.rate.round() as u64).with("count", queued)
+        text.with("rate", stats.rate.round() as u64).with("count", self.queue_length(part))
     }
 
     /// Returns the sentence for a window in which no part has a symptom.
@@ -156,19 +175,23 @@ impl Evidence<'_> {
         let used =
             (0..self.parts.len()).filter(|part| self.spec(*part).category != Category::Users).filter(is_used);
         let is_down = |outage: &Outage| {
-            matches!(outage.kind, OutageKind::Crashed | OutageKind::Paused) && !outage.is_over
+            matches!(outage.kind, OutageKind::Crashed | OutageKind::Paused | OutageKind::ShutDown)
+                && !outage.is_over
         };
         if let Some((part, outage)) =
-            used.clone().find_map(|part| Some((part, self.parts[part].outage.filter(is_down)?)))
+            used.clone().find_map(|part| Some((part, self.parts[part].outage().filter(is_down)?)))
         {
             let text = match self.run.design().cluster_of(part) {
                 Some(cluster) => Text::new("design-degraded-cluster").with("cluster", self.title(cluster)),
                 None => Text::new("design-degraded").with("part", self.title(part)),
             };
-            return text.with("count", outage.affected).with("nodes", outage.nodes);
+            return self.with_outage(text, part, outage);
         }
         let usages = used.clone().filter_map(|part| Some((part, self.parts[part].busiest?)));
         match usages.max_by_key(|(_, usage)| percent(usage.load)) {
+            Some((_, usage)) if percent(usage.load) < LOW_LOAD => {
+                Text::new("design-low-load").with("load", LOW_LOAD)
+            }
             Some((part, usage)) => {
                 let is_batching = usage.resource == Resource::Disk && usage.load >= SATURATED;
                 let text = Text::new(if is_batching { "design-busy-disk" } else { "design-healthy" });

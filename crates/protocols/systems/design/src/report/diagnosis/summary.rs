@@ -5,8 +5,8 @@ use netsplit_sim::view::Text;
 use super::Cause;
 use super::incidents::Incident;
 use super::observer::{Mark, Observer, TICK};
-use super::sentence::{MOST, percent};
-use super::symptoms::Evidence;
+use super::sentence::{LOW_LOAD, MOST, percent};
+use super::symptoms::{Evidence, SATURATED};
 use crate::ledger::activity::Sum;
 use crate::report::Run;
 use crate::spec::Category;
@@ -65,22 +65,30 @@ impl Run<'_> {
         if end.time >= diagnosed.time + TICK || end.failed_requests > diagnosed.failed_requests {
             log.record(&evidence, diagnosed, &end);
         }
-        let incidents = log.into_list(end.time / TICK * TICK);
+        let mut incidents = log.into_list(end.time / TICK * TICK);
+        for incident in incidents.iter_mut().filter(|incident| incident.is_ongoing) {
+            incident.note_queue(evidence.queue_length(incident.finding.part));
+        }
 
         let worst = worst(&incidents);
         let least_harm = worst.map_or(0.0, |worst| NOTABLE_SHARE * incidents[worst].harm);
         let others = (0..incidents.len()).filter(|index| {
             worst.is_none_or(|worst| !incidents[worst].has_cause_of(&incidents[*index]))
                 && incidents[*index].harm >= least_harm
+                && incidents[*index].part().is_some()
         });
         let second = others.max_by(|a, b| incidents[*a].harm.total_cmp(&incidents[*b].harm));
         let mut summary = Vec::from_iter(self.describe_failures(end.failed_requests));
         if worst.is_none() {
             summary.extend(self.describe_healthy_run(&evidence, &end));
         }
-        for incident in worst.into_iter().chain(second).map(|index| &incidents[index]) {
-            summary.extend([incident.sentence.clone(), incident.effect()]);
+        if let Some(worst) = worst.map(|index| &incidents[index]) {
+            summary.extend([worst.sentence.clone(), worst.effect()]);
         }
+        summary.extend(second.map(|index| {
+            let text = Text::new("design-second-incident").with("cause", incidents[index].cause().to_owned());
+            text.with("part", evidence.title(incidents[index].finding.part))
+        }));
         let unmentioned = incidents.len() - worst.iter().chain(&second).count();
         summary.extend(
             (unmentioned > 0).then(|| Text::new("design-more-incidents").with("count", unmentioned as u64)),
@@ -93,7 +101,7 @@ impl Run<'_> {
         let users = parts.filter(|(part, _)| part.category == Category::Users);
         let ended = failed + users.map(|(_, meter)| meter.totals.succeeded).sum::<u64>();
         let share = percent(failed as f64 / ended.max(1) as f64);
-        (share > 0).then(|| Text::new("design-run-failures").with("share", share))
+        (share > 0).then(|| Text::new("design-run-failures").with("share", share).with("count", failed))
     }
 
     /// Names the busiest part of a run without incidents, and the part in which requests spent most of their time.
@@ -108,8 +116,10 @@ impl Run<'_> {
         let health = self.explain_overdue().unwrap_or_else(|| {
             match parts.clone().filter_map(peak).max_by_key(|peak| peak.1) {
                 _ if is_idle => Text::new("design-idle"),
+                Some((_, load)) if load < LOW_LOAD => Text::new("design-low-load").with("load", LOW_LOAD),
                 Some((part, load)) => {
-                    Text::new("design-healthy").with("part", whole_run.title(part)).with("load", load)
+                    let id = if load < percent(SATURATED) { "design-healthy" } else { "design-brief-peak" };
+                    Text::new(id).with("part", whole_run.title(part)).with("load", load)
                 }
                 None => Text::new("design-no-bottleneck"),
             }

@@ -5,6 +5,7 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
 use super::observer::{Mark, TICK};
 use super::outage::{Outage, OutageKind};
+use super::suspects::Suspect;
 use super::{Cause, Finding, Slowdown};
 use crate::ledger::activity::{Activity, PartActivity, Sum};
 use crate::report::Run;
@@ -20,6 +21,11 @@ const LONG_QUEUE: u32 = 20;
 /// The wait from which a busy disk counts as saturated. A fast disk that batches its syncs can always be busy, and
 /// still keep up.
 const LONG_DISK_WAIT: Nanos = 5 * MILLISECOND;
+/// The wait from which a disk counts as slow, and the load from which writes then queue up for it.
+const SLOW_DISK_WAIT: Nanos = 20 * MILLISECOND;
+const SATURATED_SLOW_DISK: f64 = 0.7;
+/// The share of a delay for which a processor or a disk must have been busy in order to account for it.
+const BUSY_SHARE: f64 = 0.25;
 /// How many times its usual duration something must take to count as slow.
 pub(super) const SLOW_FACTOR: u64 = 3;
 /// The extra time per call from which that matters by itself.
@@ -42,11 +48,14 @@ const HARM_PER_MESSAGE: f64 = 0.1;
 /// The symptoms of one part. A service also has those of the calls through its load balancer or cluster.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Symptoms {
-    pub outage: Option<Outage>,
-    /// The outage began at the very end of the window.
+    /// The outage that is most likely to explain its symptoms.
+    pub suspect: Option<Suspect>,
+    /// That outage began at the very end of the window.
     pub is_outage_new: bool,
-    /// It is a database that has worked normally in spite of that outage, and no call to it fails.
-    pub tolerates_outage: bool,
+    /// It can tolerate that outage, and there is evidence of another cause.
+    pub is_outage_incidental: bool,
+    /// See [`PartMemory::troubled_since`](super::observer::PartMemory::troubled_since).
+    pub troubled_since: Option<Nanos>,
     /// Calls to it fail, or an open circuit breaker blocks them.
     pub is_failing: bool,
     pub has_timeouts: bool,
@@ -71,6 +80,10 @@ pub(super) struct Symptoms {
 }
 
 impl Symptoms {
+    pub(super) fn outage(&self) -> Option<Outage> {
+        self.suspect.map(|suspect| suspect.outage)
+    }
+
     /// Returns its slow node, if the slowdown would matter even to a part with free workers.
     pub(super) fn noticeably_slow_node(&self) -> Option<(u32, Slowdown)> {
         self.slow_node.filter(|(_, slowdown)| slowdown.mean >= slowdown.usual + NOTICEABLE_DELAY)
@@ -116,7 +129,8 @@ impl<'a> Run<'a> {
             inner.has_timeouts |= outer.has_timeouts;
             inner.refuses_calls |= outer.refuses_calls;
             inner.delay = inner.delay.or(outer.delay);
-            inner.is_failing |= inner.outage.is_some() && (inner.has_timeouts || inner.refuses_calls);
+            inner.is_outage_incidental &= !outer.refuses_calls;
+            inner.is_failing |= inner.suspect.is_some() && (inner.has_timeouts || inner.refuses_calls);
         }
         evidence
     }
@@ -131,6 +145,15 @@ impl Evidence<'_> {
     pub(super) fn mean_serve_time(&self, part: usize) -> Nanos {
         let sums = self.sums(part);
         (sums[Sum::DirectTime] + sums[Sum::DelegatedTime]) / sums[Sum::Served].max(1)
+    }
+
+    /// Returns the messages that wait for a consumer or a job that is behind, or else the calls in a part's queues.
+    pub(super) fn queue_length(&self, part: usize) -> u32 {
+        if self.parts[part].is_behind {
+            self.parts[part].waiting
+        } else {
+            self.run.usages(part).iter().map(|usage| usage.queued).sum()
+        }
     }
 
     /// Rates how well this window shows a finding, so that an incident can take its figures from the best one.
@@ -152,8 +175,9 @@ impl Evidence<'_> {
             return Symptoms::default();
         }
         let memory = &run.ledger().observer.parts[part];
-        let past_outage = memory.outage.filter(|(_, at)| end.time < at + RECOVERY);
-        let outage = run.outage(part).or(past_outage.map(|(outage, _)| Outage { is_over: true, ..outage }));
+        let suspects = run.suspects(part);
+        let suspect = suspects.prime();
+        let outage = suspect.map(|suspect| suspect.outage);
         // Calls that were stuck when the part became ready can still time out a second later.
         let was_unready = memory.unready_at.is_some_and(|at| start.time < at + SECOND + TICK);
         let is_starting = start.time < STARTUP && (was_unready || run.is_unready(part, end));
@@ -180,12 +204,15 @@ impl Evidence<'_> {
             delay(sums[Sum::Calls], transit_time, (BASELINE_CALLS, BASELINE_CALLS * round_trip))
         });
         // A pause stretches the work that it interrupts.
-        let was_paused = outage.is_some_and(|outage| outage.kind == OutageKind::Paused);
+        let was_paused = suspects.list.iter().any(|suspect| suspect.outage.kind == OutageKind::Paused);
         let slow_node =
             self.slow_nodes(part).max_by_key(|(_, slowdown)| slowdown.mean).filter(|_| !was_paused);
 
-        let waiting = end.waiting[part];
-        let is_behind = self.is_behind(part, waiting, outage);
+        // A job whose later tasks are down goes on reading, but its results do not come out.
+        let stuck =
+            if outage.is_some_and(|outage| !outage.is_over) { run.records_in_job(part, TICK) } else { 0 };
+        let waiting = end.waiting[part].max(stuck);
+        let is_behind = stuck > 0 || self.is_behind(part, waiting, outage);
         let usages = run.usages(part);
         let extra_time = |slowdown: Slowdown, time: Nanos| {
             seconds(time) * (1.0 - slowdown.usual as f64 / slowdown.mean as f64)
@@ -198,16 +225,30 @@ impl Evidence<'_> {
                 .or(saturated.map(|_| Slowdown { mean: 1, usual: 0 }))
                 .map_or(0.0, |delay| extra_time(delay, transit_time))
             + slow_node.map_or(0.0, |(_, slowdown)| extra_time(slowdown, sums[Sum::WorkTime]));
+        let refuses_calls = sums[Sum::Failed] > explained_failures;
+        let is_incidental = |suspect: Suspect| {
+            let category = run.design().parts[part].category;
+            let has_spare_instances = matches!(category, Category::Service | Category::Cache | Category::Cdn)
+                && suspect.outage.affected < suspect.outage.nodes;
+            let has_slow_network = memory.late_messages_at.is_some_and(|at| at + SECOND > start.time)
+                || run.has_other_late_messages(part, suspects.nodes());
+            let busy_time = busiest(&usages).map_or(0.0, |usage| usage.load * seconds(self.duration));
+            let is_busy =
+                delay.is_some_and(|delay| busy_time >= BUSY_SHARE * extra_time(delay, transit_time));
+            let is_tolerated =
+                category == Category::Store && suspect.healthy_seconds >= TOLERATED_SECONDS && failed == 0;
+            let has_other_cause = (suspect.is_minor && (has_slow_network || is_busy))
+                || (has_spare_instances && has_slow_network);
+            (is_tolerated && delay.is_some()) || (has_other_cause && !refuses_calls)
+        };
         Symptoms {
-            outage,
-            is_outage_new: outage.is_some() && past_outage.is_none(),
-            tolerates_outage: run.design().parts[part].category == Category::Store
-                && memory.healthy_seconds >= TOLERATED_SECONDS
-                && memory.current_outage == run.outage(part)
-                && failed == 0,
+            suspect,
+            is_outage_new: suspect.is_some_and(|suspect| suspect.since == end.time),
+            is_outage_incidental: suspect.is_some_and(is_incidental),
+            troubled_since: memory.troubled_since,
             is_failing: failed as f64 > tolerated_failures * ended as f64,
             has_timeouts: sums[Sum::TimedOut] > 0,
-            refuses_calls: sums[Sum::Failed] > explained_failures,
+            refuses_calls,
             transit_time,
             delay,
             slow_node,
@@ -276,7 +317,10 @@ impl Evidence<'_> {
                 is_overflowing || are_all_busy || (usage.load >= SATURATED && mean_queue >= 1.0)
             }
             Resource::Cpu => usage.load >= SATURATED || usage.queued >= LONG_QUEUE,
-            Resource::Disk => usage.load >= SATURATED && self.disk_wait(part, usage.node) >= LONG_DISK_WAIT,
+            Resource::Disk if usage.load >= SATURATED => self.disk_wait(part, usage.node) >= LONG_DISK_WAIT,
+            Resource::Disk => {
+                usage.load >= SATURATED_SLOW_DISK && self.disk_wait(part, usage.node) >= SLOW_DISK_WAIT
+            }
         };
         busiest(&usages.iter().copied().filter(is_saturated).collect::<Vec<_>>())
     }

@@ -1,4 +1,4 @@
-//! Measures how often the diagnosis names the part that was given a problem.
+//! Measures how often the diagnosis names the part that was given a problem, and the kind of that problem.
 //!
 //! `NETSPLIT_DESIGNS=1000..1500` selects the seeds. With `--nocapture`, the test prints its counts and every miss.
 
@@ -10,7 +10,7 @@ use netsplit_sim::time::SECOND;
 use netsplit_system_design::Category;
 use netsplit_testkit::documents::{advance, validate};
 use netsplit_testkit::{quick_or_soak, sample};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::generator::Generator;
 use crate::design::run_of;
@@ -57,6 +57,23 @@ fn has_effect(healthy: &Observed, faulty: &Observed) -> bool {
         || faulty.longest_queue >= healthy.longest_queue + 100
 }
 
+/// Adds a fault to a document.
+fn with_fault(document: &Value, fault: &Value) -> Value {
+    let mut document = document.clone();
+    let mut faults = document["faults"].as_array().cloned().unwrap_or_default();
+    faults.push(fault.clone());
+    document["faults"] = json!(faults);
+    document
+}
+
+/// Returns true if a fault by itself fails no further call and causes no incident.
+fn is_harmless(design: &Value, healthy: &Observed, fault: &Value) -> bool {
+    let [usual, report] = [healthy, &observe(&with_fault(design, fault))]
+        .map(|run| run.experiment.design_report().expect("a design"));
+    report.bottleneck.is_none()
+        && report.parts.iter().zip(&usual.parts).all(|(part, usual)| part.failed <= usual.failed)
+}
+
 fn seeds() -> Range<u64> {
     let Ok(range) = std::env::var("NETSPLIT_DESIGNS") else {
         return 0..sample(0..quick_or_soak(16, 300)).count() as u64;
@@ -76,7 +93,12 @@ fn the_diagnosis_names_the_injected_problem_and_leaves_healthy_designs_alone() {
         let faulty = observe(&injection.document);
         let is_felt = has_effect(&healthy, &faulty);
         let group = if is_felt { "clear effect" } else { "little effect" };
-        let cases = [("healthy", &healthy, &design), (group, &faulty, &injection.document)];
+        let second_fault = generator.distraction(&injection, &healthy.experiment);
+        let second_fault = second_fault.filter(|fault| is_felt && is_harmless(&design, &healthy, fault));
+        let distracted = second_fault.map(|fault| with_fault(&injection.document, &fault));
+        let distracted = distracted.map(|document| (observe(&document), document));
+        let mut cases = vec![("healthy", &healthy, &design), (group, &faulty, &injection.document)];
+        cases.extend(distracted.iter().map(|(observed, document)| ("second fault", observed, document)));
         for (group, observed, document) in cases {
             let culprit = Some(&injection.part).filter(|_| group != "healthy");
             let grade = |blamed: Option<&String>| match blamed {
@@ -87,6 +109,15 @@ fn the_diagnosis_names_the_injected_problem_and_leaves_healthy_designs_alone() {
             let report = observed.experiment.design_report().expect("a design");
             let result = grade(report.bottleneck.as_ref());
             *counts.entry((group, result)).or_default() += 1;
+            let worst = report.incidents.iter().find(|incident| report.summary.contains(&incident.summary));
+            let cause = worst.filter(|_| result == "the right part").map(|incident| match incident.cause {
+                cause if injection.causes().contains(&cause) => "the right cause",
+                "unclear" => "an unclear cause",
+                _ => "a wrong cause",
+            });
+            if let Some(cause) = cause {
+                *counts.entry((group, cause)).or_default() += 1;
+            }
             let live_group = if culprit.is_some() { "seconds with a problem" } else { "healthy seconds" };
             for blamed in &observed.live {
                 *counts.entry((live_group, grade(blamed.as_ref()))).or_default() += 1;
@@ -95,7 +126,11 @@ fn the_diagnosis_names_the_injected_problem_and_leaves_healthy_designs_alone() {
             let users = report.parts.iter().find(|part| part.category == "users").expect("there are users");
             assert_eq!(failed, users.failed, "seed {seed}: every failed request belongs to an incident");
             assert!(!format!("{}{}", report.summary, report.current_summary).contains('$'), "{report:?}");
-            if result == "a wrong part" || (result == "no part" && group == "clear effect") {
+            let is_expected = matches!(group, "clear effect" | "second fault");
+            if result == "a wrong part"
+                || cause == Some("a wrong cause")
+                || (is_expected && cause != Some("the right cause"))
+            {
                 println!(
                     "seed {seed}, {group}, {} in {}: {}\n{document}",
                     injection.kind, injection.part, report.summary
@@ -111,6 +146,11 @@ fn the_diagnosis_names_the_injected_problem_and_leaves_healthy_designs_alone() {
     let missed = count("clear effect", "a wrong part") + count("clear effect", "no part");
     // The goal is 95%. A sample that is too small to measure that may have one miss.
     assert!(named > missed && missed <= (named / 19).max(1), "{counts:?}");
+    for group in ["clear effect", "second fault"] {
+        let (right, wrong) =
+            (count(group, "the right cause"), count(group, "a wrong cause") + count(group, "a wrong part"));
+        assert!(wrong <= (right / 9).max(1), "{group}: {counts:?}");
+    }
     let groups = ["healthy", "little effect", "clear effect"];
     let wrongly_blamed: usize = groups.into_iter().map(|group| count(group, "a wrong part")).sum();
     assert!(100 * wrongly_blamed <= seeds().count(), "{counts:?}");

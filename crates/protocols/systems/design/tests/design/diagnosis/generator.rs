@@ -27,6 +27,22 @@ pub struct Injection {
     pub kind: &'static str,
 }
 
+impl Injection {
+    /// Returns the kinds of cause that are true descriptions of the problem.
+    pub fn causes(&self) -> &'static [&'static str] {
+        match self.kind {
+            "crash" | "power failure" | "pause" => &["down"],
+            "partition" | "cut link" => &["partition"],
+            "slow network" | "slow link" | "lossy link" => &["delay"],
+            "stalled disk" | "full disk" => &["disk"],
+            "errors" => &["errors"],
+            // The work inside an existing system is visible only as its load, or as the duration of calls.
+            "slow node" => &["slow", "overload", "delay"],
+            _ => &["overload"],
+        }
+    }
+}
+
 impl Generator {
     pub fn new(seed: u64) -> Self {
         Self { seed: draw::mix(seed), draws: 0, parts: Vec::new() }
@@ -267,6 +283,45 @@ impl Generator {
         }
         document["faults"] = json!([fault]);
         Injection { document, part, kind }
+    }
+
+    /// Sometimes returns a second fault of another kind, for one replica that is probably not needed. It prefers the
+    /// part that has the problem, which is the hardest case.
+    pub fn distraction(&mut self, injection: &Injection, healthy: &Experiment) -> Option<Value> {
+        let run = run_of(healthy);
+        let (parts, problem) = (&run.design().parts, &injection.document["faults"][0]);
+        let is_replicated = |part: &usize| {
+            matches!(parts[*part].category, Category::Store | Category::Queue)
+                || parts
+                    .iter()
+                    .any(|router| router.category == Category::Balancer && router.calls == Some(*part))
+        };
+        let replicated: Vec<usize> = (0..parts.len()).filter(is_replicated).collect();
+        let own = replicated.iter().copied().find(|part| parts[*part].name == injection.part);
+        if replicated.is_empty() || !self.percent_chance(if own.is_some() { 80 } else { 30 }) {
+            return None;
+        }
+        let part = own.unwrap_or_else(|| self.pick(&replicated));
+        let leader = healthy.part_leader(&parts[part].name);
+        let nodes = run.present_nodes(part).map(|(node, _)| healthy.node_name(node));
+        let spares: Vec<String> =
+            nodes.filter(|node| Some(node) != leader.as_ref() && problem["node"] != *node).collect();
+        let kinds = [
+            ("crash", "down"),
+            ("crash", "down"),
+            ("pause", "down"),
+            ("partition", "partition"),
+            ("disk_stalled", "disk"),
+        ];
+        let kinds: Vec<_> =
+            kinds.into_iter().filter(|(_, cause)| !injection.causes().contains(cause)).collect();
+        let node = (!spares.is_empty()).then(|| self.pick(&spares))?;
+        let at = self.pick(&[problem["at"].as_str().unwrap_or("6s"), "4s", "7500ms"]);
+        let mut fault = json!({"kind": self.pick(&kinds).0, "node": node, "at": at});
+        if self.percent_chance(60) {
+            fault["for"] = self.pick(&["2s", "4s"]).into();
+        }
+        Some(fault)
     }
 
     /// Returns the parameters with which a part needs more than the capacity that it has.

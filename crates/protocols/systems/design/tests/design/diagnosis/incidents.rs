@@ -33,7 +33,17 @@ fn simultaneous_problems_are_separate_incidents_with_their_own_failures() {
         assert!(incident.from_ns == 2 * SECOND && incident.to_ns >= 6 * SECOND, "{incident:?}");
         assert!(incident.failed_requests.abs_diff(failed_calls) <= 2, "{incident:?}: {failed_calls}");
     }
-    assert!(report.summary.contains("it took 1.2 s for work that should take 30 ms"), "{}", report.summary);
+    let slow = report.incidents.iter().find(|incident| incident.cause == "slow").expect("pay is slow");
+    assert!(slow.summary.contains("it took 1.2 s for work that should take 30 ms"), "{slow:?}");
+    let summary = &report.summary;
+    assert!(
+        summary.matches("root cause").count() == 1 && summary.contains("A separate incident"),
+        "{summary}"
+    );
+    assert!(
+        summary.starts_with(&format!("In this run, {} requests", part(&report, "users").failed)),
+        "{summary}"
+    );
 }
 
 #[test]

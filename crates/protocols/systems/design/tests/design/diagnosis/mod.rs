@@ -3,6 +3,7 @@
 mod accuracy;
 mod generator;
 mod incidents;
+mod outages;
 
 use netsplit_lab::present::design::{DesignReport, PartReport};
 use netsplit_sim::time::SECOND;
@@ -66,6 +67,33 @@ fn a_slow_disk_is_blamed_instead_of_the_service_that_waits_for_it() {
 }
 
 #[test]
+fn a_slow_disk_is_blamed_although_its_load_varies() {
+    let mut systems = with_database("write", json!({"sync": "50ms"}));
+    systems[0]["params"]["rate"] = 15.into();
+    systems[2]["system"] = "etcd".into();
+    assert_blames(&report(&design("10s", systems, json!([]))), "db", "the disk of db.n");
+}
+
+#[test]
+fn a_report_on_an_overload_states_the_longest_queue() {
+    let systems = json!([
+        {"name": "users", "system": "users", "params": {"rate": 100}, "calls": "shop"},
+        {"name": "shop", "system": "service", "nodes": 1, "params": {"workers": 1, "work": "20ms", "queue_limit": 10000}},
+    ]);
+    for duration in ["4s", "4200ms"] {
+        let report = report(&design(duration, systems.clone(), json!([])));
+        assert_blames(&report, "shop", &format!("up to {} waiting", part(&report, "shop").queued));
+    }
+}
+
+#[test]
+fn no_part_is_called_the_busiest_when_all_are_nearly_idle() {
+    let report = report(&design("2s", with_database("read", json!({})), json!([])));
+    assert!(report.summary.contains("Every part stayed below 5% load"), "{}", report.summary);
+    assert!(report.current_summary.ends_with("Every part is below 5% load."), "{}", report.current_summary);
+}
+
+#[test]
 fn a_dead_instance_is_blamed_instead_of_its_load_balancer() {
     for (balancer, is_power_cut) in [("nginx", true), ("round_robin", false), ("envoy", true)] {
         let systems = json!([
@@ -74,7 +102,7 @@ fn a_dead_instance_is_blamed_instead_of_its_load_balancer() {
             {"name": "shop", "system": "service", "nodes": 3},
         ]);
         let fault = json!([{"at": "2s", "kind": "crash", "node": "shop.n2", "host": is_power_cut}]);
-        assert_blames(&report(&design("9s", systems, fault)), "shop", "1 of 3 nodes crashed");
+        assert_blames(&report(&design("9s", systems, fault)), "shop", "1 of its 3 instances was down");
     }
 }
 
@@ -123,7 +151,7 @@ fn messages_that_a_broker_has_lost_are_not_waiting() {
 fn a_report_describes_an_outage_that_has_ended() {
     let fault = json!([{"at": "2s", "for": "6s", "kind": "crash", "node": "db"}]);
     let report = report(&design("12s", with_database("read", json!({})), fault));
-    assert_blames(&report, "db", "all of its nodes were crashed");
+    assert_blames(&report, "db", "all of its nodes were down");
     let [incident] = &report.incidents[..] else { panic!("{:?}", report.incidents) };
     assert_eq!((incident.from_ns, incident.cause), (2 * SECOND, "down"));
     assert!((8 * SECOND..=9 * SECOND).contains(&incident.to_ns), "{incident:?}");

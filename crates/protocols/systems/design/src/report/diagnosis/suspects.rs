@@ -1,0 +1,140 @@
+//! Follows the outages of a part over time, and picks the one that is most likely to explain its symptoms.
+//!
+//! Replicated parts are built to tolerate outages, so one that coincides with a symptom need not be its cause.
+
+use std::cmp::Reverse;
+
+use netsplit_sim::Simulation;
+use netsplit_sim::time::{Nanos, SECOND};
+
+use super::observer::TICK;
+use super::outage::{NodeSet, Outage, OutageKind};
+use super::symptoms::RECOVERY;
+use crate::report::Run;
+
+/// An outage that is going on or has ended recently.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Suspect {
+    pub outage: Outage,
+    /// When it was first seen.
+    pub since: Nanos,
+    pub last_seen: Nanos,
+    /// It affects at most half of a database or a queue, and no leader.
+    pub is_minor: bool,
+    /// It was not the cause of any symptom in the latest second that it lasted for.
+    pub is_excused: bool,
+    /// The seconds in which the part has answered calls normally in spite of it.
+    pub healthy_seconds: u32,
+}
+
+impl Suspect {
+    /// Returns a key that is greater for a more likely cause.
+    fn likelihood(&self) -> impl Ord + use<> {
+        (self.outage.has_stopped_part(), !self.is_excused, !self.outage.is_over, !self.is_minor)
+    }
+}
+
+/// The recent outages of one part.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Suspects {
+    pub list: Vec<Suspect>,
+    /// The nodes that lead. One that has an outage stays in the set until another node has replaced it.
+    leaders: NodeSet,
+    /// The nodes whose disks were full when they were last seen running.
+    filled: NodeSet,
+    /// The incarnation of each node, which reveals a restart between two marks.
+    incarnations: Vec<u32>,
+}
+
+impl Suspects {
+    /// Returns the most likely cause of any symptoms that the part has.
+    pub(super) fn prime(&self) -> Option<Suspect> {
+        let rank =
+            |suspect: &&Suspect| (suspect.likelihood(), suspect.outage.affected, Reverse(suspect.since));
+        let mut prime = *self.list.iter().rev().max_by_key(rank)?;
+        let is_rival = |other: &&Suspect| {
+            other.likelihood() == prime.likelihood()
+                && other.outage.set & prime.outage.set == 0
+                && other.outage.kind.variant() != prime.outage.kind.variant()
+                && other.since.abs_diff(prime.since) <= SECOND
+        };
+        prime.outage.rival = self.list.iter().find(is_rival).map(|rival| rival.outage.kind);
+        Some(prime)
+    }
+
+    /// Returns the nodes that have or had an outage.
+    pub(super) fn nodes(&self) -> NodeSet {
+        self.list.iter().fold(0, |set, suspect| set | suspect.outage.set)
+    }
+
+    /// Records the result of the second that ends `now`: the outage that was `blamed`, if any, and whether the part
+    /// answered calls normally.
+    pub(super) fn judge(&mut self, blamed: Option<Outage>, is_healthy: bool, now: Nanos) {
+        for suspect in self.list.iter_mut().filter(|suspect| !suspect.outage.is_over) {
+            let Outage { kind, set, .. } = suspect.outage;
+            let is_blamed = blamed
+                .is_some_and(|blamed| (blamed.kind, blamed.set) == (kind, set) || blamed.rival == Some(kind));
+            suspect.is_excused = !is_blamed && suspect.since + 2 * TICK <= now;
+            suspect.healthy_seconds += u32::from(is_healthy);
+        }
+    }
+}
+
+impl Run<'_> {
+    /// Returns a part's outages at the current time, based on those at the latest mark.
+    pub(super) fn suspects(&self, part: usize) -> Suspects {
+        let (before, now) = (&self.ledger().observer.parts[part].suspects, self.now());
+        let (states, nodes) = (&self.composite.core().nodes, self.nodes(part));
+        let incarnations: Vec<u32> = nodes.clone().map(|node| states[node as usize].incarnation()).collect();
+        let mut outages = self.outages(part, before.filled);
+        let set_where = |is_included: fn(&Outage) -> bool| {
+            let known = before.list.iter().map(|suspect| &suspect.outage).chain(&outages);
+            known
+                .filter(|outage| !outage.is_over && is_included(outage))
+                .fold(0, |set, outage| set | outage.set)
+        };
+        let (affected, crashed) =
+            (set_where(|_| true), set_where(|outage| outage.kind == OutageKind::Crashed));
+        let is_full = |outage: &&Outage| matches!(outage.kind, OutageKind::DiskFull | OutageKind::ShutDown);
+        let filled = outages.iter().filter(is_full).fold(0, |set, outage| set | outage.set);
+        let has_restarted = |node: u32| {
+            let index = (node - nodes.start) as usize;
+            before.incarnations.get(index).is_some_and(|old| *old != incarnations[index])
+                && crashed & self.set_of(part, node) == 0
+        };
+        let restart = self.outage_where(part, OutageKind::Crashed, &has_restarted);
+        outages.extend(restart.map(|outage| Outage { is_over: true, ..outage }));
+
+        let mut leaders = self.leaders(part);
+        if leaders.count_ones() < before.leaders.count_ones() {
+            leaders |= before.leaders & affected;
+        }
+        let mut list = before.list.clone();
+        list.iter_mut().for_each(|suspect| suspect.outage.is_over = true);
+        for outage in outages {
+            let is_same = |old: &Suspect| (old.outage.kind, old.outage.set) == (outage.kind, outage.set);
+            let ongoing = before.list.iter().find(|old| is_same(old) && !old.outage.is_over);
+            // A leader that has only just been replaced may not be known to its clients yet.
+            let has_led = outage.set & (leaders | before.leaders) != 0
+                || ongoing.is_some_and(|old| {
+                    !old.is_minor && old.since + RECOVERY > now && old.healthy_seconds == 0
+                });
+            let is_minor = self.stores_data(part) && 2 * outage.affected <= outage.nodes && !has_led;
+            let new = Suspect {
+                outage,
+                since: now,
+                last_seen: now,
+                is_minor,
+                is_excused: false,
+                healthy_seconds: 0,
+            };
+            list.retain(|old| !is_same(old));
+            list.push(Suspect { outage, last_seen: now, is_minor, ..*ongoing.unwrap_or(&new) });
+        }
+        list.retain(|suspect| {
+            let was_harmless = suspect.is_minor && suspect.is_excused;
+            !suspect.outage.is_over || (now < suspect.last_seen + RECOVERY && !was_harmless)
+        });
+        Suspects { list, leaders, filled, incarnations }
+    }
+}
