@@ -12,7 +12,11 @@ use crate::HOST_NAME;
 use crate::container::Service;
 
 const MIN_PERIOD: Nanos = 10 * MILLISECOND;
+/// The shortest time that Docker accepts in a health check (`MinimumDuration` in Moby's `api/types/container`).
+const MIN_HEALTH_PERIOD: Nanos = MILLISECOND;
 const HOUR: Nanos = 3600 * SECOND;
+/// No run lasts longer, so this timeout never expires.
+const NO_TIMEOUT: Nanos = 24 * HOUR;
 
 parameters! {
     /// The restart policy and the health check apply to both `web` and `db`.
@@ -21,13 +25,13 @@ parameters! {
         max_retries: u32 = count(0, 0, i32::MAX as u64),
         depends_on: DependsOn = DependsOn::OPTION,
         live_restore: bool = switch(false),
-        stop_timeout: Nanos = duration(10 * SECOND, 0, HOUR),
+        stop_timeout: Nanos = duration(10 * SECOND, 0, NO_TIMEOUT),
         health_check: bool = switch(true).in_group("health"),
-        health_interval: Nanos = duration(30 * SECOND, MIN_PERIOD, HOUR).in_group("health"),
-        health_timeout: Nanos = duration(30 * SECOND, MIN_PERIOD, HOUR).in_group("health"),
+        health_interval: Nanos = duration(30 * SECOND, MIN_HEALTH_PERIOD, HOUR).in_group("health"),
+        health_timeout: Nanos = duration(30 * SECOND, MIN_HEALTH_PERIOD, HOUR).in_group("health"),
         health_retries: u32 = count(3, 1, 100_000).in_group("health"),
         health_start_period: Nanos = duration(0, 0, HOUR).in_group("health"),
-        health_start_interval: Nanos = duration(5 * SECOND, MIN_PERIOD, HOUR).in_group("health"),
+        health_start_interval: Nanos = duration(5 * SECOND, MIN_HEALTH_PERIOD, HOUR).in_group("health"),
         watchdog: bool = switch(false).in_group("health"),
         already_running: bool = switch(true).in_group("application"),
         web_startup: Nanos = duration(500 * MILLISECOND, MIN_PERIOD, HOUR).in_group("application"),
@@ -82,7 +86,7 @@ const INTERVAL_ZEROS: &[(&str, Value)] =
 const START_INTERVAL_ZEROS: &[(&str, Value)] =
     &[("0", Value::Duration(5 * SECOND)), ("0s", Value::Duration(5 * SECOND))];
 
-/// In a health check, 0 selects the default.
+/// In a health check, 0 selects the default. A stop timeout of -1 means that the daemon waits forever.
 pub(crate) const ALIASES: &[Alias] = &[
     alias("restart", "restart").values(&[
         ("no", Value::Choice("no")),
@@ -96,6 +100,7 @@ pub(crate) const ALIASES: &[Alias] = &[
     alias("restart", "max_retries").values(&[("on-failure:N", Value::Int(0))]),
     alias("live-restore", "live_restore"),
     alias("stop-timeout", "stop_timeout").unit("s"),
+    alias("stop-timeout", "stop_timeout").values(&[("-1", Value::Duration(NO_TIMEOUT))]),
     alias("stop_grace_period", "stop_timeout"),
     alias("health-interval", "health_interval"),
     alias("health-interval", "health_interval").values(INTERVAL_ZEROS),

@@ -164,6 +164,9 @@ fn settings_accept_the_values_that_docker_does() {
             json!({"health-retries": 0, "health-timeout": "5s"}),
             json!({"health_retries": 3, "health_timeout": "5s"}),
         ),
+        (json!({"stop-timeout": -1}), json!({"stop_timeout": "24h"})),
+        (json!({"stop-timeout": 5}), json!({"stop_timeout": "5s"})),
+        (json!({"health-interval": "1ms"}), json!({"health_interval": "1ms"})),
         (json!({"health-interval": "0s"}), json!({"health_interval": "30s"})),
     ] {
         let [written, canonical] =
