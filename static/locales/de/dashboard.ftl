@@ -84,6 +84,7 @@ dashboard-notified = ausgelöst, gemeldet
 dashboard-resolved = aufgehoben
 dashboard-lost = beim Absturz von Prometheus verloren
 dashboard-inactive = inaktiv
+dashboard-ended-at = { $state } bei { $time }
 dashboard-failed = Auswertung fehlgeschlagen
 dashboard-sent-firing = Benachrichtigung gesendet
 dashboard-sent-resolved = Entwarnung gesendet

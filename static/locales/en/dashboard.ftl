@@ -84,6 +84,7 @@ dashboard-notified = firing, notified
 dashboard-resolved = resolved
 dashboard-lost = lost when Prometheus crashed
 dashboard-inactive = inactive
+dashboard-ended-at = { $state } at { $time }
 dashboard-failed = evaluation failed
 dashboard-sent-firing = notification sent
 dashboard-sent-resolved = resolved notification sent

@@ -84,6 +84,7 @@ dashboard-notified = disparada, notificada
 dashboard-resolved = resuelta
 dashboard-lost = perdida al caer Prometheus
 dashboard-inactive = inactiva
+dashboard-ended-at = { $state } a los { $time }
 dashboard-failed = error de evaluación
 dashboard-sent-firing = notificación enviada
 dashboard-sent-resolved = notificación de resolución enviada

@@ -60,6 +60,22 @@ pub struct AlertHistory {
 }
 
 impl AlertHistory {
+    fn new(name: &str, periods: Vec<AlertPeriod>, now: u64) -> Self {
+        let lost_at =
+            periods.iter().filter(|period| period.was_lost).filter_map(|period| period.ended_at).collect();
+        let spans = flatten(&periods.iter().flat_map(|period| phases(period, now)).collect::<Vec<_>>());
+        let current = spans.last().filter(|span| span.to > now).map(|span| span.phase);
+        Self {
+            name: name.to_owned(),
+            spans,
+            notifications: Vec::new(),
+            current,
+            has_failed: false,
+            lost_at,
+            periods,
+        }
+    }
+
     /// Iterates over the spans after which the rule became inactive.
     pub fn final_spans(&self) -> impl Iterator<Item = &Span> {
         let episodes = self.spans.chunk_by(|earlier, later| earlier.to == later.from);
@@ -93,6 +109,12 @@ impl AlertHistory {
     }
 }
 
+/// Returns every change of one alert, oldest first. The last one is its state at the cursor.
+pub fn changes(alert: &AlertPeriod) -> Vec<(u64, &'static str)> {
+    // An alert has no change after the cursor, so any later time gives the same result.
+    AlertHistory::new(&alert.name, vec![alert.clone()], u64::MAX - 1).events()
+}
+
 /// Returns an alert's labels, and then its annotations, one per line.
 pub fn details(alert: &AlertPeriod) -> String {
     let annotations = alert.annotations.iter().map(|(name, text)| format!("\n{name}: {}", text.trim_end()));
@@ -116,12 +138,8 @@ pub fn histories(source: &Dashboard<'_>, config: &Monitoring, now: u64) -> Vec<A
         let sent = notifications.iter().filter(|notification| notification.name == name);
         let notifications: Vec<_> = sent.map(|sent| (sent.at, sent.firing > 0)).collect();
         let periods = periods.remove(name).unwrap_or_default();
-        let lost_at =
-            periods.iter().filter(|period| period.was_lost).filter_map(|period| period.ended_at).collect();
-        let spans = flatten(&periods.iter().flat_map(|period| phases(period, now)).collect::<Vec<_>>());
-        let current = spans.last().filter(|span| span.to > now).map(|span| span.phase);
         let has_failed = source.rule_errors().any(|(other, _)| other == name);
-        AlertHistory { name: name.to_owned(), spans, notifications, current, has_failed, lost_at, periods }
+        AlertHistory { notifications, has_failed, ..AlertHistory::new(name, periods, now) }
     };
     names(config).into_iter().map(history).collect()
 }

@@ -5,7 +5,7 @@ use netsplit_lab::present::monitoring::RuleWarning;
 use netsplit_lab::scenario::monitoring::{self, RuleGroup};
 use yew::prelude::*;
 
-use super::alerts::{AlertHistory, details};
+use super::alerts::{AlertHistory, changes, details};
 use super::chart::chart;
 use super::editor::{code_field, error_line, query_editor, query_options};
 use super::legend::MAX_SERIES;
@@ -77,22 +77,30 @@ fn value_table(plot: &Plot) -> El {
 
 fn alert_table(alerts: &[AlertHistory]) -> Option<El> {
     let mut rows = Vec::new();
-    for history in alerts {
-        let events = history.events().into_iter();
-        rows.extend(events.map(|(time, state)| (time, vec![history.name.clone(), state.to_owned()])));
+    for alert in alerts.iter().flat_map(|history| &history.periods) {
+        let name = format!("{}{}", alert.name, alert.labels);
+        rows.extend(
+            changes(alert).into_iter().map(|(time, state)| (time, vec![name.clone(), state.to_owned()])),
+        );
     }
     rows.sort_by_key(|(time, _)| *time);
     let columns = ["dashboard-rule-name", "dashboard-state"].map(|id| raw_message(id).to_owned());
     (!rows.is_empty()).then(|| table("dashboard-history", columns.to_vec(), rows.into_iter().rev()))
 }
 
-/// Renders each alert with its labels and annotations, latest first.
+/// Renders each alert with its state, labels and annotations. The active ones come first, and then the latest.
 fn details_table(alerts: &[AlertHistory]) -> Option<El> {
     let mut periods: Vec<_> = alerts.iter().flat_map(|history| &history.periods).collect();
-    periods.sort_by_key(|period| period.pending_at);
-    let rows =
-        periods.iter().rev().map(|period| (period.pending_at, vec![period.name.clone(), details(period)]));
-    let columns = ["dashboard-rule-name", "dashboard-details"].map(|id| raw_message(id).to_owned());
+    periods.sort_by_key(|period| (period.ended_at.is_none(), period.pending_at));
+    let rows = periods.iter().rev().map(|period| {
+        let mut state = changes(period).last().map_or("", |(_, state)| state).to_owned();
+        if let Some(end) = period.ended_at {
+            state = translate("dashboard-ended-at", &[("state", state), ("time", format::time(end))]);
+        }
+        (period.pending_at, vec![period.name.clone(), state, details(period)])
+    });
+    let columns =
+        ["dashboard-rule-name", "dashboard-state", "dashboard-details"].map(|id| raw_message(id).to_owned());
     (!periods.is_empty())
         .then(|| table("dashboard-alerts", columns.to_vec(), rows).class("alert-details").attr("open", ""))
 }

@@ -177,6 +177,11 @@ mod tests {
         };
         let alert = &after_faults(vec![crash(5, "n1"), crash(12, "prom1")], "up", 15).alerts[0];
         assert_eq!(alert.events().last().map(|(_, text)| *text), Some("lost when Prometheus crashed"));
+        let first = &alert.periods[0];
+        assert_eq!(
+            alerts::changes(first).last(),
+            Some(&(first.ended_at.unwrap(), "lost when Prometheus crashed"))
+        );
     }
 
     #[test]
