@@ -1,7 +1,7 @@
 //! Explains why a rule or the panel's query cannot do what its author meant.
 //!
 //! Most causes follow from the settings, such as a metric that no target exposes. Only a run shows the others, such as
-//! the name of a job that does not exist. A rule file can have hundreds of findings, so [`summarize`] merges them.
+//! the name of a pod that does not exist. A rule file can have hundreds of findings, so [`summarize`] merges them.
 
 use std::collections::BTreeSet;
 
@@ -14,12 +14,15 @@ use netsplit_sim::small;
 use serde::Serialize;
 
 use super::rules::{error_reason, explain_query_error, invalid_rules, require_vector};
+use crate::catalog::action_params::KUBERNETES;
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
 
-/// The labels whose possible values are known before a run, and those that only a run reveals.
+/// The labels whose possible values are known before a run, and those that depend on the targets.
 const FIXED_LABELS: [&str; 3] = ["code", "le", "quantile"];
 const TARGET_LABELS: [&str; 2] = ["job", "instance"];
+/// The systems whose targets are containers instead of nodes.
+const ORCHESTRATORS: [&str; 2] = [KUBERNETES, "docker"];
 /// The most reasons that are spelled out for one cause.
 const MAX_REASONS: usize = 4;
 /// The most rules, and the most labels or values, that one sentence names.
@@ -63,6 +66,8 @@ fn list<T: AsRef<str>>(items: &[T], max: usize) -> String {
 pub(crate) struct Inspector<'a> {
     monitor: &'a Monitor<'a>,
     possible: Store,
+    /// The series of all targets, if those are known before the run.
+    expected: Option<Store>,
     recorded: BTreeSet<&'a str>,
     /// Whether to use what has happened in the run, or only its settings.
     uses_run: bool,
@@ -72,7 +77,7 @@ impl<'a> Inspector<'a> {
     pub(crate) fn new(monitor: &'a Monitor<'a>, uses_run: bool) -> Self {
         let rules = monitor.settings().rules.iter().filter(|rule| rule.kind == RuleKind::Recording);
         let recorded = rules.map(|rule| rule.name.as_str()).collect();
-        Self { monitor, possible: monitor.possible_series(), recorded, uses_run }
+        Self { monitor, possible: monitor.possible_series(), expected: None, recorded, uses_run }
     }
 
     fn mismatch(&self, selector: &Selector<'_>) -> Option<Mismatch> {
@@ -81,10 +86,14 @@ impl<'a> Inspector<'a> {
             selector.metric().is_some_and(|name| name == ALERTS || self.recorded.contains(name));
         let certain = selector.mismatch(&self.possible, &FIXED_LABELS).filter(|_| !is_from_rule);
         // A metric may yet appear, and each alert has other labels.
-        let is_comparable = self.uses_run && selector.metric() != Some(ALERTS);
+        let series = match &self.expected {
+            Some(expected) => Some(expected).filter(|_| !is_from_rule),
+            None => {
+                self.monitor.scraped_series().filter(|_| self.uses_run && selector.metric() != Some(ALERTS))
+            }
+        };
         certain.or_else(|| {
-            let observed =
-                selector.mismatch(self.monitor.scraped_series().filter(|_| is_comparable)?, &TARGET_LABELS);
+            let observed = selector.mismatch(series?, &TARGET_LABELS);
             observed.filter(|mismatch| !matches!(mismatch, Mismatch::Metric(_)))
         })
     }
@@ -244,12 +253,21 @@ fn describe(RuleFailure { template, error, .. }: &RuleFailure) -> (Cause, String
 pub(crate) fn query_warnings(experiment: &Experiment) -> Vec<String> {
     let mut warnings = Vec::new();
     if let Some(monitor) = Monitor::of(experiment.simulation.as_ref()) {
-        let (inspector, run_length) = (Inspector::new(&monitor, false), experiment.scenario.duration.0);
+        let (mut inspector, run_length) = (Inspector::new(&monitor, false), experiment.scenario.duration.0);
+        inspector.expected = (!runs_containers(experiment)).then(|| monitor.possible_series_of_nodes());
         warnings = inspector.summarize(&inspector.rule_warnings(run_length));
         warnings.extend(inspector.panel_warning(run_length));
     }
     warnings.extend(other_run_warnings(&experiment.scenario));
     warnings
+}
+
+/// Returns whether the system or one of its parts is an orchestrator, whose containers become targets as they start.
+fn runs_containers(experiment: &Experiment) -> bool {
+    let members = experiment.blueprint().into_iter().flat_map(|blueprint| &blueprint.members);
+    let mut ids =
+        members.map(|member| member.algorithm.id).chain([experiment.scenario.system.algorithm.as_str()]);
+    ids.any(|id| ORCHESTRATORS.contains(&id))
 }
 
 /// Checks the syntax of the queries in a story's replay and in the steps of a lesson.

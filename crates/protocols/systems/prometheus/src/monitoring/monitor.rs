@@ -133,9 +133,38 @@ impl<'a> Monitor<'a> {
     /// Returns a store without samples that has every series of one imaginary target, and the metrics of rules.
     #[must_use]
     pub fn possible_series(&self) -> Store {
+        self.series_of_targets(&[Labels::new([("job", "*"), ("instance", "*")])])
+    }
+
+    /// Like [`Self::possible_series`], with the labels of each node that is or can become a target. It leaves out the
+    /// containers that have yet to start.
+    #[must_use]
+    pub fn possible_series_of_nodes(&self) -> Store {
+        let (journal, core) = (self.run.journal(), self.run.core());
+        let mut targets: Vec<Labels> = journal.targets.values().map(|target| target.labels.clone()).collect();
+        let job_of_role = |role| {
+            let mut targets = journal.targets.values();
+            targets
+                .find(|target| core.meta[target.node.index()].role == role)
+                .map(|target| target.labels.get("job"))
+        };
+        for node in core
+            .meta
+            .iter()
+            .take(journal.server.index())
+            .filter(|node| !journal.targets.contains_key(&node.name))
+        {
+            let job = node.name.split_once('.').map(|(part, _)| part).or_else(|| job_of_role(node.role));
+            targets.extend(job.map(|job| Labels::new([("job", job), ("instance", node.name.as_str())])));
+        }
+        targets.truncate(MAX_TARGETS);
+        self.series_of_targets(&targets)
+    }
+
+    fn series_of_targets(&self, targets: &[Labels]) -> Store {
         let (config, mut store) = (self.settings(), Store::default());
         let page = Metrics::complete(&config.buckets, self.run.journal().reality.is_some());
-        for (labels, _) in scrape_samples(&Labels::new([("job", "*"), ("instance", "*")]), Some(&page), 0) {
+        for (labels, _) in targets.iter().flat_map(|target| scrape_samples(target, Some(&page), 0)) {
             store.series_id(&labels);
         }
         let recorded = config.rules.iter().filter(|rule| rule.kind == RuleKind::Recording);

@@ -42,10 +42,21 @@ fn a_query_that_can_match_gets_no_warning() {
 }
 
 #[test]
-fn only_a_run_shows_that_a_job_does_not_exist() {
+fn validation_knows_the_jobs_and_instances_unless_they_are_containers() {
     let [validated, reported] = warnings(&json!({"rules": [{"alert": "A", "expr": "up{job='api'} == 0"}]}));
-    assert_eq!(validated, [""; 0]);
+    assert_eq!(validated, reported);
     assert_eq!(reported, ["A: No series of up matches job=\"api\". The values of that label are: app."]);
+    for (system, expr, count) in [
+        ("raft", "up{job='node_exporter'}", 1),
+        ("raft", "up{instance='n1:9100'}", 1),
+        ("raft", "up{instance='n1'}", 0),
+        ("kubernetes", "up{job='web'}", 0),
+        ("docker", "up{job='web'}", 0),
+    ] {
+        let document = json!({"system": system, "duration": "5m", "monitoring": {"rules": [{"alert": "A", "expr": expr}]}});
+        let warnings = documents::open(&document).diagnostics().document_warnings();
+        assert_eq!(warnings.len(), count, "{system} {expr}: {warnings:?}");
+    }
 }
 
 #[test]
