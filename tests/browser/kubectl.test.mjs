@@ -53,3 +53,22 @@ test('a pasted manifest starts a cluster, which a button scales and the console 
   assert.deepEqual(await axe(page), []);
   errors.none();
 });
+
+test('a link with a manifest shows its most important warning, and leads to the others', async () => {
+  const container = '{name: shop, image: "shop:v1", readynessProbe: {tcpSocket: {port: 80}}, resources: {requests: {cpu: 64}}}';
+  const template = `{metadata: {labels: {app: shop}}, spec: {containers: [${container}]}}`;
+  const manifest = `apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: shop}\nspec:\n  selector: {matchLabels: {app: shop}}\n  template: ${template}\n`;
+  const { page, errors } = await site.open(`?autoplay=0${linkTo({ version: 1, system: { algorithm: 'kubernetes', manifest } })}`);
+  const notice = page.locator('.manifest-notice');
+  await notice.getByText('The pods of shop stay Pending').waitFor();
+  await notice.getByRole('button', { name: 'Review the manifest' }).click();
+  assert.match(await page.locator('.manifest-report').innerText(), /stay Pending[^]*Did you mean “readinessProbe”/);
+
+  // A long text is checked after a pause in typing.
+  await page.getByLabel('YAML manifest').fill(`${manifest}  replicas: many\n#${'x'.repeat(60_000)}`);
+  await page.getByText('The manifest has an error').waitFor();
+  await page.keyboard.press('Escape');
+  await notice.getByRole('button', { name: 'Close' }).click();
+  await notice.waitFor({ state: 'detached' });
+  errors.none();
+});

@@ -6,6 +6,7 @@ use netsplit_lab::i18n::text::translate;
 use super::App;
 use super::msg::Msg;
 use crate::browser;
+use crate::kubernetes::model::ManifestMsg;
 use crate::shell::model::Toast;
 
 /// The purpose of a timer.
@@ -23,6 +24,8 @@ pub enum Timer {
     Announce,
     /// Saves the run to its history entry. This is debounced, because browsers rate-limit history updates.
     SaveRun,
+    /// Checks a long manifest after a pause in typing.
+    CheckManifest,
 }
 
 /// The delay before a change to the view is saved.
@@ -30,7 +33,7 @@ pub const SAVE_DEBOUNCE_MS: f64 = 400.0;
 
 /// The running timers, indexed by [`Timer`].
 #[derive(Default)]
-pub struct Timers([Option<Timeout>; 6]);
+pub struct Timers([Option<Timeout>; 7]);
 
 impl App {
     /// Starts a timer, canceling any earlier one of the same kind.
@@ -52,6 +55,10 @@ impl App {
                 true
             }
             Timer::LoadingNotice => false,
+            Timer::CheckManifest => {
+                self.dispatch.emit(ManifestMsg::Check.into());
+                false
+            }
             Timer::SaveRun => {
                 self.save_run_to_history();
                 false

@@ -1,7 +1,10 @@
 //! The state and messages of the Kubernetes controls.
 
+use std::cell::RefCell;
+
 use netsplit_lab::catalog::manifest::{Manifest, Note};
 use netsplit_lab::present::kubernetes::Kubectl;
+use netsplit_lab::scenario::System;
 
 use crate::run::model::Run;
 
@@ -40,7 +43,12 @@ pub enum ManifestMsg {
     Open,
     /// Opens the sheet with the text of a file. If the sheet is already open, adds the file as another document.
     OpenFile(String),
+    /// Opens the sheet with the run's own manifest.
+    Review,
+    DismissNotice,
     Edit(String),
+    /// Checks the text after a pause in typing.
+    Check,
     /// Selects a line of the text, counted from 1.
     ShowLine(usize),
     /// Applies the manifest at the cursor.
@@ -55,6 +63,29 @@ pub struct Exchange {
     pub output: String,
     /// Whether the output is refreshed until the next command.
     pub is_watching: bool,
+}
+
+/// A valid manifest, with everything that the user should know about it.
+pub struct Report {
+    pub manifest: Manifest,
+    /// The warnings about the cluster as a whole, which have no line.
+    pub cluster_warnings: Vec<String>,
+    pub warnings: Vec<Note>,
+    /// The reason why users call one Service and not another.
+    pub entry: Option<String>,
+    /// See [`Manifest::ignored_summary`].
+    pub ignored: [Vec<Note>; 2],
+}
+
+/// The line below the bar that leads to the report on the run's manifest.
+pub struct Notice {
+    /// The system and the manifest that `text` is about.
+    pub system: System,
+    pub manifest_text: String,
+    /// The most important finding, unless there is none or the user has dismissed it.
+    pub text: Option<String>,
+    /// Whether the finding is a likely mistake.
+    pub is_warning: bool,
 }
 
 /// The state of the controls. It outlives the run, so that pasted text survives a restart.
@@ -75,8 +106,12 @@ pub struct KubectlState {
     /// How many commands back the arrow keys have gone.
     pub recalled: usize,
     pub manifest_text: String,
-    /// The result of parsing `manifest_text`, unless that is blank.
-    pub manifest: Option<Result<Manifest, Vec<Note>>>,
+    /// The result of checking `manifest_text`, unless that is blank.
+    pub report: Option<Result<Report, Vec<Note>>>,
+    /// Whether `manifest_text` has changed since `report` was made.
+    pub is_report_outdated: bool,
+    /// It is computed when the bar is first rendered for a manifest.
+    pub notice: RefCell<Option<Notice>>,
 }
 
 impl KubectlState {

@@ -1,10 +1,13 @@
 //! Renders the bar of `kubectl` buttons, and the panel that they open.
 
+use std::hint::black_box;
+
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::present::kubernetes::spec::MAX_REPLICAS;
 use netsplit_lab::present::kubernetes::{ACTIONS, Kubectl, Response};
 use yew::prelude::*;
 
+use super::manifest;
 use super::model::{KubectlMsg, ManifestMsg, Panel};
 use crate::app::App;
 use crate::widgets::controls::{dropdown, input_value, option};
@@ -57,8 +60,11 @@ pub(super) fn bar(app: &App) -> Option<El> {
         .child(is_unlocked("apply").then_some(yaml_button))
         .child(panel_button((Panel::Console, "console", "i-right", "kubectl-console", "kubectl")));
     let panel = state.panel.map(|open| panel(app, &cluster, open));
+    // The code for manifests is loaded only if the run has one.
+    let has_notice = app.run.scenario.has_manifest() && state.panel.is_none() && is_unlocked("apply");
+    let notice = has_notice.then(|| black_box::<fn(&App) -> Option<El>>(manifest::notice)(app)).flatten();
     let class = if state.panel == Some(Panel::Console) { "kubectl console" } else { "kubectl" };
-    Some(el("section").class(class).attr("aria-label", "kubectl").child(buttons).child(panel))
+    Some(el("section").class(class).attr("aria-label", "kubectl").child(buttons).child(notice).child(panel))
 }
 
 /// Renders the choice of the Service that users call, if the manifest has several. A lesson keeps its own.

@@ -2,8 +2,8 @@
 //!
 //! Call this module through `on_demand!`, so that the page downloads it only with Kubernetes.
 
+use netsplit_protocols::systems::kubernetes::REPLACED_BY_MANIFEST;
 use netsplit_protocols::systems::kubernetes::command::{Command, Options, set_initial_definitions};
-use netsplit_protocols::systems::kubernetes::{KUBERNETES, REPLACED_BY_MANIFEST};
 use netsplit_scenario::initial_manifest::FIELD as MANIFEST;
 use netsplit_scenario::{Action, Problem, ProblemMessage, Problems, Scenario, System, limits};
 use netsplit_sim::declare::Settings;
@@ -11,7 +11,7 @@ use netsplit_sim::{NodeId, Simulation, node};
 use serde_json::Value;
 
 use crate::catalog::action_params::{accepts_node, is_kubectl_kind};
-use crate::catalog::manifest::{Manifest, Note, SKIP_VALIDATION};
+use crate::catalog::manifest::{MAX_LISTED, Manifest, Note, SKIP_VALIDATION, list};
 use crate::i18n::text::translate;
 use crate::run::design::on_demand;
 use crate::run::setup::{node_index, part_name};
@@ -20,8 +20,6 @@ use crate::run::setup::{node_index, part_name};
 const OPERATOR: &str = "admin1";
 /// The semantics number from which on saved runs have manifests that the real API accepts.
 const VALIDATED_SINCE: u32 = 2;
-/// The most fields or names that one warning lists.
-const MAX_LISTED: usize = 20;
 
 fn problem(code: &str, path: &str, text: &str) -> Problem {
     Problem::new(code, path, ProblemMessage::verbatim(text), "")
@@ -79,8 +77,8 @@ pub(crate) fn engine_action(action: &Action, simulation: &dyn Simulation) -> Opt
 
 /// Makes the cluster start from the manifest of a system that has passed [`check`].
 pub(crate) fn attach_manifest(settings: &mut Settings, system: &System) {
-    if let Ok(manifest) = on_demand!(Manifest::parse(system.manifest().unwrap_or_default()))
-        && let Ok(definitions) = on_demand!(Manifest::initial_definitions(&manifest, system.service()))
+    if let Ok(manifest) = on_demand!(Manifest::parse_initial(system.manifest().unwrap_or_default()))
+        && let Ok(definitions) = on_demand!(Manifest::initial_definitions(&manifest, system))
     {
         set_initial_definitions(settings, definitions);
     }
@@ -125,8 +123,15 @@ fn exempt_saved_manifests(scenario: &mut Scenario) {
     }
 }
 
+/// Parses the manifest of the system or the action at `path`.
 fn parse_manifest(path: &str, text: &str) -> Result<Manifest, Problems> {
-    on_demand!(Manifest::parse_all(text)).map_err(|errors| {
+    let parsed = if path == "system" {
+        on_demand!(Manifest::parse_initial(text))
+    } else {
+        on_demand!(Manifest::parse_all(text))
+    };
+    let path = &format!("{path}.{MANIFEST}");
+    parsed.map_err(|errors| {
         let listed = errors.iter().take(limits::PROBLEMS);
         let list = listed.map(|error| problem("syntax", path, &error.to_string())).collect();
         Problems { list, more: errors.len().saturating_sub(limits::PROBLEMS) }
@@ -137,9 +142,7 @@ fn parse_manifest(path: &str, text: &str) -> Result<Manifest, Problems> {
 pub(crate) fn check(scenario: &mut Scenario) -> Result<(), Problems> {
     exempt_saved_manifests(scenario);
     if let Some(text) = scenario.system.manifest() {
-        let manifest = parse_manifest("system.manifest", text)?;
-        on_demand!(Manifest::initial_objects(&manifest))
-            .map_err(|error| Problems::one(problem("syntax", "system.manifest", &error.to_string())))?;
+        let manifest = parse_manifest("system", text)?;
         let services = on_demand!(Manifest::services(&manifest));
         if let Some(name) =
             scenario.system.service().filter(|name| !services.iter().any(|known| known == name))
@@ -152,22 +155,13 @@ pub(crate) fn check(scenario: &mut Scenario) -> Result<(), Problems> {
     }
     for (path, action) in actions(scenario) {
         match action.params.get(MANIFEST).and_then(Value::as_str) {
-            Some(text) => drop(parse_manifest(&format!("{path}.{MANIFEST}"), text)?),
+            Some(text) => drop(parse_manifest(&path, text)?),
             None => drop(command(action).map_err(|problem| {
                 Problems::one(Problem { path: format!("{path}.{}", problem.path), ..problem })
             })?),
         }
     }
     Ok(())
-}
-
-/// Joins the first items, and counts the others.
-fn list(items: &[impl ToString], separator: &str) -> String {
-    let listed = items.iter().take(MAX_LISTED).map(ToString::to_string).collect::<Vec<_>>().join(separator);
-    match items.len().saturating_sub(MAX_LISTED) {
-        0 => listed,
-        more => translate("manifest-list-and-more", &[("names", listed), ("count", more.to_string())]),
-    }
 }
 
 /// Says which Service users call, which settings the manifest replaces, and which pods have no room.
@@ -181,22 +175,8 @@ fn cluster_warnings(manifest: &Manifest, system: &System) -> Vec<String> {
     for id in REPLACED_BY_MANIFEST.iter().filter(|id| system.params.contains_key(**id)) {
         warnings.push(format!("system.params.{id}: {}", translate("manifest-replaces", &[])));
     }
-    // Workers with their own settings may have more room.
-    if system.overrides.keys().any(|node| node.starts_with("worker")) {
-        return warnings;
-    }
-    let (capacity, (_, _, default_workers)) =
-        (on_demand!(Manifest::capacity(manifest, system)), KUBERNETES.nodes);
-    let shortage = match capacity.workers {
-        Some(workers) if workers == system.nodes.unwrap_or(default_workers) => None,
-        Some(workers) => Some(translate("manifest-needs-workers", &[("count", workers.to_string())])),
-        None => Some(translate("manifest-too-large", &[])),
-    };
-    warnings.extend(shortage.map(|text| format!("system.nodes: {text}")));
-    if !capacity.oversized.is_empty() {
-        let text = translate("manifest-oversized", &[("names", list(&capacity.oversized, ", "))]);
-        warnings.push(format!("system.{MANIFEST}: {text}"));
-    }
+    let shortages = on_demand!(Manifest::capacity_warnings(manifest, system));
+    warnings.extend(shortages.iter().map(|(field, text)| format!("system.{field}: {text}")));
     warnings
 }
 
@@ -208,7 +188,7 @@ pub(crate) fn manifest_warnings(scenario: &Scenario) -> Vec<String> {
         .filter_map(|(path, action)| Some((path, action.params.get(MANIFEST)?.as_str()?)));
     let mut warnings = Vec::new();
     for (path, text) in initial.into_iter().chain(applied) {
-        let Ok(manifest) = on_demand!(Manifest::parse(text)) else { continue };
+        let Ok(manifest) = parse_manifest(&path, text) else { continue };
         // A manifest that is applied later may refer to workloads that are already running.
         let notes = if path == "system" {
             warnings.extend(cluster_warnings(&manifest, &scenario.system));

@@ -1,12 +1,12 @@
 //! Renders the YAML editor next to a report of what is simulated and what is not.
 
-use netsplit_lab::catalog::manifest::{Manifest, Note};
+use netsplit_lab::catalog::manifest::Note;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use crate::app::App;
-use crate::kubernetes::model::ManifestMsg;
+use crate::kubernetes::model::{ManifestMsg, Report};
 use crate::widgets::dom::{El, el, fragment};
 
 const EXAMPLE: &str = include_str!("example.yaml");
@@ -24,7 +24,7 @@ pub fn sheet(app: &App) -> El {
     let text_area = el("textarea")
         .attr("cols", lines().map(|line| line.len() as u64).max().unwrap_or(0) + 2)
         .attr("aria-label", raw_message("kubectl-param-manifest"))
-        .attr("aria-invalid", matches!(state.manifest, Some(Err(_))))
+        .attr("aria-invalid", matches!(state.report, Some(Err(_))))
         .attr("wrap", "off")
         .attr("autocapitalize", "off")
         .attr("autocorrect", "off")
@@ -39,16 +39,16 @@ pub fn sheet(app: &App) -> El {
         el("button").class(class).emit_on_click(dispatch, msg).child(raw_message(label_id))
     };
     let report =
-        match &state.manifest {
+        match &state.report {
             None => fragment()
                 .child(el("p").class("lead").child(raw_message("manifest-lead")))
                 .child(button("btn line", "manifest-example", ManifestMsg::Edit(EXAMPLE.to_owned()))),
             Some(Err(errors)) => notes(app, "manifest-invalid", "c-bad", errors),
-            Some(Ok(manifest)) => report(app, manifest),
+            Some(Ok(valid)) => report(app, valid),
         };
     let report = el("div").class("manifest-report").attr("aria-live", "polite").child(report);
 
-    let is_invalid = !matches!(state.manifest, Some(Ok(_)));
+    let is_invalid = !matches!(state.report, Some(Ok(_)));
     let can_restart = !app.run.scenario.is_design() && app.ui.lesson.is_none();
     let note = match &state.error {
         Some(error) => el("span").class("grow c-bad").child(error),
@@ -63,16 +63,20 @@ pub fn sheet(app: &App) -> El {
     fragment().child(el("div").class("body").child(editor).child(report)).child(footer)
 }
 
-fn report(app: &App, manifest: &Manifest) -> El {
+fn report(app: &App, report: &Report) -> El {
+    let Report { manifest, cluster_warnings, warnings, entry, ignored: [consequential, routine] } = report;
     let objects =
         manifest.objects.iter().map(|object| el("li").child(format!("{} {}", object.kind(), object.name())));
-    let [consequential, routine] = manifest.ignored_summary();
+    let has_warnings = !cluster_warnings.is_empty() || !warnings.is_empty();
+    let warnings: Vec<El> = (cluster_warnings.iter().map(|text| el("li").child(text)))
+        .chain(warnings.iter().map(|warning| note(app, "", warning)))
+        .collect();
     fragment()
-        .child(manifest.entry_explanation().map(|text| el("p").child(text)))
-        .child(notes(app, "manifest-warnings", "", &manifest.warnings()))
-        .child(notes(app, "manifest-consequential", "mono", &consequential))
+        .child(entry.as_ref().map(|text| el("p").child(text)))
+        .child(has_warnings.then(|| list("manifest-warnings", warnings.into_iter())))
+        .child(notes(app, "manifest-consequential", "mono", consequential))
         .child(list("manifest-simulated", objects))
-        .child(notes(app, "manifest-ignored", "mono", &routine))
+        .child(notes(app, "manifest-ignored", "mono", routine))
 }
 
 /// Lists the first items under a heading, and counts the others.
@@ -84,20 +88,22 @@ fn list(heading_id: &'static str, items: impl ExactSizeIterator<Item = El>) -> E
         .child(el("ul").children(items.take(MAX_ITEMS)).child(rest))
 }
 
-/// Lists notes under a heading, each with a button that selects its line.
+/// Lists notes under a heading, unless there are none.
 fn notes(app: &App, heading_id: &'static str, class: &'static str, notes: &[Note]) -> El {
     if notes.is_empty() {
         return fragment();
     }
-    let item = |note: &Note| {
-        let line = el("button")
-            .class("btn sm")
-            .emit_on_click(&app.dispatch, ManifestMsg::ShowLine(note.line))
-            .child(translate("manifest-line", &[("line", note.line.to_string())]));
-        // A long path wraps after one of its dots.
-        let segments =
-            note.text.split_inclusive('.').map(|text| fragment().child(text.to_owned()).child(el("wbr")));
-        el("li").child(line).child(el("span").class(class).children(segments))
-    };
-    list(heading_id, notes.iter().map(item))
+    list(heading_id, notes.iter().map(|item| note(app, class, item)))
+}
+
+/// Renders a note with a button that selects its line.
+fn note(app: &App, class: &'static str, note: &Note) -> El {
+    let line = el("button")
+        .class("btn sm")
+        .emit_on_click(&app.dispatch, ManifestMsg::ShowLine(note.line))
+        .child(translate("manifest-line", &[("line", note.line.to_string())]));
+    // A long path wraps after one of its dots.
+    let segments =
+        note.text.split_inclusive('.').map(|text| fragment().child(text.to_owned()).child(el("wbr")));
+    el("li").child(line).child(el("span").class(class).children(segments))
 }

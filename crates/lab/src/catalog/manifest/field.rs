@@ -67,6 +67,13 @@ impl<'a> Field<'a> {
         Self::root(self.node, self.rejections)
     }
 
+    /// Runs a check, and returns its errors instead of recording them.
+    pub fn errors_of(&self, check: impl FnOnce()) -> Vec<Note> {
+        let recorded = self.rejections.borrow().len();
+        check();
+        self.rejections.borrow_mut().split_off(recorded)
+    }
+
     /// Records an error that does not prevent a simulation.
     pub fn reject(&self, note: Note) {
         self.rejections.borrow_mut().push(note);
@@ -240,7 +247,11 @@ impl<'a> Field<'a> {
     }
 
     pub fn name(&self) -> Result<String, Note> {
-        let name = self.text()?;
+        self.parse_name(self.text()?)
+    }
+
+    /// Like [`Self::name`], for a part of this field's text.
+    pub fn parse_name(&self, name: &str) -> Result<String, Note> {
         let is_valid = (1..=MAX_NAME_CHARS).contains(&name.len())
             && name.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-' | b'.'))
             && name.trim_matches(['-', '.']) == name;

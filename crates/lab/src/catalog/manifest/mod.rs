@@ -13,6 +13,7 @@ mod ignored;
 mod objects;
 mod placement;
 mod pod;
+mod stand_in;
 mod validation;
 pub(super) mod yaml;
 
@@ -27,6 +28,7 @@ use netsplit_scenario::limits::MANIFEST_CHARS;
 
 use self::entry::{Candidate, Exposure};
 use self::field::Field;
+use self::stand_in::StandIns;
 use crate::catalog::params::resolve_settings;
 use crate::i18n::text::translate;
 
@@ -34,6 +36,8 @@ use crate::i18n::text::translate;
 pub const SKIP_VALIDATION: &str = "# netsplit: validate=false";
 const MAX_OBJECTS: usize = 2_000;
 const MAX_PODS: u32 = 5_000;
+/// The most fields or names that one message lists.
+pub(crate) const MAX_LISTED: usize = 20;
 
 /// An error or a remark about one line of a manifest.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -77,6 +81,8 @@ pub struct Manifest {
     sources: Vec<Source>,
     /// The names of the Services that an Ingress or a similar object routes to.
     backends: Vec<String>,
+    /// The kinds of all objects, in the order of the text and without repetitions.
+    kinds: Vec<String>,
 }
 
 /// The position and the further details of an [`Object`] in a manifest.
@@ -86,6 +92,8 @@ struct Source {
     details: Details,
     /// Set for a Service.
     candidate: Option<Candidate>,
+    /// Whether the object stands in for a DaemonSet.
+    runs_on_every_worker: bool,
 }
 
 impl Manifest {
@@ -102,11 +110,31 @@ impl Manifest {
     /// # Errors
     /// Returns at least one error.
     pub fn parse_all(text: &str) -> Result<Self, Vec<Note>> {
-        let manifest = Self::parse_leniently(text).map_err(|error| vec![error])?;
-        if manifest.rejections.is_empty() || text.lines().any(|line| line.trim() == SKIP_VALIDATION) {
-            return Ok(manifest);
+        Self::parse_leniently(text).map_err(|error| vec![error])?.unless_rejected(text)
+    }
+
+    /// Like [`Self::parse_all`], for the manifest that a cluster starts from. If it has no Deployment or StatefulSet,
+    /// Deployments stand in for its Pods, ReplicaSets, ReplicationControllers and DaemonSets.
+    ///
+    /// # Errors
+    /// Returns at least one error. It is also an error if there is no workload.
+    pub fn parse_initial(text: &str) -> Result<Self, Vec<Note>> {
+        let documents = parse_documents(text).map_err(|error| vec![error])?;
+        let mut manifest = Self::default();
+        for stand_ins in [StandIns::None, StandIns::Unowned, StandIns::All] {
+            manifest = Self::read(&documents, stand_ins).map_err(|error| vec![error])?;
+            if manifest.objects.iter().any(|object| object.template().is_some()) {
+                return manifest.unless_rejected(text);
+            }
         }
-        let mut errors = manifest.rejections;
+        Err(vec![manifest.lacks("manifest-no-workload")])
+    }
+
+    fn unless_rejected(self, text: &str) -> Result<Self, Vec<Note>> {
+        if self.rejections.is_empty() || text.lines().any(|line| line.trim() == SKIP_VALIDATION) {
+            return Ok(self);
+        }
+        let mut errors = self.rejections;
         if let Some(last) = errors.last_mut() {
             last.text = translate(
                 "manifest-run-anyway",
@@ -118,27 +146,37 @@ impl Manifest {
 
     /// Parses the text as if it had [`SKIP_VALIDATION`].
     pub(crate) fn parse_leniently(text: &str) -> Result<Self, Note> {
-        if text.len() > MANIFEST_CHARS
-            && let Some((end, _)) = text.char_indices().nth(MANIFEST_CHARS)
-        {
-            let line = text[..end].lines().count();
-            return Err(Note::new(line, "manifest-too-long", &[("max", MANIFEST_CHARS.to_string())]));
+        let manifest = Self::read(&parse_documents(text)?, StandIns::None)?;
+        if manifest.objects.is_empty() {
+            Err(manifest.lacks("manifest-nothing-to-apply"))
+        } else {
+            Ok(manifest)
         }
+    }
+
+    fn read(documents: &[yaml::Node], stand_ins: StandIns) -> Result<Self, Note> {
         let (mut manifest, mut routine, rejections) = (Self::default(), Vec::new(), RefCell::default());
-        for document in yaml::parse(text)? {
-            manifest.add(&Field::root(&document, &rejections), ("", ""), &mut routine)?;
+        for document in documents {
+            manifest.add(&Field::root(document, &rejections), ("", ""), stand_ins, &mut routine)?;
         }
         manifest.consequential = manifest.ignored.len();
         manifest.ignored.append(&mut routine);
         manifest.rejections = rejections.into_inner();
         netsplit_sim::small::sort_by_key(&mut manifest.rejections, |note| note.line as u64);
         manifest.rejections.dedup();
-        if manifest.objects.is_empty() {
-            let line = manifest.ignored.iter().map(|note| note.line).min().unwrap_or(1);
-            // A missing separator hides every object but the last.
-            return Err(manifest.remarks.pop().unwrap_or_else(|| Note::new(line, "manifest-empty", &[])));
-        }
         Ok(manifest)
+    }
+
+    /// Returns the error for a manifest without the objects that are needed. It names the kinds that there are.
+    fn lacks(&self, message_id: &str) -> Note {
+        let lines =
+            self.ignored.iter().map(|note| note.line).chain(self.sources.iter().map(|source| source.line));
+        match (self.remarks.last().filter(|_| self.objects.is_empty()), lines.min()) {
+            // A missing separator hides every object but the last.
+            (Some(remark), _) => remark.clone(),
+            (None, Some(line)) => Note::new(line, message_id, &[("kinds", list(&self.kinds, ", "))]),
+            (None, None) => Note::new(1, "manifest-empty", &[]),
+        }
     }
 
     /// Adds an object. `inherited` is the kind and API version of the list that it is in. What is not simulated
@@ -147,6 +185,7 @@ impl Manifest {
         &mut self,
         document: &Field<'_>,
         inherited: (&str, &str),
+        stand_ins: StandIns,
         routine: &mut Vec<Note>,
     ) -> Result<(), Note> {
         let version = document.read("apiVersion", Field::text)?.unwrap_or(inherited.1);
@@ -164,10 +203,14 @@ impl Manifest {
             let items = document.list("items")?;
             return items
                 .iter()
-                .try_for_each(|item| self.add(&item.as_root(), (item_kind, version), routine));
+                .try_for_each(|item| self.add(&item.as_root(), (item_kind, version), stand_ins, routine));
         }
         let line = document.line();
-        let Some((object, details)) = objects::read(kind, version, document)? else {
+        if self.kinds.iter().all(|known| known != kind) {
+            self.kinds.push(kind.to_owned());
+        }
+        let Some((object, details)) = objects::read(kind, version, document, stand_ins, &mut self.remarks)?
+        else {
             entry::collect_backends(kind, document.node, &mut self.backends);
             let text = format!("{kind} {}", document.peek_text("metadata.name")).trim_end().to_owned();
             (if ignored::is_consequential_kind(kind) { &mut self.ignored } else { routine })
@@ -182,7 +225,10 @@ impl Manifest {
             (if is_consequential { &mut self.ignored } else { &mut *routine }).push(note);
         }
         let candidate = matches!(object, Object::Service(_)).then(|| Candidate::of(document));
-        self.insert(object, Source { line, details, candidate })
+        self.insert(
+            object,
+            Source { line, details, candidate, runs_on_every_worker: kind == stand_in::DAEMON_SET },
+        )
     }
 
     /// Adds an object, or replaces an earlier definition of it as `kubectl apply` does.
@@ -288,7 +334,7 @@ impl Manifest {
     /// Fails if there is no workload.
     pub fn initial_objects(&self) -> Result<Vec<Object>, Note> {
         let first = self.objects.iter().find_map(|object| Some((object.name(), object.template()?)));
-        let (name, template) = first.ok_or_else(|| Note::new(1, "manifest-no-workload", &[]))?;
+        let (name, template) = first.ok_or_else(|| self.lacks("manifest-no-workload"))?;
         let mut objects = self.objects.clone();
         if !objects.iter().any(|object| matches!(object, Object::Service(_))) {
             objects
@@ -297,11 +343,11 @@ impl Manifest {
         Ok(objects)
     }
 
-    /// Like [`Self::initial_objects`], with each object's details. Users call `service` if it is one of
-    /// [`Self::services`].
-    pub(crate) fn initial_definitions(&self, service: Option<&str>) -> Result<Vec<Definition>, Note> {
+    /// Like [`Self::initial_objects`], with each object's details. Users call the Service that `system` chooses, if it
+    /// is one of [`Self::services`].
+    pub(crate) fn initial_definitions(&self, system: &System) -> Result<Vec<Definition>, Note> {
         let (services, mut details) = (self.ranked_services(), self.details());
-        let chosen = services.iter().find(|(_, name, _)| Some(name.as_str()) == service);
+        let chosen = services.iter().find(|(_, name, _)| Some(name.as_str()) == system.service());
         if let Some((index, ..)) = chosen.or(services.first()) {
             details[*index].is_entry = true;
         } else if let Some((_, workload)) = self.items().find(|(object, _)| object.template().is_some()) {
@@ -309,29 +355,63 @@ impl Manifest {
             added.namespace.clone_from(&workload.details.namespace);
             details.push(added);
         }
-        Ok(self.initial_objects()?.into_iter().zip(details).collect())
+        Ok(self.definitions(self.initial_objects()?, details, system))
+    }
+
+    /// Pairs objects with their details, and gives each DaemonSet a pod for every worker of `system`.
+    fn definitions(
+        &self,
+        mut objects: Vec<Object>,
+        details: Vec<Details>,
+        system: &System,
+    ) -> Vec<Definition> {
+        for (object, source) in objects.iter_mut().zip(&self.sources) {
+            if let (Object::Deployment(deployment), true) = (object, source.runs_on_every_worker) {
+                deployment.replicas = Some(workers(system));
+            }
+        }
+        objects.into_iter().zip(details).collect()
     }
 
     /// Returns how many workers the pods need with the settings of `system`. That is never fewer than it has.
     #[must_use]
     pub fn capacity(&self, system: &System) -> Capacity {
-        let definitions: Vec<Definition> = self.objects.iter().cloned().zip(self.details()).collect();
-        let (_, _, default_workers) = KUBERNETES.nodes;
+        let definitions = self.definitions(self.objects.clone(), self.details(), system);
         let settings = resolve_settings(KUBERNETES.params, &[&system.params]);
-        capacity(&definitions, &settings, system.nodes.unwrap_or(default_workers))
+        capacity(&definitions, &settings, workers(system))
+    }
+
+    /// Says which pods have no room in `system`. Each sentence comes with the field of `system` that it is about.
+    #[must_use]
+    pub fn capacity_warnings(&self, system: &System) -> Vec<(&'static str, String)> {
+        // Workers with their own settings may have more room.
+        if system.overrides.keys().any(|node| node.starts_with("worker")) {
+            return Vec::new();
+        }
+        let capacity = self.capacity(system);
+        let shortage = match capacity.workers {
+            Some(count) if count == workers(system) => None,
+            Some(count) => Some(translate("manifest-needs-workers", &[("count", count.to_string())])),
+            None => Some(translate("manifest-too-large", &[])),
+        };
+        let oversized = (!capacity.oversized.is_empty())
+            .then(|| translate("manifest-oversized", &[("names", list(&capacity.oversized, ", "))]));
+        let warnings = [("nodes", shortage), ("manifest", oversized)];
+        warnings.into_iter().filter_map(|(field, text)| Some((field, text?))).collect()
     }
 
     /// Adds workers to `system` if the pods do not fit on those that it has.
     pub fn add_workers(&self, system: &mut System) {
-        let (_, max_workers, default_workers) = KUBERNETES.nodes;
-        let workers = self.capacity(system).workers.unwrap_or(max_workers);
-        if workers != system.nodes.unwrap_or(default_workers) {
-            system.nodes = Some(workers);
+        let (_, max_workers, _) = KUBERNETES.nodes;
+        let needed = self.capacity(system).workers.unwrap_or(max_workers);
+        if needed != workers(system) {
+            system.nodes = Some(needed);
         }
     }
 
     /// Warns about what the real API would reject, and about fields and objects that are misspelled or repeated.
-    pub(crate) fn own_warnings(&self) -> Vec<Note> {
+    #[must_use]
+    pub fn own_warnings(&self) -> Vec<Note> {
         let rejected =
             |note: &Note| Note::new(note.line, "manifest-rejected", &[("reason", note.text.clone())]);
         self.rejections.iter().map(rejected).chain(self.remarks.iter().cloned()).collect()
@@ -348,6 +428,30 @@ impl Manifest {
             }
         }
         notes
+    }
+}
+
+fn parse_documents(text: &str) -> Result<Vec<yaml::Node>, Note> {
+    if text.len() > MANIFEST_CHARS
+        && let Some((end, _)) = text.char_indices().nth(MANIFEST_CHARS)
+    {
+        let line = text[..end].lines().count();
+        return Err(Note::new(line, "manifest-too-long", &[("max", MANIFEST_CHARS.to_string())]));
+    }
+    yaml::parse(text)
+}
+
+fn workers(system: &System) -> u32 {
+    let (_, _, default_workers) = KUBERNETES.nodes;
+    system.nodes.unwrap_or(default_workers)
+}
+
+/// Joins the first items, and counts the others.
+pub(crate) fn list(items: &[impl ToString], separator: &str) -> String {
+    let listed = items.iter().take(MAX_LISTED).map(ToString::to_string).collect::<Vec<_>>().join(separator);
+    match items.len().saturating_sub(MAX_LISTED) {
+        0 => listed,
+        more => translate("manifest-list-and-more", &[("names", listed), ("count", more.to_string())]),
     }
 }
 

@@ -12,6 +12,7 @@ use netsplit_protocols::systems::kubernetes::rules::MAX_POLICY_PERIOD;
 use netsplit_sim::time::SECOND;
 
 use super::field::{Field, resembles};
+use super::stand_in::{self, StandIns};
 use super::{Note, placement, pod, validation};
 
 /// Reads an object from its name and its `spec`, and fills in its details. Returns `None` for a variant that
@@ -27,29 +28,48 @@ const READERS: [(&str, Reader); 5] = [
 ];
 
 /// Returns `None` if the object is not simulated.
-pub(super) fn read(kind: &str, version: &str, document: &Field<'_>) -> Result<Option<Definition>, Note> {
+pub(super) fn read(
+    kind: &str,
+    version: &str,
+    document: &Field<'_>,
+    stand_ins: StandIns,
+    warnings: &mut Vec<Note>,
+) -> Result<Option<Definition>, Note> {
     // A misspelled kind is an error, which is more helpful than listing the object as not simulated.
-    let Some((name, reader)) = READERS.iter().find(|(name, _)| resembles(kind, name)) else {
+    let reader = READERS.iter().find(|(name, _)| resembles(kind, name));
+    if reader.is_none() && !stand_ins.include(kind, document) {
         return Ok(None);
-    };
+    }
     // Custom resources may reuse a kind, as Knative's Service does. Their API groups are domain names.
     if version.contains('.') {
         return Ok(None);
     } else if version.is_empty() {
         return Err(document.missing("apiVersion"));
-    } else if kind != *name {
+    } else if let Some((name, _)) = reader.filter(|(name, _)| kind != *name) {
         document.require("kind")?.one_of(&[name])?;
     }
-    validation::check(kind, document);
+    warnings.extend(validation::check(kind, document));
     let mut details = Details::default();
     let namespace = document.tolerate(document.read("metadata.namespace", Field::text));
     namespace.flatten().unwrap_or_default().clone_into(&mut details.namespace);
     let annotations = document.peek_list("metadata.annotations");
     let cause = annotations.iter().find(|annotation| annotation.node.key == "kubernetes.io/change-cause");
     cause.map_or("", Field::value).clone_into(&mut details.change_cause);
-    let object =
-        reader(document.require("metadata.name")?.name()?, &document.require("spec")?, &mut details)?;
+    let name = name(document)?;
+    warnings.extend(stand_in::warning(kind, &name, document.line()));
+    let object = match reader {
+        Some((_, reader)) => reader(name, &document.require("spec")?, &mut details)?,
+        None => Some(stand_in::read(kind, &name, document, &mut details)?),
+    };
     Ok(object.map(|object| (object, details)))
+}
+
+/// Reads an object's name. If the API server is to generate it, the prefix serves as the name.
+fn name(document: &Field<'_>) -> Result<String, Note> {
+    match (document.get("metadata.name")?, document.peek("metadata.generateName")) {
+        (None, Some(prefix)) => prefix.parse_name(prefix.text()?.trim_end_matches('-')),
+        _ => document.require("metadata.name")?.name(),
+    }
 }
 
 /// Reads a field that a simulation can do without, so that an error in it is only [rejected](Field::reject).
@@ -65,12 +85,12 @@ fn choice<'a>(parent: &Field<'a>, path: &str, options: &[&str]) -> Result<&'a st
     }
 }
 
-fn replicas(spec: &Field<'_>) -> Result<Option<u32>, Note> {
+pub(super) fn replicas(spec: &Field<'_>) -> Result<Option<u32>, Note> {
     spec.read("replicas", |field| field.integer(0, MAX_REPLICAS))
 }
 
 /// Reads a workload's template, and checks that its selector matches.
-fn template(spec: &Field<'_>, details: &mut Details) -> Result<PodTemplate, Note> {
+pub(super) fn template(spec: &Field<'_>, details: &mut Details) -> Result<PodTemplate, Note> {
     let template;
     (template, details.pod) = pod::template(&spec.require("template")?)?;
     details.history_limit = optional(spec, "revisionHistoryLimit", Field::count);

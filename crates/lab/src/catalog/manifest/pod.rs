@@ -3,7 +3,7 @@
 use netsplit_protocols::systems::kubernetes::details::{Container, ContainerRole, PodDetails};
 use netsplit_protocols::systems::kubernetes::spec::{PodTemplate, Probe};
 use netsplit_sim::digest;
-use netsplit_sim::time::Nanos;
+use netsplit_sim::time::{Nanos, SECOND};
 
 use super::field::{Field, MEBIBYTE, parse_quantity};
 use super::ignored::is_default;
@@ -69,7 +69,7 @@ pub(super) fn template(field: &Field<'_>) -> Result<(PodTemplate, PodDetails), N
         readiness_probe: application.read("readinessProbe", probe)?,
         pre_stop: application.read("lifecycle.preStop", hook::pre_stop)?.unwrap_or(defaults.pre_stop),
         grace_period: spec
-            .read("terminationGracePeriodSeconds", Field::seconds)?
+            .read("terminationGracePeriodSeconds", grace_period)?
             .unwrap_or(defaults.grace_period),
         toleration: toleration(&spec, defaults.toleration)?,
         ..defaults
@@ -88,6 +88,11 @@ fn application(template: &Field<'_>, containers: &[Field<'_>]) -> Option<usize> 
     };
     let position = containers.iter().position(|container| Some(container.peek_text("name")) == named);
     position.or_else(|| containers.iter().position(serves)).or((!containers.is_empty()).then_some(0))
+}
+
+/// Reads a grace period. The API server replaces a negative one with 1 s.
+fn grace_period(field: &Field<'_>) -> Result<Nanos, Note> {
+    if field.text()?.parse::<i64>().is_ok_and(|seconds| seconds < 0) { Ok(SECOND) } else { field.seconds() }
 }
 
 fn image<'a>(container: &Field<'a>) -> Result<&'a str, Note> {

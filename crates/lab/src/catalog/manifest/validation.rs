@@ -2,6 +2,7 @@
 //!
 //! See Kubernetes' `pkg/apis/apps/validation/validation.go` and `pkg/apis/core/validation/validation.go`.
 
+use super::Note;
 use super::field::Field;
 
 pub(super) const PROBES: [&str; 3] = ["startupProbe", "livenessProbe", "readinessProbe"];
@@ -19,10 +20,10 @@ const NUMBERS: [&str; 7] = [
     "template.spec.terminationGracePeriodSeconds",
 ];
 
-/// Checks an object of a simulated kind.
-pub(super) fn check(kind: &str, object: &Field<'_>) {
+/// Checks an object of a simulated kind. Returns warnings about what the API server accepts, but cannot run.
+pub(super) fn check(kind: &str, object: &Field<'_>) -> Vec<Note> {
     let versions: &[&str] = match kind {
-        "Service" => &["v1"],
+        "Service" | "Pod" | "ReplicationController" => &["v1"],
         "HorizontalPodAutoscaler" => &["autoscaling/v2", "autoscaling/v1"],
         "PodDisruptionBudget" => &["policy/v1"],
         _ => &["apps/v1"],
@@ -34,13 +35,14 @@ pub(super) fn check(kind: &str, object: &Field<'_>) {
         );
     }
     check_metadata(object);
-    let Some(spec) = object.peek("spec") else { return };
+    let Some(spec) = object.peek("spec") else { return Vec::new() };
     NUMBERS.iter().filter_map(|path| spec.peek(path)).for_each(|field| check_number(&field));
     match kind {
         "Service" => check_service(object, &spec),
-        "Deployment" | "StatefulSet" => check_workload(&spec),
-        _ => {}
+        "HorizontalPodAutoscaler" | "PodDisruptionBudget" => {}
+        _ => return check_workload(kind, &spec),
     }
+    Vec::new()
 }
 
 fn check_number(field: &Field<'_>) {
@@ -101,7 +103,6 @@ fn check_names(items: &[Field<'_>], is_required: bool, max_chars: usize) {
 
 fn check_port(parent: &Field<'_>, key: &str) {
     let Some(port) = parent.peek(key) else { return parent.reject(parent.missing(key)) };
-    check_number(&port);
     port.tolerate(port.parse_integer(1, u16::MAX.into()));
 }
 
@@ -117,6 +118,7 @@ fn check_service(object: &Field<'_>, spec: &Field<'_>) {
     }
     check_names(&ports, ports.len() > 1, MAX_LABEL_CHARS);
     for port in &ports {
+        port.peek("port").inspect(check_number);
         check_port(port, "port");
         let node_port = port.peek("nodePort").filter(|node_port| node_port.value() != "0");
         if let (Some(node_port), "" | "ClusterIP") = (node_port, spec.peek_text("type")) {
@@ -125,8 +127,9 @@ fn check_service(object: &Field<'_>, spec: &Field<'_>) {
     }
 }
 
-fn check_workload(spec: &Field<'_>) {
-    for strategy in ["strategy", "updateStrategy"].iter().filter_map(|path| spec.peek(path)) {
+fn check_workload(kind: &str, spec: &Field<'_>) -> Vec<Note> {
+    // A DaemonSet may keep its `rollingUpdate` settings under `OnDelete`.
+    if let Some(strategy) = spec.peek(if kind == "StatefulSet" { "updateStrategy" } else { "strategy" }) {
         let kind = strategy.peek_text("type");
         if let (Some(settings), "Recreate" | "OnDelete") = (strategy.peek("rollingUpdate"), kind) {
             settings.refuse("manifest-forbidden", &[("type", kind.to_owned())]);
@@ -140,27 +143,46 @@ fn check_workload(spec: &Field<'_>) {
         deadline.refuse("manifest-deadline", &[]);
     }
     spec.peek("template").inspect(check_metadata);
-    let Some(pod) = spec.peek("template.spec") else { return };
-    if let Some(policy) = pod.peek("restartPolicy").filter(|policy| !policy.value().is_empty()) {
+    let pod = if kind == "Pod" { Some(spec.clone()) } else { spec.peek("template.spec") };
+    let Some(pod) = pod else { return Vec::new() };
+    if let Some(policy) =
+        pod.peek("restartPolicy").filter(|policy| kind != "Pod" && !policy.value().is_empty())
+    {
         policy.tolerate(policy.one_of(&["Always"]));
     }
     let containers = [pod.peek_list("containers"), pod.peek_list("initContainers")].concat();
-    check_names(&containers, true, MAX_LABEL_CHARS);
+    containers.iter().for_each(check_container_types);
     let (volumes, claims) = (pod.peek_list("volumes"), spec.peek_list("volumeClaimTemplates"));
     let names = volumes.iter().map(|volume| volume.peek_text("name"));
     let names: Vec<&str> = names.chain(claims.iter().map(|claim| claim.peek_text("metadata.name"))).collect();
-    containers.iter().for_each(|container| check_container(container, &names));
+    let check_containers = || {
+        check_names(&containers, true, MAX_LABEL_CHARS);
+        containers.iter().for_each(|container| check_container(container, &names));
+    };
+    if kind != "StatefulSet" {
+        check_containers();
+        return Vec::new();
+    }
+    // `ValidatePodTemplateSpecForStatefulSet` skips the pod's spec, so these errors only appear when a pod is created.
+    let warning = |error: Note| Note::new(error.line, "manifest-pods-rejected", &[("reason", error.text)]);
+    pod.errors_of(check_containers).into_iter().map(warning).collect()
+}
+
+/// Checks the types of values, which the API server does while it decodes an object.
+fn check_container_types(container: &Field<'_>) {
+    let ports = container.peek_list("ports");
+    ports.iter().filter_map(|port| port.peek("containerPort")).for_each(|port| check_number(&port));
+    let values = container.peek_list("env").into_iter().filter_map(|variable| variable.peek("value"));
+    values
+        .chain(container.peek_list("command"))
+        .chain(container.peek_list("args"))
+        .for_each(|text| check_string(&text));
 }
 
 fn check_container(container: &Field<'_>, volumes: &[&str]) {
     let ports = container.peek_list("ports");
     check_names(&ports, false, MAX_PORT_NAME_CHARS);
     ports.iter().for_each(|port| check_port(port, "containerPort"));
-    let values = container.peek_list("env").into_iter().filter_map(|variable| variable.peek("value"));
-    values
-        .chain(container.peek_list("command"))
-        .chain(container.peek_list("args"))
-        .for_each(|text| check_string(&text));
     for name in container.peek_list("volumeMounts").iter().filter_map(|mount| mount.peek("name")) {
         if !volumes.contains(&name.value()) {
             name.refuse("manifest-no-volume", &[]);

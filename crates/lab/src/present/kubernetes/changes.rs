@@ -54,8 +54,10 @@ impl Kubectl<'_> {
 
     fn set_image(&self, args: &mut Arguments<'_>) -> Result<Action, String> {
         let assignments: Vec<&str> = args.words.extract_if(.., |word| word.contains('=')).collect();
-        if args.next_word() != Some("image") || assignments.is_empty() {
-            return Err(usage("set"));
+        match args.next_word() {
+            Some("image") if !assignments.is_empty() => {}
+            Some("image") | None => return Err(usage("set")),
+            Some(other) => return Err(translate("kubectl-set-unsupported", &[("name", other.to_owned())])),
         }
         let workload = self.workload("set", args)?;
         let known: Vec<&str> =

@@ -152,7 +152,11 @@ impl Kubectl<'_> {
                 "rollout_undo"
             }
             Some("restart") => "rollout_restart",
-            _ => return Err(usage("rollout")),
+            Some(other) => {
+                let error = translate("kubectl-unknown-command", &[("name", format!("rollout {other}"))]);
+                return Err(with_hint(error, other, &["status", "history", "undo", "restart"]));
+            }
+            None => return Err(usage("rollout")),
         };
         Ok(Response::Actions(vec![self.action(kind, &params)]))
     }

@@ -22,7 +22,7 @@ pub struct Event {
 
 /// Each note's id without its prefix, whether it is a warning, its reason, its type of object, and the argument
 /// that names the object.
-const EVENTS: [(&str, bool, &str, Resource, &str); 26] = [
+const EVENTS: [(&str, bool, &str, Resource, &str); 27] = [
     ("creates-replica-set", false, "ScalingReplicaSet", Deployments, "owner"),
     ("scales-replica-set", false, "ScalingReplicaSet", Deployments, "owner"),
     ("rollout-stalled", true, "ProgressDeadlineExceeded", Deployments, "name"),
@@ -41,6 +41,7 @@ const EVENTS: [(&str, bool, &str, Resource, &str); 26] = [
     ("unschedulable", true, "FailedScheduling", Pods, "name"),
     ("unschedulable-rules", true, "FailedScheduling", Pods, "name"),
     ("starts-container", false, "Started", Pods, "name"),
+    ("starts-containers", false, "Started", Pods, "name"),
     ("pull-failed", true, "Failed", Pods, "name"),
     ("backs-off", true, "BackOff", Pods, "name"),
     ("probe-timed-out", true, "Unhealthy", Pods, "name"),

@@ -74,10 +74,11 @@ impl Overview for Member {
             update_conflicts: cluster.api.conflicts as f64,
         };
         let bands = objects.featured_workloads().into_iter().map(|workload| {
-            let image = &workload.template.image;
+            let previous = workload.history.last().map(|revision| &*revision.template);
+            let image = &workload.template.image_label(previous);
             let status = &workload.status;
             let label = match (status.observed_revision == workload.revision, status.rollout) {
-                (true, Rollout::Complete) => image.clone(),
+                (true, Rollout::Complete) => workload.template.image_label(None),
                 (true, Rollout::DeadlineExceeded) => {
                     localized("phrase-kubernetes-stalled", &[("image", image)])
                 }

@@ -113,6 +113,11 @@ impl Workload {
         }
     }
 
+    /// Returns the template of each revision.
+    pub fn templates(&self) -> Vec<&Template> {
+        self.history.iter().map(|revision| &*revision.template).chain([&*self.template]).collect()
+    }
+
     pub fn latest_revision(&self) -> Revision {
         Revision {
             number: self.revision,

@@ -3,7 +3,7 @@
 use std::ops::Deref;
 
 use crate::details::{Container, ContainerRole, CpuBasis, PodDetails};
-use crate::spec::{ImageBehavior, PodTemplate, next_image};
+use crate::spec::{ImageBehavior, PodTemplate, next_image, split_image};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Template {
@@ -42,6 +42,38 @@ impl Template {
     /// Returns the images of the running containers, separated by commas.
     pub fn images(&self) -> String {
         self.running_containers().map(|container| container.image.as_str()).collect::<Vec<_>>().join(",")
+    }
+
+    /// Returns the containers whose image differs from that of the container with the same name in `other`.
+    fn changed_containers<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = &'a Container> {
+        let is_kept = |new: &Container| {
+            other.details.containers.iter().any(|old| old.name == new.name && old.image == new.image)
+        };
+        self.details.containers.iter().filter(move |container| !is_kept(container))
+    }
+
+    /// Names the images that a rollout from `previous` changes, or else all that keep running. Registries and digests
+    /// are left out.
+    pub fn image_label(&self, previous: Option<&Self>) -> String {
+        let mut containers: Vec<&Container> =
+            previous.into_iter().flat_map(|previous| self.changed_containers(previous)).collect();
+        if containers.is_empty() {
+            containers.extend(self.running_containers());
+        }
+        let names =
+            containers.iter().filter_map(|container| container.image.split('@').next()?.rsplit('/').next());
+        names.collect::<Vec<_>>().join(", ")
+    }
+
+    /// Returns the application's tag, followed by that of each other container whose image differs in one of `others`.
+    pub fn tags<'a>(&'a self, others: &[&'a Self]) -> Vec<&'a str> {
+        let varies = |container: &&Container| {
+            let is_changed =
+                |other: &&Self| self.changed_containers(other).any(|changed| changed == *container);
+            container.role != ContainerRole::Application && others.iter().any(is_changed)
+        };
+        let images = self.details.containers.iter().filter(varies).map(|container| &container.image);
+        [&self.image].into_iter().chain(images).map(|image| split_image(image).1).collect()
     }
 
     /// Returns the first image that has this behavior. One bad image keeps the whole pod from becoming ready.

@@ -10,7 +10,6 @@ use crate::database::RecordedWrite;
 use crate::details::CpuBasis;
 use crate::objects::{Autoscaler, Budget, Endpoint, Key, Kind, Pod};
 use crate::params::{DatabaseWrites, Entry};
-use crate::spec::split_image;
 
 /// A larger cluster lists only this many proxies, and prefers those that are out of date.
 const MAX_PROXIES: usize = 6;
@@ -69,7 +68,9 @@ impl Cluster<'_> {
                 let is_recent = set.template == workload.template
                     || workload.history.last().is_some_and(|previous| previous.template == set.template);
                 if is_recent || self.objects.pods_of(set.meta.key).next().is_some() {
-                    let version = split_image(&set.template.image).1.split('-').next().unwrap_or_default();
+                    let tags = set.template.tags(&workload.templates());
+                    let version =
+                        tags.iter().filter_map(|tag| tag.split('-').next()).collect::<Vec<_>>().join("/");
                     let header = Header::new(format!("{} {version}", name("ReplicaSet"))).id(&*set.meta.name);
                     rows.push(self.replica_row(header, set.meta.key, set.replicas));
                 }
@@ -154,8 +155,19 @@ impl Cluster<'_> {
             proxies.insert(0, (service, &self.components.service.proxy.endpoints));
         }
         let mut columns: Map<u64, Chip> = Map::new();
-        for endpoint in latest.iter().chain(proxies.iter().flat_map(|(_, endpoints)| *endpoints)) {
-            columns.get_or_insert_with(endpoint.uid, || self.endpoint_chip(endpoint));
+        let all = || latest.iter().chain(proxies.iter().flat_map(|(_, endpoints)| *endpoints));
+        let mut workloads = all().map(|endpoint| endpoint.name.rsplit_once('-').unwrap_or_default().0);
+        let is_one_workload = workloads.next().is_some_and(|first| workloads.all(|other| other == first));
+        for endpoint in all() {
+            columns.get_or_insert_with(endpoint.uid, || {
+                let mut chip = self.endpoint_chip(endpoint);
+                // If all pods belong to one Deployment, their suffixes tell them apart.
+                let suffix = endpoint.name.rsplit('-').next().unwrap_or_default();
+                if is_one_workload && suffix.starts_with(char::is_alphabetic) {
+                    suffix.clone_into(&mut chip.label);
+                }
+                chip
+            });
         }
         let row = |(node, endpoints): (NodeId, &[Endpoint])| {
             let is_listed = |uid: &u64| endpoints.binary_search_by_key(uid, |endpoint| endpoint.uid).is_ok();

@@ -38,7 +38,7 @@ impl Cluster<'_> {
         });
         let serving =
             ready.filter(|(node, container)| self.can_serve(*node, container.pod.meta.uid)).count() as u64;
-        let tone = if serving >= desired { Tone::Good } else { Tone::Warning };
+        let tone = if serving >= desired.max(1) { Tone::Good } else { Tone::Warning };
         vec![
             pod_count(text!("scene-kubernetes-pods-serving"), serving, desired).tone(tone),
             Counter::problem(text!("scene-requests-failed"), self.components.service.failed, Tone::Bad),

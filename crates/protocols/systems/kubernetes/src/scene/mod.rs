@@ -131,7 +131,7 @@ impl Cluster<'_> {
     /// Returns the label of the entry point, which names the Service that users call if there are several.
     fn service_label(&self) -> String {
         match self.entry.filter(|_| self.objects.services.len() > 1) {
-            Some(service) => format!("Service {}", service.meta.name),
+            Some(service) => format!("Service ({})", service.meta.name),
             None => "Service".to_owned(),
         }
     }

@@ -8,7 +8,6 @@ use super::Cluster;
 use crate::admin::Outcome;
 use crate::command::Command;
 use crate::objects::{Phase, Pod};
-use crate::spec::split_image;
 use crate::worker::Container;
 
 /// A tile's fill, and the text and tone of its state.
@@ -56,7 +55,9 @@ impl Cluster<'_> {
 
     fn tile(&self, pod: &Pod, (fill, state, tone): Look) -> Process {
         let chip = self.pod_chip(&pod.meta.name, pod.revision).id(&*pod.meta.name);
-        Process::new(chip.detail(split_image(&pod.template.image).1).fill(fill), Note::new(state, tone))
+        let revisions = self.objects.workload(pod.workload_name()).map(|workload| workload.templates());
+        let version = pod.template.tags(&revisions.unwrap_or_default()).join("/");
+        Process::new(chip.detail(version).fill(fill), Note::new(state, tone))
     }
 
     fn container_look(&self, node: NodeId, container: &Container) -> Look {

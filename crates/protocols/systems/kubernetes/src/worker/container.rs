@@ -169,7 +169,12 @@ impl Container {
             self.status.phase = Phase::ImagePullBackOff;
             return;
         }
-        ctx.note(|| self.text("kubernetes-starts-container").with("image", self.pod.template.image.as_str()));
+        ctx.note(|| {
+            let has_sidecars = self.pod.template.running_containers().count() > 1;
+            let id =
+                if has_sidecars { "kubernetes-starts-containers" } else { "kubernetes-starts-container" };
+            self.text(id).with("image", self.pod.template.images().replace(',', ", ").as_str())
+        });
         self.status.phase = Phase::Running;
         self.status.restarts += u32::from(std::mem::replace(&mut self.has_run, true));
         self.starts_at = ctx.elapsed();

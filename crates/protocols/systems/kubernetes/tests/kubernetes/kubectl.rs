@@ -166,3 +166,17 @@ fn the_next_image_keeps_its_variant_but_not_its_defect() {
     let images = ["postgres:16-alpine", "web:v2-broken", "shop:1.4.9"].map(spec::next_image);
     assert_eq!(images, ["postgres:17-alpine", "web:v3", "shop:1.4.10"]);
 }
+
+#[test]
+fn a_rollout_of_a_sidecar_is_named_after_the_image_that_changes() {
+    let shop =
+        super::builders::deployment(json!({"sidecar": {"name": "proxy", "image": "example.org/proxy:v1"}}));
+    let mut run = super::builders::start(&[shop], json!([]));
+    run.at(1);
+    assert!(run.kubectl("set env deployment/shop A=b").contains("but not “set env”"));
+    assert!(run.kubectl("rollout pause deployment/shop").contains("no command “rollout pause”"));
+    run.kubectl("set image deployment/shop proxy=example.org/proxy:v2");
+    run.assert_prints(3, "get events", "starts shop-b1 with the images shop:v1, example.org/proxy:v2");
+    let scene = format!("{:?}", run.0.stage_snapshot(&run.0.frame(), None, &[]).scene);
+    assert!(scene.contains("ReplicaSet v1/v1") && scene.contains("ReplicaSet v1/v2"), "{scene}");
+}

@@ -78,6 +78,7 @@ fn what_the_api_accepts_opens() {
         ("{name: db}", &format!("{{name: {}}}", "d".repeat(100))),
         ("maxReplicas: 8", "maxReplicas: 5000"),
         ("\"50%\"", "2000"),
+        ("{name: db}", "{generateName: db-}"),
         ("0.25", "250000u"),
         ("1.5Gi", "+15e8"),
         ("tolerationSeconds: 20", "tolerationSeconds: -1"),
@@ -146,6 +147,49 @@ fn what_the_api_rejects_is_an_error() {
         let errors = Manifest::parse_all(&manifest(&[object])).unwrap_err();
         assert!(matches!(&errors[..], [error] if error.text.contains(cause)), "{cause}: {errors:?}");
     }
+}
+
+#[test]
+fn the_api_accepts_a_stateful_set_with_invalid_pods_and_a_negative_grace_period() {
+    let mount = json!({"volumeMounts": [{"name": "data", "mountPath": "/"}]});
+    let set = workload(
+        "StatefulSet",
+        "db",
+        json!({"container": mount, "pod": {"terminationGracePeriodSeconds": -1}}),
+    );
+    let parsed = Manifest::parse(&manifest(&[set])).unwrap();
+    assert!(parsed.warnings()[0].text.contains("could not create its pods"));
+    assert_eq!(parsed.objects[0].template().unwrap().grace_period, SECOND);
+}
+
+#[test]
+fn deployments_stand_in_for_other_workloads_if_there_is_no_deployment() {
+    let pod_spec = json!({"restartPolicy": "Never", "containers": [{"name": "shop", "image": "shop:v1"}]});
+    let pod = object("v1", "Pod", "shop-x", pod_spec);
+    let mut owned_pod = pod.clone();
+    owned_pod["metadata"]["ownerReferences"] = json!([{"kind": "ReplicaSet", "name": "shop"}]);
+    let mut controller = workload("ReplicationController", "shop", json!({"replicas": 4, "selector": null}));
+    controller["apiVersion"] = json!("v1");
+    let daemon_set = workload("DaemonSet", "shop", json!({"replicas": null}));
+    for (objects, pods, warning) in [
+        (vec![pod], 1, "Pod shop-x runs as a Deployment"),
+        (vec![owned_pod, workload("ReplicaSet", "shop", json!({"replicas": 2}))], 2, "ReplicaSet shop runs"),
+        (vec![controller], 4, "ReplicationController shop runs"),
+        (vec![daemon_set.clone(), service("shop", "ClusterIP")], 3, "one pod on each worker"),
+        (
+            vec![daemon_set, workload("Deployment", "web", json!({"replicas": 1}))],
+            1,
+            "Line 2: DaemonSet shop",
+        ),
+    ] {
+        let mut run = Run::new(document(&objects, &json!({})), json!([]), json!([]));
+        assert_eq!(run.at(2).metrics(["ready_pods", "endpoints"]), [pods, pods], "{warning}");
+        assert_eq!(run.failures(0..2), 0);
+        assert!(run.0.diagnostics().document_warnings()[0].contains(warning), "{warning}");
+    }
+    let batch = [object("batch/v1", "CronJob", "report", json!({})), service("shop", "ClusterIP")];
+    let error = open(&document(&batch, &json!({}))).err().unwrap().to_string();
+    assert!(error.contains("only these kinds: CronJob, Service. Add a Deployment"), "{error}");
 }
 
 #[test]
