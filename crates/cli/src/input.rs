@@ -38,10 +38,14 @@ pub(crate) fn load_scenario(source: &str) -> Result<LoadedScenario, Failure> {
         } else if files::is_link(&text) {
             decode_link(text.trim())?
         } else {
-            let text = import_text(&text, source)?;
-            let scenario = parse_scenario(&text, source)?;
-            warnings = duplicate_keys::warnings(&text);
-            scenario
+            let converted = import_text(&text, source)?;
+            warnings = duplicate_keys::warnings(&converted);
+            if converted == text {
+                parse_scenario(&text, source)?
+            } else {
+                netsplit_lab::run::import::read(&text, &converted)
+                    .map_err(|problems| Failure::invalid_scenario(source, &problems))?
+            }
         }
     };
     Ok(LoadedScenario { scenario, warnings })

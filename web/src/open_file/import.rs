@@ -7,6 +7,7 @@ use netsplit_lab::catalog::import;
 use super::model::{ChosenFile, FileError};
 use crate::app::App;
 use crate::app::msg::BrowserMsg;
+use crate::dashboard::MONITORING_PARTS;
 use crate::kubernetes::model::ManifestMsg;
 use crate::navigation::request::LinkProblem;
 use crate::shell::model::Dialog;
@@ -19,9 +20,14 @@ pub(super) fn open(app: &mut App, file: &ChosenFile) {
     }
     match import::to_json(text, &file.name) {
         Ok(json) => {
+            // PromQL is checked even if other errors keep the file from opening.
+            let parts = if json.contains("\"monitoring\":") { &MONITORING_PARTS[..] } else { &[] };
+            let imported = ChosenFile { name: file.name.clone(), text: Ok(json), source: Some(text.clone()) };
             // A new message loads the systems that the converted file needs.
-            let imported = ChosenFile { name: file.name.clone(), text: Ok(json), is_imported: true };
-            app.dispatch.emit(BrowserMsg::FileChosen(Rc::new(imported)).into());
+            let msg = BrowserMsg::FileChosen(Rc::new(imported)).into();
+            if !app.defer_until_systems_loaded(parts, &msg) {
+                app.dispatch.emit(msg);
+            }
         }
         Err(reason) => {
             let reason = reason.to_string();

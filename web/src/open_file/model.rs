@@ -1,8 +1,11 @@
 //! Turns the text of a file into a scenario, or into an error that names the file.
 
+use std::hint::black_box;
+
 use netsplit_lab::catalog::declarations::catalog;
-use netsplit_lab::catalog::files;
+use netsplit_lab::catalog::{files, import};
 use netsplit_lab::i18n::text::translate;
+use netsplit_lab::run::import::explain;
 use netsplit_lab::scenario::{Problems, Scenario, limits, read};
 
 use crate::code::entry::is_script;
@@ -16,8 +19,8 @@ pub struct ChosenFile {
     pub name: String,
     /// The decoded text, or the id of the message that explains why there is none.
     pub text: Result<String, String>,
-    /// Whether `text` is the result of converting the file to JSON.
-    pub is_imported: bool,
+    /// The file's own text, if `text` is the result of converting it to JSON.
+    pub source: Option<String>,
 }
 
 /// A translated explanation of why a file cannot be opened.
@@ -41,7 +44,13 @@ impl ChosenFile {
             return Err(self.error("file-too-large"));
         }
         let Some(link) = self.link() else {
-            return read(text, catalog()).map(Box::new).map_err(|problems| self.invalid(&problems));
+            // Calling through a pointer keeps the YAML parser out of the first download.
+            let read_converted = black_box::<fn(&str, &str) -> Result<Scenario, Problems>>(import::read);
+            let scenario = match &self.source {
+                Some(source) => read_converted(source, text),
+                None => read(text, catalog()),
+            };
+            return scenario.map(Box::new).map_err(|problems| self.invalid(&problems));
         };
         match request::from_url(link) {
             OpenRequest::Scenario(scenario) => Ok(scenario),
@@ -73,14 +82,19 @@ impl ChosenFile {
 
     /// Returns whether the file must be converted or identified before it can be read as a scenario.
     pub fn needs_import(&self) -> bool {
-        let is_handled = self.is_imported || self.is_recording() || is_script(self) || self.link().is_some();
+        let is_handled =
+            self.source.is_some() || self.is_recording() || is_script(self) || self.link().is_some();
         !is_handled && self.text.as_deref().is_ok_and(files::needs_import)
     }
 
     /// Returns the error for a file whose scenario has these problems.
     pub fn invalid(&self, problems: &Problems) -> FileError {
         let reason_id = if self.is_recording() { "file-recording-invalid" } else { "file-invalid" };
-        FileError { problems: request::list_problems(problems), ..self.error(reason_id) }
+        let mut problems = problems.clone();
+        if let (Some(source), Ok(text)) = (&self.source, &self.text) {
+            problems = black_box::<fn(&str, &str, Problems) -> Problems>(explain)(source, text, problems);
+        }
+        FileError { problems: request::list_problems(&problems), ..self.error(reason_id) }
     }
 
     pub(super) fn error(&self, reason_id: &str) -> FileError {

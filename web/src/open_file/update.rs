@@ -27,7 +27,7 @@ pub fn file_listener(dispatch: Callback<Msg>) -> Listener {
         let Ok(detail) = Reflect::get(&event, &"detail".into()) else { return };
         let field = |index| detail.unchecked_ref::<Array>().get(index).as_string();
         let text = field(1).ok_or_else(|| field(2).unwrap_or_default());
-        let file = ChosenFile { name: field(0).unwrap_or_default(), text, is_imported: false };
+        let file = ChosenFile { name: field(0).unwrap_or_default(), text, source: None };
         // The script repeats the event until it is canceled, because the app may still be loading.
         event.prevent_default();
         dispatch.emit(BrowserMsg::FileChosen(Rc::new(file)).into());

@@ -47,7 +47,7 @@ fn indented(text: &str) -> String {
 fn a_scenario_in_yaml_equals_the_same_one_in_json() {
     let yaml = "\
 # https://raft.github.io
-title: '2024'
+title: 2024.10
 system: {algorithm: raft, nodes: 3, params: {pre_vote: true}}
 seed: 42
 network: {loss: 0.01}
@@ -59,7 +59,7 @@ faults:
 ";
     let crash = |at| json!({"at": at, "kind": "crash", "node": "n1", "for": "500ms"});
     let document = json!({
-        "title": "2024",
+        "title": "2024.10",
         "system": {"algorithm": "raft", "nodes": 3, "params": {"pre_vote": true}},
         "seed": 42,
         "network": {"loss": 0.01},
@@ -107,6 +107,39 @@ fn a_rule_file_monitors_an_application_until_its_alerts_can_fire() {
 }
 
 #[test]
+fn all_errors_have_their_line_and_their_path_in_the_file() {
+    let rules =
+        format!("{RULES}  - alert: Rate\n    expr: rate(up) > 1\n    for: 5 min\n    lables: {{a: b}}\n");
+    let resource = format!("apiVersion: v1\nkind: PrometheusRule\nspec:\n{}", indented(&rules));
+    for (text, places) in [
+        (
+            &*rules,
+            &["9: groups[0].rules[1].expr", "10: groups[0].rules[1].for", "11: groups[0].rules[1].lables"][..],
+        ),
+        (
+            &format!("{RULES}---\n{resource}"),
+            &[
+                "20: spec.groups[0].rules[1].expr",
+                "21: spec.groups[0].rules[1].for",
+                "22: spec.groups[0].rules[1].lables",
+            ],
+        ),
+        (
+            "system: raft\ntitle: true\nfaults:\n- at: soon\n  kind: crash\n  node: n9\n",
+            &["4: faults[0].at", "6: faults[0].node"],
+        ),
+        ("seed: 1\nsystem: rafft\n", &["2: system"]),
+    ] {
+        let (status, _, error) = netsplit(&["validate", "-"], text);
+        let lines: Vec<&str> = error.lines().skip(1).collect();
+        assert!(status == 2 && lines.len() == places.len(), "{error}");
+        for (line, place) in lines.iter().zip(places) {
+            assert!(line.starts_with(&format!("Line {place}: ")), "{error}");
+        }
+    }
+}
+
+#[test]
 fn an_error_names_the_kind_of_file_or_the_mistake() {
     for (text, cause) in [
         ("version: '3'\nservices:\n  web:\n    image: nginx\n", "Docker Compose"),
@@ -130,7 +163,7 @@ fn an_error_names_the_kind_of_file_or_the_mistake() {
         ("system: raft\n---\nsystem: kafka\n", "only document"),
         ("system: raft\nfaults:\n\t- at: 1s\n", "Line 3"),
         ("system: raft\nfaults: []\nfaults: []\n", "Line 3: The key “faults” appears twice"),
-        ("sytem: raft\n", "\"system\""),
+        ("sytem: raft\n", "Line 1: sytem: unknown field \"sytem\"; did you mean \"system\""),
         ("{\"system\": \"raft\", seed: 2}", "line 1, column"),
         (&DEPLOYMENT.replace("replicas: 2", "replicas: two"), "-: Line 7"),
     ] {

@@ -11,6 +11,7 @@ pub mod checker;
 pub mod code;
 pub mod design;
 pub mod experiment;
+pub mod import;
 pub mod instance;
 pub(crate) mod kubernetes;
 pub(crate) mod monitoring;

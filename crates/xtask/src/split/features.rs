@@ -6,7 +6,10 @@ pub const SEARCH_PART: &str = "finder";
 /// Each feature's part, with the paths whose functions belong to it. The first match wins. The page loads the
 /// parts by these names.
 const FEATURES: [(&str, &[&str]); 8] = [
-    ("manifest", &["::manifest::", "catalog::import::", "open_file::import::", "saphyr_parser::"]),
+    (
+        "manifest",
+        &["::manifest::", "catalog::import::", "run::import::", "open_file::import::", "saphyr_parser::"],
+    ),
     // `netsplit_scenario::monitoring` is left out, because the page reads a document before it loads any part.
     (
         "monitoring",

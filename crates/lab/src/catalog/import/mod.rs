@@ -1,10 +1,12 @@
 //! Converts the files that people already have into scenarios.
 //!
 //! A scenario in YAML becomes the same scenario in JSON, a Kubernetes manifest becomes a cluster, and a Prometheus rule
-//! file becomes a monitored application. `other_kinds` names the files that cannot be converted.
+//! file becomes a monitored application. `other_kinds` names the files that cannot be converted, and `source`
+//! relates the converted document to the lines of its file.
 
 mod other_kinds;
 mod rules;
+mod source;
 mod values;
 
 use std::fmt;
@@ -12,6 +14,8 @@ use std::fmt;
 use netsplit_scenario::{Scenario, json, limits};
 use serde_json::Value;
 
+pub(crate) use self::source::locate;
+pub use self::source::read;
 use super::defaults::default_scenario;
 use super::files::{OWN_FIELDS, has_known_yaml_field, needs_import};
 use super::manifest::{Manifest, Note, yaml};
@@ -138,9 +142,8 @@ fn is_kubernetes_object(document: &Value) -> bool {
 
 fn cluster(text: &str, title: &str) -> Result<Scenario, ImportError> {
     // Opening the run would find the same errors, but report them under a field that the user did not write.
-    let manifest = Manifest::parse_all(text)
+    let manifest = Manifest::parse_initial(text)
         .map_err(|errors| ImportError(errors.iter().map(Note::to_string).collect::<Vec<_>>().join("\n")))?;
-    manifest.initial_objects()?;
     let mut scenario = default_scenario("operations", "kubernetes");
     scenario.title = title.to_owned();
     scenario.system.set_manifest(Some(text.to_owned()));

@@ -120,7 +120,12 @@ impl Experiment {
 
     /// Whether a scenario passes validation. Builds no simulation.
     pub(crate) fn is_valid(scenario: &Scenario) -> bool {
-        edit::validate(scenario).is_ok()
+        Self::check(scenario).is_ok()
+    }
+
+    /// Returns the problems that opening a scenario would report. Builds no simulation.
+    pub(crate) fn check(scenario: &Scenario) -> Result<(), Problems> {
+        edit::validate(scenario).map(drop)
     }
 
     pub(crate) fn open_with_options(scenario: &Scenario, options: Options) -> Result<Self, Problems> {

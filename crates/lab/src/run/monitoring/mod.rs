@@ -8,8 +8,8 @@ use netsplit_protocols::systems::prometheus::monitoring::{self, Config, Panel};
 use netsplit_scenario::Scenario;
 use netsplit_scenario::monitoring::{Monitoring, NODES, SYSTEM};
 use netsplit_sim::{NodeId, Simulation};
-pub(crate) use rules::check_rules;
 pub use rules::explain_query_error;
+pub(crate) use rules::{check_rules, invalid_expressions};
 pub use warnings::RuleWarning;
 pub(crate) use warnings::{Inspector, query_warnings};
 

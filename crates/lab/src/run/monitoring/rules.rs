@@ -9,7 +9,8 @@ use netsplit_protocols::systems::prometheus::monitoring::{
     Config, GroupOptions, Rule, RuleFailure, RuleKind, RuleOptions,
 };
 use netsplit_scenario::monitoring::{AlertRule, Monitoring, RuleGroup};
-use netsplit_scenario::{Problem, ProblemMessage, Problems, Scenario, limits};
+use netsplit_scenario::{Duration, Problem, ProblemMessage, Problems, Scenario, limits};
+use serde_json::Value;
 
 use crate::i18n::text::translate;
 
@@ -76,6 +77,24 @@ pub(super) fn invalid_rules(monitoring: &Monitoring, path: &str) -> Vec<Problem>
         }
     }
     problems
+}
+
+/// Checks the PromQL in a document's `monitoring` field, whatever else is wrong with it.
+pub(crate) fn invalid_expressions(settings: &Value) -> Vec<Problem> {
+    let rule = |rule: &Value| {
+        let name = rule["alert"].as_str().or(rule["record"].as_str()).unwrap_or_default();
+        // Validation reports an expression that is missing.
+        AlertRule::new(name, rule["expr"].as_str().unwrap_or("0"), Duration::ZERO)
+    };
+    let rules = |parent: &Value| parent["rules"].as_array().into_iter().flatten().map(rule).collect();
+    let mut monitoring = Monitoring::default();
+    monitoring.rules = rules(settings);
+    for written in settings["groups"].as_array().into_iter().flatten() {
+        let mut group = RuleGroup::default();
+        group.rules = rules(written);
+        monitoring.groups.push(group);
+    }
+    invalid_rules(&monitoring, "monitoring")
 }
 
 /// Checks the PromQL in the rules of an otherwise valid scenario.

@@ -1,0 +1,35 @@
+//! Reports the errors of a converted file all at once, and in terms of the file that the user wrote.
+
+use netsplit_scenario::{Problems, Scenario, json, limits};
+
+use crate::catalog::import;
+use crate::run::design::on_demand;
+use crate::run::experiment::Experiment;
+
+/// Like [`import::read`], but also makes the checks that opening a run does, and [explains](explain) the problems.
+///
+/// # Errors
+/// Returns every problem. Each path starts with its line in `source`, where there is one.
+pub fn read(source: &str, converted: &str) -> Result<Scenario, Problems> {
+    let checked =
+        import::read(source, converted).and_then(|scenario| Experiment::check(&scenario).map(|()| scenario));
+    checked.map_err(|problems| explain(source, converted, problems))
+}
+
+/// Adds the errors in PromQL, which other problems hide, and gives each problem its line and its path in `source`.
+/// `converted` is the result of [`import::to_json`].
+#[must_use]
+pub fn explain(source: &str, converted: &str, mut problems: Problems) -> Problems {
+    // A list that is already cut short counts its other problems, so they must not be added again.
+    if let Ok(document) = json::parse(converted)
+        && let Some(settings) = document.get("monitoring").filter(|_| problems.more == 0)
+    {
+        let mut hidden = on_demand!(crate::run::monitoring::invalid_expressions(settings));
+        hidden.retain(|problem| problems.list.iter().all(|listed| listed.path != problem.path));
+        problems.list.append(&mut hidden);
+    }
+    import::locate(source, &mut problems);
+    problems.more += problems.list.len().saturating_sub(limits::PROBLEMS);
+    problems.list.truncate(limits::PROBLEMS);
+    problems
+}
