@@ -50,9 +50,11 @@ pub(super) fn draw(painter: &mut Painter<'_>, actor: &Actor, body: Rect) {
         painter.omitted.push(actor.state.text.clone());
     }
     let mut at = point(body.center().x, body.center().y - state.len() as f64 * LINE_HEIGHT / 2.0);
-    let short_title = bold(11.0).shorten(title, width - 2.0).unwrap_or(title);
-    let choices = [(bold(12.5), title), (bold(11.0), short_title), (bold(11.0), &actor.name)];
-    let fitting = choices.into_iter().find(|(font, text)| font.width(text) + 2.0 <= width);
+    // If a title such as "Service (shop)" does not fit, either of its parts may.
+    let (kind, detail) = title.trim_end_matches(')').split_once(" (").unwrap_or((title, title));
+    let smaller = [title, detail, kind, actor.name.as_str()].map(|text| (bold(11.0), text));
+    let mut choices = [(bold(12.5), title)].into_iter().chain(smaller);
+    let fitting = choices.find(|(font, text)| font.width(text) + 2.0 <= width);
     let (font, title) = fitting.unwrap_or((STATE_FONT, &actor.name));
     painter.fitted(at, Align::Center, width, font, Color::INK, title);
     for line in &state {
