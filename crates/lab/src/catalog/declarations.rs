@@ -16,7 +16,7 @@ use netsplit_scenario::catalogue::{
     PatternDecl, PresetDecl, PresetValueDecl, RoleCount, RoleDecl, TargetKind,
 };
 use netsplit_scenario::product::{AliasDecl, ProductDecl, ProductNames};
-use netsplit_scenario::{LazyAlgorithm, declarations};
+use netsplit_scenario::{LazyAlgorithm, Scenario, declarations};
 use netsplit_sim::declare::{Kind, NodeRole, Param};
 use netsplit_sim::fault::{FAULTS, Target};
 
@@ -31,7 +31,14 @@ use crate::i18n::{labels, text};
 pub use netsplit_protocols::registry::{PROMISE_FUNCTIONS, folder};
 
 /// The version of the simulator's behavior. Increment it whenever the trace of an unchanged scenario changes.
-pub const ENGINE_SEMANTICS: u32 = 5;
+pub const ENGINE_SEMANTICS: u32 = 6;
+
+/// Returns whether the engine with this semantics number runs a scenario as the current engine does.
+pub(crate) fn runs_as_current_engine(engine: u32, scenario: &Scenario) -> bool {
+    // Engine 5 differs only after a restart.
+    let mut faults = scenario.faults.iter().chain(scenario.branches.iter().flat_map(|branch| &branch.faults));
+    engine == ENGINE_SEMANTICS || (engine == 5 && faults.all(|fault| fault.kind != "restart"))
+}
 
 /// The id of the action that starts a spare node.
 pub(crate) const ADD_NODE: &str = "add_node";

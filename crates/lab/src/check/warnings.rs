@@ -5,7 +5,7 @@ use netsplit_protocols::systems::bitcoin;
 use netsplit_scenario::{Action, Duration, Fault, Operation, Scenario};
 
 use crate::catalog::action_params::accepts_node;
-use crate::catalog::declarations::ENGINE_SEMANTICS;
+use crate::catalog::declarations::runs_as_current_engine;
 use crate::catalog::defaults::step_interval;
 use crate::check::design::{ignored, part_warnings};
 use crate::i18n::text;
@@ -76,8 +76,8 @@ impl Diagnostics<'_> {
 /// Warns if the document was saved with another version of the models. A recording replays as it was made.
 fn semantics_warning(experiment: &Experiment) -> Option<String> {
     let saved = experiment.scenario.semantics.filter(|_| experiment.scenario.system.recording().is_none())?;
-    let is_current =
-        saved.engine == ENGINE_SEMANTICS && saved.algorithm == experiment.instance().algorithm().semantics;
+    let is_current = runs_as_current_engine(saved.engine, &experiment.scenario)
+        && saved.algorithm == experiment.instance().algorithm().semantics;
     (!is_current).then(|| text::translate("warning-semantics", &[]))
 }
 

@@ -37,7 +37,8 @@ impl Engine<'_> {
         } else {
             self.core.active.retain(|active| *active != index);
         }
-        let had_effect = self.apply_fault(fault, edge);
+        let had_effect = self.apply_fault(index, fault, edge);
+        self.core.ended_by_restart.retain(|(ended, _)| *ended != index);
         if starts && !had_effect {
             self.core.observe_if_listening(SCHEDULE_NODE, ObservationKind::NoEffect(index));
         }
@@ -57,7 +58,7 @@ impl Engine<'_> {
     }
 
     /// Applies the one-time consequences of a fault. Returns true if the fault found a target.
-    fn apply_fault(&mut self, fault: &Fault, edge: Edge) -> bool {
+    fn apply_fault(&mut self, index: u32, fault: &Fault, edge: Edge) -> bool {
         match &fault.kind {
             FaultKind::DropMessage | FaultKind::DelayMessage(_) | FaultKind::DuplicateMessage(_) => {
                 fault.message.is_some_and(|name| self.apply_to_message(&name, &fault.kind))
@@ -67,7 +68,9 @@ impl Engine<'_> {
             kind => {
                 let mut had_effect = false;
                 for node in self.core.selected(&fault.from) {
-                    had_effect |= self.apply_to_node(node, kind, edge);
+                    if !self.core.ended_by_restart.contains(&(index, node)) {
+                        had_effect |= self.apply_to_node(node, kind, edge);
+                    }
                 }
                 had_effect
             }
@@ -107,6 +110,10 @@ impl Engine<'_> {
                 }
                 state.crashes = 0;
                 state.pauses = 0;
+                let stops_node =
+                    |kind: &FaultKind| matches!(kind, FaultKind::Crash { .. } | FaultKind::Pause);
+                let ended: Vec<_> = self.active_on(node, stops_node).map(|index| (index, node)).collect();
+                self.core.ended_by_restart.extend(ended);
                 if was_up {
                     self.resume(node.0);
                 } else {
@@ -141,15 +148,20 @@ impl Engine<'_> {
         true
     }
 
+    /// The indices of the faults of some kinds that are active on a node, without those that a restart has ended.
+    fn active_on(&self, node: NodeId, is_wanted: fn(&FaultKind) -> bool) -> impl Iterator<Item = u32> {
+        self.core.active.iter().copied().filter(move |&index| {
+            let Entry::Fault(fault) = &self.core.entries[index as usize] else { return false };
+            is_wanted(&fault.kind)
+                && self.core.selected(&fault.from).contains(&node)
+                && !self.core.ended_by_restart.contains(&(index, node))
+        })
+    }
+
     /// Returns true if one of the crashes that keep a node down is a power cut.
     fn is_powered_off(&self, node: NodeId) -> bool {
-        let cuts_power = |index: &u32| match &self.core.entries[*index as usize] {
-            Entry::Fault(Fault { kind: FaultKind::Crash { host: true }, from, .. }) => {
-                self.core.selected(from).contains(&node)
-            }
-            _ => false,
-        };
-        self.core.nodes[node.index()].crashes > 0 && self.core.active.iter().any(cuts_power)
+        let cuts_power = |kind: &FaultKind| *kind == FaultKind::Crash { host: true };
+        self.core.nodes[node.index()].crashes > 0 && self.active_on(node, cuts_power).next().is_some()
     }
 
     /// Drops, delays or duplicates a message. Returns false if it is not in flight, or if it cannot be

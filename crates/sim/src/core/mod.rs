@@ -84,6 +84,8 @@ pub struct Core {
     pub entries: Vec<Entry>,
     /// The indices in `entries` of the active faults, in ascending order.
     pub active: Vec<u32>,
+    /// Each active crash or pause that a restart has already ended on a node, with that node.
+    pub(crate) ended_by_restart: Vec<(u32, NodeId)>,
     /// The combined effect of the active traffic faults.
     pub traffic: Traffic,
     /// Running totals of client operations.
@@ -149,6 +151,7 @@ impl Core {
             meta: Arc::new(meta),
             entries: Vec::new(),
             active: Vec::new(),
+            ended_by_restart: Vec::new(),
             traffic: NORMAL_TRAFFIC,
             tally: Tally::default(),
             lists: Lists::default(),

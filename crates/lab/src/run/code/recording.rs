@@ -27,7 +27,7 @@ use netsplit_scenario::{Problem, ProblemMessage, Problems, Scenario, limits};
 use netsplit_sim::{NodeId, draw};
 use serde_json::{Value, json};
 
-use crate::catalog::declarations::{ENGINE_SEMANTICS, catalog};
+use crate::catalog::declarations::{ENGINE_SEMANTICS, catalog, runs_as_current_engine};
 use crate::run::setup::find_algorithm;
 
 /// The text with which every recording starts. `web/openfile.js` has it too.
@@ -138,7 +138,7 @@ impl Recording {
 pub fn is_from_other_simulator(scenario: &Scenario) -> bool {
     let numbers = scenario.system.recording().and(scenario.semantics).zip(current_semantics(scenario).ok());
     numbers.is_some_and(|(recorded, current)| {
-        recorded.engine != current.engine || recorded.algorithm > current.algorithm
+        !runs_as_current_engine(recorded.engine, scenario) || recorded.algorithm > current.algorithm
     })
 }
 

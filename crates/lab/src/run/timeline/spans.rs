@@ -4,7 +4,6 @@
 
 use netsplit_sim::core::Core;
 use netsplit_sim::fault::{Fault, FaultKind, Selector};
-use netsplit_sim::small::{self, Map};
 use netsplit_sim::{NodeId, node};
 
 use crate::run::experiment::Experiment;
@@ -51,53 +50,18 @@ pub(crate) fn selected(core: &Core, selectors: &[Selector]) -> Vec<NodeId> {
     }
 }
 
-/// The crashes or the pauses of one node.
-#[derive(Default)]
-struct Holds {
-    /// The simulator's count of them. Each scheduled end lowers it, even that of a fault that a restart has ended.
-    count: u32,
-    spans: Vec<usize>,
-}
-
-/// Ends each crash and pause when the simulator lets its node run again.
+/// Ends each crash and pause on a node at the node's next restart. The spans are in the order in which they start.
 fn apply_restarts(core: &Core, spans: &mut [FaultSpan]) {
-    // Each edge is `(time, span, is_start)`. The spans are in the order in which they were scheduled, and the
-    // sort is stable, so simultaneous edges keep the simulator's order.
-    let mut edges = Vec::new();
-    for (position, span) in spans.iter().enumerate() {
-        edges.push((span.fault.at, position, true));
-        if !span.node_ends.is_empty() && span.end != NEVER {
-            edges.push((span.end, position, false));
+    for position in 0..spans.len() {
+        let (earlier, later) = spans.split_at_mut(position);
+        let restart = &later[0].fault;
+        if restart.kind != FaultKind::Restart {
+            continue;
         }
-    }
-    small::sort_by_key(&mut edges, |(time, ..)| *time);
-
-    // The key is the node, and whether the holds are pauses.
-    let mut holds: Map<(u32, bool), Holds> = Map::new();
-    for (time, position, is_start) in edges {
-        let is_restart = spans[position].fault.kind == FaultKind::Restart;
-        let is_pause = spans[position].fault.kind == FaultKind::Pause;
-        let mut released = Vec::new();
-        if is_restart {
-            let nodes = selected(core, &spans[position].fault.from);
-            released.extend(nodes.iter().flat_map(|node| [(node.0, false), (node.0, true)]));
-        }
-        for (node, _) in &spans[position].node_ends {
-            let held = holds.get_or_insert_with((node.0, is_pause), Holds::default);
-            if is_start {
-                held.count += 1;
-                held.spans.push(position);
-            } else if held.count > 1 {
-                held.count -= 1;
-            } else {
-                released.push((node.0, is_pause));
-            }
-        }
-        for key in released {
-            for held in holds.remove(&key).unwrap_or_default().spans {
-                let span = &mut spans[held];
-                if let Some(position) = span.position(NodeId(key.0)) {
-                    span.node_ends[position].1 = span.node_ends[position].1.min(time);
+        for node in selected(core, &restart.from) {
+            for span in earlier.iter_mut() {
+                if let Some(position) = span.position(node) {
+                    span.node_ends[position].1 = span.node_ends[position].1.min(restart.at);
                 }
             }
         }
@@ -121,9 +85,7 @@ impl Experiment {
             .zip(self.engine_faults())
             .map(|(index, fault)| FaultSpan::new(core, index, fault))
             .collect();
-        if spans.iter().any(|span| span.fault.kind == FaultKind::Restart) {
-            apply_restarts(core, &mut spans);
-        }
+        apply_restarts(core, &mut spans);
         spans
     }
 

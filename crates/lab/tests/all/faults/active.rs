@@ -84,6 +84,29 @@ fn a_restart_ends_a_crash_or_a_pause_on_its_own_nodes() {
 }
 
 #[test]
+fn the_scheduled_end_of_a_restarted_fault_does_not_end_a_later_one() {
+    for kind in ["crash", "pause"] {
+        let faults = json!([
+            {"at": "1s", "for": "4s", "kind": kind, "node": "n3"},
+            {"at": "2s", "kind": "restart", "node": "n3"},
+            {"at": "3s", "for": "4s", "kind": kind, "node": "n3"}]);
+        assert_eq!(labels_at(&faults, [2, 6, 7]), [String::new(), format!("{kind} n3"), String::new()]);
+    }
+}
+
+#[test]
+fn only_a_run_with_a_restart_may_have_changed_since_engine_5() {
+    let warnings = |kind: &str| {
+        let faults =
+            json!([{"at": "1s", "kind": "pause", "node": "n1"}, {"at": "2s", "kind": kind, "node": "n1"}]);
+        let semantics = json!({"engine": 5, "algorithm": 1});
+        let scenario = json!({"duration": "3s", "system": "crdt", "semantics": semantics, "faults": faults});
+        documents::run(&scenario).report().warnings.len()
+    };
+    assert_eq!(warnings("restart"), warnings("crash") + 1);
+}
+
+#[test]
 fn a_fault_stays_active_until_something_ends_it() {
     // The restart comes too early for the crash, and does nothing for a disk.
     let faults = json!([
