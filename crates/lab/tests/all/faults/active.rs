@@ -100,8 +100,9 @@ fn only_a_run_with_a_restart_may_have_changed_since_engine_5() {
         let faults =
             json!([{"at": "1s", "kind": "pause", "node": "n1"}, {"at": "2s", "kind": kind, "node": "n1"}]);
         let semantics = json!({"engine": 5, "algorithm": 1});
-        let scenario = json!({"duration": "3s", "system": "crdt", "semantics": semantics, "faults": faults});
-        documents::run(&scenario).report().warnings.len()
+        let scenario =
+            json!({"duration": "3s", "system": "crdt_set", "semantics": semantics, "faults": faults});
+        documents::open(&scenario).diagnostics().document_warnings().len()
     };
     assert_eq!(warnings("restart"), warnings("crash") + 1);
 }
