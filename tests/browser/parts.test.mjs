@@ -85,6 +85,13 @@ test('a board that the first system does not use is fetched with the system that
   errors.none();
 });
 
+test('the checkers of transactions are fetched with a system that has transactions', async () => {
+  const { page, pieces, errors } = await open('?scenario=broken-two-phase-early');
+  await moves(page, 0);
+  assert.ok(pieces.includes('checkers'), pieces.join(', '));
+  errors.none();
+});
+
 // By default, systems.test.mjs checks this for one story of each system.
 slowTest('no algorithm needs a part that was not brought', async (t) => {
   const { page, errors } = await site.page();

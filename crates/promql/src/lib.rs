@@ -34,6 +34,7 @@ mod labels;
 mod math;
 mod parse;
 mod query;
+mod sort;
 mod store;
 mod template;
 mod value;

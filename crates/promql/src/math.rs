@@ -103,7 +103,7 @@ fn out_of_range(q: f64) -> Option<f64> {
 pub(crate) fn quantile(q: f64, values: &[f64]) -> f64 {
     out_of_range(q).unwrap_or_else(|| {
         let mut sorted = values.to_vec();
-        sorted.sort_by(|a, b| compare(*a, *b));
+        crate::sort::by(&mut sorted, |a, b| compare(*a, *b));
         let last = sorted.len() - 1;
         let rank = q * last as f64;
         let (lower, weight) = (rank as usize, rank.fract());
@@ -150,7 +150,7 @@ pub(crate) fn bucket_quantile(q: f64, mut buckets: Vec<Bucket>) -> f64 {
 
 /// Sorts buckets, merges those with equal bounds, and makes the counts monotonic.
 fn normalize(buckets: &mut Vec<Bucket>) {
-    buckets.sort_by(|a, b| compare(a.bound, b.bound));
+    crate::sort::by(buckets, |a, b| compare(a.bound, b.bound));
     buckets.dedup_by(|next, kept| {
         let is_duplicate = compare(next.bound, kept.bound).is_eq();
         if is_duplicate {

@@ -5,7 +5,6 @@
 
 use std::hint::black_box;
 
-use netsplit_lab::catalog::declarations::folder;
 use netsplit_lab::catalog::design::designs;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::catalogue::ParamDecl;
@@ -14,10 +13,13 @@ use super::model::BuildMsg;
 use super::page::Page;
 use super::{image, inspector, map, palette, trace, update, verdict};
 use crate::app::App;
+use crate::loading::systems;
 use crate::share::export::ExportFormat;
 use crate::widgets::dom::El;
 
-/// The name of the part, which also has the system that runs designs.
+/// The name of the part with the editor. Loading it also loads [`DESIGN_PART`].
+pub const BUILD_PART: &str = "build";
+/// The name of the part that reads and runs designs.
 pub const DESIGN_PART: &str = "design";
 /// The URL fragment that opens [`EMPTY_DESIGN`].
 pub const BUILD_FRAGMENT: &str = "#build";
@@ -100,15 +102,19 @@ pub fn member_systems(scenario: &Scenario) -> Vec<&'static str> {
             }
             parts.append(&mut design.parts);
         }
-        parts.iter().filter_map(|part| system_folder(&part.system)).collect()
+        parts
+            .iter()
+            .filter_map(|part| algorithm_of(&part.system))
+            .flat_map(|(pattern, id)| systems::for_algorithm(pattern, id))
+            .collect()
     };
     black_box::<fn(&Scenario) -> Vec<&'static str>>(find)(scenario)
 }
 
-/// Returns the folder of the existing system with this name or product name.
-pub(super) fn system_folder(system: &str) -> Option<&'static str> {
+/// Returns the ids of the pattern and the algorithm of the existing system with this name or product name.
+fn algorithm_of(system: &str) -> Option<(&'static str, &'static str)> {
     let decl = designs().find(system)?;
-    folder(decl.pattern.as_ref()?, &decl.algorithm.id)
+    Some((decl.pattern.as_ref()?, &decl.algorithm.id))
 }
 
 /// Declares a design's settings under their dotted names, such as `checkout.workers`.

@@ -8,18 +8,21 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use netsplit_lab::catalog::declarations;
+use netsplit_lab::run::checker::needs_object_checkers;
 use netsplit_lab::scenario::Scenario;
 use wasm_bindgen::prelude::*;
 
 use super::exercises::{self, EXERCISES_PART};
 use super::interpreter::{self, INTERPRETER_PART};
 use crate::browser;
-use crate::build::entry::{DESIGN_PART, member_systems, mentions_design};
+use crate::build::entry::{BUILD_PART, DESIGN_PART, member_systems, mentions_design};
 use crate::dashboard::MONITORING_PARTS;
 use crate::kubernetes::entry::MANIFEST_PART;
 
 /// The pattern of user-written nodes, and the part with their editor and exercises.
 const CODE: &str = "code";
+/// The part with the checkers of transactions, locks and other objects that are not registers.
+const CHECKERS_PART: &str = "checkers";
 
 #[wasm_bindgen]
 extern "C" {
@@ -50,13 +53,14 @@ pub fn is_loaded(system: &str) -> bool {
 /// Returns whether reading a document needs the code for designs, and that has not loaded yet.
 pub fn awaits_designs(document: &str) -> bool {
     // Native tests have no loader to ask.
-    cfg!(target_arch = "wasm32") && mentions_design(document) && !is_loaded(DESIGN_PART)
+    cfg!(target_arch = "wasm32") && mentions_design(document) && !is_loaded(BUILD_PART)
 }
 
 /// Returns the parts that implement an algorithm, or an empty list if the algorithm is unknown.
 /// `pattern` is the algorithm's family, such as `leader_election`.
 pub fn for_algorithm(pattern: &str, algorithm: &str) -> Vec<&'static str> {
     let mut parts: Vec<_> = declarations::folder(pattern, algorithm).into_iter().collect();
+    parts.extend(needs_object_checkers(pattern, algorithm).then_some(CHECKERS_PART));
     if pattern == CODE {
         parts.extend([CODE, INTERPRETER_PART]);
     }
@@ -71,9 +75,14 @@ pub fn for_scenario(scenario: &Scenario) -> Vec<&'static str> {
     systems
 }
 
+/// Like [`for_scenario`], but for a worker, which draws nothing.
+pub fn for_worker(scenario: &Scenario) -> Vec<&'static str> {
+    for_scenario(scenario).into_iter().filter(|part| *part != BUILD_PART).collect()
+}
+
 fn simulated_systems(scenario: &Scenario) -> Vec<&'static str> {
     if scenario.is_design() {
-        return [vec![DESIGN_PART], member_systems(scenario)].concat();
+        return [vec![DESIGN_PART, BUILD_PART], member_systems(scenario)].concat();
     }
     let system = &scenario.system;
     let mut systems = for_algorithm(&system.pattern, &system.algorithm);

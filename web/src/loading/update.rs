@@ -8,7 +8,7 @@ use crate::app::App;
 use crate::app::msg::{BrowserMsg, Msg};
 use crate::app::timers::Timer;
 use crate::browser;
-use crate::build::entry::DESIGN_PART;
+use crate::build::entry::BUILD_PART;
 use crate::code::entry::exercise_parts;
 use crate::code::model::CodeMsg;
 use crate::compare::difference::{self, Difference};
@@ -79,7 +79,7 @@ impl App {
                 systems::for_algorithm("code", "code_echo")
             }
             Msg::Browser(BrowserMsg::FileChosen(file)) if file.needs_import() => vec![MANIFEST_PART],
-            Msg::Browser(BrowserMsg::FileChosen(file)) if file.awaits_designs() => vec![DESIGN_PART],
+            Msg::Browser(BrowserMsg::FileChosen(file)) if file.awaits_designs() => vec![BUILD_PART],
             Msg::Browser(BrowserMsg::FileChosen(file)) => file.scenario().map_or_else(
                 |_| Vec::new(),
                 |scenario| systems_for_request(&OpenRequest::Scenario(scenario)),

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::present::monitoring::{AlertPeriod, Dashboard};
 use netsplit_lab::scenario::monitoring::Monitoring;
+use netsplit_lab::small::sort_by_key;
 
 /// An alert that reaches Alertmanager within this time is shown as delivered at once (ns).
 const PROMPT_DELIVERY: u64 = 100_000_000;
@@ -104,7 +105,7 @@ impl AlertHistory {
     pub fn events(&self) -> Vec<(u64, &'static str)> {
         let mut events: Vec<_> = self.spans.iter().map(|span| (span.from, span.phase.label())).collect();
         events.extend(self.final_spans().map(|span| (span.to, self.outcome(span).1)));
-        events.sort_by_key(|(time, _)| *time);
+        sort_by_key(&mut events, |(time, _)| *time);
         events
     }
 }
@@ -166,7 +167,7 @@ fn flatten(spans: &[Span]) -> Vec<Span> {
     let spans = spans.iter().filter(|span| span.from < span.to);
     let mut edges: Vec<_> =
         spans.flat_map(|span| [(span.from, span.phase, 1), (span.to, span.phase, -1)]).collect();
-    edges.sort_by_key(|(time, ..)| *time);
+    sort_by_key(&mut edges, |(time, ..)| *time);
     let mut active = [0_i32; Phase::ALL.len()];
     let mut flat: Vec<Span> = Vec::new();
     for (&(from, phase, change), &(to, ..)) in edges.iter().zip(edges.iter().skip(1)) {

@@ -3,6 +3,7 @@
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::present::monitoring::RuleWarning;
 use netsplit_lab::scenario::monitoring::{self, RuleGroup};
+use netsplit_lab::small::sort_by_key;
 use yew::prelude::*;
 
 use super::alerts::{AlertHistory, changes, details};
@@ -83,7 +84,7 @@ fn alert_table(alerts: &[AlertHistory]) -> Option<El> {
             changes(alert).into_iter().map(|(time, state)| (time, vec![name.clone(), state.to_owned()])),
         );
     }
-    rows.sort_by_key(|(time, _)| *time);
+    sort_by_key(&mut rows, |(time, _)| *time);
     let columns = ["dashboard-rule-name", "dashboard-state"].map(|id| raw_message(id).to_owned());
     (!rows.is_empty()).then(|| table("dashboard-history", columns.to_vec(), rows.into_iter().rev()))
 }
@@ -91,7 +92,8 @@ fn alert_table(alerts: &[AlertHistory]) -> Option<El> {
 /// Renders each alert with its state, labels and annotations. The active ones come first, and then the latest.
 fn details_table(alerts: &[AlertHistory]) -> Option<El> {
     let mut periods: Vec<_> = alerts.iter().flat_map(|history| &history.periods).collect();
-    periods.sort_by_key(|period| (period.ended_at.is_none(), period.pending_at));
+    sort_by_key(&mut periods, |period| period.pending_at);
+    sort_by_key(&mut periods, |period| u64::from(period.ended_at.is_none()));
     let rows = periods.iter().rev().map(|period| {
         let mut state = changes(period).last().map_or("", |(_, state)| state).to_owned();
         if let Some(end) = period.ended_at {

@@ -9,7 +9,7 @@ use netsplit_lab::scenario::{
 };
 use netsplit_lab::{gallery, workbench_scenario};
 
-use crate::build::entry::{BUILD_FRAGMENT, DESIGN_PART, EMPTY_DESIGN};
+use crate::build::entry::{BUILD_FRAGMENT, BUILD_PART, EMPTY_DESIGN};
 use crate::code;
 use crate::lesson::result::link::attach_result;
 use crate::loading::systems::awaits_designs;
@@ -36,7 +36,7 @@ impl OpenRequest {
     /// Returns the parts that must load before the request can be read, if it is waiting for any.
     pub fn awaited_parts(&self) -> Option<Vec<&'static str>> {
         match self {
-            Self::AwaitsDesigns => Some(vec![DESIGN_PART]),
+            Self::AwaitsDesigns => Some(vec![BUILD_PART]),
             Self::AwaitsExercises => Some(code::entry::exercise_parts()),
             _ => None,
         }

@@ -104,7 +104,7 @@ fn run_job(app: &mut App) {
     // The button that was pressed may be gone after the next render.
     app.focus.pending_selector = Some(START_BUTTON_SELECTOR);
     let Some(job) = sheet.job.as_ref().filter(|job| job.borrow().is_running()) else { return };
-    let mut parts = systems::for_scenario(&sheet.scenario);
+    let mut parts = systems::for_worker(&sheet.scenario);
     parts.push(SEARCH_PART);
     let setup = runner_setup(SEARCH_RUNNER, &parts, &wire::encode(&job.borrow().subject));
     // Each step of shrinking depends on the previous one.

@@ -38,7 +38,7 @@ impl App {
             SweepMsg::Start => {
                 let setup = sweep_sheet.with_sweep(|sweep| {
                     let link = format!("#s={}", encode(&sweep.scenario));
-                    runner_setup(SWEEP_RUNNER, &systems::for_scenario(&sweep.scenario), &link)
+                    runner_setup(SWEEP_RUNNER, &systems::for_worker(&sweep.scenario), &link)
                 });
                 self.sweep_workers.start(sweep_sheet.sweep.clone(), setup, MAX_WORKERS);
                 self.focus.pending_selector = Some(START_BUTTON_SELECTOR);

@@ -53,7 +53,7 @@ fn map_values(mut vector: Vec<Element>, function: &dyn Fn(f64) -> f64) -> Vec<El
 /// Sorts by value, with NaN last in both directions.
 fn sort(vector: &mut [Element], descending: bool) {
     let sign = if descending { 1.0 } else { -1.0 };
-    vector.sort_by(|a, b| math::compare(sign * b.value, sign * a.value));
+    crate::sort::by(vector, |a, b| math::compare(sign * b.value, sign * a.value));
 }
 
 /// Removes the metric names that are marked for it, and returns whether there were any.

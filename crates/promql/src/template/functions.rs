@@ -85,7 +85,7 @@ fn pure_function(name: &str, args: &[Value]) -> Option<Value> {
         ("value", [Sample(sample)]) => Float(sample.value),
         ("sortByLabel", [Text(label), Vector(samples)]) => {
             let mut samples = samples.to_vec();
-            samples.sort_by(|a, b| a.labels.get(label).cmp(b.labels.get(label)));
+            crate::sort::by(&mut samples, |a, b| a.labels.get(label).cmp(b.labels.get(label)));
             Vector(samples.into())
         }
         ("externalURL" | "pathPrefix", []) => Text(String::new()),

@@ -5,7 +5,7 @@ pub const SEARCH_PART: &str = "finder";
 
 /// Each feature's part, with the paths whose functions belong to it. The first match wins. The page loads the
 /// parts by these names.
-const FEATURES: [(&str, &[&str]); 8] = [
+const FEATURES: [(&str, &[&str]); 10] = [
     (
         "manifest",
         &["::manifest::", "catalog::import::", "run::import::", "open_file::import::", "saphyr_parser::"],
@@ -23,10 +23,8 @@ const FEATURES: [(&str, &[&str]); 8] = [
     ),
     ("kubernetes", &["::kubernetes::"]),
     ("etcd", &["netsplit_parts::etcd::"]),
-    (
-        "design",
-        &["::design::", "netsplit_system_design", "netsplit_sim::composite::", "netsplit_web::build::"],
-    ),
+    ("build", &["netsplit_web::build::"]),
+    ("design", &["::design::", "netsplit_system_design", "netsplit_sim::composite::"]),
     (
         SEARCH_PART,
         &["netsplit_web::search::", "netsplit_lab::batch::search::", "netsplit_lab::teach::counterexample::"],
@@ -42,16 +40,23 @@ const FEATURES: [(&str, &[&str]); 8] = [
             "present::code::",
             "export::code::",
             "stage::code::",
-            "stage::code::",
             "netsplit_interpreter::",
         ],
     ),
+    // The checkers of transactions, locks and other objects that are not registers.
+    ("checkers", &["checker::spec::", "checker::specifications::", "checker::transactions::"]),
 ];
 
 /// Pairs of a part and its *base*, which is always loaded with it. Code that both need goes into the base, so
 /// that it does not enlarge the shared part.
-pub const BASES: [(&str, &str); 4] =
-    [("manifest", "kubernetes"), ("kubernetes", "etcd"), ("prometheus", "monitoring"), ("code", "maelstrom")];
+pub const BASES: [(&str, &str); 6] = [
+    ("manifest", "kubernetes"),
+    ("kubernetes", "etcd"),
+    ("prometheus", "monitoring"),
+    ("build", "design"),
+    ("code", "maelstrom"),
+    ("maelstrom", "checkers"),
+];
 
 /// The parts that are cached for offline use only after a visitor has opened them.
 pub const OPTIONAL_PARTS: [&str; 14] = [

@@ -28,6 +28,7 @@ use netsplit_protocols::registry::Algorithm;
 use objects::{ObjectCheckers, has_special_objects};
 
 pub use finding::{Dependency, DependencyKind, Finding, FindingKind, WitnessOperation};
+pub use objects::needs_object_checkers;
 
 /// The position of a violation: the first completion that no valid order can explain.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -2,13 +2,14 @@
 
 use netsplit_checker::{Call, Event, History, ObjectCall, Outcome};
 use netsplit_protocols::operations::{Model, Object};
-use netsplit_protocols::registry::Algorithm;
+use netsplit_protocols::registry::{self, Algorithm};
 use netsplit_sim::history::Function;
 
 use crate::run::checker::finding::Dependency;
 use crate::run::checker::specifications::{checker_for, is_compiled_in};
-use crate::run::checker::transactions::{TransactionChecker, check_weaker_levels};
+use crate::run::checker::transactions::check_weaker_levels;
 use crate::run::checker::{ObjectSummary, ViolationMark};
+use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 
 /// An incremental checker for one kind of object. All `record` arguments are indices into the history.
@@ -83,6 +84,27 @@ pub(crate) fn has_special_objects(algorithm: &Algorithm) -> bool {
     algorithm.operations.iter().any(Object::is_special)
 }
 
+/// Whether an object has an [`ObjectChecker`], which the page downloads on demand. Registers have their own checker,
+/// and a system's watch checks the other objects.
+fn has_checker(object: &Object) -> bool {
+    matches!(
+        object.model,
+        Model::Queue
+            | Model::Log
+            | Model::Set
+            | Model::Counter
+            | Model::Lock
+            | Model::Accounts(_)
+            | Model::Lists
+    )
+}
+
+/// Returns whether checking an algorithm's runs needs the checkers for objects other than registers.
+#[must_use]
+pub fn needs_object_checkers(pattern: &str, algorithm: &str) -> bool {
+    registry::find(pattern, algorithm).is_some_and(|algorithm| algorithm.operations.iter().any(has_checker))
+}
+
 /// The result of checking a run's transactions against one isolation level.
 pub(crate) struct IsolationResult {
     /// The id of the level, such as `"snapshot-isolation"`.
@@ -106,7 +128,7 @@ pub(crate) fn weaker_isolation_results(experiment: &Experiment) -> Vec<Isolation
         experiment.instance().algorithm().operations.iter().any(|object| object.model == Model::Lists);
     // `Lists` is the model for transactions. The `const` test lets a build without them omit the checker.
     if const { is_compiled_in(Model::Lists) } && has_transactions {
-        check_weaker_levels(experiment)
+        on_demand!(check_weaker_levels(experiment))
     } else {
         Vec::new()
     }
@@ -114,15 +136,9 @@ pub(crate) fn weaker_isolation_results(experiment: &Experiment) -> Vec<Isolation
 
 impl ObjectCheckers {
     pub(crate) fn new(algorithm: &'static Algorithm) -> Self {
-        let objects = algorithm.operations.iter().filter_map(|object| {
-            let checker: Box<dyn ObjectChecker> = match object.model {
-                Model::Lists if const { is_compiled_in(Model::Lists) } => {
-                    Box::new(TransactionChecker::new(object.promise))
-                }
-                model => checker_for(model)?,
-            };
-            Some(CheckedObject { object, checker })
-        });
+        let checked = algorithm.operations.iter().filter(|object| has_checker(object));
+        let objects = checked
+            .filter_map(|object| Some(CheckedObject { object, checker: on_demand!(checker_for(object))? }));
         Self { records_fed: 0, objects: objects.collect(), violations: Vec::new(), completions: Vec::new() }
     }
 

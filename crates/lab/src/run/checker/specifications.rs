@@ -11,10 +11,11 @@ use netsplit_checker::linear::End;
 use netsplit_checker::spec::live::{CallId, LiveChecker, Violation};
 use netsplit_checker::spec::{Specification, accounts, counter, log, mutex, queue, set, witness};
 use netsplit_checker::{Call, Event, History, ObjectCall, Outcome};
-use netsplit_protocols::operations::Model;
+use netsplit_protocols::operations::{Model, Object};
 use netsplit_sim::history::Function;
 
 use crate::run::checker::objects::{Counterexample, ObjectChecker, function_of};
+use crate::run::checker::transactions::TransactionChecker;
 
 /// The step budget for each check while minimizing a witness.
 const WITNESS_STEPS: u64 = 100_000;
@@ -73,9 +74,12 @@ pub(super) const fn is_compiled_in(model: Model) -> bool {
     !cfg!(target_arch = "wasm32") || netsplit_protocols::operations::is_offered(model)
 }
 
-/// A new checker for `model`, or `None` if it has no specification in this build.
-pub(super) fn checker_for(model: Model) -> Option<Box<dyn ObjectChecker>> {
-    Some(match model {
+/// A new checker for `object`, or `None` if its model has none in this build.
+pub(super) fn checker_for(object: &Object) -> Option<Box<dyn ObjectChecker>> {
+    Some(match object.model {
+        Model::Lists if const { is_compiled_in(Model::Lists) } => {
+            Box::new(TransactionChecker::new(object.promise))
+        }
         Model::Queue if const { is_compiled_in(Model::Queue) } => {
             new_checker(queue::Queue { ordered: true }, queue_action)
         }
