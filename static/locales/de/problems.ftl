@@ -26,6 +26,7 @@ problem-is-text = der String „{ $value }“ ist hier nicht gültig
 problem-is-list = diese Liste ist hier nicht gültig
 problem-is-object = ein Objekt ist hier nicht gültig
 problem-range = { $value } liegt außerhalb des erlaubten Bereichs
+problem-simulated-range = { $value } liegt außerhalb des Bereichs, den netsplit simuliert
 problem-zero = 0 bedeutet im echten Produkt etwas anderes als in diesem Modell; für die Bedeutung im Modell setze stattdessen „{ $name }“
 problem-entries = die Liste darf nicht die Länge { $size } haben
 problem-long = der Text ist zu lang

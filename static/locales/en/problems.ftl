@@ -28,6 +28,7 @@ problem-is-text = the string "{ $value }" is not valid here
 problem-is-list = this list is not valid here
 problem-is-object = an object is not valid here
 problem-range = { $value } is out of range
+problem-simulated-range = { $value } is outside the range that netsplit simulates
 problem-zero = the real product and this model interpret 0 differently; to get the model's behavior, set "{ $name }" instead
 problem-entries = the list can't have a length of { $size }
 problem-long = the text is too long

@@ -26,6 +26,7 @@ problem-is-text = la cadena «{ $value }» no es válida aquí
 problem-is-list = esta lista no es válida aquí
 problem-is-object = un objeto no es válido aquí
 problem-range = { $value } está fuera del rango permitido
+problem-simulated-range = { $value } está fuera del rango que netsplit simula
 problem-zero = 0 no significa lo mismo en el producto real que en este modelo; para usar el significado del modelo, define «{ $name }»
 problem-entries = la lista no puede tener longitud { $size }
 problem-long = el texto es demasiado largo

@@ -112,18 +112,28 @@ impl Validator<'_> {
             );
             return Some(Vec::new());
         }
-        let decl = find_param(&alias.param)?;
-        let value = parse_config_value(decl, &text, &alias.unit).unwrap_or_else(|| value.clone());
-        let problems_before = self.problems.count();
-        // In the product, zero means something different, so it is refused.
-        if alias.nonzero && (value == 0 || value == "0s") {
-            let message = ProblemMessage::new("problem-zero", &[("name", &decl.id)]);
-            self.report("out_of_range", path, message, "a value above 0");
-        } else {
-            self.check_param(path, decl, &value);
+        let mut assignments = Vec::new();
+        for alias in aliases.iter().filter(|alias| alias.values.is_empty()) {
+            let decl = find_param(&alias.param)?;
+            let value = parse_config_value(decl, &text, &alias.unit).unwrap_or_else(|| value.clone());
+            let problems_before = self.problems.count();
+            // In the product, zero means something different, so it is refused.
+            if alias.nonzero && (value == 0 || value == "0s") {
+                let message = ProblemMessage::new("problem-zero", &[("name", &decl.id)]);
+                self.report("out_of_range", path, message, "a value above 0");
+            } else {
+                // The product may well accept a value that the model does not.
+                let range_message_id =
+                    std::mem::replace(&mut self.range_message_id, "problem-simulated-range");
+                self.check_param(path, decl, &value);
+                self.range_message_id = range_message_id;
+            }
+            if self.problems.count() > problems_before {
+                return Some(Vec::new());
+            }
+            assignments.push((decl.id.as_str(), value));
         }
-        let is_valid = self.problems.count() == problems_before;
-        Some(if is_valid { vec![(&decl.id, value)] } else { Vec::new() })
+        Some(assignments)
     }
 
     /// Checks an object of canonical parameters. Suggestions for an unknown name include the product names.
@@ -195,5 +205,6 @@ fn parse_config_duration(text: &str) -> Option<Duration> {
     let singular = text.strip_suffix('s').unwrap_or(&text);
     let abbreviated =
         UNIT_NAMES.iter().find_map(|(name, unit)| Some(format!("{}{unit}", singular.strip_suffix(name)?)));
-    abbreviated.as_deref().or(text.strip_prefix("pt")).unwrap_or(&text).parse().ok()
+    let iso = || text.strip_prefix('p').map(|terms| terms.replace('t', ""));
+    abbreviated.or_else(iso).as_deref().unwrap_or(&text).parse().ok()
 }

@@ -27,6 +27,8 @@ pub(super) struct Validator<'a> {
     /// "engine version 3 instead of 2".
     pub(super) newer_semantics: Option<String>,
     pub(super) scope: Scope<'a>,
+    /// The message for a value that is out of range.
+    pub(super) range_message_id: &'static str,
 }
 
 /// Converts a quoted number to the value that it would be without its quotes.
@@ -47,7 +49,13 @@ pub(super) struct Scope<'a> {
 
 impl<'a> Validator<'a> {
     pub(super) fn new(catalogue: &'a Catalogue) -> Self {
-        Self { catalogue, problems: Problems::default(), newer_semantics: None, scope: Scope::default() }
+        Self {
+            catalogue,
+            problems: Problems::default(),
+            newer_semantics: None,
+            scope: Scope::default(),
+            range_message_id: "problem-range",
+        }
     }
 
     /// Records a problem. The arguments are the fields of [`Problem`].
@@ -117,7 +125,7 @@ impl<'a> Validator<'a> {
         self.report(
             "out_of_range",
             path,
-            ProblemMessage::new("problem-range", &[("value", value)]),
+            ProblemMessage::new(self.range_message_id, &[("value", value)]),
             accepted,
         );
     }

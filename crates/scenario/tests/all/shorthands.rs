@@ -177,7 +177,10 @@ fn an_invalid_setting_is_reported_under_its_written_name() {
     for (written, problem) in [
         (r#"{"batch": 2, "batch.size": 2}"#, r#"["batch.size"]: "batch" is already set by "batch""#),
         (r#"{"mode": "safe", "pre.vote": true}"#, r#""prevote" is already set by "mode""#),
-        (r#"{"heartbeat.ms": 20000}"#, r#"system.params["heartbeat.ms"]: 20s is out of range"#),
+        (
+            r#"{"heartbeat.ms": 20000}"#,
+            r#"system.params["heartbeat.ms"]: 20s is outside the range that netsplit simulates"#,
+        ),
         (r#"{"heartbeat": 20}"#, "system.params.heartbeat: the number 20 is not valid here"),
         (r#"{"batch.sise": 2}"#, r#"did you mean "batch.size"?"#),
         (r#"{"mode": "log"}"#, r#"system.params.mode: unknown option "log" (expected: fast, safe)"#),

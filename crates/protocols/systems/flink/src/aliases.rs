@@ -3,20 +3,6 @@
 use netsplit_parts::aliases::{Alias, alias};
 use netsplit_sim::declare::Value;
 
-use crate::params::MAX_PARALLELISM;
-
-/// An alias can set several parameters only through a table of values.
-const PARALLELISMS: &[(&str, Value); MAX_PARALLELISM as usize] = &[
-    ("1", Value::Int(1)),
-    ("2", Value::Int(2)),
-    ("3", Value::Int(3)),
-    ("4", Value::Int(4)),
-    ("5", Value::Int(5)),
-    ("6", Value::Int(6)),
-    ("7", Value::Int(7)),
-    ("8", Value::Int(8)),
-];
-
 const STRATEGIES: &[(&str, Value)] = &[
     ("none", Value::Choice("none")),
     ("disable", Value::Choice("none")),
@@ -45,6 +31,8 @@ const NO_FLUSH: &[(&str, Value)] =
 const NO_TIMEOUT: &[(&str, Value)] =
     &[("-1", Value::Duration(0)), ("-1ms", Value::Duration(0)), ("-1 ms", Value::Duration(0))];
 const NO_THRESHOLD: &[(&str, Value)] = &[("-1", Value::Int(0))];
+/// The word for no limit in Flink's documentation.
+const INFINITE: &[(&str, Value)] = &[("infinite", Value::Int(0))];
 
 /// Flink reads a duration without a unit as milliseconds.
 const fn time(name: &'static str, param: &'static str) -> Alias {
@@ -52,9 +40,9 @@ const fn time(name: &'static str, param: &'static str) -> Alias {
 }
 
 pub(crate) const ALIASES: &[Alias] = &[
-    alias("parallelism.default", "sources").values(PARALLELISMS),
-    alias("parallelism.default", "counters").values(PARALLELISMS),
-    alias("parallelism.default", "sinks").values(PARALLELISMS),
+    alias("parallelism.default", "sources"),
+    alias("parallelism.default", "counters"),
+    alias("parallelism.default", "sinks"),
     alias("sink.delivery-guarantee", "sink").values(GUARANTEES),
     time("transaction.timeout.ms", "transaction_timeout"),
     time("execution.checkpointing.interval", "checkpoint_interval"),
@@ -84,6 +72,8 @@ pub(crate) const ALIASES: &[Alias] = &[
     alias("restart-strategy.exponential-delay.jitter-factor", "backoff_jitter"),
     time("restart-strategy.exponential-delay.reset-backoff-threshold", "backoff_reset"),
     alias("restart-strategy.exponential-delay.attempts-before-reset-backoff", "backoff_attempts").nonzero(),
+    alias("restart-strategy.exponential-delay.attempts-before-reset-backoff", "backoff_attempts")
+        .values(INFINITE),
     time("heartbeat.interval", "heartbeat_interval"),
     time("heartbeat.timeout", "heartbeat_timeout"),
     alias("heartbeat.rpc-failure-threshold", "heartbeat_failures"),

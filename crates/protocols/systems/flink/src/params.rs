@@ -10,7 +10,7 @@ use netsplit_sim::view::Text;
 
 use crate::aliases::ALIASES;
 
-pub(crate) const MAX_PARALLELISM: u64 = 8;
+const MAX_PARALLELISM: u64 = 8;
 const MINUTE: Nanos = 60 * SECOND;
 const HOUR: Nanos = 60 * MINUTE;
 /// `Integer.MAX_VALUE`, which Flink's users write for "no limit".

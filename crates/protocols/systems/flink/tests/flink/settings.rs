@@ -1,5 +1,7 @@
 //! Settings as Flink's documentation spells them.
 
+use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::scenario::read;
 use netsplit_testkit::documents;
 use netsplit_testkit::results::counter;
 use serde_json::{Value, json};
@@ -54,8 +56,27 @@ fn documented_values_are_accepted() {
     check("sink.delivery-guarantee", json!("EXACTLY_ONCE"), json!({"sink": "transactional"}));
     check("table.exec.source.idle-timeout", json!("-1 ms"), json!({"idle_timeout": "0s"}));
     check("execution.buffer-timeout", json!(5), json!({"buffer_timeout": "5ms"}));
+    check("execution.checkpointing.timeout", json!("P1D"), json!({"checkpoint_timeout": "24h"}));
+    check("parallelism.default", json!("3"), json!({"sources": 3, "counters": 3, "sinks": 3}));
+    let attempts = "restart-strategy.exponential-delay.attempts-before-reset-backoff";
+    check(attempts, json!("infinite"), json!({"backoff_attempts": 0}));
     let unlimited = json!({"tolerable_failures": i32::MAX});
     check("execution.checkpointing.tolerable-failed-checkpoints", json!(i32::MAX), unlimited);
+}
+
+#[test]
+fn a_value_that_only_the_real_product_accepts_is_refused_as_a_limit_of_the_simulation() {
+    for (system, name, value, range) in [
+        ("flink", "parallelism.default", "16", "1 to 8"),
+        ("flink", "pipeline.auto-watermark-interval", "5 min", "0s to 1m"),
+        ("spark", "spark.executor.cores", "32", "1 to 16"),
+        ("spark", "spark.network.timeout", "10000000", "10ms to 24h"),
+    ] {
+        let document = json!({"system": {"algorithm": system, "params": {name: value}}});
+        let error = read(&document.to_string(), catalog()).unwrap_err().to_string();
+        assert_eq!(error.matches("outside the range that netsplit simulates").count(), 1, "{error}");
+        assert!(error.contains(range), "{error}");
+    }
 }
 
 #[test]
