@@ -58,6 +58,7 @@ error_kinds! {
     TemplateUnknown => "promql-template-unknown",
     TemplateArguments => "promql-template-arguments",
     TemplateTooLarge => "promql-template-too-large",
+    RegexTooLarge => "promql-regex-too-large",
 }
 
 /// A failure to parse or evaluate a query.
@@ -72,13 +73,25 @@ pub struct Error {
     pub subject: String,
     /// The missing token or the limit. It may be empty, and needs no translation.
     pub expected: String,
+    /// Whether Prometheus parses the query, and finds this error only when it evaluates it.
+    pub(crate) is_in_evaluation: bool,
 }
 
 impl Error {
     /// Creates an error without a position.
     #[must_use]
     pub fn new(kind: ErrorKind) -> Self {
-        Self { kind, position: None, subject: String::new(), expected: String::new() }
+        Self {
+            kind,
+            position: None,
+            subject: String::new(),
+            expected: String::new(),
+            is_in_evaluation: false,
+        }
+    }
+
+    pub(crate) fn in_evaluation(self) -> Self {
+        Self { is_in_evaluation: true, ..self }
     }
 
     /// Sets the position, unless a more deeply nested expression already has.
@@ -110,7 +123,14 @@ impl Error {
     /// Returns whether Prometheus may accept the query, because it exceeds only this crate's features or limits.
     #[must_use]
     pub fn is_limitation(&self) -> bool {
-        self.is_unsupported() || matches!(self.kind, ErrorKind::TooLong | ErrorKind::TooDeep)
+        self.is_unsupported()
+            || matches!(self.kind, ErrorKind::TooLong | ErrorKind::TooDeep | ErrorKind::RegexTooLarge)
+    }
+
+    /// Returns whether Prometheus refuses to load a rule file that has the query which caused this parse error.
+    #[must_use]
+    pub fn prevents_loading(&self) -> bool {
+        !self.is_limitation() && !self.is_in_evaluation
     }
 
     /// Returns the id of the error's Fluent message, whose arguments are `subject` and `expected`.

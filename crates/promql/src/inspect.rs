@@ -68,6 +68,14 @@ fn collect<'a>(expr: &'a Expr, needs_two_samples: bool, selectors: &mut Vec<Sele
     }
 }
 
+/// Shortens a pattern or a value, so that a message can quote it.
+pub(crate) fn excerpt(text: &str) -> String {
+    const MAX_CHARS: usize = 60;
+    text.char_indices()
+        .nth(MAX_CHARS)
+        .map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
+}
+
 impl Matcher {
     fn to_text(&self) -> String {
         let operator = match (self.regex.is_some(), self.is_negated) {
@@ -76,7 +84,7 @@ impl Matcher {
             (true, false) => "=~",
             (true, true) => "!~",
         };
-        format!("{}{operator}{}", self.name, quote(&self.value))
+        format!("{}{operator}{}", self.name, quote(&excerpt(&self.value)))
     }
 }
 

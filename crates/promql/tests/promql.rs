@@ -103,11 +103,11 @@ fn errors_have_a_cause_and_a_position() {
 fn cost_is_bounded() {
     let doubling = "label_join(".repeat(40) + "a" + &",'job','','job','job')".repeat(40);
     for (query, kind) in [
-        ("a".repeat(20_000), ErrorKind::TooLong),
+        ("a".repeat(70_000), ErrorKind::TooLong),
         ("abs(".repeat(1000), ErrorKind::TooDeep),
         ("1+".repeat(1000) + "1", ErrorKind::TooDeep),
         ("sum_over_time(vector(1)[200y:1ms])".to_owned(), ErrorKind::TooExpensive),
-        ("a{x=~'(x{999}){999}'}".to_owned(), ErrorKind::InvalidRegex),
+        ("a{x=~'(x{999}){999}'}".to_owned(), ErrorKind::RegexTooLarge),
         ("a @ 1e300".to_owned(), ErrorKind::InvalidParameter),
         (doubling, ErrorKind::LabelTooLong),
     ] {
@@ -170,6 +170,7 @@ fn expand(template: &str) -> Result<String, Error> {
 fn templates_expand_as_in_prometheus() {
     for (template, expected) in [
         ("{{ $labels.job }}/{{ .Labels.pod }}: {{ $value }}", "web/: 1234.5678"),
+        (r#"{{ $value | printf "%.1f"}}% for {{ "7200" | humanizeDuration }}"#, "1234.6% for 2h 0m 0s"),
         ("{{ $labels }}", "map[__name__:a job:web]"),
         ("{{ $value | humanize }} {{ humanize 0.00123 }} {{ humanize1024 1048576.0 }}", "1.235k 1.23m 1Mi"),
         (
@@ -254,11 +255,60 @@ fn deleting_any_part_of_a_template_or_a_panel_query_gives_a_result_or_an_error()
 }
 
 #[test]
+fn regular_expressions_have_the_syntax_of_re2() {
+    let hosts: Vec<String> =
+        (0..600).map(|index| format!("(node-{index}\\.eu-west\\.example\\.org)")).collect();
+    for (pattern, accepted, rejected) in [
+        (&*hosts.join("|"), "node-599.eu-west.example.org", "node-600.eu-west.example.org"),
+        (r"\x{41}\102\x43\0?", "ABC", "AB"),
+        (r"\Qa.b\E+\Q(", "a.bb(", "axb("),
+        (r"\<a\>", "<a>", "a"),
+        (r"[+--][\W-x][[:digit:]-z][a&&b]", ",x-&", ",y-&"),
+        (r"(?P<n>a)(?<n>b)(?)(?ii:c|d)e", "abDe", "abDE"),
+        (r"a{,2}b{01}c{1,2,3}d{2}", "a{,2}b{01}c{1,2,3}dd", "abcdd"),
+    ] {
+        let mut store = Store::default();
+        for (text, value) in [(accepted, 1.0), (rejected, 2.0)] {
+            let id = store.series_id(&Labels::new([(METRIC_NAME, "a"), ("x", text)]));
+            store.append(id, 0, value);
+        }
+        let query = Query::parse(&format!("a{{x=~`{pattern}`}}")).expect(accepted);
+        let samples = query.instant_vector(&store, 0, &Options::default()).unwrap();
+        assert!(matches!(&samples[..], [sample] if sample.value == 1.0), "{accepted}");
+    }
+    for pattern in ["(a", "[a", "[]", "[b-a]", r"(a)\1", "(?=a)", "(?<!a)b", "(?i-)", "*a", "a{2,1}", "\\"] {
+        assert_eq!(error(&format!("a{{x=~`{pattern}`}}")).kind, ErrorKind::InvalidRegex, "{pattern}");
+    }
+}
+
+#[test]
+fn only_what_prometheus_cannot_parse_keeps_a_rule_file_from_loading() {
+    let nested = format!("a{{x=~'{}b{}'}}", "(c|".repeat(80), ")".repeat(80));
+    for query in [
+        "label_replace(a, 'x', '', 'y', '(')",
+        "label_join(a, '', '-', 'job')",
+        "count_values('', a)",
+        "a{x=~'.{1000}.{1000}'}",
+        r"a{x=~`\pL`}",
+        &nested,
+    ] {
+        assert!(!error(query).prevents_loading(), "{query}");
+    }
+    assert!(error("a{x=~'('}").prevents_loading());
+}
+
+#[test]
 fn the_queries_of_rule_files_have_results() {
     for (query, expected) in [
         (r"a{job=~'/users/{id}|[\\w-.]+'}", 10.0),
         ("a{job=~'[]w[]e{1,2}[[:alpha:]]'}", 10.0),
         ("histogram_count(rate(a[2s])) or b", 10.0),
+        ("sum(a) WITHOUT (x) / ON(job) GROUP_LEFT() count(b) BY (job) AND a > .5 < 2e+1", 10.0),
+        ("{__name__=~'a|b', __name__!='b'} != ON(__name__) {__name__=~'a|b'} OFFSET 1s", 10.0),
+        ("sum by (job) ((a > 0) * on (job) group_left(__name__) b)", 100.0),
+        ("# Note\na - ignoring(x) group_right\n  max_over_time(b{job=~`web|`}[1w]) or :a:b{} or a:b:", -40.0),
+        ("topk by(job) (1, a) unless on() count_values by (job) ('hash', c)", 10.0),
+        ("predict_linear(a[6h:1s], 60 * 0) > -0.5 and on() max(b offset 1s)", 10.0),
         // Subqueries skip the time before the first sample, but only if they have no result there.
         ("count_over_time((a > 0)[30d:1s])", 2.0),
         ("count_over_time((a or on () vector(0))[10s:1s]) > 2", 8.0),

@@ -100,10 +100,12 @@ pub const BREAKPOINT_THRESHOLD: f64 = 1e15;
 pub const PROBLEMS: usize = 500;
 /// The maximum number of scrapes of one target, and of rule evaluations, in a run.
 pub const SCRAPES: u64 = 10_000;
-/// The maximum number of alerting and recording rules, in all groups together.
+/// The maximum number of alerting and recording rules that are evaluated, in all groups together.
 pub const RULES: usize = 2_000;
+/// The maximum number of rules in a document. Those beyond [`RULES`] cause a warning.
+pub const LISTED_RULES: usize = 20_000;
 /// The length of a rule's expression, or of one of its labels or annotations, in characters.
-pub const RULE_CHARS: usize = 16 * 1024;
+pub const RULE_CHARS: usize = 1 << 20;
 /// The maximum number of buckets in a latency histogram.
 pub const BUCKETS: usize = 30;
 

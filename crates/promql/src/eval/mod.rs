@@ -19,6 +19,11 @@ const ELEMENT_COST: usize = 12;
 /// The cost of matching a regular expression against one byte.
 const REGEX_BYTE_COST: usize = 32;
 
+/// Returns the cost of matching a value. It doubles for a pattern of 2 KiB, and keeps growing with the pattern.
+fn regex_cost(regex: &regex_lite::Regex, value: &str) -> usize {
+    value.len().saturating_mul(REGEX_BYTE_COST * (1 + regex.as_str().len() / 2048))
+}
+
 /// One series of an intermediate result. A scalar is a single element without labels.
 #[derive(Clone, Debug)]
 struct Element {

@@ -1,6 +1,6 @@
 //! Evaluates `label_replace` and `label_join`.
 
-use super::{Element, Evaluator, REGEX_BYTE_COST, require_distinct};
+use super::{Element, Evaluator, regex_cost, require_distinct};
 use crate::ast::{Expr, Node};
 use crate::error::{Error, ErrorKind, Result};
 use crate::{Labels, METRIC_NAME};
@@ -31,7 +31,7 @@ impl Evaluator<'_> {
     fn label_value(&mut self, args: &[Expr], labels: &Labels) -> Result<Option<String>> {
         let value = if let [template, source, Expr { node: Node::Regex(regex), .. }] = args {
             let source = labels.get(source.text());
-            self.charge(source.len() * REGEX_BYTE_COST)?;
+            self.charge(regex_cost(regex, source))?;
             let Some(captures) = regex.captures(source) else { return Ok(None) };
             let mut value = String::new();
             captures.expand(template.text(), &mut value);

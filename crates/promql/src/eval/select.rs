@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use super::{Element, Evaluator, REGEX_BYTE_COST, require_distinct};
+use super::{Element, Evaluator, regex_cost, require_distinct};
 use crate::ast::{Anchor, Expr, Matcher, Node, TimeShift};
 use crate::error::{Error, ErrorKind, Result};
 use crate::store::Entry;
@@ -49,14 +49,14 @@ impl<'a> Evaluator<'a> {
         };
         for matcher in matchers {
             self.charge(series.len())?;
-            if matcher.regex.is_none() {
+            let Some(regex) = &matcher.regex else {
                 series.retain(|(_, labels)| matcher.matches(labels.get(&matcher.name)));
                 continue;
-            }
+            };
             let mut is_match = BTreeMap::new();
             for value in series.iter().map(|(_, labels)| labels.get(&matcher.name)) {
                 if !is_match.contains_key(value) {
-                    self.charge(value.len() * REGEX_BYTE_COST)?;
+                    self.charge(regex_cost(regex, value))?;
                     is_match.insert(value, matcher.matches(value));
                 }
             }

@@ -12,7 +12,7 @@ use crate::functions::{self, Aggregator, Function, Signature};
 pub(crate) use regex::unanchored_regex;
 pub(crate) use tokens::parse_duration;
 
-const MAX_QUERY_CHARS: usize = 16 * 1024;
+const MAX_QUERY_CHARS: usize = 64 * 1024;
 
 pub(crate) fn check_length(text: &str) -> Result<()> {
     if text.chars().nth(MAX_QUERY_CHARS).is_some() {
@@ -126,8 +126,8 @@ impl<'a> Parser<'a> {
         match (function, &mut args[..]) {
             (Function::LabelReplace, [_, target, _, _, pattern]) => {
                 require_label_name(target)?;
-                pattern.node =
-                    Node::Regex(Box::new(regex::anchored_regex(pattern.text(), pattern.position)?));
+                let regex = regex::anchored_regex(pattern.text(), regex::Groups::Captured, pattern.position);
+                pattern.node = Node::Regex(Box::new(regex.map_err(Error::in_evaluation)?));
             }
             (Function::LabelJoin, [_, target, _, sources @ ..]) => {
                 require_label_name(target)?;
@@ -208,5 +208,6 @@ impl<'a> Parser<'a> {
 }
 
 fn require_label_name(arg: &Expr) -> Result<()> {
-    if arg.text().is_empty() { Err(Error::new(ErrorKind::InvalidLabel).at(arg.position)) } else { Ok(()) }
+    let error = Error::new(ErrorKind::InvalidLabel).at(arg.position);
+    if arg.text().is_empty() { Err(error.in_evaluation()) } else { Ok(()) }
 }

@@ -1,7 +1,7 @@
 //! Parses selectors, ranges, subqueries, `offset` and `@`.
 
 use super::Parser;
-use super::regex::anchored_regex;
+use super::regex::{Groups, anchored_regex};
 use crate::ast::{Anchor, Expr, Matcher, Node, TimeShift};
 use crate::error::{Error, ErrorKind, Result};
 use crate::query::MAX_TIME;
@@ -49,7 +49,8 @@ impl Parser<'_> {
         };
         let position = self.position;
         let value = self.string()?;
-        let regex = operator.ends_with('~').then(|| anchored_regex(&value, position)).transpose()?;
+        let regex =
+            operator.ends_with('~').then(|| anchored_regex(&value, Groups::Ignored, position)).transpose()?;
         Ok(Matcher { name, value, regex, is_negated: operator.starts_with('!') })
     }
 

@@ -111,7 +111,8 @@ impl<'a> Parser<'a> {
                 }
             };
         }
-        let text = String::from_utf8(bytes).map_err(|_| self.error(ErrorKind::InvalidEscape))?;
+        // A string in Go may have any bytes.
+        let text = String::from_utf8_lossy(&bytes).into_owned();
         self.advance(self.rest.len() - rest.len() + 1);
         Ok(text)
     }

@@ -14,7 +14,7 @@ use crate::{Labels, Options, Sample, Store};
 use parse::{Command, Control, Node, Operand, Pipeline};
 
 /// The limit on the length of a result, and of every string on the way to it.
-const MAX_BYTES: usize = 16 * 1024;
+const MAX_BYTES: usize = 64 * 1024;
 /// The limit on the commands and loop iterations of one expansion.
 const MAX_STEPS: usize = 10_000;
 /// The variables that Prometheus declares, each with its field of `.`.

@@ -7,9 +7,9 @@ mod rules;
 
 use std::collections::BTreeMap;
 
-use crate::Duration;
 use crate::document::{Params, Scenario, System};
 use crate::record::{FieldVisitor, Record, from_value, to_value};
+use crate::{Duration, limits};
 use rules::Yaml;
 pub use rules::{AlertRule, RuleGroup};
 pub(crate) use rules::{rule_duration, scalar_text};
@@ -33,10 +33,17 @@ pub const TRUTHS: [&str; 8] = [
 pub(crate) const FIELD: &str = "monitoring";
 const RESERVED_KEY: &str = "$monitoring";
 
+/// Prometheus's timestamps are in milliseconds.
+pub(crate) const RESOLUTION: Duration = Duration::from_millis(1);
 const DEFAULT_INTERVAL: Duration = Duration::from_secs(60);
 const DEFAULT_TIMEOUT: Duration = Duration::from_secs(10);
 /// The default buckets of Prometheus's client libraries (ms).
 const DEFAULT_BUCKETS: [u64; 11] = [5, 10, 25, 50, 100, 250, 500, 1_000, 2_500, 5_000, 10_000];
+
+/// Returns the shortest interval that keeps a run of this length within [`limits::SCRAPES`].
+pub fn min_interval(run_length: Duration) -> Duration {
+    Duration::from_millis(run_length.0.div_ceil(limits::SCRAPES * RESOLUTION.0))
+}
 
 /// The settings of Prometheus, Alertmanager and the dashboard. The defaults are those of the products.
 #[derive(Clone, Debug, PartialEq)]

@@ -33,7 +33,7 @@ impl Record for RuleGroup {
     fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
         visitor.required("name", &mut Yaml::Text(&mut self.name));
         visitor.optional("interval", &mut Yaml::Duration(&mut self.interval));
-        visitor.optional("limit", &mut Yaml::Other(&mut self.limit));
+        visitor.optional("limit", &mut Yaml::Limit(&mut self.limit));
         visitor.optional("query_offset", &mut Yaml::Duration(&mut self.query_offset));
         visitor.optional("labels", &mut Yaml::Texts(&mut self.labels));
         visitor.optional("rules", &mut Yaml::Other(&mut self.rules));
@@ -91,6 +91,8 @@ pub(super) enum Yaml<'a> {
     Text(&'a mut String),
     Texts(&'a mut BTreeMap<String, String>),
     Duration(&'a mut Duration),
+    /// A number for which a negative value means the same as 0.
+    Limit(&'a mut u64),
     Other(&'a mut dyn Field),
 }
 
@@ -100,6 +102,7 @@ impl Yaml<'_> {
             Self::Text(text) => *text,
             Self::Texts(texts) => *texts,
             Self::Duration(duration) => *duration,
+            Self::Limit(limit) => *limit,
             Self::Other(field) => *field,
         }
     }
@@ -116,6 +119,7 @@ impl Field for Yaml<'_> {
                 }
             }
             Self::Duration(duration) => **duration = rule_duration(value).ok_or(ReadError::TYPE)?,
+            Self::Limit(limit) => **limit = value.as_i64().ok_or(ReadError::TYPE)?.max(0).unsigned_abs(),
             Self::Other(field) => field.read(value)?,
         }
         Ok(())

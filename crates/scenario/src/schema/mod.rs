@@ -429,9 +429,9 @@ fn monitoring() -> Value {
         "alert": scalar, "record": scalar, "expr": scalar, "for": period, "keep_firing_for": period,
         "labels": scalars, "annotations": scalars,
     });
-    let rules = list(object(rule, &["expr"]), limits::RULES);
+    let rules = list(object(rule, &["expr"]), limits::LISTED_RULES);
     let group = json!({
-        "name": scalar, "interval": period, "limit": {"type": ["integer", "null"], "minimum": 0},
+        "name": scalar, "interval": period, "limit": {"type": ["integer", "null"]},
         "query_offset": period, "labels": scalars, "rules": {"anyOf": [rules, {"type": "null"}]},
         "partial_response_strategy": scalar,
     });
@@ -442,7 +442,7 @@ fn monitoring() -> Value {
     let fields = json!({
         "scrape_interval": duration, "scrape_timeout": duration, "evaluation_interval": duration,
         "buckets": list(duration.clone(), limits::BUCKETS), "rules": rules,
-        "groups": list(object(group, &["name"]), limits::RULES),
+        "groups": list(object(group, &["name"]), limits::LISTED_RULES),
         "group_wait": duration, "group_interval": duration, "panel": object(panel, &[]),
     });
     object(fields, &[])

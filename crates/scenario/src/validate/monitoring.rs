@@ -3,13 +3,13 @@
 use super::ProblemMessage;
 use super::format::field_path;
 use super::validator::Validator;
-use crate::monitoring::{AlertRule, FIELD, Monitoring, Panel, RuleGroup, TRUTHS, rule_duration, scalar_text};
+use crate::monitoring::{
+    AlertRule, FIELD, Monitoring, Panel, RESOLUTION, RuleGroup, TRUTHS, min_interval, rule_duration,
+    scalar_text,
+};
 use crate::record::field_names;
 use crate::{Duration, duration, limits};
 use serde_json::Value;
-
-/// Prometheus's timestamps are in milliseconds.
-const RESOLUTION: Duration = Duration::from_millis(1);
 
 impl Validator<'_> {
     #[inline(never)]
@@ -22,7 +22,7 @@ impl Validator<'_> {
         let mut check_duration = |name: &str, min, max| {
             lookup(name).and_then(|(value, path)| self.check_duration(&path, value, min, max))
         };
-        let min_interval = Duration::from_millis(run_end.0.div_ceil(limits::SCRAPES * RESOLUTION.0));
+        let min_interval = min_interval(run_end);
         let interval = check_duration("scrape_interval", min_interval, limits::DURATION);
         check_duration(
             "scrape_timeout",
@@ -45,12 +45,17 @@ impl Validator<'_> {
         }
         let mut rule_count = lookup("rules").map_or(0, |(rules, path)| self.check_rules(&path, rules));
         if let Some((groups, path)) = lookup("groups").filter(|(groups, _)| !groups.is_null()) {
-            for (index, group) in self.check_list(&path, groups, 0, limits::RULES).iter().enumerate() {
-                rule_count += self.check_rule_group(&format!("{path}[{index}]"), group, min_interval);
+            for (index, group) in self.check_list(&path, groups, 0, limits::LISTED_RULES).iter().enumerate() {
+                rule_count += self.check_rule_group(&format!("{path}[{index}]"), group);
             }
-            if rule_count > limits::RULES {
+            if rule_count > limits::LISTED_RULES {
                 let message = ProblemMessage::new("problem-rule-count", &[("size", &rule_count.to_string())]);
-                self.report("out_of_range", &path, message, &format!("at most {} rules", limits::RULES));
+                self.report(
+                    "out_of_range",
+                    &path,
+                    message,
+                    &format!("at most {} rules", limits::LISTED_RULES),
+                );
             }
         }
         if let Some((panel, path)) = lookup("panel") {
@@ -59,7 +64,7 @@ impl Validator<'_> {
     }
 
     /// Returns the number of the group's rules.
-    fn check_rule_group(&mut self, path: &str, value: &Value, min_interval: Duration) -> usize {
+    fn check_rule_group(&mut self, path: &str, value: &Value) -> usize {
         let Some(map) = self.check_object(path, value, &field_names::<RuleGroup>()) else { return 0 };
         self.require(path, map, "name", "a name");
         let mut rule_count = 0;
@@ -67,9 +72,8 @@ impl Validator<'_> {
             let path = field_path(path, name);
             match name.as_str() {
                 "name" => self.check_rule_text(&path, value),
-                "interval" => self.check_rule_duration(&path, value, min_interval),
-                "query_offset" => self.check_rule_duration(&path, value, Duration::ZERO),
-                "limit" => drop(self.check_integer(&path, value, 0, i64::MAX)),
+                "interval" | "query_offset" => self.check_rule_duration(&path, value),
+                "limit" => drop(self.check_integer(&path, value, i64::MIN, i64::MAX)),
                 "labels" => self.check_rule_texts(&path, value),
                 "rules" => rule_count = self.check_rules(&path, value),
                 _ => {}
@@ -80,7 +84,7 @@ impl Validator<'_> {
 
     /// Returns the number of rules.
     fn check_rules(&mut self, path: &str, value: &Value) -> usize {
-        let rules = self.check_list(path, value, 0, limits::RULES);
+        let rules = self.check_list(path, value, 0, limits::LISTED_RULES);
         for (index, rule) in rules.iter().enumerate() {
             self.check_rule(&format!("{path}[{index}]"), rule);
         }
@@ -104,21 +108,16 @@ impl Validator<'_> {
                     self.report("conflict", &path, "problem-alert-field", "");
                 }
                 "alert" | "record" | "expr" => self.check_rule_text(&path, value),
-                "for" | "keep_firing_for" => self.check_rule_duration(&path, value, Duration::ZERO),
+                "for" | "keep_firing_for" => self.check_rule_duration(&path, value),
                 "labels" | "annotations" => self.check_rule_texts(&path, value),
                 _ => {}
             }
         }
     }
 
-    /// Checks a duration of a rule file, where zero stands for the default.
-    fn check_rule_duration(&mut self, path: &str, value: &Value, min: Duration) {
-        match rule_duration(value) {
-            None => self.report_wrong_type(path, value, duration::ACCEPTED),
-            Some(parsed) if Duration::ZERO < parsed && parsed < min => {
-                self.report_out_of_range(path, &parsed.to_string(), &format!("at least {min}"));
-            }
-            Some(_) => {}
+    fn check_rule_duration(&mut self, path: &str, value: &Value) {
+        if rule_duration(value).is_none() {
+            self.report_wrong_type(path, value, duration::ACCEPTED);
         }
     }
 
@@ -130,9 +129,10 @@ impl Validator<'_> {
     }
 
     fn check_rule_texts(&mut self, path: &str, value: &Value) {
+        let has_labels = path.ends_with("labels");
         for (name, value) in self.check_map(path, value).into_iter().flatten() {
             let path = field_path(path, name);
-            if ["", "__name__"].contains(&name.as_str()) {
+            if name.is_empty() || has_labels && name == "__name__" {
                 self.report("conflict", &path, "problem-label-name", "");
             }
             self.check_rule_text(&path, value);

@@ -28,7 +28,7 @@ fn config(scenario: &Scenario) -> Config {
     config.scrape_timeout = document.timeout().0;
     config.evaluation_interval = document.evaluation_interval.0;
     config.buckets = document.buckets.iter().map(|bound| bound.0).collect();
-    rules::add_rules(&mut config, &document);
+    rules::add_rules(&mut config, &document, scenario.duration);
     config.group_wait = document.group_wait.0;
     config.group_interval = document.group_interval.0;
     config.panel = Panel {

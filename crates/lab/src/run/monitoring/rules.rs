@@ -8,10 +8,11 @@ use netsplit_protocols::systems::prometheus::monitoring::promql::{
 use netsplit_protocols::systems::prometheus::monitoring::{
     Config, GroupOptions, Rule, RuleFailure, RuleKind, RuleOptions,
 };
-use netsplit_scenario::monitoring::{AlertRule, Monitoring, RuleGroup};
+use netsplit_scenario::monitoring::{AlertRule, Monitoring, RuleGroup, min_interval};
 use netsplit_scenario::{Duration, Problem, ProblemMessage, Problems, Scenario, limits};
 use serde_json::Value;
 
+use super::warnings::{MAX_RULES, list};
 use crate::i18n::text::translate;
 
 /// How much of a query an error message quotes, in characters.
@@ -50,7 +51,7 @@ fn refusal(rule: &AlertRule, is_in_group: bool) -> Option<String> {
         // Prometheus loads a rule file even if a rule's result has the wrong type.
         Ok(_) if is_in_group => return None,
         Ok(query) => require_vector(query).err()?,
-        Err(error) if error.is_limitation() => return None,
+        Err(error) if !error.prevents_loading() => return None,
         Err(error) => error,
     };
     let is_at_variable = error.position.is_some_and(|index| rule.expr.chars().nth(index) == Some('$'));
@@ -105,20 +106,44 @@ pub(crate) fn check_rules(scenario: &Scenario) -> Result<(), Problems> {
     if list.is_empty() { Ok(()) } else { Err(Problems { list, more }) }
 }
 
-/// Adds the rules that can be evaluated to `config`, and the errors of the others.
-pub(super) fn add_rules(config: &mut Config, monitoring: &Monitoring) {
-    add_group(config, &RuleGroup::default(), &monitoring.rules);
-    for group in &monitoring.groups {
-        add_group(config, group, &group.rules);
+/// Adds the rules that can be evaluated to `config`, and the errors of the others. See [`exceeded_limits`].
+pub(super) fn add_rules(config: &mut Config, monitoring: &Monitoring, run_length: Duration) {
+    let (default_group, mut room) = (RuleGroup::default(), limits::RULES);
+    let groups = monitoring.groups.iter().map(|group| (group, &group.rules));
+    for (group, rules) in [(&default_group, &monitoring.rules)].into_iter().chain(groups) {
+        let rules = &rules[..rules.len().min(room)];
+        room -= rules.len();
+        let compiled = rules.iter().filter_map(|rule| compile(rule, group, &mut config.failures)).collect();
+        let mut options = GroupOptions::default();
+        (options.interval, options.limit, options.query_offset) =
+            (interval(group, run_length).0, group.limit, group.query_offset.0);
+        config.add_group(options, compiled);
     }
 }
 
-fn add_group(config: &mut Config, group: &RuleGroup, rules: &[AlertRule]) {
-    let compiled = rules.iter().filter_map(|rule| compile(rule, group, &mut config.failures)).collect();
-    let mut options = GroupOptions::default();
-    (options.interval, options.limit, options.query_offset) =
-        (group.interval.0, group.limit, group.query_offset.0);
-    config.add_group(options, compiled);
+/// Returns the interval at which a group is evaluated, or zero for the default.
+fn interval(group: &RuleGroup, run_length: Duration) -> Duration {
+    if group.interval == Duration::ZERO {
+        group.interval
+    } else {
+        group.interval.max(min_interval(run_length))
+    }
+}
+
+/// Says which rules are evaluated less often than they ask for, or not at all, because of netsplit's limits.
+pub(super) fn exceeded_limits(monitoring: &Monitoring, run_length: Duration) -> Vec<String> {
+    let mut warnings = Vec::new();
+    if let Some(first) = monitoring.all_rules().nth(limits::RULES) {
+        let args = [("max", limits::RULES.to_string()), ("name", first.name().to_owned())];
+        warnings.push(translate("dashboard-too-many-rules", &args));
+    }
+    let slowed = monitoring.groups.iter().filter(|group| interval(group, run_length) != group.interval);
+    let names: Vec<&str> = slowed.map(|group| group.name.as_str()).collect();
+    if !names.is_empty() {
+        let args = [("names", list(&names, MAX_RULES)), ("time", min_interval(run_length).to_string())];
+        warnings.push(translate("dashboard-interval-raised", &args));
+    }
+    warnings
 }
 
 fn compile(

@@ -13,7 +13,7 @@ use netsplit_scenario::{Duration, Scenario};
 use netsplit_sim::small;
 use serde::Serialize;
 
-use super::rules::{error_reason, explain_query_error, invalid_rules, require_vector};
+use super::rules::{error_reason, exceeded_limits, explain_query_error, invalid_rules, require_vector};
 use crate::catalog::action_params::KUBERNETES;
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
@@ -26,7 +26,7 @@ const ORCHESTRATORS: [&str; 2] = [KUBERNETES, "docker"];
 /// The most reasons that are spelled out for one cause.
 const MAX_REASONS: usize = 4;
 /// The most rules, and the most labels or values, that one sentence names.
-const MAX_RULES: usize = 3;
+pub(super) const MAX_RULES: usize = 3;
 const MAX_VALUES: usize = 12;
 
 /// The kinds of warning, in the order in which they are listed.
@@ -54,7 +54,7 @@ pub struct RuleWarning {
 }
 
 /// Lists the first `max` items, and counts the others.
-fn list<T: AsRef<str>>(items: &[T], max: usize) -> String {
+pub(super) fn list<T: AsRef<str>>(items: &[T], max: usize) -> String {
     let names = items.iter().take(max).map(AsRef::as_ref).collect::<Vec<_>>().join(", ");
     match items.len().saturating_sub(max) {
         0 => names,
@@ -258,7 +258,9 @@ pub(crate) fn query_warnings(experiment: &Experiment) -> Vec<String> {
         warnings = inspector.summarize(&inspector.rule_warnings(run_length));
         warnings.extend(inspector.panel_warning(run_length));
     }
-    warnings.extend(other_run_warnings(&experiment.scenario));
+    let scenario = &experiment.scenario;
+    warnings.extend(exceeded_limits(&scenario.monitoring().unwrap_or_default(), scenario.duration));
+    warnings.extend(other_run_warnings(scenario));
     warnings
 }
 

@@ -22,6 +22,8 @@ fn validation_and_the_report_name_the_cause() {
         ("http_requests_total{code='5xx'}", "matches code=\"5xx\""),
         ("http_request_duration_seconds_bucket{le='1'}", " 1.0, "),
         ("rate(up[3s])", "Use at least 4s"),
+        ("label_replace(up, 'a', '', 'job', '(')", "“(” is invalid"),
+        ("up{job=~'.{1000}.{1000}'}", "than netsplit supports"),
         ("holt_winters(up[1m], 0.5, 0.5)", "holt_winters"),
     ] {
         for monitoring in
@@ -31,6 +33,22 @@ fn validation_and_the_report_name_the_cause() {
             assert!(validated[0].contains(cause) && validated == reported, "{validated:?} {reported:?}");
         }
     }
+}
+
+#[test]
+fn a_rule_file_beyond_the_limits_opens_with_a_warning() {
+    let rule = |index| json!({"alert": format!("A{index}"), "expr": "0"});
+    let long = json!({"alert": "Long", "expr": "up", "annotations": {"__name__": "x".repeat(20_000)}});
+    let groups = json!([
+        {"name": "fast", "interval": "1ms", "limit": -1, "rules": [long]},
+        {"name": "many", "rules": Vec::from_iter((0..2_100).map(rule))},
+    ]);
+    let document = json!({"system": "prometheus", "duration": "5m", "monitoring": {"groups": groups}});
+    let experiment = documents::open(&document);
+    let warnings = experiment.diagnostics().document_warnings();
+    assert_eq!(warnings.len(), 2, "{warnings:?}");
+    assert!(warnings[0].contains("skips A1999 and"), "{warnings:?}");
+    assert!(warnings[1].contains("every 30ms. It uses that interval for: fast."), "{warnings:?}");
 }
 
 #[test]
