@@ -43,6 +43,13 @@ fn indented(text: &str) -> String {
     text.lines().flat_map(|line| ["  ", line, "\n"]).collect()
 }
 
+fn config_map(rules: &str) -> String {
+    format!(
+        "apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: a}}\ndata:\n  a.rules: |\n{}",
+        indented(&indented(rules))
+    )
+}
+
 #[test]
 fn a_scenario_in_yaml_equals_the_same_one_in_json() {
     let yaml = "\
@@ -102,8 +109,27 @@ fn a_rule_file_monitors_an_application_until_its_alerts_can_fire() {
     let report = parse_json(&netsplit(&["run", "-", "--json"], RULES).1);
     let alerts = report["monitoring"]["alerts"].as_array().unwrap();
     assert!(alerts.iter().any(|alert| alert["event"] == "firing"), "{alerts:?}");
-    // Beside a workload, the rules are one more object of a manifest.
-    assert_eq!(expanded(&format!("{operator_rules}---\n{DEPLOYMENT}"))["system"]["algorithm"], "kubernetes");
+    let job = "apiVersion: batch/v1\nkind: Job\nspec: {template: {}}\n";
+    for rules in [operator_rules, config_map(RULES)] {
+        assert_eq!(expanded(&format!("{rules}---\n{job}")), scenario);
+        // Beside a workload, the rules are one more object of a manifest.
+        let (status, warnings, _) = netsplit(&["validate", "-"], &format!("{rules}---\n{DEPLOYMENT}"));
+        assert!(status == 0 && warnings.contains("does not load Prometheus rules"), "{warnings}");
+    }
+    for text in ["groups:\n", "{groups: []}", "apiVersion: v1\nkind: PrometheusRule\nspec: {}\n"] {
+        assert_eq!(expanded(text)["system"]["algorithm"], "prometheus", "{text}");
+    }
+}
+
+#[test]
+fn a_manifest_in_json_may_have_surrogates_and_several_objects() {
+    let pod = r#"{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "NAME", "annotations":
+        {"note": "\ud83d\ude80 \ud83d \"} {\\"}}, "spec": {"containers": [{"name": "a", "image": "a"}]}}"#;
+    for separator in ["", " ", "\n\n", "\n---\n"] {
+        let text = ["a", "b"].map(|name| pod.replace("NAME", name)).join(separator);
+        let (status, warnings, _) = netsplit(&["validate", "-"], &text);
+        assert!(status == 0 && warnings.matches("runs as a Deployment").count() == 2, "{warnings}");
+    }
 }
 
 #[test]
@@ -127,6 +153,14 @@ fn all_errors_have_their_line_and_their_path_in_the_file() {
         (
             "system: raft\ntitle: true\nfaults:\n- at: soon\n  kind: crash\n  node: n9\n",
             &["4: faults[0].at", "6: faults[0].node"],
+        ),
+        (
+            &config_map(&rules),
+            &[
+                "14: data[\"a.rules\"].groups[0].rules[1].expr",
+                "15: data[\"a.rules\"].groups[0].rules[1].for",
+                "16: data[\"a.rules\"].groups[0].rules[1].lables",
+            ],
         ),
         ("seed: 1\nsystem: rafft\n", &["2: system"]),
     ] {

@@ -172,6 +172,8 @@ fn cluster_warnings(manifest: &Manifest, system: &System) -> Vec<String> {
         let choice = translate("manifest-entry-choice", &[("names", others)]);
         warnings.push(format!("system.service: {explanation} {choice}"));
     }
+    let unserved = on_demand!(Manifest::entry_warning(manifest, system));
+    warnings.extend(unserved.map(|text| format!("system.service: {text}")));
     for id in REPLACED_BY_MANIFEST.iter().filter(|id| system.params.contains_key(**id)) {
         warnings.push(format!("system.params.{id}: {}", translate("manifest-replaces", &[])));
     }

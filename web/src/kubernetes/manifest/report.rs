@@ -28,8 +28,9 @@ pub(super) fn check(text: &str, system: &System) -> Result<Report, Vec<Note>> {
         manifest.add_workers(&mut system);
     }
     let shortages = if is_cluster { manifest.capacity_warnings(&system) } else { Vec::new() };
+    let unserved = manifest.entry_warning(&system).filter(|_| is_cluster && system.manifest() == Some(text));
     Ok(Report {
-        cluster_warnings: shortages.into_iter().map(|(_, text)| text).collect(),
+        cluster_warnings: unserved.into_iter().chain(shortages.into_iter().map(|(_, text)| text)).collect(),
         // Without a workload of its own, a manifest refers to those that are running.
         warnings: if is_initial { manifest.warnings() } else { manifest.own_warnings() },
         entry: manifest.entry_explanation().filter(|_| system.service().is_none()),

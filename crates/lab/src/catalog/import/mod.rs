@@ -109,10 +109,28 @@ fn parse(text: &str) -> Result<Vec<Value>, SyntaxError> {
     // JSON is also YAML, but YAML would accept some mistakes in it, such as a missing quote, and change the meaning.
     let is_json = text.trim_start().starts_with(['{', '[', '/']) && !text.trim_start().starts_with("{{");
     if is_json {
-        return json::parse(text).map(|document| vec![document]).map_err(|_| SyntaxError::Json);
+        // `kubectl` and Prometheus also read what only looks like JSON, and `kubectl` reads several objects in a row.
+        let is_foreign = |document: &Value| {
+            is_kubernetes_object(document) || document.get("groups").is_some() && !is_own(document)
+        };
+        let foreign = || parse_yaml(text).ok().filter(|all| !all.is_empty() && all.iter().all(is_foreign));
+        return json::parse(text)
+            .ok()
+            .map(|document| vec![document])
+            .or_else(foreign)
+            .ok_or(SyntaxError::Json);
     }
-    let convert = |node| {
-        let document = values::from_yaml(node);
+    parse_yaml(text)
+}
+
+fn parse_yaml(text: &str) -> Result<Vec<Value>, SyntaxError> {
+    let convert = |node: &yaml::Node| {
+        let mut document = values::from_yaml(node);
+        // An empty value is left out, but this one is all that marks a rule file without rules.
+        if matches!(&node.children[..], [groups] if groups.key == "groups" && groups.shape == yaml::Shape::Null)
+        {
+            document["groups"] = Value::Null;
+        }
         // Only `kubectl` accepts a repeated key. A second `faults` or `groups` would silently replace the first.
         match values::find_repeated_key(node).filter(|_| !is_kubernetes_object(&document)) {
             Some(entry) => {

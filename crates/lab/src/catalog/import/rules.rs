@@ -4,7 +4,10 @@ use netsplit_scenario::monitoring::{self, Monitoring};
 use netsplit_scenario::{Duration, from_value, json, to_value};
 use serde_json::{Value, json};
 
+use super::values;
 use crate::catalog::defaults::default_scenario;
+use crate::catalog::manifest::rule_files::{self, CONFIG_MAP, PROMETHEUS_RULE};
+use crate::catalog::manifest::serves_requests;
 
 /// The interval of scrapes and evaluations in the `prometheus.yml` that Prometheus ships with.
 const INTERVAL: &str = "15s";
@@ -16,8 +19,8 @@ const MAX_DURATION: Duration = Duration::from_secs(65 * 60);
 const SPEED: f64 = 15.0;
 const REQUESTS_PER_SECOND: f64 = 10.0;
 
-/// Returns the groups of a rule file, or of the Prometheus Operator's `PrometheusRule` objects. Returns `None` if there
-/// are none, or if the file also has a workload, which makes it a manifest.
+/// Returns the groups of a rule file, of the Prometheus Operator's `PrometheusRule` objects, and of the rule files in
+/// ConfigMaps. Returns `None` if there are none, or if the file also has a workload, which makes it a manifest.
 pub(super) fn groups(documents: &[Value]) -> Option<Value> {
     let objects: Vec<&Value> = documents
         .iter()
@@ -25,20 +28,40 @@ pub(super) fn groups(documents: &[Value]) -> Option<Value> {
             document["items"].as_array().map_or(std::slice::from_ref(document), Vec::as_slice)
         })
         .collect();
-    if objects.iter().any(|object| object["spec"]["template"].is_object()) {
+    let is_workload = |object: &&Value| {
+        // The items of a `DeploymentList` need not repeat their kind.
+        object["kind"].as_str().map_or(object["spec"]["template"].is_object(), serves_requests)
+    };
+    if objects.iter().any(is_workload) {
         return None;
     }
     let mut all_groups = None::<Vec<Value>>;
-    for object in objects {
-        let rule_file = if object["kind"] == "PrometheusRule" { &object["spec"] } else { object };
-        match rule_file.get("groups") {
-            Some(Value::Array(groups)) => all_groups.get_or_insert_default().extend_from_slice(groups),
+    for groups in objects.into_iter().flat_map(groups_of) {
+        let all_groups = all_groups.get_or_insert_default();
+        match groups {
+            Value::Array(mut groups) => all_groups.append(&mut groups),
+            Value::Null => {}
             // Validation reports the wrong type.
-            Some(other) => return Some(other.clone()),
-            None => {}
+            other => return Some(other),
         }
     }
     all_groups.map(Value::Array)
+}
+
+/// Returns the field `groups` of each rule file in an object.
+fn groups_of(object: &Value) -> Vec<Value> {
+    match object["kind"].as_str() {
+        Some(PROMETHEUS_RULE) => vec![object["spec"]["groups"].clone()],
+        Some(CONFIG_MAP) => {
+            let texts =
+                object["data"].as_object().into_iter().flatten().filter_map(|(_, text)| text.as_str());
+            texts
+                .filter_map(rule_files::parse)
+                .map(|file| values::from_yaml(&file)["groups"].take())
+                .collect()
+        }
+        _ => object.get("groups").cloned().into_iter().collect(),
+    }
 }
 
 /// Returns the JSON of a healthy application that these rules monitor.

@@ -5,6 +5,7 @@ use serde_json::Value;
 
 use crate::catalog::declarations::catalog;
 use crate::catalog::files::OWN_FIELDS;
+use crate::catalog::manifest::rule_files::{self, CONFIG_MAP, PROMETHEUS_RULE};
 use crate::catalog::manifest::yaml::{self, Node, Shape};
 use crate::i18n::text::translate;
 
@@ -29,22 +30,67 @@ fn origins(documents: &[Node]) -> Vec<(&Node, String, String)> {
             None => vec![(document, String::new())],
         };
         for (object, prefix) in objects {
-            let is_resource = child(object, "kind").is_some_and(|kind| kind.text == "PrometheusRule");
-            let path = if is_resource { "spec.groups" } else { "groups" };
-            let (groups, "") = descend(object, path) else { continue };
-            for (index, group) in groups.children.iter().enumerate() {
-                origins.push((
-                    group,
-                    format!("{GROUPS}[{}]", origins.len()),
-                    format!("{prefix}{path}[{index}]"),
-                ));
-            }
-            if groups.shape != Shape::List {
-                origins.push((groups, GROUPS.to_owned(), format!("{prefix}{path}")));
+            for (groups, path) in rule_groups(object) {
+                for (index, group) in groups.children.iter().enumerate() {
+                    origins.push((
+                        group,
+                        format!("{GROUPS}[{}]", origins.len()),
+                        format!("{prefix}{path}[{index}]"),
+                    ));
+                }
+                if !matches!(groups.shape, Shape::List | Shape::Null) {
+                    origins.push((groups, GROUPS.to_owned(), format!("{prefix}{path}")));
+                }
             }
         }
     }
     origins
+}
+
+/// Returns the field `groups` of each rule file in an object, with its path.
+fn rule_groups(object: &Node) -> Vec<(&Node, String)> {
+    let files = match child(object, "kind").map(|kind| kind.text.as_str()) {
+        Some(PROMETHEUS_RULE) => {
+            child(object, "spec").map(|spec| (spec, "spec.".to_owned())).into_iter().collect()
+        }
+        Some(CONFIG_MAP) => {
+            let values = child(object, "data").into_iter().flat_map(|data| &data.children);
+            values.map(|file| (file, format!("data[\"{}\"].", file.key))).collect()
+        }
+        _ => vec![(object, String::new())],
+    };
+    files.into_iter().filter_map(|(file, path)| Some((child(file, "groups")?, path + "groups"))).collect()
+}
+
+/// Parses the file, including the rule files in its ConfigMaps.
+fn parse(source: &str) -> Vec<Node> {
+    fn shift(node: &mut Node, place: &dyn Fn(usize) -> usize) {
+        node.line = place(node.line);
+        node.children.iter_mut().for_each(|child| shift(child, place));
+    }
+    fn unpack(object: &mut Node, lines: &[&str]) {
+        let is_config_map = child(object, "kind").is_some_and(|kind| kind.text == CONFIG_MAP);
+        for field in &mut object.children {
+            for value in &mut field.children {
+                if field.key == "items" {
+                    unpack(value, lines);
+                } else if is_config_map
+                    && field.key == "data"
+                    && let Some(mut file) = rule_files::parse(&value.text)
+                {
+                    // Only a literal block keeps the lines of its text, starting below its key.
+                    let key_line = lines.get(value.line - 1);
+                    let is_block = key_line
+                        .is_some_and(|line| line.trim_end().trim_end_matches(['-', '+']).ends_with('|'));
+                    shift(&mut file, &|line| value.line + if is_block { line } else { 0 });
+                    (value.shape, value.children) = (file.shape, file.children);
+                }
+            }
+        }
+    }
+    let (mut documents, lines) = (yaml::parse(source).unwrap_or_default(), Vec::from_iter(source.lines()));
+    documents.iter_mut().for_each(|document| unpack(document, &lines));
+    documents
 }
 
 fn child<'a>(node: &'a Node, step: &str) -> Option<&'a Node> {
@@ -90,9 +136,8 @@ pub fn read(source: &str, converted: &str) -> Result<Scenario, Problems> {
     if source == converted || result.as_ref().is_ok_and(|scenario| !is_rule_file(scenario)) {
         return result;
     }
-    let (Ok(documents), Ok(mut document)) = (yaml::parse(source), json::parse(converted)) else {
-        return result;
-    };
+    let Ok(mut document) = json::parse(converted) else { return result };
+    let documents = parse(source);
     let origins = origins(&documents);
     if let [(root, path, _)] = &origins[..]
         && path.is_empty()
@@ -155,7 +200,7 @@ fn is_prometheus_duration(text: &str) -> bool {
 
 /// Replaces each problem's path with its line and its path in `source`, and sorts the problems by line.
 pub(crate) fn locate(source: &str, problems: &mut Problems) {
-    let documents = yaml::parse(source).unwrap_or_default();
+    let documents = parse(source);
     let origins = origins(&documents);
     let position = |problem: &Problem| {
         let (node, path, prefix) = origins.iter().find_map(|(node, origin, prefix)| {

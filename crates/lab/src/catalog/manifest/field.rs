@@ -37,10 +37,27 @@ const QUANTITY_SUFFIXES: [(&str, f64); 16] = [
 /// The booleans of YAML 1.1, which is the version that `kubectl` reads.
 const BOOLEANS: [&str; 8] = ["true", "false", "yes", "no", "on", "off", "y", "n"];
 
+/// A Boolean is in lowercase, in capitals or capitalized, so `oN` is a string.
+fn is_boolean(text: &str) -> bool {
+    BOOLEANS.iter().any(|boolean| {
+        boolean.eq_ignore_ascii_case(text)
+            && (text[1..] == boolean[1..] || text == boolean.to_ascii_uppercase())
+    })
+}
+
 /// Parses a quantity such as `250m`, `0.5`, `128Mi` or `129e6`, in cores or bytes.
 pub(super) fn parse_quantity(text: &str) -> Option<f64> {
     let scaled = |(suffix, factor): &(&str, f64)| Some(parse_number(text.strip_suffix(suffix)?)? * factor);
     QUANTITY_SUFFIXES.iter().find_map(scaled).filter(|quantity| *quantity >= 0.0)
+}
+
+/// Parses an unquoted number of YAML 1.1, which may have underscores and a base, as in `1_000`, `0x1f` and `0644`.
+fn parse_yaml_number(text: &str) -> Option<f64> {
+    let digits = text.replace('_', "").to_ascii_lowercase();
+    let integer =
+        |(prefix, radix): (&str, u32)| u64::from_str_radix(digits.strip_prefix(prefix)?, radix).ok();
+    let integer = [("0x", 16), ("0b", 2), ("0o", 8), ("0", 8)].into_iter().find_map(integer);
+    integer.map(|integer| integer as f64).or_else(|| parse_number(&digits)).filter(|_| !text.starts_with('_'))
 }
 
 /// Returns whether `text` is `name`, apart from its case or a typo.
@@ -175,11 +192,18 @@ impl<'a> Field<'a> {
         self.node.is_quoted
     }
 
+    /// Returns the value as a number, and marks nothing as read.
+    pub fn number(&self) -> Option<f64> {
+        if self.is_quoted() { parse_number(self.value()) } else { parse_yaml_number(self.value()) }
+    }
+
+    pub fn is_negative(&self) -> bool {
+        self.number().is_some_and(|number| number < 0.0 && number.fract() == 0.0)
+    }
+
     pub fn is_number_or_boolean(&self) -> bool {
         let text = self.value();
-        !self.is_quoted()
-            && (parse_number(text).is_some_and(f64::is_finite)
-                || BOOLEANS.iter().any(|boolean| boolean.eq_ignore_ascii_case(text)))
+        !self.is_quoted() && (parse_number(text).is_some_and(f64::is_finite) || is_boolean(text))
     }
 
     pub fn require(&self, path: &str) -> Result<Self, Note> {
@@ -250,6 +274,14 @@ impl<'a> Field<'a> {
         self.parse_name(self.text()?)
     }
 
+    /// Reads a name of which the API requires only that it can be a segment of a URL's path.
+    pub fn path_segment(&self) -> Result<String, Note> {
+        let name = self.text()?;
+        let is_valid =
+            name.len() <= MAX_NAME_CHARS && !["", ".", ".."].contains(&name) && !name.contains(['/', '%']);
+        if is_valid { Ok(name.to_owned()) } else { self.name() }
+    }
+
     /// Like [`Self::name`], for a part of this field's text.
     pub fn parse_name(&self, name: &str) -> Result<String, Note> {
         let is_valid = (1..=MAX_NAME_CHARS).contains(&name.len())
@@ -267,7 +299,7 @@ impl<'a> Field<'a> {
     pub fn parse_integer(&self, min: u32, max: u32) -> Result<u32, Note> {
         let is_valid =
             |number: &f64| number.fract() == 0.0 && (f64::from(min)..=f64::from(max)).contains(number);
-        let number = parse_number(self.value()).filter(is_valid).map(|number| number as u32);
+        let number = self.number().filter(is_valid).map(|number| number as u32);
         number.ok_or_else(|| {
             self.error("manifest-expected-integer", &[("min", min.to_string()), ("max", max.to_string())])
         })
@@ -280,17 +312,20 @@ impl<'a> Field<'a> {
 
     pub fn seconds(&self) -> Result<Nanos, Note> {
         // Some durations are 64-bit numbers, and any of those beyond 68 years is as good as forever.
-        let is_huge = self.text()?.parse::<u64>().is_ok_and(|seconds| seconds > i32::MAX as u64);
+        let is_huge =
+            self.number().is_some_and(|seconds| seconds.fract() == 0.0 && seconds > f64::from(i32::MAX));
         Ok(Nanos::from(if is_huge { i32::MAX as u32 } else { self.count()? }) * SECOND)
     }
 
     /// Reads a number of pods, such as `2` or `25%`.
     pub fn amount(&self) -> Result<Amount, Note> {
         let text = self.text()?;
-        let number = |text: &str| text.parse().ok().filter(|number| *number <= i32::MAX as u32);
         let amount = match text.strip_suffix('%') {
-            Some(percent) => number(percent).map(Amount::Percent),
-            None => number(text).map(Amount::Pods),
+            Some(percent) => percent
+                .parse::<u64>()
+                .ok()
+                .map(|percent| Amount::Percent(percent.min(i32::MAX as u64) as u32)),
+            None => self.count().ok().map(Amount::Pods),
         };
         amount.ok_or_else(|| self.error("manifest-expected-amount", &[]))
     }
@@ -311,7 +346,10 @@ impl<'a> Field<'a> {
 
     /// Like [`Self::quantity`], but marks nothing as read.
     pub fn parse_quantity(&self) -> Result<f64, Note> {
-        parse_quantity(self.value()).ok_or_else(|| self.error("manifest-expected-quantity", &[]))
+        let number = self.number().filter(|number| *number >= 0.0);
+        number
+            .or_else(|| parse_quantity(self.value()))
+            .ok_or_else(|| self.error("manifest-expected-quantity", &[]))
     }
 
     /// Reads labels and sorts them, so that reordering them does not start a rollout.

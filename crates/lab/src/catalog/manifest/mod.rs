@@ -13,6 +13,8 @@ mod ignored;
 mod objects;
 mod placement;
 mod pod;
+pub(super) mod rule_files;
+mod services;
 mod stand_in;
 mod validation;
 pub(super) mod yaml;
@@ -20,15 +22,17 @@ pub(super) mod yaml;
 use std::cell::RefCell;
 use std::fmt;
 
-use netsplit_protocols::systems::kubernetes::details::{Definition, Details, selects_pod, shares_namespace};
-use netsplit_protocols::systems::kubernetes::spec::{Object, Service};
+use netsplit_protocols::systems::kubernetes::details::{Definition, Details, shares_namespace};
+use netsplit_protocols::systems::kubernetes::spec::Object;
 use netsplit_protocols::systems::kubernetes::{Capacity, KUBERNETES, capacity};
 use netsplit_scenario::System;
 use netsplit_scenario::limits::MANIFEST_CHARS;
 
-use self::entry::{Candidate, Exposure};
+use self::entry::Candidate;
 use self::field::Field;
+use self::services::IgnoredWorkload;
 use self::stand_in::StandIns;
+pub(super) use self::stand_in::serves_requests;
 use crate::catalog::params::resolve_settings;
 use crate::i18n::text::translate;
 
@@ -81,6 +85,10 @@ pub struct Manifest {
     sources: Vec<Source>,
     /// The names of the Services that an Ingress or a similar object routes to.
     backends: Vec<String>,
+    /// The objects whose pods a Service or a budget may select, although they are not simulated.
+    ignored_workloads: Vec<IgnoredWorkload>,
+    /// The objects that hold Prometheus rules.
+    rule_files: Vec<Note>,
     /// The kinds of all objects, in the order of the text and without repetitions.
     kinds: Vec<String>,
 }
@@ -213,6 +221,10 @@ impl Manifest {
         else {
             entry::collect_backends(kind, document.node, &mut self.backends);
             let text = format!("{kind} {}", document.peek_text("metadata.name")).trim_end().to_owned();
+            self.ignored_workloads.extend(IgnoredWorkload::of(kind, &text, document));
+            if rule_files::has_rules(kind, document.node) {
+                self.rule_files.push(Note { line, text: text.clone() });
+            }
             (if ignored::is_consequential_kind(kind) { &mut self.ignored } else { routine })
                 .push(Note { line, text });
             return Ok(());
@@ -272,88 +284,30 @@ impl Manifest {
         [consequential, routine].map(ignored::summarize)
     }
 
-    /// Returns the workloads that a Service, a budget or an autoscaler applies to. A workload applies to itself.
-    fn targets<'a>(&'a self, object: &'a Object, details: &'a Details) -> impl Iterator<Item = &'a Object> {
-        let is_target = move |(workload, source): &(&Object, &Source)| {
-            let is_selected = workload.template().is_some_and(|template| match object {
-                Object::Service(service) => selects_pod(&service.selector, workload.name(), &template.labels),
-                Object::DisruptionBudget(_) => details.selector.matches(&template.labels),
-                Object::Autoscaler(autoscaler) => {
-                    autoscaler.workload == workload.name() && details.target_kind == workload.kind()
-                }
-                Object::Deployment(_) | Object::StatefulSet(_) => true,
-            });
-            is_selected && shares_namespace(&details.namespace, &source.details.namespace)
-        };
-        self.items().filter(is_target).map(|(workload, _)| workload)
-    }
-
-    /// Returns the position, the name in the cluster and the exposure of each Service, starting with the one that is
-    /// most likely to be the front end. A name that another namespace has taken gets its own namespace appended.
-    fn ranked_services(&self) -> Vec<(usize, String, Exposure)> {
-        let mut names = std::collections::BTreeSet::new();
-        let mut ranked = std::collections::BTreeMap::new();
-        for (index, (object, Source { details, candidate, .. })) in self.items().enumerate() {
-            let Some(mut candidate) = candidate.clone() else { continue };
-            let name = object.name();
-            if self.backends.iter().any(|backend| backend == name) {
-                candidate.exposure = Exposure::Routed;
-            }
-            let has_pods = self.targets(object, details).any(|workload| replicas(workload) > 0);
-            let rank = std::cmp::Reverse((has_pods, candidate.rank(name)));
-            let name =
-                if names.insert(name) { name.to_owned() } else { format!("{name}.{}", details.namespace) };
-            ranked.insert((rank, index), (index, name, candidate.exposure));
-        }
-        ranked.into_values().collect()
-    }
-
-    /// Returns the names of the Services. Users call the first, unless the scenario chooses another.
-    #[must_use]
-    pub fn services(&self) -> Vec<String> {
-        self.ranked_services().into_iter().map(|(_, name, _)| name).collect()
-    }
-
-    /// Says which Service users call by default and why, if there is more than one.
-    #[must_use]
-    pub fn entry_explanation(&self) -> Option<String> {
-        let [(_, name, exposure), _, ..] = &self.ranked_services()[..] else { return None };
-        let (message_id, kind) = match exposure {
-            Exposure::Routed => ("manifest-entry-routed", ""),
-            Exposure::LoadBalancer => ("manifest-entry-exposed", "LoadBalancer"),
-            Exposure::NodePort => ("manifest-entry-exposed", "NodePort"),
-            Exposure::Internal | Exposure::Headless => ("manifest-entry-guessed", ""),
-        };
-        Some(translate(message_id, &[("name", name.clone()), ("type", kind.to_owned())]))
-    }
-
-    /// Returns the objects of a cluster that starts from this manifest. Clients need a Service to call, so the
-    /// first workload gets one if there is none.
+    /// Returns the objects of a cluster that starts from this manifest. Clients need a Service with pods to call, so
+    /// a workload gets one if there is none.
     ///
     /// # Errors
     /// Fails if there is no workload.
     pub fn initial_objects(&self) -> Result<Vec<Object>, Note> {
-        let first = self.objects.iter().find_map(|object| Some((object.name(), object.template()?)));
-        let (name, template) = first.ok_or_else(|| self.lacks("manifest-no-workload"))?;
-        let mut objects = self.objects.clone();
-        if !objects.iter().any(|object| matches!(object, Object::Service(_))) {
-            objects
-                .push(Object::Service(Service { name: name.to_owned(), selector: template.labels.clone() }));
+        if self.objects.iter().all(|object| object.template().is_none()) {
+            return Err(self.lacks("manifest-no-workload"));
         }
-        Ok(objects)
+        let added = self.added_service().map(|added| Object::Service(added.service));
+        Ok(self.objects.iter().cloned().chain(added).collect())
     }
 
     /// Like [`Self::initial_objects`], with each object's details. Users call the Service that `system` chooses, if it
     /// is one of [`Self::services`].
     pub(crate) fn initial_definitions(&self, system: &System) -> Result<Vec<Definition>, Note> {
-        let (services, mut details) = (self.ranked_services(), self.details());
-        let chosen = services.iter().find(|(_, name, _)| Some(name.as_str()) == system.service());
-        if let Some((index, ..)) = chosen.or(services.first()) {
-            details[*index].is_entry = true;
-        } else if let Some((_, workload)) = self.items().find(|(object, _)| object.template().is_some()) {
-            let mut added = Details::default();
-            added.namespace.clone_from(&workload.details.namespace);
-            details.push(added);
+        let mut details = self.details();
+        if let Some(added) = self.added_service() {
+            let mut own = Details::default();
+            added.namespace.clone_into(&mut own.namespace);
+            details.push(own);
+        }
+        if let Some(entry) = self.entry(system) {
+            details[entry.index].is_entry = true;
         }
         Ok(self.definitions(self.initial_objects()?, details, system))
     }
@@ -409,24 +363,24 @@ impl Manifest {
         }
     }
 
-    /// Warns about what the real API would reject, and about fields and objects that are misspelled or repeated.
+    /// Warns about what the real API would reject, about fields and objects that are misspelled or repeated, and
+    /// about Prometheus rules, which a cluster does not load.
     #[must_use]
     pub fn own_warnings(&self) -> Vec<Note> {
         let rejected =
             |note: &Note| Note::new(note.line, "manifest-rejected", &[("reason", note.text.clone())]);
-        self.rejections.iter().map(rejected).chain(self.remarks.iter().cloned()).collect()
+        let rules = self.rule_files.first().map(|first| {
+            let names: Vec<&str> = self.rule_files.iter().map(|note| note.text.as_str()).collect();
+            Note::new(first.line, "manifest-rules", &[("names", list(&names, ", "))])
+        });
+        self.rejections.iter().map(rejected).chain(self.remarks.iter().cloned()).chain(rules).collect()
     }
 
     /// Warns about likely mistakes, including each Service, budget or autoscaler that matches no workload here.
     #[must_use]
     pub fn warnings(&self) -> Vec<Note> {
         let mut notes = self.own_warnings();
-        for (object, Source { line, details, .. }) in self.items() {
-            if self.targets(object, details).next().is_none() {
-                let name = format!("{} {}", object.kind(), object.name());
-                notes.push(Note::new(*line, "manifest-unmatched", &[("name", name)]));
-            }
-        }
+        notes.extend(self.items().filter_map(|(object, source)| self.unmatched(object, source)));
         notes
     }
 }

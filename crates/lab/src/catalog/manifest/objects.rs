@@ -19,12 +19,13 @@ use super::{Note, placement, pod, validation};
 /// is not simulated.
 type Reader = fn(String, &Field<'_>, &mut Details) -> Result<Option<Object>, Note>;
 
+const DISRUPTION_BUDGET: &str = "PodDisruptionBudget";
 const READERS: [(&str, Reader); 5] = [
     ("Deployment", deployment),
     ("StatefulSet", stateful_set),
     ("Service", service),
     ("HorizontalPodAutoscaler", autoscaler),
-    ("PodDisruptionBudget", disruption_budget),
+    (DISRUPTION_BUDGET, disruption_budget),
 ];
 
 /// Returns `None` if the object is not simulated.
@@ -55,9 +56,15 @@ pub(super) fn read(
     let annotations = document.peek_list("metadata.annotations");
     let cause = annotations.iter().find(|annotation| annotation.node.key == "kubernetes.io/change-cause");
     cause.map_or("", Field::value).clone_into(&mut details.change_cause);
-    let name = name(document)?;
+    let name = name(kind, document)?;
+    for field in ["spec.replicas", "spec.minReplicas"].iter().filter_map(|path| document.peek(path)) {
+        if field.parse_integer(MAX_REPLICAS + 1, i32::MAX as u32).is_ok() {
+            warnings.push(field.error("manifest-replicas-capped", &[("max", MAX_REPLICAS.to_string())]));
+        }
+    }
     warnings.extend(stand_in::warning(kind, &name, document.line()));
     let object = match reader {
+        Some(_) if kind == DISRUPTION_BUDGET && document.peek("spec").is_none() => None,
         Some((_, reader)) => reader(name, &document.require("spec")?, &mut details)?,
         None => Some(stand_in::read(kind, &name, document, &mut details)?),
     };
@@ -65,9 +72,11 @@ pub(super) fn read(
 }
 
 /// Reads an object's name. If the API server is to generate it, the prefix serves as the name.
-fn name(document: &Field<'_>) -> Result<String, Note> {
-    match (document.get("metadata.name")?, document.peek("metadata.generateName")) {
+fn name(kind: &str, document: &Field<'_>) -> Result<String, Note> {
+    let name = document.read("metadata.name", Field::text)?.filter(|name| !name.is_empty());
+    match (name, document.peek("metadata.generateName")) {
         (None, Some(prefix)) => prefix.parse_name(prefix.text()?.trim_end_matches('-')),
+        (Some(_), _) if kind == DISRUPTION_BUDGET => document.require("metadata.name")?.path_segment(),
         _ => document.require("metadata.name")?.name(),
     }
 }
@@ -86,14 +95,18 @@ fn choice<'a>(parent: &Field<'a>, path: &str, options: &[&str]) -> Result<&'a st
 }
 
 pub(super) fn replicas(spec: &Field<'_>) -> Result<Option<u32>, Note> {
-    spec.read("replicas", |field| field.integer(0, MAX_REPLICAS))
+    spec.read("replicas", |field| Ok(field.count()?.min(MAX_REPLICAS)))
 }
 
 /// Reads a workload's template, and checks that its selector matches.
-pub(super) fn template(spec: &Field<'_>, details: &mut Details) -> Result<PodTemplate, Note> {
+pub(super) fn template<'a>(
+    spec: &Field<'a>,
+    details: &mut Details,
+    history_limit: fn(&Field<'a>) -> Result<u32, Note>,
+) -> Result<PodTemplate, Note> {
     let template;
     (template, details.pod) = pod::template(&spec.require("template")?)?;
-    details.history_limit = optional(spec, "revisionHistoryLimit", Field::count);
+    details.history_limit = optional(spec, "revisionHistoryLimit", history_limit);
     match spec
         .tolerate(spec.require("selector").and_then(|field| Ok((placement::selector(&field)?.0, field))))
     {
@@ -110,7 +123,7 @@ pub(super) fn template(spec: &Field<'_>, details: &mut Details) -> Result<PodTem
 }
 
 fn deployment(name: String, spec: &Field<'_>, details: &mut Details) -> Result<Option<Object>, Note> {
-    let defaults = Deployment::new(&name, template(spec, details)?);
+    let defaults = Deployment::new(&name, template(spec, details, Field::count)?);
     Ok(Some(Object::Deployment(Deployment {
         replicas: replicas(spec)?,
         strategy: spec.read("strategy", strategy)?.unwrap_or_default(),
@@ -147,10 +160,13 @@ fn stateful_set(name: String, spec: &Field<'_>, details: &mut Details) -> Result
     };
     details.min_ready = optional(spec, "minReadySeconds", Field::seconds).unwrap_or(0);
     let is_parallel = choice(spec, "podManagementPolicy", &["OrderedReady", "Parallel"])? == "Parallel";
+    // Only a StatefulSet may have a negative limit, which keeps every revision.
+    let history_limit =
+        |limit: &Field<'_>| if limit.is_negative() { Ok(i32::MAX as u32) } else { limit.count() };
     Ok(Some(Object::StatefulSet(StatefulSet {
         name,
         replicas: replicas(spec)?,
-        template: template(spec, details)?,
+        template: template(spec, details, history_limit)?,
         is_parallel,
     })))
 }
@@ -170,7 +186,7 @@ fn autoscaler(name: String, spec: &Field<'_>, details: &mut Details) -> Result<O
     }
     kind.clone_into(&mut details.target_kind);
     spec.read("scaleTargetRef.apiVersion", Field::text)?;
-    let workload = spec.require("scaleTargetRef.name")?.name()?;
+    let workload = spec.require("scaleTargetRef.name")?.path_segment()?;
     let max_replicas = spec.require("maxReplicas")?.integer(1, i32::MAX as u32)?;
     let defaults = Autoscaler::new(&workload, max_replicas.min(MAX_REPLICAS));
 
@@ -182,12 +198,16 @@ fn autoscaler(name: String, spec: &Field<'_>, details: &mut Details) -> Result<O
             None => metric.ignore(),
         }
     }
-    let min_replicas = spec.get("minReplicas")?.map(|min| min.integer(1, defaults.max_replicas)).transpose();
+    let min_replicas = spec.get("minReplicas")?.map(|min| min.integer(1, max_replicas)).transpose();
     details.behavior = optional(spec, "behavior", behavior);
     let window = optional(spec, "behavior.scaleDown.stabilizationWindowSeconds", Field::seconds);
     Ok(Some(Object::Autoscaler(Autoscaler {
         name,
-        min_replicas: spec.tolerate(min_replicas).flatten().unwrap_or(defaults.min_replicas),
+        min_replicas: spec
+            .tolerate(min_replicas)
+            .flatten()
+            .unwrap_or(defaults.min_replicas)
+            .min(MAX_REPLICAS),
         target_utilization: target.unwrap_or(if metrics.is_empty() {
             defaults.target_utilization
         } else {
@@ -242,12 +262,15 @@ fn cpu_target(metric: &Field<'_>) -> Result<Option<(u32, CpuBasis)>, Note> {
     if source.require("name")?.text()? != "cpu" {
         return Ok(None);
     }
-    Ok(Some(match source.require("target.type")?.one_of(&["Utilization", "AverageValue", "Value"])? {
-        "Utilization" => (percentage(&source.require("target.averageUtilization")?)?, basis),
-        _ => match source.read("target.averageValue", Field::quantity)? {
-            Some(cores) => (100, CpuBasis::Millicores(pod::millicores(cores).max(1))),
-            None => (percentage(&source.require("target.averageUtilization")?)?, basis),
-        },
+    source.require("target.type")?.one_of(&["Utilization", "AverageValue", "Value"])?;
+    // The type need not agree with the field that is set.
+    let utilization = source.read("target.averageUtilization", percentage)?;
+    let value = source.read("target.averageValue", Field::quantity)?;
+    Ok(Some(match (utilization, value) {
+        (Some(percent), None) => (percent, basis),
+        (Some(percent), _) if source.peek_text("target.type") == "Utilization" => (percent, basis),
+        (_, Some(cores)) => (100, CpuBasis::Millicores(pod::millicores(cores).max(1))),
+        (None, None) => return Err(source.missing("target.averageUtilization")),
     }))
 }
 

@@ -92,7 +92,7 @@ fn application(template: &Field<'_>, containers: &[Field<'_>]) -> Option<usize> 
 
 /// Reads a grace period. The API server replaces a negative one with 1 s.
 fn grace_period(field: &Field<'_>) -> Result<Nanos, Note> {
-    if field.text()?.parse::<i64>().is_ok_and(|seconds| seconds < 0) { Ok(SECOND) } else { field.seconds() }
+    if field.is_negative() { Ok(SECOND) } else { field.seconds() }
 }
 
 fn image<'a>(container: &Field<'a>) -> Result<&'a str, Note> {
@@ -170,8 +170,7 @@ fn toleration(spec: &Field<'_>, default: Option<Nanos>) -> Result<Option<Nanos>,
             && matches!(toleration.read("effect", Field::text)?, None | Some("" | "NoExecute"))
         {
             // A negative time means at once.
-            let seconds =
-                |time: &Field<'_>| if time.text()?.starts_with('-') { Ok(0) } else { time.seconds() };
+            let seconds = |time: &Field<'_>| if time.is_negative() { Ok(0) } else { time.seconds() };
             return toleration.read("tolerationSeconds", seconds);
         }
         toleration.ignore();

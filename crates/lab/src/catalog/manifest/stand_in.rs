@@ -36,6 +36,11 @@ impl StandIns {
     }
 }
 
+/// Returns whether a cluster can start from an object of this kind.
+pub(crate) fn serves_requests(kind: &str) -> bool {
+    matches!(kind, "Deployment" | "StatefulSet") || KINDS.iter().any(|(name, _)| *name == kind)
+}
+
 /// Returns the warning about an object of this kind, if it is simulated by a stand-in.
 pub(super) fn warning(kind: &str, name: &str, line: usize) -> Option<Note> {
     let (_, message_id) = KINDS.iter().find(|(other, _)| *other == kind)?;
@@ -58,7 +63,7 @@ pub(super) fn read(
             spec.accept("selector");
             (template, details.pod) = pod::template(&spec.require("template")?)?;
         }
-        _ => template = objects::template(&spec, details)?,
+        _ => template = objects::template(&spec, details, Field::count)?,
     }
     if template.labels.is_empty() {
         template.labels.push((POD_LABEL.to_owned(), name.to_owned()));

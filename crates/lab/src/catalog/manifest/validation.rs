@@ -120,7 +120,7 @@ fn check_service(object: &Field<'_>, spec: &Field<'_>) {
     for port in &ports {
         port.peek("port").inspect(check_number);
         check_port(port, "port");
-        let node_port = port.peek("nodePort").filter(|node_port| node_port.value() != "0");
+        let node_port = port.peek("nodePort").filter(|node_port| node_port.number() != Some(0.0));
         if let (Some(node_port), "" | "ClusterIP") = (node_port, spec.peek_text("type")) {
             node_port.refuse("manifest-forbidden", &[("type", "ClusterIP".to_owned())]);
         }
@@ -135,7 +135,7 @@ fn check_workload(kind: &str, spec: &Field<'_>) -> Vec<Note> {
             settings.refuse("manifest-forbidden", &[("type", kind.to_owned())]);
         }
     }
-    let seconds = |path| spec.peek_text(path).parse::<u32>().ok();
+    let seconds = |path| spec.peek(path)?.parse_integer(0, u32::MAX).ok();
     if let Some(deadline) = spec.peek("progressDeadlineSeconds")
         && seconds("progressDeadlineSeconds")
             .is_some_and(|time| time <= seconds("minReadySeconds").unwrap_or(0))
@@ -192,9 +192,9 @@ fn check_container(container: &Field<'_>, volumes: &[&str]) {
         let limits = container.peek_list("resources.limits");
         let limit = limits.iter().find(|limit| limit.node.key == request.node.key);
         let amount = |field: &Field<'_>| field.tolerate(field.parse_quantity());
-        // The margin covers the rounding of equal quantities that are written differently.
+        // The API rounds up to thousandths. The margin covers equal quantities that are written differently.
         if let (Some(wanted), Some(allowed)) = (amount(&request), limit.and_then(amount))
-            && wanted > allowed * (1.0 + 1e-12)
+            && wanted > (allowed * 1e3 * (1.0 - 1e-12)).ceil() / 1e3 * (1.0 + 1e-11)
         {
             request.refuse("manifest-above-limit", &[("limit", limit.map_or("", Field::value).to_owned())]);
         }
@@ -210,7 +210,7 @@ fn check_container(container: &Field<'_>, volumes: &[&str]) {
         }
         if let Some(threshold) = probe.peek("successThreshold")
             && probe.node.key != "readinessProbe"
-            && !matches!(threshold.value(), "0" | "1")
+            && threshold.parse_integer(0, 1).is_err()
         {
             threshold.refuse("manifest-success-threshold", &[]);
         }

@@ -1,5 +1,6 @@
 //! Builds a tree with line numbers from the parser's events, expanding aliases and merge keys.
 
+use std::borrow::Cow;
 use std::cell::{Cell, OnceCell};
 use std::collections::BTreeMap;
 
@@ -17,6 +18,8 @@ const MAX_REPARSED_BYTES: usize = 16 << 20;
 /// The spaces that [`repair`] puts before a line, which is more than any real indentation.
 const REPAIR_INDENTATION: usize = 2 * MAX_DEPTH;
 const MERGE_KEY: &str = "<<";
+/// The tags that make a scalar something other than a string, as in `!!int "3"`.
+const TYPE_TAGS: [&str; 4] = ["int", "float", "bool", "null"];
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Shape {
@@ -35,7 +38,7 @@ pub(crate) struct Node {
     pub shape: Shape,
     /// The value of a scalar.
     pub text: String,
-    /// Whether a scalar is a string whatever it looks like, because it has quotes or a tag, or is a block.
+    /// Whether a scalar is a string whatever it looks like, because it has quotes or a string's tag, or is a block.
     pub is_quoted: bool,
     pub children: Vec<Node>,
     /// Whether an earlier entry of the same map had this key. As in `kubectl`, the last one wins.
@@ -47,7 +50,7 @@ pub(crate) struct Node {
 
 /// Returns the documents that are not empty.
 pub(crate) fn parse(text: &str) -> Result<Vec<Node>, Note> {
-    let text = normalize(text);
+    let text = normalize(&json_as_yaml(text));
     documents(text.clone()).map_err(|error| {
         // An unclosed bracket is reported after the last line.
         let error = Note { line: error.line.min(text.lines().count()).max(1), ..error };
@@ -99,8 +102,10 @@ fn line_offset(text: &str, line: usize) -> usize {
     text.split_inclusive('\n').take(line.saturating_sub(1)).map(str::len).sum()
 }
 
-/// Adds the spaces that YAML requires but `kubectl` does not: before a comment, and before the later lines of
-/// brackets and quotes. The error is in `text[start..]`. Returns its offset, or `None` if it is of another kind.
+/// Rewrites what `kubectl` and Prometheus accept but YAML does not: missing spaces before a comment and before the
+/// later lines of brackets and quotes, the escape sequence `\'`, and an unquoted `-` in brackets.
+///
+/// The error is in `text[start..]`. Returns its offset, or `None` if it is of another kind.
 fn repair(text: &mut String, start: usize, error: &ScanError) -> Option<usize> {
     let line = start + line_offset(&text[start..], error.marker().line());
     let offset = line + text[line..].char_indices().nth(error.marker().col())?.0;
@@ -116,6 +121,19 @@ fn repair(text: &mut String, start: usize, error: &ScanError) -> Option<usize> {
                 return None;
             }
             text.replace_range(offset..end, &indented);
+        }
+        reason if reason.ends_with("unknown escape character") => {
+            let end = offset + quoted_length(&text[offset..])?;
+            let parts: Vec<String> =
+                text[offset..end].split("\\\\").map(|part| part.replace("\\'", "'")).collect();
+            let unescaped = Some(parts.join("\\\\")).filter(|unescaped| unescaped.len() < end - offset)?;
+            text.replace_range(offset..end, &unescaped);
+        }
+        reason
+            if reason.starts_with("plain scalar cannot start with '-'")
+                && text[offset..].starts_with('-') =>
+        {
+            text.replace_range(offset..=offset, "'-'");
         }
         reason if reason.starts_with("comments must be separated") => text.insert(offset, ' '),
         _ => return None,
@@ -133,6 +151,47 @@ fn quoted_length(text: &str) -> Option<usize> {
             _ => index += 1,
         }
     }
+}
+
+/// Rewrites what JSON allows but YAML does not: a character that is escaped as two UTF-16 surrogates, and objects that
+/// follow each other without a separator. Any other text is returned as it is.
+fn json_as_yaml(text: &str) -> Cow<'_, str> {
+    let start = text.trim_start_matches('\u{feff}').trim_start().strip_prefix('{');
+    if !start.is_some_and(|fields| fields.trim_start().starts_with('"')) {
+        return text.into();
+    }
+    let surrogate = |text: &str| {
+        let unit = u16::from_str_radix(text.strip_prefix("\\u")?.get(..4)?, 16).ok()?;
+        (0xd800..0xe000).contains(&unit).then_some(unit)
+    };
+    let (mut out, mut rest) = (String::with_capacity(text.len()), text);
+    let (mut depth, mut is_in_string) = (0_usize, false);
+    while let Some(first) = rest.chars().next() {
+        let units: Vec<u16> = (0..).map_while(|index| surrogate(rest.get(6 * index..)?)).collect();
+        if !units.is_empty() {
+            out.push_str(&String::from_utf16_lossy(&units));
+            rest = &rest[6 * units.len()..];
+            continue;
+        }
+        let is_escape = first == '\\' && rest[1..].starts_with(['\\', '"']);
+        let token;
+        (token, rest) = rest.split_at(first.len_utf8() + usize::from(is_escape));
+        out.push_str(token);
+        match token {
+            "\"" => is_in_string = !is_in_string,
+            "{" if !is_in_string => depth += 1,
+            "}" if !is_in_string => {
+                depth = depth.saturating_sub(1);
+                if depth == 0 && rest.trim_start().starts_with('{') {
+                    let gap;
+                    (gap, rest) = rest.split_at(rest.len() - rest.trim_start().len());
+                    out.extend([&"\n".repeat(gap.matches('\n').count().max(1)), "--- "]);
+                }
+            }
+            _ => {}
+        }
+    }
+    out.into()
 }
 
 /// Removes what editors and web pages add: byte order marks, no-break spaces, Markdown fences and a common
@@ -189,7 +248,13 @@ impl Builder<'_> {
                 syntax_error(self.skipped_lines + error.marker().line(), error.info())
             })?;
             let line = self.skipped_lines + span.start.line();
-            let is_quoted = matches!(&event, Event::Scalar(_, style, _, tag) if *style != ScalarStyle::Plain || tag.is_some());
+            let is_quoted = match &event {
+                Event::Scalar(.., Some(tag)) => {
+                    !(tag.is_yaml_core_schema() && TYPE_TAGS.contains(&&*tag.suffix))
+                }
+                Event::Scalar(_, style, ..) => *style != ScalarStyle::Plain,
+                _ => false,
+            };
             if depth > MAX_DEPTH {
                 return Err(Note::new(line, "manifest-too-complex", &[]));
             }
@@ -197,8 +262,8 @@ impl Builder<'_> {
                 Event::StreamEnd | Event::SequenceEnd | Event::MappingEnd => break,
                 Event::Alias(id) => return self.expand_alias(id, line, depth).map(Some),
                 Event::Scalar(text, style, anchor, _) => {
-                    let is_null =
-                        style == ScalarStyle::Plain && matches!(&*text, "" | "~" | "null" | "Null" | "NULL");
+                    let is_null = (style == ScalarStyle::Plain || !is_quoted)
+                        && matches!(&*text, "" | "~" | "null" | "Null" | "NULL");
                     (if is_null { Shape::Null } else { Shape::Scalar }, text.into_owned(), Vec::new(), anchor)
                 }
                 Event::SequenceStart(anchor, _) => {

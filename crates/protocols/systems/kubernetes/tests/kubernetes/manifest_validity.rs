@@ -71,6 +71,80 @@ fn a_web_port_outranks_a_suggestive_name_and_a_service_can_select_one_stateful_p
 }
 
 #[test]
+fn users_call_a_workload_with_pods_if_no_service_has_any() {
+    let mut pod = object("v1", "Pod", "agent-x", json!({"containers": [{"name": "a", "image": "a"}]}));
+    pod["metadata"]["labels"] = json!({"app": "agent"});
+    let mut mistyped = service("agent", "ClusterIP");
+    mistyped["metadata"]["name"] = json!("shop");
+    let agent = || service("agent", "LoadBalancer");
+    for (others, added, cause) in [
+        (vec![agent(), workload("DaemonSet", "agent", json!({}))], "shop", "those of DaemonSet agent."),
+        (vec![agent(), pod], "shop", "those of Pod agent-x."),
+        (
+            vec![agent(), workload("Deployment", "agent", json!({"replicas": 0}))],
+            "shop",
+            "one of these: agent.",
+        ),
+        (vec![mistyped], "shop-pods", "Service shop does not match any workload"),
+    ] {
+        let own = others[0]["metadata"]["name"].clone();
+        let mut document = document(&[others, vec![deployment(json!({}))]].concat(), &json!({}));
+        let mut run = Run::new(document.clone(), json!([]), json!([]));
+        assert_eq!((run.at(2).metrics(["endpoints"]), run.failures(0..2)), ([3], 0), "{cause}");
+        let warnings = run.0.diagnostics().document_warnings().join("\n");
+        assert!(
+            warnings.contains(&format!("added Service named {added}.")) && warnings.contains(cause),
+            "{warnings}"
+        );
+        for (name, endpoints) in [(json!(added), 3), (own, 0)] {
+            document["system"]["service"] = name;
+            let mut run = Run::new(document.clone(), json!([]), json!([]));
+            assert_eq!(run.at(1).metrics(["endpoints"]), [endpoints]);
+            assert_eq!(
+                run.0.diagnostics().document_warnings().concat().contains("requests fail"),
+                endpoints == 0
+            );
+        }
+    }
+    let without_services = [workload("Deployment", "idle", json!({"replicas": 0})), deployment(json!({}))];
+    let mut run = Run::new(document(&without_services, &json!({})), json!([]), json!([]));
+    assert_eq!(run.at(1).metrics(["endpoints"]), [3]);
+}
+
+#[test]
+fn numbers_have_the_spellings_of_yaml_1_1() {
+    let text = manifest(&[deployment(json!({"replicas": 777}))]);
+    for (spelling, replicas) in
+        [("0x1F", 31), ("010", 8), ("0o10", 8), ("0b11", 3), ("1_0", 10), ("!!int \"3\"", 3), ("1500", 1000)]
+    {
+        let parsed = Manifest::parse(&text.replace("777", &format!(" {spelling}"))).expect(spelling);
+        assert!(
+            matches!(&parsed.objects[..], [Object::Deployment(shop)] if shop.replicas == Some(replicas)),
+            "{spelling}"
+        );
+        assert_eq!(parsed.warnings().len(), usize::from(replicas == 1000), "{spelling}");
+    }
+}
+
+#[test]
+fn unusual_objects_that_the_api_accepts_open() {
+    let target = json!({"type": "Utilization", "averageValue": "500m"});
+    let autoscaler = json!({
+        "scaleTargetRef": {"kind": "Deployment", "name": "My_Shop"}, "minReplicas": 1200, "maxReplicas": 2000,
+        "metrics": [{"type": "Resource", "resource": {"name": "cpu", "target": target}}],
+    });
+    for object in [
+        object("autoscaling/v2", "HorizontalPodAutoscaler", "shop", autoscaler),
+        object("policy/v1", "PodDisruptionBudget", "My_Budget", json!({"minAvailable": 1.0, "selector": {}})),
+        object("policy/v1", "PodDisruptionBudget", "empty", Value::Null),
+        workload("StatefulSet", "db", json!({"revisionHistoryLimit": -1})),
+    ] {
+        Manifest::parse(&manifest(&[deployment(json!({})), object])).unwrap();
+    }
+    assert!(Manifest::parse(&manifest(&[deployment(json!({"revisionHistoryLimit": -1}))])).is_err());
+}
+
+#[test]
 fn what_the_api_accepts_opens() {
     for (from, to) in [
         ("      app: shop\n", "      app: other\n      app: shop\n"),
@@ -81,6 +155,12 @@ fn what_the_api_accepts_opens() {
         ("{name: db}", "{generateName: db-}"),
         ("0.25", "250000u"),
         ("1.5Gi", "+15e8"),
+        ("1.5Gi", "1_500_000_000"),
+        ("{name: db}", "{name: '', generateName: db-}"),
+        (
+            "          image: shop:1.4\n",
+            "          image: shop:1.4\n          args: [-, oN, \"it\\'s\", -]\n",
+        ),
         ("tolerationSeconds: 20", "tolerationSeconds: -1"),
         ("      minAvailable: 2\n", ""),
         ("  strategy:\n", "  strategy:\n    type: \"\"\n"),

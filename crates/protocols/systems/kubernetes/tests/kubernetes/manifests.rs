@@ -85,7 +85,7 @@ fn errors_name_their_line_and_cause() {
         ("*labels", "{app: other}", 9, "does not match"),
         ("\"50%\"", "0", 13, "both be 0"),
         ("Deployment", "Deploymnet", 3, "Expected: Deployment"),
-        ("replicas: 3", "replicas: 1001.0", 8, "from 0 to 1000"),
+        ("replicas: 3", "replicas: -1", 8, "from 0 to"),
         ("1.5Gi", "1.5GB", 26, "quantity"),
         ("image: shop", "imag: shop", 23, "containers[0].image is missing"),
     ] {

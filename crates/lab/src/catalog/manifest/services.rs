@@ -1,0 +1,186 @@
+//! Relates a manifest's Services to its workloads, and ranks them as the Service that users call.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use netsplit_protocols::systems::kubernetes::details::{Details, selects_pod, shares_namespace};
+use netsplit_protocols::systems::kubernetes::spec::{Labels, Object, Service};
+use netsplit_scenario::System;
+
+use super::entry::Exposure;
+use super::field::Field;
+use super::{Manifest, Note, Source, list, replicas};
+use crate::i18n::text::translate;
+
+/// Where the different kinds of object have the labels of their pods.
+const POD_LABELS: [&str; 2] =
+    ["spec.template.metadata.labels", "spec.jobTemplate.spec.template.metadata.labels"];
+
+/// An object that has pods in a real cluster, but is not simulated.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct IgnoredWorkload {
+    /// Its kind and its name.
+    title: String,
+    namespace: String,
+    labels: Labels,
+}
+
+impl IgnoredWorkload {
+    pub fn of(kind: &str, title: &str, object: &Field<'_>) -> Option<Self> {
+        let paths = if kind == "Pod" { &["metadata.labels"][..] } else { &POD_LABELS };
+        let labels = paths.iter().find_map(|path| object.peek(path))?.labels().ok()?;
+        Some(Self {
+            title: title.to_owned(),
+            namespace: object.peek_text("metadata.namespace").to_owned(),
+            labels,
+        })
+    }
+}
+
+/// A Service that users can call.
+pub(super) struct Choice {
+    /// Its position in [`Manifest::initial_objects`].
+    pub index: usize,
+    /// Its name in the cluster. A name that another namespace has taken gets its own namespace appended.
+    name: String,
+    exposure: Exposure,
+    has_pods: bool,
+}
+
+/// A Service that the manifest does not have, but that users need in order to reach any pod.
+pub(super) struct AddedService<'a> {
+    pub service: Service,
+    pub namespace: &'a str,
+    workload: &'a Object,
+}
+
+/// Returns whether a Service or a disruption budget selects the pods of a workload.
+fn selects(object: &Object, details: &Details, workload: &str, labels: &Labels) -> bool {
+    match object {
+        Object::Service(service) => selects_pod(&service.selector, workload, labels),
+        Object::DisruptionBudget(_) => details.selector.matches(labels),
+        _ => false,
+    }
+}
+
+impl Manifest {
+    /// Returns the workloads that a Service, a budget or an autoscaler applies to. A workload applies to itself.
+    fn targets<'a>(&'a self, object: &'a Object, details: &'a Details) -> impl Iterator<Item = &'a Object> {
+        let is_target = move |(workload, source): &(&Object, &Source)| {
+            let is_selected = workload.template().is_some_and(|template| match object {
+                Object::Autoscaler(autoscaler) => {
+                    autoscaler.workload == workload.name() && details.target_kind == workload.kind()
+                }
+                Object::Deployment(_) | Object::StatefulSet(_) => true,
+                _ => selects(object, details, workload.name(), &template.labels),
+            });
+            is_selected && shares_namespace(&details.namespace, &source.details.namespace)
+        };
+        self.items().filter(is_target).map(|(workload, _)| workload)
+    }
+
+    fn has_pods(&self, object: &Object, details: &Details) -> bool {
+        self.targets(object, details).any(|workload| replicas(workload) > 0)
+    }
+
+    /// Returns the warning about an object that applies to no simulated workload.
+    pub(super) fn unmatched(&self, object: &Object, Source { line, details, .. }: &Source) -> Option<Note> {
+        if self.targets(object, details).next().is_some() {
+            return None;
+        }
+        let selected = self.ignored_workloads.iter().filter(|workload| {
+            shares_namespace(&details.namespace, &workload.namespace)
+                && selects(object, details, "", &workload.labels)
+        });
+        let titles: Vec<&str> = selected.map(|workload| workload.title.as_str()).collect();
+        let message_id = if titles.is_empty() { "manifest-unmatched" } else { "manifest-matches-ignored" };
+        let name = format!("{} {}", object.kind(), object.name());
+        Some(Note::new(*line, message_id, &[("name", name), ("names", list(&titles, ", "))]))
+    }
+
+    /// Gives the first workload with pods a Service if no Service has pods. If no workload has any either, the first
+    /// gets one only if there is no Service at all.
+    pub(super) fn added_service(&self) -> Option<AddedService<'_>> {
+        let services = || self.items().filter(|(object, _)| matches!(object, Object::Service(_)));
+        if services().any(|(service, source)| self.has_pods(service, &source.details)) {
+            return None;
+        }
+        let workloads = || self.items().filter(|(object, _)| object.template().is_some());
+        let (workload, source) = workloads()
+            .find(|(workload, _)| replicas(workload) > 0)
+            .or_else(|| workloads().next().filter(|_| services().next().is_none()))?;
+        let mut name = workload.name().to_owned();
+        while services().any(|(service, _)| service.name() == name) {
+            name.push_str("-pods");
+        }
+        let service = Service { name, selector: workload.template()?.labels.clone() };
+        Some(AddedService { service, namespace: &source.details.namespace, workload })
+    }
+
+    /// Returns the Services, starting with the one that is most likely to be the front end. It is empty if the
+    /// manifest has none, because then there is nothing to choose.
+    fn choices(&self) -> Vec<Choice> {
+        let (mut names, mut ranked) = (BTreeSet::new(), BTreeMap::new());
+        for (index, (object, Source { details, candidate, .. })) in self.items().enumerate() {
+            let Some(mut candidate) = candidate.clone() else { continue };
+            let name = object.name();
+            if self.backends.iter().any(|backend| backend == name) {
+                candidate.exposure = Exposure::Routed;
+            }
+            let has_pods = self.has_pods(object, details);
+            let rank = std::cmp::Reverse((has_pods, candidate.rank(name)));
+            let name =
+                if names.insert(name) { name.to_owned() } else { format!("{name}.{}", details.namespace) };
+            ranked.insert((rank, index), Choice { index, name, exposure: candidate.exposure, has_pods });
+        }
+        let added = self.added_service().filter(|_| !ranked.is_empty()).map(|added| Choice {
+            index: self.objects.len(),
+            name: added.service.name,
+            exposure: Exposure::Internal,
+            has_pods: true,
+        });
+        added.into_iter().chain(ranked.into_values()).collect()
+    }
+
+    /// Returns the Service that `system` chooses if it is one of [`Self::services`], or else the first of those.
+    pub(super) fn entry(&self, system: &System) -> Option<Choice> {
+        let choices = self.choices();
+        let chosen = choices.iter().position(|choice| Some(choice.name.as_str()) == system.service());
+        choices.into_iter().nth(chosen.unwrap_or(0))
+    }
+
+    /// Returns the names of the Services. Users call the first, unless the scenario chooses another.
+    #[must_use]
+    pub fn services(&self) -> Vec<String> {
+        self.choices().into_iter().map(|choice| choice.name).collect()
+    }
+
+    /// Says which Service users call by default and why, if there is more than one.
+    #[must_use]
+    pub fn entry_explanation(&self) -> Option<String> {
+        let [Choice { name, exposure, .. }, _, ..] = &self.choices()[..] else { return None };
+        if let Some(AddedService { workload, .. }) = self.added_service() {
+            let args = [("name", name.clone()), ("workload", workload.name().to_owned())];
+            return Some(translate("manifest-entry-added", &args));
+        }
+        let (message_id, kind) = match exposure {
+            Exposure::Routed => ("manifest-entry-routed", ""),
+            Exposure::LoadBalancer => ("manifest-entry-exposed", "LoadBalancer"),
+            Exposure::NodePort => ("manifest-entry-exposed", "NodePort"),
+            Exposure::Internal | Exposure::Headless => ("manifest-entry-guessed", ""),
+        };
+        Some(translate(message_id, &[("name", name.clone()), ("type", kind.to_owned())]))
+    }
+
+    /// Warns if the Service that users call in `system` starts without pods.
+    #[must_use]
+    pub fn entry_warning(&self, system: &System) -> Option<String> {
+        let name = match self.entry(system) {
+            Some(choice) => (!choice.has_pods).then_some(choice.name),
+            None => self
+                .added_service()
+                .filter(|added| replicas(added.workload) == 0)
+                .map(|added| added.service.name),
+        };
+        Some(translate("manifest-entry-empty", &[("name", name?)]))
+    }
+}
