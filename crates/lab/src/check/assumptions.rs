@@ -2,12 +2,13 @@
 //!
 //! Each assumption is a [`Condition`], such as "no disk is lost". A condition lists the kinds of fault and
 //! action that break it, and a fault must also touch the nodes that the condition is about. For a safety promise, a
-//! broken condition stays broken. [`super::excuses`] has the rules for liveness.
+//! broken condition stays broken. [`super::excuses`] has the rules for liveness, and `clocks` those for clock faults.
 
-use netsplit_sim::declare::{Condition, Promise, Settings, Value};
+use netsplit_sim::declare::{Condition, Promise, Value};
 use netsplit_sim::fault::FaultKind;
 use netsplit_sim::network::{Profile, Transport};
 
+use crate::check::clocks::clocks_wrong_from;
 use crate::check::disruptions::{Disruption, Roles, disks_lost_at, disruptions, groups};
 use crate::run::experiment::Experiment;
 use crate::run::setup::system_setup;
@@ -82,21 +83,20 @@ pub(crate) fn is_too_slow_or_lossy(experiment: &Experiment, promise: &Promise) -
     })
 }
 
-/// Whether the promise needs working backends, but the `error_from` setting has already made one return
-/// errors.
-pub(crate) fn has_failing_backend(experiment: &Experiment, promise: &Promise) -> bool {
+/// The time (ns) from which the `error_from` setting makes a backend return errors, if the promise needs working
+/// backends.
+pub(crate) fn backend_fails_from(experiment: &Experiment, promise: &Promise) -> Option<u64> {
     let instance = experiment.instance();
     // `OthersCarry` assumes that the remaining backends can carry the whole load.
     let needs_backends =
         |condition: &Condition| matches!(condition, Condition::BackendsWork | Condition::OthersCarry);
+    if !promise.assuming.iter().any(needs_backends) {
+        return None;
+    }
+    let setup = system_setup(&experiment.scenario, instance.algorithm());
+    let all_settings = setup.overrides.iter().map(|(_, settings)| settings).chain([instance.settings()]);
     // An `error_from` of 0 means never.
-    let is_failing = |settings: &Settings| (1..=experiment.now()).contains(&settings.duration("error_from"));
-    let any_override_is_failing = || {
-        let setup = system_setup(&experiment.scenario, instance.algorithm());
-        setup.overrides.iter().any(|(_, settings)| is_failing(settings))
-    };
-    promise.assuming.iter().any(needs_backends)
-        && (is_failing(instance.settings()) || any_override_is_failing())
+    all_settings.map(|settings| settings.duration("error_from")).filter(|time| *time > 0).min()
 }
 
 /// The time (ns) from which a disruption breaks a condition about the nodes with these roles, if it does.
@@ -152,7 +152,9 @@ pub(crate) fn broken_since(experiment: &Experiment, conditions: &[Condition]) ->
             );
         } else {
             let roles = Roles::of(&groups);
-            times.extend(disruptions.iter().filter_map(|it| breaks_from(experiment, it, *condition, roles)));
+            let others = disruptions.iter().filter(|it| !it.is_on_clocks());
+            times.extend(others.filter_map(|it| breaks_from(experiment, it, *condition, roles)));
+            times.extend(clocks_wrong_from(experiment, &disruptions, *condition, roles));
         }
         let actions = experiment.effective_actions();
         let breaking =

@@ -58,8 +58,7 @@ struct ObjectVerdict<'a> {
 fn grade_object(experiment: &Experiment, promise: &Promise, summary: &ObjectSummary) -> Grade {
     match &summary.first {
         Some(first) => {
-            let broken_since = broken_since(experiment, promise.assuming).filter(|_| promise.promised);
-            grade_violation(promise.promised, broken_since, first.time)
+            grade_violation(promise.promised, broken_since(experiment, promise.assuming), first.time)
         }
         None if summary.undecided => Grade::Undecided,
         None => Grade::Kept,

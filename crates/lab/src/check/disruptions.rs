@@ -59,6 +59,13 @@ impl Disruption {
         matches!(self.span.fault.kind, FaultKind::Crash { .. })
     }
 
+    pub(super) fn is_on_clocks(&self) -> bool {
+        matches!(
+            self.span.fault.kind,
+            FaultKind::ClockOffset(_) | FaultKind::ClockDrift(_) | FaultKind::ClockJump(_)
+        )
+    }
+
     pub(super) fn is_on_nodes(&self) -> bool {
         self.target == Target::Node
     }
@@ -121,7 +128,7 @@ impl Roles {
         self.0 & Self::of_node(experiment, node).0 != 0
     }
 
-    fn select(self, experiment: &Experiment, selectors: &[Selector]) -> Vec<NodeId> {
+    pub(super) fn select(self, experiment: &Experiment, selectors: &[Selector]) -> Vec<NodeId> {
         let mut nodes = selected(experiment.simulation.core(), selectors);
         nodes.retain(|node| self.has(experiment, *node));
         nodes

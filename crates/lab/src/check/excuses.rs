@@ -9,6 +9,7 @@ use netsplit_sim::declare::Condition;
 use netsplit_sim::fault::FaultKind;
 use netsplit_sim::small::{self, Set};
 
+use crate::check::clocks::clocks_wrong_from;
 use crate::check::disruptions::{Disruption, Group, Roles, disks_lost_at, disruptions, groups};
 use crate::check::period::Period;
 use crate::check::remedy::operator_waits;
@@ -107,7 +108,11 @@ pub(super) fn fault_excuses(
             )
         };
         let is_listed = |kind: &str| condition.broken_by().contains(&kind);
-        for disruption in disruptions.iter().filter(|it| !it.is_crash() && is_listed(it.kind)) {
+        let wrong_from = clocks_wrong_from(experiment, &disruptions, *condition, Roles::of(&groups));
+        let is_large_enough =
+            |it: &&Disruption| !it.is_on_clocks() || wrong_from.is_some_and(|since| since <= it.span.end);
+        let listed = disruptions.iter().filter(|it| !it.is_crash() && is_listed(it.kind));
+        for disruption in listed.filter(is_large_enough) {
             let is_on_nodes = disruption.is_on_nodes();
             let hit = |group: &&Group| !is_on_nodes || disruption.touches(experiment, group.roles);
             let affects_clients = !is_on_nodes || hinders_clients(&disruption.span.fault.kind);

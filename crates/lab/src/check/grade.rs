@@ -52,8 +52,8 @@ pub(super) fn severity(grade: Grade) -> u8 {
 /// holding, if they ever did. Both are in ns.
 pub(crate) fn grade_violation(promised: bool, broken_since: Option<u64>, time: u64) -> Grade {
     match broken_since {
+        _ if !promised => Grade::NeverPromised,
         Some(since) if since <= time => Grade::AssumptionBroken,
-        _ if promised => Grade::Broken,
-        _ => Grade::NeverPromised,
+        _ => Grade::Broken,
     }
 }

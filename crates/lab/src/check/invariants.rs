@@ -112,15 +112,7 @@ pub(super) fn promised_and_conditions(experiment: &Experiment, invariant: &str) 
     let Some(parent) = promises.iter().find(|promise| Some(promise.id) == parent_id) else {
         return (true, conditions);
     };
-    // A consistency invariant that is not promised itself may still follow from another consistency promise.
-    // For example, if only one client holds a lease, no write carries an old fencing token. It therefore
-    // inherits the conditions of those promises, so that breaking one of them explains the violation.
-    let inherits_conditions = !parent.promised && parent.aspect == Aspect::Consistency;
-    let relevant_promises = promises.iter().filter(|promise| {
-        promise.id == parent.id
-            || (inherits_conditions && promise.promised && promise.aspect == Aspect::Consistency)
-    });
-    for condition in relevant_promises.flat_map(|promise| promise.assuming) {
+    for condition in parent.assuming {
         if !conditions.contains(condition) {
             conditions.push(*condition);
         }

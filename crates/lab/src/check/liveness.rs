@@ -10,7 +10,7 @@ use netsplit_checker::{Event, Outcome};
 use netsplit_sim::declare::{Aspect, Promise};
 use netsplit_sim::{NodeId, small};
 
-use crate::check::assumptions::{has_failing_backend, is_too_slow_or_lossy};
+use crate::check::assumptions::{backend_fails_from, is_too_slow_or_lossy};
 use crate::check::excuses::{Excuse, Failure, excuses, fault_excuses, overloads, serving_roles};
 use crate::check::grade::Grade;
 use crate::check::period::Period;
@@ -175,6 +175,13 @@ pub(super) fn liveness_evidence(experiment: &Experiment, promise: &Promise) -> O
         server = server.or(culprit);
         if culprit.is_some() { &mut overloaded } else { &mut unexcused }.push(*stall);
     }
+    // A failing backend excuses only what comes after its first error.
+    let is_due_to_backend = || {
+        backend_fails_from(experiment, promise).is_some_and(|since| {
+            let before = |stall: &Stall| Period { to: stall.period.to.min(since), ..stall.period };
+            !unexcused.iter().any(|stall| is_violation(before(stall), &excuses))
+        })
+    };
     let is_overloaded = unexcused.is_empty() && !overloaded.is_empty();
     let (reported, message_id) = if is_overloaded {
         (overloaded, "judged-live-overloaded")
@@ -183,7 +190,7 @@ pub(super) fn liveness_evidence(experiment: &Experiment, promise: &Promise) -> O
     } else if !experiment.diagnostics().setting_warnings().is_empty() {
         // No system promises to answer under settings that it warns about.
         (unexcused, "judged-live-misconfigured")
-    } else if is_too_slow_or_lossy(experiment, promise) || has_failing_backend(experiment, promise) {
+    } else if is_too_slow_or_lossy(experiment, promise) || is_due_to_backend() {
         (unexcused, "judged-live-unsuitable")
     } else {
         (unexcused, "judged-live")
@@ -230,7 +237,7 @@ pub(crate) fn unanswered_grade(experiment: &Experiment) -> Option<Grade> {
         // A process can exit without a fault. An `absent` node is a spare that has not joined yet.
         || nodes.any(|(id, node)| !node.up && !node.absent && roles.has(experiment, id))
         || is_too_slow_or_lossy(experiment, promise)
-        || has_failing_backend(experiment, promise)
+        || backend_fails_from(experiment, promise).is_some_and(|since| since <= now)
         || !overloads(experiment, roles, recently).is_empty()
         || !experiment.diagnostics().setting_warnings().is_empty();
     Some(if is_excused {

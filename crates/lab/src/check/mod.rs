@@ -15,6 +15,7 @@
 pub(crate) mod assumptions;
 pub mod checks;
 pub mod client_impact;
+mod clocks;
 pub mod code;
 pub mod consistency;
 pub(crate) mod design;
@@ -23,6 +24,7 @@ pub(crate) mod excuses;
 pub mod explain;
 pub mod failures;
 pub mod grade;
+mod hindsight;
 pub mod invariants;
 pub(crate) mod liveness;
 mod models;

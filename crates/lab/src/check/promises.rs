@@ -16,7 +16,8 @@ use serde::Serialize;
 
 use crate::catalog::ids::StringId;
 use crate::check::assumptions::is_broken_at;
-use crate::check::grade::Grade;
+use crate::check::grade::{Grade, severity};
+use crate::check::hindsight::withdraw_late_excuses;
 use crate::check::invariants::{evidence_for_promise, invariant_results};
 use crate::check::liveness::liveness_evidence;
 use crate::check::models::{MODEL_IDS, ModelChecker};
@@ -84,7 +85,7 @@ pub(super) struct Evidence {
 
 impl Evidence {
     /// Combines two checks of the same promise. The counts add up, and the description comes from the worse
-    /// result, or from `self` in a tie.
+    /// result, or from the earlier violation.
     fn merge(self, other: Self) -> Self {
         let count = self.count + other.count;
         let undecided = count == 0 && (self.undecided || other.undecided);
@@ -92,7 +93,8 @@ impl Evidence {
         let other_is_worse = match (self.count, other.count) {
             (0, 0) => other.undecided && !self.undecided,
             (0, _) => true,
-            _ => false,
+            (_, 0) => false,
+            _ => other.first.is_some() && other.first < self.first,
         };
         let worse = if other_is_worse { other } else { self };
         Self { count, undecided, ..worse }
@@ -176,6 +178,28 @@ pub(crate) fn run_own_checks(
     if experiment.scenario.system.runs_code() {
         return on_demand!(code::verdicts::check_results(experiment));
     }
+    let check = |experiment: &Experiment| check_promises(experiment, step_budget, scope, only_id);
+    let mut results = check(experiment);
+    withdraw_late_excuses(experiment, &mut results, &check);
+
+    for invariant in invariant_results(experiment) {
+        // An invariant can have the id of a promise or a model. They share one result, which is the worse of the two.
+        match results.iter_mut().find(|result| result.id == invariant.id) {
+            None => results.push(invariant),
+            Some(result) if severity(invariant.grade) > severity(result.grade) => *result = invariant,
+            Some(_) => {}
+        }
+    }
+    results
+}
+
+/// Checks the consistency models in `scope` and the declared promises.
+fn check_promises(
+    experiment: &Experiment,
+    step_budget: u64,
+    scope: Scope,
+    only_id: Option<&str>,
+) -> Vec<CheckResult> {
     let is_wanted = |id: &str| only_id.is_none_or(|only_id| only_id == id);
     let promises = experiment.instance().promises();
     let model_checker = ModelChecker::new(experiment);
@@ -209,18 +233,6 @@ pub(crate) fn run_own_checks(
         results.push(grade_evidence(experiment, promise.id, promise.aspect, Some(promise), evidence));
         if with_weaker_levels {
             results.extend(check_weaker_isolation_levels(experiment, promise));
-        }
-    }
-
-    for invariant in invariant_results(experiment) {
-        // A promise of the same name already lists this violation, unless it grades it more leniently.
-        let covers = |result: &CheckResult| {
-            result.id == invariant.id
-                && result.number > 0
-                && (result.grade == Grade::Broken || invariant.grade != Grade::Broken)
-        };
-        if !results.iter().any(covers) {
-            results.push(invariant);
         }
     }
     results
@@ -366,14 +378,15 @@ pub(super) fn grade_evidence(
     }
 }
 
-/// The time (ns) of the first violation. Only an assumption that was broken by then can excuse it.
+/// A time (ns) by which the first violation had happened. Only an assumption that was broken by then can excuse it.
 fn violation_time(experiment: &Experiment, aspect: Aspect, evidence: &Evidence) -> u64 {
-    let time = if aspect == Aspect::Durability {
-        // The evidence says when the write was made, but what matters is when it disappeared.
+    let time = if aspect == Aspect::Durability && !evidence.operations.is_empty() {
+        // The evidence says when these operations were made, but what matters is when their values disappeared.
         let mut records = experiment.recorder.invariant_violations.iter();
         records.find(|record| record.violation.invariant == ACKED_WRITES_SURVIVE).map(|record| record.time)
     } else {
         evidence.first.map(|(_, time)| time)
     };
-    time.unwrap_or(experiment.now())
+    // After a rewind, the recording has reports from beyond the cursor.
+    time.unwrap_or(u64::MAX).min(experiment.now())
 }

@@ -163,7 +163,7 @@ fn a_pause_does_not_excuse_a_fencing_violation() {
         grades("fencing", "store_forgets", true),
         (Grade::Broken, Grade::Broken, Some((Grade::Broken, true)))
     );
-    assert_eq!(grades("check", "none", true), (never, never, Some((Grade::AssumptionBroken, true))));
+    assert_eq!(grades("check", "none", true), (never, never, Some((never, false))));
     assert_eq!(grades("check", "none", false), (never, never, Some((never, false))));
     assert_eq!(grades("none", "none", true), (never, never, Some((never, false))));
 }

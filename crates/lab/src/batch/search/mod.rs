@@ -45,7 +45,7 @@ use netsplit_sim::time::SECOND;
 use serde::{Deserialize, Serialize};
 
 use crate::check::grade::Grade;
-use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET, Scope, check_declared, run_checks};
+use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET, check_declared, check_one};
 use crate::run::experiment::Experiment;
 use crate::run::experiment::options::Options;
 use crate::run::monitors::unreachable_keys::EVERY_KEY_REACHED;
@@ -260,12 +260,7 @@ fn replay(scenario: &Scenario) -> Result<Experiment, SearchError> {
 /// The violations of one promise, or of all declared promises and all invariants. The worst grade comes first.
 fn violations(experiment: &Experiment, promise: Option<&str>, step_budget: u64) -> Vec<CheckResult> {
     let results = match promise {
-        // There can be two results, because an invariant can have the same id as a consistency model.
-        Some(id) => {
-            let mut results = run_checks(experiment, step_budget, Scope::AllModels, promise);
-            results.retain(|result| result.id == id);
-            results
-        }
+        Some(id) => Vec::from_iter(check_one(experiment, id, step_budget)),
         None => check_declared(experiment, step_budget),
     };
     let with_grade = |grade: Grade| results.iter().filter(move |result| result.grade == grade).cloned();

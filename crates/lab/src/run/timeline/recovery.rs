@@ -25,18 +25,22 @@ pub(crate) fn assumed_timeout(experiment: &Experiment) -> Option<u64> {
         .find(|timeout| *timeout > 0)
 }
 
+/// The longest duration that recovery may have to wait for (ns). The clients' timeout counts too, because a client waits
+/// that long before it tries another server.
+pub(crate) fn longest_timer(experiment: &Experiment) -> u64 {
+    let settings = experiment.instance().settings();
+    let timers = fault_model(experiment).timers.iter().map(|id| settings.duration(id));
+    timers.chain(assumed_timeout(experiment)).fold(experiment.scenario.workload.timeout.0, u64::max)
+}
+
 /// The time that the system is given to recover from any fault (ns).
 ///
 /// It covers at least three timeouts, because detecting a failure takes one, and starting an election can
-/// take another. The clients' timeout counts too, because a client waits that long before it tries another server.
+/// take another.
 pub(crate) fn recovery_time(experiment: &Experiment) -> u64 {
-    let settings = experiment.instance().settings();
-    let timers = fault_model(experiment).timers.iter().map(|id| settings.duration(id));
-    let longest =
-        timers.chain(assumed_timeout(experiment)).fold(experiment.scenario.workload.timeout.0, u64::max);
     // A process that exited just before the fault ended is down until its supervisor restarts it.
     MIN_RECOVERY_TIME
-        .max(longest.saturating_mul(3))
+        .max(longest_timer(experiment).saturating_mul(3))
         .saturating_add(experiment.scenario.system.restart_time.0)
         .saturating_add(experiment.simulation.core().longest_supervisor_delay())
 }

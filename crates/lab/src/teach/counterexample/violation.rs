@@ -9,7 +9,6 @@ use crate::check::assumptions::is_broken_at;
 use crate::check::consistency::LINEARIZABLE;
 use crate::check::excuses::is_excused_by;
 use crate::check::grade::Grade;
-use crate::check::invariants::invariant_results;
 use crate::check::liveness::find_stalls;
 use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET, check_one};
 use crate::i18n::labels;
@@ -55,11 +54,8 @@ impl Violation {
     /// Returns `None` if the run does not violate the guarantee or invariant `id`. The cursor must be at the end.
     pub(super) fn find(experiment: &Experiment, id: &str) -> Option<Self> {
         let id = if id == ACKED_WRITES_SURVIVE { "durable" } else { id };
-        // An invariant can have the same id as a consistency model.
-        let mut results =
-            check_one(experiment, id, DEFAULT_STEP_BUDGET).into_iter().chain(invariant_results(experiment));
-        let result = results
-            .find(|result| result.id == id && !matches!(result.grade, Grade::Kept | Grade::Undecided))?;
+        let result = check_one(experiment, id, DEFAULT_STEP_BUDGET)
+            .filter(|result| !matches!(result.grade, Grade::Kept | Grade::Undecided))?;
         let Account { kind, mut step, operations } = account(experiment, &result);
         step.topic = Topic::Violation;
 

@@ -5,6 +5,7 @@
 //! - `excuses`: which faults excuse a violation, and for how long.
 //! - `fidelity`: checks that `docs/fidelity.md` is up to date.
 //! - `figures`: collects the systems' measurements of real products for that page.
+//! - `late`: faults that come too late, or are too small, to excuse a violation.
 //! - `matrix`: every kind of node against every kind of fault, and random faults over random settings.
 
 mod active;
@@ -12,4 +13,5 @@ mod cases;
 mod excuses;
 mod fidelity;
 mod figures;
+mod late;
 mod matrix;

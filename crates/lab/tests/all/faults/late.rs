@@ -1,0 +1,184 @@
+//! A fault excuses only the violations that come after it, and only if it really breaks an assumption.
+
+use netsplit_lab::Grade::{self, AssumptionBroken, Broken, NeverPromised};
+use netsplit_lab::check::promises::{CheckResult, DEFAULT_STEP_BUDGET};
+use netsplit_lab::{Experiment, gallery};
+use netsplit_sim::time::{MILLISECOND, SECOND};
+use netsplit_testkit::documents::{advance, open, run};
+use netsplit_testkit::results::{assert_no_broken_promise, verdict};
+use netsplit_testkit::stories::story;
+use netsplit_testkit::{for_each_in_parallel, sample};
+use serde_json::{Value, json};
+
+fn results(experiment: &Experiment) -> Vec<CheckResult> {
+    experiment.checks().results(DEFAULT_STEP_BUDGET)
+}
+
+/// A story's document with further faults.
+fn story_with(id: &str, faults: &[Value]) -> Value {
+    let mut document = serde_json::to_value(story(id)).expect("serializable");
+    let own = document["faults"].as_array().cloned().unwrap_or_default();
+    document["faults"] = [&own, faults].concat().into();
+    document
+}
+
+/// Lets a story run on into faults that start after its end. Returns the ids of the properties that the story itself
+/// violates, each with its grade after the faults.
+fn grades_after(id: &str, faults: &[Value]) -> Vec<(String, Grade)> {
+    let end = story(id).duration.0 / MILLISECOND;
+    let schedule = |(index, fault): (u64, &Value)| {
+        let mut fault = fault.clone();
+        fault["at"] = format!("{}ms", end + 1 + 200 * index).into();
+        fault
+    };
+    let mut document = story_with(id, &(0..).zip(faults).map(schedule).collect::<Vec<_>>());
+    document["duration"] = format!("{}ms", end + 1500).into();
+    let mut experiment = open(&document);
+    advance(&mut experiment, end * MILLISECOND);
+    let mut violated = results(&experiment);
+    violated.retain(|result| result.grade == Broken);
+    advance(&mut experiment, u64::MAX);
+    let mut after = results(&experiment);
+    let count = after.len();
+    after.sort_by(|a, b| a.id.cmp(&b.id));
+    after.dedup_by(|a, b| a.id == b.id);
+    assert_eq!(after.len(), count, "{id} has two results with one id");
+    after.retain(|result| violated.iter().any(|earlier| earlier.id == result.id));
+    after.into_iter().map(|result| (result.id, result.grade)).collect()
+}
+
+#[test]
+fn no_later_fault_excuses_a_planted_bug() {
+    let faults = [
+        json!({"kind": "clock_drift", "all": true, "ppm": -300_000}),
+        json!({"kind": "clock_jump", "all": true, "by": "1s", "back": true}),
+        json!({"kind": "crash", "all": true, "host": true, "for": "100ms"}),
+        json!({"kind": "disk_lost", "all": true}),
+    ];
+    let ids = gallery().iter().map(|entry| entry.id).filter(|id| id.starts_with("broken-"));
+    for_each_in_parallel(sample(sample(ids)), |id| {
+        let grades = grades_after(id, &faults);
+        assert!(grades.iter().all(|(_, grade)| *grade != AssumptionBroken), "{id}: {grades:?}");
+        assert!(grades.iter().any(|(_, grade)| *grade == Broken), "{id}: {grades:?}");
+    });
+}
+
+#[test]
+fn a_violation_whose_witness_does_not_date_it_stays_a_violation() {
+    let one_disk = json!({"kind": "disk_lost", "node": "n1"});
+    let all_disks = json!({"kind": "disk_lost", "all": true});
+    let cases = [
+        ("broken-two-phase-early", "durable", &one_disk),
+        ("broken-mongodb-stale-votes", "durable", &one_disk),
+        ("broken-quorum-no-query", "lost_updates", &all_disks),
+        ("broken-leader-commit", "fresh_reads", &all_disks),
+        ("broken-spanner-no-wait", "strong_snapshot_isolation", &all_disks),
+    ];
+    for_each_in_parallel(cases, |(id, property, fault)| {
+        let grades = grades_after(id, std::slice::from_ref(fault));
+        assert!(grades.contains(&(property.to_owned(), Broken)), "{id}: {grades:?}");
+    });
+}
+
+#[test]
+fn a_later_fault_does_not_excuse_a_part_of_a_design() {
+    let document = json!({"duration": "12s",
+        "systems": [
+            {"name": "users", "system": "users", "params": {"rate": 20, "write_share": 1}, "calls": "api"},
+            {"name": "api", "system": "service", "steps": [{"do": "write", "to": "db"}]},
+            {"name": "db", "system": "mongodb", "nodes": 3, "params": {"catch_up": false, "broken": "stale_votes"}}],
+        "faults": [
+            {"at": "2s", "for": "2s", "kind": "partition", "node": "db.n3"},
+            {"at": "3900ms", "for": "4s", "kind": "crash", "node": "db.n1"},
+            {"at": "11s", "kind": "disk_lost", "node": "db.n1"}],
+        "actions": [{"at": "4s", "kind": "step_up", "node": "db.n3"}]});
+    let mut experiment = open(&document);
+    for until in [10 * SECOND, 12 * SECOND] {
+        advance(&mut experiment, until);
+        assert_eq!(verdict(&experiment, "db.durable").grade(), Broken, "at {until}");
+    }
+}
+
+#[test]
+fn an_invariant_and_a_model_with_one_id_share_a_result() {
+    let mut experiment = open(&story_with("broken-etcd-compare", &[]));
+    advance(&mut experiment, 5 * SECOND);
+    let named = results(&experiment).into_iter().filter(|result| result.id == "fresh_reads");
+    assert_eq!(named.map(|result| result.grade).collect::<Vec<_>>(), [Broken]);
+}
+
+#[test]
+fn what_is_not_guaranteed_has_no_assumption_to_break() {
+    for faults in [json!([]), json!([{"at": "1ms", "kind": "disk_lost", "node": "n1"}])] {
+        let document =
+            json!({"duration": "3s", "system": "crdt_counter", "network": {"loss": 0.1}, "faults": faults});
+        let results = results(&run(&document));
+        let stale = results.iter().find(|result| result.id == "latest_seen").expect("a read is stale");
+        assert_eq!(stale.grade, NeverPromised, "{faults}");
+    }
+}
+
+#[test]
+fn a_clock_fault_excuses_a_violation_only_if_it_can_break_the_assumption() {
+    let grade = |faults: &[Value]| {
+        let mut document = story_with("broken-ping", faults);
+        document["duration"] = "1s".into();
+        verdict(&run(&document), "offset_within_bound").grade()
+    };
+    let offset = |at, node, by| json!({"at": at, "kind": "clock_offset", "node": node, "offset": by});
+    let drift = |at, node, ppm| json!({"at": at, "kind": "clock_drift", "node": node, "ppm": ppm});
+    for faults in [
+        vec![offset("0s", "n1", "1us"), offset("0s", "n2", "1us")],
+        vec![offset("50ms", "n1", "1us")],
+        // The clock is already wrong when the machines start to compare theirs.
+        vec![offset("0s", "n1", "1s")],
+        vec![drift("0s", "n1", 150)],
+        vec![drift("0s", "n1", -100_000), drift("0s", "n2", -100_000)],
+        vec![drift("10ms", "n1", 100_000), drift("10ms", "n2", 100_000)],
+    ] {
+        assert_eq!(grade(&faults), Broken, "{faults:?}");
+    }
+    for faults in [
+        vec![offset("50ms", "n1", "1s")],
+        // A step between a request and its reply distorts the estimate, even if both clocks take it.
+        vec![offset("50ms", "n1", "1s"), offset("50ms", "n2", "1s")],
+        vec![offset("10ms", "n1", "600us"), offset("20ms", "n1", "600us")],
+        vec![drift("0s", "n1", 100_000)],
+    ] {
+        assert_eq!(grade(&faults), AssumptionBroken, "{faults:?}");
+    }
+}
+
+/// Checks the other side of the rule: what is too small to be an excuse does no harm to a correct system.
+#[test]
+fn correct_systems_withstand_the_clock_faults_that_excuse_nothing() {
+    let systems = [
+        json!("ping"),
+        json!("spanner"),
+        json!("chain"),
+        json!("dynamodb"),
+        json!({"algorithm": "leases", "params": {"clock": "wall"}}),
+        json!({"algorithm": "quorum_registers", "params": {"tags": "clock"}}),
+    ];
+    let faults = [
+        json!({"at": "0s", "kind": "clock_offset", "all": true, "offset": "10s"}),
+        json!({"at": "0s", "kind": "clock_drift", "all": true, "ppm": -300_000}),
+        json!({"at": "1s", "kind": "clock_drift", "all": true, "ppm": 300_000}),
+    ];
+    let cases = systems.iter().flat_map(|system| faults.iter().map(move |fault| (system, fault)));
+    for_each_in_parallel(sample(cases), |(system, fault)| {
+        assert_no_broken_promise(&run(&json!({"duration": "3s", "system": system, "faults": [fault]})));
+    });
+}
+
+#[test]
+fn a_backend_that_fails_later_does_not_excuse_a_stall() {
+    // Every request times out, because a round trip takes longer than the client waits.
+    let grade = |error_from: &str| {
+        let document = json!({"duration": "20s",
+            "system": {"algorithm": "round_robin", "params": {"error_from": error_from}},
+            "workload": {"mode": "closed", "clients": 1, "timeout": "2ms", "think": "500ms"}});
+        verdict(&run(&document), "answers").grade()
+    };
+    assert_eq!((grade("19s"), grade("1s")), (Broken, AssumptionBroken));
+}
