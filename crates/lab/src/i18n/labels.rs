@@ -193,20 +193,14 @@ pub fn promise(algorithm: &Algorithm, promise: &Promise) -> String {
     find(algorithm, &format!("promise-{}", slug(id))).unwrap_or_else(|| promise.sentence.to_owned())
 }
 
-/// Returns the name of a metric of any system. A series that shares a chart with others is prefixed with the
-/// chart's name, unless it has that name. A metric that is not a series uses the message `value-ID`.
-pub(crate) fn metric(id: &str) -> String {
-    let mut all_series = registry::records()
-        .flat_map(|algorithm| algorithm.series.iter().map(move |series| (algorithm, series)));
-    match all_series.find(|(_, series)| series.id == id) {
-        Some((algorithm, series)) if series.chart.is_empty() => self::series(algorithm, series),
-        Some((algorithm, series)) => {
-            let chart = text::translate(&format!("chart-{}", series.chart), &[]);
-            let line = self::series(algorithm, series);
-            if line == chart { line } else { format!("{chart}, {line}") }
-        }
-        None => text::translate(&format!("value-{}", id.replace('_', "-")), &[]),
-    }
+/// Returns the name of one of a system's own metrics, for use outside its chart. A series whose label needs the chart's
+/// title has a `.name` attribute. A metric that is not a series uses the message `value-ID`.
+#[must_use]
+pub fn metric(algorithm: &Algorithm, id: &str) -> String {
+    let id = slug(id);
+    find(algorithm, &format!("series-{id}.name"))
+        .or_else(|| find(algorithm, &format!("series-{id}")))
+        .unwrap_or_else(|| translate(&format!("value-{id}"), &[]))
 }
 
 /// Returns the name of the key or lock that an operation accesses.

@@ -308,7 +308,8 @@ mod tests {
                 let mut experiment = Experiment::open(&scenario).expect("valid");
                 experiment.seek(2_000_000_000);
                 let ids = experiment.report().metrics.own.into_keys();
-                unlabeled.extend(ids.filter(|id| labels::metric(id).starts_with("value-")));
+                let is_unlabeled = |id: &String| labels::metric(algorithm, id).starts_with("value-");
+                unlabeled.extend(ids.filter(is_unlabeled).map(|id| (algorithm.id, id)));
             }
         }
         assert!(unlabeled.is_empty(), "{unlabeled:?}");

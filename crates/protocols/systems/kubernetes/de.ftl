@@ -106,10 +106,15 @@ kubernetes-warning-autoscaler = Das Minimum des Autoscalers liegt über seinem M
 
 chart-pods = Pods
 kubernetes-series-desired-pods = Gewünscht
+    .name = Gewünschte Pods
 kubernetes-series-active-pods = Vorhanden
+    .name = Vorhandene Pods
 kubernetes-series-ready-pods = Bereit
+    .name = Bereite Pods
 kubernetes-series-updated-pods = Aktuell
+    .name = Aktuelle Pods
 kubernetes-series-running-containers = Tatsächlich laufend
+    .name = Laufende Container
 kubernetes-series-endpoints = Endpoints
 kubernetes-series-dead-endpoints = Endpoints ohne laufenden Pod (%)
 kubernetes-series-ready-nodes = Bereite Knoten

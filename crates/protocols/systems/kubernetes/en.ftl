@@ -106,10 +106,15 @@ kubernetes-warning-autoscaler = The autoscaler's minimum is above its maximum, s
 
 chart-pods = Pods
 kubernetes-series-desired-pods = Desired
+    .name = Desired pods
 kubernetes-series-active-pods = Current
+    .name = Current pods
 kubernetes-series-ready-pods = Ready
+    .name = Ready pods
 kubernetes-series-updated-pods = Up to date
+    .name = Up-to-date pods
 kubernetes-series-running-containers = Actually running
+    .name = Running containers
 kubernetes-series-endpoints = Endpoints
 kubernetes-series-dead-endpoints = Endpoints without a running pod (%)
 kubernetes-series-ready-nodes = Ready nodes

@@ -106,10 +106,15 @@ kubernetes-warning-autoscaler = El mínimo del autoescalador supera su máximo, 
 
 chart-pods = Pods
 kubernetes-series-desired-pods = Deseados
+    .name = Pods deseados
 kubernetes-series-active-pods = Actuales
+    .name = Pods actuales
 kubernetes-series-ready-pods = Listos
+    .name = Pods listos
 kubernetes-series-updated-pods = Actualizados
+    .name = Pods actualizados
 kubernetes-series-running-containers = Realmente en ejecución
+    .name = Contenedores en ejecución
 kubernetes-series-endpoints = Endpoints
 kubernetes-series-dead-endpoints = Endpoints sin un pod en ejecución (%)
 kubernetes-series-ready-nodes = Nodos listos

@@ -38,6 +38,7 @@ zookeeper-series-epoch = Epoche
 zookeeper-series-committed = In dieser Epoche committet
 zookeeper-series-sessions = Sessions
 zookeeper-series-expired = Abgelaufen
+    .name = Abgelaufene Sessions
 zookeeper-action-close-session = Session schließen
 zookeeper-promise-linearizable = Ein Server liest aus seinem lokalen Zustand, der veraltet sein kann.
 zookeeper-promise-linearizable-synced = Nach einem sync hat ein Server alles, was sein Leader committet hatte. Das Ergebnis kann trotzdem veraltet sein, wenn dieser Leader unbemerkt abgesetzt wurde.

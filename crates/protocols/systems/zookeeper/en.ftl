@@ -38,6 +38,7 @@ zookeeper-series-epoch = Epoch
 zookeeper-series-committed = Committed in this epoch
 zookeeper-series-sessions = Sessions
 zookeeper-series-expired = Expired
+    .name = Expired sessions
 zookeeper-action-close-session = Close session
 zookeeper-promise-linearizable = A server answers reads from its local state, which may be stale.
 zookeeper-promise-linearizable-synced = After a sync, a server has everything that its leader had committed. The read can still be stale if that leader has been deposed without knowing it.

@@ -38,6 +38,7 @@ zookeeper-series-epoch = Época
 zookeeper-series-committed = Comprometidas en esta época
 zookeeper-series-sessions = Sesiones
 zookeeper-series-expired = Vencidas
+    .name = Sesiones vencidas
 zookeeper-action-close-session = Cerrar la sesión
 zookeeper-promise-linearizable = Un servidor responde con su propio estado, que puede ir atrasado.
 zookeeper-promise-linearizable-synced = Tras un sync, un servidor sabe lo que su líder había comprometido; pero también responde un líder depuesto que aún no lo sabe.

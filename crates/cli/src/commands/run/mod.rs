@@ -7,11 +7,12 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use netsplit_lab::Experiment;
+use netsplit_lab::i18n::labels;
 use netsplit_lab::i18n::numbers::{format_duration, format_time};
 use netsplit_lab::present::design::RunReport;
 use netsplit_lab::present::export::history::history_line;
 use netsplit_lab::present::monitoring::MonitoringReport;
-use netsplit_lab::present::report::Verdict;
+use netsplit_lab::present::report::{Metrics, Verdict};
 use netsplit_lab::run::recording::Latency;
 use netsplit_lab::scenario::{Duration, Seed};
 
@@ -98,7 +99,7 @@ pub(crate) fn run(args: &RunArgs) -> Result<(), Failure> {
     if args.json {
         output::print_json(&run_report)?;
     } else {
-        output::print_line(format_report(&run_report).trim_end())?;
+        output::print_line(format_report(&experiment, &run_report).trim_end())?;
     }
     check_expectations(&scenario.expect, &run_report.report.verdicts)
 }
@@ -140,7 +141,7 @@ fn check_expectations(expected_promises: &[String], verdicts: &[Verdict]) -> Res
     if message.is_empty() { Ok(()) } else { Err(Failure::CheckFailed(Some(message.trim_end().to_owned()))) }
 }
 
-fn format_report(run_report: &RunReport) -> String {
+fn format_report(experiment: &Experiment, run_report: &RunReport) -> String {
     let RunReport { report, design, monitoring, .. } = run_report;
     let mut out = String::new();
     let title = if report.title.is_empty() { "untitled" } else { &report.title };
@@ -157,6 +158,7 @@ fn format_report(run_report: &RunReport) -> String {
     );
     let _ = writeln!(out, "  trace hash: {}", report.trace_hash);
     write_metrics(run_report, &mut out);
+    write_own_metrics(experiment, &report.metrics, &mut out);
     if let Some(design) = design {
         design::write_parts(design, &mut out);
     }
@@ -278,6 +280,11 @@ fn write_failures(RunReport { report, first_failures, startup, .. }: &RunReport,
     }
 }
 
+/// Formats a latency (ms). Percentiles are accurate to a thousandth, so from 100 ms on a second decimal would be noise.
+fn format_millis(millis: f64) -> String {
+    format!("{millis:.*}", if millis < 99.95 { 2 } else { 1 })
+}
+
 fn write_metrics(run_report: &RunReport, out: &mut String) {
     let (metrics, by_outcome) = (&run_report.report.metrics, &run_report.latency_by_outcome_ms);
     let operations = &metrics.operations;
@@ -294,10 +301,12 @@ fn write_metrics(run_report: &RunReport, out: &mut String) {
             0 => String::new(),
             count => format!(" (includes the time so far of {count} still waiting)"),
         };
+        let [mean, p50, p90, p99, p999, max] =
+            [latency.mean, latency.p50, latency.p90, latency.p99, latency.p999, latency.max]
+                .map(format_millis);
         let _ = writeln!(
             out,
-            "  {name} (ms): mean {:.2}, p50 {:.2}, p90 {:.2}, p99 {:.2}, p99.9 {:.2}, max {:.2}{waiting_note}",
-            latency.mean, latency.p50, latency.p90, latency.p99, latency.p999, latency.max
+            "  {name} (ms): mean {mean}, p50 {p50}, p90 {p90}, p99 {p99}, p99.9 {p999}, max {max}{waiting_note}"
         );
     };
     write_latency("latency", metrics.latency_ms);
@@ -320,10 +329,16 @@ fn write_metrics(run_report: &RunReport, out: &mut String) {
         };
         let _ = writeln!(out, "  longest write outage: {description}");
     }
+}
+
+fn write_own_metrics(experiment: &Experiment, metrics: &Metrics, out: &mut String) {
     if !metrics.own.is_empty() {
         let _ = writeln!(out, "  metrics of this system, by id:");
     }
-    for (name, value) in &metrics.own {
-        let _ = writeln!(out, "    {name}: {value}");
+    for (id, value) in &metrics.own {
+        let name = labels::metric(experiment.instance().algorithm(), id);
+        let is_self_evident = name.eq_ignore_ascii_case(&id.replace('_', " "));
+        let note = if is_self_evident { String::new() } else { format!(" ({name})") };
+        let _ = writeln!(out, "    {id}: {value}{note}");
     }
 }

@@ -20,7 +20,7 @@ fn compare_names_the_setting_and_aligns_its_columns() {
     assert!(text.starts_with("A: api.workers = 7\nB: api.workers = 1\n"), "{text}");
     let row = |label: &str| text.lines().find(|line| line.trim_start().starts_with(label)).expect(label);
     assert!(!row("Succeeded").contains('.') && !row("Calls between parts  ").contains(','), "{text}");
-    assert_eq!(row("Timed out").len(), row("End-to-end problems, Orders paid").len(), "{text}");
+    assert_eq!(row("Timed out").len(), row("Orders paid but not shipped").len(), "{text}");
 }
 
 #[test]
@@ -58,4 +58,29 @@ fn run_lists_a_violation_once() {
     });
     let text = report("run", "report-violation.json", &document);
     assert_eq!(text.matches("had already been acknowledged").count(), 1, "{text}");
+}
+
+#[test]
+fn metrics_have_the_names_that_their_own_system_gives_them() {
+    let document = json!({"duration": "1s", "system": "rabbitmq", "compare": {"params": {"prefetch": 1}}});
+    let text = report("run", "report-names.json", &document);
+    assert!(text.contains("    lost: 0 (Transient messages discarded at restart)\n"), "{text}");
+    assert!(text.contains("    redelivered: 0\n"), "{text}");
+    let text = report("compare", "report-names.json", &document);
+    for label in ["Ready messages  ", "Dead letters  ", "Dropped  "] {
+        assert!(text.lines().any(|line| line.trim_start().starts_with(label)), "{label}: {text}");
+    }
+}
+
+#[test]
+fn a_long_latency_has_one_decimal() {
+    let document = json!({
+        "duration": "1s", "faults": [{"at": "0s", "kind": "pause", "node": "lb"}],
+        "systems": [
+            {"name": "users", "system": "users", "params": {"timeout": "500ms"}, "calls": "lb"},
+            {"name": "lb", "system": "round_robin", "calls": "api"},
+            {"name": "api", "system": "service"}],
+    });
+    let text = report("run", "report-decimal.json", &document);
+    assert!(text.contains("max 500.0\n"), "{text}");
 }

@@ -6,6 +6,7 @@
 
 mod divergence;
 
+use netsplit_protocols::registry::Algorithm;
 use netsplit_scenario::{Problems, Scenario};
 use serde::Serialize;
 
@@ -231,7 +232,8 @@ impl Comparison<'_> {
     #[must_use]
     pub fn rows(&self) -> Vec<MetricComparison> {
         let (a, b) = (self.a.report(), self.b.report());
-        let mut rows = compare_metrics(&a, &b, [self.a, self.b].map(Experiment::latency_by_outcome));
+        let by_outcome = [self.a, self.b].map(Experiment::latency_by_outcome);
+        let mut rows = compare_metrics(self.a.instance().algorithm(), &a, &b, by_outcome);
         if !self.a.instance().has_clients() {
             rows.retain(|row| a.metrics.own.contains_key(&row.id));
         }
@@ -246,6 +248,7 @@ impl Comparison<'_> {
 }
 
 fn compare_metrics(
+    a_algorithm: &Algorithm,
     a_report: &Report,
     b_report: &Report,
     by_outcome: [LatencyByOutcome; 2],
@@ -280,7 +283,7 @@ fn compare_metrics(
     // Add the system-specific metrics that both runs have.
     for (id, &a) in &a_report.metrics.own {
         let Some(&b) = b_report.metrics.own.get(id) else { continue };
-        let label = labels::metric(id);
+        let label = labels::metric(a_algorithm, id);
         let words = describe_difference(a, b);
         rows.push(MetricComparison { id: id.clone(), label, unit: "", a: Some(a), b: Some(b), words });
     }

@@ -167,7 +167,7 @@ pub fn prometheus(experiment: &Experiment) -> String {
             ""
         };
         let name = format!("netsplit_{id}{suffix}");
-        let help = format!("{}.", labels::metric(id));
+        let help = format!("{}.", labels::metric(experiment.instance().algorithm(), id));
         out.family(&name, if is_counter { "counter" } else { "gauge" }, &help);
         out.sample(&name, &[], *value);
     }
