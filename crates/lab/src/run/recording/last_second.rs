@@ -89,9 +89,10 @@ impl RequestLog {
         Self { requests: ChunkedList::new(), dropped: 0 }
     }
 
-    pub(super) fn push(&mut self, request: EndedRequest) {
+    /// Adds a request. Unless `keeps_past` is set, the log holds only the last second.
+    pub(super) fn push(&mut self, request: EndedRequest, keeps_past: bool) {
         // One request from before the last second stays, which shows that the second is complete.
-        while self.requests.len() >= MAX_LOGGED_REQUESTS
+        while (!keeps_past || self.requests.len() >= MAX_LOGGED_REQUESTS)
             && self.requests.get(1).is_some_and(|second| !second.is_recent(request.time))
         {
             self.requests.pop_front();
@@ -137,7 +138,7 @@ mod tests {
         let total = MAX_LOGGED_REQUESTS as u64 + 5_000;
         for number in 1..=total {
             let time = number * MILLISECOND;
-            log.push(EndedRequest { time, latency: 1, start_delay: 0, client: 0, failure: None });
+            log.push(EndedRequest { time, latency: 1, start_delay: 0, client: 0, failure: None }, true);
         }
         let count_at = |log: &RequestLog, number| Some(log.last_second(number, number * MILLISECOND)?.len());
         let counts = [total, 6_001, 6_000, 10].map(|number| count_at(&log, number));

@@ -391,7 +391,9 @@ impl Recorder {
         history: &mut History,
     ) -> Option<LogEvent> {
         let OpenOperation { operation, history_entry, .. } =
-            self.state.end(client, number, &completion, lists, &mut |request| self.requests.push(request))?;
+            self.state.end(client, number, &completion, lists, &mut |request| {
+                self.requests.push(request, self.keeps_event_log)
+            })?;
         let outcome = completion.outcome;
         if let Some(HistoryEntry { invocation, process }) = history_entry {
             history.complete(invocation, to_checker_outcome(outcome), completion.time, completion.event);

@@ -220,7 +220,8 @@ const CASSANDRA: &[Rule] = &[
     ("read read_repair speculative_retry", NO_READS),
     ("write", NO_WRITES),
     ("replace", Because("design-ignored-no-new-nodes", |_| true)),
-    ("gc_grace", Because("design-ignored-no-deletes", |_| true)),
+    // It also limits the lifetime of hints.
+    ("gc_grace", Both(&Because("design-ignored-no-deletes", |_| true), &Off("hinted_handoff"))),
     ("hint_window hint_throttle days", Off("hinted_handoff")),
 ];
 
