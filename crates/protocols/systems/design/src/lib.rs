@@ -51,7 +51,7 @@ pub const PURGE: &str = "purge";
 pub static DESIGN: Algorithm = Algorithm {
     id: "design",
     pattern: &ARCHITECTURE,
-    semantics: 2,
+    semantics: 3,
     nodes: (0, 0, 0),
     // Indexed by `Category`. The last five are for the stand-ins of existing systems' servers.
     roles: &[

@@ -115,7 +115,7 @@ pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
 /// Kafka's parameters, roles, messages and promises.
 pub static KAFKA: Algorithm = Algorithm {
     id: "kafka",
-    semantics: 5,
+    semantics: 6,
     also: &[SHARDING, LEADER_ELECTION],
     nodes: (1, 30, 3),
     params: params::PARAMS,

@@ -68,6 +68,8 @@ impl Batch {
 pub struct Seen {
     /// The producer epoch.
     pub life: u32,
+    /// The lowest sequence number that the log has of this epoch. An unknown producer may start with any number.
+    first: u32,
     /// The next expected sequence number.
     pub next: u32,
     /// The offset after its last record.
@@ -176,7 +178,9 @@ impl Log {
     fn learn(&mut self, batch: &Batch) {
         if batch.producer > 0 {
             let next = if batch.marker().is_some() { 0 } else { batch.sequence + batch.count };
-            self.producers.insert(batch.producer, Seen { life: batch.life, next, end: batch.end() });
+            let earlier = self.producers.get(&batch.producer).filter(|seen| seen.life == batch.life);
+            let first = earlier.map_or(batch.sequence, |seen| seen.first).min(next);
+            self.producers.insert(batch.producer, Seen { life: batch.life, first, next, end: batch.end() });
         }
         if batch.transactional() {
             self.transactions.learn(batch);
@@ -199,7 +203,8 @@ impl Log {
         self.transactions.stable(self.high)
     }
 
-    /// Checks a batch against its producer's epoch and sequence number.
+    /// Checks a batch against its producer's epoch and sequence number (`ProducerAppendInfo.checkSequence`). Only a
+    /// batch that the log has is a duplicate (`ProducerStateEntry.findDuplicateBatch`).
     #[must_use]
     pub fn fits(&self, batch: &Batch) -> Fits {
         match self.producers.get(&batch.producer) {
@@ -213,7 +218,9 @@ impl Log {
             }
             Some(seen) if batch.transactional() && batch.life < seen.life => Fits::Old,
             Some(seen) if batch.life > seen.life && batch.sequence == 0 => Fits::Next,
-            Some(seen) if batch.life != seen.life || batch.sequence > seen.next => Fits::Gap,
+            Some(seen) if batch.life != seen.life || !(seen.first..=seen.next).contains(&batch.sequence) => {
+                Fits::Gap
+            }
             Some(seen) if batch.sequence == seen.next => Fits::Next,
             Some(seen) => Fits::Again(seen.end),
         }
@@ -287,5 +294,12 @@ mod tests {
         log.truncate(13);
         assert_eq!((log.end(), log.high, log.last_epoch()), (10, 10, Some(0)));
         assert_eq!(log.fits(&batch(0, 5, 4, 10)), Fits::Next);
+    }
+
+    #[test]
+    fn a_batch_from_before_the_producers_first_one_is_not_a_duplicate() {
+        let mut log = Log::default();
+        log.push(batch(0, 5, 0, 5));
+        assert_eq!([0, 5].map(|sequence| log.fits(&batch(0, 5, 0, sequence))), [Fits::Gap, Fits::Again(5)]);
     }
 }

@@ -292,3 +292,24 @@ fn a_minimum_above_the_replication_factor_gets_a_warning() {
     };
     assert_eq!((warnings(json!({"replication": 1})), warnings(json!({"replication": 2}))), (1, 0));
 }
+
+/// The producer's first batch goes to a deposed leader, and its second reaches the new leader before the retry does.
+#[test]
+fn a_batch_that_was_overtaken_is_not_acknowledged_as_a_duplicate() {
+    let x = documents::run(&json!({"duration": "11s", "systems": [
+        {"name": "users", "system": "users", "params": {"rate": 20, "write_share": 0.5}, "calls": "app"},
+        {"name": "app", "system": "service", "steps": [
+            {"do": "look_aside", "to": "cache"},
+            {"do": "read", "to": "db", "when": "miss"},
+            {"do": "write", "to": "db", "when": "write"},
+            {"do": "publish", "to": "queue", "when": "write"}]},
+        {"name": "cache", "system": "cache"},
+        {"name": "db", "system": "postgresql"},
+        {"name": "queue", "system": "kafka"}],
+        "faults": [
+            {"at": "20ms", "for": "8200ms", "kind": "partition", "groups": [["queue.q1", "queue.q3", "app.n1"]]},
+            {"at": "2s", "for": "100ms", "kind": "latency", "link": "queue.q1<>queue.leader", "add": "120ms"}]}));
+    assert_eq!(notes(&x, "discarding 6 records").len(), 1);
+    let verdicts = x.report().verdicts;
+    assert_eq!(verdicts.iter().find(|it| it.promise == "queue.durable").map(|it| it.number), Some(0));
+}
