@@ -227,7 +227,7 @@ test('two runs that differ in a parameter, and in a branch, by keyboard', async 
   await title(`Raft: Main vs. ${branch}`);
   await page.evaluate(() => document.activeElement.blur());
   // The numbers are those of the playhead, wherever it stands.
-  const counted = (at) => page.locator('.numbers .hint').getByText(`Measured up to ${(at / 1e9).toFixed(2)} s.`).waitFor();
+  const counted = (at) => page.locator('.numbers thead').getByText(`Whole run up to ${(at / 1e9).toFixed(2)} s`).waitFor();
   const before = await time(page);
   await counted(before);
   await page.keyboard.press('Shift+ArrowRight');

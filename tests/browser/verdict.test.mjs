@@ -171,7 +171,7 @@ test('on a phone a touch tells all of a cell, and a scenario says at first what 
   await notes.getByRole('button', { name: 'Close the notes' }).tap();
   await notes.waitFor({ state: 'detached' });
   await page.locator('.verdict .whole').first().tap();
-  await toast.getByText(/^No violation in this run\. \d+ operations checked(, \d+ indeterminate)?\.$/).waitFor();
+  await toast.getByText(/^No violation in this run\. \d+ operations checked(\. \d+ others? may have taken effect)?\.$/).waitFor();
   await toast.getByRole('button', { name: 'Close' }).tap();
   await toast.waitFor({ state: 'detached' });
   // In a sentence that has no room in one line nothing is left out.

@@ -82,7 +82,7 @@ cell-failed-open = { $count ->
 cell-failed-waiting = { $count ->
     [0] Keine fehlgeschlagen
    *[other] { $count } fehlgeschlagen oder mit Timeout
-}, { $all } noch offen.
+}, { $all } überfällig.
 # These two qualify the title of a cell, as in "0% answered, assumption not met".
 graded-broken = Garantie verletzt
 graded-excused = Annahme nicht erfüllt
@@ -100,16 +100,27 @@ cell-served = { $span ->
     [run] Ganzer Lauf
    *[second] Letzte Sekunde
 }: { $share } beantwortet
-cell-served-short = { $share } beantwortet
-cell-requests = { $count } von { $all } Anfragen{ $asked ->
+cell-served-short = { $span ->
+    [run] Gesamt: { $share } beantwortet
+   *[second] { $share } beantwortet
+}
+cell-requests = { $count } von { $all } Anfragen{ $overdue ->
     [0] .
-   *[other] , { $asked } offen.
+   *[other] , dazu { $overdue } überfällig.
 }
-cell-requests-older = { $count } von { $all } Anfragen, { $asked ->
-    [0] dazu { $older } von früher offen.
-   *[other] { $asked } offen, dazu { $older } von früher.
+cell-overdue = { $overdue ->
+    [one] 1 Anfrage ist überfällig
+   *[other] { $overdue } Anfragen sind überfällig
 }
-cell-requests-startup = { $count } von { $all } Anfragen. { $failed } Fehler, bevor der erste Leader bereit war.
+cell-overdue-short = { $overdue } überfällig
+cell-overdue-others = { $span ->
+    [run] Ganzer Lauf
+   *[second] Letzte Sekunde
+}: { $count } beantwortet, { $failed ->
+    [0] kein Fehler
+   *[other] { $failed } mit Fehler oder Timeout
+}.
+cell-requests-startup = { $failed } von { $all } ohne Erfolg, bevor der erste Leader bereit war.
 cell-unanswered = { $span ->
     [run] Ganzer Lauf
    *[second] Letzte Sekunde

@@ -201,7 +201,8 @@ verdict-checked = { $count ->
    *[other] { $count } Operationen
  } geprüft{ $unknown ->
     [0] {""}
-   *[other] , { $unknown } ungewiss
+    [one] {"."} 1 weitere kann gewirkt haben
+   *[other] {"."} { $unknown } weitere können gewirkt haben
  }.
 verdict-promised = Dieses System garantiert Linearisierbarkeit: Jeder Lesezugriff liefert den zuletzt geschriebenen Wert.
 verdict-not-promised = Dieses System garantiert keine Linearisierbarkeit. Lesezugriffe können also veraltete Werte liefern.
@@ -612,12 +613,11 @@ svg-stage = Bei { $at } { $messages ->
 
 ## Playback speed
 
-pace-slow = Verlangsamt ({ $why })
-pace-fast = Beschleunigt ({ $why })
-pace-quiet = es passiert wenig
+pace-slow = Verlangsamt: { $why }
+pace-quiet = zwischen wichtigen Ereignissen
 pace-outage = Clients warten
 pace-silent = keine neuen Anfragen
-pace-usual = Normalbetrieb
+pace-usual = gleichmäßiges Tempo
 pace-awaited = das Ziel wird erreicht
 pace-moment = ein wichtiger Moment
 pace-decision = eine Entscheidung

@@ -305,6 +305,7 @@ fault-remove = Störung entfernen
 timeline-fault = Störung: { $what }, bei { $from }
 timeline-fault-to = Störung: { $what }, von { $from } bis { $to }
 timeline-name = Zeitleiste
+timeline-peak = Spitze: { $count }
 timeline-most = Spitze: { $count } pro { $time }
 timeline-startup = { $count } Fehler, bevor der erste Leader bereit war
 branches-title = Zweige
@@ -636,7 +637,8 @@ compare-waiting = { $count ->
 } bei { $node }
 compare-catching = Der andere Lauf wird simuliert
 compare-run-b = Lauf B: { $what }
-compare-reached = Gemessen bis { $time }.
+compare-reached = Ganzer Lauf bis { $time }
+compare-period = Zahlen der folgenden Diagramme: letzte Sekunde
 compare-numbers = Ergebnisse beider Läufe
 compare-against = B vs. A
 grade-never = nicht garantiert

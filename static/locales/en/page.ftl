@@ -77,7 +77,7 @@ cell-failed-open = { $count ->
 cell-failed-waiting = { $count ->
     [0] None failed
    *[other] { $count } failed or timed out
-}, { $all } still waiting.
+}, { $all } overdue.
 # These two qualify the title of a cell, as in "0% answered, assumption not met".
 graded-broken = guarantee violated
 graded-excused = assumption not met
@@ -95,25 +95,30 @@ cell-served = { $share } answered { $span ->
     [run] over the whole run
    *[second] in the last second
 }
-cell-served-short = { $share } answered
+cell-served-short = { $span ->
+    [run] { $share } answered overall
+   *[second] { $share } answered
+}
 cell-requests = { $count } of { $all } { $all ->
     [one] request
    *[other] requests
-}{ $asked ->
+}{ $overdue ->
     [0] .
-   *[other] , { $asked } still waiting.
+   *[other] , plus { $overdue } overdue.
 }
-cell-requests-older = { $count } of { $all } { $all ->
-    [one] request
-   *[other] requests
-}, { $asked ->
-    [0] plus { $older } still waiting from earlier.
-   *[other] { $asked } still waiting, plus { $older } from earlier.
+cell-overdue = { $overdue ->
+    [one] 1 request is overdue
+   *[other] { $overdue } requests are overdue
 }
-cell-requests-startup = { $count } of { $all } { $all ->
-    [one] request
-   *[other] requests
-}. { $failed } failed before the first leader was ready.
+cell-overdue-short = { $overdue } overdue
+cell-overdue-others = { $span ->
+    [run] Whole run
+   *[second] Last second
+}: { $count } answered, { $failed ->
+    [0] none failed
+   *[other] { $failed } failed or timed out
+}.
+cell-requests-startup = { $failed } of { $all } failed before the first leader was ready.
 cell-unanswered = No responses in { $span ->
     [run] the whole run
    *[second] the last second

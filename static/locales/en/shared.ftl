@@ -208,7 +208,8 @@ verdict-checked = { $count ->
    *[other] { $count } operations
  } checked{ $unknown ->
     [0] {""}
-   *[other] , { $unknown } indeterminate
+    [one] {"."} 1 other may have taken effect
+   *[other] {"."} { $unknown } others may have taken effect
  }.
 verdict-promised = This system guarantees linearizability: every read returns the latest write.
 verdict-not-promised = This system does not guarantee linearizability, so reads may be stale.
@@ -624,13 +625,12 @@ svg-stage = At { $at }, { $messages ->
 
 ## Playback speed
 
-# $why is one of the reasons below, or the label of a story's moment.
-pace-slow = Slowed down ({ $why })
-pace-fast = Sped up ({ $why })
-pace-quiet = little is happening
+# $why is one of the reasons below, or the label of a story's moment. The next four reasons appear on their own.
+pace-slow = Slowed down: { $why }
+pace-quiet = between key events
 pace-outage = clients are waiting
 pace-silent = no new requests
-pace-usual = normal operation
+pace-usual = steady speed
 pace-awaited = the goal is reached
 pace-moment = a key moment
 pace-decision = a decision

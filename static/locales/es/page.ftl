@@ -85,7 +85,7 @@ cell-failed-open = { $count ->
 cell-failed-waiting = { $count ->
     [0] Ninguna falló
    *[other] { $count } con fallo o timeout
-}, { $all } en espera.
+}, { $all } con retraso.
 # These two qualify the title of a cell, as in "0% answered, assumption not met".
 graded-broken = garantía violada
 graded-excused = supuesto no cumplido
@@ -103,16 +103,27 @@ cell-served = { $span ->
     [run] En total
    *[second] Último segundo
 }: { $share } respondido
-cell-served-short = { $share } respondido
-cell-requests = { $count } de { $all } peticiones{ $asked ->
+cell-served-short = { $span ->
+    [run] En total: { $share } respondido
+   *[second] { $share } respondido
+}
+cell-requests = { $count } de { $all } peticiones{ $overdue ->
     [0] .
-   *[other] , { $asked } en espera.
+   *[other] , más { $overdue } con retraso.
 }
-cell-requests-older = { $count } de { $all } peticiones, { $asked ->
-    [0] más { $older } de antes en espera.
-   *[other] { $asked } en espera, más { $older } de antes.
+cell-overdue = { $overdue ->
+    [one] 1 petición con retraso
+   *[other] { $overdue } peticiones con retraso
 }
-cell-requests-startup = { $count } de { $all } peticiones. { $failed } sin éxito antes de que el primer líder estuviera listo.
+cell-overdue-short = { $overdue } con retraso
+cell-overdue-others = { $span ->
+    [run] En total
+   *[second] Último segundo
+}: { $count } con respuesta, { $failed ->
+    [0] ningún fallo
+   *[other] { $failed } con fallo o timeout
+}.
+cell-requests-startup = { $failed } de { $all } sin éxito antes de que el primer líder estuviera listo.
 cell-unanswered = { $span ->
     [run] En total
    *[second] Último segundo

@@ -201,7 +201,8 @@ verdict-checked = { $count ->
    *[other] { $count } operaciones comprobadas
  }{ $unknown ->
     [0] {""}
-   *[other] , { $unknown } en duda
+    [one] {"."} 1 más pudo surtir efecto
+   *[other] {"."} { $unknown } más pudieron surtir efecto
  }.
 verdict-promised = Este sistema garantiza la linealizabilidad: cada lectura devuelve la última escritura.
 verdict-not-promised = Este sistema no garantiza la linealizabilidad, así que puede haber lecturas obsoletas.
@@ -617,12 +618,11 @@ svg-stage = A los { $at } hay { $messages ->
 
 ## Playback speed
 
-pace-slow = Más lento ({ $why })
-pace-fast = Más rápido ({ $why })
-pace-quiet = apenas pasa nada
+pace-slow = Más lento: { $why }
+pace-quiet = entre eventos clave
 pace-outage = los clientes esperan
 pace-silent = no hay peticiones nuevas
-pace-usual = funcionamiento normal
+pace-usual = velocidad constante
 pace-awaited = se alcanza el objetivo
 pace-moment = un momento clave
 pace-decision = una decisión

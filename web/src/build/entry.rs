@@ -68,9 +68,10 @@ impl App {
 
     /// Renders a region, or returns `None` if it has its usual content.
     pub fn view_build(&self, region: Region) -> Option<El> {
-        let Self { run, ui, stage, refs, dispatch, .. } = self;
+        let Self { run, comparison, ui, stage, refs, dispatch, .. } = self;
         let editor = self.build.as_deref()?;
-        let page = Page { editor, run, ui, stage, refs, dispatch, map_size: self.surfaces.map_size };
+        let page =
+            Page { editor, run, comparison, ui, stage, refs, dispatch, map_size: self.surfaces.map_size };
         black_box::<fn(&Page<'_>, Region) -> Option<El>>(view)(&page, region)
     }
 }

@@ -1,22 +1,27 @@
 //! Finds the active faults that the map marks on its cards and wires.
 
 use netsplit_lab::run::design::Run;
+use netsplit_lab::scenario::design::{Category, Design};
 use netsplit_lab::{FaultType, Frame, StringId};
 
 use super::graph::Edge;
+use super::kinds::category_of;
 
-/// Returns a node's faults as `(kind, amount)`. A partition counts for all sides but the one with the most parts.
-pub(super) fn node_faults(frame: &Frame, run: &Run<'_>, node: u32) -> Vec<(String, String)> {
+/// Returns a node's faults as `(kind, amount)`. A partition counts for the nodes that are cut off from the users. If the
+/// users are alone on their side, it counts for all sides but the one with the most parts.
+pub(super) fn node_faults(frame: &Frame, run: &Run<'_>, design: &Design, node: u32) -> Vec<(String, String)> {
     let badges = frame.nodes.iter().filter(|other| other.id == node).flat_map(|node| &node.badges);
     let mut faults: Vec<_> = badges.filter(|(kind, _)| FaultType::from_id(kind).is_some()).cloned().collect();
     let is_cut_off = frame.partitions.iter().any(|partition| {
-        let parts_in = |side: &[u32]| {
-            (0..run.design().parts.len())
-                .filter(|part| run.nodes(*part).any(|node| side.contains(&node)))
-                .count()
+        let rank = |side: &&Vec<u32>| {
+            let parts = design.parts.iter().enumerate();
+            let present = parts.filter(|(part, _)| run.nodes(*part).any(|node| side.contains(&node)));
+            let users = present.clone().filter(|(_, part)| category_of(part) == Category::Users).count();
+            let count = present.count();
+            (users > 0 && count > users, count, side.len())
         };
-        let largest = partition.sides.iter().rev().max_by_key(|side| (parts_in(side), side.len()));
-        partition.sides.iter().any(|side| side.contains(&node) && Some(side) != largest)
+        let main_side = partition.sides.iter().rev().max_by_key(rank);
+        partition.sides.iter().any(|side| side.contains(&node) && Some(side) != main_side)
     });
     faults.extend(is_cut_off.then(|| (FaultType::Partition.id().to_owned(), String::new())));
     faults

@@ -5,6 +5,7 @@ use yew::Callback;
 use super::model::Editor;
 use crate::app::msg::Msg;
 use crate::app::surfaces::Refs;
+use crate::compare::model::Comparison;
 use crate::run::model::Run;
 use crate::shell::model::Ui;
 use crate::stage::model::StageState;
@@ -14,6 +15,7 @@ use crate::widgets::dom::{El, el};
 pub struct Page<'a> {
     pub editor: &'a Editor,
     pub run: &'a Run,
+    pub comparison: &'a Comparison,
     pub ui: &'a Ui,
     pub stage: &'a StageState,
     pub refs: &'a Refs,

@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 use super::map::card::subtitle;
 use super::status::Status;
 use super::tests::{open, run_for};
+use super::trace::counts::RequestTotals;
 use super::trace::lane::lane_maximum;
 use super::trace::log::RequestLog;
 use super::verdict::findings_cell;
@@ -36,6 +37,13 @@ fn dead_instance() -> Value {
             {"name": "users", "system": "users", "params": {"rate": 90}, "calls": "lb"},
             {"name": "lb", "system": "nginx", "calls": "api"},
             {"name": "api", "system": "service", "nodes": 3}]})
+}
+
+/// A third of the requests become overdue, and time out two seconds after they were sent.
+fn slow_failures() -> Value {
+    let mut document = dead_instance();
+    document["systems"][0]["params"]["timeout"] = "2s".into();
+    document
 }
 
 fn session_of(document: &Value) -> Session {
@@ -69,12 +77,27 @@ fn cards(experiment: &Experiment) -> Status {
 
 /// The numbers in a text, in order.
 fn numbers(text: &str) -> Vec<u64> {
-    text.split_whitespace().filter_map(|word| word.trim_end_matches([',', '.']).parse().ok()).collect()
+    text.split_whitespace().filter_map(|word| word.trim_end_matches([',', '.', '%']).parse().ok()).collect()
+}
+
+/// Compares the status line's counts with those of the last second.
+fn check_status_line(panels: &Panels, ok: u64, failed: u64) {
+    let (line, overdue) = (status_line(panels), panels.operations.overdue);
+    let mut expected = vec![ok];
+    if line.title.ends_with("overdue") {
+        assert_eq!(numbers(&line.title), [overdue]);
+        expected.extend((failed > 0).then_some(failed));
+    } else {
+        assert!(failed > 0 || overdue == 0, "{line:?}");
+        expected.push(ok + failed);
+        expected.extend((overdue > 0).then_some(overdue));
+    }
+    assert_eq!(numbers(&line.detail), expected, "{line:?}");
 }
 
 #[test]
 fn a_design_shows_one_last_second() {
-    for document in [fast_failures(), dead_instance()] {
+    for document in [fast_failures(), dead_instance(), slow_failures()] {
         let mut session = session_of(&document);
         for millis in MOMENTS {
             let panels = panels_at(&mut session, millis);
@@ -85,9 +108,13 @@ fn a_design_shows_one_last_second() {
             };
             assert_eq!(numbers(&subtitle(&status.design.parts[0], users, None)), [ok]);
             assert_eq!(users.errors, Some((failed + timed_out) as f64 / (ok + failed + timed_out) as f64));
-            let line = numbers(&status_line(&panels).detail);
-            assert_eq!(line[..2], [ok, ok + failed + timed_out + line.get(2).unwrap_or(&0)], "{millis}");
-            assert!(ok < line[1] && line[1] < 130, "about 90 requests are sent per second: {line:?}");
+            let line = status_line(&panels);
+            assert_eq!(line.tone, Tone::Warn, "{millis}");
+            check_status_line(&panels, ok, failed + timed_out);
+            if line.title.contains('%') {
+                let [_, errors] = format::success_and_error_percent(users.errors.expect("requests"));
+                assert_eq!(numbers(&line.title)[0] + numbers(&errors)[0], 100, "{millis}");
+            }
 
             let p99 = format::number(users.p99.expect("requests") as f64 / 1e6);
             assert!(heading(&panels, "latency").ends_with(&format!("p99 {p99} ms")), "{millis}");
@@ -112,12 +139,7 @@ fn a_single_system_shows_one_last_second() {
             let [ok, failed, timed_out] = numbers(&heading(&panels, "throughput"))[..] else {
                 panic!("{millis}")
             };
-            let line = numbers(&status_line(&panels).detail);
-            assert_eq!(
-                line[..2],
-                [ok, ok + failed + timed_out + panels.operations.window_overdue],
-                "{system}"
-            );
+            check_status_line(&panels, ok, failed + timed_out);
         }
     }
 }
@@ -143,6 +165,89 @@ fn a_comparison_shows_the_figures_of_both_runs_cards() {
 }
 
 #[test]
+fn the_shares_of_successes_and_errors_add_up_and_hide_nothing() {
+    let shares = [0.0, 0.0001, 0.003, 0.125, 0.997, 1.0].map(format::success_and_error_percent);
+    let expected = ["100% 0%", "99.9% 0.1%", "99.7% 0.3%", "87% 13%", "0.3% 99.7%", "0% 100%"];
+    assert_eq!(shares.map(|pair| pair.join(" ")), expected);
+}
+
+#[test]
+fn a_stall_during_the_warm_up_is_a_warning() {
+    let document = json!({"system": "round_robin", "workload": {"warm_up": "5s", "timeout": "30s"},
+        "faults": [{"at": "1s", "kind": "pause", "node": "b1"}]});
+    let line = status_line(&panels_at(&mut session_of(&document), 3_000));
+    assert!(line.tone == Tone::Warn && line.title.ends_with("requests are overdue"), "{line:?}");
+}
+
+#[test]
+fn the_strip_of_a_comparison_counts_timeouts_and_waiting_requests() {
+    let mut session = session_of(&dead_instance());
+    let mut compare = Compare::default();
+    compare.params.insert("users.timeout".to_owned(), "1s".into());
+    session.start_comparison(compare).expect("valid");
+    let operations = panels_at(&mut session, 5_000).operations;
+    let rows = session.comparison_results().expect("a comparison").rows;
+    let [a, b] = [0, 1].map(|run| RequestTotals::from_table(&rows, run));
+    assert_eq!((a.ok, a.failed), (operations.ok, 0));
+    let (ok, failed, _) = session.second_run().expect("a second run").experiment().operation_counts();
+    assert!(failed > 0 && (b.ok, b.failed) == (ok, failed), "{b:?}");
+    // A's finished requests took under 10 ms, but its waiting ones make it the slower run.
+    let [a, b] = [a, b].map(|totals| numbers(&totals.mean_latency.expect("requests"))[0]);
+    assert!(a > b, "{a} ms, {b} ms");
+}
+
+#[test]
+fn the_headline_covers_the_whole_run_once_it_has_ended() {
+    let mut document = slow_failures();
+    document["faults"] = json!([{"at": "1s", "for": "2s", "kind": "pause", "node": "api.n1"}]);
+    let mut session = session_of(&document);
+    let mut headline_at = |millis| {
+        panels_at(&mut session, millis);
+        cards(session.experiment()).headline
+    };
+    let (ended, running) = (headline_at(6_000), headline_at(5_900));
+    assert!(ended.starts_with("api was the root cause"), "{ended}");
+    assert!(running.starts_with("There is no bottleneck"), "{running}");
+}
+
+#[test]
+fn a_partition_marks_the_parts_that_the_users_cannot_reach() {
+    let marked_parts = |groups: Value| {
+        let mut document = dead_instance();
+        document["systems"][2]["steps"] = json!([{"do": "call", "to": "a"}, {"do": "call", "to": "b"}]);
+        let apis = ["a", "b"].map(|name| json!({"name": name, "system": "api"}));
+        document["systems"].as_array_mut().expect("a list").extend(apis);
+        document["faults"] = json!([{"at": "500ms", "kind": "partition", "groups": groups}]);
+        let status = cards(&run_for(&open(&document.to_string()), 1));
+        status.nodes.iter().map(|nodes| !nodes[0].faults.is_empty()).collect::<Vec<_>>()
+    };
+    assert_eq!(marked_parts(json!([["api", "a", "b"], ["users", "lb"]])), [false, false, true, true, true]);
+    assert_eq!(marked_parts(json!([["users"], ["lb", "api", "a", "b"]])), [true, false, false, false, false]);
+}
+
+#[test]
+fn the_charts_and_the_lanes_name_what_they_show() {
+    let panels = panels_at(&mut session_of(&dead_instance()), 1_250);
+    assert_eq!([&panels.faults[0].label, &panels.faults[0].name()], ["Power cut api.n1", "Power cut"]);
+    let faults = json!([{"at": "500ms", "kind": "crash", "node": "b1"}]);
+    let panels = panels_at(&mut session_of(&json!({"system": "round_robin", "faults": faults})), 1_000);
+    assert_eq!(panels.faults[0].name(), "Crash");
+    assert!(panels.amounts.iter().any(|lane| lane.lane == "queues" && lane.gauge));
+}
+
+#[test]
+fn each_overdue_request_has_a_dot_at_its_start() {
+    let experiment = run_for(&open(&dead_instance().to_string()), 4);
+    let mut log = RequestLog::default();
+    log.read_spans(&experiment);
+    assert!(log.overdue.len() > 50 && log.overdue.len() as u64 == experiment.operation_counts().2);
+    for dot in &log.overdue {
+        let trace = experiment.design().and_then(|run| run.trace(dot.request)).expect("a trace");
+        assert_eq!((dot.end, dot.end + dot.latency), (trace.root().start, experiment.now()));
+    }
+}
+
+#[test]
 fn the_lane_states_the_longest_response_time_or_wait() {
     for (document, expected) in [(fast_failures(), "up to 21 ms"), (dead_instance(), "up to 3 s")] {
         let mut log = RequestLog::default();
@@ -154,8 +259,8 @@ fn the_lane_states_the_longest_response_time_or_wait() {
 #[test]
 fn the_first_election_is_explained_and_is_no_warning() {
     let cell = status_line(&panels_at(&mut session_of(&json!({"system": "raft"})), 800));
-    assert_eq!(cell.tone, Tone::Plain);
-    assert!(cell.detail.ends_with("6 failed before the first leader was ready."), "{}", cell.detail);
+    assert_eq!((cell.tone, numbers(&cell.detail)[0]), (Tone::Plain, 6));
+    assert!(cell.detail.ends_with("failed before the first leader was ready."), "{}", cell.detail);
 }
 
 #[test]

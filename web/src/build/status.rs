@@ -3,7 +3,7 @@
 use netsplit_lab::Experiment;
 use netsplit_lab::catalog::design::designs;
 use netsplit_lab::catalog::ids::Mark;
-use netsplit_lab::i18n::text::{render_text, translate, translate_count};
+use netsplit_lab::i18n::text::{render_attribute, render_text, translate, translate_count};
 use netsplit_lab::run::design::{Effect, Finding, PartStats, Run, Span, SpanKind};
 use netsplit_lab::scenario::design::{Category, Design, StepKind};
 use netsplit_lab::scenario::document::System;
@@ -82,7 +82,7 @@ pub struct Status {
     pub blocked: Option<(usize, usize)>,
     /// The names of the jobs that have failed, and wait to be submitted again.
     pub failed_jobs: Vec<String>,
-    /// The sentence that names the bottleneck.
+    /// The sentence that names the bottleneck of the last second, or of the whole run once that has ended.
     pub headline: String,
     pub dots: Vec<Dot>,
     /// The simulated time and the wall-clock time of the latest refresh.
@@ -126,7 +126,7 @@ impl Status {
                     is_running,
                     is_leader,
                     name,
-                    faults: node_faults(&frame, &run, id),
+                    faults: node_faults(&frame, &run, &self.design, id),
                     zone,
                     pods,
                 }
@@ -144,8 +144,23 @@ impl Status {
         let bottleneck = run.bottleneck();
         (self.bottleneck, self.blocked) = (bottleneck.part, bottleneck.blocked);
         self.headline = render_text(&bottleneck.sentence, |_| String::new());
+        if experiment.finished() {
+            self.diagnose_whole_run(&run);
+        }
         self.sample_calls(&run, wall_ms);
         has_changed
+    }
+
+    /// Replaces the diagnosis of the last second with that of the whole run, which the status line covers too.
+    fn diagnose_whole_run(&mut self, run: &Run<'_>) {
+        let diagnosis = run.diagnosis();
+        // The first sentence that has a past tense names the cause, or says that there was none.
+        let in_past_tense = |sentence| render_attribute(sentence, "past", |_| String::new());
+        let Some(headline) = diagnosis.summary.iter().find_map(in_past_tense) else { return };
+        self.headline = headline;
+        if self.bottleneck != diagnosis.part {
+            (self.bottleneck, self.blocked) = (None, None);
+        }
     }
 
     /// Assigns charges to the payment provider, stale reads to the cache, duplicate and missing records to the

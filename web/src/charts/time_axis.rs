@@ -16,9 +16,8 @@ const CHAR_WIDTH: f64 = 6.0;
 /// Draws a labeled bar for each span of faults, under a note about the warm-up if that is in the window.
 pub fn fault_strip(run: &Run, window: &TimeWindow) -> El {
     let mut previous_label_end = f64::MIN;
-    let labeled_bar = |FaultSpan { left, right, fault_count, first_kind }: FaultSpan| {
-        let mut name =
-            run.catalog.fault(first_kind).map_or_else(|| first_kind.to_owned(), |decl| decl.label.clone());
+    let labeled_bar = |FaultSpan { left, right, fault_count, first_fault }: FaultSpan| {
+        let mut name = first_fault.name();
         if fault_count > 1 {
             name = format!("{name} +{}", fault_count - 1);
         }

@@ -23,6 +23,8 @@ pub const PLOT_HEIGHT: f64 = 108.0;
 /// The vertical space that a tick label needs.
 const TICK_LABEL_HEIGHT: f64 = 16.0;
 const LEGEND_ROW_HEIGHT: f64 = 16.0;
+/// The number of characters that fit in the row of the title.
+const HEADER_CHARS: usize = 54;
 
 /// Determines how the lines of a chart are told apart.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -38,6 +40,8 @@ pub enum LineColors {
 enum LabelPlacement {
     /// Next to the chart's title. This fits up to three short labels.
     Header,
+    /// The same labels in a row of their own, because they would overlap the title.
+    BelowTitle,
     /// In legend rows above the plot, for long labels.
     Rows,
     /// Next to each line's current value.
@@ -76,18 +80,24 @@ impl<'a> TimeSeries<'a> {
         colors: LineColors,
     ) -> Self {
         let lines = styled_lines(chart, values, window, colors);
+        let buckets = visible_buckets(chart, window);
         let label_placement = if lines.len() > 1 && lines.iter().any(|line| line.label.len() > 10) {
             LabelPlacement::Rows
-        } else if lines.len() <= 3 {
-            LabelPlacement::Header
-        } else {
+        } else if lines.len() > 3 {
             LabelPlacement::OnLines
+        } else if header_chars(chart, &lines, &buckets) > HEADER_CHARS {
+            LabelPlacement::BelowTitle
+        } else {
+            LabelPlacement::Header
         };
         let header_height = if height < PLOT_HEIGHT { 20.0 } else { 24.0 };
-        let legend_rows = if label_placement == LabelPlacement::Rows { lines.len() } else { 0 };
+        let legend_rows = match label_placement {
+            LabelPlacement::Rows => lines.len(),
+            LabelPlacement::BelowTitle => 1,
+            LabelPlacement::Header | LabelPlacement::OnLines => 0,
+        };
         let top = header_height + LEGEND_ROW_HEIGHT * legend_rows as f64;
 
-        let buckets = visible_buckets(chart, window);
         let mut visible_samples: Vec<f64> = Vec::new();
         for line in &lines {
             visible_samples.extend(line.samples.iter().skip(buckets.start).take(buckets.len()).flatten());
@@ -188,9 +198,10 @@ impl<'a> TimeSeries<'a> {
             let label = if self.lines.len() == 1 { "" } else { line.label };
             Some(fragment().child(number).child(muted_suffix(label)))
         };
-        let values = (self.label_placement == LabelPlacement::Header)
+        let is_below_title = self.label_placement == LabelPlacement::BelowTitle;
+        let values = (is_below_title || self.label_placement == LabelPlacement::Header)
             .then(|| fragment().children(self.lines.iter().filter_map(labeled_value)));
-        svg_text("tv", "328".to_owned(), "13".to_owned())
+        svg_text("tv", "328".to_owned(), if is_below_title { "29" } else { "13" }.to_owned())
             .attr("text-anchor", "end")
             .child(values)
             .child(muted_suffix(&self.chart.unit))
@@ -299,6 +310,22 @@ impl<'a> TimeSeries<'a> {
         };
         fragment().child(self.vertical_line("readl", x)).children(self.lines.iter().filter_map(dot))
     }
+}
+
+/// Estimates the length of the title and the values together. It allows for every value in the visible `buckets`, so that
+/// the layout does not change with each one.
+fn header_chars(chart: &Chart, lines: &[Line<'_>], buckets: &Range<usize>) -> usize {
+    let chars = |text: &str| text.chars().count();
+    let value_chars = |line: &Line<'_>| {
+        let samples = line.samples.iter().skip(buckets.start).take(buckets.len()).flatten();
+        let peak = samples.copied().chain(line.current_value).fold(0.0, f64::max);
+        if line.class.contains("bad") && peak <= 0.0 {
+            return 0;
+        }
+        let label = if lines.len() == 1 { 0 } else { 1 + chars(line.label) };
+        2 + chars(&format::number(peak.round())).max(3) + label
+    };
+    chars(&chart.label) + lines.iter().map(value_chars).sum::<usize>() + 1 + chars(&chart.unit)
 }
 
 /// Assigns each line its CSS class and current value.

@@ -69,7 +69,7 @@ pub fn lay_out_chart<'a>(panels: &Panels, chart: &'a Chart, window: &'a TimeWind
 }
 
 /// Says which period the values in the charts' headings cover: the bucket at the readout, or else the last second.
-pub fn period_note(bucket_ns: Option<u64>) -> El {
+fn period_note(bucket_ns: Option<u64>) -> El {
     el("p").class("hint period").child(match bucket_ns {
         Some(bucket_ns) => translate("charts-period-bucket", &[("time", format::duration(bucket_ns))]),
         None => raw_message("charts-period-second").to_owned(),

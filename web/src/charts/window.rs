@@ -26,8 +26,7 @@ pub struct FaultSpan<'a> {
     pub left: f64,
     pub right: f64,
     pub fault_count: usize,
-    /// The kind of the earliest fault.
-    pub first_kind: &'a str,
+    pub first_fault: &'a FaultBlock,
 }
 
 impl TimeWindow {
@@ -59,7 +58,7 @@ impl TimeWindow {
                     span.right = span.right.max(right);
                     span.fault_count += 1;
                 }
-                _ => spans.push(FaultSpan { left, right, fault_count: 1, first_kind: &fault.kind }),
+                _ => spans.push(FaultSpan { left, right, fault_count: 1, first_fault: fault }),
             }
         }
         spans

@@ -11,7 +11,7 @@ use super::model::{CompareMsg, Comparison};
 use super::view::shows_two_runs;
 use crate::app::msg::Msg;
 use crate::charts::time_series::PLOT_HEIGHT;
-use crate::charts::view::{TimeAxis, comparison_chart, period_note};
+use crate::charts::view::{TimeAxis, comparison_chart};
 use crate::charts::window::{PLOT_LEFT, PLOT_RIGHT};
 use crate::run::model::Run;
 use crate::run::session::second_run::ComparisonResults;
@@ -53,23 +53,22 @@ pub fn comparison_results(run: &Run, comparison: &Comparison, location: ResultsL
         let axis = if needs_axis { TimeAxis::Visible } else { TimeAxis::Hidden };
         comparison_chart(run, chart, &results.chart_values[index], plot_height(chart), axis)
     });
-    let compared_until = translate("compare-reached", &[("time", format::time(results.compared_until))]);
     let numbers = el("div")
         .class("numbers")
         .attr("role", "region")
         .attr("tabindex", "0")
         .attr("aria-label", raw_message("compare-numbers"))
         .child(results_table(run, results))
-        .child(el("p").class("hint").child(compared_until))
         .child(el("p").class("hint").child(raw_message("label-same")).child("."));
-    let time_series = el("div").class("over").children(charts).child(period_note(None));
+    let period = el("p").class("hint period").child(raw_message("compare-period"));
+    let time_series = el("div").class("over").child(period).children(charts);
     let latency = results.charts.iter().any(|chart| chart.id == "p99").then(|| latency_chart(results));
     let class = if latency.is_some() { "res" } else { "res clientless" };
     Some(el("div").class(class).child(latency).child(time_series).child(numbers))
 }
 
 /// Formats a metric with its unit, or as a dash if it has no value.
-fn format_value(value: Option<f64>, unit: &str) -> String {
+pub fn format_value(value: Option<f64>, unit: &str) -> String {
     match (value, unit) {
         (None, _) => "–".to_owned(),
         (Some(ms), "ms") => format::duration(to_truncated_ns(ms)),
@@ -95,8 +94,9 @@ fn results_table(run: &Run, results: &ComparisonResults) -> El {
         let label = el("span").class("keyed").child(run_marker_icon(run_index)).child(RUN_LETTERS[run_index]);
         el("th").attr("scope", "col").attr("title", title).child(label)
     };
+    let period = translate("compare-reached", &[("time", format::time(results.compared_until))]);
     let head = el("tr")
-        .child(el("td"))
+        .child(el("th").attr("scope", "col").child(period))
         .child(run_heading(0, &results.titles.a))
         .child(run_heading(1, &results.titles.b))
         .child(el("th").attr("scope", "col").child(raw_message("compare-against")));

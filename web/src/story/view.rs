@@ -40,7 +40,7 @@ pub fn pace_label(run: &Run) -> El {
         _ if !session.playback.auto_speed => translate("pace-by-hand", &[]),
         Some(segment) if segment.why.is_empty() => String::new(),
         Some(segment) if segment.slow => translate("pace-slow", &[("why", segment.why.clone())]),
-        Some(segment) => translate("pace-fast", &[("why", segment.why.clone())]),
+        Some(segment) => format::sentence_case(&segment.why),
         None => String::new(),
     };
     el("span").class("pacing").child(el("b").child(reason)).child(" ").child(el("span").child(speed))

@@ -19,9 +19,8 @@ pub(super) struct Counterpart<'a> {
     pub run_class: &'static str,
 }
 
-/// Draws the bars, scaled so that the largest value fills the lane. A label after the last bar gives the
-/// current value of a gauge, or the peak of a counter. The first `startup_failures` failures are no outage, so they are
-/// gray.
+/// Draws the bars, scaled so that the largest value fills the lane. A label after the last bar gives that
+/// value. The first `startup_failures` failures are no outage, so they are gray.
 pub(super) fn amount_bars(
     axis: &Axis,
     amounts: &AmountLane,
@@ -58,13 +57,12 @@ pub(super) fn amount_bars(
         first_bucket = bucket + 1;
     }
 
-    let label = match amounts.values.last().filter(|_| amounts.gauge) {
-        Some(current) => format::count(*current),
-        None if total <= startup_failures => translate_count("timeline-startup", total),
-        None => translate(
-            "timeline-most",
-            &[("count", peak.to_string()), ("time", format::duration(amounts.bucket))],
-        ),
+    let label = if amounts.gauge {
+        translate_count("timeline-peak", peak)
+    } else if total <= startup_failures {
+        translate_count("timeline-startup", total)
+    } else {
+        translate("timeline-most", &[("count", peak.to_string()), ("time", format::duration(amounts.bucket))])
     };
     let label_x = axis.avoid_playhead(bucket_x(amounts.values.len()) + 6.0, &label);
     let label_fits = axis.space_right_of(label_x) > estimate_text_width(&label);

@@ -126,6 +126,17 @@ pub fn percent(fraction: f64) -> String {
     translate("share-in-percent", &[("percent", format!("{:.0}", (fraction * 100.0).clamp(0.0, 100.0)))])
 }
 
+/// Formats the shares of successes and of errors, which add up to 100%. They get a decimal place if rounding would
+/// hide one of them.
+pub fn success_and_error_percent(error_share: f64) -> [String; 2] {
+    let mut tenths = (error_share * 100.0).round() * 10.0;
+    if (tenths <= 0.0 && error_share > 0.0) || (tenths >= 1000.0 && error_share < 1.0) {
+        tenths = (error_share * 1000.0).round().clamp(1.0, 999.0);
+    }
+    [1000.0 - tenths, tenths]
+        .map(|tenths| translate("share-in-percent", &[("percent", number(tenths / 10.0))]))
+}
+
 /// Converts an id such as "leader_election" to "Leader election".
 pub fn sentence_case(id: &str) -> String {
     let words = id.replace('_', " ");

@@ -14,6 +14,10 @@ use netsplit_lab::{
 
 use crate::util::format;
 
+/// The availability cell leads with the overdue requests once they outnumber the failures by this factor. With a timeout
+/// of 5 s, each failure in the last second has about five overdue requests behind it.
+const STALL_FACTOR: u64 = 10;
+
 /// Counts of client operations up to the playhead.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct OperationCounts {
@@ -32,7 +36,7 @@ pub struct OperationCounts {
     pub window_ok: u64,
     /// Operations that failed within the window. Open operations do not count.
     pub window_failed: u64,
-    /// The overdue operations that became overdue within the window.
+    /// Like `overdue`, but it includes the warm-up whenever the window does.
     pub window_overdue: u64,
     /// Whether every failure so far is due to the first election.
     pub only_startup_failed: bool,
@@ -208,8 +212,8 @@ fn operations_cell(counts: &OperationCounts) -> VerdictCell {
     }
 }
 
-/// Reports the share of requests that succeeded within the window. Requests that became overdue in it count as
-/// unanswered.
+/// Reports the share of successes among the requests that ended within the window, or the number of overdue requests
+/// if they are the main symptom.
 fn availability_cell(counts: &OperationCounts, unanswered_grade: Option<Grade>) -> VerdictCell {
     let window_arg = ("span", if counts.covers_whole_run { "run" } else { "second" }.to_owned());
     if counts.window_ok + counts.window_failed == 0 {
@@ -231,49 +235,35 @@ fn availability_cell(counts: &OperationCounts, unanswered_grade: Option<Grade>) 
         };
     }
 
-    let total = counts.window_ok + counts.window_failed + counts.window_overdue;
-    let all_succeeded = counts.window_ok == total;
-    let older_overdue = counts.overdue.saturating_sub(counts.window_overdue);
+    let (ok, failed, overdue) = (counts.window_ok, counts.window_failed, counts.window_overdue);
     // Until a request succeeds, the waiting ones are waiting for the election too.
-    let is_startup =
-        counts.only_startup_failed && counts.window_failed > 0 && (counts.overdue == 0 || counts.ok == 0);
-    let ((tone, icon), grade_label_id) = if all_succeeded && older_overdue == 0 {
-        ((Tone::Ok, "i-ok"), "")
-    } else if is_startup {
-        ((Tone::Plain, "i-list"), "")
-    } else if counts.window_failed == 0 {
+    let is_startup = counts.only_startup_failed && failed > 0 && (overdue == 0 || counts.ok == 0);
+    let ((tone, icon), grade_label_id) = match unanswered_grade {
+        _ if failed + overdue == 0 => ((Tone::Ok, "i-ok"), ""),
+        _ if is_startup => ((Tone::Plain, "i-list"), ""),
         // Overdue requests may still succeed, so they do not violate a promise yet.
-        ((Tone::Warn, "i-warn"), "")
+        _ if failed == 0 => ((Tone::Warn, "i-warn"), ""),
+        None | Some(Grade::Kept | Grade::Undecided) => ((Tone::Warn, "i-warn"), ""),
+        Some(grade) => (grade_style(grade), grade_label_id(grade)),
+    };
+    let [title_id, short_title_id, detail_id] = if is_startup {
+        ["cell-served", "cell-served-short", "cell-requests-startup"]
+    } else if overdue > STALL_FACTOR * failed {
+        ["cell-overdue", "cell-overdue-short", "cell-overdue-others"]
     } else {
-        match unanswered_grade {
-            None | Some(Grade::Kept | Grade::Undecided) => ((Tone::Warn, "i-warn"), ""),
-            Some(grade) => (grade_style(grade), grade_label_id(grade)),
-        }
+        ["cell-served", "cell-served-short", "cell-requests"]
     };
-    // Show at most 99% unless every request succeeded, so that rounding cannot hide a failure.
-    let share = counts.window_ok as f64 / total as f64;
-    let share_arg = ("share", format::percent(if all_succeeded { share } else { share.min(0.99) }));
-    // The message calls the number of overdue requests `asked`.
-    let detail_args = [
-        ("count", counts.window_ok.to_string()),
-        ("all", total.to_string()),
-        ("asked", counts.window_overdue.to_string()),
-        ("older", older_overdue.to_string()),
-        ("failed", counts.window_failed.to_string()),
+    let [share, _] = format::success_and_error_percent(failed as f64 / (ok + failed) as f64);
+    let args = [
+        window_arg,
+        ("share", share),
+        ("count", format_count(ok)),
+        ("all", format_count(ok + failed)),
+        ("failed", format_count(failed)),
+        ("overdue", format_count(overdue)),
     ];
-    let detail_id = match older_overdue {
-        _ if is_startup => "cell-requests-startup",
-        0 => "cell-requests",
-        _ => "cell-requests-older",
-    };
-    VerdictCell {
-        tone,
-        icon,
-        short_title: translate("cell-served-short", std::slice::from_ref(&share_arg)),
-        title: translate("cell-served", &[share_arg, window_arg]),
-        detail: translate(detail_id, &detail_args),
-        grade_label_id,
-    }
+    let [title, short_title, detail] = [title_id, short_title_id, detail_id].map(|id| translate(id, &args));
+    VerdictCell { tone, icon, title, short_title, detail, grade_label_id }
 }
 
 /// Adds the failures inside a node that a system reports on its timeline at `now`, such as a hung container.
@@ -346,12 +336,13 @@ fn partition_cell(frame: &Frame, partition: &PartitionFrame, faults: &[FaultBloc
     };
     let start =
         faults.iter().find(|fault| fault.index == partition.fault).map_or(frame.time, |fault| fault.from);
-    let title_args = [("time", format::duration(round_down_elapsed(frame.time.saturating_sub(start))))];
+    let time = format::duration(round_down_elapsed(frame.time.saturating_sub(start)));
     VerdictCell {
         tone: Tone::Bad,
         icon: "i-net",
-        title: translate("cell-parted", &title_args),
-        short_title: translate("cell-parted-short", &title_args),
+        title: translate("cell-parted", &[("time", time.clone())]),
+        // The short title can wrap, but not between the number and its unit.
+        short_title: translate("cell-parted-short", &[("time", time.replace(' ', "\u{a0}"))]),
         detail,
         grade_label_id: "",
     }
@@ -391,7 +382,7 @@ mod tests {
     }
 
     #[test]
-    fn availability_counts_completed_and_overdue_requests() {
+    fn availability_states_overdue_requests_apart_from_the_share() {
         let counts = OperationCounts {
             ok: 10,
             failed: 4,
@@ -418,14 +409,16 @@ mod tests {
             ..OperationCounts::default()
         };
         let cells = verdict_cells(None, &spike, Some(Grade::Broken), &Frame::default(), &[]);
-        assert_eq!((cells[1].tone, cells[1].title.as_str()), (Tone::Warn, "75% answered in the last second"));
-        assert_eq!(cells[1].detail, "735 of 980 requests, 245 still waiting.");
-        assert_eq!(cells[0].detail, "None failed, 245 still waiting.");
-        // Requests that were already overdue a second ago are no part of the last second.
-        let stuck = OperationCounts { window_overdue: 0, ..spike };
-        let [_, cell, _] = verdict_cells(None, &stuck, None, &Frame::default(), &[]);
-        assert_eq!((cell.tone, cell.title.as_str()), (Tone::Warn, "100% answered in the last second"));
-        assert_eq!(cell.detail, "735 of 735 requests, plus 245 still waiting from earlier.");
+        assert_eq!((cells[1].tone, cells[1].title.as_str()), (Tone::Warn, "245 requests are overdue"));
+        assert_eq!(cells[1].short_title, "245 overdue");
+        assert_eq!(cells[1].detail, "Last second: 735 answered, none failed.");
+        assert_eq!(cells[0].detail, "None failed, 245 overdue.");
+        let with_failures =
+            |window_failed| availability_cell(&OperationCounts { window_failed, ..spike }, None);
+        assert_eq!(with_failures(1).title, "245 requests are overdue");
+        assert_eq!(with_failures(1).detail, "Last second: 735 answered, 1 failed or timed out.");
+        assert_eq!(with_failures(245).title, "75% answered in the last second");
+        assert_eq!(with_failures(245).detail, "735 of 980 requests, plus 245 overdue.");
         // 99.9% must not be rounded up to 100%.
         let finished = OperationCounts {
             ok: 999,
@@ -437,7 +430,11 @@ mod tests {
         };
         let finished = OperationCounts { open: 0, overdue: 0, window_overdue: 0, ..finished };
         let cells = verdict_cells(None, &finished, None, &Frame::default(), &[]);
-        assert_eq!((cells[1].tone, cells[1].title.as_str()), (Tone::Warn, "99% answered over the whole run"));
+        assert_eq!(
+            (cells[1].tone, cells[1].title.as_str()),
+            (Tone::Warn, "99.9% answered over the whole run")
+        );
+        assert_eq!(cells[1].short_title, "99.9% answered overall");
     }
 
     #[test]

@@ -226,11 +226,8 @@ pub fn render_text(text: &Text, node_name: impl Fn(u32) -> String) -> String {
 
 /// Like [`render_text`], but renders an attribute of the message. Returns `None` if the message lacks that
 /// attribute.
-pub(crate) fn render_attribute(
-    text: &Text,
-    attribute: &str,
-    node_name: impl Fn(u32) -> String,
-) -> Option<String> {
+#[must_use]
+pub fn render_attribute(text: &Text, attribute: &str, node_name: impl Fn(u32) -> String) -> Option<String> {
     let id = format!("{}.{attribute}", text.id);
     has_message(&id).then(|| render_with_id(&id, text, node_name))
 }
@@ -338,7 +335,10 @@ mod tests {
     fn only_counts_get_digit_grouping() {
         let args =
             [("count", "1101".to_owned()), ("unknown", "2,345".to_owned()), ("number", "1234".to_owned())];
-        assert_eq!(translate("verdict-checked", &args), "1,101 operations checked, 2,345 indeterminate.");
+        assert_eq!(
+            translate("verdict-checked", &args),
+            "1,101 operations checked. 2,345 others may have taken effect."
+        );
         let mut out = String::new();
         render_with("\u{1}number\u{2} of \u{1}count\u{2}", &args, &mut out);
         assert_eq!(out, "1234 of 1,101");

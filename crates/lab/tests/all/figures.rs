@@ -165,8 +165,8 @@ fn check_status_line(experiment: &Experiment, requests: &[Request], at: &str) {
     let total: u64 = with(Some(true)).filter_map(|it| Some(it.end?.0 - it.start)).sum();
     let limit =
         total.checked_div(with(Some(true)).count() as u64).map_or(SECOND, |mean| SECOND.min(8 * mean));
-    let newly_overdue = with(None).filter(|it| (limit + 1..=limit + SECOND).contains(&(now - it.start)));
-    assert_eq!(second.newly_overdue, newly_overdue.count() as u64, "{at}");
+    let overdue_with_warm_up = with(None).filter(|it| now - it.start > limit).count();
+    assert_eq!(tally.overdue_count(now), overdue_with_warm_up as u64, "{at}");
     let warm_up = experiment.document().workload.warm_up.0;
     let overdue = with(None).filter(|it| it.start >= warm_up && now - it.start > limit).count();
     assert_eq!(experiment.operation_counts().2, overdue as u64, "{at}");

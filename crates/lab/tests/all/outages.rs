@@ -52,7 +52,7 @@ fn the_pace_is_never_quiet_during_an_outage() {
     let reasons: Vec<&str> =
         (6..16).filter_map(|second| Some(plan.segment_at(second * SECOND)?.why.as_str())).collect();
     assert!(
-        !reasons.contains(&"little is happening") && reasons.iter().any(|reason| reason.contains("waiting")),
+        !reasons.contains(&"between key events") && reasons.iter().any(|reason| reason.contains("waiting")),
         "{reasons:?}"
     );
 }

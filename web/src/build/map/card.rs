@@ -44,7 +44,7 @@ pub(super) struct Card<'a> {
 struct Figure {
     value: String,
     label: &'static str,
-    /// The CSS class of its color.
+    /// The CSS class of its color or its unit.
     tone: &'static str,
 }
 
@@ -156,7 +156,7 @@ impl Card<'_> {
                     Category::Processor => raw_message("build-records"),
                     _ => raw_message("build-calls"),
                 };
-                figure(Some(format::count(stats.rate.round() as u64)), label, None)
+                figure(Some(format::count(stats.rate.round() as u64)), label, Some("rate"))
             }
         };
         let has_errors = stats.errors.is_some_and(|errors| errors >= MANY_ERRORS);
@@ -164,7 +164,7 @@ impl Card<'_> {
             first,
             figure(stats.p99.map(short_duration), "p99", None),
             figure(
-                stats.errors.map(format::percent),
+                stats.errors.map(format::success_and_error_percent).map(|[_, errors]| errors),
                 raw_message("build-errors"),
                 has_errors.then_some("c-bad"),
             ),

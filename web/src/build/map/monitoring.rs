@@ -17,7 +17,7 @@ pub(super) fn monitoring_servers(page: &Page<'_>) -> Option<El> {
     let Page { run, ui, stage, .. } = page;
     let design = run.session.as_ref().filter(|_| run.scenario.has_monitoring())?.experiment().design()?;
     let server = |(node, product_id): (&NodeFrame, &'static str)| {
-        let fault = node_faults(&run.frame, &design, node.id).into_iter().next();
+        let fault = node_faults(&run.frame, &design, page.editor.design(), node.id).into_iter().next();
         let problem = match node.status() {
             NodeStatus::Crashed => Some(raw_message("status-crashed")),
             NodeStatus::Paused => Some(raw_message("status-paused")),

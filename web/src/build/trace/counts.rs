@@ -1,20 +1,21 @@
 //! The strip of totals under a trace. In a comparison, it shows each total before and after the change.
 
 use netsplit_lab::Experiment;
+use netsplit_lab::batch::compare::MetricComparison;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::run::design::{
     ACKNOWLEDGED_KEPT, CHARGED_ONCE, EXACTLY_ONCE, Effect, FRESH_CACHE, PAID_SHIPPED,
 };
-use netsplit_lab::scenario::design::Category;
 
 use super::Subject;
 use super::update::{TraceMsg, experiment_of};
-use crate::build::kinds::category_of;
 use crate::build::model::can_edit;
 use crate::build::page::Page;
 use crate::compare::model::CompareMsg;
+use crate::compare::results::format_value;
 use crate::compare::view::shows_two_runs;
 use crate::util::format;
+use crate::verdict::model::OperationCounts;
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
 use crate::widgets::svg::run_marker_icon;
@@ -35,6 +36,29 @@ struct Count {
     text: String,
     /// The requests that it counts, if they are a problem, and whether there are any.
     problem: Option<(Subject, bool)>,
+}
+
+/// The users' requests of one run up to the cursor.
+#[derive(Debug, PartialEq, Eq)]
+pub(in crate::build) struct RequestTotals {
+    pub ok: u64,
+    /// The number that failed or timed out.
+    pub failed: u64,
+    /// Only a comparison shows it.
+    pub mean_latency: Option<String>,
+}
+
+impl RequestTotals {
+    /// Reads the column of run A (0) or B (1) in a comparison's table.
+    pub fn from_table(rows: &[MetricComparison], run: usize) -> Self {
+        let value = |id: &str| rows.iter().find(|row| row.id == id).and_then(|row| [row.a, row.b][run]);
+        let count = |id: &str| value(id).unwrap_or(0.0) as u64;
+        Self {
+            ok: count("operations.ok"),
+            failed: count("operations.failed") + count("operations.timed_out"),
+            mean_latency: Some(format_value(value("latency_ms.mean"), "ms")),
+        }
+    }
 }
 
 /// Renders the strip, or returns `None` if there is neither a trace nor a comparison.
@@ -91,17 +115,16 @@ pub fn counts_strip(page: &Page<'_>) -> Option<El> {
 /// Returns a run's totals up to the cursor.
 fn counts(page: &Page<'_>, run: usize, experiment: &Experiment) -> Option<Vec<Count>> {
     let (report, status, log) = (experiment.design()?, &page.editor.runs[run], &page.editor.requests[run]);
-    let (mut ended, mut failed, mut waited, mut charges) = (0, 0, 0, None);
-    for (index, (part, stats)) in status.design.parts.iter().zip(&status.parts).enumerate() {
-        let totals = stats.totals;
-        if category_of(part) == Category::Users {
-            ended += totals.succeeded + totals.failed;
-            failed += totals.failed;
-            waited += totals.call_time;
-        } else if report.design().effect_of(index) == Some(Effect::Charge) {
-            *charges.get_or_insert(0) += totals.effects;
+    let is_provider = |part: &usize| report.design().effect_of(*part) == Some(Effect::Charge);
+    let providers = (0..status.parts.len()).filter(is_provider);
+    let charges = providers.map(|part| status.parts[part].totals.effects).reduce(|a, b| a + b);
+    let totals = match page.comparison.results.as_deref() {
+        Some(results) => RequestTotals::from_table(&results.rows, run),
+        None => {
+            let OperationCounts { ok, failed, .. } = page.run.panels.operations;
+            RequestTotals { ok, failed, mean_latency: None }
         }
-    }
+    };
     let plain = |label_id, text| Count { label_id, text, problem: None };
     let problem = |label_id, subject, count: u64| Count {
         label_id,
@@ -113,16 +136,14 @@ fn counts(page: &Page<'_>, run: usize, experiment: &Experiment) -> Option<Vec<Co
             plain("build-count-orders", format::count(log.paid_orders(report.now()))),
             plain("build-count-charges", format::count(charges)),
         ],
-        None => vec![plain("build-count-requests", format::count(ended))],
+        None => vec![plain("compare-operations-ok", format::count(totals.ok))],
     };
     let promises = report.design().promises();
     let checked = PROBLEMS.iter().filter(|(_, id, _)| promises.iter().any(|promise| promise.id == *id));
     counts.extend(
         checked.map(|(subject, _, label_id)| problem(*label_id, *subject, log.found(*subject).len() as u64)),
     );
-    counts.push(problem("build-count-failed", Subject::Failed, failed));
-    if page.run.is_comparing() {
-        counts.push(plain("build-count-latency", format::duration(waited / ended.max(1))));
-    }
+    counts.push(problem("build-count-failed", Subject::Failed, totals.failed));
+    counts.extend(totals.mean_latency.map(|text| plain("build-count-latency", text)));
     Some(counts)
 }

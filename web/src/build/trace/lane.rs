@@ -1,5 +1,5 @@
 //! The timeline's lane of response times. Each dot is a request at the time of its answer, and a click traces it.
-//! An overdue request is at the playhead, with its age.
+//! An overdue request is at the time when it was sent, with its age.
 
 use std::fmt::Write;
 
@@ -68,7 +68,10 @@ impl Scale {
 pub fn request_lane(page: &Page<'_>, run: usize) -> El {
     let (log, scale) = (&page.editor.requests[run], Scale::new(page));
     let traced = page.editor.trace.as_ref().filter(|sheet| sheet.run == run);
-    let traced = traced.map(|sheet| Sample::new(sheet.trace.request, sheet.trace.root()));
+    let traced = traced.map(|sheet| {
+        let overdue = log.overdue.iter().find(|sample| sample.request == sheet.trace.request);
+        overdue.copied().unwrap_or_else(|| Sample::new(sheet.trace.request, sheet.trace.root()))
+    });
     let drawing = el("svg")
         .attr("viewBox", format!("0 0 {WIDTH} {HEIGHT}"))
         .attr("preserveAspectRatio", "none")
@@ -111,7 +114,7 @@ fn two_digits(time: u64) -> u64 {
 /// Builds the handler that traces the dot nearest to the pointer, or nearest to the playhead after a key press.
 fn trace_nearest(page: &Page<'_>, run: usize, scale: Scale) -> Callback<MouseEvent> {
     let log = &page.editor.requests[run];
-    let flagged = log.flagged.iter().map(|sample| (*sample, true));
+    let flagged = log.flagged.iter().chain(&log.overdue).map(|sample| (*sample, true));
     let dots: Vec<_> = flagged.chain(log.samples().map(|sample| (sample, sample.has_failed))).collect();
     let (dispatch, now) = (page.dispatch.clone(), page.run.panels.now);
     Callback::from(move |event: MouseEvent| {

@@ -15,7 +15,7 @@ const FIRST_COLUMN_WIDTH: u64 = 10_000_000;
 /// The most requests that are kept for each kind of end-to-end problem.
 const MAX_FLAGGED: usize = 200;
 /// The most overdue requests that are kept.
-const MAX_OVERDUE: usize = 40;
+const MAX_OVERDUE: usize = 200;
 
 /// A request that has ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -54,7 +54,7 @@ pub struct RequestLog {
     losses: Vec<LostRequest>,
     /// A sample of `found`.
     pub flagged: Vec<Sample>,
-    /// A sample of the requests that are overdue at the cursor, as if they ended there.
+    /// A sample of the requests that are overdue at the cursor. Each has its start as `end`, and its age as `latency`.
     pub overdue: Vec<Sample>,
     /// The age of the oldest open request (ns).
     longest_wait: u64,
@@ -88,11 +88,16 @@ impl RequestLog {
         self.read_until = since.max(run.now());
 
         let (tally, now) = (experiment.tally(), run.now());
-        let starts =
-            tally.overdue_start_times(now).step_by(tally.overdue_count(now) as usize / MAX_OVERDUE + 1);
-        self.overdue = starts
-            .map(|start| Sample { request: 0, end: now, latency: now - start, has_failed: false })
-            .collect();
+        let last_overdue_start = tally.overdue_start_times(now).max();
+        let overdue = run
+            .open_spans()
+            .filter(|span| span.kind == SpanKind::Request && Some(span.start) <= last_overdue_start);
+        let stride = tally.overdue_count(now) as usize / MAX_OVERDUE + 1;
+        let sample = |span: Span| {
+            let request = run.request_number(&span)?;
+            Some(Sample { request, end: span.start, latency: now - span.start, has_failed: false })
+        };
+        self.overdue = overdue.step_by(stride).filter_map(sample).collect();
         self.longest_wait = tally.open_start_times().min().map_or(0, |start| now - start);
     }
 

@@ -111,9 +111,9 @@ fn link_reproduces_a_run_and_its_selection() {
     }
 }
 
-/// Requests that hang count as unanswered, even before they time out.
+/// Requests that hang are a warning, even before they time out.
 #[test]
-fn hanging_requests_lower_availability() {
+fn hanging_requests_lead_the_status_line() {
     for (pattern, algorithm) in [("leader_election", "raft"), ("load_balancing", "round_robin")] {
         let mut scenario = default_scenario(pattern, algorithm);
         scenario.workload.timeout = Duration::from_secs(30);
@@ -138,7 +138,7 @@ fn hanging_requests_lower_availability() {
         );
         // The one-second window still includes answers from before the pause.
         let (tone, title) = availability_at(89);
-        assert!(tone == Tone::Warn && !title.starts_with("100%"), "{algorithm}: {title}");
+        assert!(tone == Tone::Warn && title.ends_with(" overdue"), "{algorithm}: {title}");
         assert_eq!(availability_at(95), (Tone::Warn, "No responses in the last second".to_owned()));
         let (tone, title) = availability_at(600);
         assert!(tone != Tone::Ok && title.ends_with("the whole run"), "{algorithm}: {title}");

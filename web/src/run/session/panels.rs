@@ -165,7 +165,7 @@ impl Session {
             (ok, failed, overdue)
         } else {
             let second = experiment.last_second();
-            (second.ok, second.unsuccessful(), second.newly_overdue)
+            (second.ok, second.unsuccessful(), tally.overdue_count(experiment.now()))
         };
         OperationCounts {
             ok,

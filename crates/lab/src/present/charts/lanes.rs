@@ -64,9 +64,9 @@ pub(crate) fn amounts(experiment: &Experiment) -> Vec<AmountLane> {
         let label = labels::lane(algorithm, (*id, ""));
         Some(AmountLane { lane: (*id).to_owned(), label, bucket, values, gauge: true })
     };
-    let common_lane = |id: &str, values| {
+    let common_lane = |id: &str, values, gauge| {
         let label = text::translate(&format!("lane-{id}"), &[]);
-        AmountLane { lane: id.to_owned(), label, bucket, values, gauge: false }
+        AmountLane { lane: id.to_owned(), label, bucket, values, gauge }
     };
 
     // A node's load includes the jobs in service, so only the excess over its workers is queued.
@@ -77,10 +77,12 @@ pub(crate) fn amounts(experiment: &Experiment) -> Vec<AmountLane> {
     };
     let peak_queued = |samples: &[Sample]| samples.iter().map(queued).max().unwrap_or(0);
     let has_tiers = algorithm.layout == Layout::Tiers;
-    let queues = has_tiers.then(|| common_lane("queues", samples_by_bucket().map(peak_queued).collect()));
+    let queues =
+        has_tiers.then(|| common_lane("queues", samples_by_bucket().map(peak_queued).collect(), true));
 
     let failed = |bucket: &Bucket| bucket.failed + bucket.timed_out;
-    let failures = common_lane(FAILURES_LANE, metrics.buckets.iter().map(|bucket| failed(bucket)).collect());
+    let failures =
+        common_lane(FAILURES_LANE, metrics.buckets.iter().map(|bucket| failed(bucket)).collect(), false);
     algorithm.amounts.iter().filter_map(series_lane).chain(queues).chain([failures]).collect()
 }
 

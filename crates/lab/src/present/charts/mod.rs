@@ -88,7 +88,7 @@ pub struct AmountLane {
     pub bucket: u64,
     /// The value per bucket: the maximum level for a gauge, otherwise the count.
     pub values: Vec<u64>,
-    /// Whether the values are levels rather than counts. A gauge is summarized by its latest value.
+    /// Whether the values are levels rather than counts.
     #[serde(default)]
     pub gauge: bool,
 }

@@ -1,8 +1,8 @@
 //! The clients' requests in the last second, which is the only source of the figures that are shown for that period.
 //!
 //! The *last second* includes the cursor's time, but not the time one second earlier. A request belongs to it if it
-//! succeeded or failed then, or if it became overdue then and is still waiting. The p99 latency includes waiting requests
-//! of any age, as [`latency`](super::latency) describes.
+//! succeeded or failed then, so it counts only once. The p99 latency also includes waiting requests of any age,
+//! as [`latency`](super::latency) describes.
 
 use netsplit_sim::history::Tally;
 use netsplit_sim::time::SECOND;
@@ -25,8 +25,6 @@ pub struct LastSecond {
     pub failed: u64,
     /// The number that timed out.
     pub timed_out: u64,
-    /// The number that became overdue, and are still waiting.
-    pub newly_overdue: u64,
     /// The median latency of the requests that ended (ms).
     pub p50: Option<f64>,
     /// The 99th percentile of latency (ms), including the requests that are still waiting.
@@ -45,16 +43,12 @@ impl LastSecond {
     pub(crate) fn new(ended: &Bucket, open_starts: &[u64], tally: &Tally, now: u64) -> Self {
         let latencies = &ended.latencies;
         let p99 = latencies.all.p99_with_waiting(open_starts, tally, now);
-        let last_overdue_start = |time| tally.overdue_start_times(time).max();
-        let (earlier, current) = (last_overdue_start(now.saturating_sub(SECOND)), last_overdue_start(now));
-        let is_newly_overdue = |start: &&u64| earlier < Some(**start) && Some(**start) <= current;
         let intended = latencies.intended().and_then(|intended| intended.quantile(0.99));
         Self {
             length: now.min(SECOND),
             ok: ended.ok,
             failed: ended.failed,
             timed_out: ended.timed_out,
-            newly_overdue: open_starts.iter().filter(is_newly_overdue).count() as u64,
             p50: latencies.all.quantile(0.5),
             p99,
             p99_from_intended: p99.map(|p99| p99.max(intended.unwrap_or(0.0))),

@@ -41,6 +41,12 @@ impl FaultBlock {
     pub fn fault_type(&self) -> Option<FaultType> {
         FaultType::from_id(&self.kind)
     }
+
+    /// The label without the target, such as "Crash" or "Power cut".
+    #[must_use]
+    pub fn name(&self) -> String {
+        fault_name(&self.kind, self.label.starts_with(&fault_name(&self.kind, true)))
+    }
 }
 
 /// The blocks in the order of their indices. Unlike in [`Experiment::faults`], they may reach beyond the run.
