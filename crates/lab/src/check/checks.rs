@@ -101,7 +101,8 @@ impl Checks<'_> {
 
 /// Invariant violations. An `index` refers to the list that [`Self::invariant_violations`] returns.
 impl Checks<'_> {
-    /// The invariant violations up to the frontier, in order. Only the first 1,000 are recorded.
+    /// The invariant violations up to the frontier, in order. After the first 1,000, only those that report lost
+    /// writes are recorded.
     #[must_use]
     pub fn invariant_violations(&self) -> Vec<InvariantViolation> {
         self.invariant_records()

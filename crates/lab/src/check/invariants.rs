@@ -14,7 +14,7 @@ use crate::check::promises::{CheckResult, Evidence};
 use crate::i18n::numbers::format_time;
 use crate::i18n::text::{self, translate};
 use crate::run::experiment::Experiment;
-use crate::run::monitors::lost_writes::ACKED_WRITES_SURVIVE;
+use crate::run::monitors::lost_writes::{ACKED_WRITES_SURVIVE, occurred_at};
 use crate::run::monitors::unreachable_keys::EVERY_KEY_REACHED;
 use crate::run::recording::records::ViolationRecord;
 
@@ -53,7 +53,7 @@ impl InvariantViolation {
             invariant: record.violation.invariant,
             nodes: record.violation.nodes.iter().map(|node| experiment.node_name(node.0)).collect(),
             sentence: text::render_text(&record.violation.text, |node| experiment.node_name(node)),
-            grade: terms.grade_at(record.time),
+            grade: terms.grade_at(occurred_at(experiment, record)),
             assuming: terms.conditions,
         }
     }
@@ -141,7 +141,7 @@ pub(crate) fn violation_grades(experiment: &Experiment) -> Vec<Grade> {
             cache.push(InvariantTerms::new(experiment, invariant));
             cache.len() - 1
         });
-        cache[index].grade_at(record.time)
+        cache[index].grade_at(occurred_at(experiment, record))
     };
     experiment.recorder.invariant_violations.iter().map(grade).collect()
 }

@@ -2,7 +2,7 @@
 //!
 //! The algorithms are in `netsplit_checker`. This module supplies their input, including what only the
 //! servers know (the order of versions and the contents of replicas), and turns their results into
-//! [`Evidence`].
+//! [`Evidence`]. A fault can destroy what the servers know, so the checks also use what they knew before it.
 //!
 //! The *cursor* is the run's current position.
 
@@ -17,13 +17,16 @@ use netsplit_checker::versions::Order;
 use netsplit_checker::witness::witness;
 use netsplit_checker::{History, Record, linear, sequential};
 use netsplit_protocols::operations;
+use netsplit_sim::small;
 use netsplit_sim::view::StoredData;
 
 use crate::check::promises::Evidence;
 use crate::i18n::numbers::{format_duration, format_time};
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
-use crate::run::monitors::survivors::Survivors;
+use crate::run::monitors::loss_log::{Access, MissingValue, losses_at_cursor};
+use crate::run::monitors::survivors::stored_data;
+use crate::run::time_travel::Position;
 
 /// The ids of all models, strongest first.
 pub(super) const MODEL_IDS: [&str; 10] = [
@@ -44,7 +47,9 @@ pub(super) const MODEL_IDS: [&str; 10] = [
 /// Each cell holds a result that several models share. The method of the same name computes it on first use.
 pub(super) struct ModelChecker<'a> {
     experiment: &'a Experiment,
-    /// The history up to the cursor.
+    /// The event number of the state, which is the cursor's except in `past_states`.
+    event: u64,
+    /// The history up to that event.
     records: &'a [Record],
     /// The number of successful register operations.
     answered_count: usize,
@@ -54,30 +59,37 @@ pub(super) struct ModelChecker<'a> {
     follows_version_order: OnceCell<bool>,
     linearizability_summary: OnceCell<Option<PrefixSummary>>,
     session_report: OnceCell<Option<session::Report>>,
+    past_states: OnceCell<Vec<Self>>,
 }
 
 impl<'a> ModelChecker<'a> {
     pub(super) fn new(experiment: &'a Experiment) -> Self {
+        Self::at_event(experiment, experiment.events(), OnceCell::new())
+    }
+
+    fn at_event(experiment: &'a Experiment, event: u64, data: OnceCell<StoredData>) -> Self {
         let history = experiment.instance().history();
-        let records = history.prefix(experiment.events());
+        let records = history.prefix(event);
         let is_register_response = |record: &&Record| {
             record.succeeded() == Some(true) && history.call(record).is_some_and(|call| call.key().is_some())
         };
         Self {
             experiment,
+            event,
             records,
             answered_count: records.iter().filter(is_register_response).count(),
-            data: OnceCell::new(),
+            data,
             version_order: OnceCell::new(),
             operations: OnceCell::new(),
             follows_version_order: OnceCell::new(),
             linearizability_summary: OnceCell::new(),
             session_report: OnceCell::new(),
+            past_states: OnceCell::new(),
         }
     }
 
     fn data(&self) -> &StoredData {
-        self.data.get_or_init(|| self.experiment.simulation.data())
+        self.data.get_or_init(|| stored_data(self.experiment.simulation.as_ref()))
     }
 
     /// The order of each key's versions, if the system reports it.
@@ -95,9 +107,33 @@ impl<'a> ModelChecker<'a> {
         *self.follows_version_order.get_or_init(check)
     }
 
-    /// Compares the history with the surviving versions, if the system reports them.
-    fn survivors(&self) -> Option<Survivors> {
-        Some(Survivors::new(self.data().versions.clone()?, self.records))
+    /// The earlier states of the run whose version order has since been destroyed or replaced.
+    fn past_states(&self) -> &[Self] {
+        self.past_states.get_or_init(|| {
+            if self.follows_version_order() {
+                return Vec::new();
+            }
+            let cursor = Position::of(self.experiment.simulation.as_ref());
+            let orders =
+                self.experiment.instance().past_orders.superseded(cursor, self.data().versions.as_ref());
+            let to_state = |(event, versions): (u64, &Vec<_>)| {
+                let data = StoredData { versions: Some(versions.clone()), replicas: Vec::new() };
+                Self::at_event(self.experiment, event, OnceCell::from(data))
+            };
+            orders.into_iter().map(to_state).filter(|state| !state.follows_version_order()).collect()
+        })
+    }
+
+    /// Runs a check that depends on the version order, on this state and on the past ones. The result with the most
+    /// violations counts.
+    fn worst_so_far(&self, check: impl Fn(&Self) -> Evidence) -> Evidence {
+        let past = self.past_states().iter().map(&check);
+        past.fold(check(self), |worst, other| if other.count > worst.count { other } else { worst })
+    }
+
+    /// The values that are missing at the cursor. See [`losses_at_cursor`].
+    fn missing_values(&self, access: Access) -> Option<Vec<MissingValue>> {
+        losses_at_cursor(self.experiment, self.data().versions.clone(), access)
     }
 
     /// Checks the model with this id. Returns `None` if the model does not apply to the run.
@@ -108,14 +144,17 @@ impl<'a> ModelChecker<'a> {
         match model {
             "linearizable" => Some(self.check_linearizable(step_budget)),
             "sequential" => Some(self.check_sequential(step_budget)),
-            "fresh_reads" | "lost_updates" | "durable" if self.follows_version_order() => Some(self.kept()),
-            "fresh_reads" => Some(self.check_fresh_reads()),
-            "lost_updates" => Some(self.check_lost_updates()),
+            "fresh_reads" | "lost_updates" if self.follows_version_order() => Some(self.kept()),
+            "fresh_reads" => Some(self.worst_so_far(Self::check_fresh_reads)),
+            "lost_updates" => Some(self.worst_so_far(Self::check_lost_updates)),
             "durable" => Some(self.check_durability()),
             "eventual" => self.check_convergence(),
             _ => {
                 let guarantee = Guarantee::ALL.into_iter().find(|guarantee| guarantee.id() == model)?;
-                Some(self.check_session_guarantee(guarantee, step_budget))
+                if self.session_report(step_budget).is_none() {
+                    return Some(self.kept());
+                }
+                Some(self.worst_so_far(|state| state.check_session_guarantee(guarantee, step_budget)))
             }
         }
     }
@@ -150,7 +189,7 @@ impl<'a> ModelChecker<'a> {
             // Reading a record costs one step, which should not come out of the search's budget.
             let caught_up =
                 checker.feed(self.history(), step_budget.saturating_add(self.records.len() as u64));
-            let summary = checker.as_of(self.experiment.events());
+            let summary = checker.as_of(self.event);
             let is_decided = summary.first.is_some() || (caught_up && summary.undecided == 0);
             is_decided.then_some(summary)
         });
@@ -285,19 +324,31 @@ impl<'a> ModelChecker<'a> {
 
     /// Finds acknowledged writes that are missing from the system's surviving versions.
     fn check_durability(&self) -> Evidence {
-        let Some(survivors) = self.version_order().and_then(|_| self.survivors()) else {
+        let cursor = Position::of(self.experiment.simulation.as_ref());
+        if self.follows_version_order() && self.experiment.instance().losses.recorded(cursor).is_empty() {
+            return self.kept();
+        }
+        let repeats_values = self.data().versions.is_some() && self.version_order().is_none();
+        let Some(writes) = self.missing_values(Access::Write).filter(|_| !repeats_values) else {
             return Self::undecided("order");
         };
         // A write is identified by its key and value, so those must be unique.
         if !self.operations().has_unique_values() {
             return Self::undecided("values");
         }
-        let lost_writes = survivors.missing_writes();
-        let Some(&first_write) = lost_writes.first() else { return self.kept() };
+        self.loss_evidence("durable", &writes)
+    }
+
+    /// Evidence of missing values. It is undecided if all of them may have survived on a server that is down.
+    fn loss_evidence(&self, message: &str, values: &[MissingValue]) -> Evidence {
+        let Some(first) = values.first() else { return self.kept() };
+        let lost_at = values.iter().filter_map(|value| value.certain_since).min();
+        let operations = values.iter().map(|value| value.invoke).collect();
         Evidence {
-            first: self.event_and_time(first_write),
-            undecided: self.has_unreadable_disk(),
-            ..self.evidence("durable", lost_writes.len() as u64, lost_writes, &[])
+            first: self.event_and_time(first.invoke),
+            lost_at,
+            undecided: lost_at.is_none(),
+            ..self.evidence(message, values.len() as u64, operations, &[])
         }
     }
 
@@ -314,25 +365,23 @@ impl<'a> ModelChecker<'a> {
     /// Finds writes that a client has read and that were lost afterward. Returns `None` if the system does
     /// not report the order of its versions.
     pub(super) fn check_reads_survive(&self) -> Option<Evidence> {
-        let reads = self.survivors()?.vanished_reads(self.records);
-        let Some(&first_read) = reads.first() else { return Some(self.kept()) };
-        Some(Evidence {
-            first: self.event_and_time(first_read),
-            undecided: self.has_unreadable_disk(),
-            ..self.evidence("read-lasts", reads.len() as u64, reads, &[])
-        })
+        Some(self.loss_evidence("read-lasts", &self.missing_values(Access::Read)?))
     }
 
     /// Counts the acknowledged writes that were lost in any way. Returns `None` if that cannot be determined.
     pub(super) fn lost_write_count(&self) -> Option<u64> {
-        let order = self.version_order()?;
-        let mut losses = self.find_losses(order)?;
-        if self.has_topic() {
-            // Messages do not overwrite each other, so a late duplicate loses nothing.
-            losses.retain(|loss| loss.how == Loss::Gone);
+        let durability = self.check_durability();
+        if durability.undecided {
+            return None;
         }
-        let is_uncertain = losses.iter().any(|loss| loss.how == Loss::Gone) && self.has_unreadable_disk();
-        (!is_uncertain).then_some(losses.len() as u64)
+        let mut writes = durability.operations;
+        // Messages do not overwrite each other, so in a topic a late duplicate loses nothing.
+        if !self.has_topic() {
+            writes.extend(self.worst_so_far(Self::check_lost_updates).operations);
+        }
+        small::sort_by_key(&mut writes, |write| *write as u64);
+        writes.dedup();
+        Some(writes.len() as u64)
     }
 
     /// Counts the keys on which the replicas currently differ.
@@ -349,20 +398,6 @@ impl<'a> ModelChecker<'a> {
         Some(Evidence {
             undecided: divergent_keys > 0,
             ..self.evidence(message, divergent_keys, Vec::new(), &args)
-        })
-    }
-
-    /// Whether a server is down and the system does not report what is on its disk. A write that seems lost
-    /// may have survived there.
-    fn has_unreadable_disk(&self) -> bool {
-        if self.experiment.simulation.data_covers_disks() {
-            return false;
-        }
-        let core = self.experiment.simulation.core();
-        let roles = self.experiment.instance().algorithm().roles;
-        core.nodes.iter().zip(core.meta.iter()).any(|(node, meta)| {
-            let is_client = roles.get(usize::from(meta.role)).is_some_and(|role| role.client);
-            !node.up && !node.absent && !is_client
         })
     }
 

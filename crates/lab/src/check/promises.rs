@@ -79,6 +79,8 @@ pub(super) struct Evidence {
     pub(super) overloaded: bool,
     pub(super) sentence: String,
     pub(super) first: Option<(u64, u64)>,
+    /// For durability, the time (ns) at which the first value was certainly lost.
+    pub(super) lost_at: Option<u64>,
     pub(super) operations: Vec<usize>,
 }
 
@@ -371,7 +373,8 @@ fn violation_time(experiment: &Experiment, aspect: Aspect, evidence: &Evidence) 
     let time = if aspect == Aspect::Durability {
         // The evidence says when the write was made, but what matters is when it disappeared.
         let mut records = experiment.recorder.invariant_violations.iter();
-        records.find(|record| record.violation.invariant == ACKED_WRITES_SURVIVE).map(|record| record.time)
+        let report = records.find(|record| record.violation.invariant == ACKED_WRITES_SURVIVE);
+        report.map(|record| record.time).into_iter().chain(evidence.lost_at).min()
     } else {
         evidence.first.map(|(_, time)| time)
     };

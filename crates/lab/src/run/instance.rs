@@ -5,12 +5,23 @@ use std::ops::Range;
 use netsplit_checker::History;
 use netsplit_protocols::registry::Algorithm;
 use netsplit_protocols::systems::maelstrom::CODE;
+use netsplit_sim::Simulation;
 use netsplit_sim::declare::{Promise, Settings};
 
 use crate::run::checker::OnlineChecker;
 use crate::run::experiment::options::Options;
+use crate::run::monitors::loss_log::LossLog;
 use crate::run::monitors::lost_writes::LostWriteMonitor;
+use crate::run::monitors::past_orders::PastOrders;
+use crate::run::monitors::survivors::stored_data;
 use crate::run::monitors::unreachable_keys::UnreachableKeyMonitor;
+use crate::run::time_travel::Position;
+
+/// Reading the stored data takes time in proportion to the history. Beyond this many records, a fault that closely
+/// follows another therefore shares its reading.
+const SHORT_HISTORY_RECORDS: usize = 10_000;
+/// In a longer history, two such readings are at least one event apart for this many records.
+const RECORDS_PER_EVENT: u64 = 4;
 
 /// One system within an experiment: its configuration, its nodes, and what its clients have seen.
 ///
@@ -27,6 +38,8 @@ pub struct Instance {
     pub(crate) has_overlay: bool,
     pub(super) history: History,
     pub(super) checker: OnlineChecker,
+    pub(crate) losses: LossLog,
+    pub(crate) past_orders: PastOrders,
     /// `None` if monitors are off, or if the system declares no promise about durability.
     pub(crate) lost_writes: Option<LostWriteMonitor>,
     /// `None` if monitors are off.
@@ -55,6 +68,8 @@ impl Instance {
             has_overlay: false,
             history: History::new(),
             checker: OnlineChecker::new(algorithm),
+            losses: LossLog::default(),
+            past_orders: PastOrders::default(),
             lost_writes: (is_monitored && declares_durability).then(LostWriteMonitor::default),
             unreachable_keys: is_monitored.then(UnreachableKeyMonitor::default),
         }
@@ -111,9 +126,27 @@ impl Instance {
         self.checker.feed(&self.history, steps)
     }
 
-    /// Cuts the history back to `history_len` records, and forgets whatever was found after event number
-    /// `event`.
-    pub(super) fn rewind(&mut self, history_len: usize, event: u64) {
+    /// Records the losses and the order of versions at the frontier, where a fault or an action is about to happen.
+    pub(super) fn preserve_evidence(&mut self, simulation: &dyn Simulation) {
+        let records = self.history.records();
+        let new_events = simulation.events() - self.past_orders.last_event();
+        let is_too_soon =
+            records.len() > SHORT_HISTORY_RECORDS && new_events < records.len() as u64 / RECORDS_PER_EVENT;
+        if records.is_empty() || is_too_soon {
+            return;
+        }
+        let data = stored_data(simulation);
+        if let Some(versions) = data.versions {
+            self.past_orders.record(Position::of(simulation), versions.clone());
+            self.losses.record(simulation, self.algorithm, records, versions, &data.replicas);
+        }
+    }
+
+    /// Cuts the history back to `history_len` records, and forgets whatever was found after `position`.
+    pub(super) fn rewind(&mut self, history_len: usize, position: Position) {
+        let event = position.events;
+        self.losses.rewind(position);
+        self.past_orders.rewind(position);
         self.history.truncate(history_len);
         self.checker.truncate(self.history.records().len());
         if let Some(monitor) = &mut self.lost_writes {

@@ -22,6 +22,7 @@ mod frames;
 mod gallery;
 mod inspector;
 mod intervals;
+mod late_faults;
 mod leader;
 mod lessons;
 mod locale;

@@ -229,6 +229,7 @@ impl Judgment {
             failures().min_by_key(|graded| graded.excuse.is_some())
         {
             return Evidence {
+                lost_at: None,
                 count: failures().map(|graded| graded.failure.count).sum(),
                 undecided: false,
                 excused: excuse.is_some(),

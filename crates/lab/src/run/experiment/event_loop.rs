@@ -16,6 +16,7 @@ use crate::run::experiment::stepping::MAX_EVENTS;
 use crate::run::time_travel::Position;
 use crate::run::time_travel::replay::Replay;
 use crate::run::time_travel::snapshots::Snapshot;
+use crate::run::timeline::entry::Origin;
 
 /// The most events to run before their observations are recorded. This bounds the size of the simulation's
 /// buffer.
@@ -42,7 +43,8 @@ impl Experiment {
     pub(in crate::run) fn truncate_before(&mut self, time: u64) {
         let snapshot = self.restore_snapshot(|snapshot| snapshot.now < time);
         self.recorder.rewind(&snapshot.checkpoint);
-        self.instances[0].rewind(snapshot.checkpoint.history_len, snapshot.events);
+        self.instances[0]
+            .rewind(snapshot.checkpoint.history_len, Position { events: snapshot.events, now: snapshot.now });
         self.timeline.forget_unscheduled_hits();
         self.caches.clear_findings();
         self.time_travel.truncate(&snapshot);
@@ -179,7 +181,13 @@ impl Experiment {
 
     /// Schedules every timeline entry up to and including `time` in the simulation.
     fn schedule_entries_up_to(&mut self, time: u64) {
+        let mut is_preserved = !self.is_at_frontier();
         while self.timeline.next_time().is_some_and(|at| at <= time) {
+            let origin = self.timeline.entries[self.timeline.scheduled].origin;
+            if !is_preserved && !matches!(origin, Origin::Operation(_)) {
+                self.instances[0].preserve_evidence(self.simulation.as_ref());
+                is_preserved = true;
+            }
             let prepared =
                 self.timeline.entries[self.timeline.scheduled].prepare(self, self.simulation.as_ref());
             self.timeline.mark_scheduled(&prepared.leaders);
@@ -245,9 +253,17 @@ impl Experiment {
     /// far.
     fn poll_lost_writes(&mut self) -> Option<u64> {
         let instance = &mut self.instances[0];
+        let algorithm = instance.algorithm();
         let monitor = instance.lost_writes.as_mut()?;
         let since = self.recorder.next_sample_time() - self.recorder.sample_interval;
-        let poll = monitor.poll(self.simulation.as_ref(), &self.recorder, &instance.history, since);
+        let poll = monitor.poll(
+            self.simulation.as_ref(),
+            algorithm,
+            &self.recorder,
+            &instance.history,
+            &mut instance.losses,
+            since,
+        );
         self.record_violation(poll.violation);
         poll.lost_count
     }

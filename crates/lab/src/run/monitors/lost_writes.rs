@@ -1,11 +1,12 @@
 //! Detects acknowledged writes that the system has lost.
 //!
-//! [`Survivors`] finds such writes for both the durability verdict and the series [`LOST_WRITES_SERIES`].
+//! [`losses_at_cursor`] finds such writes for both the durability verdict and the series [`LOST_WRITES_SERIES`].
 //! During a run, [`LostWriteMonitor`] reports them as violations of [`ACKED_WRITES_SURVIVE`] once no running
 //! replica holds them either.
 
 use netsplit_checker::History;
 use netsplit_protocols::parts::names;
+use netsplit_protocols::registry::Algorithm;
 use netsplit_sim::Simulation;
 use netsplit_sim::history::{Observation, ObservationKind};
 use netsplit_sim::node::NodeId;
@@ -14,9 +15,11 @@ use netsplit_sim::view::Text;
 use netsplit_sim::watch::Violation;
 
 use crate::run::experiment::Experiment;
-use crate::run::monitors::survivors::{Survivors, written_version};
+use crate::run::monitors::loss_log::{Access, LossLog, MissingValue, filter_by_access, losses_at_cursor};
+use crate::run::monitors::survivors::written_version;
 use crate::run::recording::recorder::Recorder;
-use crate::run::recording::records::LogEvent;
+use crate::run::recording::records::{LogEvent, ViolationRecord};
+use crate::run::time_travel::Position;
 
 /// The id of the invariant that acknowledged writes are never lost.
 pub const ACKED_WRITES_SURVIVE: &str = "acknowledged_lasts";
@@ -44,8 +47,8 @@ const MAX_LISTED_WRITES: usize = 2;
 pub(crate) struct LostWriteMonitor {
     /// Maps the history index of each reported write's invocation to the event at which it was reported.
     reported: Map<usize, u64>,
-    /// The result of the last search, which the next one continues.
-    survivors: Survivors,
+    /// Each report's event, and the time (ns) at which the first of its new writes was lost.
+    loss_times: Vec<(u64, u64)>,
 }
 
 /// The result of [`LostWriteMonitor::poll`].
@@ -69,7 +72,7 @@ impl LostWriteMonitor {
     /// Forgets the reports that were made after event number `event`.
     pub(crate) fn rewind(&mut self, event: u64) {
         self.reported.retain(|_, reported_at| *reported_at <= event);
-        self.survivors = Survivors::default();
+        self.loss_times.retain(|(reported_at, _)| *reported_at <= event);
     }
 
     /// Each reported write, as the history index of its invocation and the event at which it was reported.
@@ -81,8 +84,10 @@ impl LostWriteMonitor {
     pub(crate) fn poll(
         &mut self,
         simulation: &dyn Simulation,
+        algorithm: &Algorithm,
         recorder: &Recorder,
         history: &History,
+        losses: &mut LossLog,
         since: u64,
     ) -> LostWritePoll {
         let records = history.records();
@@ -104,16 +109,12 @@ impl LostWriteMonitor {
             return LostWritePoll { lost_count: previous_count, violation: None };
         }
         let data = simulation.data();
-        let Some(versions) = data.versions else {
-            return LostWritePoll { lost_count: previous_count, violation: None };
-        };
-        self.survivors.update(versions, records);
-        let lost = self.survivors.missing_writes();
+        if let Some(versions) = data.versions {
+            losses.record(simulation, algorithm, records, versions, &data.replicas);
+        }
+        let lost = filter_by_access(losses.recorded(Position::of(simulation)), Access::Write, records);
         let lost_count = Some(lost.len() as u64);
-        // Postpone the report while any replica still holds a value outside the surviving versions.
-        let is_settled =
-            data.replicas.iter().flatten().all(|(key, value)| self.survivors.contains(*key, *value));
-        let violation = if is_settled { self.report(lost, cause, simulation, history) } else { None };
+        let violation = self.report(lost, cause, simulation, history);
         LostWritePoll { lost_count, violation }
     }
 
@@ -121,15 +122,16 @@ impl LostWriteMonitor {
     /// that the latest violation states the run's total.
     fn report(
         &mut self,
-        mut lost: Vec<usize>,
+        mut lost: Vec<MissingValue>,
         cause: Option<NodeId>,
         simulation: &dyn Simulation,
         history: &History,
     ) -> Option<Observation> {
         let total = lost.len() as u64;
-        lost.retain(|write| !self.reported.contains_key(write));
-        let describe = |write: &usize| {
-            let (key, value) = written_version(history.call(&history.records()[*write])?)?;
+        // The report waits while any replica still holds a value outside the surviving versions.
+        lost.retain(|write| write.is_settled && !self.reported.contains_key(&write.invoke));
+        let describe = |write: &MissingValue| {
+            let (key, value) = written_version(history.call(&history.records()[write.invoke])?)?;
             Some(format!("{} = {}", names::format_key(key), names::format_value(value)))
         };
         let listed: Vec<String> = lost.iter().take(MAX_LISTED_WRITES).filter_map(describe).collect();
@@ -137,8 +139,10 @@ impl LostWriteMonitor {
             return None;
         }
         for write in &lost {
-            self.reported.insert(*write, simulation.events());
+            self.reported.insert(write.invoke, simulation.events());
         }
+        let lost_at = lost.iter().filter_map(|write| write.certain_since).min();
+        self.loss_times.extend(lost_at.map(|time| (simulation.events(), time)));
         let text = Text::new("lost-writes")
             .with("count", total)
             .with("which", listed.join(", "))
@@ -154,23 +158,31 @@ impl LostWriteMonitor {
     }
 }
 
+/// The time (ns) at which a recorded violation happened. A lost write can be reported long after its loss.
+pub(crate) fn occurred_at(experiment: &Experiment, record: &ViolationRecord) -> u64 {
+    let monitor = experiment
+        .instance()
+        .lost_writes
+        .as_ref()
+        .filter(|_| record.violation.invariant == ACKED_WRITES_SURVIVE);
+    let report =
+        monitor.and_then(|monitor| monitor.loss_times.iter().find(|(event, _)| *event == record.event));
+    report.map_or(record.time, |(_, time)| *time)
+}
+
 /// The values of the system's series at the cursor, with the counts of lost and dropped writes replaced by the lab's.
 pub(crate) fn series_values(experiment: &Experiment) -> Vec<(&'static str, f64)> {
     let mut values = experiment.simulation.overview().values;
     experiment.recorder.restore_dropped_writes(&mut values, experiment.events());
-    if let Some((_, value)) = values.iter_mut().find(|(id, _)| *id == LOST_WRITES_SERIES)
-        && let Some(count) = count_at_cursor(experiment)
-    {
-        *value = count as f64;
+    if let Some((_, value)) = values.iter_mut().find(|(id, _)| *id == LOST_WRITES_SERIES) {
+        *value = count_at_cursor(experiment).unwrap_or(0) as f64;
     }
     values
 }
 
 /// The number of lost writes at the cursor.
 fn count_at_cursor(experiment: &Experiment) -> Option<u64> {
-    let versions = experiment.simulation.data().versions?;
-    let records = experiment.instance().history().prefix(experiment.events());
-    Some(Survivors::new(versions, records).missing_writes().len() as u64)
+    Some(losses_at_cursor(experiment, experiment.simulation.data().versions, Access::Write)?.len() as u64)
 }
 
 /// Like [`count_at_cursor`], but `None` if the history is too long to search for every picture.

@@ -3,12 +3,14 @@
 
 use netsplit_checker::versions::VersionSet;
 use netsplit_checker::{Call, Event, Outcome, Record};
+use netsplit_sim::Simulation;
 use netsplit_sim::small::{self, Set};
+use netsplit_sim::view::StoredData;
 
 /// The surviving values of each key, oldest first, as in `StoredData::versions`.
-type VersionLists = Vec<(u64, Vec<u64>)>;
+pub(crate) type VersionLists = Vec<(u64, Vec<u64>)>;
 
-/// The surviving versions, and the acknowledged writes that are missing from them.
+/// The surviving versions, and the acknowledged writes and the reads whose values are missing from them.
 ///
 /// Between two updates a system usually only gains versions. Then only the new versions and the new records
 /// are processed.
@@ -18,13 +20,18 @@ pub(crate) struct Survivors {
     lists: VersionLists,
     versions: VersionSet,
     records_seen: usize,
-    missing: Vec<MissingWrite>,
+    missing: Vec<Version>,
+    /// The first read of each missing value.
+    missing_reads: Vec<Version>,
+    /// The values that have been in `missing_reads`.
+    read_values: VersionSet,
     /// Like the checker, this skips keys that were ever deleted: their versions have no known order.
     deleted_keys: Set<u64>,
 }
 
+/// The version that an operation wrote or read.
 #[derive(Clone, Copy, Debug)]
-struct MissingWrite {
+struct Version {
     /// The history index of the invocation.
     invoke: usize,
     key: u64,
@@ -41,7 +48,7 @@ impl Survivors {
     /// Replaces the versions. `records` must begin with the records of the previous update.
     pub(crate) fn update(&mut self, mut lists: VersionLists, records: &[Record]) {
         small::sort_by_key(&mut lists, |(key, _)| *key);
-        if !self.lists.iter().all(|(key, old)| keeps_all(old, values_of(&lists, *key))) {
+        if !contains_all(&lists, &self.lists) {
             *self = Self::default();
         }
         for (key, values) in &lists {
@@ -51,7 +58,9 @@ impl Survivors {
         }
         self.lists = lists;
 
-        self.missing.retain(|write| !self.versions.contains(write.key, write.value));
+        for missing in [&mut self.missing, &mut self.missing_reads] {
+            missing.retain(|version| !self.versions.contains(version.key, version.value));
+        }
         for record in &records[self.records_seen..] {
             if let Event::Invoke(Call::Write { key, value: Call::NOTHING }) = record.what {
                 self.deleted_keys.add(key);
@@ -59,6 +68,11 @@ impl Survivors {
                 && !self.versions.contains(write.key, write.value)
             {
                 self.missing.push(write);
+            } else if let Some(read) = completed_read(records, record)
+                && !self.versions.contains(read.key, read.value)
+                && self.read_values.insert(read.key, read.value)
+            {
+                self.missing_reads.push(read);
             }
         }
         self.records_seen = records.len();
@@ -69,25 +83,13 @@ impl Survivors {
         self.versions.contains(key, value)
     }
 
-    /// The history indices of the acknowledged writes that are missing, in order of invocation.
-    pub(crate) fn missing_writes(&self) -> Vec<usize> {
-        let mut invocations: Vec<usize> = self.missing.iter().map(|write| write.invoke).collect();
+    /// The history indices of the acknowledged writes that are missing, and of the first read of each missing value, in
+    /// order of invocation.
+    pub(crate) fn missing_operations(&self) -> Vec<usize> {
+        let mut invocations: Vec<usize> =
+            self.missing.iter().chain(&self.missing_reads).map(|version| version.invoke).collect();
         small::sort_by_key(&mut invocations, |invoke| *invoke as u64);
         invocations
-    }
-
-    /// The history indices of reads that returned a value that did not survive. Lists only the first read of
-    /// each value.
-    pub(crate) fn vanished_reads(&self, records: &[Record]) -> Vec<usize> {
-        let mut seen = VersionSet::default();
-        let vanished_read = |record: &Record| {
-            let Event::Complete { invoke, outcome: Outcome::Ok(Some(value)) } = record.what else {
-                return None;
-            };
-            let Event::Invoke(Call::Read { key }) = records.get(invoke)?.what else { return None };
-            (!self.contains(key, value) && seen.insert(key, value)).then_some(invoke)
-        };
-        records.iter().filter_map(vanished_read).collect()
     }
 }
 
@@ -100,13 +102,34 @@ pub(crate) fn written_version(call: &Call) -> Option<(u64, u64)> {
 }
 
 /// The write that `record` acknowledges, if any.
-fn acknowledged_write(records: &[Record], record: &Record) -> Option<MissingWrite> {
+fn acknowledged_write(records: &[Record], record: &Record) -> Option<Version> {
     let Event::Complete { invoke, outcome: Outcome::Ok(answer) } = record.what else { return None };
     let Event::Invoke(call) = &records.get(invoke)?.what else { return None };
     // A compare-and-set that returned 0 did not match, so it wrote nothing.
     let is_failed_cas = matches!(call, Call::Cas { .. }) && answer == Some(0);
     let (key, value) = written_version(call).filter(|_| !is_failed_cas)?;
-    Some(MissingWrite { invoke, key, value })
+    Some(Version { invoke, key, value })
+}
+
+/// The read that `record` completes with a value, if any.
+fn completed_read(records: &[Record], record: &Record) -> Option<Version> {
+    let Event::Complete { invoke, outcome: Outcome::Ok(Some(value)) } = record.what else { return None };
+    let Event::Invoke(Call::Read { key }) = records.get(invoke)?.what else { return None };
+    Some(Version { invoke, key, value })
+}
+
+/// Whether `new`, which must be sorted by key, has all versions of `old` in the same order.
+pub(crate) fn contains_all(new: &[(u64, Vec<u64>)], old: &[(u64, Vec<u64>)]) -> bool {
+    old.iter().all(|(key, values)| keeps_all(values, values_of(new, *key)))
+}
+
+/// A system's stored data, with the versions sorted by key.
+pub(crate) fn stored_data(simulation: &dyn Simulation) -> StoredData {
+    let mut data = simulation.data();
+    if let Some(versions) = &mut data.versions {
+        small::sort_by_key(versions, |(key, _)| *key);
+    }
+    data
 }
 
 fn values_of(lists: &[(u64, Vec<u64>)], key: u64) -> &[u64] {
@@ -153,8 +176,8 @@ mod tests {
             history.complete(invoke, Outcome::Ok(None), 0, 0);
             let lists = vec![(1, key_1.to_vec()), (0, key_0.to_vec())];
             survivors.update(lists.clone(), history.records());
-            assert_eq!(survivors.missing_writes(), missing);
-            assert_eq!(Survivors::new(lists, history.records()).missing_writes(), missing);
+            assert_eq!(survivors.missing_operations(), missing);
+            assert_eq!(Survivors::new(lists, history.records()).missing_operations(), missing);
         }
     }
 }

@@ -19,7 +19,9 @@ use netsplit_sim::history::{Function, Observation, ObservationKind, Operation, O
 use netsplit_sim::lists::Lists;
 use netsplit_sim::small::Map;
 
-use crate::run::monitors::lost_writes::{DROPPED_WRITES_SERIES, LOST_WRITES_SERIES, NO_WRITE_DROPPED};
+use crate::run::monitors::lost_writes::{
+    ACKED_WRITES_SURVIVE, DROPPED_WRITES_SERIES, LOST_WRITES_SERIES, NO_WRITE_DROPPED,
+};
 use crate::run::recording::chunked_list::ChunkedList;
 use crate::run::recording::last_second::RequestLog;
 use crate::run::recording::latency::{BUCKET_DIGITS, LatencyHistogram};
@@ -34,7 +36,7 @@ use crate::run::recording::write_outage::is_write;
 /// The capacity of the event log. The oldest records are dropped first.
 const MAX_LOG_RECORDS: usize = 50_000;
 /// The number of invariant violations that are kept. Later ones are dropped, because the first ones show the
-/// cause.
+/// cause. Reports of lost writes are always kept, because the latest one states the total.
 const MAX_INVARIANT_VIOLATIONS: usize = 1_000;
 /// The estimated size of one event log record.
 const LOG_RECORD_BYTES: usize = 240;
@@ -332,7 +334,9 @@ impl Recorder {
             ObservationKind::Lost(receiver, kind) => Some(LogEvent::Lost(receiver.0, kind)),
             ObservationKind::Breach(violation) => {
                 let text = violation.text.clone();
-                if self.invariant_violations.len() < MAX_INVARIANT_VIOLATIONS {
+                if self.invariant_violations.len() < MAX_INVARIANT_VIOLATIONS
+                    || violation.invariant == ACKED_WRITES_SURVIVE
+                {
                     self.invariant_violations.push(ViolationRecord { event, time, violation });
                 }
                 Some(LogEvent::InvariantViolation(text))

@@ -26,8 +26,13 @@ pub(crate) struct Position {
 }
 
 impl Position {
-    fn of(simulation: &dyn Simulation) -> Self {
+    pub(crate) fn of(simulation: &dyn Simulation) -> Self {
         Self { events: simulation.events(), now: simulation.now() }
+    }
+
+    /// Whether this position is at or after `other`.
+    pub(crate) fn has_reached(self, other: Self) -> bool {
+        self.events >= other.events && self.now >= other.now
     }
 }
 
