@@ -151,9 +151,6 @@ impl<'a> ModelChecker<'a> {
             "eventual" => self.check_convergence(),
             _ => {
                 let guarantee = Guarantee::ALL.into_iter().find(|guarantee| guarantee.id() == model)?;
-                if self.session_report(step_budget).is_none() {
-                    return Some(self.kept());
-                }
                 Some(self.worst_so_far(|state| state.check_session_guarantee(guarantee, step_budget)))
             }
         }

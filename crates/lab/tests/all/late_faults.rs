@@ -112,17 +112,16 @@ fn no_story_loses_a_violation_to_a_late_fault() {
         let earlier = violations(&experiment);
         if !earlier.is_empty() {
             let faults = late_faults(experiment.leader().is_some());
-            let _ = std::panic::catch_unwind(|| {
-                assert_violations_survive(id, &story_document(id), time, &earlier, &faults)
-            });
+            assert_violations_survive(id, &story_document(id), time, &earlier, &faults);
         }
     });
 }
 
 #[test]
-fn stale_reads_and_lost_updates_outlast_the_log_that_proves_them() {
+fn violations_of_the_version_order_outlast_the_log_that_proves_them() {
     let cases = [
         ("broken-no-sessions", "3s", "fresh_reads", json!({"kind": "crash", "all": true})),
+        ("broken-mongodb-early-move", "4s", "monotonic_writes", json!({"kind": "crash", "all": true})),
         ("broken-zookeeper-version", "12s", "lost_updates", json!({"kind": "disk_lost", "all": true})),
     ];
     for_each_in_parallel(cases.to_vec(), |(id, duration, model, fault)| {
