@@ -80,6 +80,8 @@ pub(super) struct Evidence {
     pub(super) overloaded: bool,
     pub(super) sentence: String,
     pub(super) first: Option<(u64, u64)>,
+    /// For durability, the time (ns) at which the first value was certainly lost.
+    pub(super) lost_at: Option<u64>,
     pub(super) operations: Vec<usize>,
 }
 
@@ -383,7 +385,8 @@ fn violation_time(experiment: &Experiment, aspect: Aspect, evidence: &Evidence) 
     let time = if aspect == Aspect::Durability && !evidence.operations.is_empty() {
         // The evidence says when these operations were made, but what matters is when their values disappeared.
         let mut records = experiment.recorder.invariant_violations.iter();
-        records.find(|record| record.violation.invariant == ACKED_WRITES_SURVIVE).map(|record| record.time)
+        let report = records.find(|record| record.violation.invariant == ACKED_WRITES_SURVIVE);
+        report.map(|record| record.time).into_iter().chain(evidence.lost_at).min()
     } else {
         evidence.first.map(|(_, time)| time)
     };
