@@ -79,7 +79,7 @@ fn assert_violations_survive(
             let survives = |after: &CheckResult| after.id == before.id && after.number >= before.number;
             assert!(later.iter().any(survives), "{context}: {before:?} became {later:#?}");
             // A loss keeps its time, so the later fault does not excuse it.
-            if before.id == "durable" && !before.operations.is_empty() {
+            if before.id == "durable" {
                 assert_eq!(durability(&experiment).map(|it| it.grade), Some(before.grade), "{context}");
             }
         }
