@@ -185,6 +185,12 @@ design-degraded = Es gibt keinen Engpass, obwohl in { $part } { $count } von { $
 design-degraded-cluster = Es gibt keinen Engpass, obwohl in { $cluster } nicht alle Worker-Knoten laufen (ausgefallen: { $count } von { $nodes }).
 design-saturated = { $part } ist der Engpass: { $load } % Last, { $rate } Aufrufe pro Sekunde und { $count } in der Queue.
     .past = { $part } war der Engpass: { $load } % Last, bis zu { $rate } Aufrufe pro Sekunde und bis zu { $count } in der Queue.
+design-saturated-behind = { $part } ist der Engpass: { $load } % Last, { $rate } Aufrufe pro Sekunde und { $count } in der eigenen Queue oder in { $router }.
+    .past = { $part } war der Engpass: { $load } % Last, bis zu { $rate } Aufrufe pro Sekunde und bis zu { $count } in der eigenen Queue oder in { $router }.
+design-queue-limit = { $part } ist der Engpass: Aufrufe werden abgewiesen, wenn eine Lastspitze die Worker und queue_limit ({ $value }) übersteigt, obwohl die mittlere Last nur { $load } % beträgt.
+    .past = { $part } war der Engpass: Aufrufe wurden abgewiesen, wenn eine Lastspitze die Worker und queue_limit ({ $value }) überstieg, obwohl die mittlere Last nur { $load } % betrug.
+design-cache-full = { $part } ist der Engpass: Dort landen die Cache-Misses von { $cache }, dessen Kapazität (capacity) von { $value } erschöpft ist und dessen Trefferquote nur { $hits } % beträgt.
+    .past = { $part } war der Engpass: Dort landeten die Cache-Misses von { $cache }, dessen Kapazität (capacity) von { $value } erschöpft war und dessen Trefferquote nur { $hits } % betrug.
 design-retry-storm = { $part } ist der Engpass: { $load } % Last und { $rate } Aufrufe pro Sekunde, davon { $share } % Wiederholungen.
     .past = { $part } war der Engpass: { $load } % Last und { $rate } Aufrufe pro Sekunde, davon { $share } % Wiederholungen.
 design-queueing = { $part } ist der Engpass: Eine Lastspitze belegt alle Worker, obwohl die mittlere Last nur { $load } % beträgt.
@@ -331,6 +337,34 @@ design-breaker = { $part } ist die Ursache: Aufrufe schlugen fehl, und ein offen
     .past = { $part } war die Ursache: Aufrufe waren fehlgeschlagen, daher wies ein offener Circuit Breaker sie sofort ab.
 design-timeouts = Aufrufe von { $part } laufen in einen Timeout, obwohl keine Überlast herrscht. Sie dauern im Mittel { $time }, also ist der Timeout vielleicht zu kurz.
     .past = Aufrufe von { $part } liefen in einen Timeout, obwohl keine Überlast herrschte. Sie dauerten im Mittel { $time }, also ist der Timeout vielleicht zu kurz.
+design-caller-timeout = Aufrufe von { $part } laufen in { $caller } nach { $timeout } in einen Timeout, obwohl keine Überlast herrscht. Sie dauern im Mittel { $time }, also ist der Timeout vielleicht zu kurz.
+    .past = Aufrufe von { $part } liefen in { $caller } nach { $timeout } in einen Timeout, obwohl keine Überlast herrschte. Sie dauerten im Mittel { $time }, also ist der Timeout vielleicht zu kurz.
+design-unanswered = Aufrufe von { $part } bleiben bis zum Timeout von { $timeout } in { $caller } ohne Antwort, obwohl { $part } weder ausgefallen noch überlastet ist.
+    .past = Aufrufe von { $part } blieben bis zum Timeout von { $timeout } in { $caller } ohne Antwort, obwohl { $part } weder ausgefallen noch überlastet war.
+design-limit-rejects = { $part } ist der Engpass: Aufrufe über { $setting } ({ $value }) hinaus werden abgewiesen, obwohl { $service } nicht überlastet ist.
+    .past = { $part } war der Engpass: Aufrufe über { $setting } ({ $value }) hinaus wurden abgewiesen, obwohl { $service } nicht überlastet war.
+design-limit-queues = { $part } ist der Engpass: Wegen maxconn ({ $value } pro Instanz) müssen Aufrufe warten, obwohl { $service } nicht überlastet ist. Die Länge der Queue beträgt { $count }.
+    .past = { $part } war der Engpass: Wegen maxconn ({ $value } pro Instanz) mussten Aufrufe warten, obwohl { $service } nicht überlastet war. Die Länge der Queue betrug bis zu { $count }.
+design-limit-overflows = { $part } ist der Engpass: Wegen maxconn ({ $maxconn } pro Instanz) müssen Aufrufe warten und scheitern an { $setting } ({ $value }), obwohl { $service } nicht überlastet ist.
+    .past = { $part } war der Engpass: Wegen maxconn ({ $maxconn } pro Instanz) mussten Aufrufe warten und scheiterten an { $setting } ({ $value }), obwohl { $service } nicht überlastet war.
+design-limit-expires = { $part } ist die Ursache: { $setting } ({ $value }) läuft ab, bevor { $service } antwortet, obwohl { $service } weder ausgefallen noch überlastet ist.
+    .past = { $part } war die Ursache: { $setting } ({ $value }) lief ab, bevor { $service } antwortete, obwohl { $service } weder ausgefallen noch überlastet war.
+design-limit-ejects = { $part } ist die Ursache: { $setting } ({ $value }) ist abgelaufen, daher sind alle Instanzen von { $service } aus der Rotation genommen, obwohl sie laufen.
+    .past = { $part } war die Ursache: { $setting } ({ $value }) lief ab, daher wurden alle Instanzen von { $service } aus der Rotation genommen, obwohl sie liefen.
+design-no-backend = { $part } weist Aufrufe ab, weil die Health Checks alle Instanzen von { $service } aus der Rotation halten.
+    .past = { $part } wies Aufrufe ab, weil die Health Checks alle Instanzen von { $service } aus der Rotation hielten.
+design-limit-throttles = { $part } ist der Engpass: Aufrufe über { $setting } ({ $value }) oder über die feste Kapazität einer Partition hinaus werden gedrosselt.
+    .past = { $part } war der Engpass: Aufrufe über { $setting } ({ $value }) oder über die feste Kapazität einer Partition hinaus wurden gedrosselt.
+design-limit-abandons-writes = { $part } ist die Ursache: { $setting } ({ $value }) läuft ab, bevor Schreibzugriffe repliziert sind.
+    .past = { $part } war die Ursache: { $setting } ({ $value }) lief ab, bevor Schreibzugriffe repliziert waren.
+design-limit-no-leader = { $part } ist die Ursache: Es gibt keinen Leader, obwohl alle Knoten laufen. Ein möglicher Grund ist die Einstellung { $setting } ({ $value }).
+    .past = { $part } war die Ursache: Es gab keinen Leader, obwohl alle Knoten liefen. Ein möglicher Grund ist die Einstellung { $setting } ({ $value }).
+design-limit-blocks = { $part } ist der Engpass: Die Grenze { $setting } ({ $value }) ist erreicht, und der Alarm blockiert die Publisher.
+    .past = { $part } war der Engpass: Die Grenze { $setting } ({ $value }) war erreicht, und der Alarm blockierte die Publisher.
+design-limit-batches = { $part } ist der Engpass: Wegen { $setting } ({ $value }) holt { $service } zu wenige Nachrichten auf einmal, um die Worker auszulasten.
+    .past = { $part } war der Engpass: Wegen { $setting } ({ $value }) holte { $service } zu wenige Nachrichten auf einmal, um die Worker auszulasten.
+design-limit-redelivers = { $part } ist die Ursache: { $setting } ({ $value }) läuft ab, bevor { $service } die Nachrichten verarbeitet hat, daher werden sie erneut zugestellt.
+    .past = { $part } war die Ursache: { $setting } ({ $value }) lief ab, bevor { $service } die Nachrichten verarbeitet hatte, daher wurden sie erneut zugestellt.
 design-delayed = Aufrufe von { $part } dauern { $time } statt der üblichen { $usual }. Es herrscht keine Überlast, also kann die Verzögerung dort oder im Netzwerk entstehen.
     .past = Aufrufe von { $part } dauerten { $time } statt der üblichen { $usual }. Es herrschte keine Überlast, also kann die Verzögerung dort oder im Netzwerk entstanden sein.
 design-delayed-in-transit = Das Netzwerk ist die Ursache: Aufrufe von { $part } sind { $time } unterwegs statt der üblichen { $usual }.
@@ -345,8 +379,44 @@ design-unclear = Einige Aufrufe scheitern oder sind langsam, aber die Messwerte 
     .past = Einige Aufrufe scheiterten oder waren langsam, aber die Messwerte deuten auf keine bestimmte Komponente.
 design-job-behind = { $part } ist der Engpass: Der Job hält mit seiner Eingabe nicht Schritt.
     .past = { $part } war der Engpass: Der Job hielt mit seiner Eingabe nicht Schritt.
-design-job-failed = Der Job in { $part } ist fehlgeschlagen und startet nicht neu, daher staut sich seine Eingabe.
-    .past = Der Job in { $part } schlug fehl und startete nicht von selbst neu, daher staute sich seine Eingabe.
+design-job-failed = Der Job in { $part } ist fehlgeschlagen und startet nicht neu, daher staut sich seine Eingabe.{ $reason ->
+            [refused] {" "}Er scheiterte, weil { $topic } seinen Transaktions-Timeout von { $value } ablehnte, der über transaction_max ({ $limit }) liegt.
+            [transaction] {" "}Er scheiterte, weil sein Transaktions-Timeout von { $value } ablief, bevor ein Checkpoint die Transaktion abschloss.
+            [checkpoint] {" "}Er scheiterte, weil ein Checkpoint länger als checkpoint_timeout ({ $value }) dauerte.
+            [heartbeat] {" "}Er scheiterte, weil heartbeat_timeout ({ $value }) zwischen zwei Heartbeats ablief.
+           *[unknown] {""}
+        }
+    .past = Der Job in { $part } schlug fehl und startete nicht von selbst neu, daher staute sich seine Eingabe.{ $reason ->
+            [refused] {" "}Er scheiterte, weil { $topic } seinen Transaktions-Timeout von { $value } ablehnte, der über transaction_max ({ $limit }) liegt.
+            [transaction] {" "}Er scheiterte, weil sein Transaktions-Timeout von { $value } ablief, bevor ein Checkpoint die Transaktion abschloss.
+            [checkpoint] {" "}Er scheiterte, weil ein Checkpoint länger als checkpoint_timeout ({ $value }) dauerte.
+            [heartbeat] {" "}Er scheiterte, weil heartbeat_timeout ({ $value }) zwischen zwei Heartbeats ablief.
+           *[unknown] {""}
+        }
+design-job-restarts = { $part } ist die Ursache: Der Job ist { $restarts ->
+            [one] einmal
+           *[other] { $restarts }-mal
+        } nach einem Fehler neu gestartet, { $reason ->
+            [refused] weil { $topic } seinen Transaktions-Timeout von { $value } ablehnt, der über transaction_max ({ $limit }) liegt.
+            [transaction] weil sein Transaktions-Timeout von { $value } abläuft, bevor ein Checkpoint die Transaktion abschließt.
+            [checkpoint] weil ein Checkpoint länger als checkpoint_timeout ({ $value }) dauerte.
+            [heartbeat] weil heartbeat_timeout ({ $value }) zwischen zwei Heartbeats abläuft.
+           *[unknown] obwohl alle Knoten laufen.
+        }
+    .past = { $part } war die Ursache: Der Job wurde { $restarts ->
+            [one] einmal
+           *[other] { $restarts }-mal
+        } nach einem Fehler neu gestartet, { $reason ->
+            [refused] weil { $topic } seinen Transaktions-Timeout von { $value } ablehnte, der über transaction_max ({ $limit }) liegt.
+            [transaction] weil sein Transaktions-Timeout von { $value } ablief, bevor ein Checkpoint die Transaktion abschloss.
+            [checkpoint] weil ein Checkpoint länger als checkpoint_timeout ({ $value }) dauerte.
+            [heartbeat] weil heartbeat_timeout ({ $value }) zwischen zwei Heartbeats ablief.
+           *[unknown] obwohl alle Knoten liefen.
+        }
+design-job-checkpoints-expire = { $part } ist die Ursache: Die Checkpoints dauern länger als checkpoint_timeout ({ $value }), daher werden keine Ergebnisse committet.
+    .past = { $part } war die Ursache: Die Checkpoints dauerten länger als checkpoint_timeout ({ $value }), daher wurden keine Ergebnisse committet.
+design-job-no-checkpoints = { $part } ist die Ursache: checkpoint_interval ist 0, daher committet die transaktionale Senke ihre Ergebnisse nie.
+    .past = { $part } war die Ursache: checkpoint_interval ist 0, daher committete die transaktionale Senke ihre Ergebnisse nie.
 design-incident-period = Die Auswirkungen dauerten von { $from } s bis { $to } s.
 design-incident-no-failures = Die Auswirkungen dauerten von { $from } s bis { $to } s, aber keine Anfrage schlug fehl.
 design-incident-failures = Die Auswirkungen dauerten von { $from } s bis { $to } s. Dadurch { $count ->
@@ -359,6 +429,12 @@ design-incident-ongoing-failures = Die Auswirkungen begannen bei { $from } s und
             [one] schlug { $count } Anfrage
            *[other] schlugen { $count } Anfragen
         } fehl.
+design-consequence = Das führte zu { $cause ->
+            [overload] einer Überlastung von { $part }
+            [timeouts] Timeouts in { $part }
+           *[other] einem Stau an einem Limit von { $part }
+        }.
+design-healthy-after-start = Danach gab es keinen Engpass.
 design-second-incident = Ein weiterer Vorfall entstand durch { $cause ->
             [down] einen Ausfall von { $part }
             [partition] eine Netzwerkpartition, die { $part } betraf
@@ -368,6 +444,10 @@ design-second-incident = Ein weiterer Vorfall entstand durch { $cause ->
             [errors] Fehler von { $part }
             [timeouts] Timeouts bei Aufrufen von { $part }
             [delay] verzögerte Aufrufe von { $part }
+            [limit] ein Limit von { $part }
+            [restarts] Neustarts des Jobs in { $part }
+            [checkpoints] fehlende Checkpoints in { $part }
+            [startup] die Anlaufzeit von { $part }
            *[other] mehrere Störungen in { $part }
         }.
 design-more-incidents =

@@ -189,6 +189,12 @@ design-degraded-cluster = There is no bottleneck, although { $count } of the { $
         } down.
 design-saturated = { $part } is the bottleneck at { $load }% load, with calls arriving at { $rate }/s and { $count } waiting in its queue.
     .past = { $part } was the bottleneck at { $load }% load, with calls arriving at up to { $rate }/s and up to { $count } waiting in its queue.
+design-saturated-behind = { $part } is the bottleneck at { $load }% load, with calls arriving at { $rate }/s and { $count } waiting in its queue or in { $router }.
+    .past = { $part } was the bottleneck at { $load }% load, with calls arriving at up to { $rate }/s and up to { $count } waiting in its queue or in { $router }.
+design-queue-limit = { $part } is the bottleneck: it rejects calls when a burst exceeds its workers and its queue_limit of { $value }, although its average load is only { $load }%.
+    .past = { $part } was the bottleneck: it rejected calls when a burst exceeded its workers and its queue_limit of { $value }, although its average load was only { $load }%.
+design-cache-full = { $part } is the bottleneck: it gets the lookups that miss { $cache }, which is full at its capacity of { $value } and has a hit rate of only { $hits }%.
+    .past = { $part } was the bottleneck: it got the lookups that missed { $cache }, which was full at its capacity of { $value } and had a hit rate of only { $hits }%.
 design-retry-storm = { $part } is the bottleneck at { $load }% load: calls are arriving at { $rate }/s, and { $share }% of them are retries.
     .past = { $part } was the bottleneck at { $load }% load: calls arrived at { $rate }/s, and { $share }% of them were retries.
 design-queueing = { $part } is the bottleneck: a burst of calls has used up its workers, although its average load is only { $load }%.
@@ -341,6 +347,34 @@ design-breaker = { $part } is the root cause: its calls failed, and an open circ
     .past = { $part } was the root cause: its calls had failed, so an open circuit breaker rejected them immediately.
 design-timeouts = Calls to { $part } are timing out, although it is not overloaded. It takes { $time } on average, so the timeout may be too short.
     .past = Calls to { $part } timed out, although it was not overloaded. It took { $time } on average, so the timeout may be too short.
+design-caller-timeout = Calls to { $part } are timing out after { $timeout } in { $caller }, although { $part } is not overloaded. It takes { $time } on average, so the timeout may be too short.
+    .past = Calls to { $part } timed out after { $timeout } in { $caller }, although { $part } was not overloaded. It took { $time } on average, so the timeout may be too short.
+design-unanswered = Calls to { $part } get no answer within the timeout of { $timeout } in { $caller }, although { $part } is neither down nor overloaded.
+    .past = Calls to { $part } got no answer within the timeout of { $timeout } in { $caller }, although { $part } was neither down nor overloaded.
+design-limit-rejects = { $part } is the bottleneck: it rejects the calls beyond its { $setting } of { $value }, although { $service } is not overloaded.
+    .past = { $part } was the bottleneck: it rejected the calls beyond its { $setting } of { $value }, although { $service } was not overloaded.
+design-limit-queues = { $part } is the bottleneck: its maxconn of { $value } per instance makes calls wait, although { $service } is not overloaded. Its queue length is { $count }.
+    .past = { $part } was the bottleneck: its maxconn of { $value } per instance made calls wait, although { $service } was not overloaded. Its queue length reached { $count }.
+design-limit-overflows = { $part } is the bottleneck: its maxconn of { $maxconn } per instance makes calls wait, and they fail at its { $setting } of { $value }, although { $service } is not overloaded.
+    .past = { $part } was the bottleneck: its maxconn of { $maxconn } per instance made calls wait, and they failed at its { $setting } of { $value }, although { $service } was not overloaded.
+design-limit-expires = { $part } is the root cause: its { $setting } of { $value } expires before { $service } answers, although { $service } is neither down nor overloaded.
+    .past = { $part } was the root cause: its { $setting } of { $value } expired before { $service } answered, although { $service } was neither down nor overloaded.
+design-limit-ejects = { $part } is the root cause: its { $setting } of { $value } expired, so it has taken every instance of { $service } out of rotation, although they are running.
+    .past = { $part } was the root cause: its { $setting } of { $value } expired, so it took every instance of { $service } out of rotation, although they were running.
+design-no-backend = { $part } rejects calls because its health checks keep every instance of { $service } out of rotation.
+    .past = { $part } rejected calls because its health checks kept every instance of { $service } out of rotation.
+design-limit-throttles = { $part } is the bottleneck: it throttles the calls beyond its { $setting } of { $value }, or beyond the fixed capacity of one partition.
+    .past = { $part } was the bottleneck: it throttled the calls beyond its { $setting } of { $value }, or beyond the fixed capacity of one partition.
+design-limit-abandons-writes = { $part } is the root cause: its { $setting } of { $value } expires before writes are replicated.
+    .past = { $part } was the root cause: its { $setting } of { $value } expired before writes were replicated.
+design-limit-no-leader = { $part } is the root cause: it has no leader, although all of its nodes are running. Check its { $setting } setting, which is { $value }.
+    .past = { $part } was the root cause: it had no leader, although all of its nodes were running. Check its { $setting } setting, which is { $value }.
+design-limit-blocks = { $part } is the bottleneck: it has reached its { $setting } setting of { $value }, and the resulting alarm blocks publishers.
+    .past = { $part } was the bottleneck: it reached its { $setting } setting of { $value }, and the resulting alarm blocked publishers.
+design-limit-batches = { $part } is the bottleneck: its { $setting } of { $value } lets { $service } fetch too few messages at a time to keep its workers busy.
+    .past = { $part } was the bottleneck: its { $setting } of { $value } let { $service } fetch too few messages at a time to keep its workers busy.
+design-limit-redelivers = { $part } is the root cause: its { $setting } of { $value } expires before { $service } has finished its messages, so they are delivered again.
+    .past = { $part } was the root cause: its { $setting } of { $value } expired before { $service } had finished its messages, so they were delivered again.
 design-delayed = Calls to { $part } take { $time } instead of the usual { $usual }. It is not overloaded, so the delay may be inside it or in the network.
     .past = Calls to { $part } took { $time } instead of the usual { $usual }. It was not overloaded, so the delay may have been inside it or in the network.
 design-delayed-in-transit = The network is the root cause: calls to { $part } spend { $time } in transit instead of the usual { $usual }.
@@ -355,8 +389,44 @@ design-unclear = Some calls are failing or slow, but the evidence does not point
     .past = Some calls failed or were slow, but the evidence does not point to one part.
 design-job-behind = { $part } is the bottleneck: the job cannot keep up with its input.
     .past = { $part } was the bottleneck: the job could not keep up with its input.
-design-job-failed = The job in { $part } has failed and will not restart, so its input is piling up.
-    .past = The job in { $part } failed and did not restart by itself, so its input piled up.
+design-job-failed = The job in { $part } has failed and will not restart, so its input is piling up.{ $reason ->
+            [refused] {" "}It failed because { $topic } refused its transaction timeout of { $value }, which is above the transaction_max of { $limit }.
+            [transaction] {" "}It failed because its transaction timeout of { $value } expired before a checkpoint committed the transaction.
+            [checkpoint] {" "}It failed because a checkpoint took longer than its checkpoint_timeout of { $value }.
+            [heartbeat] {" "}It failed because its heartbeat_timeout of { $value } expired between two heartbeats.
+           *[unknown] {""}
+        }
+    .past = The job in { $part } failed and did not restart by itself, so its input piled up.{ $reason ->
+            [refused] {" "}It failed because { $topic } refused its transaction timeout of { $value }, which is above the transaction_max of { $limit }.
+            [transaction] {" "}It failed because its transaction timeout of { $value } expired before a checkpoint committed the transaction.
+            [checkpoint] {" "}It failed because a checkpoint took longer than its checkpoint_timeout of { $value }.
+            [heartbeat] {" "}It failed because its heartbeat_timeout of { $value } expired between two heartbeats.
+           *[unknown] {""}
+        }
+design-job-restarts = { $part } is the root cause: its job has failed and restarted { $restarts ->
+            [one] once
+           *[other] { $restarts } times
+        }{ $reason ->
+            [refused] {" "}because { $topic } refuses its transaction timeout of { $value }, which is above the transaction_max of { $limit }.
+            [transaction] {" "}because its transaction timeout of { $value } expires before a checkpoint commits the transaction.
+            [checkpoint] {" "}because a checkpoint took longer than its checkpoint_timeout of { $value }.
+            [heartbeat] {" "}because its heartbeat_timeout of { $value } expires between two heartbeats.
+           *[unknown] , although none of its nodes are down.
+        }
+    .past = { $part } was the root cause: its job failed and restarted { $restarts ->
+            [one] once
+           *[other] { $restarts } times
+        }{ $reason ->
+            [refused] {" "}because { $topic } refused its transaction timeout of { $value }, which is above the transaction_max of { $limit }.
+            [transaction] {" "}because its transaction timeout of { $value } expired before a checkpoint committed the transaction.
+            [checkpoint] {" "}because a checkpoint took longer than its checkpoint_timeout of { $value }.
+            [heartbeat] {" "}because its heartbeat_timeout of { $value } expired between two heartbeats.
+           *[unknown] , although none of its nodes were down.
+        }
+design-job-checkpoints-expire = { $part } is the root cause: its checkpoints take longer than its checkpoint_timeout of { $value }, so its results are not committed.
+    .past = { $part } was the root cause: its checkpoints took longer than its checkpoint_timeout of { $value }, so its results were not committed.
+design-job-no-checkpoints = { $part } is the root cause: its checkpoint_interval is 0, so its transactional sink never commits its results.
+    .past = { $part } was the root cause: its checkpoint_interval is 0, so its transactional sink never committed its results.
 design-incident-period = The effects lasted from { $from } s to { $to } s.
 design-incident-no-failures = The effects lasted from { $from } s to { $to } s, but no request failed.
 design-incident-failures = The effects lasted from { $from } s to { $to } s, and { $count } { $count ->
@@ -369,6 +439,12 @@ design-incident-ongoing-failures = The effects began at { $from } s and had not 
             [one] request
            *[other] requests
         } failed as a result.
+design-consequence = That led to { $cause ->
+            [overload] an overload of { $part }
+            [timeouts] timeouts in { $part }
+           *[other] calls being held up at a limit of { $part }
+        }.
+design-healthy-after-start = There was no bottleneck after that.
 design-second-incident = A separate incident was caused by { $cause ->
             [down] an outage of { $part }
             [partition] a network partition that affected { $part }
@@ -378,6 +454,10 @@ design-second-incident = A separate incident was caused by { $cause ->
             [errors] errors from { $part }
             [timeouts] timeouts of calls to { $part }
             [delay] delayed calls to { $part }
+            [limit] a limit of { $part }
+            [restarts] restarts of the job in { $part }
+            [checkpoints] missing checkpoints in { $part }
+            [startup] the time that { $part } needed to become ready
            *[other] several faults in { $part }
         }.
 design-more-incidents =

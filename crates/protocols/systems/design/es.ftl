@@ -182,6 +182,12 @@ design-degraded = No hay cuello de botella, aunque { $part } tiene { $count } de
 design-degraded-cluster = No hay cuello de botella, aunque { $cluster } tiene { $count } de { $nodes } nodos worker caídos.
 design-saturated = { $part } es el cuello de botella: está al { $load } % de carga, con { $rate } llamadas por segundo y { $count } en su cola.
     .past = { $part } fue el cuello de botella: estuvo al { $load } % de carga, con hasta { $rate } llamadas por segundo y hasta { $count } en su cola.
+design-saturated-behind = { $part } es el cuello de botella: está al { $load } % de carga, con { $rate } llamadas por segundo y { $count } en su cola o en { $router }.
+    .past = { $part } fue el cuello de botella: estuvo al { $load } % de carga, con hasta { $rate } llamadas por segundo y hasta { $count } en su cola o en { $router }.
+design-queue-limit = { $part } es el cuello de botella: rechaza llamadas cuando una ráfaga supera sus workers y su queue_limit de { $value }, aunque su carga media es solo del { $load } %.
+    .past = { $part } fue el cuello de botella: rechazaba llamadas cuando una ráfaga superaba sus workers y su queue_limit de { $value }, aunque su carga media era solo del { $load } %.
+design-cache-full = { $part } es el cuello de botella: recibe las consultas que fallan en { $cache }, que ha agotado su capacidad (capacity) de { $value } y cuya tasa de aciertos es solo del { $hits } %.
+    .past = { $part } fue el cuello de botella: recibía las consultas que fallaban en { $cache }, que había agotado su capacidad (capacity) de { $value } y cuya tasa de aciertos era solo del { $hits } %.
 design-retry-storm = { $part } es el cuello de botella: está al { $load } % de carga, con { $rate } llamadas por segundo, y el { $share } % son reintentos.
     .past = { $part } fue el cuello de botella: estuvo al { $load } % de carga, con { $rate } llamadas por segundo, y el { $share } % eran reintentos.
 design-queueing = { $part } es el cuello de botella: una ráfaga de llamadas ha agotado sus workers, aunque su carga media es solo del { $load } %.
@@ -328,6 +334,34 @@ design-breaker = { $part } es la causa: sus llamadas fallaron y ahora un circuit
     .past = { $part } fue la causa: sus llamadas habían fallado, así que un circuit breaker abierto las rechazaba de inmediato.
 design-timeouts = Las llamadas a { $part } agotan su timeout, aunque no está sobrecargado. Tarda { $time } de media, así que el timeout puede ser demasiado corto.
     .past = Las llamadas a { $part } agotaron su timeout, aunque no estaba sobrecargado. Tardaba { $time } de media, así que el timeout puede ser demasiado corto.
+design-caller-timeout = Las llamadas a { $part } agotan el timeout de { $timeout } de { $caller }, aunque { $part } no está sobrecargado. Tarda { $time } de media, así que el timeout puede ser demasiado corto.
+    .past = Las llamadas a { $part } agotaron el timeout de { $timeout } de { $caller }, aunque { $part } no estaba sobrecargado. Tardaba { $time } de media, así que el timeout puede ser demasiado corto.
+design-unanswered = Las llamadas a { $part } no reciben respuesta dentro del timeout de { $timeout } de { $caller }, aunque { $part } no está caído ni sobrecargado.
+    .past = Las llamadas a { $part } no recibían respuesta dentro del timeout de { $timeout } de { $caller }, aunque { $part } no estaba caído ni sobrecargado.
+design-limit-rejects = { $part } es el cuello de botella: rechaza las llamadas que superan su { $setting } de { $value }, aunque { $service } no está sobrecargado.
+    .past = { $part } fue el cuello de botella: rechazaba las llamadas que superaban su { $setting } de { $value }, aunque { $service } no estaba sobrecargado.
+design-limit-queues = { $part } es el cuello de botella: su maxconn de { $value } por instancia hace esperar a las llamadas, aunque { $service } no está sobrecargado. En su cola hay { $count }.
+    .past = { $part } fue el cuello de botella: su maxconn de { $value } por instancia hacía esperar a las llamadas, aunque { $service } no estaba sobrecargado. En su cola hubo hasta { $count }.
+design-limit-overflows = { $part } es el cuello de botella: su maxconn de { $maxconn } por instancia hace esperar a las llamadas, que fallan por su { $setting } de { $value }, aunque { $service } no está sobrecargado.
+    .past = { $part } fue el cuello de botella: su maxconn de { $maxconn } por instancia hacía esperar a las llamadas, que fallaban por su { $setting } de { $value }, aunque { $service } no estaba sobrecargado.
+design-limit-expires = { $part } es la causa: su { $setting } de { $value } vence antes de que { $service } responda, aunque { $service } no está caído ni sobrecargado.
+    .past = { $part } fue la causa: su { $setting } de { $value } vencía antes de que { $service } respondiera, aunque { $service } no estaba caído ni sobrecargado.
+design-limit-ejects = { $part } es la causa: su { $setting } de { $value } venció, así que ha sacado de la rotación todas las instancias de { $service }, aunque están en marcha.
+    .past = { $part } fue la causa: su { $setting } de { $value } venció, así que sacó de la rotación todas las instancias de { $service }, aunque estaban en marcha.
+design-no-backend = { $part } rechaza llamadas porque sus health checks mantienen todas las instancias de { $service } fuera de la rotación.
+    .past = { $part } rechazaba llamadas porque sus health checks mantenían todas las instancias de { $service } fuera de la rotación.
+design-limit-throttles = { $part } es el cuello de botella: limita las llamadas que superan su { $setting } de { $value } o la capacidad fija de una partición.
+    .past = { $part } fue el cuello de botella: limitaba las llamadas que superaban su { $setting } de { $value } o la capacidad fija de una partición.
+design-limit-abandons-writes = { $part } es la causa: su { $setting } de { $value } vence antes de que las escrituras se repliquen.
+    .past = { $part } fue la causa: su { $setting } de { $value } vencía antes de que las escrituras se replicaran.
+design-limit-no-leader = { $part } es la causa: no tiene líder, aunque todos sus nodos están en marcha. Conviene revisar su parámetro { $setting }, que es { $value }.
+    .past = { $part } fue la causa: no tenía líder, aunque todos sus nodos estaban en marcha. Conviene revisar su parámetro { $setting }, que es { $value }.
+design-limit-blocks = { $part } es el cuello de botella: ha alcanzado su límite { $setting } de { $value }, y la alarma bloquea a los publicadores.
+    .past = { $part } fue el cuello de botella: alcanzó su límite { $setting } de { $value }, y la alarma bloqueó a los publicadores.
+design-limit-batches = { $part } es el cuello de botella: con su { $setting } de { $value }, { $service } obtiene muy pocos mensajes a la vez para mantener ocupados sus workers.
+    .past = { $part } fue el cuello de botella: con su { $setting } de { $value }, { $service } obtenía muy pocos mensajes a la vez para mantener ocupados sus workers.
+design-limit-redelivers = { $part } es la causa: su { $setting } de { $value } vence antes de que { $service } termine sus mensajes, así que se entregan de nuevo.
+    .past = { $part } fue la causa: su { $setting } de { $value } vencía antes de que { $service } terminara sus mensajes, así que se entregaban de nuevo.
 design-delayed = Las llamadas a { $part } tardan { $time } en lugar de los { $usual } habituales. No está sobrecargado, así que el retraso puede estar en él o en la red.
     .past = Las llamadas a { $part } tardaban { $time } en lugar de los { $usual } habituales. No estaba sobrecargado, así que el retraso pudo estar en él o en la red.
 design-delayed-in-transit = La red es la causa: las llamadas a { $part } pasan { $time } en tránsito en lugar de los { $usual } habituales.
@@ -342,8 +376,44 @@ design-unclear = Algunas llamadas fallan o son lentas, pero los datos no señala
     .past = Algunas llamadas fallaron o fueron lentas, pero los datos no señalan a un componente concreto.
 design-job-behind = { $part } es el cuello de botella: el job no sigue el ritmo de su entrada.
     .past = { $part } fue el cuello de botella: el job no siguió el ritmo de su entrada.
-design-job-failed = El job de { $part } ha fallado y no se reiniciará, así que su entrada se acumula.
-    .past = El job de { $part } falló y no se reinició por sí solo, así que su entrada se acumuló.
+design-job-failed = El job de { $part } ha fallado y no se reiniciará, así que su entrada se acumula.{ $reason ->
+            [refused] {" "}Falló porque { $topic } rechazaba su timeout de transacción de { $value }, que supera el transaction_max de { $limit }.
+            [transaction] {" "}Falló porque su timeout de transacción de { $value } vencía antes de que un checkpoint confirmara la transacción.
+            [checkpoint] {" "}Falló porque un checkpoint tardó más que su checkpoint_timeout de { $value }.
+            [heartbeat] {" "}Falló porque su heartbeat_timeout de { $value } vencía entre dos heartbeats.
+           *[unknown] {""}
+        }
+    .past = El job de { $part } falló y no se reinició por sí solo, así que su entrada se acumuló.{ $reason ->
+            [refused] {" "}Falló porque { $topic } rechazaba su timeout de transacción de { $value }, que supera el transaction_max de { $limit }.
+            [transaction] {" "}Falló porque su timeout de transacción de { $value } vencía antes de que un checkpoint confirmara la transacción.
+            [checkpoint] {" "}Falló porque un checkpoint tardó más que su checkpoint_timeout de { $value }.
+            [heartbeat] {" "}Falló porque su heartbeat_timeout de { $value } vencía entre dos heartbeats.
+           *[unknown] {""}
+        }
+design-job-restarts = { $part } es la causa: su job ha fallado y se ha reiniciado { $restarts ->
+            [one] una vez
+           *[other] { $restarts } veces
+        }{ $reason ->
+            [refused] {" "}porque { $topic } rechaza su timeout de transacción de { $value }, que supera el transaction_max de { $limit }.
+            [transaction] {" "}porque su timeout de transacción de { $value } vence antes de que un checkpoint confirme la transacción.
+            [checkpoint] {" "}porque un checkpoint tardó más que su checkpoint_timeout de { $value }.
+            [heartbeat] {" "}porque su heartbeat_timeout de { $value } vence entre dos heartbeats.
+           *[unknown] , aunque todos sus nodos están en marcha.
+        }
+    .past = { $part } fue la causa: su job falló y se reinició { $restarts ->
+            [one] una vez
+           *[other] { $restarts } veces
+        }{ $reason ->
+            [refused] {" "}porque { $topic } rechazaba su timeout de transacción de { $value }, que supera el transaction_max de { $limit }.
+            [transaction] {" "}porque su timeout de transacción de { $value } vencía antes de que un checkpoint confirmara la transacción.
+            [checkpoint] {" "}porque un checkpoint tardó más que su checkpoint_timeout de { $value }.
+            [heartbeat] {" "}porque su heartbeat_timeout de { $value } vencía entre dos heartbeats.
+           *[unknown] , aunque todos sus nodos estaban en marcha.
+        }
+design-job-checkpoints-expire = { $part } es la causa: sus checkpoints tardan más que su checkpoint_timeout de { $value }, así que sus resultados no se confirman.
+    .past = { $part } fue la causa: sus checkpoints tardaban más que su checkpoint_timeout de { $value }, así que sus resultados no se confirmaban.
+design-job-no-checkpoints = { $part } es la causa: su checkpoint_interval es 0, así que su sink transaccional nunca confirma sus resultados.
+    .past = { $part } fue la causa: su checkpoint_interval es 0, así que su sink transaccional nunca confirmó sus resultados.
 design-incident-period = Los efectos duraron de { $from } s a { $to } s.
 design-incident-no-failures = Los efectos duraron de { $from } s a { $to } s, pero no falló ninguna petición.
 design-incident-failures = Los efectos duraron de { $from } s a { $to } s, y por ello { $count ->
@@ -356,6 +426,12 @@ design-incident-ongoing-failures = Los efectos empezaron a los { $from } s y con
             [one] falló { $count } petición
            *[other] fallaron { $count } peticiones
         }.
+design-consequence = Eso provocó { $cause ->
+            [overload] una sobrecarga de { $part }
+            [timeouts] timeouts en { $part }
+           *[other] un atasco en un límite de { $part }
+        }.
+design-healthy-after-start = Después no hubo ningún cuello de botella.
 design-second-incident = La causa de otro incidente fue { $cause ->
             [down] una caída de { $part }
             [partition] una partición de red que afectó a { $part }
@@ -365,6 +441,10 @@ design-second-incident = La causa de otro incidente fue { $cause ->
             [errors] una serie de errores de { $part }
             [timeouts] una serie de timeouts en las llamadas a { $part }
             [delay] un retraso en las llamadas a { $part }
+            [limit] un límite de { $part }
+            [restarts] una serie de reinicios del job de { $part }
+            [checkpoints] la falta de checkpoints en { $part }
+            [startup] el tiempo que { $part } tardó en estar listo
            *[other] una combinación de fallos en { $part }
         }.
 design-more-incidents =

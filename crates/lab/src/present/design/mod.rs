@@ -108,7 +108,8 @@ pub struct PartReport {
     pub error_share: Option<f64>,
     /// The fraction of lookups in the last second that were hits, for a cache or a CDN.
     pub hit_rate: Option<f64>,
-    /// The number of calls that are waiting for a worker, plus the messages that wait in a queue or for a job.
+    /// The number of calls that are waiting for a worker or in a load balancer, plus the messages that wait in a
+    /// queue or for a job.
     pub queued: u32,
     /// The number of calls since the start of the run.
     pub calls: u64,

@@ -53,7 +53,7 @@ impl Part {
     }
 
     /// Returns the transaction timeout that a job's sink asks for, unless it leaves that to its topic.
-    fn own_transaction_timeout(&self) -> Option<Nanos> {
+    pub(crate) fn own_transaction_timeout(&self) -> Option<Nanos> {
         self.transaction_length()?;
         Some(self.settings.duration("transaction_timeout")).filter(|timeout| *timeout > 0)
     }
@@ -69,6 +69,15 @@ impl Design {
     #[must_use]
     pub fn job_reading(&self, topic: usize) -> Option<usize> {
         self.parts.iter().position(|part| part.reads_from == Some(topic))
+    }
+
+    /// Returns true if readers see a job's results only once it has committed them.
+    pub(crate) fn commits_results(&self, job: usize) -> bool {
+        let job = &self.parts[job];
+        job.transaction_length().is_some()
+            && job
+                .writes_to
+                .is_some_and(|topic| self.parts[topic].settings.choice("isolation") == "read_committed")
     }
 
     /// Iterates over the pipelines whose results can be traced back to their records. In a chain of jobs, windows

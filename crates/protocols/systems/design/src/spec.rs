@@ -273,7 +273,7 @@ impl Part {
     }
 
     /// Returns the longest timeout with which this part calls `target`, or `None` if it never does.
-    fn timeout_for(&self, target: usize) -> Option<Nanos> {
+    pub(crate) fn timeout_for(&self, target: usize) -> Option<Nanos> {
         let steps = self.steps.iter().filter(|step| step.targets().any(|part| part == target));
         match self.category {
             Category::Users if self.calls == Some(target) => Some(UsersConfig::of(&self.settings).timeout),
@@ -386,6 +386,8 @@ impl Design {
                         .extend([("error_from", Value::Duration(1)), ("error_latency", Value::Duration(0))]);
                 }
                 needs.attached.extend(backends);
+                // This asks it to report how often each of its limits takes effect.
+                needs.attachment = vec![1];
             }
             Category::Cluster => {
                 if let Some(service) = self.parts[index].calls {

@@ -68,6 +68,9 @@ pub(crate) enum Report {
         key: u64,
         window: Option<Window>,
     },
+    /// A sink began the transaction with this id. Its next results belong to it.
+    TransactionBegan(u64),
+    TransactionCommitted(u64),
 }
 
 /// The ledger's record of one request.
@@ -148,7 +151,7 @@ impl Ledger {
             Report::Published { attempt, key } => {
                 if let Some(attempt) = self.open.get(&attempt) {
                     self.streams.acknowledged(&self.layout.design, attempt, key, now);
-                    self.accept_message(usize::from(attempt.target), attempt.id);
+                    self.accept_message(usize::from(attempt.target), attempt.id, None);
                 }
             }
             Report::Read { order, created } => {
@@ -159,6 +162,8 @@ impl Ledger {
                 }
             }
             Report::Computed { span, key, window } => self.computed(Span { node, ..span }, key, window, now),
+            Report::TransactionBegan(transaction) => self.backlogs.begin(node, transaction),
+            Report::TransactionCommitted(transaction) => self.backlogs.commit(transaction),
         }
     }
 
@@ -171,15 +176,19 @@ impl Ledger {
         self.end(span.id, Ending::Ok, now);
         if let Some(topic) = self.layout.design.parts[usize::from(part)].writes_to {
             self.meters[topic].count_start(now);
-            self.accept_message(topic, span.id);
+            let writer = self.layout.design.commits_results(part.into()).then_some(span.node);
+            self.accept_message(topic, span.id, writer);
         }
     }
 
-    /// Counts a message that a queue has accepted. If a job reads the queue, the job counts its own backlog.
-    fn accept_message(&mut self, queue: usize, message: u64) {
+    /// Counts a message that a queue has accepted. If a job reads the queue, the job counts its own backlog. A
+    /// message with a `writer` is invisible until that node commits its transaction.
+    fn accept_message(&mut self, queue: usize, message: u64, writer: Option<u32>) {
         self.activity.parts[queue][Sum::Messages] += 1;
-        if self.layout.design.job_reading(queue).is_none() {
-            self.backlogs.accepted(queue, message);
+        match writer {
+            _ if self.layout.design.job_reading(queue).is_some() => {}
+            Some(node) => self.backlogs.written(node, queue, message),
+            None => self.backlogs.accepted(queue, message),
         }
     }
 

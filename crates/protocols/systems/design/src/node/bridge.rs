@@ -33,6 +33,9 @@ impl Bridge {
 
     fn request(self, signal: Signal, order: Option<(Order, Nanos)>, io: &mut Io<'_, '_>) {
         let (client, request) = Request::decode(signal);
+        if let Request::Begin(transaction) = request {
+            io.report(Report::TransactionBegan(transaction));
+        }
         let body = if let (Request::Write(output), Some((order, read))) = (request, order) {
             let span = Span::new(SpanKind::Serve, Action::Consume, order.id, order.parent);
             let span = Span { id: io.next_span_id(), dequeued: read, ..span };
@@ -52,6 +55,9 @@ impl Bridge {
     }
 
     fn respond(self, mut signal: Signal, order: Option<(Order, Nanos)>, io: &mut Io<'_, '_>) {
+        if let (_, Response::Committed(transaction)) = Response::decode(signal) {
+            io.report(Report::TransactionCommitted(transaction));
+        }
         if let ((client, Response::Record(partition, record)), Some((order, time))) =
             (Response::decode(signal), order)
         {

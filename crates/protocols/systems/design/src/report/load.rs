@@ -41,6 +41,21 @@ pub(super) struct Usage {
     pub queued: u32,
 }
 
+/// The current values of an existing system's own metrics.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Metrics(Vec<(&'static str, f64)>);
+
+impl Metrics {
+    /// Returns a count, or `None` if the system has no such metric.
+    pub(super) fn get(&self, id: &str) -> Option<u64> {
+        self.0.iter().find(|(other, _)| *other == id).map(|(_, value)| *value as u64)
+    }
+
+    pub(super) fn count(&self, id: &str) -> u64 {
+        self.get(id).unwrap_or(0)
+    }
+}
+
 /// Returns the member's own number for the server that the front's `node` stands for.
 pub(super) fn server_of(member: &Member, node: u32) -> Option<NodeId> {
     (0..).zip(&member.wiring().hosts).find(|(_, host)| host.0 == node).map(|(server, _)| NodeId(server))
@@ -84,6 +99,25 @@ impl Run<'_> {
             });
         }
         usages
+    }
+
+    pub(super) fn metrics(&self, part: usize) -> Metrics {
+        Metrics(self.member(part).map(|member| member.simulation().overview().values).unwrap_or_default())
+    }
+
+    /// Returns true if a part is a load balancer in which calls can wait for a free connection.
+    pub(super) fn has_connection_limit(&self, part: usize) -> bool {
+        let spec = &self.design().parts[part];
+        spec.category == Category::Balancer && spec.settings.int("maxconn") > 0
+    }
+
+    /// Returns the number of calls that wait for a part's workers, or in a load balancer for a free connection.
+    pub(super) fn waiting_calls(&self, part: usize, usages: &[Usage]) -> u32 {
+        if self.has_connection_limit(part) {
+            self.metrics(part).count("waiting") as u32
+        } else {
+            usages.iter().map(|usage| usage.queued).sum()
+        }
     }
 
     /// Returns the number of messages that wait in a queue for its consumers or its stream processor. A stream

@@ -32,8 +32,8 @@ pub struct PartStats {
     pub errors: Option<f64>,
     /// The fraction of lookups that were hits, for a cache or a CDN.
     pub hit_rate: Option<f64>,
-    /// The number of calls that are waiting for a worker. A queue adds the messages that wait for its consumers,
-    /// and a stream processor has its unread records.
+    /// The number of calls that are waiting for a worker, or in a load balancer for a free connection. A queue adds
+    /// the messages that wait for its consumers, and a stream processor has its unread records.
     pub queued: u32,
     /// The number of its nodes that are running and not paused.
     pub nodes_up: u32,
@@ -91,7 +91,7 @@ impl Run<'_> {
             p99: (latencies.len() * 99).div_ceil(100).checked_sub(1).map(|rank| latencies[rank]),
             errors: share(failed, latencies.len()),
             hit_rate: share(count(Ending::Hit), count(Ending::Hit) + misses),
-            queued: usages.iter().map(|usage| usage.queued).sum::<u32>() + self.backlog(part),
+            queued: self.waiting_calls(part, &usages) + self.backlog(part),
             nodes_up,
             nodes,
             totals: meter.totals,

@@ -80,6 +80,7 @@ pub fn cluster_with(setup: &Setup, rule: Make, tells_idle: bool) -> Cluster<Host
         flows,
         first_client,
         client_timeout: setup.workload.timeout,
+        reports_limits: !settings.attachment().is_empty(),
     });
     let mut servers: Vec<(NodeMeta, Tier)> = Vec::new();
     for at in 0..fronts {

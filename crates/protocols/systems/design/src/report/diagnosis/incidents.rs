@@ -22,6 +22,8 @@ const MIN_HARM: f64 = 20.0;
 const MIN_OUTAGE_HARM: f64 = 1.0;
 /// An overload that follows another incident and is over within this time is only the end of that incident.
 const AFTERMATH: Nanos = 2 * SECOND;
+/// How long after the end of its trigger an overload can take to show.
+const BUILD_UP: Nanos = SECOND;
 
 /// A period of trouble with one cause.
 #[derive(Clone, Debug)]
@@ -63,7 +65,7 @@ impl Incident {
     }
 
     /// Returns the kind of its cause: `down`, `partition`, `disk`, `slow`, `overload`, `errors`, `timeouts`, `delay`,
-    /// `startup` or `unclear`.
+    /// `limit`, `restarts`, `checkpoints`, `startup` or `unclear`.
     #[must_use]
     pub fn cause(&self) -> &'static str {
         self.finding.cause.id()
@@ -72,11 +74,16 @@ impl Incident {
     /// Returns the sentence that says how long it lasted and how many requests failed.
     #[must_use]
     pub fn effect(&self) -> Text {
+        self.describe_effect(self.failed_requests > 0 || !self.saw_failures)
+    }
+
+    /// Like [`Self::effect`], but it leaves the failed requests out unless `states_failures` is set.
+    pub(super) fn describe_effect(&self, states_failures: bool) -> Text {
         let id = match (self.is_ongoing, self.failed_requests) {
-            (false, 0) if self.saw_failures => "design-incident-period",
+            (false, _) if !states_failures => "design-incident-period",
             (false, 0) => "design-incident-no-failures",
             (false, _) => "design-incident-failures",
-            (true, 0) if self.saw_failures => "design-incident-ongoing",
+            (true, _) if !states_failures => "design-incident-ongoing",
             (true, 0) => "design-incident-ongoing-no-failures",
             (true, _) => "design-incident-ongoing-failures",
         };
@@ -87,16 +94,28 @@ impl Incident {
     /// Takes the current length of its part's queue into account, and puts the longest one into its sentence.
     pub(super) fn note_queue(&mut self, length: u32) {
         self.longest_queue = self.longest_queue.max(length);
-        if matches!(self.finding.cause, Cause::Saturated(_) | Cause::Backlog) {
+        if matches!(self.finding.cause, Cause::Saturated(_) | Cause::Backlog | Cause::Limit(_)) {
             self.sentence.args.retain(|(name, _)| *name != "count");
             self.sentence.args.push(("count", self.longest_queue.into()));
         }
     }
 
-    /// Returns true if this is an overload that began when an incident of another kind ended.
+    /// Returns true if this is an overload or a limit that took effect when an incident of another kind ended.
     pub(super) fn is_triggered_by(&self, before: &Self) -> bool {
-        let is_trigger = before.part().is_some() && before.cause() != "overload";
-        self.cause() == "overload" && before.to == self.from && is_trigger
+        let can_follow = self.cause() == "overload" || matches!(self.finding.cause, Cause::Limit(_));
+        // Limits and circuit breakers hold load back, so they cannot overload another part.
+        let is_trigger = before.part().is_some()
+            && before.cause() != self.cause()
+            && !matches!(before.finding.cause, Cause::Limit(_) | Cause::Breaker);
+        can_follow && is_trigger && (before.to..=before.to + BUILD_UP).contains(&self.from)
+    }
+
+    /// Adds the effects of an incident that this one has triggered.
+    pub(super) fn absorb(&mut self, consequence: &Self) {
+        (self.to, self.is_ongoing) = (consequence.to, consequence.is_ongoing);
+        self.failed_requests += consequence.failed_requests;
+        self.saw_failures |= consequence.saw_failures;
+        self.harm += consequence.harm;
     }
 
     pub(super) fn has_cause_of(&self, other: &Self) -> bool {
@@ -109,7 +128,7 @@ impl Incident {
         let lingers =
             next_cause.is_symptom() && !cause.is_symptom() && next.from < self.confirmed_at + RECOVERY;
         // The first second may show only a symptom, because it has only the beginning of the trouble.
-        let was_onset = cause.is_symptom()
+        let was_onset = (cause.is_symptom() || matches!(cause, Cause::Limit(_)))
             && !matches!(cause, Cause::Starting)
             && self.seconds == 1
             && next.from == self.to;
@@ -117,13 +136,23 @@ impl Incident {
         let is_explained = self.finding.part == next.finding.part
             && ((cause.is_recovery() && next.cause() == "delay")
                 || (next_cause.is_recovery() && self.cause() == "delay"));
-        lingers || was_onset || is_explained
+        let is_sequel = self.finding.part == next.finding.part
+            && match (cause, next_cause) {
+                // A circuit breaker opens only because of earlier trouble.
+                (_, Cause::Breaker) => true,
+                // A part that never became ready has had this problem from the start.
+                (Cause::Starting, Cause::Limit(_) | Cause::Unanswered | Cause::Errors) => {
+                    next.from == self.to
+                }
+                _ => false,
+            };
+        lingers || was_onset || is_explained || is_sequel
     }
 
     fn extend(&mut self, next: Self) {
         let rank = |incident: &Self| {
             let cause = incident.finding.cause;
-            (!cause.is_symptom(), !cause.is_recovery())
+            (!cause.is_symptom(), !cause.is_recovery() && !matches!(cause, Cause::Breaker | Cause::NoBackend))
         };
         if !next.finding.cause.is_symptom() {
             self.confirmed_at = next.to;
@@ -266,11 +295,11 @@ impl Incidents {
         for mut incident in all {
             incident.is_ongoing = incident.to >= now;
             let is_brief = !incident.is_ongoing && incident.to <= incident.from + AFTERMATH;
-            match incidents.iter_mut().find(|before| is_brief && incident.is_triggered_by(before)) {
+            match incidents.iter_mut().find(|before| incident.is_triggered_by(before)) {
+                Some(trigger) if is_brief => trigger.absorb(&incident),
                 Some(trigger) => {
-                    trigger.to = incident.to;
-                    trigger.failed_requests += incident.failed_requests;
-                    trigger.harm += incident.harm;
+                    trigger.saw_failures |= incident.saw_failures;
+                    incidents.push(incident);
                 }
                 None => incidents.push(incident),
             }

@@ -5,11 +5,14 @@
 //!
 //! 1. [`symptoms`] measures each part over a window of about a second, and [`suspects`] ranks its outages.
 //! 2. [`search`] starts at every part that has a symptom, and follows the calls to the part that explains it. If
-//!    that leads to several parts, the one that does the most harm is the bottleneck.
+//!    that leads to several parts, the one that does the most harm is the bottleneck. [`limits`] finds a
+//!    setting that is too small, and [`jobs`] a job that keeps failing.
 //! 3. [`sentence`] puts the result into words.
 //! 4. [`observer`] repeats this every second of the run, [`incidents`] joins the results, and [`summary`] sums them up.
 
 mod incidents;
+mod jobs;
+mod limits;
 mod links;
 mod observer;
 mod outage;
@@ -25,6 +28,7 @@ use netsplit_sim::view::Text;
 use super::Run;
 use super::load::Usage;
 pub use incidents::Incident;
+use limits::Limit;
 use links::Flight;
 pub(crate) use observer::{Observer, observe};
 use outage::{Outage, OutageKind};
@@ -60,6 +64,12 @@ enum Cause {
     /// This node takes too long for its own work.
     Slow(u32, Slowdown),
     Saturated(Usage),
+    /// One of its settings holds up calls or messages, although the parts behind it are in order.
+    Limit(Limit),
+    /// It is a load balancer whose health checks keep every instance out of rotation.
+    NoBackend,
+    /// Calls to it get no answer before their caller gives up.
+    Unanswered,
     /// It answers with errors.
     Errors,
     /// Calls to it time out, although it works at its usual speed.
@@ -75,6 +85,10 @@ enum Cause {
     /// An open circuit breaker keeps calls away from it.
     Breaker,
     JobFailed,
+    /// Its job fails and restarts, although all nodes are in order.
+    JobRestarts,
+    /// Its job completes no checkpoint, and so commits no results.
+    NoCheckpoint,
     JobBehind,
     /// Messages wait for it, although it has free workers.
     Backlog,
@@ -99,8 +113,12 @@ impl Cause {
             Self::NoPods | Self::JobFailed => "down",
             Self::Slow(..) => "slow",
             Self::Saturated(_) | Self::JobBehind | Self::CatchingUp => "overload",
-            Self::Errors | Self::PodsUnreachable | Self::Breaker => "errors",
-            Self::Timeouts => "timeouts",
+            Self::Errors | Self::PodsUnreachable | Self::Breaker | Self::NoBackend => "errors",
+            Self::Timeouts | Self::Unanswered => "timeouts",
+            Self::Limit(limit) if limit.is_timeout() => "timeouts",
+            Self::Limit(_) => "limit",
+            Self::JobRestarts => "restarts",
+            Self::NoCheckpoint => "checkpoints",
             Self::Delayed(_) | Self::SlowLink(_) | Self::Distant(..) => "delay",
             Self::Starting => "startup",
             Self::DelayedBehind(..) | Self::Backlog | Self::Unclear => "unclear",
@@ -119,7 +137,10 @@ impl Cause {
     /// Returns true if this is only a symptom, which often lingers after its cause has gone.
     const fn is_symptom(self) -> bool {
         !self.blames_part()
-            || matches!(self, Self::Timeouts | Self::Delayed(_) | Self::Breaker | Self::PodsUnreachable)
+            || matches!(
+                self,
+                Self::Timeouts | Self::Delayed(_) | Self::Breaker | Self::PodsUnreachable | Self::NoBackend
+            )
     }
 }
 

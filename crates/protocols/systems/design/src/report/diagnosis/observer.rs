@@ -9,12 +9,15 @@ use netsplit_sim::time::{MILLISECOND, Nanos};
 
 use super::Cause;
 use super::incidents::Incidents;
+use super::jobs::JobMemory;
+use super::limits::LimitMemory;
 use super::suspects::{Suspect, Suspects};
 use crate::build::Layout;
 use crate::ledger::WINDOW;
 use crate::ledger::activity::{Activity, Sum};
 use crate::node::Process;
 use crate::report::Run;
+use crate::report::load::Metrics;
 use crate::spec::Category;
 
 /// The time between two marks.
@@ -29,6 +32,8 @@ pub(super) struct Mark {
     pub activity: Activity,
     /// For each consumer and job, the messages that it has yet to work on.
     pub waiting: Vec<u32>,
+    /// By part, the metrics of each load balancer.
+    pub balancers: Vec<Metrics>,
     /// The users' requests that have failed.
     pub failed_requests: u64,
 }
@@ -46,6 +51,8 @@ pub(super) struct PartMemory {
     /// The calls to it while it was healthy, and their time outside its workers and queues.
     pub baseline: (u64, Nanos),
     pub peak_load: f64,
+    pub limits: LimitMemory,
+    pub job: JobMemory,
 }
 
 #[derive(Clone, Debug)]
@@ -66,6 +73,7 @@ impl Observer {
             time: 0,
             activity: Activity::new(layout),
             waiting: vec![0; parts],
+            balancers: vec![Metrics::default(); parts],
             failed_requests: 0,
         });
         Self {
@@ -121,6 +129,9 @@ pub(crate) fn observe(composite: &mut Composite<Process>) {
             let is_healthy =
                 symptoms.is_calm() && !symptoms.is_failing && evidence.sums(part)[Sum::Succeeded] > 0;
             memory.suspects.judge(blamed, is_healthy, now);
+            memory
+                .limits
+                .judge(findings.iter().find(|finding| finding.part == part).map(|finding| finding.cause));
             let is_troubled = symptoms.is_troubled() && !symptoms.is_starting;
             memory.troubled_since = is_troubled.then(|| memory.troubled_since.unwrap_or(now));
             if symptoms.is_calm() {
@@ -151,10 +162,15 @@ impl Run<'_> {
             None => 0,
         };
         let users = (0..parts.len()).filter(|part| parts[*part].category == Category::Users);
+        let metrics = |part: usize| match parts[part].category {
+            Category::Balancer => self.metrics(part),
+            _ => Metrics::default(),
+        };
         Mark {
             time: self.now(),
             activity,
             waiting: (0..parts.len()).map(waiting).collect(),
+            balancers: (0..parts.len()).map(metrics).collect(),
             failed_requests: users.map(|part| self.ledger().meters[part].totals.failed).sum(),
         }
     }
@@ -175,6 +191,10 @@ impl Run<'_> {
         if self.is_unready(part, mark) {
             memory.unready_at = Some(mark.time);
         }
+        self.remember_limits(part, &mut memory.limits);
+        if self.design().parts[part].category == Category::Processor {
+            self.remember_job(part, &memory.suspects, &mut memory.job);
+        }
     }
 
     /// Returns the most messages that can still be waiting in a queue, according to its brokers. It asks only if
@@ -184,8 +204,10 @@ impl Run<'_> {
         if self.ledger().backlogs.waiting(queue) == 0 || self.suspects(queue).list.iter().any(is_recent) {
             return None;
         }
-        let values = self.member(queue)?.simulation().overview().values;
-        let unsettled = values.iter().filter(|(id, _)| UNSETTLED_SERIES.contains(id));
-        unsettled.map(|(_, count)| *count as u32).reduce(|sum, count| sum + count)
+        let metrics = self.metrics(queue);
+        UNSETTLED_SERIES
+            .iter()
+            .filter_map(|id| Some(metrics.get(id)? as u32))
+            .reduce(|sum, count| sum + count)
     }
 }

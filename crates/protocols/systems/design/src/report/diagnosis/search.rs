@@ -4,6 +4,7 @@
 //! workers spend much of their time waiting for that part and that part is slow, or if its errors come from there.
 //! Calls have no cycles, so the search ends.
 
+use super::limits::Limit;
 use super::outage::Outage;
 use super::symptoms::Evidence;
 use super::{Cause, Finding, Slowdown};
@@ -55,7 +56,8 @@ impl Evidence<'_> {
     fn stands_alone(&self, finding: &Finding) -> bool {
         let is_own = match finding.cause {
             Cause::Outage(outage) => !outage.is_over,
-            Cause::Slow(..) | Cause::NoPods | Cause::JobFailed => true,
+            Cause::Slow(..) | Cause::NoPods | Cause::Limit(_) => true,
+            Cause::JobFailed | Cause::JobRestarts | Cause::NoCheckpoint => true,
             Cause::Errors => self.spec(finding.part).category == Category::Api,
             Cause::Saturated(_) => {
                 self.parts[finding.part].is_behind && !self.parts[finding.part].is_starting
@@ -99,16 +101,28 @@ impl Evidence<'_> {
                 self.run.design().routed_service(part).map(|service| self.explain(service))
             }
             Category::Processor => Some(self.explain_job(part)),
-            Category::Store | Category::Queue => {
-                self.explain_saturation(part).or_else(|| self.explain_storage(part))
-            }
+            Category::Store | Category::Queue => (self.explain_blocked_queue(part))
+                .or_else(|| self.explain_saturation(part))
+                .or_else(|| self.explain_storage(part)),
             _ => self.explain_server(part),
         });
         found.unwrap_or_else(|| self.name_symptom(part))
     }
 
+    /// Explains a queue that blocks publishers because it is full, which may be the fault of its consumer.
+    fn explain_blocked_queue(&self, queue: usize) -> Option<Finding> {
+        let alarm = self.explain_alarm(queue)?;
+        let consumer = (0..self.parts.len()).find(|part| self.spec(*part).consumes() == Some(queue));
+        let consumer =
+            consumer.and_then(|part| self.outage_of(part).or_else(|| self.explain_saturation(part)));
+        self.outage_of(queue).or(consumer).or(Some(alarm))
+    }
+
     /// Explains a database or a queue that is not saturated.
     fn explain_storage(&self, part: usize) -> Option<Finding> {
+        if let Some(limit) = self.established_limit(part) {
+            return Some(limit);
+        }
         let symptoms = &self.parts[part];
         let Some(delay) = symptoms.delay.filter(|_| !symptoms.is_starting) else {
             return self.outage_of(part);
@@ -147,7 +161,7 @@ impl Evidence<'_> {
                 )
             };
             if let Some(outage) = way.filter_map(|other| self.outage_behind(part, other)).min_by_key(rank) {
-                return Some(outage);
+                return self.established_limit(part).or(Some(outage));
             }
         }
         if let Some(step) = slow_step.filter(|_| is_late || symptoms.saturated.is_some()) {
@@ -170,14 +184,19 @@ impl Evidence<'_> {
             let targets = self.spec(part).targets().filter(|target| failures(target) > 0);
             targets.max_by_key(failures).filter(|_| self.sums(part)[Sum::Errors] > 0)
         };
+        // A consumer gets a failed message again, so errors keep its workers busy.
+        let repeats_work = self.spec(part).consumes().is_some()
+            && self.sums(part)[Sum::Errors] as f64 > MANY_FAILURES * self.sums(part)[Sum::Served] as f64;
         let saturated_queue =
             || self.explain_saturation(self.spec(part).consumes().filter(|_| symptoms.is_behind)?);
         (own_slowness.map(slow))
+            .or_else(|| Some(self.explain(failing_target().filter(|_| repeats_work)?)))
+            .or_else(|| self.explain_redelivery(part))
             .or_else(|| self.explain_saturation(part))
             .or_else(|| Some(self.explain(failing_target()?)))
             .or_else(|| Some(self.explain(self.target_of(part, slow_step?)?)))
             .or_else(saturated_queue)
-            .or_else(|| self.outage_of(part))
+            .or_else(|| self.outage_of(part).map(|outage| self.established_limit(part).unwrap_or(outage)))
             .or_else(|| symptoms.slow_node.map(slow))
     }
 
@@ -210,6 +229,7 @@ impl Evidence<'_> {
         let is_minor =
             |finding: &Finding| self.parts[finding.part].suspect.is_some_and(|suspect| suspect.is_minor);
         (self.outage_of(job))
+            .or_else(|| self.run.job_trouble(job).map(|cause| Finding::new(job, cause)))
             .or_else(|| topics().filter_map(|topic| self.outage_behind(job, topic)).min_by_key(is_minor))
             .or_else(|| topics().find_map(|topic| self.explain_saturation(topic)))
             .unwrap_or(Finding::new(job, cause))
@@ -247,6 +267,9 @@ impl Evidence<'_> {
         {
             return slow_link;
         }
+        if let Some(limit) = self.explain_limit(part) {
+            return limit;
+        }
         let has_delayed_target = self.spec(part).targets().any(|target| self.parts[target].delay.is_some());
         // The last errors from a part that it calls can reach its callers a window later.
         let may_pass_errors_on =
@@ -260,7 +283,13 @@ impl Evidence<'_> {
             (Some(delay), _) => Cause::Delayed(delay),
             _ if symptoms.has_timeouts && sums[Sum::Served] > 0 && sums[Sum::Errors] == 0 => Cause::Timeouts,
             _ if sums[Sum::Blocked] > sums[Sum::Failed] => Cause::Breaker,
-            _ if symptoms.is_failing && !may_pass_errors_on => Cause::Errors,
+            _ if symptoms.is_failing && !may_pass_errors_on => {
+                if self.impatient_caller(part).is_some() {
+                    Cause::Unanswered
+                } else {
+                    Cause::Errors
+                }
+            }
             _ if symptoms.is_behind => Cause::Backlog,
             _ => Cause::Unclear,
         };
@@ -316,9 +345,11 @@ impl Evidence<'_> {
     fn is_slow(&self, part: usize) -> bool {
         let sums = self.sums(part);
         let fails_often = sums[Sum::Failed] as f64 > MANY_FAILURES * sums[Sum::Calls] as f64;
+        let has_queue = self.parts[part].limits.limit.is_some_and(Limit::makes_calls_wait);
         let part = self.run.design().routed_service(part).unwrap_or(part);
         let symptoms = &self.parts[part];
         fails_often
+            || has_queue
             || symptoms.has_timeouts
             || symptoms.delay.is_some()
             || symptoms.slow_node.is_some()

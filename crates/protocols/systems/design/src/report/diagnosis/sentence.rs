@@ -1,14 +1,16 @@
 //! Puts a finding into words. Each message is in the present tense, and has the past tense as its attribute `past`.
 
 use netsplit_sim::Simulation;
+use netsplit_sim::declare::Value;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, Text};
 
+use super::jobs::FailureReason;
+use super::limits::{Effect, Limit};
 use super::outage::{Outage, OutageKind};
-use super::symptoms::{Evidence, SATURATED};
+use super::symptoms::{Evidence, LONG_QUEUE, SATURATED};
 use super::{Cause, Finding, Slowdown};
 use crate::ledger::activity::Sum;
-use crate::report::PartStats;
 use crate::report::load::{Resource, Usage};
 use crate::spec::Category;
 
@@ -69,9 +71,12 @@ impl Evidence<'_> {
                 with_queue(if is_uneven { "design-consumer-uneven" } else { "design-consumer-behind" })
                     .with("node", self.node_name(usage.node))
             }
-            Cause::Saturated(usage) => self.describe_saturation(part, usage, &stats),
+            Cause::Saturated(usage) => self.describe_saturation(part, usage),
             Cause::Errors => with_errors("design-failing"),
-            Cause::Timeouts => Text::new("design-timeouts").with("time", roughly(self.mean_serve_time(part))),
+            Cause::Limit(limit) => self.describe_limit(part, limit),
+            Cause::NoBackend => Text::new("design-no-backend")
+                .with("service", self.title(self.spec(part).calls.unwrap_or(part))),
+            Cause::Timeouts | Cause::Unanswered => self.describe_timeouts(part, finding.cause),
             Cause::Delayed(delay) if self.run.member(part).is_some() => {
                 with_slowdown("design-delayed", delay)
             }
@@ -85,7 +90,13 @@ impl Evidence<'_> {
                 .with("node", self.node_name(flight.node))
                 .with("latency", roughly(flight.latency)),
             Cause::Breaker => Text::new("design-breaker"),
-            Cause::JobFailed => Text::new("design-job-failed"),
+            Cause::JobFailed => self.describe_job_failure(part, "design-job-failed"),
+            Cause::JobRestarts => self.describe_job_failure(part, "design-job-restarts"),
+            Cause::NoCheckpoint if self.spec(part).transaction_length() == Some(0) => {
+                Text::new("design-job-no-checkpoints")
+            }
+            Cause::NoCheckpoint => Text::new("design-job-checkpoints-expire")
+                .with("value", self.value_of(part, "checkpoint_timeout")),
             Cause::JobBehind => Text::new("design-job-behind"),
             Cause::Backlog => with_queue("design-backlog"),
             Cause::CatchingUp => with_queue("design-catching-up"),
@@ -93,6 +104,77 @@ impl Evidence<'_> {
             Cause::Unclear => Text::new("design-unclear"),
         };
         text.with("part", self.title(part))
+    }
+
+    fn value_of(&self, part: usize, setting: &str) -> Arg {
+        match self.spec(part).settings.get(setting) {
+            Some(Value::Duration(time)) => Arg::Time(*time),
+            _ => self.spec(part).settings.int(setting).into(),
+        }
+    }
+
+    fn describe_limit(&self, part: usize, Limit { setting, effect }: Limit) -> Text {
+        let called = self.spec(part).calls.unwrap_or(part);
+        let (id, service) = match effect {
+            Effect::Rejects => ("design-limit-rejects", called),
+            Effect::Queues => ("design-limit-queues", called),
+            Effect::Overflows => ("design-limit-overflows", called),
+            Effect::Expires => ("design-limit-expires", called),
+            Effect::Ejects => ("design-limit-ejects", called),
+            Effect::Throttles => ("design-limit-throttles", part),
+            Effect::AbandonsWrites => ("design-limit-abandons-writes", part),
+            Effect::NoLeader => ("design-limit-no-leader", part),
+            Effect::BlocksPublishers => ("design-limit-blocks", part),
+            Effect::StarvesConsumer(consumer) => ("design-limit-batches", consumer),
+            Effect::Redelivers(consumer) => ("design-limit-redelivers", consumer),
+        };
+        let text =
+            Text::new(id).with("setting", setting.to_owned()).with("value", self.value_of(part, setting));
+        let text = text.with("service", self.title(service)).with("maxconn", self.value_of(part, "maxconn"));
+        text.with("count", self.queue_length(part))
+    }
+
+    fn describe_timeouts(&self, part: usize, cause: Cause) -> Text {
+        let text = match (self.impatient_caller(part), cause) {
+            (Some((caller, timeout)), _) => {
+                let id = if matches!(cause, Cause::Unanswered) {
+                    "design-unanswered"
+                } else {
+                    "design-caller-timeout"
+                };
+                Text::new(id).with("caller", self.title(caller)).with("timeout", Arg::Time(timeout))
+            }
+            (None, _) => Text::new("design-timeouts"),
+        };
+        text.with("time", roughly(self.mean_serve_time(part)))
+    }
+
+    fn describe_job_failure(&self, job: usize, id: &'static str) -> Text {
+        let memory = &self.run.ledger().observer.parts[job].job;
+        let (timeout, limit) = self.run.transaction_timeouts(job).unwrap_or_default();
+        let (reason, value) = match memory.reason {
+            Some(FailureReason::TransactionRefused) => ("refused", Arg::Time(timeout)),
+            Some(FailureReason::TransactionExpired) => ("transaction", Arg::Time(timeout)),
+            Some(FailureReason::CheckpointExpired) => {
+                ("checkpoint", self.value_of(job, "checkpoint_timeout"))
+            }
+            Some(FailureReason::HeartbeatExpired) => ("heartbeat", self.value_of(job, "heartbeat_timeout")),
+            None => ("unknown", Arg::Time(0)),
+        };
+        let text = Text::new(id)
+            .with("reason", reason.to_owned())
+            .with("value", value)
+            .with("limit", Arg::Time(limit));
+        text.with("topic", self.title(self.spec(job).writes_to.unwrap_or(job)))
+            .with("restarts", memory.restarts)
+    }
+
+    /// Returns true if every running server of a cache holds as many keys as it can.
+    fn is_full(&self, cache: usize) -> bool {
+        let mut running = self.run.present_nodes(cache).filter(|(_, is_running)| *is_running).peekable();
+        running.peek().is_some()
+            && running
+                .all(|(node, _)| self.run.cached_keys(node).is_some_and(|(keys, capacity)| keys >= capacity))
     }
 
     fn describe_outage(&self, part: usize, outage: Outage) -> Text {
@@ -136,7 +218,7 @@ impl Evidence<'_> {
         workers.instances > 1 && mean_load < SATURATED && workers.busy < workers.total
     }
 
-    fn describe_saturation(&self, part: usize, usage: Usage, stats: &PartStats) -> Text {
+    fn describe_saturation(&self, part: usize, usage: Usage) -> Text {
         let cache = self.cache_before(part).and_then(|cache| Some((cache, self.run.stats(cache).hit_rate?)));
         let cold_cache = cache.filter(|(_, hit_rate)| *hit_rate < LOW_HIT_RATE);
         let long_wait = self.wait_shares(part).find(|(_, share)| *share > MOST);
@@ -144,13 +226,21 @@ impl Evidence<'_> {
         let is_on_pods = self.run.design().cluster_of(part).is_some();
         let called = self.sums(self.run.design().router_of(part).unwrap_or(part));
         let retries = called[Sum::Retries] as f64 / called[Sum::Calls].max(1) as f64;
+        let has_short_queue = self.sums(part)[Sum::Rejected] > 0
+            && self.spec(part).settings.int("queue_limit") < LONG_QUEUE.into();
         let text = match (usage.resource, cold_cache, long_wait) {
             (Resource::Disk, ..) => Text::new("design-disk-saturated"),
-            (_, Some((cache, hit_rate)), _) => Text::new("design-cache-misses")
-                .with("cache", self.title(cache))
-                .with("hits", percent(hit_rate)),
+            (_, Some((cache, hit_rate)), _) => {
+                Text::new(if self.is_full(cache) { "design-cache-full" } else { "design-cache-misses" })
+                    .with("value", self.value_of(cache, "capacity"))
+                    .with("cache", self.title(cache))
+                    .with("hits", percent(hit_rate))
+            }
             _ if retries >= MANY_RETRIES && usage.load >= SATURATED => {
                 Text::new("design-retry-storm").with("share", percent(retries))
+            }
+            (Resource::Workers, ..) if has_short_queue && usage.load < SATURATED => {
+                Text::new("design-queue-limit").with("value", self.value_of(part, "queue_limit"))
             }
             (Resource::Workers, ..) if self.has_idle_nodes(part) && is_on_pods => {
                 Text::new("design-pods-full").with("pods", self.run.workers(part).instances)
@@ -160,10 +250,13 @@ impl Evidence<'_> {
                 .with("target", self.title(target))
                 .with("share", percent(share)),
             _ if usage.load < SATURATED => Text::new("design-queueing"),
-            _ => Text::new("design-saturated"),
+            _ => match self.queueing_balancer(part) {
+                Some(balancer) => Text::new("design-saturated-behind").with("router", self.title(balancer)),
+                None => Text::new("design-saturated"),
+            },
         };
         let text = text.with("node", self.node_name(usage.node)).with("load", percent(usage.load));
-        text.with("rate", stats.rate.round() as u64).with("count", self.queue_length(part))
+        text.with("rate", self.arrival_rate(part).round() as u64).with("count", self.queue_length(part))
     }
 
     /// Returns the sentence for a window in which no part has a symptom.

@@ -26,31 +26,34 @@ pub struct Diagnosis {
     pub summary: Vec<Text>,
 }
 
-/// Returns the index of the incident that did the most harm. Incidents with the same cause count together, and an
-/// overload that first appears right after another incident counts toward that trigger. A slow start
-/// counts only if it has not ended.
-fn worst(incidents: &[Incident]) -> Option<usize> {
-    let mut causes: Vec<(usize, f64)> = Vec::new();
-    let mut cause_of: Vec<usize> = Vec::new();
+/// Returns for each incident the index of the first one with the same root cause. An overload that first appears
+/// right after another incident has the root cause of that trigger.
+fn root_causes(incidents: &[Incident]) -> Vec<usize> {
+    let mut roots: Vec<usize> = Vec::new();
     for (index, incident) in incidents.iter().enumerate() {
-        let trigger = incidents[..index].iter().position(|before| incident.is_triggered_by(before));
-        let known = causes.iter().position(|(first, _)| incidents[*first].has_cause_of(incident));
-        let cause = known.or(trigger.map(|trigger| cause_of[trigger])).unwrap_or(causes.len());
-        if cause == causes.len() {
-            causes.push((index, 0.0));
-        }
-        causes[cause].1 += incident.harm;
-        if incidents[causes[cause].0].has_cause_of(incident)
-            && incident.harm > incidents[causes[cause].0].harm
-        {
-            causes[cause].0 = index;
-        }
-        cause_of.push(cause);
+        let earlier = &incidents[..index];
+        let related = (earlier.iter().position(|before| before.has_cause_of(incident)))
+            .or_else(|| earlier.iter().position(|before| incident.is_triggered_by(before)));
+        roots.push(related.map_or(index, |related| roots[related]));
     }
-    let lasting = causes.iter().filter(|(index, _)| {
-        !matches!(incidents[*index].finding.cause, Cause::Starting) || incidents[*index].is_ongoing
-    });
-    lasting.max_by(|a, b| a.1.total_cmp(&b.1)).map(|(index, _)| *index)
+    roots
+}
+
+/// Returns the index of the worst incident of the root cause that did the most harm, among the incidents for which
+/// `is_candidate` holds.
+fn worst(incidents: &[Incident], roots: &[usize], is_candidate: &dyn Fn(usize) -> bool) -> Option<usize> {
+    let harm_where = |is_counted: &dyn Fn(usize) -> bool| -> f64 {
+        (0..incidents.len()).filter(|index| is_counted(*index)).map(|index| incidents[index].harm).sum()
+    };
+    let harm = |index: &usize| {
+        let own =
+            harm_where(&|other| other == *index || incidents[other].is_triggered_by(&incidents[*index]));
+        (harm_where(&|other| roots[other] == roots[*index]), own)
+    };
+    let is_root_cause = |index: &usize| incidents[*index].has_cause_of(&incidents[roots[*index]]);
+    let candidates = (0..incidents.len()).filter(is_root_cause).filter(|index| is_candidate(*index));
+    let ranked = candidates.map(|index| (index, harm(&index)));
+    ranked.max_by(|(_, a), (_, b)| a.0.total_cmp(&b.0).then(a.1.total_cmp(&b.1))).map(|(index, _)| index)
 }
 
 impl Run<'_> {
@@ -70,30 +73,51 @@ impl Run<'_> {
             incident.note_queue(evidence.queue_length(incident.finding.part));
         }
 
-        let worst = worst(&incidents);
-        let least_harm = worst.map_or(0.0, |worst| NOTABLE_SHARE * incidents[worst].harm);
-        let others = (0..incidents.len()).filter(|index| {
-            worst.is_none_or(|worst| !incidents[worst].has_cause_of(&incidents[*index]))
-                && incidents[*index].harm >= least_harm
-                && incidents[*index].part().is_some()
-        });
-        let second = others.max_by(|a, b| incidents[*a].harm.total_cmp(&incidents[*b].harm));
+        let roots = root_causes(&incidents);
+        let is_startup = |index: usize| matches!(incidents[index].finding.cause, Cause::Starting);
+        // A slow start is the bottleneck only if it has not ended.
+        let bottleneck =
+            worst(&incidents, &roots, &|index| !is_startup(index) || incidents[index].is_ongoing);
+        let main = bottleneck.or_else(|| worst(&incidents, &roots, &is_startup));
+        let mention = |id, incident: &Incident| {
+            let text = Text::new(id).with("cause", incident.cause().to_owned());
+            text.with("part", evidence.title(incident.finding.part))
+        };
         let mut summary = Vec::from_iter(self.describe_failures(end.failed_requests));
-        if worst.is_none() {
+        let mut unmentioned = incidents.len();
+        if let Some(main) = main {
+            let (mut whole, has_total) = (incidents[main].clone(), !summary.is_empty());
+            summary.push(whole.sentence.clone());
+            let is_consequence = |index: &usize| {
+                roots[*index] == roots[main] && incidents[*index].is_triggered_by(&incidents[main])
+            };
+            if let Some(consequence) = (main + 1..incidents.len()).find(is_consequence) {
+                summary.push(mention("design-consequence", &incidents[consequence]));
+                whole.absorb(&incidents[consequence]);
+                unmentioned -= 1;
+            }
+            // The count must neither repeat the run's total, nor seem to deny it.
+            summary.push(whole.describe_effect(match whole.failed_requests {
+                0 => end.failed_requests == 0,
+                count => count < end.failed_requests || !has_total,
+            }));
+            let second = worst(&incidents, &roots, &|index| {
+                roots[index] != roots[main]
+                    && incidents[index].harm >= NOTABLE_SHARE * incidents[main].harm
+                    && (incidents[index].part().is_some() || is_startup(index))
+            });
+            summary.extend(second.map(|index| mention("design-second-incident", &incidents[index])));
+            unmentioned -= 1 + usize::from(second.is_some());
+        }
+        if incidents.is_empty() {
             summary.extend(self.describe_healthy_run(&evidence, &end));
+        } else if bottleneck.is_none() {
+            summary.push(self.explain_overdue().unwrap_or_else(|| Text::new("design-healthy-after-start")));
         }
-        if let Some(worst) = worst.map(|index| &incidents[index]) {
-            summary.extend([worst.sentence.clone(), worst.effect()]);
-        }
-        summary.extend(second.map(|index| {
-            let text = Text::new("design-second-incident").with("cause", incidents[index].cause().to_owned());
-            text.with("part", evidence.title(incidents[index].finding.part))
-        }));
-        let unmentioned = incidents.len() - worst.iter().chain(&second).count();
         summary.extend(
             (unmentioned > 0).then(|| Text::new("design-more-incidents").with("count", unmentioned as u64)),
         );
-        Diagnosis { part: worst.and_then(|worst| incidents[worst].part()), incidents, summary }
+        Diagnosis { part: bottleneck.and_then(|index| incidents[index].part()), incidents, summary }
     }
 
     fn describe_failures(&self, failed: u64) -> Option<Text> {

@@ -3,6 +3,7 @@
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
+use super::limits::LimitSymptoms;
 use super::observer::{Mark, TICK};
 use super::outage::{Outage, OutageKind};
 use super::suspects::Suspect;
@@ -17,7 +18,7 @@ pub(super) const SATURATED: f64 = 0.9;
 /// The same for a consumer with a backlog, whose workers rest while it fetches the next batch.
 const SATURATED_CONSUMER: f64 = 0.7;
 /// The queue length from which a resource counts as saturated, even if its average load has not caught up yet.
-const LONG_QUEUE: u32 = 20;
+pub(super) const LONG_QUEUE: u32 = 20;
 /// The wait from which a busy disk counts as saturated. A fast disk that batches its syncs can always be busy, and
 /// still keep up.
 const LONG_DISK_WAIT: Nanos = 5 * MILLISECOND;
@@ -44,6 +45,8 @@ const TOLERATED_SECONDS: u32 = 3;
 const STARTUP: Nanos = 5 * SECOND;
 /// The harm of one waiting message, relative to a failed call.
 const HARM_PER_MESSAGE: f64 = 0.1;
+/// The harm of a job that keeps failing, apart from its backlog.
+const HARM_OF_STALL: f64 = 1.0;
 
 /// The symptoms of one part. A service also has those of the calls through its load balancer or cluster.
 #[derive(Clone, Debug, Default)]
@@ -69,6 +72,7 @@ pub(super) struct Symptoms {
     pub slow_node: Option<(u32, Slowdown)>,
     pub busiest: Option<Usage>,
     pub saturated: Option<Usage>,
+    pub limits: LimitSymptoms,
     /// The messages that it has yet to work on, if it is a consumer or a job.
     pub waiting: u32,
     /// That backlog is long.
@@ -91,7 +95,11 @@ impl Symptoms {
 
     pub(super) fn is_troubled(&self) -> bool {
         let is_slow = self.delay.is_some() || self.noticeably_slow_node().is_some();
-        self.is_failing || is_slow || self.saturated.is_some() || self.is_behind
+        self.is_failing
+            || is_slow
+            || self.saturated.is_some()
+            || self.is_behind
+            || self.limits.limit.is_some()
     }
 
     /// Returns true if the window shows how fast the part usually is.
@@ -104,6 +112,7 @@ pub(super) struct Evidence<'a> {
     pub run: Run<'a>,
     /// The calls and the work during the window.
     activity: Activity,
+    pub start: Nanos,
     duration: Nanos,
     pub parts: Vec<Symptoms>,
 }
@@ -117,12 +126,13 @@ impl<'a> Run<'a> {
     /// than the fraction `tolerated_failures` of the calls to it fail.
     pub(super) fn evidence(&self, start: &Mark, end: &Mark, tolerated_failures: f64) -> Evidence<'a> {
         let (activity, duration) = (end.activity.since(&start.activity), (end.time - start.time).max(1));
-        let mut evidence = Evidence { run: *self, activity, duration, parts: Vec::new() };
+        let mut evidence = Evidence { run: *self, activity, start: start.time, duration, parts: Vec::new() };
         let parts = 0..self.design().parts.len();
         evidence.parts =
             parts.clone().map(|part| evidence.symptoms(part, start, end, tolerated_failures)).collect();
         for router in parts {
             let Some(service) = self.design().routed_service(router) else { continue };
+            evidence.parts[router].limits = evidence.limit_symptoms(router, start, end);
             let outer = evidence.parts[router].clone();
             let inner = &mut evidence.parts[service];
             inner.is_failing |= outer.is_failing;
@@ -147,13 +157,25 @@ impl Evidence<'_> {
         (sums[Sum::DirectTime] + sums[Sum::DelegatedTime]) / sums[Sum::Served].max(1)
     }
 
-    /// Returns the messages that wait for a consumer or a job that is behind, or else the calls in a part's queues.
+    /// Returns the messages that wait for a consumer or a job that is behind, or else the calls in the queues of a part
+    /// and of its load balancer.
     pub(super) fn queue_length(&self, part: usize) -> u32 {
+        let waiting_calls = |part: usize| self.run.waiting_calls(part, &self.run.usages(part));
         if self.parts[part].is_behind {
             self.parts[part].waiting
         } else {
-            self.run.usages(part).iter().map(|usage| usage.queued).sum()
+            waiting_calls(part) + self.run.design().router_of(part).map_or(0, waiting_calls)
         }
+    }
+
+    /// Returns the load balancer in which calls to a service wait for a free connection.
+    pub(super) fn queueing_balancer(&self, service: usize) -> Option<usize> {
+        self.run.design().router_of(service).filter(|router| self.run.has_connection_limit(*router))
+    }
+
+    /// Returns the rate at which calls join the queues that [`Self::queue_length`] counts.
+    pub(super) fn arrival_rate(&self, part: usize) -> f64 {
+        self.run.stats(self.queueing_balancer(part).unwrap_or(part)).rate
     }
 
     /// Rates how well this window shows a finding, so that an incident can take its figures from the best one.
@@ -164,7 +186,8 @@ impl Evidence<'_> {
                 self.activity.closed_work[node as usize][1] as f64 * slowdown.mean as f64
             }
             // The queue can be longest after the calls that filled it have stopped coming.
-            Cause::Saturated(_) if !self.parts[finding.part].is_behind => self.run.stats(finding.part).rate,
+            Cause::Saturated(_) if !self.parts[finding.part].is_behind => self.arrival_rate(finding.part),
+            Cause::JobRestarts => self.run.ledger().observer.parts[finding.part].job.restarts as f64,
             _ => finding.harm,
         }
     }
@@ -209,10 +232,14 @@ impl Evidence<'_> {
             self.slow_nodes(part).max_by_key(|(_, slowdown)| slowdown.mean).filter(|_| !was_paused);
 
         // A job whose later tasks are down goes on reading, but its results do not come out.
-        let stuck =
-            if outage.is_some_and(|outage| !outage.is_over) { run.records_in_job(part, TICK) } else { 0 };
+        let is_stalled = run.is_job_stalled(part);
+        let stuck = if is_stalled || outage.is_some_and(|outage| !outage.is_over) {
+            run.records_in_job(part, TICK)
+        } else {
+            0
+        };
         let waiting = end.waiting[part].max(stuck);
-        let is_behind = stuck > 0 || self.is_behind(part, waiting, outage);
+        let is_behind = is_stalled || stuck > 0 || self.is_behind(part, waiting, outage);
         let usages = run.usages(part);
         let extra_time = |slowdown: Slowdown, time: Nanos| {
             seconds(time) * (1.0 - slowdown.usual as f64 / slowdown.mean as f64)
@@ -220,7 +247,9 @@ impl Evidence<'_> {
         let saturated = self.saturated(part, &usages, is_behind);
         let harm = failed as f64
             + f64::from(waiting) * HARM_PER_MESSAGE
+            + if is_stalled { HARM_OF_STALL } else { 0.0 }
             + seconds(sums[Sum::QueueTime])
+            + end.balancers[part].count("waiting") as f64 * seconds(self.duration)
             + delay
                 .or(saturated.map(|_| Slowdown { mean: 1, usual: 0 }))
                 .map_or(0.0, |delay| extra_time(delay, transit_time))
@@ -237,8 +266,11 @@ impl Evidence<'_> {
                 delay.is_some_and(|delay| busy_time >= BUSY_SHARE * extra_time(delay, transit_time));
             let is_tolerated =
                 category == Category::Store && suspect.healthy_seconds >= TOLERATED_SECONDS && failed == 0;
+            // The leader of a controller quorum or of config servers is not on the path of any call.
+            let has_failed_nothing =
+                run.stores_data(part) && 2 * suspect.outage.affected <= suspect.outage.nodes && failed == 0;
             let has_other_cause = (suspect.is_minor && (has_slow_network || is_busy))
-                || (has_spare_instances && has_slow_network);
+                || ((has_spare_instances || has_failed_nothing) && has_slow_network);
             (is_tolerated && delay.is_some()) || (has_other_cause && !refuses_calls)
         };
         Symptoms {
@@ -254,6 +286,7 @@ impl Evidence<'_> {
             slow_node,
             busiest: busiest(&usages),
             saturated,
+            limits: LimitSymptoms::default(),
             waiting,
             is_behind,
             is_catching_up: is_behind && waiting < start.waiting[part],

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use netsplit_lab::Experiment;
+use netsplit_lab::present::design::IncidentReport;
 use netsplit_sim::time::SECOND;
 use netsplit_system_design::Category;
 use netsplit_testkit::documents::{advance, validate};
@@ -109,17 +110,35 @@ fn the_diagnosis_names_the_injected_problem_and_leaves_healthy_designs_alone() {
             let report = observed.experiment.design_report().expect("a design");
             let result = grade(report.bottleneck.as_ref());
             *counts.entry((group, result)).or_default() += 1;
-            let worst = report.incidents.iter().find(|incident| report.summary.contains(&incident.summary));
+            // The summary has the worst incident's cause, but may describe its effects differently.
+            let is_summarized = |incident: &&IncidentReport| {
+                incident
+                    .summary
+                    .split(" The effects ")
+                    .next()
+                    .is_some_and(|cause| report.summary.contains(cause))
+            };
+            let worst = report.incidents.iter().find(is_summarized);
+            let names_setting = injection.setting.is_none_or(|setting| report.summary.contains(setting));
             let cause = worst.filter(|_| result == "the right part").map(|incident| match incident.cause {
-                cause if injection.causes().contains(&cause) => "the right cause",
+                cause if injection.causes().contains(&cause) && names_setting => "the right cause",
                 "unclear" => "an unclear cause",
                 _ => "a wrong cause",
             });
             if let Some(cause) = cause {
                 *counts.entry((group, cause)).or_default() += 1;
             }
+            if group == "clear effect" && injection.setting.is_some() {
+                *counts.entry(("low setting", cause.unwrap_or(result))).or_default() += 1;
+            }
             let live_group = if culprit.is_some() { "seconds with a problem" } else { "healthy seconds" };
-            for blamed in &observed.live {
+            for (second, blamed) in (1..).zip(&observed.live) {
+                if let Some(part) = blamed.as_ref().filter(|part| Some(*part) != culprit) {
+                    println!(
+                        "seed {seed}, {group}, {} in {}: {part} at {second} s",
+                        injection.kind, injection.part
+                    );
+                }
                 *counts.entry((live_group, grade(blamed.as_ref()))).or_default() += 1;
             }
             let failed: u64 = report.incidents.iter().map(|incident| incident.failed_requests).sum();

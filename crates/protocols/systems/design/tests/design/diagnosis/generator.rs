@@ -1,8 +1,9 @@
-//! Generates healthy designs from a seed, and injects one fault or one undersized resource into them.
+//! Generates healthy designs from a seed, and injects one fault, one undersized resource or one low limit into them.
 
 use netsplit_lab::Experiment;
 use netsplit_sim::draw;
 use netsplit_system_design::Category;
+use netsplit_system_design::spec::Part;
 use serde_json::{Value, json};
 
 use crate::design::run_of;
@@ -25,6 +26,8 @@ pub struct Injection {
     /// The name of the part that has the problem.
     pub part: String,
     pub kind: &'static str,
+    /// The setting that is too low, which the diagnosis has to name.
+    pub setting: Option<&'static str>,
 }
 
 impl Injection {
@@ -36,11 +39,29 @@ impl Injection {
             "slow network" | "slow link" | "lossy link" => &["delay"],
             "stalled disk" | "full disk" => &["disk"],
             "errors" => &["errors"],
+            "low limit" => &["limit"],
+            "short timeout" => &["timeouts"],
+            "failing job" => &["restarts"],
             // The work inside an existing system is visible only as its load, or as the duration of calls.
             "slow node" => &["slow", "overload", "delay"],
             _ => &["overload"],
         }
     }
+}
+
+/// Returns each part that has a limit or a timeout, with the kind of problem that a low value gives it.
+fn limits_of(parts: &[Part]) -> Vec<(usize, &'static str)> {
+    let kinds = |(index, part): (usize, &Part)| {
+        let has = |setting: &str| part.settings.get(setting).is_some();
+        let has_consumer = parts.iter().any(|other| other.consumes() == Some(index));
+        let kinds = [
+            (has("maxconn") || has("write_units") || (has("max_poll") && has_consumer), "low limit"),
+            (has("response_timeout") || has("wtimeout"), "short timeout"),
+            (has("checkpoint_timeout"), "failing job"),
+        ];
+        kinds.into_iter().filter(|(applies, _)| *applies).map(move |(_, kind)| (index, kind))
+    };
+    parts.iter().enumerate().flat_map(kinds).collect()
 }
 
 impl Generator {
@@ -224,6 +245,12 @@ impl Generator {
     pub fn inject(&mut self, design: &Value, healthy: &Experiment) -> Injection {
         let run = run_of(healthy);
         let parts = &run.design().parts;
+        let limits = limits_of(parts);
+        if !limits.is_empty() && self.percent_chance(25) {
+            let ((index, kind), mut document) = (self.pick(&limits), design.clone());
+            let setting = Some(self.lower_setting(kind, healthy, index, &mut document));
+            return Injection { document, part: parts[index].name.clone(), kind, setting };
+        }
         let candidates: Vec<usize> =
             (0..parts.len()).filter(|part| parts[*part].category != Category::Users).collect();
         let index = self.pick(&candidates);
@@ -232,7 +259,7 @@ impl Generator {
         let leader = healthy.part_leader(&part).filter(|_| self.percent_chance(60));
         let node = leader.unwrap_or_else(|| self.pick(&nodes));
         let target = self.pick(&[node.clone(), node.clone(), part.clone()]);
-        let uses_part = |other: &&netsplit_system_design::spec::Part| {
+        let uses_part = |other: &&Part| {
             [other.calls, other.reads_from, other.writes_to].contains(&Some(index))
                 || other.steps.iter().any(|step| step.to == index || step.queue == Some(index))
         };
@@ -274,7 +301,7 @@ impl Generator {
                 for (name, value) in changes.as_object().expect("an object") {
                     document["systems"][index]["params"][name] = value.clone();
                 }
-                return Injection { document, part, kind };
+                return Injection { document, part, kind, setting: None };
             }
         };
         fault["at"] = format!("{}ms", 5000 + self.below(2000)).into();
@@ -282,7 +309,7 @@ impl Generator {
             fault["for"] = self.pick(&["2s", "4s"]).into();
         }
         document["faults"] = json!([fault]);
-        Injection { document, part, kind }
+        Injection { document, part, kind, setting: None }
     }
 
     /// Sometimes returns a second fault of another kind, for one replica that is probably not needed. It prefers the
@@ -322,6 +349,69 @@ impl Generator {
             fault["for"] = self.pick(&["2s", "4s"]).into();
         }
         Some(fault)
+    }
+
+    /// Sets one of a part's limits or timeouts below what its traffic needs, and returns its name.
+    fn lower_setting(
+        &mut self,
+        kind: &str,
+        healthy: &Experiment,
+        part: usize,
+        document: &mut Value,
+    ) -> &'static str {
+        let run = run_of(healthy);
+        let (totals, parts) = (run.stats(part).totals, &run.design().parts);
+        let (demand, calls) = (self.pick(&[1.2, 1.5, 3.0]), totals.calls.max(1) as f64);
+        let open_calls = totals.call_time as f64 / (DURATION_S as f64 * 1e9);
+        let mut set =
+            |part: usize, name: &str, value: Value| document["systems"][part]["params"][name] = value;
+        // With this much work, a service cannot keep up if each instance gets one call at a time.
+        let long_work = |service: usize| {
+            let seconds = demand * DURATION_S as f64 / calls * f64::from(run.workers(service).instances);
+            json!(format!("{:.0}us", 1e6 * seconds.min(1.0)))
+        };
+        let (setting, value) = match (parts[part].category, kind) {
+            (Category::Balancer, "low limit") if self.percent_chance(40) => {
+                ("max_open", json!(((open_calls / demand) as u32).max(1)))
+            }
+            (Category::Balancer, "low limit") => {
+                let service = parts[part].calls.expect("a load balancer has a service");
+                let limit = (open_calls / demand) as u32 / run.workers(service).instances;
+                if limit == 0 {
+                    set(service, "work", long_work(service));
+                }
+                match self.below(3) {
+                    0 => set(part, "queue_max", 10.into()),
+                    1 => set(part, "queue_timeout", "200ms".into()),
+                    _ => {}
+                }
+                ("maxconn", json!(limit.max(1)))
+            }
+            (Category::Balancer, _) => match self.below(6) {
+                0 => ("connect_timeout", json!("500us")),
+                1 => {
+                    set(part, "check_interval", "2s".into());
+                    set(part, "check_kind", "tcp".into());
+                    ("check_timeout", json!("1ms"))
+                }
+                choice => {
+                    let micros = (totals.call_time as f64 / calls / demand / 1e3).max(1e3);
+                    (["request_timeout", "response_timeout"][choice % 2], json!(format!("{micros:.0}us")))
+                }
+            },
+            (Category::Processor, _) => {
+                self.pick(&[("checkpoint_timeout", json!("50ms")), ("heartbeat_timeout", json!("1s"))])
+            }
+            (Category::Queue, _) => {
+                let consumer = parts.iter().position(|other| other.consumes() == Some(part));
+                consumer.into_iter().for_each(|consumer| set(consumer, "work", long_work(consumer)));
+                ("max_poll", json!(1))
+            }
+            (_, "low limit") => (self.pick(&["read_units", "write_units"]), json!(4)),
+            _ => ("wtimeout", json!("1ms")),
+        };
+        set(part, setting, value);
+        setting
     }
 
     /// Returns the parameters with which a part needs more than the capacity that it has.

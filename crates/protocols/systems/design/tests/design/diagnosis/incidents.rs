@@ -145,3 +145,47 @@ fn a_topic_shows_the_records_that_its_job_has_not_read() {
     let [topic, job] = ["clicks", "flink"].map(|name| part(&report, name).queued);
     assert!(topic > 100 && topic == job, "{topic} and {job}");
 }
+
+#[test]
+fn an_overload_that_an_outage_leaves_behind_is_its_consequence() {
+    let steps = json!([
+        {"do": "look_aside", "to": "cache", "timeout": "50ms"},
+        {"do": "call", "to": "origin", "when": "miss"},
+    ]);
+    let systems = json!([
+        {"name": "users", "system": "users", "params": {"rate": 150, "keys": 5000, "skew": 0.3, "write_share": 0}, "calls": "shop"},
+        {"name": "shop", "system": "service", "steps": steps},
+        {"name": "cache", "system": "cache"},
+        {"name": "origin", "system": "service", "nodes": 1, "params": {"workers": 1, "work": "20ms"}},
+    ]);
+    let fault = json!([{"at": "1s", "for": "1s", "kind": "crash", "node": "cache"}]);
+    let report = report(&design("7s", systems, fault));
+    let ending =
+        "it was down. That led to an overload of origin. The effects began at 1 s and had not ended by 7 s.";
+    assert!(
+        report.summary.starts_with("In this run") && report.summary.ends_with(ending),
+        "{}",
+        report.summary
+    );
+    assert!(!report.incidents[0].summary.contains("no request failed"), "{:?}", report.incidents);
+}
+
+#[test]
+fn an_open_circuit_breaker_belongs_to_the_incident_that_opened_it() {
+    let mut systems = with_payments();
+    systems[1]["steps"][1]["breaker"] = 5.into();
+    let fault = json!([{"at": "2s", "for": "3s", "kind": "latency", "link": "shop<>pay", "add": "300ms"}]);
+    let report = report(&design("9s", systems, fault));
+    assert_blames(&report, "pay", "The network was the root cause");
+    assert_eq!(report.incidents.len(), 1, "{:?}", report.incidents);
+}
+
+#[test]
+fn requests_that_fail_during_the_first_election_are_explained() {
+    let mut systems = with_database("write", json!({}));
+    systems[1]["steps"][0]["timeout"] = "300ms".into();
+    systems[2]["system"] = "etcd".into();
+    let report = report(&design("5s", systems, json!([])));
+    assert!(part(&report, "users").failed > 0 && report.bottleneck.is_none(), "{}", report.summary);
+    assert!(report.summary.contains("When the run began, db was not ready yet."), "{}", report.summary);
+}

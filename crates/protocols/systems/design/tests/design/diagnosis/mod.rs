@@ -3,6 +3,7 @@
 mod accuracy;
 mod generator;
 mod incidents;
+mod limits;
 mod outages;
 
 use netsplit_lab::present::design::{DesignReport, PartReport};

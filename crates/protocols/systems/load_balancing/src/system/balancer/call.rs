@@ -12,6 +12,7 @@ use super::super::super::rule::Ask;
 use super::super::message::Hop;
 use super::super::params::{Abandoned, Hedge, Mistake};
 use super::super::tier::Tier;
+use super::limits::Limit;
 use super::timeouts::arm;
 use super::{Balancer, BalancerTimer};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
@@ -219,6 +220,7 @@ impl Balancer {
         let number = if full { None } else { self.calls.add(serial, call) };
         let Some(number) = number else {
             ctx.note(|| Text::new("lb-breaker").with("limit", max_open));
+            self.limits.add(Limit::MaxOpen);
             self.ledger.failed[Cause::Overload as usize] += 1;
             self.conclude(&request, gather, Some(Answer::Refused(Cause::Overload)), ctx);
             return;
@@ -246,6 +248,7 @@ impl Balancer {
             Place::Full => self.wait(number, ctx),
             Place::Nobody => {
                 ctx.note(|| Text::new("lb-none-left"));
+                self.limits.add(Limit::NoBackend);
                 self.end(number, Some(Answer::Refused(Cause::Unavailable)), ctx);
             }
         }

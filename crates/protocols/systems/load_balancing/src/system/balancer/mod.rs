@@ -7,6 +7,7 @@
 mod attempt;
 mod call;
 mod handshake;
+mod limits;
 pub(super) mod outlier;
 mod passive;
 mod peers;
@@ -31,6 +32,7 @@ use super::rate::Rate;
 use super::tier::{Tier, TierTimer};
 pub use call::Ledger;
 use call::{Call, End, Gather};
+use limits::LimitCounts;
 use netsplit_parts::client::ClientMessage;
 use netsplit_parts::deadlines::Deadlines;
 use netsplit_parts::declare::Role;
@@ -62,6 +64,8 @@ pub struct BalancerConfig {
     pub first_client: u32,
     /// How long clients wait for each attempt. Only the scene uses it, to tell which work is wasted.
     pub client_timeout: Nanos,
+    /// Whether the metrics include the [counts of the limits](limits).
+    pub reports_limits: bool,
 }
 
 /// A balancer's timers.
@@ -117,6 +121,7 @@ pub struct Balancer {
     /// A scratch list of the eligible backends that a call has not tried.
     untried: Vec<u32>,
     ledger: Ledger,
+    limits: LimitCounts,
     /// The clock time of the last pick, with the client and backend if a sticky session decided it.
     latest: Option<(Nanos, Option<(NodeId, u32)>)>,
     /// The elapsed time of the last event, for rendering views.
@@ -150,6 +155,7 @@ impl Balancer {
             stuck,
             untried: Vec::new(),
             ledger: Ledger::default(),
+            limits: LimitCounts::default(),
             latest: None,
             seen: 0,
         }

@@ -12,6 +12,7 @@ use super::super::message::Hop;
 use super::super::params::Check;
 use super::super::tier::{Tier, TierTimer};
 use super::handshake::syn_timeout;
+use super::limits::Limit;
 use super::{Balancer, BalancerTimer};
 use netsplit_parts::host::Envelope;
 
@@ -96,6 +97,7 @@ impl Balancer {
             Check::Shallow | Check::Deep => (began == now).then_some(left),
         };
         let Some(wait) = wait.filter(|wait| *wait > 0) else {
+            self.limits.add(Limit::CheckTimeout);
             return self.probed(backend, number, false, ctx);
         };
         let probe = Envelope::Server(Hop::Probe(number, kind, ctx.draw(DEMAND, number)));

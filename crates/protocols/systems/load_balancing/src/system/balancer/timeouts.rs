@@ -6,6 +6,7 @@ use netsplit_sim::view::{Arg, Text};
 
 use super::super::tier::{Tier, TierTimer};
 use super::call::{End, Phase, Place, TICKETS};
+use super::limits::Limit;
 use super::{Balancer, BalancerTimer};
 use netsplit_parts::client::Answer;
 use netsplit_parts::deadlines::Deadlines;
@@ -23,12 +24,14 @@ impl Balancer {
         let (most, timeout) = (self.config.set.queue_max, self.config.set.queue_timeout);
         if most > 0 && self.waits >= most {
             ctx.note(|| Text::new("lb-balancer-full").with("limit", most));
+            self.limits.add(Limit::QueueMax);
             self.end(number, Some(Answer::Refused(Cause::Overload)), ctx);
             return;
         }
         let Some(call) = self.calls.get_mut(number) else { return };
         call.phase = Phase::Waiting;
         self.waits += 1;
+        self.limits.add(Limit::Maxconn);
         self.waiting.push_back(number);
         if timeout > 0 {
             self.queued.push(ctx.elapsed().saturating_add(timeout), number, call.tries);
@@ -80,6 +83,7 @@ impl Balancer {
                 let text = if connects { Text::new("lb-no-connection") } else { Text::new("lb-timeout") };
                 ctx.note(|| text.with("node", node));
             }
+            self.limits.add(if connects { Limit::ConnectTimeout } else { Limit::ResponseTimeout });
             self.settle(ticket, end, ctx);
         }
         if connects {
@@ -126,6 +130,7 @@ impl Balancer {
             self.queued.pop_due(now, waits)
         } {
             ctx.note(|| Text::new("lb-queue-timeout"));
+            self.limits.add(Limit::QueueTimeout);
             self.end(number, Some(Answer::Refused(Cause::Timeout)), ctx);
         }
         arm(&mut self.queued, BalancerTimer::Queue, ctx);
@@ -142,6 +147,7 @@ impl Balancer {
             if let Some(call) = self.calls.get(number).copied() {
                 let took = now.saturating_sub(call.began);
                 ctx.note(|| Text::new("lb-request-timeout").with("span", Arg::Time(took)));
+                self.limits.add(Limit::RequestTimeout);
                 // The timeout counts as a failure for each backend that still has the request.
                 for live in call.live() {
                     self.remember(live, End::TimedOut, false, now, ctx);

@@ -139,6 +139,9 @@ pub(in super::super) fn overview(all: &[&Balancer], done: u64, clients: ClientTo
         ("retries", sum(|l| l.retries) as f64),
         ("shed", sum(Ledger::shed) as f64),
     ]);
+    if one.config.reports_limits {
+        view.values.extend(super::limits::metrics(all));
+    }
     // Show the most recent pick by any balancer.
     let latest = all.iter().filter_map(|balancer| Some((balancer.latest?.0, balancer)));
     view.line = latest.max_by_key(|(at, _)| *at).and_then(|(_, balancer)| balancer.why());

@@ -1,0 +1,318 @@
+//! Finds the setting at which a part rejects calls, queues them or gives up on them.
+//!
+//! A limit also takes effect if a part behind it is slow or down, so the [search](super::search) blames one only
+//! after it has ruled that out.
+
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+
+use super::observer::{Mark, TICK};
+use super::symptoms::{Evidence, LONG_QUEUE, SATURATED};
+use super::{Cause, Finding};
+use crate::ledger::activity::Sum;
+use crate::ledger::span::{Action, Ending, Span, SpanKind};
+use crate::report::Run;
+use crate::report::load::Metrics;
+use crate::spec::Category;
+
+/// The number of queued calls in a window that can be chance.
+const FEW_CALLS: u64 = 5;
+/// The number of seconds for which a limit must have been the cause in order to outrank a later outage.
+const ESTABLISHED_SECONDS: u32 = 2;
+/// The share of a part's failed calls that must have timed out in order to call it unresponsive.
+const MOSTLY_TIMEOUTS: f64 = 0.8;
+/// The share of a batch that a consumer works on, on average, if it fetches the next batch at once.
+const BATCH_SHARE: f64 = 0.25;
+/// The timeouts with which a load balancer gives up on an instance.
+const BACKEND_TIMEOUTS: [&str; 4] =
+    ["check_timeout", "connect_timeout", "response_timeout", "request_timeout"];
+/// The settings that limit how long a consumer may hold a message, each with the metric that counts redeliveries.
+const CONSUMER_TIMEOUTS: [(&str, &str); 2] = [("poll_interval", "again"), ("ack_timeout", "redelivered")];
+
+/// A setting that holds up calls.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Limit {
+    /// The id of the parameter.
+    pub setting: &'static str,
+    pub effect: Effect,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Effect {
+    /// A load balancer rejects the calls beyond it.
+    Rejects,
+    /// Calls wait in a load balancer for a free connection.
+    Queues,
+    /// Calls wait for a free connection, and this setting of the queue makes some of them fail.
+    Overflows,
+    /// A load balancer gives up before the service answers.
+    Expires,
+    /// It has expired, and the load balancer has therefore taken every instance out of rotation.
+    Ejects,
+    /// A database rejects the calls beyond its capacity.
+    Throttles,
+    /// A database gives up before a write has been replicated.
+    AbandonsWrites,
+    /// A database has no leader, and this setting determines how long an election or a term takes.
+    NoLeader,
+    /// A broker has stopped accepting messages.
+    BlocksPublishers,
+    /// A broker hands this consumer fewer messages at a time than it has workers.
+    StarvesConsumer(usize),
+    /// A broker takes messages back before this consumer has finished them.
+    Redelivers(usize),
+}
+
+impl Limit {
+    const fn new(setting: &'static str, effect: Effect) -> Self {
+        Self { setting, effect }
+    }
+
+    pub(super) const fn is_timeout(self) -> bool {
+        matches!(
+            self.effect,
+            Effect::Expires | Effect::Ejects | Effect::AbandonsWrites | Effect::Redelivers(_)
+        )
+    }
+
+    pub(super) const fn makes_calls_wait(self) -> bool {
+        matches!(self.effect, Effect::Queues | Effect::Overflows)
+    }
+
+    const fn of(self, part: usize) -> Finding {
+        Finding::new(part, Cause::Limit(self))
+    }
+}
+
+/// What a load balancer's counters say about a window.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct LimitSymptoms {
+    /// The limit that has had the greatest effect.
+    pub limit: Option<Limit>,
+    /// That limit accounts for most of the failed calls, if there are any.
+    explains_failures: bool,
+    /// It has rejected calls because no instance was in rotation.
+    has_no_backend: bool,
+}
+
+/// The past of one part's limits.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct LimitMemory {
+    /// The limit that was blamed in the latest second, and for how many seconds in a row one has been.
+    blamed: Option<(Limit, u32)>,
+    /// The latest state in which a database or a queue could not answer, and when it was seen.
+    stalled: Option<(Limit, Nanos)>,
+    /// When late messages were last seen.
+    late_messages_at: Option<Nanos>,
+}
+
+impl LimitMemory {
+    /// Records the cause that the part was blamed for in the second that has ended.
+    pub(super) fn judge(&mut self, cause: Option<Cause>) {
+        let seconds = self.blamed.map_or(0, |(_, seconds)| seconds);
+        self.blamed = if let Some(Cause::Limit(limit)) = cause { Some((limit, seconds + 1)) } else { None };
+    }
+}
+
+impl Run<'_> {
+    /// Samples the states of a part that may not last until the end of a window.
+    pub(super) fn remember_limits(&self, part: usize, memory: &mut LimitMemory) {
+        let now = self.now();
+        let has_trouble = self.stores_data(part)
+            && (self.ledger().meters[part].recent_ends(now).any(|call| call.ending.is_failure())
+                || self.open_calls(part).any(|call| call.start + TICK / 2 < now));
+        if has_trouble && let Some(limit) = self.stall(part) {
+            memory.stalled = Some((limit, now));
+        }
+        let is_watched = has_trouble || self.design().parts[part].category == Category::Balancer;
+        if is_watched && self.peers_with_late_messages(part).next().is_some() {
+            memory.late_messages_at = Some(now);
+        }
+    }
+
+    /// Returns the setting behind a state in which a database or a queue cannot answer.
+    fn stall(&self, part: usize) -> Option<Limit> {
+        let (metrics, settings) = (self.metrics(part), &self.design().parts[part].settings);
+        if ["leaders", "primaries"].iter().any(|id| metrics.get(id) == Some(0)) {
+            let setting = ["election", "lease"].into_iter().find(|id| settings.duration(id) > 0)?;
+            return Some(Limit::new(setting, Effect::NoLeader));
+        }
+        let held = (metrics.count("ready") + metrics.count("unacknowledged")) as i64;
+        let setting = match (settings.int("memory"), settings.int("disk")) {
+            _ if metrics.count("shut") == 0 => return None,
+            // An alarm clears only well below its threshold.
+            (memory, disk) if memory > 0 && (disk == 0 || 2 * held >= memory) => "memory",
+            (_, disk) if disk > 0 => "disk_free_limit",
+            _ => return None,
+        };
+        Some(Limit::new(setting, Effect::BlocksPublishers))
+    }
+}
+
+impl Evidence<'_> {
+    fn limit_memory(&self, part: usize) -> &LimitMemory {
+        &self.run.ledger().observer.parts[part].limits
+    }
+
+    /// Reads a load balancer's counters. Its other symptoms must be known.
+    pub(super) fn limit_symptoms(&self, balancer: usize, start: &Mark, end: &Mark) -> LimitSymptoms {
+        let (symptoms, sums) = (&self.parts[balancer], self.sums(balancer));
+        let (before, after): (&Metrics, &Metrics) = (&start.balancers[balancer], &end.balancers[balancer]);
+        let hits = |id: &str| after.count(id).saturating_sub(before.count(id));
+        let most = |settings: &[&'static str], effect: Effect| {
+            let counts = settings.iter().map(|setting| (Limit::new(setting, effect), hits(setting)));
+            counts.filter(|(_, count)| *count > 0).max_by_key(|(_, count)| *count)
+        };
+        let is_affected = symptoms.is_failing || symptoms.delay.is_some();
+        let queued_share = hits("maxconn") as f64 / sums[Sum::Calls].max(1) as f64;
+        let is_queueing = self.spec(balancer).settings.int("maxconn") > 0
+            && (after.count("waiting") >= LONG_QUEUE.into()
+                || (hits("maxconn") > FEW_CALLS
+                    && queued_share >= if is_affected { 0.5 } else { SATURATED }));
+        // Instances stay out of rotation long after the timeouts that put them there.
+        let earlier_timeout = self.limit_memory(balancer).blamed.map(|(limit, _)| limit);
+        let ejection = (most(&BACKEND_TIMEOUTS, Effect::Ejects).map(|(limit, _)| limit))
+            .or(earlier_timeout.filter(|limit| limit.is_timeout()))
+            .map(|limit| (Limit::new(limit.setting, Effect::Ejects), hits("no_backend")));
+        let failures = [
+            most(&["max_open"], Effect::Rejects),
+            most(&["queue_max", "queue_timeout"], Effect::Overflows),
+            // Calls that have spent their time in the queue are no evidence against a timeout.
+            most(&BACKEND_TIMEOUTS[1..], Effect::Expires).filter(|_| !is_queueing),
+            ejection,
+        ];
+        let failures = failures.into_iter().flatten().filter(|(_, count)| is_affected && *count > 0);
+        let queue = is_queueing.then(|| (Limit::new("maxconn", Effect::Queues), sums[Sum::TimedOut]));
+        let worst = failures.max_by_key(|(_, count)| *count).or(queue);
+        LimitSymptoms {
+            limit: worst.map(|(limit, _)| limit),
+            explains_failures: worst.is_some_and(|(_, count)| 2 * count >= sums[Sum::Failed]),
+            has_no_backend: symptoms.is_failing && hits("no_backend") > 0,
+        }
+    }
+
+    /// Returns the limit that explains a part's symptoms if it has been the cause for some time, and still accounts for
+    /// the failures. An outage of some nodes that comes on top of it is then not to blame.
+    pub(super) fn established_limit(&self, part: usize) -> Option<Finding> {
+        let queue = self.spec(part).consumes();
+        let owner = queue.or(self.run.design().router_of(part)).unwrap_or(part);
+        self.limit_memory(owner).blamed.filter(|(_, seconds)| *seconds >= ESTABLISHED_SECONDS)?;
+        let LimitSymptoms { limit, explains_failures, .. } = self.parts[owner].limits;
+        let limit = match queue {
+            Some(queue) => self.small_batches(part, queue),
+            None if self.run.stores_data(part) => {
+                let (limit, failures) = self.storage_limit(part)?;
+                (2 * failures >= self.sums(part)[Sum::Failed]).then_some(limit)
+            }
+            None => limit.filter(|_| explains_failures),
+        };
+        limit.map(|limit| limit.of(owner))
+    }
+
+    /// Returns the limit that explains the symptoms of a part that has no other problem. For a service, it is a
+    /// limit of its load balancer or of its queue.
+    pub(super) fn explain_limit(&self, part: usize) -> Option<Finding> {
+        let owner = self.run.design().router_of(part).unwrap_or(part);
+        let has_slow_network =
+            self.limit_memory(owner).late_messages_at.is_some_and(|at| at + SECOND > self.start)
+                || self.run.peers_with_late_messages(owner).next().is_some();
+        let limits = self.parts[owner].limits;
+        match self.spec(part).consumes() {
+            _ if has_slow_network || self.parts[part].is_starting => None,
+            Some(queue) => self.small_batches(part, queue).map(|limit| limit.of(queue)),
+            None if self.run.stores_data(part) => {
+                let limit = self.storage_limit(part).map(|(limit, _)| limit);
+                limit.or_else(|| self.recent_stall(part)).map(|limit| limit.of(part))
+            }
+            None => (limits.limit.map(|limit| limit.of(owner)))
+                .or(limits.has_no_backend.then_some(Finding::new(owner, Cause::NoBackend))),
+        }
+    }
+
+    /// Returns the state in which a database or a queue has recently been unable to answer.
+    fn recent_stall(&self, part: usize) -> Option<Limit> {
+        let (limit, seen) = self.limit_memory(part).stalled?;
+        (seen + SECOND + TICK > self.start).then_some(limit)
+    }
+
+    /// Returns the alarm with which a broker blocks publishers. They arrive in a burst when it clears, so it has to
+    /// be considered before the broker's load.
+    pub(super) fn explain_alarm(&self, queue: usize) -> Option<Finding> {
+        self.recent_stall(queue)
+            .filter(|limit| limit.effect == Effect::BlocksPublishers)
+            .map(|limit| limit.of(queue))
+    }
+
+    /// Returns the limit at which most calls to a database have failed, and their number.
+    fn storage_limit(&self, part: usize) -> Option<(Limit, u64)> {
+        let settings = &self.spec(part).settings;
+        let failures = |is_counted: &dyn Fn(&Span) -> bool| {
+            self.failed_calls(part).filter(|call| is_counted(call)).count() as u64
+        };
+        let throttled = |is_read: bool| {
+            failures(&|call| call.ending == Ending::Overload && (call.action == Action::Read) == is_read)
+        };
+        let abandoned =
+            failures(&|call| call.ending == Ending::Timeout && self.expired_timeout(call).is_none());
+        let limits = [
+            (Limit::new("read_units", Effect::Throttles), throttled(true)),
+            (Limit::new("write_units", Effect::Throttles), throttled(false)),
+            (Limit::new("wtimeout", Effect::AbandonsWrites), abandoned),
+        ];
+        let is_set = |setting: &str| settings.int(setting) > 0 || settings.duration(setting) > 0;
+        let reached = limits.into_iter().filter(|(limit, count)| *count > 0 && is_set(limit.setting));
+        reached.max_by_key(|(_, count)| *count)
+    }
+
+    /// Returns the batch size of a queue if it keeps a consumer that is behind from using its workers.
+    fn small_batches(&self, consumer: usize, queue: usize) -> Option<Limit> {
+        let (batch, workers) =
+            (self.spec(queue).settings.int("max_poll"), self.spec(consumer).settings.int("workers"));
+        let busy = self.parts[consumer].busiest?.load * workers as f64;
+        (self.parts[consumer].is_behind
+            && (1..workers).contains(&batch)
+            && busy >= BATCH_SHARE * batch as f64)
+            .then_some(Limit::new("max_poll", Effect::StarvesConsumer(consumer)))
+    }
+
+    /// Returns the timeout with which a queue takes back the messages of a consumer that is behind.
+    pub(super) fn explain_redelivery(&self, consumer: usize) -> Option<Finding> {
+        let queue = self.spec(consumer).consumes().filter(|_| self.parts[consumer].is_behind)?;
+        let longest = self.run.recent_latencies(consumer).max()?;
+        let (setting, _) = CONSUMER_TIMEOUTS.into_iter().find(|(setting, metric)| {
+            (1..=longest).contains(&self.spec(queue).settings.duration(setting))
+                && self.run.metrics(queue).count(metric) > 0
+        })?;
+        Some(Limit::new(setting, Effect::Redelivers(consumer)).of(queue))
+    }
+
+    /// Iterates over the calls to a part, or to its router, that failed during the window.
+    fn failed_calls(&self, part: usize) -> impl Iterator<Item = &Span> {
+        let called = self.run.design().router_of(part).unwrap_or(part);
+        self.run.ended_spans().take_while(|span| span.end > self.start).filter(move |span| {
+            span.kind == SpanKind::Attempt
+                && [part, called].contains(&usize::from(span.target))
+                && span.ending.is_failure()
+                && !matches!(span.ending, Ending::Crashed | Ending::BreakerOpen)
+        })
+    }
+
+    /// Returns the caller's timeout if that is what ended a call.
+    fn expired_timeout(&self, call: &Span) -> Option<Nanos> {
+        let caller = self.spec(call.part.into());
+        let step = call.step.and_then(|step| caller.steps.get(usize::from(step)));
+        let timeout =
+            step.map(|step| step.config.timeout).or_else(|| caller.timeout_for(call.target.into()))?;
+        // The client of an existing system gives up a moment before its caller.
+        (call.ending == Ending::Timeout && call.end - call.start + MILLISECOND / 10 >= timeout)
+            .then_some(timeout)
+    }
+
+    /// Returns a caller of a part and its timeout, if most of the failed calls ended at their caller's timeout.
+    pub(super) fn impatient_caller(&self, part: usize) -> Option<(usize, Nanos)> {
+        let mut expired =
+            self.failed_calls(part).filter_map(|call| Some((call.part.into(), self.expired_timeout(call)?)));
+        let latest = expired.next()?;
+        ((1 + expired.count()) as f64 >= MOSTLY_TIMEOUTS * self.failed_calls(part).count() as f64)
+            .then_some(latest)
+    }
+}
