@@ -61,7 +61,9 @@ test('a link with a manifest shows its most important warning, and leads to the 
   const { page, errors } = await site.open(`?autoplay=0${linkTo({ version: 1, system: { algorithm: 'kubernetes', manifest } })}`);
   const notice = page.locator('.manifest-notice');
   await notice.getByText('The pods of shop stay Pending').waitFor();
+  assert.match(await notice.getByRole('status').innerText(), /\(and 1 more\)$/, 'the misspelled field counts once');
   await notice.getByRole('button', { name: 'Review the manifest' }).click();
+  await page.getByRole('dialog', { name: 'Kubernetes manifest' }).waitFor();
   assert.match(await page.locator('.manifest-report').innerText(), /stay Pending[^]*Did you mean “readinessProbe”/);
 
   // A long text is checked after a pause in typing.

@@ -61,6 +61,15 @@ impl Font {
         (!candidate.is_empty()).then_some(candidate)
     }
 
+    /// Fits a name such as `my-release-web` into `width` by replacing its first words with an ellipsis. It cuts a word only
+    /// if the last one does not fit, and returns `None` if fewer than four characters would remain.
+    pub(crate) fn elide_start(self, name: &str, width: f64) -> Option<String> {
+        let words = name.match_indices('-').map(|(index, _)| index + 1);
+        let starts = words.chain(name.char_indices().map(|(index, _)| index));
+        let ends = starts.map(|start| &name[start..]).filter(|end| end.chars().count() >= 4);
+        ends.map(|end| format!("…{end}")).find(|text| self.width(text) <= width)
+    }
+
     /// Breaks text into lines at spaces. A word that is wider than `width` gets its own line.
     pub(crate) fn wrap(self, text: &str, width: f64) -> Vec<String> {
         let mut lines: Vec<String> = Vec::new();
@@ -80,6 +89,14 @@ impl Font {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_long_name_keeps_its_end() {
+        let elide = |name, width| regular(12.0).elide_start(name, width);
+        assert_eq!(elide("my-release-web-http", 70.0).as_deref(), Some("…web-http"));
+        assert!(elide("averylongnamewithoutwords", 70.0).is_some_and(|text| text.ends_with("words")));
+        assert_eq!(elide("my-release-web-http", 20.0), None);
+    }
 
     #[test]
     fn text_gives_way_clause_by_clause() {

@@ -39,6 +39,7 @@ dashboard-shows = Was das Dashboard zeigt
 dashboard-really = Was wirklich geschah
 dashboard-really-short = Tatsächlich
 dashboard-really-whole = Tatsächlich, gesamtes System
+dashboard-value-at = { $value } (bei { $time })
 dashboard-blind-spot = Diese Abfrage zählt nur gemeldete Fehler.
 dashboard-blind-spot-cause = Unbeantwortete Anfragen fehlen.
 dashboard-no-data = Keine Daten

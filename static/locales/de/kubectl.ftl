@@ -66,6 +66,7 @@ kubectl-rollout-starting = Warten auf { $name }. Verfügbare Replikate: { $count
 kubectl-rollout-done = Der Rollout von { $name } ist abgeschlossen.
 
 manifest-title = YAML einfügen
+manifest-sheet-title = Kubernetes-Manifest
 manifest-lead = Deployments, StatefulSets, Services, Autoscaler und Disruption Budgets werden simuliert. Alles andere wird hier aufgelistet.
 manifest-example = Beispiel einfügen
 manifest-shared = Links zu diesem Lauf enthalten den ganzen Text. Lass Secrets deshalb weg.

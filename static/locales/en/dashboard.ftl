@@ -39,6 +39,7 @@ dashboard-shows = What your dashboard shows
 dashboard-really = What really happened
 dashboard-really-short = Actual
 dashboard-really-whole = Actual, whole system
+dashboard-value-at = { $value } (at { $time })
 dashboard-blind-spot = This query counts the errors that servers report.
 dashboard-blind-spot-cause = It misses requests that get no response.
 dashboard-no-data = No data

@@ -66,6 +66,7 @@ kubectl-rollout-starting = Waiting for { $name }. Available replicas: { $count }
 kubectl-rollout-done = The rollout of { $name } is complete.
 
 manifest-title = Paste YAML
+manifest-sheet-title = Kubernetes manifest
 manifest-lead = Paste Deployments, StatefulSets, Services, autoscalers and disruption budgets. Anything that is not simulated will be listed here.
 manifest-example = Insert an example
 manifest-shared = Links to this run include the whole text, so leave out secrets.

@@ -39,6 +39,7 @@ dashboard-shows = Lo que muestra el panel
 dashboard-really = Lo que pasó en realidad
 dashboard-really-short = Real
 dashboard-really-whole = Real, todo el sistema
+dashboard-value-at = { $value } (a los { $time })
 dashboard-blind-spot = Esta consulta solo cuenta errores notificados.
 dashboard-blind-spot-cause = No ve las peticiones sin respuesta.
 dashboard-no-data = Sin datos

@@ -66,6 +66,7 @@ kubectl-rollout-starting = Esperando a { $name }. Réplicas disponibles: { $coun
 kubectl-rollout-done = El despliegue de { $name } ha terminado.
 
 manifest-title = Pegar YAML
+manifest-sheet-title = Manifiesto de Kubernetes
 manifest-lead = Se simulan Deployments, StatefulSets, Services, autoescaladores y presupuestos de interrupciones. Todo lo demás se indicará aquí.
 manifest-example = Insertar un ejemplo
 manifest-shared = Los enlaces a esta ejecución incluyen todo el texto, así que no pegues secretos.

@@ -85,7 +85,7 @@ impl DashboardState {
         let sampling = Sampling::new(step, now);
         self.plot.run_query(source, &self.panel.query, sampling);
         let truth_sampling = Sampling { from: sampling.from, ..Sampling::new(source.truth_step(), now) };
-        self.plot.measure_truth(source, &self.panel.truth, truth_sampling);
+        self.plot.measure_truth(source, &self.panel.truth, truth_sampling, now);
         self.metric_names = source.metric_names();
         self.alerts = alerts::histories(source, &self.config, now);
         self.is_server_up = source.is_server_up();

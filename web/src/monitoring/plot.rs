@@ -78,7 +78,10 @@ pub struct Plot {
     /// The value of `$__rate_interval` (ns).
     pub rate_interval: u64,
     pub truth_sampling: Sampling,
+    /// Its last point is at the cursor and covers the last second, unless the series comes from the system's board.
     pub truth: Vec<(u64, f64)>,
+    /// The time of the cursor (ns).
+    now: u64,
     pub unit: Unit,
 }
 
@@ -105,9 +108,13 @@ impl Plot {
         };
     }
 
-    pub fn measure_truth(&mut self, source: &Dashboard<'_>, id: &str, sampling: Sampling) {
-        self.truth_sampling = sampling;
+    pub fn measure_truth(&mut self, source: &Dashboard<'_>, id: &str, sampling: Sampling, now: u64) {
+        (self.truth_sampling, self.now) = (sampling, now);
         self.truth = source.truth(id, sampling.from);
+        if source.board_truth_step().is_none() && now > 0 {
+            self.truth.retain(|(time, _)| *time < now);
+            self.truth.extend(source.current_truth(id).map(|value| (now, value)));
+        }
         self.unit = Unit::of_truth(id);
     }
 
@@ -125,9 +132,15 @@ impl Plot {
         }
     }
 
-    /// Returns the most recent true value, if there is one.
+    /// Returns the most recent true value, if there is one, and its time if that is in the past.
     pub fn truth_value(&self) -> Option<String> {
-        self.truth.last().map(|(_, value)| self.unit.format(*value))
+        let &(time, value) = self.truth.last()?;
+        let value = self.unit.format(value);
+        if time == self.now {
+            return Some(value);
+        }
+        let time = format!("{} s", format::number(time as f64 / 1e9));
+        Some(translate("dashboard-value-at", &[("value", value), ("time", time)]))
     }
 
     /// Returns a series' name without the parts that all series share, such as `app1` for `up{instance="app1"}`.

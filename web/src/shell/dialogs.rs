@@ -76,7 +76,9 @@ pub fn dialog_view(
             raw_message("dashboard-title"),
             fragment().child(dashboard),
         ),
-        Dialog::Manifest => ("dlg wide manifest", "dialog", raw_message("manifest-title"), manifest_sheet()),
+        Dialog::Manifest => {
+            ("dlg wide manifest", "dialog", raw_message("manifest-sheet-title"), manifest_sheet())
+        }
         Dialog::BadLink(link) => {
             ("dlg msg mid", "alertdialog", "", bad_link_body(run, dispatch, link, autofocus))
         }

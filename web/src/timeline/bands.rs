@@ -90,10 +90,8 @@ fn overlap_label(axis: &Axis, bands: &[&Band], area: LaneArea) -> Option<El> {
     let end = bands.iter().map(|band| band.to).max()?;
     let names: Vec<&str> =
         bands.iter().filter(|band| band.to == end).map(|band| band.label.as_str()).collect();
-    if !matches!(names.len(), 2 | 3) {
-        return None;
-    }
-    let label = names.join(raw_message("timeline-and"));
+    let (last, others) = names.split_last().filter(|_| matches!(names.len(), 2 | 3))?;
+    let label = [&others.join(", "), raw_message("timeline-and"), last].concat();
     let x = axis.avoid_playhead(axis.x(end) + 6.0, &label);
     let fits = axis.space_right_of(x) > estimate_text_width(&label);
     fits.then(|| svg_text("ax", px(x), px(area.top + 12.0)).attr("fill", "var(--ink-2)").child(label))

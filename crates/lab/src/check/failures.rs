@@ -1,13 +1,16 @@
 //! Says why requests failed: because the system was still starting, or while faults were active.
 
 use netsplit_checker::Cause;
-use netsplit_protocols::registry::Leader;
+use netsplit_protocols::registry::{self, Algorithm, Leader};
 use serde::Serialize;
 
 use crate::run::experiment::Experiment;
 use crate::run::recording::metrics::OperationMetrics;
 use crate::run::timeline::leader::leader_at;
 use crate::run::timeline::recovery::recovery_time;
+
+/// How long a new leader may take to become ready and known to the other nodes (ns).
+const TAKEOVER_TIME: u64 = 500_000_000;
 
 /// The requests that failed because they were sent before the first leader was ready.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
@@ -39,22 +42,43 @@ pub struct FirstFailure {
 }
 
 impl Experiment {
-    /// The requests that failed during the first election, up to the frontier. It is `None` if none did, or if a fault or
-    /// a failure to start could explain them.
+    /// The requests that failed during the first election, up to the frontier. It is `None` if none did, if they do not
+    /// need the leader, if the failures outlast the election, or if a fault or a failure to start could explain them.
     #[must_use]
     pub fn startup(&self) -> Option<Startup> {
         startup(self, self.recorder.metrics())
     }
 }
 
+/// Whether the system has a leader that takes part in answering requests. A control plane's leader may not.
+fn requests_need_leader(algorithm: &Algorithm) -> bool {
+    let Leader::Marked(id) = algorithm.leader else { return algorithm.leader != Leader::None };
+    let dependencies = registry::fault_model(algorithm).dependencies.iter();
+    let mut for_liveness = dependencies.filter(|dependency| dependency.conditions.is_empty());
+    let top_tier = algorithm.roles.iter().map(|role| role.tier).max();
+    for_liveness.any(|dependency| dependency.roles.contains(&id))
+        || algorithm.roles.iter().any(|role| role.id == id && Some(role.tier) == top_tier)
+}
+
 /// Like [`Experiment::startup`], but as far as `metrics` go.
 pub(crate) fn startup(experiment: &Experiment, metrics: &OperationMetrics) -> Option<Startup> {
     let (early, algorithm) = (metrics.early_failures, experiment.instance().algorithm());
+    let (first_sent, last_sent) = early.sent?;
     let initial_state = || experiment.time_travel.starting_point(&|position| position.events == 0).0;
-    let is_startup = early.count > 0
-        && !matches!(algorithm.leader, Leader::None)
+    let has_fault_by = |time| experiment.faults().iter().any(|fault| !fault.no_effect && fault.from <= time);
+    // The election ended between these two samples, unless it is still going on.
+    let leaderless_until = experiment.recorder.leaderless_until();
+    let elected_by = leaderless_until + experiment.recorder.sample_interval;
+    let stop_with_election = if early.first_success.is_some() {
+        last_sent <= elected_by + TAKEOVER_TIME && early.further_failure.is_none_or(has_fault_by)
+    } else {
+        last_sent <= leaderless_until + TAKEOVER_TIME && experiment.frontier() < experiment.duration()
+    };
+    let is_startup = requests_need_leader(algorithm)
+        && first_sent <= elected_by
+        && stop_with_election
         && early.first_success.unwrap_or(experiment.frontier()) < recovery_time(experiment)
-        && experiment.faults().iter().all(|fault| fault.no_effect || fault.from > early.last_end)
+        && !has_fault_by(early.last_end)
         && leader_at(0, initial_state(), algorithm).is_none();
     is_startup.then_some(Startup {
         failed: early.count_after_warm_up,

@@ -91,7 +91,7 @@ fn no_system_reports_a_loss_that_a_restart_undoes() {
 
 #[test]
 fn failures_during_the_first_election_are_attributed_to_it() {
-    for algorithm in ["raft", "etcd", "multi_paxos", "hdfs"] {
+    for algorithm in ["raft", "etcd", "multi_paxos", "hdfs", "leases", "ring"] {
         let experiment = run(&json!({"duration": "3s", "system": algorithm}));
         let startup = experiment.extend_report(experiment.report()).startup;
         assert_eq!(startup.map(|startup| startup.failed), Some(experiment.tally().failed), "{algorithm}");
@@ -106,6 +106,30 @@ fn failures_during_the_first_election_are_attributed_to_it() {
         &json!({"duration": "1s", "system": {"algorithm": "round_robin", "params": {"error_from": "1ms"}}}),
     );
     assert!(failing.tally().failed > 0 && failing.startup().is_none());
+}
+
+#[test]
+fn failures_that_the_election_does_not_explain_are_not_attributed_to_it() {
+    let check = |document: Value, millis: u64| {
+        let mut experiment = open(&documents::validate(&document));
+        experiment.seek(millis * 1_000_000);
+        assert!(experiment.tally().failed > 0 && experiment.startup().is_none(), "{document}");
+    };
+    // No pod can be scheduled, and requests do not need etcd's leader anyway.
+    let manifest = "{apiVersion: v1, kind: Pod, metadata: {name: shop}, spec: {containers: \
+        [{name: shop, image: shop, resources: {requests: {cpu: 64}}}]}}";
+    for millis in [300, 3_000] {
+        check(json!({"system": {"algorithm": "kubernetes", "manifest": manifest}}), millis);
+    }
+    for system in ["raft", "etcd", "zookeeper", "multi_paxos", "hdfs"] {
+        check(json!({"system": system, "workload": {"timeout": "1ms"}}), 3_000);
+        check(json!({"system": system, "workload": {"timeout": "1ms", "start": "2s"}}), 2_400);
+    }
+    // Some requests succeed, but the failures go on.
+    let workload = json!({"mode": "open", "rate": 100, "timeout": "50ms", "retries": 0});
+    check(json!({"system": "raft", "network": {"latency": "1ms", "loss": 0.2}, "workload": workload}), 3_000);
+    // The run ends without a leader.
+    check(json!({"duration": "3s", "system": "raft", "network": {"loss": 0.95}}), 3_000);
 }
 
 #[test]

@@ -403,6 +403,27 @@ fn the_last_second_is_counted_again_far_behind_the_frontier() {
 }
 
 #[test]
+fn the_users_card_and_the_current_truth_cover_the_last_second() {
+    let mut experiment = open(&documents::validate(&json!({
+        "duration": "10m", "system": {"algorithm": "kubernetes", "params": {"etcd_members": 1, "request_time": "300ms"}},
+        "workload": {"clients": 1, "mode": "open", "rate": 30, "timeout": "1s", "retries": 0},
+        "monitoring": {"scrape_interval": "15s"},
+    })));
+    experiment.record_calls();
+    experiment.seek(4 * SECOND);
+    let [ok, failed] = ended_between(&requests(&experiment), 3 * SECOND, 4 * SECOND);
+    let (total, ratio) = (ok.len() + failed.len(), failed.len() as f64 / (ok.len() + failed.len()) as f64);
+    assert!(ratio > 0.0, "the pods are overloaded, although none is dead");
+    let card = text!("scene-client-errors", percent = (100.0 * ratio).round() as u64);
+    assert!(scene(&experiment).labels.iter().any(|label| label.state.text == card));
+    let dashboard = experiment.monitoring().expect("monitored");
+    assert_eq!(dashboard.current_truth("error_ratio"), Some(ratio));
+    assert_eq!(dashboard.current_truth("request_rate"), Some(total as f64));
+    let mean = ok.iter().chain(&failed).sum::<f64>() / total as f64;
+    assert!(agrees(dashboard.current_truth("latency_mean").map(|seconds| seconds * 1e3), Some(mean)));
+}
+
+#[test]
 fn the_board_of_prometheus_and_the_dashboard_show_one_true_p99() {
     let mut experiment = open(&documents::validate(&json!({
         "duration": "9s", "system": "prometheus", "workload": {"timeout": "5s"},

@@ -181,7 +181,12 @@ fn draw_row(painter: &mut Painter<'_>, row: &InventoryRow, columns: &Columns, ar
     if painter.is_subject(&row.header.id) {
         painter.fill(area.trim(-5.0, 0.0, -5.0, 0.0), 6.0, Color::INK.at(0.07));
     }
-    headers::draw_row(painter, &row.header, Rect { width: name_width, ..area });
+    let mut header = row.header.clone();
+    let (name, room) = (painter.translate(&header.label), name_width - 4.0);
+    if SMALL_FONT.shorten(&name, room).is_none() {
+        header.label = SMALL_FONT.elide_start(&name, room).unwrap_or(header.label);
+    }
+    headers::draw_row(painter, &header, Rect { width: name_width, ..area });
     let height = (area.height * 0.76).min(26.0);
     let items = rect(area.x + name_width, y - height / 2.0, item_step * row.items.len() as f64, height);
     if item_step < MIN_ITEM_WIDTH {

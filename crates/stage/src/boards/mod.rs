@@ -122,7 +122,16 @@ fn draw_heading(painter: &mut Painter<'_>, board: &Board, remarks: &Remarks, are
         .collect();
     let x = title.map_or(at.x, |title| title.right() + 8.0);
     let font = regular((font.size - 1.5).max(11.0));
-    painter.fitted(point(x, at.y), Align::Left, area.right() - x, font, Color::MUTED, &clauses.join(", "));
+    // The number of hidden rows reads best at the end, but it goes first if other clauses have to give way.
+    let in_full = match clauses.as_slice() {
+        [hidden, rest @ ..] if remarks.hidden > 0 && !rest.is_empty() => {
+            Some(format!("{} ({hidden})", rest.join(", ")))
+        }
+        _ => None,
+    };
+    let text =
+        in_full.filter(|text| font.width(text) <= area.right() - x).unwrap_or_else(|| clauses.join(", "));
+    painter.fitted(point(x, at.y), Align::Left, area.right() - x, font, Color::MUTED, &text);
 }
 
 /// Returns the smallest of 1, 2, 5, 10, 20 and so on that is at least `minimum`.

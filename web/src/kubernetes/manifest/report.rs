@@ -47,12 +47,18 @@ fn summarize(manifest_text: &str, system: &System) -> Notice {
     };
     let Ok(report) = check(manifest_text, system) else { return notice };
     let mut findings = report.cluster_warnings;
-    findings.extend(report.warnings.into_iter().map(|note| note.text));
+    findings.extend(report.warnings.iter().map(|note| note.text.clone()));
+    // A misspelled field has a warning, and is also listed as not simulated.
+    let has_warning = |note: &Note| {
+        let field = note.text.split(' ').next().unwrap_or_default();
+        report.warnings.iter().any(|warning| warning.line == note.line && warning.text.contains(field))
+    };
     notice.is_warning = !findings.is_empty();
     findings.extend(report.entry.filter(|_| system.manifest().is_some()));
     for (heading_id, notes) in ["manifest-consequential", "manifest-ignored"].into_iter().zip(report.ignored)
     {
-        findings.extend(notes.iter().map(|note| format!("{}: {}", raw_message(heading_id), note.text)));
+        let notes = notes.iter().filter(|note| !has_warning(note));
+        findings.extend(notes.map(|note| format!("{}: {}", raw_message(heading_id), note.text)));
     }
     notice.text = findings.first().map(|first| match findings.len() - 1 {
         0 => first.clone(),

@@ -34,6 +34,27 @@ impl Dashboard<'_> {
         indices.filter_map(|index| Some((index * step, self.true_value(id, index as usize)?))).collect()
     }
 
+    /// Returns the value of a true series in the [last second](crate::Experiment::last_second), if it has one.
+    #[must_use]
+    pub fn current_truth(&self, id: &str) -> Option<f64> {
+        let second = self.experiment.last_second();
+        let (total, failed) = (second.ok + second.unsuccessful(), second.unsuccessful());
+        let per_request = |sum: u64| (total > 0).then(|| sum as f64 / total as f64);
+        match id {
+            "request_rate" => Some(second.rate(total)),
+            "error_rate" => Some(second.rate(failed)),
+            "error_ratio" => per_request(failed),
+            "latency_p50" => Some(second.p50? / 1e3),
+            "latency_p99" => Some(second.p99? / 1e3),
+            "latency_mean" => {
+                let requests = self.experiment.ended_in_last_second();
+                Some(per_request(requests.iter().map(|request| request.latency).sum())? / 1e9)
+            }
+            "targets_up" => Some(f64::from(self.running_targets(self.experiment.now()))),
+            _ => None,
+        }
+    }
+
     /// Returns the value at the start of the bucket with the index `end`.
     fn true_value(&self, id: &str, end: usize) -> Option<f64> {
         let recorder = &self.experiment.recorder;

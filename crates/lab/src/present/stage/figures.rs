@@ -14,7 +14,7 @@ use crate::run::monitors::lost_writes::{
 /// How long a client is marked after its writes were lost (ns).
 const MARK_DURATION: u64 = 12_000_000_000;
 
-/// Sets the counters of answered and failed requests and of lost writes, and marks the clients whose writes were lost.
+/// Sets the counters of answered and failed requests and of lost writes, and marks the clients that have errors or lost writes.
 pub(super) fn complete(experiment: &Experiment, scene: &mut Scene) {
     let charts_lost_writes = experiment.recorder.lost_writes().is_some();
     for counter in &mut scene.counters {
@@ -42,8 +42,23 @@ pub(super) fn complete(experiment: &Experiment, scene: &mut Scene) {
             }
         }
     }
+    mark_users_with_errors(experiment, scene);
     if charts_lost_writes {
         mark_clients_with_lost_writes(experiment, scene);
+    }
+}
+
+/// Gives each client that stands for many users its error rate in the last second, unless that is zero.
+fn mark_users_with_errors(experiment: &Experiment, scene: &mut Scene) {
+    let (kind, mut requests) = (text!("scene-kind-users"), None);
+    for label in scene.labels.iter_mut().filter(|label| label.kind == kind) {
+        let requests = requests.get_or_insert_with(|| experiment.ended_in_last_second());
+        let own = requests.iter().filter(|request| request.client == label.node);
+        let (ended, failed) = (own.clone().count(), own.filter(|request| request.failure.is_some()).count());
+        if failed > 0 {
+            let percent = ((100 * failed + ended / 2) / ended).max(1);
+            label.state = Note::new(text!("scene-client-errors", percent = percent), Tone::Bad);
+        }
     }
 }
 

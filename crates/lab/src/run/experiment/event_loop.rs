@@ -218,7 +218,8 @@ impl Experiment {
         {
             let lost_writes = self.poll_lost_writes();
             self.poll_unreachable_keys();
-            self.recorder.sample(self.simulation.as_ref(), lost_writes);
+            let algorithm = self.instance().algorithm();
+            self.recorder.sample(self.simulation.as_ref(), algorithm, lost_writes);
         }
         if self.options.take_snapshots {
             self.take_snapshot_if_due();

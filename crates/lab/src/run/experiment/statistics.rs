@@ -11,7 +11,7 @@ use netsplit_sim::time::SECOND;
 use crate::run::experiment::Experiment;
 use crate::run::recording::last_second::LastSecond;
 use crate::run::recording::latency::LatencyByOutcome;
-use crate::run::recording::metrics::{Bucket, OperationMetrics};
+use crate::run::recording::metrics::{Bucket, EndedRequest, OperationMetrics};
 use crate::run::recording::recorder::OperationCounter;
 use crate::run::time_travel::replay::Replay;
 
@@ -50,6 +50,13 @@ impl Experiment {
         counter
     }
 
+    /// The requests that ended in the second up to the cursor.
+    pub(crate) fn ended_in_last_second(&self) -> Vec<EndedRequest> {
+        let (tally, now) = (self.tally(), self.now());
+        let logged = self.recorder.requests.last_second(tally.ok + tally.failed, now);
+        logged.unwrap_or_else(|| self.recount_operations(now.saturating_sub(SECOND)).last_second)
+    }
+
     /// The clients' requests in the second up to the cursor.
     #[must_use]
     pub fn last_second(&self) -> LastSecond {
@@ -59,10 +66,7 @@ impl Experiment {
 
     /// Like [`Self::last_second`], but for only some clients, whose open requests began at `open_starts`.
     pub(crate) fn last_second_of(&self, clients: Range<u32>, open_starts: &[u64]) -> LastSecond {
-        let (tally, now) = (self.tally(), self.now());
-        let logged = self.recorder.requests.last_second(tally.ok + tally.failed, now);
-        let requests =
-            logged.unwrap_or_else(|| self.recount_operations(now.saturating_sub(SECOND)).last_second);
+        let (tally, now, requests) = (self.tally(), self.now(), self.ended_in_last_second());
         let mut ended = Bucket::new();
         requests
             .iter()

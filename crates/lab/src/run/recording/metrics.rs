@@ -98,7 +98,11 @@ pub(crate) struct EarlyFailures {
     pub count_after_warm_up: u64,
     /// The time at which the last of them ended (ns).
     pub last_end: u64,
+    /// The times at which the first and the last of them were sent (ns).
+    pub sent: Option<(u64, u64)>,
     pub first_success: Option<u64>,
+    /// The time of the first failure of a request that was sent in the second after that success (ns).
+    pub further_failure: Option<u64>,
 }
 
 /// The operations that completed in one time interval of the charts. Like a sample, it includes the end of the interval
@@ -200,6 +204,10 @@ impl OperationMetrics {
             early.count += 1;
             early.count_after_warm_up += u64::from(invoked >= self.warm_up);
             early.last_end = time;
+            let (first, last) = early.sent.unwrap_or((invoked, invoked));
+            early.sent = Some((first.min(invoked), last.max(invoked)));
+        } else if early.first_success.is_some_and(|first_success| invoked < first_success + SECOND) {
+            early.further_failure.get_or_insert(time);
         }
 
         if invoked < self.warm_up {

@@ -30,6 +30,7 @@ use crate::run::recording::records::{
     ViolationRecord, to_checker_outcome,
 };
 use crate::run::recording::write_outage::is_write;
+use crate::run::timeline::leader::current_leader;
 
 /// The capacity of the event log. The oldest records are dropped first.
 const MAX_LOG_RECORDS: usize = 50_000;
@@ -50,6 +51,8 @@ struct MutableState {
     metrics: OperationMetrics,
     /// The number of event log records written, including those that have been dropped.
     log_records_written: u64,
+    /// The number of samples before the first one at which the system had a leader.
+    leaderless_samples: usize,
 }
 
 /// A recorder's state at a snapshot.
@@ -190,6 +193,7 @@ impl Recorder {
                 processes: Processes::default(),
                 metrics: OperationMetrics::new(bucket, workload.warm_up.0),
                 log_records_written: 0,
+                leaderless_samples: 0,
             },
             objects: algorithm.operations,
             process_owners: Vec::new(),
@@ -208,6 +212,11 @@ impl Recorder {
     /// The operation metrics at the frontier.
     pub(crate) fn metrics(&self) -> &OperationMetrics {
         &self.state.metrics
+    }
+
+    /// The time up to which no sample has shown a leader (ns). A leader may have been elected before the next sample.
+    pub(crate) fn leaderless_until(&self) -> u64 {
+        self.state.leaderless_samples as u64 * self.sample_interval
     }
 
     /// The samples taken after time `after`, up to and including time `until` (ns).
@@ -272,7 +281,12 @@ impl Recorder {
     }
 
     /// Takes the sample that is due. `lost_writes` replaces the system's own count.
-    pub(crate) fn sample(&mut self, simulation: &dyn Simulation, lost_writes: Option<u64>) {
+    pub(crate) fn sample(
+        &mut self,
+        simulation: &dyn Simulation,
+        algorithm: &Algorithm,
+        lost_writes: Option<u64>,
+    ) {
         let core = simulation.core();
         let mut view = simulation.overview();
         self.restore_dropped_writes(&mut view.values, simulation.events());
@@ -282,6 +296,11 @@ impl Recorder {
         };
         let ends_bucket = (self.samples.len() as u64 + 1).is_multiple_of(SAMPLES_PER_BUCKET);
         let waiting = ends_bucket.then(|| self.waiting_ages(&core.tally, core.now)).flatten();
+        if self.state.leaderless_samples == self.samples.len()
+            && current_leader(simulation, algorithm).is_none()
+        {
+            self.state.leaderless_samples += 1;
+        }
         let partitioning = &view.split;
         self.samples.push(Sample {
             waiting,

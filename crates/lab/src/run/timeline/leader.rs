@@ -19,7 +19,7 @@ use crate::run::timeline::faults::names_mut;
 const LEADER_KEY: &str = "k0";
 
 /// The current leader, if there is one and its process is running or paused.
-fn current_leader(simulation: &dyn Simulation, algorithm: &Algorithm) -> Option<NodeId> {
+pub(crate) fn current_leader(simulation: &dyn Simulation, algorithm: &Algorithm) -> Option<NodeId> {
     let core = simulation.core();
     let is_up = |node: &NodeId| core.nodes.get(node.index()).is_some_and(|state| state.up);
     // Returns a sort key for a node that considers itself the leader. The smallest key wins.

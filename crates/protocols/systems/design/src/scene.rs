@@ -33,15 +33,13 @@ impl Design {
 }
 
 /// Returns the statistics of the parts that are users, or of the other parts.
-fn stats_of<'a>(run: &'a Run<'_>, users: bool) -> impl Iterator<Item = PartStats> + 'a {
+fn parts_of<'a>(run: &'a Run<'_>, users: bool) -> impl Iterator<Item = usize> + 'a {
     let parts = run.design().parts.iter().enumerate();
-    parts
-        .filter(move |(_, part)| (part.category == Category::Users) == users)
-        .map(|(index, _)| run.stats(index))
+    parts.filter(move |(_, part)| (part.category == Category::Users) == users).map(|(index, _)| index)
 }
 
 pub(crate) fn overview(run: &Run<'_>) -> ClusterView {
-    let stats: Vec<PartStats> = stats_of(run, false).collect();
+    let stats: Vec<PartStats> = parts_of(run, false).map(|part| run.stats(part)).collect();
     let found = |finding| run.findings(finding).count() as f64;
     // A job's backlog is already counted in its topic.
     let jobs = (0..run.design().parts.len()).filter(|part| run.design().parts[*part].reads_from.is_some());
@@ -112,13 +110,14 @@ fn build(run: &Run<'_>, stats: &dyn Fn(usize) -> PartStats) -> Scene {
     if let Some(delivery) = run.ledger().streams.deliveries.first() {
         record_board::draw(run, delivery, &mut scene);
     }
-    scene.counters = counters(run);
+    scene.counters = counters(run, stats);
     scene
 }
 
-fn counters(run: &Run<'_>) -> Vec<Counter> {
-    let goodput: f64 = stats_of(run, true).map(|users| users.goodput).sum();
-    let failed = stats_of(run, true).map(|users| users.totals.failed).sum();
+fn counters(run: &Run<'_>, stats: &dyn Fn(usize) -> PartStats) -> Vec<Counter> {
+    let users: Vec<PartStats> = parts_of(run, true).map(stats).collect();
+    let goodput: f64 = users.iter().map(|users| users.goodput).sum();
+    let failed = users.iter().map(|users| users.totals.failed).sum();
     let mut counters = vec![
         Counter::count(text!("scene-design-goodput"), goodput.round() as u64),
         Counter::problem(text!("scene-requests-failed"), failed, Tone::Warning),

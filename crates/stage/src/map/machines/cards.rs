@@ -50,10 +50,11 @@ pub(super) fn draw(painter: &mut Painter<'_>, actor: &Actor, body: Rect) {
         painter.omitted.push(actor.state.text.clone());
     }
     let mut at = point(body.center().x, body.center().y - state.len() as f64 * LINE_HEIGHT / 2.0);
-    // If a title such as "Service (shop)" does not fit, either of its parts may.
+    // If a title such as "Service (shop)" does not fit, either of its parts may, or the end of a long name.
     let (kind, detail) = title.trim_end_matches(')').split_once(" (").unwrap_or((title, title));
-    let smaller = [title, detail, kind, actor.name.as_str()].map(|text| (bold(11.0), text));
-    let mut choices = [(bold(12.5), title)].into_iter().chain(smaller);
+    let elided = bold(11.0).elide_start(detail, width - 2.0).filter(|_| detail != title);
+    let smaller = [title, detail, elided.as_deref().unwrap_or(kind), kind, actor.name.as_str()];
+    let mut choices = [(bold(12.5), title)].into_iter().chain(smaller.map(|text| (bold(11.0), text)));
     let fitting = choices.find(|(font, text)| font.width(text) + 2.0 <= width);
     let (font, title) = fitting.unwrap_or((STATE_FONT, &actor.name));
     painter.fitted(at, Align::Center, width, font, Color::INK, title);

@@ -4,7 +4,7 @@ use netsplit_sim::scene::{Fill, Machine, Process, Tone};
 
 use super::grid::{Grid, TileForm};
 use crate::geometry::{Rect, point};
-use crate::metrics::{bold, regular};
+use crate::metrics::{Font, bold, regular};
 use crate::painter::{Align, Painter, tone_color};
 use crate::shape::Color;
 use crate::snapshot::{Actor, Status};
@@ -58,6 +58,21 @@ fn draw_header(painter: &mut Painter<'_>, actor: &Actor, body: Rect, grid: &Grid
     painter.fitted(at, align, width, font, tone_color(note.tone, Color::FAINT), &note.text);
 }
 
+/// Shortens a name such as `redis-a1` to `re…a1`, or else to `a1`, if it is wider than `width`.
+fn abbreviate(name: String, font: Font, width: f64) -> String {
+    match name.rsplit_once(['-', '…']) {
+        Some((start, suffix)) if font.width(&name) > width => {
+            let lengths = start.char_indices().skip(1).map(|(index, _)| index);
+            let candidates = lengths.map(|length| format!("{}…{suffix}", &start[..length]));
+            candidates
+                .take_while(|text| font.width(text) <= width)
+                .last()
+                .unwrap_or_else(|| suffix.to_owned())
+        }
+        _ => name,
+    }
+}
+
 fn draw_tile(painter: &mut Painter<'_>, process: &Process, area: Rect, form: TileForm) {
     let Process { chip, state, .. } = process;
     let (color, corner) = (painter.color(chip.hue, chip.tone), (area.width.min(area.height) / 4.0).min(4.0));
@@ -78,6 +93,7 @@ fn draw_tile(painter: &mut Painter<'_>, process: &Process, area: Rect, form: Til
 
     let [name, detail, note] = [&chip.label, &chip.detail, &state.text].map(|text| painter.translate(text));
     if form == TileForm::Name {
+        let name = abbreviate(name, bold(11.0), area.width - 2.0);
         painter.fitted(area.center(), Align::Center, area.width - 2.0, bold(11.0), ink, &name);
         return;
     }
@@ -86,6 +102,7 @@ fn draw_tile(painter: &mut Painter<'_>, process: &Process, area: Rect, form: Til
     let room = area.trim(padding, 0.0, padding, 0.0);
     let half_spacing = if form == TileForm::TwoLines { (area.height * 0.19).max(6.5) } else { 0.0 };
     let at = point(room.x, area.center().y - half_spacing);
+    let name = abbreviate(name, name_font, room.width);
     let name = painter.fitted(at, Align::Left, room.width, name_font, ink, &name);
     let (end, rest) =
         (point(room.right(), at.y), room.width - name.map_or(0.0, |name| name.width) - TEXT_GAP);

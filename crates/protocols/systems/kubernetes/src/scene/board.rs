@@ -5,7 +5,7 @@ use netsplit_sim::small::{Map, sort_by_key};
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::{NodeId, text};
 
-use super::Cluster;
+use super::{Cluster, version};
 use crate::database::RecordedWrite;
 use crate::details::CpuBasis;
 use crate::objects::{Autoscaler, Budget, Endpoint, Key, Kind, Pod};
@@ -57,7 +57,11 @@ impl Cluster<'_> {
     fn replicas(&self) -> Inventory {
         let is_single = self.objects.workloads.len() == 1;
         let mut rows = Vec::new();
-        let workloads = self.objects.featured_workloads();
+        // A short board hides its last rows, so the workloads that users call come first.
+        let featured = self.objects.featured_workloads().into_iter();
+        let (mut workloads, others): (Vec<_>, Vec<_>) =
+            featured.partition(|workload| self.gets_requests(&workload.meta, &workload.template));
+        workloads.extend(others);
         for workload in &workloads {
             let name = |kind: &str| if is_single { kind.to_owned() } else { workload.meta.name.to_string() };
             if workload.is_stateful() {
@@ -69,8 +73,7 @@ impl Cluster<'_> {
                     || workload.history.last().is_some_and(|previous| previous.template == set.template);
                 if is_recent || self.objects.pods_of(set.meta.key).next().is_some() {
                     let tags = set.template.tags(&workload.templates());
-                    let version =
-                        tags.iter().filter_map(|tag| tag.split('-').next()).collect::<Vec<_>>().join("/");
+                    let version = version(tags.iter().filter_map(|tag| tag.split('-').next()));
                     let header = Header::new(format!("{} {version}", name("ReplicaSet"))).id(&*set.meta.name);
                     rows.push(self.replica_row(header, set.meta.key, set.replicas));
                 }

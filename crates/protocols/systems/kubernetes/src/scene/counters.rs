@@ -45,7 +45,7 @@ impl Cluster<'_> {
             self.utilization()
                 .or_else(|| self.restarts())
                 .or_else(|| self.evictions())
-                .unwrap_or_else(|| self.failing_share(routes)),
+                .unwrap_or_else(|| self.dead_endpoints(routes)),
         ]
     }
 
@@ -76,18 +76,19 @@ impl Cluster<'_> {
             .then(|| Counter::problem(text!("scene-kubernetes-restarts"), restarts, Tone::Bad))
     }
 
-    /// Returns whether requests to a broken endpoint can succeed on a second attempt.
-    pub(super) fn hides_failures(&self, routes: &Routes) -> bool {
-        self.config.retry_after > 0 && routes.broken_percent() < 100
-    }
-
-    fn failing_share(&self, routes: &Routes) -> Counter {
-        let (label, tone) = if self.hides_failures(routes) {
-            (text!("scene-kubernetes-retried-now"), Tone::Warning)
-        } else {
-            (text!("scene-kubernetes-failing-now"), Tone::Bad)
+    /// Returns the share of the endpoints in use that cannot answer. An overloaded pod is not among them.
+    fn dead_endpoints(&self, routes: &Routes) -> Counter {
+        let label = text!("scene-kubernetes-dead-endpoints");
+        if routes.all.iter().all(|count| *count == 0) {
+            return Counter::new(label, "–".to_owned());
+        }
+        let percent = routes.percent(routes.broken.iter().sum());
+        let tone = match percent {
+            0 => Tone::Normal,
+            // A second attempt can reach a working endpoint.
+            1..100 if self.config.retry_after > 0 => Tone::Warning,
+            _ => Tone::Bad,
         };
-        let percent = routes.broken_percent();
-        percentage(label, percent).tone(if percent == 0 { Tone::Good } else { tone })
+        percentage(label, percent).tone(tone)
     }
 }

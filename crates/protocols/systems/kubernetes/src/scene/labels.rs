@@ -5,7 +5,7 @@ use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::Mark;
 use netsplit_sim::{NodeId, text};
 
-use super::{Cluster, Routes};
+use super::Cluster;
 use crate::admin::Outcome;
 use crate::command::Command;
 use crate::objects::{Key, Kind, Rollout};
@@ -15,7 +15,7 @@ use crate::worker::Worker;
 const HEARTBEAT_SLACK: Nanos = 2 * SECOND;
 
 impl Cluster<'_> {
-    pub(super) fn labels(&self, clients: &[u32], routes: &Routes) -> Vec<NodeLabel> {
+    pub(super) fn labels(&self, clients: &[u32]) -> Vec<NodeLabel> {
         let topology = self.components.topology;
         let label = |node: NodeId, kind: String| NodeLabel::new(node.0, kind).hue(0);
         let (controller_state, countdown) = self.controller_state();
@@ -35,15 +35,7 @@ impl Cluster<'_> {
         for (node, worker) in self.workers() {
             labels.push(label(node, text!("scene-kind-node")).state(self.worker_state(node, worker)));
         }
-        for client in clients {
-            let state = match routes.broken_percent() {
-                percent @ 1.. if !self.hides_failures(routes) && !self.has_writers() => {
-                    Note::new(text!("scene-kubernetes-errors", percent = percent), Tone::Bad)
-                }
-                _ => Note::default(),
-            };
-            labels.push(label(NodeId(*client), text!("scene-kubernetes-users")).state(state));
-        }
+        labels.extend(clients.iter().map(|client| label(NodeId(*client), text!("scene-kind-users"))));
         labels
     }
 

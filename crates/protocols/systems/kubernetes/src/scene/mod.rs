@@ -11,6 +11,7 @@ mod pods;
 
 use netsplit_sim::NodeId;
 use netsplit_sim::scene::{Board, Chip, Fill, Group, Scene, SceneContext, Tone};
+use netsplit_sim::small::Map;
 use netsplit_sim::text;
 
 use crate::member::Components;
@@ -20,7 +21,7 @@ use crate::worker::{Container, Worker};
 
 /// The hues of consecutive revisions. Those that resemble a warning come last.
 const REVISION_HUES: [u32; 5] = [5, 4, 2, 3, 1];
-/// A longer pod name keeps only its suffix and the first [`ABBREVIATED_NAME`] characters.
+/// A longer pod name keeps only its suffix, and [`ABBREVIATED_NAME`] characters of its workload's name.
 const MAX_POD_LABEL: usize = 10;
 const ABBREVIATED_NAME: usize = 5;
 
@@ -32,6 +33,8 @@ struct Cluster<'a> {
     entry: Option<&'a Service>,
     /// The UIDs of the workloads, in ascending order.
     workload_uids: Vec<u64>,
+    /// See [`own_words`].
+    own_words: Map<&'a str, &'a str>,
     config: &'a Config,
     context: &'a SceneContext<'a>,
 }
@@ -41,8 +44,16 @@ pub(crate) fn scene(components: &Components<'_>, clients: &[u32], context: &Scen
     let mut workload_uids: Vec<u64> = objects.workloads.values().map(|workload| workload.meta.uid).collect();
     netsplit_sim::small::sort_by_key(&mut workload_uids, |uid| *uid);
     let entry = objects.entry_service().map(|service| &**service);
-    let cluster =
-        Cluster { components, objects: &objects, entry, workload_uids, config: &topology.config, context };
+    let own_words = own_words(&objects);
+    let cluster = Cluster {
+        components,
+        objects: &objects,
+        entry,
+        workload_uids,
+        own_words,
+        config: &topology.config,
+        context,
+    };
     let routes = cluster.routes();
     let mut scene = Scene::default();
     scene.control.extend(topology.etcd.iter().map(|node| node.0));
@@ -54,12 +65,38 @@ pub(crate) fn scene(components: &Components<'_>, clients: &[u32], context: &Scen
         Group::default().nodes([topology.database.0]).column(),
     ];
     scene.machines = cluster.machines();
-    scene.labels = cluster.labels(clients, &routes);
+    scene.labels = cluster.labels(clients);
     scene.flows = cluster.flows(clients, &routes);
     scene.board = Some(Board::Inventory(cluster.lists()));
     scene.counters = cluster.counters(&routes);
     scene.legend = cluster.legend();
     scene
+}
+
+/// Maps each workload's name to what remains without the first words that it shares with another, such as the name of a
+/// Helm release.
+fn own_words(objects: &Objects) -> Map<&str, &str> {
+    let names = || objects.workloads.values().map(|workload| &*workload.meta.name);
+    let prefixes = |name| str::match_indices(name, '-').map(move |(index, _)| name.split_at(index));
+    let mut counts: Map<&str, u32> = Map::new();
+    for prefix in names().flat_map(prefixes).map(|(prefix, _)| prefix).chain(names()) {
+        *counts.get_or_insert_with(prefix, || 0) += 1;
+    }
+    let mut own_words = Map::new();
+    for name in names() {
+        let shared = prefixes(name).filter(|(prefix, _)| counts.get(prefix) > Some(&1)).last();
+        own_words.insert(name, shared.map_or(name, |(_, rest)| &rest[1..]));
+    }
+    own_words
+}
+
+/// Joins the tags of a pod's images. A tag such as `16` becomes `v16`, so that it does not read as a count.
+fn version<'a>(tags: impl IntoIterator<Item = &'a str>) -> String {
+    let label = |tag: &str| {
+        let is_number = tag.chars().all(|character| character.is_ascii_digit() || character == '.');
+        format!("{}{tag}", if is_number { "v" } else { "" })
+    };
+    tags.into_iter().map(label).collect::<Vec<_>>().join("/")
 }
 
 pub(crate) fn hue_of(revision: u32) -> u32 {
@@ -78,10 +115,6 @@ impl Routes {
     fn percent(&self, count: u64) -> u64 {
         let total: u64 = self.all.iter().sum();
         (count * 100 + total / 2).checked_div(total).unwrap_or(100)
-    }
-
-    fn broken_percent(&self) -> u64 {
-        self.percent(self.broken.iter().sum())
     }
 }
 
@@ -146,7 +179,9 @@ impl Cluster<'_> {
         let label = if self.objects.workloads.len() == 1 && suffix.starts_with(char::is_alphabetic) {
             suffix.to_owned()
         } else if name.len() > MAX_POD_LABEL {
-            format!("{}…{suffix}", workload.chars().take(ABBREVIATED_NAME).collect::<String>())
+            let own_words = self.own_words.get(&workload).copied().unwrap_or(workload);
+            let start: String = own_words.chars().take(ABBREVIATED_NAME).collect();
+            format!("{}…{suffix}", start.trim_end_matches('-'))
         } else {
             name.to_owned()
         };

@@ -4,7 +4,7 @@ use netsplit_sim::scene::{Fill, Machine, Note, Process, Tone};
 use netsplit_sim::small::Map;
 use netsplit_sim::{NodeId, text};
 
-use super::Cluster;
+use super::{Cluster, version};
 use crate::admin::Outcome;
 use crate::command::Command;
 use crate::objects::{Phase, Pod};
@@ -56,7 +56,7 @@ impl Cluster<'_> {
     fn tile(&self, pod: &Pod, (fill, state, tone): Look) -> Process {
         let chip = self.pod_chip(&pod.meta.name, pod.revision).id(&*pod.meta.name);
         let revisions = self.objects.workload(pod.workload_name()).map(|workload| workload.templates());
-        let version = pod.template.tags(&revisions.unwrap_or_default()).join("/");
+        let version = version(pod.template.tags(&revisions.unwrap_or_default()));
         Process::new(chip.detail(version).fill(fill), Note::new(state, tone))
     }
 

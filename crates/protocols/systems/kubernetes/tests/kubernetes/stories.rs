@@ -34,7 +34,12 @@ fn check(name: &str, facts: &[(usize, &str)]) {
 fn the_introduction_replaces_and_restores_pods() {
     check(
         "introduction",
-        &[(2, "Desired 6; Ready 3"), (4, "a7, v1, Starting"), (5, "Failing now 33%"), (6, "Pods serving 6")],
+        &[
+            (2, "Desired 6; Ready 3"),
+            (4, "a7, v1, Starting"),
+            (5, "Dead endpoints 33%"),
+            (6, "Pods serving 6"),
+        ],
     );
 }
 
@@ -43,12 +48,12 @@ fn a_silent_node_gets_requests_for_50_seconds_and_keeps_its_pods_for_350() {
     check(
         "silent-node",
         &[
-            (2, "Failing now 33%"),
+            (2, "Dead endpoints 33%"),
             (3, "a6, v1, Terminating"),
             (4, "NotReady in 18 s"),
-            (4, "Failing now 40%"),
+            (4, "Dead endpoints 40%"),
             (4, "11 s behind"),
-            (5, "Failing now 0%"),
+            (5, "Dead endpoints 0%"),
             (6, "a4, v1, Still running; b1, v2, Pending"),
             (7, "b7, v2, Starting"),
         ],
@@ -71,7 +76,7 @@ fn the_dashboard_shows_no_errors_while_the_node_is_silent() {
 fn a_dead_node_costs_a_fifth_of_the_requests_while_the_control_plane_is_down() {
     check(
         "control-plane-down",
-        &[(1, "Pods serving 10"), (3, "Failing now 20%"), (3, "a10, Stopped"), (5, "8 endpoints")],
+        &[(1, "Pods serving 10"), (3, "Dead endpoints 20%"), (3, "a10, Stopped"), (5, "8 endpoints")],
     );
 }
 
@@ -108,7 +113,7 @@ fn a_rollout_without_pre_stop_refuses_about_2000_requests() {
     check(
         "pre-stop",
         &[
-            (2, "Failing now 30%"),
+            (2, "Dead endpoints 30%"),
             (2, "a10, Stopped"),
             (3, "Requests failed 606"),
             (4, "Requests failed 2,048"),
@@ -156,4 +161,28 @@ fn a_second_workload_is_told_apart_and_not_counted_as_serving() {
     let tiles = still.snapshot.scene.machines.iter().flat_map(|machine| &machine.processes);
     let hue = |label| tiles.clone().find(|tile| tile.chip.label == label).expect(label).chip.hue;
     assert_ne!(hue("web-a1"), hue("check…a1"));
+}
+
+#[test]
+fn long_names_stay_apart_and_the_called_workload_comes_first() {
+    let workload = |name: &str, exposure: &str| {
+        format!(
+            "{{apiVersion: apps/v1, kind: Deployment, metadata: {{name: {name}}}, spec: {{selector: {{matchLabels: \
+            {{app: {name}}}}}, template: {{metadata: {{labels: {{app: {name}}}}}, spec: {{containers: [{{name: app, \
+            image: 'app:7'}}]}}}}}}}}\n---\n{{apiVersion: v1, kind: Service, metadata: {{name: {name}}}, spec: \
+            {{type: {exposure}, selector: {{app: {name}}}, ports: [{{port: 80}}]}}}}\n"
+        )
+    };
+    let names = ["my-release-redis-master", "my-release-storefront-http"];
+    for [called, other] in [names, [names[1], names[0]]] {
+        let mut document = crate::kubernetes::support::cluster(3, &json!({}));
+        document["system"]["manifest"] =
+            [workload(other, "ClusterIP"), workload(called, "LoadBalancer")].join("---\n").into();
+        let mut experiment = documents::open(&document);
+        documents::advance(&mut experiment, SECOND);
+        let picture = describe(&Still::new(&experiment, None));
+        assert!(picture.contains("redis…a1") && picture.contains("store…a1"), "{picture}");
+        let row = |name| picture.find(&format!("{name} v7")).expect(&picture);
+        assert!(row(called) < row(other), "{picture}");
+    }
 }

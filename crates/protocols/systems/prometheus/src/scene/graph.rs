@@ -1,6 +1,6 @@
 //! The board's line chart: the result of the panel's query, over the true series.
 
-use netsplit_sim::scene::{Counter, Curve, Graph, Tone, Tracks, decimal};
+use netsplit_sim::scene::{Counter, Curve, Graph, Tone, Tracks, decimal, duration};
 use netsplit_sim::{Simulation, text};
 
 use super::{SAMPLE_HUE, counter};
@@ -45,8 +45,8 @@ pub(super) fn add(board: &mut Tracks, monitor: &Monitor<'_>, reality: &Reality) 
 
     let truth = reality.series(&panel.truth, board.from);
     let actual = truth.last().map(|(_, value)| *value);
-    if actual.is_some() {
-        let label = text!("scene-prometheus-reality-is", value = format(actual));
+    if let Some(&(time, _)) = truth.last() {
+        let label = text!("scene-prometheus-reality-is", value = format(actual), time = duration(time));
         graph.curves.push(Curve::new("reality", label, vec![truth]).is_area(true));
     }
 
