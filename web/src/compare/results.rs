@@ -71,16 +71,16 @@ pub fn comparison_results(run: &Run, comparison: &Comparison, location: ResultsL
 pub fn format_value(value: Option<f64>, unit: &str) -> String {
     match (value, unit) {
         (None, _) => "–".to_owned(),
-        (Some(ms), "ms") => format::duration(to_truncated_ns(ms)),
+        (Some(ms), "ms") => format::duration(to_rounded_ns(ms)),
         (Some(value), unit) => format!("{}{unit}", format::number(value)),
     }
 }
 
-/// Converts milliseconds to nanoseconds, truncated to three significant digits.
-fn to_truncated_ns(ms: f64) -> u64 {
+/// Converts milliseconds to nanoseconds, rounded to three significant digits.
+fn to_rounded_ns(ms: f64) -> u64 {
     let ns = (ms * 1e6).max(0.0) as u64;
     let third_digit_place = 10u64.pow(ns.max(1).ilog10().saturating_sub(2));
-    ns / third_digit_place * third_digit_place
+    (ns + third_digit_place / 2) / third_digit_place * third_digit_place
 }
 
 /// Renders one row per metric and one per promise, with a column for each run.
@@ -206,7 +206,7 @@ fn latency_chart(results: &ComparisonResults) -> El {
         fragment().child(line).child(label.child(format::percent(share)))
     };
     let describe_run = |run_index: usize| match (p99s[run_index], curves[run_index].last()) {
-        (Some(ms), _) => translate("compare-within", &[("time", format::duration(to_truncated_ns(ms)))]),
+        (Some(ms), _) => translate("compare-within", &[("time", format::duration(to_rounded_ns(ms)))]),
         (None, Some((_, share))) => translate("compare-ever", &[("share", format::percent(*share))]),
         (None, None) => raw_message("compare-no-values").to_owned(),
     };
@@ -273,7 +273,7 @@ pub fn comparison_verdict(
         let text = match (consistency, p99) {
             (Some(consistency), _) => consistency.sentence.clone(),
             (None, Some(ms)) => {
-                translate("compare-slowest", &[("time", format::duration(to_truncated_ns(ms)))])
+                translate("compare-slowest", &[("time", format::duration(to_rounded_ns(ms)))])
             }
             (None, None) if !has_clients => String::new(),
             (None, None) => raw_message("compare-no-answer").to_owned(),
@@ -303,4 +303,14 @@ pub fn comparison_verdict(
             .child(run_summary(1, &results.consistency.b))
             .child(divergence),
     )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_latency_is_rounded_like_the_one_on_a_card() {
+        assert_eq!([999.99, 4_846.0].map(|ms| format_value(Some(ms), "ms")), ["1 s", "4.85 s"]);
+    }
 }

@@ -83,7 +83,7 @@ impl Limit {
     }
 }
 
-/// What a load balancer's counters say about a window.
+/// The symptoms that a load balancer's counters show in a window.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct LimitSymptoms {
     /// The limit that has had the greatest effect.
