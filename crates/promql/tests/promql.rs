@@ -274,7 +274,7 @@ fn regular_expressions_have_the_syntax_of_re2() {
         }
         let query = Query::parse(&format!("a{{x=~`{pattern}`}}")).expect(accepted);
         let samples = query.instant_vector(&store, 0, &Options::default()).unwrap();
-        assert!(matches!(&samples[..], [sample] if sample.value == 1.0), "{accepted}");
+        assert!(matches!(&samples[..], [sample] if sample.value.to_bits() == 1_f64.to_bits()), "{accepted}");
     }
     for pattern in ["(a", "[a", "[]", "[b-a]", r"(a)\1", "(?=a)", "(?<!a)b", "(?i-)", "*a", "a{2,1}", "\\"] {
         assert_eq!(error(&format!("a{{x=~`{pattern}`}}")).kind, ErrorKind::InvalidRegex, "{pattern}");

@@ -84,7 +84,7 @@ fn own_words(objects: &Objects) -> Map<&str, &str> {
     }
     let mut own_words = Map::new();
     for name in names() {
-        let shared = prefixes(name).filter(|(prefix, _)| counts.get(prefix) > Some(&1)).last();
+        let shared = prefixes(name).rfind(|(prefix, _)| counts.get(prefix) > Some(&1));
         own_words.insert(name, shared.map_or(name, |(_, rest)| &rest[1..]));
     }
     own_words
