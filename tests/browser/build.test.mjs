@@ -206,6 +206,6 @@ test('one click deploys a service on Kubernetes, which is downloaded only then',
   await button(page, 'Look inside Kubernetes').click();
   await page.locator('.build-interior [data-name="k8s.worker1"]').waitFor();
   await button(page, 'Crash: k8s.worker1').click();
-  await page.getByText('Kubernetes has 1 of 3 worker nodes down').first().waitFor();
+  await page.getByText('1 of the 3 worker nodes of Kubernetes is down').first().waitFor();
   errors.none();
 });

@@ -252,7 +252,7 @@ judged-undecided-budget = Die Prüfung hat ihr Suchlimit erreicht, bevor das Erg
 judged-undecided-values = Derselbe Wert wurde mehrmals geschrieben. Daher ist unklar, welchen Write ein Lesezugriff gesehen hat.
 judged-undecided-nowhere = Ein Lesezugriff lieferte einen Wert, den kein Client geschrieben hat. Daher ist unklar, wie alt er ist.
 judged-undecided-session = Ein Client hat in einer Session zwei Operationen gleichzeitig ausgeführt. Ihre Reihenfolge ist daher unbekannt.
-judged-undecided-order = Diese Prüfung braucht die Reihenfolge der Versionen jedes Schlüssels, die in diesem Lauf unbekannt ist.
+judged-undecided-order = Diese Prüfung braucht die Reihenfolge der Versionen jedes Schlüssels, die hier unbekannt ist, etwa weil es keinen Leader gibt oder das Log kompaktiert wurde.
 judged-undecided-which = Eine Session-Garantie wurde verletzt, aber die Historie zeigt nicht, welche.
 judged-linearizable = { $count ->
     [one] { $count } Operation bei { $time } passt in keine gültige Reihenfolge.

@@ -260,7 +260,7 @@ judged-undecided-budget = The checker reached its search limit before it could d
 judged-undecided-values = The same value was written more than once, so the checker cannot tell which write a read saw.
 judged-undecided-nowhere = A read returned a value that no client wrote, so the checker cannot tell how old it is.
 judged-undecided-session = A client ran two operations at once in one session, so their order is unknown.
-judged-undecided-order = This check needs the order of each key's versions, which is unknown in this run.
+judged-undecided-order = This check needs the order of each key's versions, which is unknown here, for example because there is no leader or the log was compacted.
 judged-undecided-which = A session guarantee was violated, but the history does not show which one.
 judged-linearizable = { $count ->
     [one] { $count } operation, at { $time }, does not fit any valid order.

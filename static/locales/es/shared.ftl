@@ -252,7 +252,7 @@ judged-undecided-budget = El verificador alcanzó su límite de búsqueda antes 
 judged-undecided-values = El mismo valor se escribió más de una vez, así que no se sabe qué escritura vio una lectura.
 judged-undecided-nowhere = Una lectura devolvió un valor que ningún cliente escribió, así que no se sabe su antigüedad.
 judged-undecided-session = Un cliente ejecutó dos operaciones a la vez en una sesión, así que se desconoce su orden.
-judged-undecided-order = Esta comprobación necesita el orden de las versiones de cada clave, que se desconoce en esta ejecución.
+judged-undecided-order = Esta comprobación necesita el orden de las versiones de cada clave, que aquí se desconoce, por ejemplo porque no hay líder o porque se compactó el log.
 judged-undecided-which = Se violó una garantía de sesión, pero el historial no muestra cuál.
 judged-linearizable = { $count ->
     [one] { $count } operación, a los { $time }, no encaja en ningún orden válido.

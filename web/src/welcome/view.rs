@@ -109,14 +109,14 @@ fn metric_card(run: &Run, screen: &FirstScreen) -> El {
         x += SPARKLINE_WIDTH / SPARKLINE_POINTS as f64;
         latest = *value;
     }
-    // The figures about requests are those of the status line.
+    // The figures about requests are those of the status line. The trend follows the sparkline, which reacts sooner.
     let second = run.session.as_ref().map(|session| session.experiment().last_second()).unwrap_or_default();
-    latest = match screen.number.as_str() {
+    let current = match screen.number.as_str() {
         "ok" => second.rate(second.ok),
         "p99" => second.p99.unwrap_or(latest),
         _ => latest,
     };
-    let dot = el("circle").attr("cx", px(x)).attr("cy", px(y(latest.min(y_max)))).attr("r", "4");
+    let dot = el("circle").attr("cx", px(x)).attr("cy", px(y(latest))).attr("r", "4");
     let sparkline = el("svg")
         .attr("viewBox", "0 0 310 40")
         .attr("aria-hidden", true)
@@ -130,7 +130,7 @@ fn metric_card(run: &Run, screen: &FirstScreen) -> El {
     } else {
         "first-steady"
     };
-    let value_text = format!("{} {}", format::number(latest), screen.unit).trim_end().to_owned();
+    let value_text = format!("{} {}", format::number(current), screen.unit).trim_end().to_owned();
     el("div")
         .class("watch")
         .child(el("h2").child(&screen.label))

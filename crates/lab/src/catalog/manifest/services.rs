@@ -78,6 +78,19 @@ impl Manifest {
         self.items().filter(is_target).map(|(workload, _)| workload)
     }
 
+    /// Like [`Self::targets`], but returns the titles of the workloads that are not simulated.
+    fn ignored_targets<'a>(
+        &'a self,
+        object: &'a Object,
+        details: &'a Details,
+    ) -> impl Iterator<Item = &'a str> {
+        let selected = self.ignored_workloads.iter().filter(|workload| {
+            shares_namespace(&details.namespace, &workload.namespace)
+                && selects(object, details, "", &workload.labels)
+        });
+        selected.map(|workload| workload.title.as_str())
+    }
+
     fn has_pods(&self, object: &Object, details: &Details) -> bool {
         self.targets(object, details).any(|workload| replicas(workload) > 0)
     }
@@ -87,21 +100,23 @@ impl Manifest {
         if self.targets(object, details).next().is_some() {
             return None;
         }
-        let selected = self.ignored_workloads.iter().filter(|workload| {
-            shares_namespace(&details.namespace, &workload.namespace)
-                && selects(object, details, "", &workload.labels)
-        });
-        let titles: Vec<&str> = selected.map(|workload| workload.title.as_str()).collect();
+        let titles: Vec<&str> = self.ignored_targets(object, details).collect();
         let message_id = if titles.is_empty() { "manifest-unmatched" } else { "manifest-matches-ignored" };
         let name = format!("{} {}", object.kind(), object.name());
         Some(Note::new(*line, message_id, &[("name", name), ("names", list(&titles, ", "))]))
     }
 
     /// Gives the first workload with pods a Service if no Service has pods. If no workload has any either, the first
-    /// gets one only if there is no Service at all.
+    /// gets one only if there is no Service at all. A Service that selects nothing gets no substitute, because it fails in
+    /// a real cluster too.
     pub(super) fn added_service(&self) -> Option<AddedService<'_>> {
         let services = || self.items().filter(|(object, _)| matches!(object, Object::Service(_)));
-        if services().any(|(service, source)| self.has_pods(service, &source.details)) {
+        let is_callable = |(service, Source { details, .. }): (&Object, &Source)| {
+            let selects_nothing = self.targets(service, details).next().is_none()
+                && self.ignored_targets(service, details).next().is_none();
+            selects_nothing || self.has_pods(service, details)
+        };
+        if services().any(is_callable) {
             return None;
         }
         let workloads = || self.items().filter(|(object, _)| object.template().is_some());

@@ -4,33 +4,42 @@
 use std::sync::Arc;
 
 use netsplit_sim::node::{Ctx, NodeId};
+use netsplit_sim::small::Map;
 
 use super::broker::Broker;
 use super::leader::{Delayed, Then};
-use super::log::Batch;
+use super::log::{Batch, Log};
 use super::membership::describes_group;
 use super::message::{Code, Kafka, Pile};
 use super::{Member, say};
 
+/// The offsets of each producer's open transaction, with its epoch.
+type PendingOffsets = Map<u64, (u32, Vec<(u32, u64)>)>;
+
+/// Returns each partition's committed offset and the pending offsets, according to a log of the offsets partition.
+pub(super) fn replay_offsets(log: Option<&Log>) -> (Map<u32, u64>, PendingOffsets) {
+    let (mut committed, mut pending) = (Map::new(), PendingOffsets::new());
+    for batch in log.into_iter().flat_map(Log::iter) {
+        let offset = (batch.key as u32, batch.value);
+        if let Some(commit) = batch.marker() {
+            let ended = pending.remove(&batch.producer).filter(|_| commit);
+            for (partition, offset) in ended.into_iter().flat_map(|(_, offsets)| offsets) {
+                committed.insert(partition, offset);
+            }
+        } else if batch.transactional() {
+            pending.get_or_insert_with(batch.producer, || (batch.life, Vec::new())).1.push(offset);
+        } else if !describes_group(batch) {
+            committed.insert(offset.0, offset.1);
+        }
+    }
+    (committed, pending)
+}
+
 impl Broker {
     /// Rebuilds the committed and pending offsets from the log when this broker becomes the coordinator.
     pub(super) fn load_offsets(&mut self) {
-        self.offsets.clear();
-        self.pending.clear();
-        let noted = self.replicas.get(&self.plan.offsets());
-        for batch in noted.into_iter().flat_map(|replica| replica.log.iter()) {
-            let offset = (batch.key as u32, batch.value);
-            if let Some(commit) = batch.marker() {
-                let ended = self.pending.remove(&batch.producer).filter(|_| commit);
-                for (partition, offset) in ended.into_iter().flat_map(|(_, offsets)| offsets) {
-                    self.offsets.insert(partition, offset);
-                }
-            } else if batch.transactional() {
-                self.pending.get_or_insert_with(batch.producer, || (batch.life, Vec::new())).1.push(offset);
-            } else if !describes_group(batch) {
-                self.offsets.insert(offset.0, offset.1);
-            }
-        }
+        let log = self.replicas.get(&self.plan.offsets()).map(|replica| &replica.log);
+        (self.offsets, self.pending) = replay_offsets(log);
     }
 
     /// Answers `OffsetFetch` once the offset commits in progress are replicated. Otherwise a restarted consumer

@@ -10,6 +10,7 @@ use netsplit_sim::view::{
 
 use super::connector::Connector;
 use super::group::Stage;
+use super::offsets::replay_offsets;
 use super::seat::Place;
 use super::watch::newest;
 use super::{
@@ -41,7 +42,7 @@ measures! {
         smallest_isr: gauge(),
         /// Partitions without a leader.
         offline: gauge(),
-        /// Records acknowledged.
+        /// Records acknowledged to the producers, including those whose clients had already timed out.
         acknowledged: total().in_chart("records"),
         /// Records processed.
         processed: total().in_chart("records"),
@@ -293,6 +294,12 @@ impl<'a> Seen<'a> {
         self.brokers().filter(leads).max_by_key(epoch)
     }
 
+    /// Each partition's committed offset. Without a coordinator, they are read from the offsets partition's log.
+    pub fn committed_offsets(&self) -> small::Map<u32, u64> {
+        let from_log = || replay_offsets(self.log(self.plan.offsets())).0;
+        self.coordinator().map_or_else(from_log, |broker| broker.offsets.clone())
+    }
+
     /// Adds the group's assignment to the view, and the members that a rebalance is waiting for.
     fn group(&self, view: &mut ClusterView) {
         let Some(group) = self.coordinator().map(|broker| &broker.group).filter(|group| group.generation > 0)
@@ -369,13 +376,13 @@ impl Overview for Member {
         let mut view = ClusterView::default();
         let Some(seen) = Seen::new(nodes, up) else { return view };
         seen.group(&mut view);
-        let noted = seen.coordinator().map(|broker| &broker.offsets);
+        let committed = seen.committed_offsets();
         let mut measured = Measured { smallest_isr: f64::MAX, ..Measured::default() };
         let count = seen.plan.offsets() as usize;
         for (number, said) in (0..).zip(&seen.image.partitions[..count]) {
             let log = seen.log(number);
             let (end, high) = log.map_or((0, 0), |log| (log.end(), log.high));
-            let offset = noted.and_then(|noted| noted.get(&number)).copied().unwrap_or(0);
+            let offset = committed.get(&number).copied().unwrap_or(0);
             let (all, again, skipped) = seen.processed(number, offset);
             measured.lag += end.saturating_sub(seen.source_position(number).unwrap_or(offset)) as f64;
             measured.uncommitted += (end - high) as f64;

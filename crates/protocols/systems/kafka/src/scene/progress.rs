@@ -80,8 +80,7 @@ impl Progress {
             || done.iter().copied().chain(consumers.clone().flat_map(|(_, it)| in_progress(it, partition)));
         let first = taken().map(|(from, _)| from).min().unwrap_or(0);
         let reached = taken().map(|(_, to)| to).max().unwrap_or(0);
-        let committed =
-            snapshot.seen.coordinator().and_then(|broker| broker.offsets.get(&partition).copied());
+        let committed = snapshot.seen.committed_offsets().get(&partition).copied();
         let is_member =
             |consumer: &Consumer| consumer.seat.as_ref().is_some_and(|seat| seat.place != Place::Out);
         let owner = consumers.clone().find(|(_, it)| it.lines.contains_key(&partition) && is_member(it));

@@ -313,3 +313,14 @@ fn a_batch_that_was_overtaken_is_not_acknowledged_as_a_duplicate() {
     let verdicts = x.report().verdicts;
     assert_eq!(verdicts.iter().find(|it| it.promise == "queue.durable").map(|it| it.number), Some(0));
 }
+
+#[test]
+fn consumer_lag_does_not_jump_when_the_coordinator_crashes() {
+    let faults = json!([{"at": "10s", "kind": "crash", "nodes": ["b1", "b2", "b3"]}]);
+    let mut x = documents::open(&variation("kafka-kill-processes", &json!({}), faults));
+    let [before, after] = [10 * SECOND - 1, 10 * SECOND + 1].map(|time| {
+        documents::advance(&mut x, time);
+        results::counter(&x, "lag")
+    });
+    assert!(before < results::counter(&x, "acknowledged") && before == after, "{before} {after}");
+}

@@ -71,11 +71,20 @@ fn a_web_port_outranks_a_suggestive_name_and_a_service_can_select_one_stateful_p
 }
 
 #[test]
+fn requests_to_a_service_with_a_mistyped_selector_fail() {
+    let objects = [service("shp", "ClusterIP"), deployment(json!({}))];
+    let mut run = Run::new(document(&objects, &json!({})), json!([]), json!([]));
+    assert_eq!(run.at(2).metrics(["endpoints"]), [0]);
+    assert!(run.failures(0..2) > 0);
+    assert!(run.0.diagnostics().document_warnings().concat().contains("does not match any workload"));
+}
+
+#[test]
 fn users_call_a_workload_with_pods_if_no_service_has_any() {
     let mut pod = object("v1", "Pod", "agent-x", json!({"containers": [{"name": "a", "image": "a"}]}));
     pod["metadata"]["labels"] = json!({"app": "agent"});
-    let mut mistyped = service("agent", "ClusterIP");
-    mistyped["metadata"]["name"] = json!("shop");
+    let mut namesake = service("agent", "ClusterIP");
+    namesake["metadata"]["name"] = json!("shop");
     let agent = || service("agent", "LoadBalancer");
     for (others, added, cause) in [
         (vec![agent(), workload("DaemonSet", "agent", json!({}))], "shop", "those of DaemonSet agent."),
@@ -85,7 +94,7 @@ fn users_call_a_workload_with_pods_if_no_service_has_any() {
             "shop",
             "one of these: agent.",
         ),
-        (vec![mistyped], "shop-pods", "Service shop does not match any workload"),
+        (vec![namesake, workload("DaemonSet", "agent", json!({}))], "shop-pods", "those of DaemonSet agent."),
     ] {
         let own = others[0]["metadata"]["name"].clone();
         let mut document = document(&[others, vec![deployment(json!({}))]].concat(), &json!({}));
