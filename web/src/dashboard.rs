@@ -19,8 +19,10 @@ use crate::run::model::Run;
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
 
-/// The parts that a monitored run needs: the dashboard with PromQL, and the Prometheus server.
-pub const MONITORING_PARTS: [&str; 2] = ["monitoring", monitoring::SYSTEM];
+/// The name of the part that draws the dashboard.
+pub const DASHBOARD_PART: &str = "dashboard";
+/// The parts that a monitored run needs: PromQL, the Prometheus server and the dashboard.
+pub const MONITORING_PARTS: [&str; 3] = ["monitoring", monitoring::SYSTEM, DASHBOARD_PART];
 
 #[derive(Clone, Debug)]
 pub enum DashboardMsg {

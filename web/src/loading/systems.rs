@@ -9,14 +9,14 @@ use std::rc::Rc;
 
 use netsplit_lab::catalog::declarations;
 use netsplit_lab::run::checker::needs_object_checkers;
-use netsplit_lab::scenario::Scenario;
+use netsplit_lab::scenario::{Scenario, monitoring};
 use wasm_bindgen::prelude::*;
 
 use super::exercises::{self, EXERCISES_PART};
 use super::interpreter::{self, INTERPRETER_PART};
 use crate::browser;
 use crate::build::entry::{BUILD_PART, DESIGN_PART, member_systems, mentions_design};
-use crate::dashboard::MONITORING_PARTS;
+use crate::dashboard::{DASHBOARD_PART, MONITORING_PARTS};
 use crate::kubernetes::entry::MANIFEST_PART;
 
 /// The pattern of user-written nodes, and the part with their editor and exercises.
@@ -61,6 +61,7 @@ pub fn awaits_designs(document: &str) -> bool {
 pub fn for_algorithm(pattern: &str, algorithm: &str) -> Vec<&'static str> {
     let mut parts: Vec<_> = declarations::folder(pattern, algorithm).into_iter().collect();
     parts.extend(needs_object_checkers(pattern, algorithm).then_some(CHECKERS_PART));
+    parts.extend((algorithm == monitoring::SYSTEM).then_some(DASHBOARD_PART));
     if pattern == CODE {
         parts.extend([CODE, INTERPRETER_PART]);
     }
@@ -77,7 +78,7 @@ pub fn for_scenario(scenario: &Scenario) -> Vec<&'static str> {
 
 /// Like [`for_scenario`], but for a worker, which draws nothing.
 pub fn for_worker(scenario: &Scenario) -> Vec<&'static str> {
-    for_scenario(scenario).into_iter().filter(|part| *part != BUILD_PART).collect()
+    for_scenario(scenario).into_iter().filter(|part| ![BUILD_PART, DASHBOARD_PART].contains(part)).collect()
 }
 
 fn simulated_systems(scenario: &Scenario) -> Vec<&'static str> {

@@ -5,22 +5,14 @@ pub const SEARCH_PART: &str = "finder";
 
 /// Each feature's part, with the paths whose functions belong to it. The first match wins. The page loads the
 /// parts by these names.
-const FEATURES: [(&str, &[&str]); 10] = [
+const FEATURES: [(&str, &[&str]); 11] = [
     (
         "manifest",
         &["::manifest::", "catalog::import::", "run::import::", "open_file::import::", "saphyr_parser::"],
     ),
+    ("dashboard", &["web::monitoring::"]),
     // `netsplit_scenario::monitoring` is left out, because the page reads a document before it loads any part.
-    (
-        "monitoring",
-        &[
-            "web::monitoring::",
-            "present::monitoring::",
-            "run::monitoring::",
-            "netsplit_promql::",
-            "regex_lite::",
-        ],
-    ),
+    ("monitoring", &["present::monitoring::", "run::monitoring::", "netsplit_promql::", "regex_lite::"]),
     ("kubernetes", &["::kubernetes::"]),
     ("etcd", &["netsplit_parts::etcd::"]),
     ("build", &["netsplit_web::build::"]),
@@ -49,9 +41,10 @@ const FEATURES: [(&str, &[&str]); 10] = [
 
 /// Pairs of a part and its *base*, which is always loaded with it. Code that both need goes into the base, so
 /// that it does not enlarge the shared part.
-pub const BASES: [(&str, &str); 6] = [
+pub const BASES: [(&str, &str); 7] = [
     ("manifest", "kubernetes"),
     ("kubernetes", "etcd"),
+    ("dashboard", "prometheus"),
     ("prometheus", "monitoring"),
     ("build", "design"),
     ("code", "maelstrom"),
@@ -59,12 +52,13 @@ pub const BASES: [(&str, &str); 6] = [
 ];
 
 /// The parts that are cached for offline use only after a visitor has opened them.
-pub const OPTIONAL_PARTS: [&str; 14] = [
+pub const OPTIONAL_PARTS: [&str; 15] = [
     "kubernetes",
     "manifest",
     "docker",
     "prometheus",
     "monitoring",
+    "dashboard",
     "board_inventory",
     "board_graph",
     "board_machines",
