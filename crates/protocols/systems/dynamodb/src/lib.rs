@@ -89,7 +89,7 @@ pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
 /// Amazon DynamoDB.
 pub static DYNAMODB: Algorithm = Algorithm {
     id: "dynamodb",
-    semantics: 3,
+    semantics: 4,
     pattern: EVENTUAL_CONSISTENCY,
     also: &[REPLICATION, SHARDING],
     nodes: (3, 18, 3),

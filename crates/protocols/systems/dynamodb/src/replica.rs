@@ -339,7 +339,9 @@ impl Replica {
 
     fn apply(&mut self, value: &Value, turn: &mut Turn<'_, '_>) {
         if let Command::Members(members) = value.command {
-            if members & set_of([self.me]) == 0 && self.standing == Standing::Votes {
+            // After a restart, the log is applied again, including removals that have since been undone.
+            let is_removed = members & set_of([self.me]) == 0 && !self.core.is_member();
+            if is_removed && self.standing == Standing::Votes {
                 // A removed log replica's data is useless, but a full copy keeps learning.
                 let standing = if self.log_only { Standing::Copies } else { Standing::Ready };
                 self.copying = None;

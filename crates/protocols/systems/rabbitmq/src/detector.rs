@@ -71,13 +71,17 @@ impl Detector {
 
     /// Checks all connected brokers, and returns those whose status changed, with whether they are now alive.
     /// A broker is suspected if its current silence is at least 1.5 times as long as 99% of the recorded
-    /// intervals.
+    /// intervals. Until there is one, [`BEAT`] stands in for them, because a simulated cluster starts without the
+    /// history that a real one has.
     pub fn look(&mut self, now: Nanos) -> Vec<(NodeId, bool)> {
         let mut news = Vec::new();
         for (peer, own) in self.0.iter_mut().filter(|(_, own)| own.connected) {
             let silent = (now - own.heard) / MILLISECOND;
             let shorter = own.gaps.iter().filter(|gap| u64::from(**gap) * 3 / 2 <= silent).count();
-            let alive = own.gaps.is_empty() || shorter * 100 < own.gaps.len() * 99;
+            let alive = match own.gaps.len() {
+                0 => silent < BEAT / MILLISECOND * 3 / 2,
+                count => shorter * 100 < count * 99,
+            };
             if alive != std::mem::replace(&mut own.alive, alive) {
                 news.push((NodeId(*peer), alive));
             }
@@ -113,6 +117,14 @@ mod tests {
         assert_eq!(detector.look(last + 2 * SECOND), [(peer, true)]);
         detector.lost(peer);
         assert!(!detector.connected(1) && detector.heard(peer, last + 9 * SECOND));
+    }
+
+    #[test]
+    fn a_broker_that_is_silent_after_its_first_heartbeat_is_suspected() {
+        let (mut detector, peer) = (Detector::default(), NodeId(1));
+        detector.heard(peer, 0);
+        assert_eq!(detector.look(BEAT), []);
+        assert_eq!(detector.look(POLL), [(peer, false)]);
     }
 
     #[test]

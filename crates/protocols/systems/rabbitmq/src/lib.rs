@@ -90,7 +90,7 @@ const CONSUMERS: Object =
 /// RabbitMQ's parameters, roles, messages and promises.
 pub static RABBITMQ: Algorithm = Algorithm {
     id: "rabbitmq",
-    semantics: 4,
+    semantics: 5,
     also: &[LEADER_ELECTION],
     nodes: (1, 9, 3),
     params: Config::TABLE,

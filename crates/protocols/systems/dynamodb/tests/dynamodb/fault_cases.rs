@@ -91,3 +91,15 @@ fn replicas_that_lose_power_just_after_they_are_created_still_vote() {
         "faults": [{"at": "6ms", "for": "51ms", "kind": "crash", "nodes": ["n2", "n3"], "host": true}]}));
     assert!(netsplit_testkit::results::successes(&experiment, 6..8) > 0);
 }
+
+/// n1 is replaced and added back. It then restarts together with n2, which has only just been added back.
+#[test]
+fn a_replica_that_was_once_removed_keeps_its_vote_after_a_restart() {
+    let x = documents::run(&json!({"seed": 4347, "duration": "16s", "system": "dynamodb",
+        "workload": {"clients": 1, "read_share": 0.0, "keys": 1, "start": "12930ms"},
+        "faults": [
+            {"at": "200ms", "for": "6200ms", "kind": "partition", "groups": [["leader"]]},
+            {"at": "6500ms", "for": "6s", "kind": "partition", "groups": [["leader"]]},
+            {"at": "12800ms", "kind": "unsynced_lost", "nodes": ["n1", "n2"]}]}));
+    assert!(results::successes(&x, 15..16) > 0);
+}

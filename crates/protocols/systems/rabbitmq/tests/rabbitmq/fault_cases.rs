@@ -250,3 +250,10 @@ fn the_log_names_the_dead_letter_queue_in_its_elections() {
         assert_eq!((elections.len(), of_dead_letters.count()), (1 + named, named), "{letters}");
     }
 }
+
+#[test]
+fn a_leader_that_loses_power_after_its_first_heartbeat_is_replaced() {
+    let faults = json!([{"at": "100ms", "kind": "crash", "node": "n1", "host": true}]);
+    let x = documents::run(&json!({"duration": "10s", "system": "rabbitmq", "faults": faults}));
+    assert!(results::successes(&x, 8..10) > 0);
+}
