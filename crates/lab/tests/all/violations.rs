@@ -156,8 +156,9 @@ fn only_writes_that_stay_lost_are_reported() {
             netsplit_lab::check::promises::DEFAULT_STEP_BUDGET,
         );
         let Some(result) = result.filter(|result| result.grade != Grade::Undecided) else { continue };
-        let reported: usize =
-            lost_write_violations(&experiment).iter().map(|loss| write_count(&loss.sentence)).sum();
+        // Each report states the total so far.
+        let reported =
+            lost_write_violations(&experiment).last().map_or(0, |loss| write_count(&loss.sentence));
         // With a planted bug, lost writes may reappear temporarily.
         let has_planted_bug = entry.id.starts_with("broken-") && result.number > 0;
         assert!(
