@@ -286,6 +286,11 @@ pub trait Node: Clone + 'static {
     fn keeps(&self, _key: u64) -> bool {
         false
     }
+    /// Returns the number of writes that wait in the process's own buffers, before the page cache. Any crash loses
+    /// them.
+    fn buffered_writes(&self) -> u64 {
+        0
+    }
 }
 
 /// A command from an operator or the user, delivered to [`Node::act`].

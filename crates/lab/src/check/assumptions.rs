@@ -5,7 +5,6 @@
 //! broken condition stays broken. [`super::excuses`] has the rules for liveness, `clocks` those for clock faults, and
 //! `delays` those for faults that only cause a delay.
 
-use netsplit_checker::{Call, Event};
 use netsplit_sim::declare::{Condition, Promise, Value};
 use netsplit_sim::fault::FaultKind;
 use netsplit_sim::network::{Profile, Transport};
@@ -104,31 +103,23 @@ pub(crate) fn backend_fails_from(experiment: &Experiment, promise: &Promise) -> 
     all_settings.map(|settings| settings.duration("error_from")).filter(|time| *time > 0).min()
 }
 
-/// Whether a crash comes before the activity that the condition protects, such as a migration or a write.
-fn is_too_early(experiment: &Experiment, crash: &FaultSpan, condition: Condition) -> bool {
-    let precedes_actions = |time: u64| experiment.effective_actions().all(|(at, _)| time < at);
-    match condition {
-        // Only an operator starts a migration.
-        Condition::NoCrashInMove => {
-            let back_at = crash.end.saturating_add(experiment.scenario.system.restart_time.0);
-            // A node that has been replaced needs time to learn that it no longer owns its keys.
-            let may_fail_over = assumed_timeout(experiment)
-                .is_some_and(|timeout| back_at - crash.fault.at > timeout / MIN_TIMEOUT_TO_DELAY_RATIO);
-            precedes_actions(back_at.saturating_add(if may_fail_over {
-                recovery_time(experiment)
-            } else {
-                0
-            }))
-        }
-        // After the first write, a hint or a repair can give any node unsynced data at any time.
-        Condition::SyncedInTime => {
-            let mut records = experiment.instance().history().records().iter();
-            let first_write = records
-                .find(|it| matches!(&it.what, Event::Invoke(call) if !matches!(call, Call::Read { .. })));
-            first_write.is_some_and(|write| crash.fault.at < write.time) && precedes_actions(crash.fault.at)
-        }
-        _ => false,
-    }
+/// Whether a crash is over before an operator starts the first migration.
+fn precedes_migrations(experiment: &Experiment, crash: &FaultSpan) -> bool {
+    let back_at = crash.end.saturating_add(experiment.scenario.system.restart_time.0);
+    // A node that has been replaced needs time to learn that it no longer owns its keys.
+    let may_fail_over = assumed_timeout(experiment)
+        .is_some_and(|timeout| back_at - crash.fault.at > timeout / MIN_TIMEOUT_TO_DELAY_RATIO);
+    let recovered_at = back_at.saturating_add(if may_fail_over { recovery_time(experiment) } else { 0 });
+    experiment.effective_actions().all(|(at, _)| recovered_at < at)
+}
+
+/// Whether the run has shown that a crash lost no unsynced write on the nodes with these roles.
+fn lost_no_writes(experiment: &Experiment, crash: &Disruption, roles: Roles) -> bool {
+    let changes = || experiment.recorder.lifecycle.iter().filter(|it| it.time == crash.span.fault.at);
+    // There is no record of a future crash, or of a power failure on a machine whose process was already down.
+    crash.victims(experiment, roles).iter().all(|node| {
+        changes().filter(|it| it.node == node.0).filter_map(|it| it.crash_lost_writes).max() == Some(0)
+    })
 }
 
 /// The time (ns) from which a disruption breaks a condition about the nodes with these roles, if it does.
@@ -142,10 +133,13 @@ fn breaks_from(
     if disruption.is_orderly || !condition.broken_by().contains(&disruption.kind) {
         return None;
     }
+    let is_harmless_crash = || match condition {
+        Condition::NoCrashInMove => precedes_migrations(experiment, span),
+        Condition::SyncedInTime => lost_no_writes(experiment, disruption, roles),
+        _ => false,
+    };
     match span.fault.kind {
-        FaultKind::Crash { .. } | FaultKind::LoseUnsynced if is_too_early(experiment, span, condition) => {
-            None
-        }
+        FaultKind::Crash { .. } | FaultKind::LoseUnsynced if is_harmless_crash() => None,
         FaultKind::Crash { host: false } if condition.survives_process_kill() => None,
         FaultKind::Crash { .. } if condition == Condition::NoRestart => {
             let restarts = disruption.victims(experiment, roles).into_iter().map(|node| span.end_on(node));

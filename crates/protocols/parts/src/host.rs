@@ -439,6 +439,9 @@ where
     fn keeps(&self, key: u64) -> bool {
         self.server().is_some_and(|server| server.keeps(key))
     }
+    fn buffered_writes(&self) -> u64 {
+        self.server().map_or(0, Node::buffered_writes)
+    }
 }
 
 /// Builds a cluster of `servers` followed by the workload's clients c1, c2 and so on.

@@ -181,9 +181,9 @@ impl Engine<'_> {
     pub(super) fn end_process(&mut self, node: u32, failure: Failure) {
         let index = node as usize;
         let silent = failure == Failure::PowerCut;
-        let mut lost_writes = 0;
+        let mut lost_writes = self.nodes.buffered_writes(node);
         if failure != Failure::Process {
-            lost_writes = self.nodes.drop_page_cache(self.core, node);
+            lost_writes += self.nodes.drop_page_cache(self.core, node);
             self.core.drop_send_buffers(NodeId(node));
         }
         self.core.machines[index].starts_at = None;

@@ -71,6 +71,8 @@ pub(super) trait AnyNodes {
     fn start(&mut self, core: &mut Core, node: u32);
     /// Resets a node to its initial state, because its process has ended.
     fn reset_state(&mut self, node: u32);
+    /// Returns the number of writes that end with a node's process.
+    fn buffered_writes(&self, node: u32) -> u64;
     /// Discards a node's page cache after a power failure. Returns the number of writes lost.
     fn drop_page_cache(&mut self, core: &mut Core, node: u32) -> u64;
     fn lose_disk(&mut self, node: u32);
@@ -263,6 +265,10 @@ impl<N: Node> AnyNodes for Nodes<N> {
     fn reset_state(&mut self, node: u32) {
         self.up[node as usize] = false;
         self.states[node as usize] = self.initial_states[node as usize].clone();
+    }
+
+    fn buffered_writes(&self, node: u32) -> u64 {
+        self.states[node as usize].buffered_writes()
     }
 
     fn drop_page_cache(&mut self, core: &mut Core, node: u32) -> u64 {

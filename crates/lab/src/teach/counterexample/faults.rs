@@ -224,13 +224,12 @@ fn describe_fault(experiment: &Experiment, fault: &Fault, violation_time: u64) -
     Draft { period, detail, ..Draft::new(fault.at, Topic::Disturbance, sentence, label, subjects) }
 }
 
-/// Says how many unsynced writes a power loss destroys on `nodes`. Empty if there are none.
+/// Says how many unsynced writes a crash destroys on `nodes`. Empty if there are none.
 fn describe_lost_writes(experiment: &Experiment, fault: &Fault, nodes: &[NodeId]) -> String {
     let changes = experiment.recorder.lifecycle.iter();
     let crashes = changes.filter(|change| change.time == fault.at && nodes.contains(&NodeId(change.node)));
     let count: u64 = crashes.filter_map(|crash| crash.crash_lost_writes).sum();
-    let cuts_power = matches!(fault.kind, FaultKind::Crash { host: true } | FaultKind::LoseUnsynced);
-    if cuts_power && count > 0 {
+    if count > 0 && matches!(fault.kind, FaultKind::Crash { .. } | FaultKind::LoseUnsynced) {
         phrase("lost-writes", &[("count", count.to_string())])
     } else {
         String::new()

@@ -84,19 +84,42 @@ fn a_link_between_two_clients_excuses_nothing() {
     }
 }
 
+/// The grade of a story's promise with one more fault.
+fn grade_with(id: &str, promise: &str, fault: Value) -> Grade {
+    let mut scenario = story(id);
+    scenario.faults.push(serde_json::from_value(fault).unwrap());
+    verdict(&run_to_end(&scenario), promise).grade()
+}
+
 #[test]
-fn a_crash_before_the_first_migration_or_write_excuses_nothing() {
-    for (id, promise, too_late) in [
-        ("broken-hand-over", "linearizable", "1100ms"),
-        ("broken-redis-asking", "one_place", "2100ms"),
-        ("broken-cassandra-no-tombstone", "overlap", "1500ms"),
+fn a_crash_during_a_migration_is_an_excuse_only_if_the_system_cannot_survive_it() {
+    for (id, promise, at, expected) in [
+        ("broken-redis-asking", "one_place", "1ms", Broken),
+        ("broken-redis-asking", "one_place", "2100ms", AssumptionBroken),
+        ("broken-hand-over", "linearizable", "1100ms", Broken),
     ] {
-        for (at, expected) in [("1ms", Broken), (too_late, AssumptionBroken)] {
-            let mut scenario = story(id);
-            let crash = json!({"at": at, "for": "10ms", "kind": "crash", "node": "n3"});
-            scenario.faults.push(serde_json::from_value(crash).unwrap());
-            assert_eq!(verdict(&run_to_end(&scenario), promise).grade(), expected, "{id} {at}");
-        }
+        let crash = json!({"at": at, "for": "10ms", "kind": "crash", "node": "n3"});
+        assert_eq!(grade_with(id, promise, crash), expected, "{id} {at}");
+    }
+}
+
+#[test]
+fn a_crash_that_loses_no_unsynced_write_excuses_nothing() {
+    // The writes before it are older than the commit log's sync marker.
+    let crash = json!({"at": "1500ms", "for": "10ms", "kind": "crash", "node": "n3"});
+    assert_eq!(grade_with("broken-cassandra-no-tombstone", "overlap", crash), Broken);
+}
+
+#[test]
+fn a_killed_process_that_loses_its_write_buffer_is_an_excuse() {
+    for system in [
+        json!({"algorithm": "cassandra", "nodes": 3, "params": {"replication": 1}}),
+        json!({"algorithm": "dynamo", "nodes": 3, "params": {"storage": "buffered"}}),
+    ] {
+        let experiment = run(&json!({"duration": "4s", "system": system,
+            "workload": {"clients": 8, "keys": 1000, "read_share": 0, "think": "5ms"},
+            "faults": [{"at": "2450ms", "for": "100ms", "kind": "crash", "nodes": ["n1", "n2", "n3"]}]}));
+        assert_eq!(verdict(&experiment, "durable").grade(), AssumptionBroken, "{system}");
     }
 }
 

@@ -26,9 +26,13 @@ pub(super) struct Buffers {
 }
 
 impl Buffers {
+    pub(super) fn len(&self) -> usize {
+        self.unmarked.len() + self.hints.len()
+    }
+
     /// The approximate size of a clone, in bytes.
     pub(super) fn heap(&self) -> usize {
-        (self.unmarked.len() + self.hints.len()) * size_of::<Change>()
+        self.len() * size_of::<Change>()
     }
 }
 

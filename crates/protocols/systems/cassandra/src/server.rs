@@ -428,6 +428,10 @@ impl Node for Server {
         digest.all(peers).all(open).all(counts).end()
     }
 
+    fn buffered_writes(&self) -> u64 {
+        self.buffers.len() as u64
+    }
+
     fn heap(&self) -> usize {
         let each = size_of::<(u64, Open)>() + 96;
         let peers = self.peers.len() * size_of::<(u32, Peer)>();

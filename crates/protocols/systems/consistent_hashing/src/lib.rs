@@ -90,7 +90,7 @@ pub static CONSISTENT_HASHING: Algorithm = Algorithm {
                 aspect: Aspect::Consistency,
                 promised: true,
                 // Each key has a single copy. Surviving a lost disk takes replication ("Dynamo", section 4.3).
-                assuming: &[Condition::NoCrashInMove, Condition::NoDiskLost],
+                assuming: &[Condition::NoDiskLost],
                 sentence: "",
             },
             Promise {

@@ -453,6 +453,10 @@ impl Node for Server {
         digest.add(digest::of(&[self.served, self.moves.digest()])).end()
     }
 
+    fn buffered_writes(&self) -> u64 {
+        self.buffer.len() as u64
+    }
+
     fn heap(&self) -> usize {
         let open = self.open.len() * (size_of::<(u64, Open)>() + 128);
         let buffer = self.buffer.len() * size_of::<Change>();

@@ -141,9 +141,7 @@ fn run_schedule(seed: u64, crashes: bool) -> Result<Run, String> {
             return Err(format!("{key} = {} is gone, n{} has {kept:?}", lost.value, owner + 1));
         }
     }
-    if !crashes {
-        run.clients.check_linearizable()?;
-    }
+    run.clients.check_linearizable()?;
     Ok(run)
 }
 
