@@ -203,7 +203,10 @@ const BALANCER: &[Rule] = &[
 const SINGLE_LEADER: &[Rule] = &[
     ("confirmations standbys wal_sender_timeout successor apply", ONE_NODE),
     ("reads", NO_READS),
-    ("replication own_disk wal_writer_delay commit cancel_on_timeout fallback", NO_WRITES),
+    (
+        "replication confirm tells own_disk wal_writer_delay commit cancel_on_timeout fallback apply",
+        NO_WRITES,
+    ),
     ("confirmations standbys wal_sender_timeout commit cancel_on_timeout", Is("replication", "asynchronous")),
     ("fallback", Is("replication", "asynchronous synchronous")),
     ("wal_sender_timeout", Is("standbys", "any")),
@@ -212,7 +215,7 @@ const SINGLE_LEADER: &[Rule] = &[
 
 const MONGODB: &[Rule] = &[
     ("read_concern read_preference", NO_READS),
-    ("write_concern journaled wtimeout", NO_WRITES),
+    ("write_concern journaled wtimeout same range document", NO_WRITES),
     ("priority", Because("design-ignored-same-for-all", |it| !it.is_off("priority"))),
     ("rising", Because("design-ignored-own-keys", |_| true)),
     ("same", Is("shard_key", "hashed")),
@@ -223,7 +226,10 @@ const CASSANDRA: &[Rule] = &[
     ("read read_repair speculative_retry", NO_READS),
     ("write timestamps", NO_WRITES),
     // A SERIAL read runs Paxos, which writes to the commit log.
-    ("hinted_handoff hint_window hint_throttle commitlog_sync", Both(&NO_WRITES, &Off("lwt"))),
+    (
+        "hinted_handoff hint_window hint_throttle days gc_grace read_repair commitlog_sync",
+        Both(&NO_WRITES, &Off("lwt")),
+    ),
     ("replace", Because("design-ignored-no-new-nodes", |_| true)),
     // It also limits the lifetime of hints.
     ("gc_grace", Both(&Because("design-ignored-no-deletes", |_| true), &Off("hinted_handoff"))),
@@ -231,9 +237,9 @@ const CASSANDRA: &[Rule] = &[
 ];
 
 const DYNAMODB: &[Rule] =
-    &[("reads read_units", NO_READS), ("write_units", NO_WRITES), ("index", Is("reads", "index"))];
+    &[("reads read_units", NO_READS), ("write_units index", NO_WRITES), ("index", Is("reads", "index"))];
 
-const REDIS: &[Rule] = &[("validity", Off("replicas")), ("wait", NO_WRITES)];
+const REDIS: &[Rule] = &[("validity", Off("replicas")), ("wait appendonly", NO_WRITES)];
 
 const ETCD: &[Rule] = &[("reads", Both(&NO_READS, &Off("contenders"))), ("ttl hold", Off("contenders"))];
 

@@ -86,6 +86,10 @@ fn caching_needs_reads_and_durability_needs_writes() {
         ("cassandra", json!({"hinted_handoff": false, "commitlog_sync": "batch"}), 2),
         ("cassandra", json!({"lwt": true, "commitlog_sync": "batch"}), 0),
         ("single_leader", json!({"replication": "semi_synchronous", "fallback": "30ms"}), 2),
+        ("single_leader", json!({"apply": "5ms"}), 1),
+        ("mongodb_sharded", json!({"range": 4}), 1),
+        ("dynamodb", json!({"index": true}), 1),
+        ("redis_cluster", json!({"appendonly": "always"}), 1),
     ] {
         assert_eq!(
             [0.0, 0.5, 1.0].map(|share| warned(share, store, &params)),
