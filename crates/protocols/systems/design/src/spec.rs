@@ -349,6 +349,15 @@ impl Design {
         part.calls.filter(|_| matches!(part.category, Category::Balancer | Category::Cluster))
     }
 
+    /// Returns true if a part starts work, as users and consumers do, or if its failure can make such work fail.
+    pub(crate) fn is_essential(&self, part: usize) -> bool {
+        let mut callers =
+            (0..self.parts.len()).filter(|it| self.parts[*it].targets().any(|to| to == part)).peekable();
+        callers.peek().is_none()
+            || self.parts[part].consumes().is_some()
+            || callers.any(|caller| self.parts[caller].fails_with(part) && self.is_essential(caller))
+    }
+
     /// Returns the load balancer or the cluster that routes calls to a service.
     pub(crate) fn router_of(&self, service: usize) -> Option<usize> {
         (0..self.parts.len()).find(|part| self.routed_service(*part) == Some(service))

@@ -214,7 +214,7 @@ impl Run<'_> {
             Some(finding) => Bottleneck {
                 part: finding.culprit(),
                 blocked: finding.blocked,
-                sentence: evidence.describe(finding),
+                sentence: evidence.describe_tolerated(finding).unwrap_or_else(|| evidence.describe(finding)),
             },
             None => Bottleneck { part: None, blocked: None, sentence: evidence.describe_health() },
         }

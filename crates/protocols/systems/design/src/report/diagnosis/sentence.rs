@@ -9,7 +9,7 @@ use super::aftereffects::Origin;
 use super::jobs::FailureReason;
 use super::limits::{Effect, Limit};
 use super::outage::{Outage, OutageKind};
-use super::symptoms::{Evidence, LONG_QUEUE, SATURATED};
+use super::symptoms::{Evidence, LONG_QUEUE, SATURATED, Symptoms};
 use super::{Cause, Finding, Slowdown};
 use crate::ledger::activity::Sum;
 use crate::report::load::{Resource, Usage};
@@ -47,13 +47,35 @@ impl Evidence<'_> {
         self.run.composite.core().meta[node as usize].name.clone()
     }
 
+    /// Returns the share of the calls to a part that failed in the last second, as on its card.
+    fn error_share(&self, part: usize) -> Option<f64> {
+        // Behind a load balancer, failed calls are counted at the balancer.
+        let at_router = self.run.design().router_of(part).and_then(|router| self.run.stats(router).errors);
+        at_router.or_else(|| self.run.stats(part).errors)
+    }
+
+    /// Returns the sentence for a failing part that no request depends on, if nothing else suffers from its failures.
+    pub(super) fn describe_tolerated(&self, finding: &Finding) -> Option<Text> {
+        let is_harmless = |(part, symptoms): (usize, &Symptoms)| {
+            !self.run.design().is_essential(part) && symptoms.saturated.is_none() || !symptoms.is_troubled()
+        };
+        let (design, errors) =
+            (self.run.design(), self.error_share(finding.part).filter(|share| *share > 0.0)?);
+        let mut users = (0..self.parts.len()).filter(|part| self.spec(*part).category == Category::Users);
+        let is_tolerated = !design.is_essential(finding.part)
+            && self.parts.iter().enumerate().all(is_harmless)
+            && users.all(|part| self.run.stats(part).errors == Some(0.0));
+        is_tolerated.then(|| {
+            let text = Text::new("design-tolerated").with("part", self.title(finding.part));
+            text.with("errors", percent(errors).max(1))
+        })
+    }
+
     /// Returns the sentence for a finding. Its load, rate and errors are those on the part's card.
     pub(super) fn describe(&self, finding: &Finding) -> Text {
-        let (part, design) = (finding.part, self.run.design());
-        let stats = self.run.stats(part);
-        // Behind a load balancer, failed calls are counted at the balancer.
-        let errors = design.router_of(part).and_then(|router| self.run.stats(router).errors).or(stats.errors);
-        let with_errors = |id| Text::new(id).with("errors", percent(errors.unwrap_or(0.0)).max(1));
+        let (part, stats) = (finding.part, self.run.stats(finding.part));
+        let with_errors =
+            |id| Text::new(id).with("errors", percent(self.error_share(part).unwrap_or(0.0)).max(1));
         let with_queue = |id| {
             let queue = self.spec(part).consumes().or(self.spec(part).reads_from).unwrap_or(part);
             Text::new(id).with("queue", self.title(queue)).with("count", self.parts[part].waiting)

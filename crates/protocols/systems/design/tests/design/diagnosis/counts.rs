@@ -1,6 +1,6 @@
 //! Which requests and messages a report counts, and toward which part.
 
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::{assert_blames, part, report, with_database, with_queue};
 use crate::design::design;
@@ -39,6 +39,24 @@ fn a_part_whose_failures_are_tolerated_is_not_blamed_for_failed_requests() {
 }
 
 #[test]
+fn the_live_sentence_names_no_root_cause_while_only_optional_calls_fail() {
+    for (on_failure, node, expected) in [
+        ("continue", "ads", "100% of calls to ads are failing, but requests succeed without them."),
+        ("continue", "model", "100% of calls to model are failing, but requests succeed without them."),
+        ("fail", "model", "model is the root cause: all of its instances are down."),
+    ] {
+        let systems = json!([
+            {"name": "users", "system": "users", "params": {"rate": 50}, "calls": "shop"},
+            {"name": "shop", "system": "service", "steps": [{"do": "call", "to": "ads", "on_failure": on_failure}]},
+            {"name": "ads", "system": "service", "steps": [{"do": "call", "to": "model"}]},
+            {"name": "model", "system": "service"},
+        ]);
+        let report = report(&design("4s", systems, json!([{"at": "1s", "kind": "crash", "node": node}])));
+        assert_eq!(report.current_summary, expected);
+    }
+}
+
+#[test]
 fn an_optional_call_that_outlasts_the_users_timeout_is_blamed() {
     let mut systems = with_database("read", json!({}));
     systems[0]["params"]["timeout"] = "200ms".into();
@@ -62,6 +80,24 @@ fn messages_that_a_consumer_skips_are_reported_and_are_no_backlog() {
     assert_blames(&report, "mailer", &format!("mailer skipped {skipped} messages in orders, because"));
     assert_blames(&report, "mailer", "set the commits parameter");
     assert_eq!(part(&with_commits("after"), "orders").skipped_messages, None);
+}
+
+#[test]
+fn the_reason_for_skipped_messages_is_certain_only_if_the_brokers_had_no_outage() {
+    let summary = |faults: Value| {
+        let systems = with_queue(20, "kafka", json!({"commits": "before"}), json!({"work": "200ms"}));
+        report(&design("16s", systems, faults)).summary
+    };
+    let crash = json!({"at": "6s", "for": "2s", "kind": "crash", "node": "mailer"});
+    let certain = summary(json!([crash]));
+    assert!(
+        certain.contains("because it commits offsets before processing and was interrupted"),
+        "{certain}"
+    );
+
+    let brokers = ["orders.b1", "orders.b2", "orders.b3"];
+    let unclear = summary(json!([crash, {"at": "12s", "for": "1s", "kind": "crash", "nodes": brokers}]));
+    assert!(unclear.contains("Either orders lost data in an outage"), "{unclear}");
 }
 
 #[test]
