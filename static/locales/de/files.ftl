@@ -23,6 +23,7 @@ file-system-not-saved = Diese gespeicherte Seite enthält nur die Systeme, die i
 file-unknown-kind = Das ist weder ein Szenario noch ein Kubernetes-Manifest oder eine Prometheus-Regeldatei. netsplit liest diese als JSON oder YAML.
 file-several-documents = Ein Szenario muss das einzige Dokument in seiner Datei sein. Entferne die anderen, die vor oder nach einer Zeile mit --- stehen.
 file-repeated-key = Der Schlüssel „{ $name }“ kommt zweimal vor. Entferne einen oder führe die Werte zusammen.
+file-key-without-value = YAML liest „{ $name }“ als Schlüssel ohne Wert. Setze einen Doppelpunkt und ein Leerzeichen zwischen Schlüssel und Wert.
 file-rule-duration = Prometheus akzeptiert „{ $value }“ nicht als Dauer. Erlaubt sind ganze Zahlen mit Einheiten und ohne Leerzeichen, etwa 90s, 5m oder 1h30m.
 file-is-compose = Das ist eine Docker-Compose-Datei, die netsplit nicht ausführen kann. Wandle sie mit „kompose convert --stdout“ in ein Kubernetes-Manifest um und öffne dieses.
 file-is-helm = Diese Datei gehört zu einem Helm-Chart. Rendere das Chart mit „helm template“ und öffne die Ausgabe.

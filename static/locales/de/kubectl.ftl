@@ -112,6 +112,7 @@ manifest-no-services = Das Manifest hat keinen Service mit Selektor, daher rufen
 manifest-needs-workers = Einige Pods bleiben Pending, weil der Cluster zu wenige Worker hat. Auf { $count } Worker passen alle.
 manifest-too-large = Einige Pods bleiben Pending und würden auch in den größten Cluster nicht passen. Größere Werte für node_cpu und node_memory können helfen.
 manifest-oversized = Die Pods von { $names } bleiben Pending, weil jeder mehr anfordert, als ein Worker hat. Senke die Anforderungen oder gib den Workern mindestens { $settings }.
+manifest-never-fits = Die Pods von { $names } bleiben Pending, weil jeder mehr anfordert, als ein Worker hat. Senke die Anforderungen: Manche übersteigen selbst den größten Worker, den netsplit simuliert.
 manifest-unmatched = { $name } passt zu keinem Workload in diesem Manifest.
 manifest-matches-ignored = { $name } wählt nur Pods aus, die nicht simuliert werden: die von { $names }.
 manifest-target-port = { $field } ist „{ $value }“, aber die Pods von { $names } haben keinen { $protocol }-Port mit diesem Namen. Der Service { $name } schickt ihnen auf diesem Port keine Anfragen.

@@ -26,6 +26,7 @@ file-system-not-saved = This saved page only includes the systems that its run u
 file-unknown-kind = This is not a scenario, a Kubernetes manifest or a Prometheus rule file. netsplit reads those as JSON or YAML.
 file-several-documents = A scenario must be the only document in its file. Remove the others, which follow or precede a line with ---.
 file-repeated-key = The key “{ $name }” appears twice. Remove one, or merge their values.
+file-key-without-value = YAML reads “{ $name }” as a key without a value. Put a colon and a space between the key and its value.
 file-rule-duration = Prometheus does not accept “{ $value }” as a duration. Write whole numbers with units and no spaces, such as 90s, 5m or 1h30m.
 file-is-compose = This is a Docker Compose file, which netsplit cannot run. Convert it to a Kubernetes manifest with “kompose convert --stdout”, and open that.
 file-is-helm = This file is part of a Helm chart. Render the chart with “helm template”, and open the output.

@@ -112,6 +112,7 @@ manifest-no-services = The manifest has no Service with a selector, so users cal
 manifest-needs-workers = Some pods stay Pending, because the cluster has too few workers. All of them fit on { $count } workers.
 manifest-too-large = Some pods stay Pending, and would not fit in the largest cluster either. Larger values of node_cpu and node_memory may help.
 manifest-oversized = The pods of { $names } stay Pending, because each requests more than a worker has. Lower the requests, or give the workers at least { $settings }.
+manifest-never-fits = The pods of { $names } stay Pending, because each requests more than a worker has. Lower the requests: some exceed even the largest worker that netsplit simulates.
 manifest-unmatched = { $name } does not match any workload in this manifest.
 manifest-matches-ignored = { $name } selects only pods that are not simulated: those of { $names }.
 manifest-target-port = { $field } is “{ $value }”, but the pods of { $names } have no { $protocol } port with that name. The Service { $name } sends them no requests on this port.

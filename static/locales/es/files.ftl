@@ -23,6 +23,7 @@ file-system-not-saved = Esta página guardada solo incluye los sistemas que usa 
 file-unknown-kind = Esto no es un escenario, un manifiesto de Kubernetes ni un archivo de reglas de Prometheus. netsplit los lee en JSON o YAML.
 file-several-documents = Un escenario debe ser el único documento de su archivo. Elimina los demás, que están antes o después de una línea con ---.
 file-repeated-key = La clave «{ $name }» aparece dos veces. Elimina una o combina sus valores.
+file-key-without-value = YAML lee «{ $name }» como una clave sin valor. Pon dos puntos y un espacio entre la clave y su valor.
 file-rule-duration = Prometheus no acepta «{ $value }» como duración. Se admiten números enteros con unidades y sin espacios, como 90s, 5m o 1h30m.
 file-is-compose = Es un archivo de Docker Compose, que netsplit no puede ejecutar. Conviértelo en un manifiesto de Kubernetes con «kompose convert --stdout» y abre el resultado.
 file-is-helm = Este archivo forma parte de un chart de Helm. Genera el chart con «helm template» y abre el resultado.

@@ -112,6 +112,7 @@ manifest-no-services = El manifiesto no tiene ningún Service con selector, así
 manifest-needs-workers = Algunos pods se quedan en Pending porque el clúster tiene muy pocos workers. Todos caben en { $count } workers.
 manifest-too-large = Algunos pods se quedan en Pending y tampoco cabrían en el clúster más grande. Puede ayudar subir node_cpu y node_memory.
 manifest-oversized = Los pods de { $names } se quedan en Pending porque cada uno solicita más de lo que tiene un worker. Reduce lo que solicitan o da a los workers al menos { $settings }.
+manifest-never-fits = Los pods de { $names } se quedan en Pending porque cada uno solicita más de lo que tiene un worker. Reduce lo que solicitan: en algún caso supera incluso el worker más grande que simula netsplit.
 manifest-unmatched = { $name } no coincide con ninguna carga de trabajo de este manifiesto.
 manifest-matches-ignored = { $name } solo selecciona pods que no se simulan: los de { $names }.
 manifest-target-port = { $field } es «{ $value }», pero los pods de { $names } no tienen ningún puerto { $protocol } con ese nombre. El Service { $name } no les envía peticiones por este puerto.

@@ -111,6 +111,9 @@ fn a_warning_gives_the_size_of_worker_that_a_pod_needs() {
         let (_, warnings, _) = netsplit(&["validate", "-"], &DEPLOYMENT.replace("args", &requests));
         assert!(warnings.contains(&format!("at least {needed}.")), "{warnings}");
     }
+    let too_many_cores = DEPLOYMENT.replace("args", "resources: {requests: {cpu: 500}}, args");
+    let (_, warnings, _) = netsplit(&["validate", "-"], &too_many_cores);
+    assert!(warnings.contains("the largest worker") && !warnings.contains("node_cpu="), "{warnings}");
 }
 
 #[test]
@@ -246,6 +249,7 @@ fn an_error_names_the_kind_of_file_or_the_mistake() {
         ("system: raft\n---\nsystem: kafka\n", "only document"),
         ("system: raft\nfaults:\n\t- at: 1s\n", "Line 3"),
         ("system: raft\nfaults: []\nfaults: []\n", "Line 3: The key “faults” appears twice"),
+        ("system: raft\nworkload: {clients:1}\n", "Line 2: YAML reads “clients:1” as a key without a value"),
         ("sytem: raft\n", "Line 1: sytem: unknown field \"sytem\"; did you mean \"system\""),
         ("{\"system\": \"raft\", seed: 2}", "line 1, column"),
         (&DEPLOYMENT.replace("replicas: 2", "replicas: two"), "-: Line 7"),

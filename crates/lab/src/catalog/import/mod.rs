@@ -153,9 +153,9 @@ fn parse_yaml(text: &str) -> Result<Vec<Value>, SyntaxError> {
             document["groups"] = Value::Null;
         }
         // Only `kubectl` accepts a repeated key. A second `faults` or `groups` would silently replace the first.
-        match values::find_repeated_key(node).filter(|_| !is_kubernetes_object(&document)) {
-            Some(entry) => {
-                let text = translate("file-repeated-key", &[("name", entry.key.clone())]);
+        match values::find_lost_entry(node).filter(|_| !is_kubernetes_object(&document)) {
+            Some((entry, message_id)) => {
+                let text = translate(message_id, &[("name", entry.key.clone())]);
                 Err(SyntaxError::Yaml(Note { line: entry.line, text }))
             }
             None => Ok(document),

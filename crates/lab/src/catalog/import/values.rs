@@ -11,11 +11,14 @@ pub(super) fn from_yaml(node: &Node) -> Value {
     convert(node, false)
 }
 
-/// Returns the first entry whose key occurs twice in its map.
-pub(super) fn find_repeated_key(node: &Node) -> Option<&Node> {
-    node.children
-        .iter()
-        .find_map(|child| if child.repeats_key { Some(child) } else { find_repeated_key(child) })
+/// Returns the first entry that the conversion would silently lose, and the id of the message that says why.
+pub(super) fn find_lost_entry(node: &Node) -> Option<(&Node, &'static str)> {
+    node.children.iter().find_map(|child| match child.shape {
+        _ if child.repeats_key => Some((child, "file-repeated-key")),
+        // In `{seed:2}` or `{seed=2}`, the whole entry is a key.
+        Shape::Null if child.key.contains([':', '=', ' ']) => Some((child, "file-key-without-value")),
+        _ => find_lost_entry(child),
+    })
 }
 
 fn convert(node: &Node, is_text: bool) -> Value {

@@ -29,6 +29,7 @@ use netsplit_protocols::systems::kubernetes::spec::Object;
 use netsplit_protocols::systems::kubernetes::{Capacity, KUBERNETES, capacity};
 use netsplit_scenario::System;
 use netsplit_scenario::limits::MANIFEST_CHARS;
+use netsplit_sim::declare::Kind;
 
 use self::entry::Candidate;
 use self::field::Field;
@@ -416,18 +417,19 @@ impl Manifest {
             None => Some(translate("manifest-too-large", &[])),
         };
         let oversized = (!capacity.oversized.is_empty()).then(|| {
-            let settings = self.needed_worker_size(system);
-            translate(
-                "manifest-oversized",
-                &[("names", list(&capacity.oversized, ", ")), ("settings", settings)],
-            )
+            let names = ("names", list(&capacity.oversized, ", "));
+            match self.needed_worker_size(system) {
+                Some(settings) => translate("manifest-oversized", &[names, ("settings", settings)]),
+                None => translate("manifest-never-fits", &[names]),
+            }
         });
         let warnings = [("nodes", shortage), ("manifest", oversized)];
         warnings.into_iter().filter_map(|(field, text)| Some((field, text?))).collect()
     }
 
     /// Lists the settings of `system` that are too low for some pod, each with the lowest value that fits every pod.
-    fn needed_worker_size(&self, system: &System) -> String {
+    /// Returns `None` if a worker cannot be that large.
+    fn needed_worker_size(&self, system: &System) -> Option<String> {
         let settings = resolve_settings(KUBERNETES.params, &[&system.params]);
         let pods = self.objects.iter().filter(|object| replicas(object) > 0).filter_map(Object::template);
         let (cpu, memory) = pods
@@ -435,7 +437,12 @@ impl Manifest {
         let too_low = [("node_cpu", cpu), ("node_memory", memory)]
             .into_iter()
             .filter(|(id, needed)| settings.int(id) < i64::from(*needed));
-        too_low.map(|(id, needed)| format!("{id}={needed}")).collect::<Vec<_>>().join(", ")
+        let suggestion = |(id, needed): (&str, u32)| {
+            let param = KUBERNETES.params.iter().find(|param| param.id == id)?;
+            matches!(param.kind, Kind::Int(_, _, max) if i64::from(needed) <= max)
+                .then(|| format!("{id}={needed}"))
+        };
+        Some(too_low.map(suggestion).collect::<Option<Vec<_>>>()?.join(", "))
     }
 
     /// Adds workers to `system` if the pods do not fit on those that it has.
