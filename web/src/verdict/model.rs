@@ -130,6 +130,8 @@ pub fn grade_label_id(grade: Grade) -> &'static str {
 pub fn invariant_cell(violation: &InvariantViolation, text: ViolationText, count: u64) -> VerdictCell {
     let (tone, icon) = grade_style(violation.grade);
     let time = ("time", format::time(violation.time));
+    // Only the grades that excuse the violation get a qualifier.
+    let qualifier_id = if violation.grade == Grade::Broken { "" } else { grade_label_id(violation.grade) };
     let (title, detail) = if violation.is_lost_write() {
         // The headline says how many writes were lost, and the detail lists them.
         let (headline, lost_writes) = match text.headline {
@@ -139,7 +141,12 @@ pub fn invariant_cell(violation: &InvariantViolation, text: ViolationText, count
         (headline, translate("lost-writes-which", &[time, ("which", lost_writes)]))
     } else {
         let name = format::sentence_case(&invariant_name(violation.invariant));
-        (translate("cell-broken", &[("what", name), time]), text.detail)
+        // The invariant's name leaves no room for a qualifier beside it.
+        let detail = match qualifier_id {
+            "" => text.detail,
+            id => format!("{}. {}", format::sentence_case(&translate(id, &[])), text.detail),
+        };
+        (translate("cell-broken", &[("what", name), time]), detail)
     };
     VerdictCell {
         tone,
@@ -151,8 +158,7 @@ pub fn invariant_cell(violation: &InvariantViolation, text: ViolationText, count
             translate_count("cell-breaches", count)
         },
         detail,
-        // Only the grades that excuse the violation get a qualifier.
-        grade_label_id: if violation.grade == Grade::Broken { "" } else { grade_label_id(violation.grade) },
+        grade_label_id: if violation.is_lost_write() { qualifier_id } else { "" },
     }
 }
 
@@ -371,6 +377,29 @@ mod tests {
 
     fn node(id: u32, status: &str) -> NodeFrame {
         NodeFrame { id, name: format!("n{id}"), status: status.to_owned(), ..NodeFrame::default() }
+    }
+
+    #[test]
+    fn an_excused_invariant_violation_says_so_in_words() {
+        let detail = |grade| {
+            let violation = InvariantViolation {
+                event: 1,
+                time: 1,
+                invariant: "election_safety",
+                nodes: Vec::new(),
+                sentence: String::new(),
+                grade,
+                assuming: Vec::new(),
+            };
+            invariant_cell(
+                &violation,
+                ViolationText { headline: None, detail: "n1 and n2 lead.".to_owned() },
+                1,
+            )
+            .detail
+        };
+        assert_eq!(detail(Grade::Broken), "n1 and n2 lead.");
+        assert_eq!(detail(Grade::AssumptionBroken), "Assumption not met. n1 and n2 lead.");
     }
 
     #[test]
