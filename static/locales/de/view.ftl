@@ -631,10 +631,7 @@ compare-parameter = Parameter
 compare-branch = Zweig
 compare-on = an
 compare-off = aus
-compare-waiting = { $count ->
-    [one] { $count } wartet
-   *[other] { $count } warten
-} bei { $node }
+compare-waiting = { $node }: { $count } in der Warteschlange
 compare-catching = Der andere Lauf wird simuliert
 compare-run-b = Lauf B: { $what }
 compare-reached = Ganzer Lauf bis { $time }

@@ -56,7 +56,7 @@ pub fn time_axis(window: &TimeWindow) -> El {
     let tick_label = |tick: u64| {
         svg_text("ax", px(window.x(tick)), "12".to_owned())
             .attr("text-anchor", "middle")
-            .child(format::duration(tick))
+            .child(format::time_tick(tick))
     };
     let flag = |class: &'static str, time: u64| {
         let x = window.x(time);

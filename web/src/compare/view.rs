@@ -256,7 +256,7 @@ fn longest_queue_note(frame: &Frame) -> El {
         ),
         None => String::new(),
     };
-    el("span").class("note").child(text)
+    el("span").class("note").attr("title", &text).child(text)
 }
 
 /// Renders run B's half of the page: its header and its stage.

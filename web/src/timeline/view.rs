@@ -180,7 +180,7 @@ fn ruler_tick(axis: &Axis, tick: u64, now: u64, bottom: f64) -> El {
     };
     let avoids_playhead = (x - axis.x(now)).abs() > 52.0;
     let label =
-        || svg_text("ax", px(x), "13".to_owned()).attr("text-anchor", anchor).child(format::duration(tick));
+        || svg_text("ax", px(x), "13".to_owned()).attr("text-anchor", anchor).child(format::time_tick(tick));
     fragment()
         .child(avoids_playhead.then(label))
         .child(path("gridl", format!("M{:.1} 18V{bottom}", x.round() + 0.5)))

@@ -58,6 +58,18 @@ pub fn duration(ns: u64) -> String {
     format!("{amount} {unit}")
 }
 
+/// Formats a tick on a time axis. It uses seconds or minutes if a larger unit would round it, as "2.17 min" does.
+pub fn time_tick(ns: u64) -> String {
+    const SECOND: u64 = 1_000_000_000;
+    if ns > 120 * SECOND && !ns.is_multiple_of(30 * SECOND) {
+        format!("{} s", format_decimal(ns as f64 / 1e9, u32::from(!ns.is_multiple_of(SECOND))))
+    } else if ns > 2 * HOUR && !ns.is_multiple_of(HOUR / 2) {
+        format!("{} min", number(ns as f64 / 60e9))
+    } else {
+        duration(ns)
+    }
+}
+
 /// Like [`duration`], but returns the number and the unit separately.
 pub fn duration_parts(ns: u64) -> (String, &'static str) {
     if ns == 0 {
@@ -174,6 +186,8 @@ mod tests {
         assert_eq!(duration(1_500_000), "1.5 ms");
         assert_eq!([time(3 * HOUR), duration(3 * HOUR), duration(14 * DAY)], ["3:00:00", "3 h", "14 d"]);
         assert_eq!(duration(850), "850 ns");
+        let ticks = [110, 120, 130, 150, 7800].map(|seconds| time_tick(seconds * 1_000_000_000));
+        assert_eq!(ticks, ["110 s", "2 min", "130 s", "2.5 min", "130 min"]);
     }
 
     #[test]
