@@ -70,7 +70,7 @@ conditions! {
     NoForcedPromotion("no-forced-promotion", &[]),
     /// Every backup stores every acknowledged write.
     BackupsAcknowledge("backups-acknowledge", &["disk_lost"]),
-    /// No node crashes or reboots while keys move.
+    /// No node crashes or reboots while keys move, or afterward, when its replica may not know of the move yet.
     ///
     /// `unsynced_lost` and `disk_lost` count as crashes, because both reboot the node.
     NoCrashInMove("no-crash-in-move", &["crash", "unsynced_lost", "disk_lost"]),

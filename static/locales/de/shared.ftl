@@ -244,6 +244,7 @@ judge-watch-gapless = Lückenlose Watches
 ## What each check found
 
 judged-watched = Nach jedem Ereignis geprüft, ohne Verletzung.
+judged-unmet = Ab { $time } war diese Annahme nicht erfüllt: { $condition }.
 judged-durable-latest = Kein Lesevorgang hat einen bestätigten Schreibvorgang verpasst, und die Server haben für jeden Schlüssel den neuesten.
 judged-kept = Keine Verletzung in { $count ->
     [one] { $count } abgeschlossenen Operation

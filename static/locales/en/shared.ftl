@@ -252,6 +252,7 @@ judge-watch-gapless = No gaps in watches
 ## What each check found
 
 judged-watched = Checked after every event, with no violations.
+judged-unmet = From { $time } on, the run did not meet the assumption that { $condition }.
 judged-durable-latest = No read missed an acknowledged write, and the servers have the latest one for every key.
 judged-kept = No violations in { $count ->
     [one] { $count } completed operation

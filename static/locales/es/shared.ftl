@@ -244,6 +244,7 @@ judge-watch-gapless = Watches sin huecos
 ## What each check found
 
 judged-watched = Se comprobó tras cada evento y no hubo violaciones.
+judged-unmet = A partir de { $time } no se cumplió este supuesto: { $condition }.
 judged-durable-latest = Ninguna lectura pasó por alto una escritura confirmada, y los servidores tienen la más reciente de cada clave.
 judged-kept = Ninguna violación en { $count ->
     [one] { $count } operación completada

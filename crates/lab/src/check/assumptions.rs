@@ -5,13 +5,17 @@
 //! broken condition stays broken. [`super::excuses`] has the rules for liveness, `clocks` those for clock faults, and
 //! `delays` those for faults that only cause a delay.
 
-use netsplit_sim::declare::{Condition, Promise, Value};
+use netsplit_sim::declare::{Aspect, Condition, Promise, Value};
 use netsplit_sim::fault::FaultKind;
 use netsplit_sim::network::{Profile, Transport};
 
 use crate::check::clocks::clocks_wrong_from;
 use crate::check::delays::{added_delay, tolerance};
 use crate::check::disruptions::{Disruption, Roles, disks_lost_at, disruptions, groups};
+use crate::check::grade::Grade;
+use crate::check::promises::CheckResult;
+use crate::i18n::numbers::format_time;
+use crate::i18n::text::{condition_name, translate};
 use crate::run::experiment::Experiment;
 use crate::run::setup::system_setup;
 use crate::run::timeline::faults::FaultBlock;
@@ -122,6 +126,18 @@ fn lost_no_writes(experiment: &Experiment, crash: &Disruption, roles: Roles) -> 
     })
 }
 
+/// The time (ns) of the first message that a fault on links has cut off or lost, or its start if that is unknown.
+fn blocks_messages_from(experiment: &Experiment, span: &FaultSpan) -> Option<u64> {
+    let (recorder, start) = (&experiment.recorder, span.fault.at);
+    // A cut also hides a crash from the other side, by blocking resets that the engine does not send as messages.
+    let follows_crash =
+        recorder.lifecycle.iter().any(|it| it.crash_lost_writes.is_some() && it.time <= span.end);
+    if follows_crash || experiment.frontier() <= start {
+        return Some(start);
+    }
+    recorder.first_blocked_times.iter().copied().find(|time| (start..=span.end).contains(time))
+}
+
 /// The time (ns) from which a disruption breaks a condition about the nodes with these roles, if it does.
 fn breaks_from(
     experiment: &Experiment,
@@ -147,6 +163,13 @@ fn breaks_from(
         }
         // A restart only ends a crash or a pause, and the condition is about those.
         FaultKind::Restart => None,
+        FaultKind::Partition(_)
+        | FaultKind::Cut
+        | FaultKind::OneWay
+        | FaultKind::Flap(_)
+        | FaultKind::Loss(_) => {
+            blocks_messages_from(experiment, span).filter(|_| disruption.touches(experiment, roles))
+        }
         _ => disruption.touches(experiment, roles).then_some(span.fault.at),
     }
 }
@@ -164,6 +187,19 @@ pub(crate) fn fault_breaks(experiment: &Experiment, fault: &FaultBlock, conditio
 /// Whether one of the conditions was broken at or before `time` (ns).
 pub(crate) fn is_broken_at(experiment: &Experiment, conditions: &[Condition], time: u64) -> bool {
     broken_since(experiment, conditions).is_some_and(|since| since <= time)
+}
+
+/// Says which assumption of an excused safety result was broken first, and when.
+pub(crate) fn describe_unmet_assumption(experiment: &Experiment, result: &CheckResult) -> Option<String> {
+    if result.grade != Grade::AssumptionBroken || result.aspect() == Some(Aspect::Liveness) {
+        return None;
+    }
+    let broken = Condition::ALL.iter().filter_map(|condition| {
+        let name = Some(condition_name(*condition)).filter(|name| result.assuming.contains(name))?;
+        Some((broken_since(experiment, &[*condition]).filter(|since| *since <= experiment.now())?, name))
+    });
+    let (since, name) = broken.min_by_key(|(since, _)| *since)?;
+    Some(translate("judged-unmet", &[("condition", name), ("time", format_time(since))]))
 }
 
 /// The time (ns) at which a fault, an action or the network itself first breaks one of a safety promise's conditions.

@@ -9,6 +9,7 @@ use serde::Serialize;
 
 use crate::catalog::declarations::ENGINE_SEMANTICS;
 use crate::catalog::ids::StringId;
+use crate::check::assumptions::describe_unmet_assumption;
 use crate::check::explain;
 use crate::check::grade::Grade;
 use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET, Scope, run_own_checks};
@@ -237,7 +238,10 @@ fn queues(experiment: &Experiment) -> BTreeMap<String, Queue> {
 }
 
 /// Converts a check result for the report, preferring the algorithm's own wording of the promise.
-fn to_verdict(experiment: &Experiment, result: CheckResult) -> Verdict {
+fn to_verdict(experiment: &Experiment, mut result: CheckResult) -> Verdict {
+    if let Some(unmet) = describe_unmet_assumption(experiment, &result) {
+        result.sentence = format!("{}. {unmet}", result.sentence.trim_end_matches('.'));
+    }
     let promises = experiment.instance().promises();
     let declared = promises.iter().find(|promise| promise.id == result.id);
     let promise_text = declared.map(|promise| labels::promise(experiment.instance().algorithm(), promise));

@@ -180,7 +180,7 @@ cassandra-breach-hints = { $node } does not replay its hints for { $other }, alt
 cassandra-breach-transaction = { $node } committed a transaction on { $key } that is ordered before one that had already completed
 invariant-reads-meet-writes = read-write quorum overlap
 invariant-reads-go-on = monotonic reads
-cassandra-breach-missed = { $node } returned { $key } = { $seen }, although a write of the newer value { $known } had already been acknowledged
+cassandra-breach-missed = { $node } returned { $key } = { $seen }, although a newer write ({ $key } = { $known }) had already been acknowledged
 cassandra-breach-back = { $node } returned { $key } = { $seen }, although an earlier read had returned the newer value { $known }
 
 phrase-deleted-at-time = deleted at { $time } s

@@ -108,6 +108,21 @@ impl Core {
         })
     }
 
+    /// Returns the time of the first message that was cut off or lost after each change of the link faults. A fault
+    /// has blocked nothing if none of these times falls within it.
+    #[must_use]
+    pub fn first_blocked_times(&self) -> &[Nanos] {
+        &self.first_blocked_times
+    }
+
+    /// Records that a message, or one transmission of it, was cut off or lost.
+    #[cold]
+    pub(super) fn note_blocked_message(&mut self) {
+        if std::mem::take(&mut self.awaits_blocked_message) {
+            self.first_blocked_times.push(self.now);
+        }
+    }
+
     /// Returns the effect that a fault has while active, if it is a kind that cuts links.
     #[must_use]
     pub fn cut_effect(&self, fault: &Fault) -> Option<LinkEffect> {
@@ -185,6 +200,7 @@ impl Core {
         // These two fields enable the fast paths for sending.
         self.delay_only = link_effects.is_empty() && self.network.is_delay_only();
         self.constant_latency = self.network.constant_latency().filter(|_| self.delay_only);
+        self.awaits_blocked_message = !link_effects.is_empty();
         self.link_effects = link_effects;
         self.traffic = traffic;
         for (node, effects) in (0u32..).zip(node_effects) {

@@ -110,6 +110,10 @@ pub struct Core {
     free_slot: u32,
     pub(crate) pending_copies: Vec<PendingCopy>,
     pub(crate) link_effects: Vec<LinkEffect>,
+    /// See [`Self::first_blocked_times`].
+    first_blocked_times: Vec<Nanos>,
+    /// Whether the network has blocked no message since the faults last changed.
+    awaits_blocked_message: bool,
     /// Whether links currently do nothing but delay messages, which enables a fast path for sending.
     delay_only: bool,
     /// The latency of all links, if `delay_only` holds and the latency is a single constant.
@@ -167,6 +171,8 @@ impl Core {
             free_slot: NONE,
             pending_copies: Vec::new(),
             link_effects: Vec::new(),
+            first_blocked_times: Vec::new(),
+            awaits_blocked_message: false,
             delay_only: network.is_delay_only(),
             constant_latency: network.constant_latency().filter(|_| network.is_delay_only()),
             network: Arc::new(network),

@@ -317,9 +317,13 @@ impl Core {
                 at = at.saturating_add(self.network.retransmit);
                 losses += 1;
             }
+            if cut || losses > 0 {
+                self.note_blocked_message();
+            }
             return self.send_segment(slot, from, to, at, cut);
         }
         if cut || happens(link.loss, LOSS_DRAW) {
+            self.note_blocked_message();
             let event = self.slots[slot as usize];
             self.report_loss(&event);
             self.release(slot);

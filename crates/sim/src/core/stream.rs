@@ -78,6 +78,9 @@ impl Core {
     #[inline]
     pub(super) fn admit(&mut self, slot: u32, event: &Event) -> bool {
         let cut = self.is_cut(NodeId(event.peer), NodeId(event.node));
+        if cut {
+            self.note_blocked_message();
+        }
         if event.on_stream {
             self.admit_segment(slot, event, cut)
         } else {

@@ -214,6 +214,8 @@ impl Experiment {
         for observation in self.observation_buffer.drain(..) {
             self.recorder.observe(observation, lists, history);
         }
+        let blocked = &mut self.recorder.first_blocked_times;
+        blocked.extend(self.simulation.core().first_blocked_times().iter().skip(blocked.len()));
         self.time_travel.frontier = self.cursor();
         if stop == Stop::Limit {
             self.time_travel.limit =

@@ -65,6 +65,7 @@ pub(crate) struct Checkpoint {
     pub history_len: usize,
     ended_requests: u64,
     no_op_entries_len: usize,
+    first_blocked_times_len: usize,
     samples_len: usize,
     band_changes_len: usize,
     lifecycle_len: usize,
@@ -86,6 +87,8 @@ pub(crate) struct Recorder {
     pub requests: RequestLog,
     /// The timeline entries that had no effect, as `(event, entry index)`.
     pub no_op_entries: Vec<(u64, u32)>,
+    /// The engine's `first_blocked_times` at the frontier.
+    pub first_blocked_times: Vec<u64>,
     /// The time between two samples (ns).
     pub sample_interval: u64,
     pub samples: Vec<Sample>,
@@ -202,6 +205,7 @@ impl Recorder {
             log: ChunkedList::new(),
             requests: RequestLog::new(),
             no_op_entries: Vec::new(),
+            first_blocked_times: Vec::new(),
             sample_interval: bucket / SAMPLES_PER_BUCKET,
             samples: Vec::new(),
             band_changes: Vec::new(),
@@ -455,6 +459,7 @@ impl Recorder {
             history_len: history.records().len(),
             ended_requests: self.requests.total(),
             no_op_entries_len: self.no_op_entries.len(),
+            first_blocked_times_len: self.first_blocked_times.len(),
             samples_len: self.samples.len(),
             band_changes_len: self.band_changes.len(),
             lifecycle_len: self.lifecycle.len(),
@@ -476,6 +481,7 @@ impl Recorder {
 
         self.requests.truncate(checkpoint.ended_requests);
         self.no_op_entries.truncate(checkpoint.no_op_entries_len);
+        self.first_blocked_times.truncate(checkpoint.first_blocked_times_len);
         self.samples.truncate(checkpoint.samples_len);
         self.band_changes.truncate(checkpoint.band_changes_len);
         self.lifecycle.truncate(checkpoint.lifecycle_len);

@@ -104,6 +104,27 @@ fn a_crash_during_a_migration_is_an_excuse_only_if_the_system_cannot_survive_it(
 }
 
 #[test]
+fn a_partition_is_an_excuse_only_if_it_blocks_a_message() {
+    let partition = |length| json!({"at": "10ms", "for": length, "kind": "partition", "groups": [["n3"]]});
+    assert_eq!(grade_with("broken-bully", "bully_highest", partition("1ms")), Broken);
+
+    let mut scenario = story("broken-bully");
+    scenario.faults.push(serde_json::from_value(partition("100ms")).unwrap());
+    let excused = verdict(&run_to_end(&scenario), "bully_highest");
+    assert_eq!(excused.grade(), AssumptionBroken);
+    assert!(excused.found.is_some_and(|found| found.contains("did not meet the assumption that")));
+}
+
+#[test]
+fn a_lease_can_have_two_holders_once_the_lock_service_has_lost_its_disks() {
+    let experiment = run(&json!({"seed": 347, "duration": "3s", "network": {"latency": "5ms"},
+        "system": {"algorithm": "leases", "nodes": 2, "params": {"guard": "fencing", "ttl": "10s"},
+            "overrides": {"n1": {"join": "1s"}, "n2": {"join": "2500ms"}}},
+        "faults": [{"at": "2s", "kind": "disk_lost", "nodes": ["l1", "l2", "l3"]}]}));
+    assert_eq!(verdict(&experiment, "one_holder").grade(), AssumptionBroken);
+}
+
+#[test]
 fn a_crash_that_loses_no_unsynced_write_excuses_nothing() {
     // The writes before it are older than the commit log's sync marker.
     let crash = json!({"at": "1500ms", "for": "10ms", "kind": "crash", "node": "n3"});

@@ -173,8 +173,13 @@ fn promises(settings: &Settings) -> Vec<Promise> {
             aspect: Aspect::Consistency,
             promised: guard != Guard::None,
             assuming: match clock {
-                Clock::Wall => &[Condition::SameRate, Condition::ClocksLeftAlone, Condition::NobodyPauses],
-                Clock::Monotonic => &[Condition::SameRate, Condition::NobodyPauses],
+                Clock::Wall => &[
+                    Condition::SameRate,
+                    Condition::ClocksLeftAlone,
+                    Condition::NobodyPauses,
+                    Condition::NoDiskLost,
+                ],
+                Clock::Monotonic => &[Condition::SameRate, Condition::NobodyPauses, Condition::NoDiskLost],
             },
             sentence: "",
         },
