@@ -80,6 +80,7 @@ build-holds-locks = { $count ->
    *[other] { $count } Schlüssel gesperrt
 }
 build-holds-outbox = { $count } in der Outbox
+build-no-request-failed = { $cause } Keine Anfrage schlug fehl.
 build-badge-queued = { $count } in der Queue
 build-badge-charged-twice = { $count ->
     [one] { $count } Doppelabbuchung

@@ -80,6 +80,7 @@ build-holds-locks = { $count ->
    *[other] { $count } keys locked
 }
 build-holds-outbox = { $count } in the outbox
+build-no-request-failed = { $cause } No request failed.
 build-badge-queued = { $count } queued
 build-badge-charged-twice = { $count ->
     [one] { $count } double charge

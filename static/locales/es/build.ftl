@@ -80,6 +80,7 @@ build-holds-locks = { $count ->
    *[other] { $count } claves bloqueadas
 }
 build-holds-outbox = { $count } en el outbox
+build-no-request-failed = { $cause } No falló ninguna petición.
 build-badge-queued = { $count } en cola
 build-badge-charged-twice = { $count ->
     [one] { $count } cobro doble

@@ -252,6 +252,20 @@ fn the_headline_covers_the_whole_run_once_it_has_ended() {
 }
 
 #[test]
+fn the_final_headline_says_if_no_request_failed() {
+    let mut session = session_of(
+        &json!({"duration": "3s", "faults": [{"at": "1s", "kind": "crash", "node": "ads"}],
+        "systems": [
+            {"name": "users", "system": "users", "calls": "shop"},
+            {"name": "shop", "system": "service", "steps": [{"do": "call", "to": "ads", "on_failure": "continue"}]},
+            {"name": "ads", "system": "service"}]}),
+    );
+    panels_at(&mut session, 3_000);
+    let headline = cards(session.experiment()).headline;
+    assert!(headline.starts_with("ads was") && headline.ends_with("No request failed."), "{headline}");
+}
+
+#[test]
 fn a_partition_marks_the_parts_that_the_users_cannot_reach() {
     let marked_parts = |groups: Value| {
         let mut document = dead_instance();

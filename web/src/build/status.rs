@@ -157,7 +157,10 @@ impl Status {
         // The first sentence that has a past tense names the cause, or says that there was none.
         let in_past_tense = |sentence| render_attribute(sentence, "past", |_| String::new());
         let Some(headline) = diagnosis.summary.iter().find_map(in_past_tense) else { return };
-        self.headline = headline;
+        let is_masked =
+            diagnosis.part.is_some() && diagnosis.incidents.iter().all(|it| it.failed_requests == 0);
+        self.headline =
+            if is_masked { translate("build-no-request-failed", &[("cause", headline)]) } else { headline };
         if self.bottleneck != diagnosis.part {
             (self.bottleneck, self.blocked) = (None, None);
         }

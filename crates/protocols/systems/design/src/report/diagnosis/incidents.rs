@@ -41,6 +41,8 @@ pub struct Incident {
     severity: f64,
     /// The longest queue of its part at the end of a second.
     longest_queue: u32,
+    /// The failing part whose calls have overloaded this one, which is its fallback.
+    replaced_part: Option<usize>,
     /// One bit for each part that has had a backlog during it.
     backlogs: u64,
     /// Whether any request has failed during it, for whatever cause.
@@ -98,8 +100,12 @@ impl Incident {
         }
     }
 
-    /// Returns true if this is an overload or a limit that took effect when an incident of another kind ended.
+    /// Returns true if this is an overload or a limit that took effect when an incident of another kind ended, or the
+    /// overload of a fallback during the incident of the part that it replaces.
     pub(super) fn is_triggered_by(&self, before: &Self) -> bool {
+        if self.replaced_part.is_some() && self.replaced_part == before.part() {
+            return (before.from..=before.to + BUILD_UP).contains(&self.from);
+        }
         let can_follow = self.cause() == "overload" || matches!(self.finding.cause, Cause::Limit(_));
         // Limits, circuit breakers and health checks hold load back, so they cannot overload another part.
         let is_trigger = before.part().is_some()
@@ -111,7 +117,8 @@ impl Incident {
 
     /// Adds the effects of an incident that this one has triggered.
     pub(super) fn absorb(&mut self, consequence: &Self) {
-        (self.to, self.is_ongoing) = (consequence.to, consequence.is_ongoing);
+        self.to = self.to.max(consequence.to);
+        self.is_ongoing |= consequence.is_ongoing;
         self.failed_requests += consequence.failed_requests;
         self.saw_failures |= consequence.saw_failures;
         self.harm += consequence.harm;
@@ -260,6 +267,9 @@ impl Incidents {
             finding: *finding,
             severity: evidence.severity(finding),
             longest_queue: evidence.queue_length(finding.part),
+            replaced_part: evidence
+                .replaced_by(finding.part)
+                .filter(|_| matches!(finding.cause, Cause::Saturated(_))),
             backlogs,
             saw_failures: failed > 0,
             is_ongoing: false,
@@ -305,7 +315,7 @@ impl Incidents {
     pub(super) fn into_list(self, now: Nanos, warm_up: Nanos) -> Vec<Incident> {
         let open = self.open.into_iter().filter(|incident| incident.is_reported(now));
         let mut all: Vec<Incident> = self.earlier.iter().cloned().chain(open).collect();
-        all.sort_by_key(|incident| incident.from);
+        all.sort_by_key(|incident| (incident.from, incident.replaced_part.is_some()));
         let with_failures = all.iter().filter(|incident| incident.failed_requests > 0);
         let failure_periods: Vec<_> = with_failures.map(|incident| (incident.from, incident.to)).collect();
         let mut incidents: Vec<Incident> = Vec::new();

@@ -75,12 +75,16 @@ impl Evidence<'_> {
     /// Returns true if a finding does harm, and cannot be a side effect of a problem in another part.
     fn stands_alone(&self, finding: &Finding) -> bool {
         let is_own = match finding.cause {
-            Cause::Outage(_) => !finding.cause.is_recovery(),
+            Cause::Outage(_) => {
+                let suspect = self.parts[finding.part].suspect;
+                !finding.cause.is_recovery() || suspect.is_some_and(|it| it.last_seen >= self.start)
+            }
             Cause::Slow(..) | Cause::NoPods | Cause::Limit(_) => true,
             Cause::JobFailed | Cause::JobRestarts | Cause::NoCheckpoint => true,
             Cause::Errors => self.spec(finding.part).category == Category::Api,
             Cause::Saturated(_) => {
                 self.parts[finding.part].is_behind && !self.parts[finding.part].is_starting
+                    || self.replaced_by(finding.part).is_some()
             }
             _ => false,
         };
@@ -388,6 +392,19 @@ impl Evidence<'_> {
             || symptoms.slow_node.is_some()
             || symptoms.saturated.is_some()
             || self.slow_step(part).is_some()
+    }
+
+    /// Returns the failing part whose calls go to `fallback` instead.
+    pub(super) fn replaced_by(&self, fallback: usize) -> Option<usize> {
+        let design = self.run.design();
+        let is_fallback = |part: usize| part == fallback || design.routed_service(part) == Some(fallback);
+        let steps = design.parts.iter().flat_map(|part| &part.steps);
+        let mut primaries = steps.filter(|step| step.fallback.is_some_and(is_fallback)).map(|step| step.to);
+        let primary = primaries.find(|primary| {
+            let failed = self.sums(*primary)[Sum::Failed] + self.sums(*primary)[Sum::Blocked];
+            failed as f64 > MANY_FAILURES * self.sums(fallback)[Sum::Calls].max(1) as f64
+        })?;
+        Some(design.routed_service(primary).unwrap_or(primary))
     }
 
     /// Returns the cache whose misses go to a part.

@@ -95,7 +95,10 @@ impl Evidence<'_> {
                     .with("node", self.node_name(usage.node))
             }
             Cause::Saturated(usage) => self.describe_saturation(part, usage),
-            Cause::Errors => with_errors("design-failing"),
+            Cause::Errors => match self.spec(part).settings.real("decline_share") {
+                share if share > 0.0 => with_errors("design-declining").with("share", percent(share).max(1)),
+                _ => with_errors("design-failing"),
+            },
             Cause::Limit(limit) => self.describe_limit(part, limit),
             Cause::LimitOrOutage(Limit { setting, .. }) => Text::new("design-limit-or-outage")
                 .with("setting", setting.to_owned())
@@ -283,6 +286,9 @@ impl Evidence<'_> {
                     .with("value", self.value_of(cache, "capacity"))
                     .with("cache", self.title(cache))
                     .with("hits", percent(hit_rate))
+            }
+            _ if let Some(primary) = self.replaced_by(part) => {
+                Text::new("design-fallback-saturated").with("primary", self.title(primary))
             }
             _ if retries >= MANY_RETRIES && usage.load >= SATURATED => {
                 Text::new("design-retry-storm").with("share", percent(retries))

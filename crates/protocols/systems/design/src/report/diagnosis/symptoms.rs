@@ -47,6 +47,9 @@ const TOLERATED_SECONDS_IF_LATE: u32 = 2;
 pub(super) const STARTUP: Nanos = 5 * SECOND;
 /// The harm of one waiting message, relative to a failed call.
 const HARM_PER_MESSAGE: f64 = 0.1;
+/// The harm of all failed calls to a part that no request depends on, apart from the time that they take. It is
+/// enough for an incident, but does not outweigh a problem that users notice.
+const HARM_OF_TOLERATED_FAILURES: f64 = 1.0;
 /// The harm of a job that keeps failing, apart from its backlog.
 const HARM_OF_STALL: f64 = 1.0;
 
@@ -250,7 +253,8 @@ impl Evidence<'_> {
             seconds(time) * (1.0 - slowdown.usual as f64 / slowdown.mean as f64)
         };
         let saturated = self.saturated(part, &usages, is_behind);
-        let harm = failed as f64
+        let is_tolerated = failed > 0 && !run.design().is_essential(part);
+        let harm = if is_tolerated { HARM_OF_TOLERATED_FAILURES } else { failed as f64 }
             + f64::from(waiting) * HARM_PER_MESSAGE
             + if is_stalled { HARM_OF_STALL } else { 0.0 }
             + seconds(sums[Sum::QueueTime])

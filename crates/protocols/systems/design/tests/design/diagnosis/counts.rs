@@ -57,6 +57,53 @@ fn the_live_sentence_names_no_root_cause_while_only_optional_calls_fail() {
 }
 
 #[test]
+fn a_dead_optional_service_does_not_hide_an_overload_that_fails_no_request() {
+    let peak =
+        json!({"rate": 100, "traffic": "flash_sale", "peak_at": "5s", "peak_for": "3s", "peak_factor": 2});
+    let steps = json!([{"do": "call", "to": "ads", "on_failure": "continue"}, {"do": "read", "to": "db"}]);
+    let systems = json!([
+        {"name": "users", "system": "users", "params": peak, "calls": "shop"},
+        {"name": "shop", "system": "service", "steps": steps},
+        {"name": "ads", "system": "service"},
+        {"name": "db", "system": "postgresql", "params": {"service": "6ms"}},
+    ]);
+    let reports = super::reports_by_second(&design(
+        "12s",
+        systems,
+        json!([{"at": "1s", "kind": "crash", "node": "ads"}]),
+    ));
+    assert_eq!(reports[7].current_bottleneck.as_deref(), Some("db"), "{}", reports[7].current_summary);
+    assert_blames(&reports[11], "db", "db was the bottleneck");
+    assert_eq!(reports[11].incidents.len(), 2, "{:?}", reports[11].incidents);
+}
+
+#[test]
+fn the_overload_of_a_fallback_is_a_consequence_of_the_outage() {
+    for (verb, system) in [("call", "service"), ("look_aside", "cache")] {
+        let systems = json!([
+            {"name": "users", "system": "users", "params": {"rate": 100, "write_share": 0}, "calls": "shop"},
+            {"name": "shop", "system": "service", "steps": [{"do": verb, "to": "main", "fallback": "spare"}]},
+            {"name": "main", "system": system},
+            {"name": "spare", "system": system, "nodes": 1, "params": {"workers": 1, "work": "30ms"}},
+        ]);
+        let crash = json!([{"at": "2s", "for": "5s", "kind": "crash", "node": "main"}]);
+        let report = report(&design("14s", systems, crash));
+        assert_blames(&report, "main", "That led to an overload of spare.");
+        assert!(report.incidents[0].to_ns >= 7_000_000_000, "{:?}", report.incidents);
+    }
+}
+
+#[test]
+fn an_api_that_declines_orders_says_so() {
+    let systems = json!([
+        {"name": "users", "system": "users", "params": {"rate": 50, "write_share": 1}, "calls": "shop"},
+        {"name": "shop", "system": "service", "steps": [{"do": "call", "to": "pay"}]},
+        {"name": "pay", "system": "api", "params": {"decline_share": 0.2}},
+    ]);
+    assert_blames(&report(&design("4s", systems, json!([]))), "pay", "decline about 20% of orders");
+}
+
+#[test]
 fn an_optional_call_that_outlasts_the_users_timeout_is_blamed() {
     let mut systems = with_database("read", json!({}));
     systems[0]["params"]["timeout"] = "200ms".into();
