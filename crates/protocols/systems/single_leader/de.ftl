@@ -229,7 +229,7 @@ scene-sl-behind =
     }
 scene-sl-diverged = { $count } nicht auf { $leader }
 scene-sl-discarded-by = Von { $node } verworfen
-scene-sl-only-on = { $count } bestätigt, nur auf { $node }
+scene-sl-only-on = { $count } committet, nur auf { $node }
 scene-sl-unconfirmed =
     { $count ->
         [one] { $count } wartet auf Follower

@@ -224,7 +224,7 @@ scene-sl-behind =
     }
 scene-sl-diverged = { $count } not on { $leader }
 scene-sl-discarded-by = Dropped by { $node }
-scene-sl-only-on = { $count } acknowledged, only on { $node }
+scene-sl-only-on = { $count } committed, only on { $node }
 scene-sl-unconfirmed = { $count } waiting for followers
 scene-sl-legend-write = Write, colored by epoch
 scene-sl-legend-waiting = Not acknowledged yet

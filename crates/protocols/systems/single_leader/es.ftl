@@ -231,8 +231,8 @@ scene-sl-diverged = { $count } sin copia en { $leader }
 scene-sl-discarded-by = Descartes de { $node }
 scene-sl-only-on =
     { $count ->
-        [one] { $count } confirmada, solo en { $node }
-       *[other] { $count } confirmadas, solo en { $node }
+        [one] { $count } aplicada, solo en { $node }
+       *[other] { $count } aplicadas, solo en { $node }
     }
 scene-sl-unconfirmed = { $count } en espera de seguidores
 scene-sl-legend-write = Escritura, color por época
