@@ -642,6 +642,7 @@ compare-against = B vs. A
 grade-never = nicht garantiert
 grade-assumption = Annahme nicht erfüllt
 compare-no-promise = entfällt
+compare-no-violation = nicht verletzt
 compare-curve = Anteil beantworteter Anfragen nach Latenz
 compare-no-curve = Latenz: noch keine Daten
 compare-within = 99 % beantwortet in { $time }

@@ -648,6 +648,7 @@ compare-against = B vs. A
 grade-never = not guaranteed
 grade-assumption = assumption not met
 compare-no-promise = not applicable
+compare-no-violation = no violation
 compare-curve = Share of requests answered, by latency
 compare-no-curve = Latency: no data yet
 compare-within = 99% answered within { $time }

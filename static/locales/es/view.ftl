@@ -648,6 +648,7 @@ compare-against = B frente a A
 grade-never = no garantizado
 grade-assumption = supuesto no cumplido
 compare-no-promise = no aplica
+compare-no-violation = sin violación
 compare-curve = Peticiones respondidas según la latencia
 compare-no-curve = Latencia: aún no hay datos
 compare-within = 99 % respondidas en { $time }

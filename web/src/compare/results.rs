@@ -89,7 +89,8 @@ fn results_table(run: &Run, results: &ComparisonResults) -> El {
     let promise_title = |id: &str| {
         let title =
             run.session.as_ref().map_or_else(String::new, |session| check_title(session.experiment(), id));
-        format::sentence_case(&title)
+        // The title of a part's property starts with the part's name.
+        if id.contains('.') { title } else { format::sentence_case(&title) }
     };
     let run_heading = |run_index: usize, title: &String| {
         let label = el("span").class("keyed").child(run_marker_icon(run_index)).child(RUN_LETTERS[run_index]);
@@ -114,9 +115,15 @@ fn results_table(run: &Run, results: &ComparisonResults) -> El {
         let cell = |value| el("td").child(format_value(value, row.unit));
         table_row(metric_label(run, row), cell(row.a), cell(row.b), &row.words)
     };
-    let promise_row = |verdict: &VerdictComparison| {
-        let same = if verdict.a == verdict.b { raw_message("compare-same") } else { "" };
-        table_row(promise_title(&verdict.promise), grade_cell(&verdict.a), grade_cell(&verdict.b), same)
+    let promise_row = |(verdict, [violates_a, violates_b]): &(VerdictComparison, [bool; 2])| {
+        let is_same = verdict.a == verdict.b && violates_a == violates_b;
+        let (a, b) = (grade_cell(&verdict.a, *violates_a), grade_cell(&verdict.b, *violates_b));
+        table_row(
+            promise_title(&verdict.promise),
+            a,
+            b,
+            if is_same { raw_message("compare-same") } else { "" },
+        )
     };
     let (gauges, totals): (Vec<_>, Vec<_>) =
         results.rows.iter().partition(|row| gauge_unit(run, row).is_some());
@@ -146,7 +153,7 @@ fn metric_label(run: &Run, row: &MetricComparison) -> String {
 }
 
 /// Renders one run's grade for a promise. `grade_id` is `None` if that run does not make the promise.
-fn grade_cell(grade_id: &Option<String>) -> El {
+fn grade_cell(grade_id: &Option<String>, is_violated: bool) -> El {
     let Some(grade_id) = grade_id else {
         return el("td").child(el("small").child(raw_message("compare-no-promise")));
     };
@@ -154,6 +161,7 @@ fn grade_cell(grade_id: &Option<String>) -> El {
         Some(Grade::Kept) => ("grade-kept", "i-ok", "i16 c-ok"),
         Some(Grade::Broken) => ("grade-broken", "i-bad", "i16 c-bad"),
         Some(Grade::Undecided) => ("grade-undecided", "i-unsure", "i16 c-ink"),
+        Some(Grade::NeverPromised) if !is_violated => ("compare-no-violation", "i-ok", "i16 c-ink"),
         Some(Grade::NeverPromised) => ("grade-never", "i-never", "i16 c-warn"),
         Some(Grade::AssumptionBroken) | None => ("grade-assumption", "i-warn", "i16 c-warn"),
     };
@@ -283,9 +291,11 @@ pub fn comparison_verdict(
             return el("div").child(icon("i-unsure", "c-ink")).child(el("b").child(title));
         }
         let violation_count = violation_counts[run_index];
-        // Invariant violations come first, even if no client happened to observe them.
-        let ((tone, icon_id), title) = if violation_count > 0 {
-            let worst_grade = results.worst_invariant_grades[run_index].unwrap_or(Grade::Undecided);
+        let worst_grade = results.worst_invariant_grades[run_index].unwrap_or(Grade::Undecided);
+        // The text describes what clients saw, so the title does too, unless the invariants have another grade.
+        let clients_saw_it =
+            consistency.as_ref().is_some_and(|it| it.violations > 0 && it.grade == worst_grade);
+        let ((tone, icon_id), title) = if violation_count > 0 && !clients_saw_it {
             (grade_style(worst_grade), translate_count("compare-breaches", violation_count))
         } else if let Some(consistency) = consistency {
             (consistency_style(consistency), consistency.title.clone())

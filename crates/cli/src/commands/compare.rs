@@ -40,14 +40,13 @@ pub(crate) fn run(args: &CompareArgs) -> Result<(), Failure> {
 
     let (title_a, title_b) = &pair.titles;
     let metrics = pair.comparison().rows();
-    let verdicts = pair.comparison().verdicts();
     let divergence = pair.comparison().divergence();
     if args.json {
         return output::print_json(&json!({
             "a": { "title": title_a, "report": pair.a.extend_report(pair.a.report()) },
             "b": { "title": title_b, "report": pair.b.extend_report(pair.b.report()) },
             "differences": metrics,
-            "verdicts": verdicts,
+            "verdicts": pair.comparison().verdicts(),
             "diverges": divergence,
         }));
     }
@@ -55,10 +54,16 @@ pub(crate) fn run(args: &CompareArgs) -> Result<(), Failure> {
     let [setup_a, setup_b] = describe_runs(&scenario, &pair);
     let mut rows = vec![[String::new(), "A".to_owned(), "B".to_owned(), "B compared with A".to_owned()]];
     rows.extend(metrics.iter().map(metric_row));
-    for verdict in &verdicts {
+    for (verdict, violations) in pair.comparison().verdicts_with_violations() {
         let [a, b] = [&verdict.a, &verdict.b]
             .map(|grade| output::grade_label(grade.as_deref().unwrap_or("-")).to_owned());
-        rows.push([verdict.promise.clone(), a, b, String::new()]);
+        let difference = match violations {
+            [true, false] => "violated only in A",
+            [false, true] => "violated only in B",
+            [true, true] => "violated in both",
+            [false, false] => "",
+        };
+        rows.push([verdict.promise, a, b, difference.to_owned()]);
     }
     let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0);
     let (label_width, value_width) = (width(0), width(1).max(width(2)));

@@ -313,7 +313,7 @@ impl Session {
             charts,
             latency_curves: both.curves().into(),
             rows: both.rows(),
-            verdicts: both.verdicts(),
+            verdicts: both.verdicts_with_violations(),
             consistency: Pair { a: both.a.checks().consistency(), b: both.b.checks().consistency() },
             violations: EventMark::from_pairs(both.b.checks().violations()),
             invariant_violations: EventMark::from_pairs(both.b.checks().invariant_violation_marks()),
@@ -355,7 +355,8 @@ pub struct ComparisonResults {
     /// Summary metrics of both runs.
     pub rows: Vec<MetricComparison>,
     /// The outcome of each guarantee in both runs.
-    pub verdicts: Vec<VerdictComparison>,
+    /// Each property's grades, and whether each run violated it.
+    pub verdicts: Vec<(VerdictComparison, [bool; 2])>,
     /// The checker's verdict on each run's client history.
     pub consistency: Pair<Option<Consistency>>,
     /// The second run's consistency violations.

@@ -148,3 +148,13 @@ fn a_long_latency_has_one_decimal() {
     let text = report("run", "report-decimal.json", &document);
     assert!(text.contains("max 500.0\n"), "{text}");
 }
+
+#[test]
+fn a_comparison_says_which_run_violated_a_property_that_neither_guarantees() {
+    let document = json!({"duration": "3s", "compare": {"params": {"reads": "leader"}},
+        "system": {"algorithm": "single_leader", "params": {"reads": "followers", "apply": "50ms"}},
+        "workload": {"keys": 1}});
+    let text = report("compare", "report-unpromised.json", &document);
+    let row = text.lines().find(|line| line.starts_with("  linearizable")).expect("the row exists");
+    assert!(row.matches("not guaranteed").count() == 2 && row.ends_with("violated only in A"), "{row}");
+}

@@ -245,6 +245,20 @@ impl Comparison<'_> {
     pub fn verdicts(&self) -> Vec<VerdictComparison> {
         compare_verdicts(&self.a.report(), &self.b.report())
     }
+
+    /// Like [`Self::verdicts`], but also says whether each run violated the property. The grade of a property that is
+    /// not promised is the same either way.
+    #[must_use]
+    pub fn verdicts_with_violations(&self) -> Vec<(VerdictComparison, [bool; 2])> {
+        let reports = [self.a.report(), self.b.report()];
+        let with_violations = |row: VerdictComparison| {
+            let is_violated =
+                |report: &Report| report.verdicts.iter().any(|it| it.promise == row.promise && it.number > 0);
+            let violations = reports.each_ref().map(is_violated);
+            (row, violations)
+        };
+        compare_verdicts(&reports[0], &reports[1]).into_iter().map(with_violations).collect()
+    }
 }
 
 fn compare_metrics(
