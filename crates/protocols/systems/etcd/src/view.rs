@@ -223,6 +223,10 @@ pub(super) fn data(members: &[(usize, &Member)], up: &[bool]) -> StoredData {
             store.apply(index, &command, false);
         }
     }
+    // A server that has just restarted has not applied the compactions in its log yet.
+    if store.compacted > 0 {
+        return StoredData::default();
+    }
     StoredData::from_writes(
         store.since(0).filter(|event| event.put).map(|event| (event.key, event.value)).collect(),
     )

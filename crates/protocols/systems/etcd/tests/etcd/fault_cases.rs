@@ -88,3 +88,15 @@ fn waiting_for_the_supervisor_does_not_break_liveness() {
         assert_ne!(results::verdict(&documents::run_seed(&document, seed), "live").verdict, "broken");
     }
 }
+
+#[test]
+fn a_restart_after_a_compaction_loses_no_write() {
+    let x = documents::run(&json!({"seed": 39, "duration": "5800ms",
+        "system": {"algorithm": "etcd", "nodes": 3, "params": {"retention": "2s"}},
+        "workload": {"clients": 2, "start": "5800ms"},
+        "operations": [
+            {"at": "1270ms", "client": "c2", "f": "write", "key": "k2", "value": 1, "node": "n3"},
+            {"at": "1680ms", "client": "c1", "f": "write", "key": "k9", "value": 2, "node": "n2"}],
+        "faults": [{"at": "5600ms", "for": "100ms", "kind": "crash", "node": "leader"}]}));
+    assert!(!results::verdict(&x, "durable").is_violated());
+}
