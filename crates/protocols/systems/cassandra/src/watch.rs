@@ -7,7 +7,7 @@ use netsplit_sim::watch;
 use netsplit_sim::watch::Violation;
 
 use super::cells::{Cell, Hint};
-use super::server::Server;
+use super::server::{Server, Work};
 use super::write::value;
 use netsplit_parts::host::AsServer;
 use netsplit_parts::names;
@@ -22,6 +22,8 @@ pub struct Watch {
     known: Map<u64, Known>,
     /// A snapshot of `known` at the start of each operation, by coordinator and operation id.
     before: Map<(u32, u64), Known>,
+    /// The newest tombstone that a coordinator has sent out, by key. It may have taken effect without an acknowledgment.
+    tombstones: Map<u64, Cell>,
     told: [bool; 4],
 }
 
@@ -53,6 +55,12 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
         if let Some((id, key)) = server.begun {
             let known = self.known.get(&key).copied().unwrap_or_default();
             self.before.insert((who.0, id), known);
+            if let Some(Work::Write(writing)) = server.open.get(&id).map(|open| &open.work)
+                && writing.cell.deleted
+            {
+                let newest = self.tombstones.get_or_insert_with(key, Cell::default);
+                *newest = writing.cell.max(*newest);
+            }
             if self.before.len() > 1_024 {
                 // Drop the snapshots of operations that never completed.
                 self.before.retain(|(node, id), _| *node != who.0 || server.open.contains_key(id));
@@ -74,7 +82,8 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
         }
         // A missing row is equivalent to a tombstone, and an expired tombstone no longer constrains reads.
         let over = |known: Cell| known.deleted && (done.cell.is_none() || known.time < server.grace);
-        let older = |known: Cell| done.cell < Some(known) && !over(known);
+        let tombstone = self.tombstones.get(&done.key).copied().filter(|tombstone| over(*tombstone));
+        let older = |known: Cell| done.cell < Some(known) && !over(known) && tombstone < Some(known);
         for (at, (invariant, id)) in NAMES.into_iter().enumerate() {
             let Some(known) = before[at].filter(|known| older(*known) && !self.told[at]) else { continue };
             self.told[at] = true;
@@ -90,6 +99,7 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
     }
 
     fn heap(&self) -> usize {
-        self.known.len() * size_of::<(u64, Known)>() + self.before.len() * size_of::<((u32, u64), Known)>()
+        (self.known.len() + self.tombstones.len()) * size_of::<(u64, Known)>()
+            + self.before.len() * size_of::<((u32, u64), Known)>()
     }
 }

@@ -247,3 +247,20 @@ fn a_read_that_times_out_names_the_silent_replica() {
         assert_eq!(nodes_that_logged(&x, sentence), ["n4"]);
     }
 }
+
+#[test]
+fn a_row_may_vanish_after_a_delete_that_was_never_acknowledged() {
+    // The delete reaches n2 just before its tombstone expires.
+    let x = documents::run(&json!({"seed": 55, "duration": "11200ms", "network": {"latency": "10ms"},
+        "system": {"algorithm": "cassandra", "nodes": 3,
+            "params": {"days": 86400, "read": "quorum", "scale": 5, "write": "quorum"}},
+        "workload": {"clients": 2, "think": "1m", "start": "11200ms"},
+        "operations": [
+            {"at": "100ms", "client": "c1", "f": "write", "key": "x", "value": 1, "node": "n1"},
+            {"at": "900ms", "client": "c1", "f": "delete", "key": "x", "node": "n1"},
+            {"at": "10900ms", "client": "c2", "f": "read", "key": "x", "node": "n2"}],
+        "faults": [
+            {"at": "800ms", "for": "200ms", "kind": "crash", "node": "n3"},
+            {"at": "500ms", "for": "200ms", "kind": "latency", "link": "n1<>n2", "add": "9900ms"}]}));
+    assert!(!results::verdict(&x, "overlap").is_violated(), "{}", last_answer(&x));
+}
