@@ -5,6 +5,8 @@
 //! broken condition stays broken. [`super::excuses`] has the rules for liveness, `clocks` those for clock faults, and
 //! `delays` those for faults that only cause a delay.
 
+use netsplit_checker::{Call, Event};
+use netsplit_sim::NodeId;
 use netsplit_sim::declare::{Aspect, Condition, Promise, Value};
 use netsplit_sim::fault::FaultKind;
 use netsplit_sim::network::{Profile, Transport};
@@ -117,25 +119,36 @@ fn precedes_migrations(experiment: &Experiment, crash: &FaultSpan) -> bool {
     experiment.effective_actions().all(|(at, _)| recovered_at < at)
 }
 
-/// Whether the run has shown that a crash lost no unsynced write on the nodes with these roles.
+/// Whether the run has shown that a crash lost no unsynced data on the nodes with these roles.
 fn lost_no_writes(experiment: &Experiment, crash: &Disruption, roles: Roles) -> bool {
-    let changes = || experiment.recorder.lifecycle.iter().filter(|it| it.time == crash.span.fault.at);
-    // There is no record of a future crash, or of a power failure on a machine whose process was already down.
-    crash.victims(experiment, roles).iter().all(|node| {
-        changes().filter(|it| it.node == node.0).filter_map(|it| it.crash_lost_writes).max() == Some(0)
-    })
+    let at = crash.span.fault.at;
+    let mut records = experiment.instance().history().records().iter();
+    let first_write =
+        records.find(|it| matches!(&it.what, Event::Invoke(call) if !matches!(call, Call::Read { .. })));
+    let precedes_data = first_write.is_some_and(|write| at < write.time)
+        && experiment.effective_actions().all(|(action_at, _)| at < action_at);
+    let lost_on = |node: &NodeId| {
+        let changes = experiment.recorder.lifecycle.iter().filter(|it| (it.time, it.node) == (at, node.0));
+        changes.filter_map(|it| it.crash_lost_writes).max()
+    };
+    // There is no record of a future crash, or of one on a machine whose process was already down.
+    precedes_data || crash.victims(experiment, roles).iter().all(|node| lost_on(node) == Some(0))
 }
 
 /// The time (ns) of the first message that a fault on links has cut off or lost, or its start if that is unknown.
 fn blocks_messages_from(experiment: &Experiment, span: &FaultSpan) -> Option<u64> {
-    let (recorder, start) = (&experiment.recorder, span.fault.at);
-    // A cut also hides a crash from the other side, by blocking resets that the engine does not send as messages.
-    let follows_crash =
-        recorder.lifecycle.iter().any(|it| it.crash_lost_writes.is_some() && it.time <= span.end);
-    if follows_crash || experiment.frontier() <= start {
-        return Some(start);
+    let (recorder, fault) = (&experiment.recorder, &span.fault);
+    // A cut also blocks resets, which the engine does not send as messages. They follow a crash, a restart, or a
+    // message to a dead process, which passes the cut only if that is one-way.
+    let is_one_way = fault.directed || fault.kind == FaultKind::OneWay;
+    let has_crash = recorder.lifecycle.iter().any(|it| it.crash_lost_writes.is_some() && it.time <= span.end);
+    let overlaps_change = recorder.lifecycle.iter().any(|it| (fault.at..=span.end).contains(&it.time));
+    let may_block_reset =
+        has_crash && (is_one_way || overlaps_change) && !matches!(fault.kind, FaultKind::Loss(_));
+    if may_block_reset || experiment.frontier() <= fault.at {
+        return Some(fault.at);
     }
-    recorder.first_blocked_times.iter().copied().find(|time| (start..=span.end).contains(time))
+    recorder.first_blocked_times.iter().copied().find(|time| (fault.at..=span.end).contains(time))
 }
 
 /// The time (ns) from which a disruption breaks a condition about the nodes with these roles, if it does.

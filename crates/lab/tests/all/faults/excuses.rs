@@ -107,6 +107,8 @@ fn a_crash_during_a_migration_is_an_excuse_only_if_the_system_cannot_survive_it(
 fn a_partition_is_an_excuse_only_if_it_blocks_a_message() {
     let partition = |length| json!({"at": "10ms", "for": length, "kind": "partition", "groups": [["n3"]]});
     assert_eq!(grade_with("broken-bully", "bully_highest", partition("1ms")), Broken);
+    let after_crash = json!({"at": "4100ms", "for": "1us", "kind": "partition", "groups": [["n3"]]});
+    assert_eq!(grade_with("broken-bully", "bully_highest", after_crash), Broken);
 
     let mut scenario = story("broken-bully");
     scenario.faults.push(serde_json::from_value(partition("100ms")).unwrap());
@@ -126,9 +128,11 @@ fn a_lease_can_have_two_holders_once_the_lock_service_has_lost_its_disks() {
 
 #[test]
 fn a_crash_that_loses_no_unsynced_write_excuses_nothing() {
-    // The writes before it are older than the commit log's sync marker.
-    let crash = json!({"at": "1500ms", "for": "10ms", "kind": "crash", "node": "n3"});
-    assert_eq!(grade_with("broken-cassandra-no-tombstone", "overlap", crash), Broken);
+    // The last one comes after the commit log's sync marker has passed the first write.
+    for (at, node, host) in [("0s", "n2", false), ("1ms", "n2", true), ("1500ms", "n3", false)] {
+        let crash = json!({"at": at, "for": "10ms", "kind": "crash", "node": node, "host": host});
+        assert_eq!(grade_with("broken-cassandra-no-tombstone", "overlap", crash), Broken, "{at}");
+    }
 }
 
 #[test]
