@@ -7,8 +7,9 @@ use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::Text;
 
 use super::observer::{Mark, TICK};
-use super::symptoms::{Evidence, RECOVERY};
+use super::symptoms::{Evidence, HARM_OF_TOLERATED_FAILURES, RECOVERY};
 use super::{Cause, Finding};
+use crate::spec::Category;
 
 /// The longest pause within one incident.
 const MAX_GAP: Nanos = 2 * SECOND;
@@ -43,6 +44,8 @@ pub struct Incident {
     longest_queue: u32,
     /// The failing part whose calls have overloaded this one, which is its fallback.
     replaced_part: Option<usize>,
+    /// Whether no request depends on its part, and that part takes no load off others as a cache does.
+    is_optional: bool,
     /// One bit for each part that has had a backlog during it.
     backlogs: u64,
     /// Whether any request has failed during it, for whatever cause.
@@ -103,12 +106,21 @@ impl Incident {
     /// Returns true if this is an overload or a limit that took effect when an incident of another kind ended, or the
     /// overload of a fallback during the incident of the part that it replaces.
     pub(super) fn is_triggered_by(&self, before: &Self) -> bool {
+        // Without retries or cache misses to sustain it, an overload that long after is due to the traffic itself.
+        let is_plain = self.sentence.id.starts_with("design-saturated");
+        if is_plain && self.to > before.to + RECOVERY {
+            return false;
+        }
         if self.replaced_part.is_some() && self.replaced_part == before.part() {
             return (before.from..=before.to + BUILD_UP).contains(&self.from);
         }
         let can_follow = self.cause() == "overload" || matches!(self.finding.cause, Cause::Limit(_));
         // Limits, circuit breakers and health checks hold load back, so they cannot overload another part.
+        // Optional calls that fail quickly hold no load back that could be released.
+        let is_harmless =
+            before.is_optional && before.harm <= 2.0 * HARM_OF_TOLERATED_FAILURES * f64::from(before.seconds);
         let is_trigger = before.part().is_some()
+            && !is_harmless
             && before.cause() != self.cause()
             && !before.finding.cause.is_reaction()
             && !matches!(before.finding.cause, Cause::Limit(_) | Cause::LimitOrOutage(_));
@@ -205,6 +217,7 @@ impl Incident {
                 self.longest_queue = 0;
             }
             (self.finding, self.sentence, self.severity) = (next.finding, next.sentence, next.severity);
+            self.is_optional = next.is_optional;
         }
         if next.finding.part == self.finding.part {
             self.note_queue(next.longest_queue);
@@ -270,6 +283,8 @@ impl Incidents {
             replaced_part: evidence
                 .replaced_by(finding.part)
                 .filter(|_| matches!(finding.cause, Cause::Saturated(_))),
+            is_optional: !evidence.run.design().is_essential(finding.part)
+                && evidence.spec(finding.part).category != Category::Cache,
             backlogs,
             saw_failures: failed > 0,
             is_ongoing: false,

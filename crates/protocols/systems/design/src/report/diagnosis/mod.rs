@@ -211,10 +211,13 @@ impl Run<'_> {
         let start = self.ledger().observer.recent_mark(self.now());
         let evidence = self.evidence(start, &self.mark(), NOTICEABLE_FAILURES);
         match evidence.causes().first() {
-            Some(finding) => Bottleneck {
-                part: finding.culprit(),
-                blocked: finding.blocked,
-                sentence: evidence.describe_tolerated(finding).unwrap_or_else(|| evidence.describe(finding)),
+            Some(finding) => match evidence.describe_tolerated(finding) {
+                Some(sentence) => Bottleneck { part: None, blocked: None, sentence },
+                None => Bottleneck {
+                    part: finding.culprit(),
+                    blocked: finding.blocked,
+                    sentence: evidence.describe(finding),
+                },
             },
             None => Bottleneck { part: None, blocked: None, sentence: evidence.describe_health() },
         }

@@ -96,7 +96,7 @@ impl Evidence<'_> {
             }
             Cause::Saturated(usage) => self.describe_saturation(part, usage),
             Cause::Errors => match self.spec(part).settings.real("decline_share") {
-                share if share > 0.0 => with_errors("design-declining").with("share", percent(share).max(1)),
+                share if share > 0.0 => with_errors("design-declining").with("value", share.to_string()),
                 _ => with_errors("design-failing"),
             },
             Cause::Limit(limit) => self.describe_limit(part, limit),

@@ -49,7 +49,7 @@ pub(super) const STARTUP: Nanos = 5 * SECOND;
 const HARM_PER_MESSAGE: f64 = 0.1;
 /// The harm of all failed calls to a part that no request depends on, apart from the time that they take. It is
 /// enough for an incident, but does not outweigh a problem that users notice.
-const HARM_OF_TOLERATED_FAILURES: f64 = 1.0;
+pub(super) const HARM_OF_TOLERATED_FAILURES: f64 = 1.0;
 /// The harm of a job that keeps failing, apart from its backlog.
 const HARM_OF_STALL: f64 = 1.0;
 

@@ -67,14 +67,28 @@ fn a_dead_optional_service_does_not_hide_an_overload_that_fails_no_request() {
         {"name": "ads", "system": "service"},
         {"name": "db", "system": "postgresql", "params": {"service": "6ms"}},
     ]);
-    let reports = super::reports_by_second(&design(
-        "12s",
-        systems,
-        json!([{"at": "1s", "kind": "crash", "node": "ads"}]),
-    ));
-    assert_eq!(reports[7].current_bottleneck.as_deref(), Some("db"), "{}", reports[7].current_summary);
-    assert_blames(&reports[11], "db", "db was the bottleneck");
-    assert_eq!(reports[11].incidents.len(), 2, "{:?}", reports[11].incidents);
+    // The service stays down, or comes back just as the peak begins.
+    for length in ["1m", "4s"] {
+        let crash = json!([{"at": "1s", "for": length, "kind": "crash", "node": "ads"}]);
+        let reports = super::reports_by_second(&design("12s", systems.clone(), crash));
+        assert_eq!(reports[2].current_bottleneck, None, "{}", reports[2].current_summary);
+        assert_eq!(reports[7].current_bottleneck.as_deref(), Some("db"), "{}", reports[7].current_summary);
+        assert_blames(&reports[11], "db", "db was the bottleneck");
+        assert_eq!(reports[11].incidents.len(), 2, "{:?}", reports[11].incidents);
+    }
+}
+
+#[test]
+fn a_short_outage_is_not_blamed_for_a_fallback_that_stays_overloaded() {
+    let steps = json!([{"do": "call", "to": "main", "fallback": "spare"}, {"do": "call", "to": "spare"}]);
+    let systems = json!([
+        {"name": "users", "system": "users", "params": {"rate": 100}, "calls": "shop"},
+        {"name": "shop", "system": "service", "steps": steps},
+        {"name": "main", "system": "service"},
+        {"name": "spare", "system": "service", "nodes": 1, "params": {"workers": 1, "work": "30ms"}},
+    ]);
+    let crash = json!([{"at": "0s", "for": "2s", "kind": "crash", "node": "main"}]);
+    assert_blames(&report(&design("16s", systems, crash)), "spare", "spare was the bottleneck");
 }
 
 #[test]
@@ -100,7 +114,7 @@ fn an_api_that_declines_orders_says_so() {
         {"name": "shop", "system": "service", "steps": [{"do": "call", "to": "pay"}]},
         {"name": "pay", "system": "api", "params": {"decline_share": 0.2}},
     ]);
-    assert_blames(&report(&design("4s", systems, json!([]))), "pay", "decline about 20% of orders");
+    assert_blames(&report(&design("4s", systems, json!([]))), "pay", "its decline_share is 0.2");
 }
 
 #[test]
