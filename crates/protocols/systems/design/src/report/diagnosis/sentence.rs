@@ -10,7 +10,7 @@ use super::jobs::FailureReason;
 use super::limits::{Effect, Limit};
 use super::outage::{Outage, OutageKind};
 use super::symptoms::{Evidence, LONG_QUEUE, SATURATED, Symptoms};
-use super::{Cause, Finding, Slowdown};
+use super::{Cause, Finding, NOTICEABLE_FAILURES, Slowdown};
 use crate::ledger::activity::Sum;
 use crate::report::load::{Resource, Usage};
 use crate::spec::Category;
@@ -64,7 +64,9 @@ impl Evidence<'_> {
         let mut users = (0..self.parts.len()).filter(|part| self.spec(*part).category == Category::Users);
         let is_tolerated = !design.is_essential(finding.part)
             && self.parts.iter().enumerate().all(is_harmless)
-            && users.all(|part| self.run.stats(part).errors == Some(0.0));
+            && users
+                .all(|part| self.run.stats(part).errors.is_some_and(|share| share <= NOTICEABLE_FAILURES))
+            && self.failure_causes(self.start).iter().all(|(_, cause)| design.is_essential(cause.part));
         is_tolerated.then(|| {
             let text = Text::new("design-tolerated").with("part", self.title(finding.part));
             text.with("errors", percent(errors).max(1))

@@ -57,6 +57,26 @@ fn the_live_sentence_names_no_root_cause_while_only_optional_calls_fail() {
 }
 
 #[test]
+fn a_few_failures_elsewhere_do_not_make_an_optional_service_the_root_cause() {
+    let steps = json!([{"do": "call", "to": "ads", "on_failure": "continue"}, {"do": "call", "to": "pay"}]);
+    let systems = json!([
+        {"name": "users", "system": "users", "params": {"rate": 100}, "calls": "shop"},
+        {"name": "shop", "system": "service", "steps": steps},
+        {"name": "ads", "system": "service"},
+        {"name": "pay", "system": "api", "params": {"work": "5ms", "decline_share": 0.02}},
+    ]);
+    let reports = super::reports_by_second(&design(
+        "6s",
+        systems,
+        json!([{"at": "0s", "kind": "crash", "node": "ads"}]),
+    ));
+    assert!(part(&reports[5], "users").failed > 0);
+    for report in reports {
+        assert_ne!(report.current_bottleneck.as_deref(), Some("ads"), "{}", report.current_summary);
+    }
+}
+
+#[test]
 fn a_dead_optional_service_does_not_hide_an_overload_that_fails_no_request() {
     let peak =
         json!({"rate": 100, "traffic": "flash_sale", "peak_at": "5s", "peak_for": "3s", "peak_factor": 2});
