@@ -5,10 +5,11 @@
 
 use netsplit_sim::declare::{Condition, Value};
 use netsplit_sim::fault::{FaultKind, Selector};
-use netsplit_sim::small;
 use netsplit_sim::time::MILLISECOND;
+use netsplit_sim::{NodeId, small};
 
 use crate::check::disruptions::{Disruption, Roles};
+use crate::check::period::Period;
 use crate::run::experiment::Experiment;
 use crate::run::timeline::recovery::{fault_model, longest_timer};
 use crate::run::timeline::spans::FaultSpan;
@@ -16,6 +17,8 @@ use crate::run::timeline::spans::FaultSpan;
 /// The draw that selects the 0.1th percentile of a distribution.
 const FAST_DRAW: u64 = u64::MAX / 1000;
 const PPM: f64 = 1e6;
+/// The rate below which a clock stretches timers beyond the recovery time, which is three times the longest one.
+const SLOW_CLOCK_RATE: f64 = 1.0 / 3.0;
 
 /// Half the delay (ns) of the fastest messages.
 pub(super) fn half_shortest_delay(experiment: &Experiment) -> u64 {
@@ -54,6 +57,28 @@ fn drift_at(span: &FaultSpan, time: u64) -> f64 {
         FaultKind::ClockDrift(ppm) if (span.fault.at..span.end).contains(&time) => ppm,
         _ => 0.0,
     }
+}
+
+/// The periods in which a timer on a node with these roles may be late because its clock was very slow when it was
+/// set. A timer keeps that rate, so one that is set while the clock stands still never fires.
+pub(super) fn slow_timer_periods(
+    experiment: &Experiment,
+    disruptions: &[Disruption],
+    roles: Roles,
+) -> Vec<Period> {
+    let drifts = disruptions.iter().filter(|it| matches!(it.span.fault.kind, FaultKind::ClockDrift(_)));
+    let drifts: Vec<_> = drifts.map(|it| (&it.span, it.victims(experiment, roles))).collect();
+    let period = |(span, victims): &(&FaultSpan, Vec<NodeId>)| {
+        let from = span.fault.at;
+        let rate_of = |node: &NodeId| {
+            let on_node = drifts.iter().filter(|(_, nodes)| nodes.contains(node));
+            1.0 + on_node.map(|(other, _)| drift_at(other, from)).sum::<f64>() / PPM
+        };
+        let rate = victims.iter().map(rate_of).fold(1.0, f64::min).max(0.0);
+        let longest_wait = (longest_timer(experiment).max(1) as f64 / rate) as u64;
+        (rate < SLOW_CLOCK_RATE).then(|| Period { from, to: span.end.saturating_add(longest_wait) })
+    };
+    drifts.iter().filter_map(period).collect()
 }
 
 /// The time (ns) by which the clock faults on the nodes with these roles add up to more than the condition tolerates.

@@ -9,7 +9,7 @@ use netsplit_sim::declare::Condition;
 use netsplit_sim::fault::FaultKind;
 use netsplit_sim::small::{self, Set};
 
-use crate::check::clocks::clocks_wrong_from;
+use crate::check::clocks::{clocks_wrong_from, slow_timer_periods};
 use crate::check::disruptions::{Disruption, Group, Roles, disks_lost_at, disruptions, groups};
 use crate::check::period::Period;
 use crate::check::remedy::operator_waits;
@@ -96,6 +96,10 @@ pub(super) fn fault_excuses(
     }
 
     let clients = requesters(experiment);
+    // Every system needs its timers to fire, whatever else it assumes about clocks.
+    let slow_timers =
+        slow_timer_periods(experiment, &disruptions, serving_roles(experiment, conditions).and(clients));
+    excuses.extend(slow_timers.into_iter().map(|Period { from, to }| Excuse::new(from, to, recovery_time)));
     let mut crashes_by_group: Vec<(Vec<Crash>, usize)> = Vec::new();
     for condition in conditions {
         let groups = groups(experiment, *condition, true);

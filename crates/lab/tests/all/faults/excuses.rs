@@ -127,6 +127,15 @@ fn a_lease_can_have_two_holders_once_the_lock_service_has_lost_its_disks() {
 }
 
 #[test]
+fn drifts_that_add_up_to_a_stopped_clock_excuse_a_stall() {
+    let drift =
+        json!({"at": "2s", "for": "1s", "kind": "clock_drift", "nodes": ["n1", "n2"], "ppm": -500_000});
+    let experiment = run(&json!({"duration": "30s", "faults": [drift, drift],
+        "system": {"algorithm": "leases", "nodes": 2, "params": {"guard": "fencing", "ttl": "2s"}}}));
+    assert_eq!(verdict(&experiment, "live").grade(), AssumptionBroken);
+}
+
+#[test]
 fn a_crash_that_loses_no_unsynced_write_excuses_nothing() {
     // The last one comes after the commit log's sync marker has passed the first write.
     for (at, node, host) in [("0s", "n2", false), ("1ms", "n2", true), ("1500ms", "n3", false)] {
