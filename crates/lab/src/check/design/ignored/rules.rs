@@ -237,7 +237,7 @@ const CASSANDRA: &[Rule] = &[
 ];
 
 const DYNAMODB: &[Rule] =
-    &[("reads read_units", NO_READS), ("write_units index", NO_WRITES), ("index", Is("reads", "index"))];
+    &[("reads read_units", NO_READS), ("write_units", NO_WRITES), ("index", Is("reads", "index"))];
 
 const REDIS: &[Rule] = &[("validity", Off("replicas")), ("wait appendonly", NO_WRITES)];
 

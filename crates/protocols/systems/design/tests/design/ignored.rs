@@ -88,7 +88,6 @@ fn caching_needs_reads_and_durability_needs_writes() {
         ("single_leader", json!({"replication": "semi_synchronous", "fallback": "30ms"}), 2),
         ("single_leader", json!({"apply": "5ms"}), 1),
         ("mongodb_sharded", json!({"range": 4}), 1),
-        ("dynamodb", json!({"index": true}), 1),
         ("redis_cluster", json!({"appendonly": "always"}), 1),
     ] {
         assert_eq!(
