@@ -115,10 +115,10 @@ impl Incident {
             return (before.from..=before.to + BUILD_UP).contains(&self.from);
         }
         let can_follow = self.cause() == "overload" || matches!(self.finding.cause, Cause::Limit(_));
-        // Limits, circuit breakers and health checks hold load back, so they cannot overload another part.
         // Optional calls that fail quickly hold no load back that could be released.
         let is_harmless =
             before.is_optional && before.harm <= 2.0 * HARM_OF_TOLERATED_FAILURES * f64::from(before.seconds);
+        // Limits, circuit breakers and health checks hold load back, so they cannot overload another part.
         let is_trigger = before.part().is_some()
             && !is_harmless
             && before.cause() != self.cause()
