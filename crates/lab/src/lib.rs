@@ -34,7 +34,7 @@ pub mod present;
 pub mod run;
 pub mod teach;
 
-pub use netsplit_protocols::parts::{hashing, keyhash, placement};
+pub use netsplit_protocols::parts::{capabilities, hashing, keyhash, placement};
 pub use netsplit_protocols::systems::prometheus::monitoring::promql;
 pub use netsplit_scenario as scenario;
 pub use netsplit_sim::{scene, small};
@@ -42,7 +42,7 @@ pub use netsplit_stage as stage;
 
 pub use batch::cap::{CapAnalysis, GivenUp, Measurement, PartitionCost};
 pub use catalog::advice::{self, advice};
-pub use catalog::declarations::owned_catalog;
+pub use catalog::declarations::{capabilities_of, owned_catalog};
 pub use catalog::defaults::{default_scenario, workbench_scenario};
 pub use catalog::gallery::{self, GalleryEntry, gallery};
 pub use catalog::ids::{FaultType, StringId};

@@ -1,10 +1,11 @@
 //! Looks up algorithms in the table of [`crate::systems`], and re-exports the types that describe them.
 
+use netsplit_parts::capabilities::Capabilities;
 use netsplit_parts::fault_model::FaultModel;
 pub use netsplit_parts::record::*;
 use netsplit_sim::declare::{Promise, Settings};
 
-use crate::systems::{FAULT_MODELS, FOLDERS, SYSTEMS, design, maelstrom};
+use crate::systems::{CAPABILITIES, FAULT_MODELS, FOLDERS, SYSTEMS, design, maelstrom};
 
 /// Every algorithm that can run on its own, in the order of the table.
 pub fn algorithms() -> impl Iterator<Item = &'static Algorithm> + Clone {
@@ -38,6 +39,12 @@ pub fn folder(pattern: &str, algorithm: &str) -> Option<&'static str> {
 #[must_use]
 pub fn fault_model(algorithm: &Algorithm) -> &'static FaultModel {
     system_index(algorithm.pattern.id, algorithm.id).map_or(&FaultModel::DEFAULT, |index| FAULT_MODELS[index])
+}
+
+/// The capabilities of the system that implements an algorithm, or the default ones if the table lacks it.
+#[must_use]
+pub fn capabilities(pattern: &str, algorithm: &str) -> &'static Capabilities {
+    system_index(pattern, algorithm).map_or(&Capabilities::DEFAULT, |index| CAPABILITIES[index])
 }
 
 fn system_index(pattern: &str, algorithm: &str) -> Option<usize> {

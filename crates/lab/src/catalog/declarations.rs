@@ -9,6 +9,7 @@ use std::sync::OnceLock;
 
 use netsplit_protocols::aliases::Alias;
 use netsplit_protocols::operations::Object;
+use netsplit_protocols::parts::capabilities::Capabilities;
 use netsplit_protocols::registry::{self, Algorithm, Preset, PresetValue};
 use netsplit_protocols::systems::maelstrom;
 use netsplit_scenario::catalogue::{
@@ -38,6 +39,12 @@ pub(crate) fn runs_as_current_engine(engine: u32, scenario: &Scenario) -> bool {
     // Engine 5 differs only after a restart.
     let mut faults = scenario.faults.iter().chain(scenario.branches.iter().flat_map(|branch| &branch.faults));
     engine == ENGINE_SEMANTICS || (engine == 5 && faults.all(|fault| fault.kind != "restart"))
+}
+
+/// What the scenario's system can do.
+#[must_use]
+pub fn capabilities_of(scenario: &Scenario) -> &'static Capabilities {
+    registry::capabilities(&scenario.system.pattern, &scenario.system.algorithm)
 }
 
 /// The id of the action that starts a spare node.

@@ -229,6 +229,7 @@
 
 pub mod aliases;
 pub use netsplit_sim::chunked;
+pub mod capabilities;
 pub mod client;
 pub mod common_params;
 mod compat;

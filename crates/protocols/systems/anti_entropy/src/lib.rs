@@ -7,6 +7,7 @@
 //!
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
+mod capabilities;
 mod protocol;
 mod scene;
 mod view;
@@ -21,6 +22,7 @@ use netsplit_sim::network::Transport;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
+pub use capabilities::CAPABILITIES;
 pub use protocol::{Gossip, Held, Replica, Version};
 
 use netsplit_parts::client::{REQUESTS, Route};

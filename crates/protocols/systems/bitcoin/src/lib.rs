@@ -9,6 +9,7 @@
 
 mod attack;
 mod block;
+mod capabilities;
 mod chain;
 mod difficulty;
 mod invariants;
@@ -34,6 +35,7 @@ use netsplit_sim::declare::{Layout, NodeRole, Settings, Value};
 use netsplit_sim::time::SECOND;
 use netsplit_sim::{Cluster, NodeId, Simulation};
 
+pub use capabilities::CAPABILITIES;
 pub use invariants::PAYMENT_FINAL;
 use message::Message;
 use node::FullNode;

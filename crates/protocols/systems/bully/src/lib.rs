@@ -7,6 +7,7 @@
 //!
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
+mod capabilities;
 mod message;
 mod scene;
 mod server;
@@ -20,6 +21,7 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
+pub use capabilities::CAPABILITIES;
 pub use message::Bully;
 pub use server::{Phase, Server};
 pub use watch::Watch;

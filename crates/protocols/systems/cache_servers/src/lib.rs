@@ -16,6 +16,7 @@
 //! `fidelity.json` lists the sources, assumptions and omissions.
 
 mod cache;
+mod capabilities;
 mod database;
 mod library;
 mod message;
@@ -32,6 +33,7 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
 pub use cache::Cache;
+pub use capabilities::CAPABILITIES;
 pub use database::{Database, Disk, Written};
 pub use library::Library;
 pub use message::Cached;

@@ -21,6 +21,7 @@
 //!   mean intervals without a new heartbeat.
 
 mod aliases;
+mod capabilities;
 mod cells;
 mod commitlog;
 mod gossip;
@@ -52,6 +53,7 @@ use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 use netsplit_sim::{Cluster, Simulation};
 
+pub use capabilities::CAPABILITIES;
 pub use cells::{Cell, Change, Hint, Store};
 pub use gossip::{Peer, State, Status};
 pub use lwt::{Ballot, Paxos, Round};

@@ -12,6 +12,7 @@
 //!
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
+mod capabilities;
 mod link;
 mod master;
 mod message;
@@ -30,6 +31,7 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
+pub use capabilities::CAPABILITIES;
 pub use master::Master;
 pub use message::Chain;
 pub use server::Server;

@@ -19,6 +19,7 @@
 //!
 //! `fidelity.json` lists the sources, assumptions and omissions.
 
+mod capabilities;
 mod chart;
 mod message;
 mod moves;
@@ -35,6 +36,7 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
+pub use capabilities::CAPABILITIES;
 pub use message::Move;
 pub use server::Shard;
 

@@ -14,6 +14,7 @@
 //! - **Operation-based**: each update goes to all other replicas, which apply it once and in causal order.
 //!   `cast` implements this delivery on an unreliable network.
 
+mod capabilities;
 mod cast;
 mod clock;
 mod counter;
@@ -45,6 +46,7 @@ use netsplit_sim::network::Transport;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::{Cluster, Simulation};
 
+pub use capabilities::CAPABILITIES;
 pub use message::Gossip;
 pub use replica::Replica;
 pub use settings::{By, Config, Kind, Mistake, Rules};

@@ -8,6 +8,7 @@
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
 mod build;
+mod capabilities;
 mod ledger;
 mod message;
 mod node;
@@ -27,6 +28,7 @@ use netsplit_parts::record::{Algorithm, Invariant, Pattern, Uses};
 use netsplit_sim::declare::{ActionKind, Layout, NodeRole};
 
 pub use build::{BuiltMember, build};
+pub use capabilities::CAPABILITIES;
 pub use ledger::span::{Action, Ending, Span, SpanKind};
 pub use ledger::{Finding, Totals};
 pub use pipeline::Pipeline;

@@ -7,6 +7,7 @@
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
 mod app;
+mod capabilities;
 mod commands;
 mod compose;
 mod container;
@@ -29,6 +30,8 @@ use netsplit_sim::{NodeId, Simulation};
 
 use host::Host;
 use params::Config;
+
+pub use capabilities::CAPABILITIES;
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&DOCKER];

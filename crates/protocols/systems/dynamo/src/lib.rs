@@ -21,6 +21,7 @@
 //! The client library (`cart`) is the shopping cart service. Settings let clients coordinate their own requests (6.4), order versions
 //! by timestamp, and acknowledge writes from a buffer (6.1).
 
+mod capabilities;
 mod cart;
 mod coordinate;
 mod members;
@@ -41,6 +42,7 @@ use netsplit_sim::declare::{ActionKind, Layout};
 use netsplit_sim::node::NodeId;
 use netsplit_sim::{Cluster, Simulation};
 
+pub use capabilities::CAPABILITIES;
 pub use coordinate::{Holder, Open, Work};
 pub use message::{Ask, Dynamo, Fate, Found};
 pub use params::{Config, Coordination, Mistake, Storage, Versioning, Writer};

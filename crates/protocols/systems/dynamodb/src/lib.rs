@@ -25,6 +25,7 @@
 //!   position. Of two versions of an item, the one with the later timestamp wins.
 
 mod aliases;
+mod capabilities;
 mod copy;
 mod data;
 mod directory;
@@ -50,6 +51,7 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
+pub use capabilities::CAPABILITIES;
 pub use directory::Directory;
 pub use message::{Dynamo, Entry, Talk};
 pub use params::{Config, Mistake, Plan, Reads, Region};

@@ -12,6 +12,7 @@
 //!
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
+mod capabilities;
 mod items;
 mod message;
 mod near;
@@ -33,6 +34,7 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation, math};
 
+pub use capabilities::CAPABILITIES;
 pub use message::{Epidemic, Held, Version};
 pub use site::Site;
 

@@ -19,6 +19,7 @@
 //! `fidelity.json` lists the sources of the defaults, the assumptions and the omissions.
 
 mod aliases;
+mod capabilities;
 mod invariants;
 mod job_manager;
 mod log;
@@ -48,6 +49,8 @@ use params::Config;
 use process::Process;
 use store::Store;
 use task::TaskManager;
+
+pub use capabilities::CAPABILITIES;
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&FLINK];

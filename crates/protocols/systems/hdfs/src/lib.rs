@@ -26,6 +26,7 @@
 //! The sources, assumptions and omissions are in `fidelity.json`.
 
 mod aliases;
+mod capabilities;
 mod client;
 mod datanode;
 mod journal;
@@ -48,6 +49,7 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
+pub use capabilities::CAPABILITIES;
 pub use client::Writer;
 pub use datanode::DataNode;
 pub use journal::JournalNode;

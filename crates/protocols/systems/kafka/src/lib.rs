@@ -27,6 +27,7 @@
 
 mod aliases;
 mod broker;
+mod capabilities;
 mod connector;
 mod consumer;
 mod controller;
@@ -71,6 +72,7 @@ use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
 pub use broker::{Broker, Replica};
+pub use capabilities::CAPABILITIES;
 pub use consumer::{Consumer, Phase};
 pub use controller::{Controller, State};
 pub use disk::{Disk, Write};

@@ -17,6 +17,7 @@ mod admin;
 mod aliases;
 mod api;
 mod bootstrap;
+mod capabilities;
 mod client;
 pub mod command;
 mod controllers;
@@ -50,6 +51,7 @@ use netsplit_parts::record::{Algorithm, Invariant, Leader, OPERATIONS, Start, Us
 use netsplit_sim::declare::Condition;
 
 pub use bootstrap::{Capacity, capacity};
+pub use capabilities::CAPABILITIES;
 use message::Message;
 pub use params::REPLACED_BY_MANIFEST;
 

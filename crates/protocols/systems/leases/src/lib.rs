@@ -12,6 +12,7 @@
 //!
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
+mod capabilities;
 mod lock;
 mod message;
 mod node;
@@ -32,6 +33,7 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Arg, Text};
 use netsplit_sim::{Cluster, Simulation};
 
+pub use capabilities::CAPABILITIES;
 pub use message::{Document, Lease};
 pub use node::Node;
 pub use watch::Watch;

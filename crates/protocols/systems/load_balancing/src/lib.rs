@@ -8,6 +8,7 @@
 mod aliases;
 mod average;
 pub mod bounded_hash;
+mod capabilities;
 pub mod join_idle_queue;
 pub mod least_connections;
 pub mod least_response_time;
@@ -23,6 +24,7 @@ mod system;
 pub mod two_choices;
 pub mod weighted_random;
 
+pub use capabilities::CAPABILITIES;
 pub use system::{Balancer, Ledger, Peer, Tier, cluster, cluster_with};
 
 use netsplit_parts::fault_model::{Dependency, FaultModel, Harm, HarmfulAction};

@@ -11,6 +11,7 @@
 //! [Maelstrom]: https://github.com/jepsen-io/maelstrom
 
 mod backlog;
+mod capabilities;
 mod client;
 mod directory;
 pub mod external;
@@ -31,6 +32,7 @@ pub mod workload;
 use netsplit_parts::fault_model::FaultModel;
 
 pub use backlog::BACKLOG_LIMIT;
+pub use capabilities::CAPABILITIES;
 pub use client::Client;
 pub use directory::Directory;
 pub use journal::{ErrorLoop, Failure, FailureKind, Journal, LogLine, NodeCrash, Transfer};

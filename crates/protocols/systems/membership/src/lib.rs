@@ -14,6 +14,7 @@
 
 mod accrual;
 mod aliases;
+mod capabilities;
 mod health;
 mod member;
 mod message;
@@ -32,6 +33,7 @@ use netsplit_sim::network::Transport;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
+pub use capabilities::CAPABILITIES;
 pub use member::Member;
 pub use message::{Gossip, State, Update};
 

@@ -25,6 +25,7 @@
 //!   members deduplicate.
 
 mod aliases;
+mod capabilities;
 mod disk;
 mod election;
 mod fetch;
@@ -53,6 +54,7 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
+pub use capabilities::CAPABILITIES;
 pub use disk::{Disk, Snapshot, Write};
 pub use election::{Candidacy, Why};
 pub use fetch::{Fetcher, Step};

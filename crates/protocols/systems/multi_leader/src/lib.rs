@@ -22,6 +22,7 @@
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
 mod aliases;
+mod capabilities;
 mod channel;
 mod scene;
 mod site;
@@ -35,6 +36,7 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
+pub use capabilities::CAPABILITIES;
 pub use site::{Copy, Site, Timer};
 pub use state::{Change, State};
 

@@ -9,6 +9,7 @@
 //!
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
+mod capabilities;
 mod scene;
 mod server;
 mod watch;
@@ -22,6 +23,7 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
+pub use capabilities::CAPABILITIES;
 pub use server::Server;
 pub use watch::Watch;
 

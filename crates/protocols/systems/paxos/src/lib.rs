@@ -6,6 +6,7 @@
 //!
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
+mod capabilities;
 mod message;
 mod scene;
 mod server;
@@ -21,6 +22,7 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
+pub use capabilities::CAPABILITIES;
 pub use message::{Acceptor, Decree, Disk, Write};
 pub use server::Server;
 pub use watch::Watch;

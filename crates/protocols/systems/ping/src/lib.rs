@@ -5,6 +5,7 @@
 //!
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
+mod capabilities;
 pub mod estimate;
 mod protocol;
 mod scene;
@@ -19,6 +20,7 @@ use netsplit_sim::network::Transport;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Arg, Text};
 
+pub use capabilities::CAPABILITIES;
 pub use protocol::{Machine, Peer, Say, Wait};
 
 use netsplit_parts::declare::{count, duration};

@@ -7,6 +7,7 @@
 //! application and its picture. Sources, assumptions and omissions are in `fidelity.json`.
 
 mod app;
+mod capabilities;
 mod invariants;
 pub mod monitoring;
 mod reality;
@@ -22,6 +23,8 @@ use netsplit_parts::{choices, parameters};
 use netsplit_sim::declare::{Aspect, DefaultDistribution, NodeRole, Promise, Settings};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+
+pub use capabilities::CAPABILITIES;
 
 /// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&PROMETHEUS];

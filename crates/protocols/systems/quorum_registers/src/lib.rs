@@ -12,6 +12,7 @@
 //!
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
+mod capabilities;
 mod coordinator;
 mod copies;
 mod message;
@@ -30,6 +31,7 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Arg, Text};
 use netsplit_sim::{Cluster, Simulation};
 
+pub use capabilities::CAPABILITIES;
 pub use coordinator::Open;
 pub use copies::Copies;
 pub use message::{Held, Quorum, Tag, Update};

@@ -21,6 +21,7 @@
 mod aliases;
 mod apply;
 mod broker;
+mod capabilities;
 mod classic;
 mod consumer;
 mod credit;
@@ -49,6 +50,7 @@ use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
 pub use broker::{Broker, Queue};
+pub use capabilities::CAPABILITIES;
 pub use consumer::Consumer;
 pub use credit::Credit;
 pub use detector::Detector;

@@ -4,6 +4,7 @@
 //!
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
+mod capabilities;
 mod params;
 mod scene;
 mod server;
@@ -18,6 +19,7 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::SECOND;
 use netsplit_sim::{Cluster, Simulation};
 
+pub use capabilities::CAPABILITIES;
 pub use netsplit_parts::store::{Applied, Store};
 pub use params::{Config, Reads};
 pub use server::{Deed, Server};

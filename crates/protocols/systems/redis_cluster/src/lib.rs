@@ -24,6 +24,7 @@
 mod aliases;
 mod backlog;
 mod bus;
+mod capabilities;
 mod disk;
 mod failover;
 mod message;
@@ -46,6 +47,7 @@ use netsplit_sim::declare::{ActionKind, Layout};
 use netsplit_sim::node::NodeId;
 use netsplit_sim::{Cluster, Simulation};
 
+pub use capabilities::CAPABILITIES;
 pub use disk::{Disk, Write};
 pub use message::Redis;
 pub use params::{Append, Broken, Config};

@@ -9,6 +9,7 @@
 //!
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
+mod capabilities;
 mod message;
 mod scene;
 mod server;
@@ -26,6 +27,7 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Arg, Text};
 use netsplit_sim::{Cluster, Simulation};
 
+pub use capabilities::CAPABILITIES;
 pub use message::Ring;
 pub use server::Server;
 pub use watch::Watch;

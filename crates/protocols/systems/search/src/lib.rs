@@ -17,6 +17,7 @@
 //!
 //! The sources, assumptions and omissions are in `fidelity.json`.
 
+mod capabilities;
 mod choice;
 mod index;
 mod leaf;
@@ -35,6 +36,7 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
+pub use capabilities::CAPABILITIES;
 pub use choice::{Quantile, Rule};
 pub use index::{Hit, Shard};
 pub use leaf::Leaf;

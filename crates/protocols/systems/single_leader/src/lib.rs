@@ -18,6 +18,7 @@
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
 mod aliases;
+mod capabilities;
 mod classic;
 mod failover;
 mod following;
@@ -37,6 +38,7 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
+pub use capabilities::CAPABILITIES;
 pub use message::{Copy, Entry, Standing};
 pub use rules::Rules;
 pub use server::{Server, Timer};

@@ -7,6 +7,7 @@
 //!
 //! Sources, assumptions and omissions are in `fidelity.json`. Section numbers refer to the TOCS paper listed there.
 
+mod capabilities;
 mod lease;
 mod library;
 mod locks;
@@ -30,6 +31,7 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
+pub use capabilities::CAPABILITIES;
 pub use library::Library;
 pub use message::{Spanner, Talk, Txn};
 pub use replica::Replica;

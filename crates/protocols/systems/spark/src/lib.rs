@@ -17,6 +17,7 @@
 //!
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
+mod capabilities;
 mod driver;
 mod history;
 mod host;
@@ -46,6 +47,8 @@ use member::{Environment, Member, host_name};
 use params::Config;
 use plan::Plan;
 use store::Store;
+
+pub use capabilities::CAPABILITIES;
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&SPARK];

@@ -9,6 +9,7 @@
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
 mod books;
+mod capabilities;
 mod coordinator;
 mod message;
 mod participant;
@@ -25,6 +26,7 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
 pub use books::Books;
+pub use capabilities::CAPABILITIES;
 pub use coordinator::Coordinator;
 pub use message::{Task, TwoPhase, Txn};
 pub use participant::Participant;

@@ -8,6 +8,7 @@
 
 mod aliases;
 mod broadcast;
+mod capabilities;
 mod contender;
 mod disk;
 mod election;
@@ -35,6 +36,7 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::SECOND;
 use netsplit_sim::{Cluster, Simulation};
 
+pub use capabilities::CAPABILITIES;
 pub use contender::{Contender, LOCK, Step};
 pub use disk::Disk;
 pub use member::Member;

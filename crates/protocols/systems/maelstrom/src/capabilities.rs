@@ -1,0 +1,12 @@
+//! What shared code needs to know about this system.
+
+use netsplit_parts::capabilities::{Capabilities, FirstDifference};
+
+/// The capabilities of all algorithms of this system.
+pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
+    .without_operations()
+    .with_slow_events()
+    .with_immune_clients()
+    .with_final_phase()
+    .in_real_time()
+    .comparing(FirstDifference::Nodes);
