@@ -141,6 +141,13 @@ pub enum Entry {
     Action(Nanos, Action),
 }
 
+impl Entry {
+    /// Returns true for a fault on a single message.
+    pub(crate) fn targets_message(&self) -> bool {
+        matches!(self, Self::Fault(fault) if fault.message.is_some())
+    }
+}
+
 /// The kind of target that a fault takes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Target {

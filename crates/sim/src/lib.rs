@@ -58,6 +58,7 @@ pub mod distribution;
 pub mod draw;
 pub mod fault;
 pub mod history;
+pub mod instance;
 pub mod lists;
 pub mod math;
 pub mod network;

@@ -11,6 +11,7 @@
 //! **Scenario level.** The test runs a scenario document through `netsplit-lab`, as a user would. This needs
 //! the `scenarios` feature.
 //! - [`stories`] runs the scenarios of the gallery, and [`documents`] runs a test's own JSON.
+//! - [`systems`] has a scenario for every system, including a design, monitoring and user code.
 //! - [`results`] reads verdicts, metrics and operations from a run.
 //! - [`Figure`] compares a simulated measurement with one from the real product.
 //!
@@ -49,6 +50,8 @@ mod seeds;
 mod setup;
 #[cfg(feature = "scenarios")]
 pub mod stories;
+#[cfg(feature = "scenarios")]
+pub mod systems;
 pub mod toy_system;
 
 pub use figure::Figure;

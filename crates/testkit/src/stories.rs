@@ -18,16 +18,7 @@ pub fn story(id: &str) -> Scenario {
 
 /// Returns an algorithm's default scenario, adjusted so that plenty happens within a few seconds.
 pub fn busy_scenario(pattern: &str, algorithm: &str) -> Scenario {
-    let mut scenario = default_scenario(pattern, algorithm);
-    let params: &[(&str, &str)] = match algorithm {
-        "bitcoin" => &[("block_interval", "100ms"), ("propagation_delay", "0s")],
-        "spark" => &[("map_time", "100ms"), ("executor_startup", "100ms")],
-        _ => &[],
-    };
-    for &(id, value) in params {
-        scenario.system.params.insert(id.to_owned(), value.into());
-    }
-    scenario
+    crate::systems::speed_up(default_scenario(pattern, algorithm))
 }
 
 /// Loads the scenario that the story with this id is compared with, which usually has the fix for its problem.

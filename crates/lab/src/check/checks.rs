@@ -1,12 +1,10 @@
 //! [`Checks`]: the questions that a frontend can ask about a run's correctness.
 
-use crate::check::consistency::{self, Consistency};
-use crate::check::explain;
+use crate::check::consistency::Consistency;
 use crate::check::explain::context::{WitnessContext, witness_context};
 use crate::check::explain::registers::finding_kind;
 use crate::check::grade::Grade;
 use crate::check::invariants::{self, InvariantViolation, ViolationText};
-use crate::check::liveness::unanswered_grade;
 use crate::check::promises::{CheckResult, check_all};
 use crate::run::checker::finding::Finding;
 use crate::run::checker::{OnlineChecker, ViolationMark};
@@ -43,7 +41,7 @@ impl Checks<'_> {
     /// `None` if the system declares nothing about liveness.
     #[must_use]
     pub fn unanswered_grade(&self) -> Option<Grade> {
-        unanswered_grade(self.experiment)
+        self.experiment.grader().unanswered_grade(self.experiment)
     }
 }
 
@@ -53,7 +51,7 @@ impl Checks<'_> {
     /// consistency.
     #[must_use]
     pub fn consistency(&self) -> Option<Consistency> {
-        consistency::consistency(self.experiment, self.checker(), self.experiment.events())
+        self.experiment.grader().consistency(self.experiment)
     }
 
     /// The consistency violations up to the frontier, as `(event number, time in ns)`.
@@ -65,7 +63,10 @@ impl Checks<'_> {
     /// The grade of each violation, in the order of [`Self::violations`].
     #[must_use]
     pub fn violation_grades(&self) -> Vec<Grade> {
-        consistency::violation_grades(self.experiment)
+        if self.checker().violations().is_empty() {
+            return Vec::new();
+        }
+        self.experiment.grader().violation_grades(self.experiment)
     }
 
     /// The [`Finding::kind`] of a violation. For registers, this is much cheaper than [`Self::finding`].
@@ -74,14 +75,14 @@ impl Checks<'_> {
         let mark = self.violation_mark(index)?;
         Some(match self.checker().register_violation(mark) {
             Some(violation) => finding_kind(self.experiment.instance().history().records(), violation),
-            None => explain::finding(self.experiment, self.checker(), mark).kind,
+            None => self.experiment.grader().finding(self.experiment, mark).kind,
         })
     }
 
     /// Explains a violation.
     #[must_use]
     pub fn finding(&self, index: usize) -> Option<Finding> {
-        Some(explain::finding(self.experiment, self.checker(), self.violation_mark(index)?))
+        Some(self.experiment.grader().finding(self.experiment, self.violation_mark(index)?))
     }
 
     /// The operations surrounding a violation, laid out for a diagram.

@@ -9,13 +9,12 @@ use netsplit_sim::declare::Promise;
 use serde::Serialize;
 
 use crate::check::assumptions::broken_since;
+use crate::check::explain;
 use crate::check::grade::{Grade, grade_violation, severity};
-use crate::check::{code, explain};
 use crate::i18n::labels;
 use crate::i18n::numbers::format_count;
 use crate::i18n::text::translate;
-use crate::run::checker::{ObjectSummary, OnlineChecker, ViolationMark};
-use crate::run::design::on_demand;
+use crate::run::checker::{ObjectSummary, ViolationMark};
 use crate::run::experiment::Experiment;
 
 /// The consistency verdict on the clients' history up to the cursor.
@@ -65,15 +64,9 @@ fn grade_object(experiment: &Experiment, promise: &Promise, summary: &ObjectSumm
     }
 }
 
-/// The verdict as of `event`, based on as much of the history as `checker` has processed.
-pub(crate) fn consistency(
-    experiment: &Experiment,
-    checker: &OnlineChecker,
-    event: u64,
-) -> Option<Consistency> {
-    if experiment.scenario.system.runs_code() {
-        return on_demand!(code::verdicts::consistency(experiment));
-    }
+/// The verdict at the cursor, based on as much of the history as the online checker has processed.
+pub(super) fn consistency(experiment: &Experiment) -> Option<Consistency> {
+    let (checker, event) = (experiment.instance().checker(), experiment.events());
     let promises = experiment.instance().promises();
     let mut verdicts = Vec::new();
     for (object_index, summary) in checker.summaries(experiment.instance().history(), event) {
@@ -104,7 +97,7 @@ pub(crate) fn consistency(
         .find(|mark| mark.object_index == object_index && mark.event <= event);
     let (title, sentence, promise_text) = match latest_violation {
         Some(mark) => {
-            let finding = explain::finding(experiment, checker, mark);
+            let finding = explain::finding(experiment, mark);
             let id = format!("verdict-{}", grade.id().replace('_', "-"));
             let promise_text =
                 if grade == Grade::NeverPromised { describe_promise(&id) } else { translate(&id, &[]) };
@@ -130,7 +123,7 @@ pub(crate) fn consistency(
 }
 
 /// The grade of each consistency violation, in order.
-pub(crate) fn violation_grades(experiment: &Experiment) -> Vec<Grade> {
+pub(super) fn violation_grades(experiment: &Experiment) -> Vec<Grade> {
     /// A kind of object whose consistency is promised. Computed once, because there can be many violations.
     struct PromisedObject {
         object_index: Option<usize>,
@@ -138,12 +131,6 @@ pub(crate) fn violation_grades(experiment: &Experiment) -> Vec<Grade> {
     }
 
     let checker = experiment.instance().checker();
-    if checker.violations().is_empty() {
-        return Vec::new();
-    }
-    if experiment.scenario.system.runs_code() {
-        return on_demand!(code::verdicts::violation_grades(experiment));
-    }
     let promises = experiment.instance().promises();
     let mut promised_objects = Vec::new();
     // Only each summary's promise is needed, and that is the same at every event, so event 0 will do.

@@ -227,10 +227,6 @@ pub(super) fn liveness_evidence(experiment: &Experiment, promise: &Promise) -> O
 /// Grades the liveness promise, given that requests are going unanswered at the cursor. Returns `None` if the
 /// system declares nothing about liveness.
 pub(crate) fn unanswered_grade(experiment: &Experiment) -> Option<Grade> {
-    // The availability of the user's code is judged over the whole run.
-    if experiment.scenario.system.runs_code() {
-        return None;
-    }
     let promises = experiment.instance().promises();
     let promise = promises.iter().find(|promise| promise.aspect == Aspect::Liveness)?;
     if !promise.promised {

@@ -4,7 +4,7 @@
 //! that it assumes, such as "no disk is lost". An *invariant* is a property of the nodes' internal state that
 //! is checked after every event. Each gets a [`grade::Grade`].
 //!
-//! - [`checks`] is the entry point.
+//! - [`checks`] is the entry point. It asks the run's `Grader`, which differs for designs and for the user's code.
 //! - [`promises`] and [`invariants`] produce one result for each promise and invariant.
 //! - [`consistency`] summarizes the online checker's verdict, and [`explain`] shows why an operation is a
 //!   violation.
@@ -25,6 +25,7 @@ pub(crate) mod excuses;
 pub mod explain;
 pub mod failures;
 pub mod grade;
+mod grader;
 mod hindsight;
 pub mod invariants;
 mod latest_values;

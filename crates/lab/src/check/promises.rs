@@ -21,13 +21,11 @@ use crate::check::hindsight::withdraw_late_excuses;
 use crate::check::invariants::{evidence_for_promise, invariant_results};
 use crate::check::liveness::{find_stalls, liveness_evidence};
 use crate::check::models::{MODEL_IDS, ModelChecker};
-use crate::check::{code, design};
 use crate::i18n::labels;
 use crate::i18n::numbers::format_time;
 use crate::i18n::text::{self, translate};
 use crate::run::checker::ObjectSummary;
 use crate::run::checker::objects::{IsolationResult, ObjectCheckers, weaker_isolation_results};
-use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 use crate::run::monitors::lost_writes::ACKED_WRITES_SURVIVE;
 
@@ -70,7 +68,7 @@ impl CheckResult {
 
 /// A checker's findings, before grading. [`CheckResult`] documents `sentence`, `first` and `operations`.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Evidence {
+pub(crate) struct Evidence {
     /// The number of violations.
     pub(super) count: u64,
     pub(super) undecided: bool,
@@ -120,26 +118,28 @@ const IMPLIED_BY: [(&str, &[&str]); 7] = [
 /// In a design, the results of its parts follow, with ids such as `db.durable`.
 #[must_use]
 pub fn check_all(experiment: &Experiment, step_budget: u64) -> Vec<CheckResult> {
-    run_checks(experiment, step_budget, Scope::AllModels, None)
+    run_checks(experiment, CheckRequest { step_budget, scope: Scope::AllModels, only_id: None })
 }
 
 /// Like [`check_all`], but skips the models that the system does not mention in its promises.
 #[must_use]
 pub fn check_declared(experiment: &Experiment, step_budget: u64) -> Vec<CheckResult> {
-    run_checks(experiment, step_budget, Scope::Declared, None)
+    run_checks(experiment, CheckRequest { step_budget, scope: Scope::Declared, only_id: None })
 }
 
 /// Returns the result of [`check_all`] that has this id, without running unrelated checks.
 #[must_use]
 pub fn check_one(experiment: &Experiment, id: &str, step_budget: u64) -> Option<CheckResult> {
-    run_checks(experiment, step_budget, Scope::AllModels, Some(id)).into_iter().find(|result| result.id == id)
+    let request = CheckRequest { step_budget, scope: Scope::AllModels, only_id: Some(id) };
+    run_checks(experiment, request).into_iter().find(|result| result.id == id)
 }
 
 impl Experiment {
     /// Evaluates a breakpoint on a promise. `wanted` is a grade's id, or `"violated"` for any grade that
     /// means a violation.
     pub(crate) fn promise_has_grade(&self, promise_id: &str, wanted: &str, step_budget: u64) -> bool {
-        let results = run_checks(self, step_budget, Scope::Declared, Some(promise_id));
+        let results =
+            run_checks(self, CheckRequest { step_budget, scope: Scope::Declared, only_id: Some(promise_id) });
         results.iter().find(|result| result.id == promise_id).is_some_and(|result| match wanted {
             "violated" => !matches!(result.grade, Grade::Kept | Grade::Undecided),
             _ => result.grade.id() == wanted,
@@ -155,32 +155,27 @@ pub(crate) enum Scope {
     Declared,
 }
 
-/// Runs the checks in `scope`. With `only_id`, it skips the checks that cannot produce that result, but may
-/// still return other results.
-pub(crate) fn run_checks(
-    experiment: &Experiment,
-    step_budget: u64,
-    scope: Scope,
-    only_id: Option<&str>,
-) -> Vec<CheckResult> {
-    let mut results = run_own_checks(experiment, step_budget, scope, only_id);
-    if experiment.design.is_some() {
-        results.extend(on_demand!(design::part_results(experiment, step_budget, scope, only_id)));
-    }
+/// Selects the checks to run.
+#[derive(Clone, Copy)]
+pub(crate) struct CheckRequest<'a> {
+    /// The number of search steps that each check may take.
+    pub step_budget: u64,
+    pub scope: Scope,
+    /// Skips the checks that cannot produce the result with this id. Other results may still be returned.
+    pub only_id: Option<&'a str>,
+}
+
+/// Grades the main instance, and then the nested ones.
+pub(super) fn run_checks(experiment: &Experiment, request: CheckRequest<'_>) -> Vec<CheckResult> {
+    let grader = experiment.grader();
+    let mut results = grader.results(experiment, request);
+    results.extend(grader.nested_results(experiment, request));
     results
 }
 
-/// Like [`run_checks`], but leaves out the parts of a design.
-pub(crate) fn run_own_checks(
-    experiment: &Experiment,
-    step_budget: u64,
-    scope: Scope,
-    only_id: Option<&str>,
-) -> Vec<CheckResult> {
-    if experiment.scenario.system.runs_code() {
-        return on_demand!(code::verdicts::check_results(experiment));
-    }
-    let check = |experiment: &Experiment| check_promises(experiment, step_budget, scope, only_id);
+/// Grades the main instance by its history and its invariants.
+pub(super) fn check_system(experiment: &Experiment, request: CheckRequest<'_>) -> Vec<CheckResult> {
+    let check = |experiment: &Experiment| check_promises(experiment, request);
     let mut results = check(experiment);
     withdraw_late_excuses(experiment, &mut results, &check);
 
@@ -195,13 +190,9 @@ pub(crate) fn run_own_checks(
     results
 }
 
-/// Checks the consistency models in `scope` and the declared promises.
-fn check_promises(
-    experiment: &Experiment,
-    step_budget: u64,
-    scope: Scope,
-    only_id: Option<&str>,
-) -> Vec<CheckResult> {
+/// Checks the requested consistency models and the declared promises.
+fn check_promises(experiment: &Experiment, request: CheckRequest<'_>) -> Vec<CheckResult> {
+    let CheckRequest { step_budget, scope, only_id } = request;
     let is_wanted = |id: &str| only_id.is_none_or(|only_id| only_id == id);
     let promises = experiment.instance().promises();
     let model_checker = ModelChecker::new(experiment);
@@ -263,8 +254,7 @@ fn promise_evidence(
         _ if promise.id == "linearizable_writes" => {
             Some(model_checker.check_linearizable_writes(step_budget))
         }
-        _ if experiment.design.is_some() => on_demand!(design::end_to_end_evidence(experiment, promise.id)),
-        _ => object_evidence(experiment, promise.id, step_budget).or_else(from_invariant),
+        _ => experiment.grader().evidence(experiment, promise, step_budget),
     };
     evidence.unwrap_or_else(|| Evidence {
         undecided: true,
@@ -275,6 +265,15 @@ fn promise_evidence(
         },
         ..Evidence::default()
     })
+}
+
+/// Checks a promise on the objects that it covers, or else through the invariant that is equivalent to it.
+pub(super) fn object_or_invariant_evidence(
+    experiment: &Experiment,
+    id: &str,
+    step_budget: u64,
+) -> Option<Evidence> {
+    object_evidence(experiment, id, step_budget).or_else(|| evidence_for_promise(experiment, id))
 }
 
 /// Returns the id of the message that says why no checker has evidence about a promise.

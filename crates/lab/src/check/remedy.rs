@@ -3,10 +3,8 @@
 use netsplit_scenario::Action;
 use serde::Serialize;
 
-use crate::check::design;
 use crate::check::period::Period;
 use crate::i18n::text;
-use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 
 /// The step that an operator has to take before the system can serve requests again.
@@ -33,16 +31,18 @@ impl Experiment {
     /// The step that an operator has to take at the cursor, if the system cannot recover on its own.
     #[must_use]
     pub fn remedy(&self) -> Option<Remedy> {
-        if self.design.is_some() {
-            return on_demand!(design::part_remedy(self));
-        }
-        let remedy = self.simulation.overview().remedy?;
-        Some(Remedy {
-            sentence: text::render_text(&remedy.text, |node| self.node_name(node)),
-            action: remedy.action.to_owned(),
-            node: remedy.node.map(|node| self.node_name(node)),
-        })
+        self.grader().remedy(self)
     }
+}
+
+/// The remedy that the main instance proposes.
+pub(super) fn system_remedy(experiment: &Experiment) -> Option<Remedy> {
+    let remedy = experiment.simulation.overview().remedy?;
+    Some(Remedy {
+        sentence: text::render_text(&remedy.text, |node| experiment.node_name(node)),
+        action: remedy.action.to_owned(),
+        node: remedy.node.map(|node| experiment.node_name(node)),
+    })
 }
 
 /// The periods up to the cursor in which the system waited for an operator, accurate to one sample interval.

@@ -4,12 +4,10 @@ use netsplit_protocols::operations::Object;
 use netsplit_sim::declare::{Aspect, Condition};
 use netsplit_sim::history::Function;
 
-use crate::check::design::part_check_ids;
 use crate::check::invariants::promised_and_conditions;
 use crate::check::models::MODEL_IDS;
 use crate::check::promises::promise_implying;
 use crate::run::checker::objects::weaker_isolation_results;
-use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 
 /// Whether a system promises a property with its current settings, and what it assumes.
@@ -64,8 +62,9 @@ pub(crate) fn checkable_ids(experiment: &Experiment) -> Vec<String> {
         }
     }
     ids.extend(isolation_level_ids(experiment));
-    if experiment.design.is_some() {
-        ids.extend(on_demand!(part_check_ids(experiment)));
+    for name in experiment.graded_members() {
+        let own_ids = experiment.part(name).map(|part| checkable_ids(&part)).unwrap_or_default();
+        ids.extend(own_ids.iter().map(|id| format!("{name}.{id}")));
     }
     ids
 }

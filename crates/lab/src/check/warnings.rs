@@ -7,7 +7,7 @@ use netsplit_scenario::{Action, Duration, Fault, Operation, Scenario};
 use crate::catalog::action_params::accepts_node;
 use crate::catalog::declarations::runs_as_current_engine;
 use crate::catalog::defaults::step_interval;
-use crate::check::design::{ignored, part_warnings};
+use crate::check::design::ignored;
 use crate::i18n::text;
 use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
@@ -37,18 +37,12 @@ impl Diagnostics<'_> {
         warnings.extend(semantics_warning(self.experiment));
         warnings.extend(late_entry_warnings(&self.experiment.scenario));
         warnings.extend(action_warnings(self.experiment));
-        if self.experiment.design.is_some() {
-            warnings.extend(on_demand!(ignored::unconnected_parts(&self.experiment.scenario)));
-            warnings.extend(ignored_settings(&self.experiment.scenario));
-        }
+        warnings.extend(self.experiment.grader().ignored_entries(self.experiment));
         if self.experiment.scenario.has_manifest() {
             warnings.extend(on_demand!(kubernetes::manifest_warnings(&self.experiment.scenario)));
         }
         if self.experiment.scenario.has_monitoring() {
             warnings.extend(on_demand!(monitoring::query_warnings(self.experiment)));
-        }
-        if self.experiment.instance().algorithm().leader == Leader::None && self.experiment.design.is_none() {
-            warnings.extend(leader_fault_warnings(&self.experiment.scenario));
         }
         warnings
     }
@@ -56,21 +50,22 @@ impl Diagnostics<'_> {
     /// One sentence for each combination of settings that the system warns about, and one for a run that is too short.
     #[must_use]
     pub fn setting_warnings(&self) -> Vec<String> {
-        if self.experiment.design.is_some() {
-            return on_demand!(part_warnings(self.experiment));
-        }
-        let algorithm = self.experiment.instance().algorithm();
-        let mut setup = system_setup(&self.experiment.scenario, algorithm);
-        setup.settings.set_attachment(self.experiment.instance().settings().attachment().to_vec());
-        let scenario = &self.experiment.scenario;
-        let short_run = (scenario.duration.0 < step_interval(scenario))
-            .then(|| text::translate("warning-short-run", &[("end", scenario.duration.to_string())]));
-        (algorithm.warnings)(&setup)
-            .iter()
-            .map(|warning| text::render_text(warning, |node| self.experiment.node_name(node)))
-            .chain(short_run)
-            .collect()
+        self.experiment.grader().setting_warnings(self.experiment)
     }
+}
+
+/// The main instance's warnings about its settings, and one for a run that is too short.
+pub(super) fn system_warnings(experiment: &Experiment) -> Vec<String> {
+    let (scenario, instance) = (&experiment.scenario, experiment.instance());
+    let mut setup = system_setup(scenario, instance.algorithm());
+    setup.settings.set_attachment(instance.settings().attachment().to_vec());
+    let short_run = (scenario.duration.0 < step_interval(scenario))
+        .then(|| text::translate("warning-short-run", &[("end", scenario.duration.to_string())]));
+    (instance.algorithm().warnings)(&setup)
+        .iter()
+        .map(|warning| text::render_text(warning, |node| experiment.node_name(node)))
+        .chain(short_run)
+        .collect()
 }
 
 /// Warns if the document was saved with another version of the models. A recording replays as it was made.
@@ -108,9 +103,11 @@ fn timelines(scenario: &Scenario) -> impl Iterator<Item = Timeline<'_>> {
     std::iter::once(Timeline { prefix: String::new(), faults, actions, operations }).chain(branches)
 }
 
-fn leader_fault_warnings(scenario: &Scenario) -> Vec<String> {
+/// Warns about each fault on the leader of a system that has none.
+pub(super) fn leader_fault_warnings(experiment: &Experiment) -> Vec<String> {
+    let scenario = &experiment.scenario;
     let mut warnings = Vec::new();
-    for timeline in timelines(scenario) {
+    for timeline in timelines(scenario).filter(|_| experiment.instance().algorithm().leader == Leader::None) {
         for (index, _) in timeline.faults.iter().enumerate().filter(|(_, fault)| fault.target.names_leader())
         {
             let path = format!("{}faults[{index}]", timeline.prefix);
@@ -132,7 +129,7 @@ fn action_warnings(experiment: &Experiment) -> Vec<String> {
         let node = action.node.clone().unwrap_or_default();
         let is_first_payment = first_payment.is_some_and(|first| std::ptr::eq(first, action));
         // In a design, a name without a dot is a whole part.
-        let own_name = match experiment.design {
+        let own_name = match experiment.design() {
             Some(_) => node.split_once('.').map(|(_, name)| name),
             None => action.node.as_deref(),
         };

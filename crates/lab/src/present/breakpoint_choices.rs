@@ -8,35 +8,57 @@ use netsplit_sim::view::{Detail, Item};
 use crate::check::design::with_part_title;
 use crate::check::grade::Grade;
 use crate::i18n::{labels, text};
+use crate::present::presenter::presenter;
 use crate::run::breakpoints::COMMON_METRICS;
 use crate::run::breakpoints::evaluate::fact_value;
 use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
+use crate::run::instance::Instance;
+use crate::run::monitors::lost_writes::{DROPPED_WRITES_SERIES, LOST_WRITES_SERIES};
 use crate::run::setup::part_name;
 
-/// Returns the id and label of each metric that a breakpoint can watch: the common ones, then the
-/// algorithm's.
+/// Puts the name of a nested instance in front of a label.
+fn with_instance_name(instance: &Instance, label: String) -> String {
+    if instance.numbering.is_nested() { format!("{}: {label}", instance.name()) } else { label }
+}
+
+/// Returns the id and label of each metric that a breakpoint can watch: the common ones, then each instance's.
 #[must_use]
 pub fn metric_choices(experiment: &Experiment) -> Vec<(String, String)> {
-    let common = COMMON_METRICS.map(|id| (id.to_owned(), text::translate(&format!("metric-{id}"), &[])));
-    let declared = experiment.instance().algorithm().series.iter().map(|series| {
-        let label = labels::series(experiment.instance().algorithm(), series);
-        let unit = labels::series_unit(experiment.instance().algorithm(), series);
-        (series.id.to_owned(), if unit.is_empty() { label } else { format!("{label} ({unit})") })
-    });
-    common.into_iter().chain(declared).collect()
+    let mut choices =
+        COMMON_METRICS.map(|id| (id.to_owned(), text::translate(&format!("metric-{id}"), &[]))).to_vec();
+    for instance in experiment.instances() {
+        let algorithm = instance.algorithm();
+        let simulation = instance.numbering.simulation_in(experiment.simulation.as_ref());
+        let reported = instance.numbering.is_nested().then(|| simulation.overview().values);
+        // Only the main instance has the monitors that count lost and dropped writes.
+        let is_available = |id: &str| {
+            reported.as_ref().is_none_or(|values| {
+                values.iter().any(|(other, _)| *other == id)
+                    && ![LOST_WRITES_SERIES, DROPPED_WRITES_SERIES].contains(&id)
+            })
+        };
+        for series in algorithm.series.iter().filter(|series| is_available(series.id)) {
+            let (label, unit) = (labels::series(algorithm, series), labels::series_unit(algorithm, series));
+            let label = if unit.is_empty() { label } else { format!("{label} ({unit})") };
+            choices.push((instance.qualify(series.id), with_instance_name(instance, label)));
+        }
+    }
+    choices
 }
 
 /// Returns the index and label of each kind of message that a breakpoint can watch. For the user's own program,
 /// these are the types that it has sent so far.
 #[must_use]
 pub fn message_choices(experiment: &Experiment) -> Vec<(usize, String)> {
-    let counts = experiment.testbed().map(|testbed| testbed.journal().sent_by_kind());
+    let counts = presenter(experiment).message_counts(experiment);
     let mut choices: Vec<(usize, String)> = Vec::new();
-    for (kind, entry) in experiment.instance().legend().into_iter().enumerate() {
-        let is_new = choices.iter().all(|(_, label)| *label != entry.label);
-        if counts.is_none_or(|counts| is_new && counts.get(kind).is_some_and(|count| *count > 0)) {
-            choices.push((kind, entry.label));
+    for (kind, listed) in experiment.message_kinds().iter().enumerate() {
+        let label = labels::message(listed.algorithm, listed.kind);
+        let label = with_instance_name(&experiment.instances()[listed.instance], label);
+        let is_new = choices.iter().all(|(_, other)| *other != label);
+        if is_new && counts.is_none_or(|counts| counts.get(kind).is_some_and(|count| *count > 0)) {
+            choices.push((kind, label));
         }
     }
     choices
@@ -62,13 +84,18 @@ pub fn promise_outcome_label(experiment: &Experiment, promise: &str, grade: &str
 /// Returns the id of each promise that a breakpoint can watch, with a sentence that is true while it holds.
 #[must_use]
 pub fn promise_choices(experiment: &Experiment) -> Vec<(String, String)> {
-    let promises = experiment.instance().promises();
-    promises
-        .iter()
-        .map(|promise| {
-            (promise.id.to_owned(), promise_outcome_label(experiment, promise.id, Grade::Kept.id()))
-        })
-        .collect()
+    let is_graded = |instance: &&Instance| {
+        !instance.numbering.is_nested() || experiment.graded_members().any(|name| name == instance.name())
+    };
+    let mut choices = Vec::new();
+    for instance in experiment.instances().iter().filter(is_graded) {
+        for promise in instance.promises() {
+            let id = instance.qualify(promise.id);
+            let label = promise_outcome_label(experiment, &id, Grade::Kept.id());
+            choices.push((id, label));
+        }
+    }
+    choices
 }
 
 /// Translates a label from [`fact_choices`] for display.

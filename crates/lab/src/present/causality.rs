@@ -3,16 +3,19 @@
 //! The *causal past* of an event follows Lamport's happens-before relation (Communications of the ACM 21(7),
 //! 1978). An event depends on the earlier events at its node, and on its *cause*: the event that sent the
 //! message, set the timer or started the work. The *causal chain* is the part of the past reached by
-//! following causes only.
+//! following causes only. Causes cross instances: a service's call causes an operation in a database. The events of a
+//! nested instance have numbers from 10¹² on, so numbers give the order of events only within one instance.
 
-use netsplit_sim::small::Set;
-use netsplit_sim::trace::{Kind, Record};
+use netsplit_sim::small::{self, Set};
+use netsplit_sim::trace::Kind;
 use serde::Serialize;
 
 use crate::catalog::ids::EventKind;
 use crate::catalog::ids::StringId;
-use crate::present::trace_window::{NO_NODE, TraceWindow};
+use crate::present::trace_window::TraceWindow;
 use crate::run::experiment::Experiment;
+use crate::run::time_travel::replay::Replay;
+use crate::run::trace::{NO_NODE, TraceRecord};
 
 /// The number of causes that [`causal_past`] follows for its chain.
 pub const MAX_CHAIN_STEPS: usize = 12;
@@ -77,11 +80,11 @@ pub struct CausalPast {
     pub older: u64,
 }
 
-/// Computes the causal past of `event` among the events numbered `from` or higher. Returns `None` if the run
+/// Computes the causal past of `event` among the events from `from` on. Returns `None` if the run
 /// has not reached `event`.
 #[must_use]
 pub fn causal_past(experiment: &Experiment, event: u64, from: u64) -> Option<CausalPast> {
-    let window = TraceWindow::replay(experiment, from.clamp(1, event.max(1)), event);
+    let window = TraceWindow::replay(experiment, from.max(1), event);
     let record = *window.event(event)?;
     // Walk backward. An event is in the past if it caused an event that is, or precedes one at the same node.
     let mut nodes_in_past: Set<u32> = Set::new();
@@ -89,19 +92,20 @@ pub fn causal_past(experiment: &Experiment, event: u64, from: u64) -> Option<Cau
     causes.add(event);
     let mut events = Vec::new();
     let mut window_len = 0;
-    for record in window.records.iter().rev().filter(|record| record.event >= from && is_event(record)) {
+    let start = window.position(from.max(1)).or(window.position(event))?;
+    for record in window.records[start..].iter().rev().filter(|record| is_event(record)) {
         window_len += 1;
         let is_cause = causes.remove(&record.event).is_some();
         let precedes_at_same_node = record.node != NO_NODE && nodes_in_past.contains(&record.node);
         if is_cause || precedes_at_same_node {
             events.push(record.event);
             nodes_in_past.add(record.node);
-            if record.cause() > 0 {
-                causes.add(record.cause());
+            if record.cause > 0 {
+                causes.add(record.cause);
             }
         }
     }
-    events.reverse();
+    small::sort_by_key(&mut events, |event| *event);
     let mut chain = causal_chain(experiment, event, MAX_CHAIN_STEPS);
     let older = chain.first().map_or(0, |step| step.cause);
     add_earlier_replies(experiment, &window, &record, &mut chain);
@@ -109,7 +113,7 @@ pub fn causal_past(experiment: &Experiment, event: u64, from: u64) -> Option<Cau
 }
 
 /// Returns false for the record of a lost message, which is not an event of its own.
-fn is_event(record: &Record) -> bool {
+fn is_event(record: &TraceRecord) -> bool {
     record.kind != Kind::Lost
 }
 
@@ -122,8 +126,7 @@ pub fn causal_chain(experiment: &Experiment, event: u64, max_steps: usize) -> Ve
     let mut current = event;
     let mut work = 0;
     while current > 0 && steps.len() < max_steps {
-        // An empty window starts at `u64::MAX`, so the first iteration always replays.
-        if current < window.first_event() {
+        if window.event(current).is_none() {
             work += TraceWindow::work(experiment, current);
             if work > MAX_CHAIN_WORK && !steps.is_empty() {
                 break;
@@ -132,13 +135,26 @@ pub fn causal_chain(experiment: &Experiment, event: u64, max_steps: usize) -> Ve
         }
         let Some(record) = window.event(current) else { break };
         steps.push(to_step(experiment, &window, record));
-        current = record.cause();
+        current = record.cause;
     }
     steps.reverse();
     steps
 }
 
-fn to_step(experiment: &Experiment, window: &TraceWindow, record: &Record) -> CausalStep {
+/// Finds the last event that a node of any instance has at this time (ns).
+#[must_use]
+pub fn event_at(experiment: &Experiment, node: u32, time: u64) -> Option<u64> {
+    let mut replay = Replay::before_time(experiment, time.max(1));
+    if time > 0 {
+        replay.run(experiment, time - 1, u64::MAX);
+    }
+    let mut records = Vec::new();
+    replay.run_traced(experiment, u64::MAX, (time + 1).min(experiment.frontier()), &mut records, None);
+    let is_wanted = |record: &&TraceRecord| (record.node, record.time) == (node, time) && is_event(record);
+    records.iter().rfind(is_wanted).map(|record| record.event)
+}
+
+fn to_step(experiment: &Experiment, window: &TraceWindow, record: &TraceRecord) -> CausalStep {
     CausalStep {
         event: record.event,
         time: record.time,
@@ -148,7 +164,7 @@ fn to_step(experiment: &Experiment, window: &TraceWindow, record: &Record) -> Ca
         // `sent` is 0 for an event without a message, but also for a message that was sent at time 0.
         message: (record.sent > 0 || record.kind == Kind::Arrive).then_some(record.label),
         sentence: window.sentence(experiment, record),
-        cause: record.cause(),
+        cause: record.cause,
     }
 }
 
@@ -160,24 +176,25 @@ fn to_step(experiment: &Experiment, window: &TraceWindow, record: &Record) -> Ca
 fn add_earlier_replies(
     experiment: &Experiment,
     window: &TraceWindow,
-    target: &Record,
+    target: &TraceRecord,
     chain: &mut Vec<CausalStep>,
 ) {
     let on_target_node = |step: &&CausalStep| step.node == target.node;
     let mut earlier_local_steps = chain.iter().rev().skip_while(on_target_node).filter(on_target_node);
     let Some(request) = earlier_local_steps.next().map(|step| step.event) else { return };
-    let start = window.records.partition_point(|record| record.event <= request);
+    let start = window.position(request).map_or(0, |position| position + 1);
+    let is_after_request = |event: u64| window.position(event).is_some_and(|position| position >= start);
     let mut reply_events: Set<u64> = Set::new();
     for record in window.records[start..].iter().filter(|record| is_event(record)) {
         let is_earlier_arrival =
-            record.node == target.node && record.kind == Kind::Arrive && record.event < target.event;
+            record.node == target.node && record.kind == Kind::Arrive && record.event != target.event;
         if !is_earlier_arrival {
             continue;
         }
-        let (mut path, mut ancestor) = (vec![record.event], record.cause());
-        while ancestor > request && path.len() < MAX_CHAIN_STEPS {
+        let (mut path, mut ancestor) = (vec![record.event], record.cause);
+        while is_after_request(ancestor) && path.len() < MAX_CHAIN_STEPS {
             path.push(ancestor);
-            ancestor = window.event(ancestor).map_or(0, Record::cause);
+            ancestor = window.event(ancestor).map_or(0, |record| record.cause);
         }
         if ancestor == request {
             reply_events.extend(path.into_iter().map(|event| (event, ())));
@@ -192,5 +209,7 @@ fn add_earlier_replies(
             .filter_map(|event| window.event(event))
             .map(|record| to_step(experiment, window, record)),
     );
-    netsplit_sim::small::sort_by_key(chain, |step| step.event);
+    // Events at the same time can depend on each other only within one instance.
+    small::sort_by_key(chain, |step| step.event);
+    small::sort_by_key(chain, |step| step.time);
 }

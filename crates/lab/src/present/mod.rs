@@ -18,6 +18,7 @@ pub mod frame;
 pub mod kubernetes;
 pub mod monitoring;
 pub mod node_diff;
+mod presenter;
 pub mod report;
 pub mod share;
 pub mod spacetime;

@@ -10,9 +10,8 @@ use serde::Serialize;
 use crate::catalog::declarations::ENGINE_SEMANTICS;
 use crate::catalog::ids::StringId;
 use crate::check::assumptions::describe_unmet_assumption;
-use crate::check::explain;
 use crate::check::grade::Grade;
-use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET, Scope, run_own_checks};
+use crate::check::promises::{CheckRequest, CheckResult, DEFAULT_STEP_BUDGET, Scope};
 use crate::check::remedy::Remedy;
 use crate::i18n::labels;
 use crate::present::design::part_verdicts;
@@ -177,9 +176,7 @@ fn build_report(experiment: &Experiment, scope: Scope) -> Report {
     };
     let faults = experiment.faults();
     let mut own_metrics = series_values(experiment);
-    if experiment.scenario.system.runs_code() {
-        own_metrics.extend(on_demand!(crate::check::code::statistics::metrics(experiment)));
-    }
+    own_metrics.extend(experiment.grader().metrics(experiment));
     Report {
         title: experiment.scenario.title.clone(),
         pattern: experiment.scenario.system.pattern.clone(),
@@ -253,7 +250,7 @@ fn to_verdict(experiment: &Experiment, mut result: CheckResult) -> Verdict {
             .operations
             .iter()
             .take(MAX_WITNESS_OPERATIONS)
-            .map(|invoke| explain::describe_operation(experiment, *invoke))
+            .map(|invoke| experiment.grader().describe_operation(experiment, *invoke))
             .collect(),
         found: (promise_text.as_ref() != Some(&result.sentence)).then_some(result.sentence),
         promise: result.id,
@@ -266,11 +263,12 @@ fn to_verdict(experiment: &Experiment, mut result: CheckResult) -> Verdict {
 }
 
 pub(super) fn verdicts(experiment: &Experiment, steps: u64, scope: Scope) -> Vec<Verdict> {
-    let results = run_own_checks(experiment, steps, scope, None);
+    let results =
+        experiment.grader().results(experiment, CheckRequest { step_budget: steps, scope, only_id: None });
     let mut verdicts: Vec<Verdict> =
         results.into_iter().map(|result| to_verdict(experiment, result)).collect();
-    if experiment.design.is_some() {
-        verdicts.extend(on_demand!(part_verdicts(experiment, steps, scope)));
+    for name in experiment.graded_members() {
+        verdicts.extend(on_demand!(part_verdicts(experiment, name, steps, scope)));
     }
     verdicts
 }

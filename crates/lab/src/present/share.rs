@@ -9,8 +9,7 @@ use crate::catalog::gallery::has_gallery_texts;
 #[must_use]
 pub fn link(mut scenario: Scenario) -> String {
     // A story id would replace the user's edited texts with the gallery's.
-    // In a run of the user's code, the field names the exercise instead.
-    if scenario.view.story.is_some() && !scenario.system.runs_code() && !has_gallery_texts(&scenario) {
+    if scenario.view.story.is_some() && !has_gallery_texts(&scenario) {
         scenario.view.story = None;
     }
     catalog().leave_out_defaults(&mut scenario);

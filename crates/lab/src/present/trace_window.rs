@@ -1,7 +1,8 @@
 //! A range of the trace, recreated by replay. Runs do not store their full trace.
 
 use netsplit_sim::history::{Observation, ObservationKind, Outcome};
-use netsplit_sim::trace::{Kind, Record};
+use netsplit_sim::small;
+use netsplit_sim::trace::Kind;
 
 use crate::i18n::labels;
 use crate::i18n::numbers::format_time;
@@ -9,90 +10,95 @@ use crate::i18n::text::translate;
 use crate::present::event_log::sentences::observation_sentence;
 use crate::run::experiment::Experiment;
 use crate::run::time_travel::replay::Replay;
+use crate::run::trace::{NO_NODE, TraceRecord};
 
-/// The `node` of a trace record for a fault or action, and the `peer` of a record that has no other node.
-pub(crate) const NO_NODE: u32 = u32::MAX;
-
-/// The trace records and observations of consecutive events. An *observation* is
+/// The trace records and observations of consecutive events of all instances. An *observation* is
 /// something that was reported during an event, such as a node's note or the result of a client operation.
 #[derive(Default)]
 pub(crate) struct TraceWindow {
-    pub records: Vec<Record>,
-    pub observations: Vec<Observation>,
+    /// In the order in which they happened.
+    pub records: Vec<TraceRecord>,
+    /// The indices of `records`, sorted by event number.
+    by_event: Vec<usize>,
+    /// Sorted by event number.
+    observations: Vec<Observation>,
 }
 
 impl TraceWindow {
-    /// Replays from the last snapshot before event `from` through event `to`. A run of user-written code reads
-    /// its step log instead, if that reaches back to `from`.
+    pub(crate) fn new(records: Vec<TraceRecord>, mut observations: Vec<Observation>) -> Self {
+        let mut by_event: Vec<usize> = (0..records.len()).collect();
+        small::sort_by_key(&mut by_event, |index| records[*index].event);
+        small::sort_by_key(&mut observations, |observation| observation.event);
+        Self { records, by_event, observations }
+    }
+
+    /// Replays from the last snapshot before the events `from` and `to` through `to`. A run with slow events reads its
+    /// step log instead, if that reaches back to `from`.
     pub(crate) fn replay(experiment: &Experiment, from: u64, to: u64) -> Self {
-        let mut window = Self::default();
-        let (start, _) = experiment.time_travel.starting_point(&|position| position.events < from);
+        let (mut records, mut observations) = (Vec::new(), Vec::new());
+        let (start, scheduled) = experiment
+            .time_travel
+            .start_before(&|start| !experiment.has_run(start, from) && !experiment.has_run(start, to));
         let log = &experiment.time_travel.step_log;
         if let Some(steps) = log.steps(start.events() + 1, to).or_else(|| log.steps(from, to)) {
             for step in steps {
-                window.records.extend_from_slice(&step.records);
-                window.observations.extend_from_slice(&step.observations);
+                records.extend(step.records.iter().map(TraceRecord::of_main_instance));
+                observations.extend_from_slice(&step.observations);
             }
         } else {
-            Replay::before_event(experiment, from).run_traced(
-                experiment,
-                to,
-                experiment.frontier(),
-                &mut window.records,
-                Some(&mut window.observations),
-            );
+            let mut replay = Replay { simulation: start.fork(), scheduled };
+            replay.run_traced(experiment, to, experiment.frontier(), &mut records, Some(&mut observations));
         }
         // A replay cannot stop inside a step, and a fault on several nodes produces several events in one.
-        window.records.truncate(window.records.partition_point(|record| record.event <= to));
-        window.observations.retain(|observation| observation.event <= to);
-        window
+        if let Some(last) = records.iter().rposition(|record| record.event == to) {
+            records.truncate(last + 1);
+        }
+        Self::new(records, observations)
     }
 
     /// Estimates the interpreter's work for a window that ends with `event`.
     pub(crate) fn work(experiment: &Experiment, event: u64) -> u64 {
         let time_travel = &experiment.time_travel;
-        if time_travel.step_log.steps(event, event).is_some() { 0 } else { time_travel.work_to_replay(event) }
+        let is_free =
+            !experiment.capabilities.has_slow_events || time_travel.step_log.steps(event, event).is_some();
+        if is_free { 0 } else { time_travel.work_to_replay(event) }
     }
 
-    /// Returns the number of the first event, or `u64::MAX` if the window is empty.
+    /// Returns the lowest event number, or `u64::MAX` if the window is empty.
     pub(crate) fn first_event(&self) -> u64 {
-        self.records.first().map_or(u64::MAX, |record| record.event)
+        self.by_event.first().map_or(u64::MAX, |index| self.records[*index].event)
     }
 
-    /// Returns the record of `event`. Records of messages lost during the event share its number but come
+    /// Returns the index of the record of `event`. Records of messages lost during the event share its number but come
     /// after it.
-    pub(crate) fn event(&self, event: u64) -> Option<&Record> {
-        let index = self.records.partition_point(|record| record.event < event);
-        self.records.get(index).filter(|record| record.event == event)
+    pub(crate) fn position(&self, event: u64) -> Option<usize> {
+        let rank = self.by_event.partition_point(|index| self.records[*index].event < event);
+        self.by_event.get(rank).copied().filter(|index| self.records[*index].event == event)
     }
 
-    /// Returns the label of the record's message kind.
-    pub(crate) fn message_label(experiment: &Experiment, record: &Record) -> String {
-        labels::message_by_index(experiment.instance().algorithm(), record.label)
+    pub(crate) fn event(&self, event: u64) -> Option<&TraceRecord> {
+        self.position(event).map(|index| &self.records[index])
     }
 
-    /// Returns the notes that the members of a design have made between two events of its front. They have the
-    /// number of the earlier event, but their own nodes and times.
-    pub(crate) fn member_notes(&self, experiment: &Experiment) -> impl Iterator<Item = &Observation> {
-        let observations = if experiment.design.is_some() { &self.observations[..] } else { &[] };
-        let is_separate =
-            |note: &&Observation| self.event(note.event).is_none_or(|record| !belongs_to(note, record));
-        observations
-            .iter()
-            .filter(|other| matches!(other.what, ObservationKind::Note(..)))
-            .filter(is_separate)
+    /// Iterates over what was reported during an event.
+    pub(crate) fn observations_of(&self, event: u64) -> impl Iterator<Item = &Observation> {
+        let start = self.observations.partition_point(|observation| observation.event < event);
+        self.observations[start..].iter().take_while(move |observation| observation.event == event)
     }
 
     /// Describes an event using its observations, or with a generic sentence for its kind if it has none.
-    pub(crate) fn sentence(&self, experiment: &Experiment, record: &Record) -> String {
-        let start = self.observations.partition_point(|observation| observation.event < record.event);
-        let observations = self.observations[start..].iter().take_while(|other| other.event == record.event);
-        let observations =
-            observations.filter(|other| experiment.design.is_none() || belongs_to(other, record));
+    pub(crate) fn sentence(&self, experiment: &Experiment, record: &TraceRecord) -> String {
+        let observations = self.observations_of(record.event);
         let sentences: Vec<String> =
             observations.filter_map(|observation| describe_observation(experiment, observation)).collect();
         if !sentences.is_empty() {
             return sentences.join("; ");
+        }
+        let [instance, source] = [record.event, record.cause].map(|event| experiment.locate_event(event).0);
+        if record.kind == Kind::Timer && record.cause > 0 && instance.name() != source.name() {
+            let (id, part) =
+                if record.is_nested() { ("step-to-part", instance) } else { ("step-from-part", source) };
+            return translate(id, &[("part", part.name().to_owned())]);
         }
         let id = match record.kind {
             Kind::Served if record.peer == NO_NODE => "step-work",
@@ -107,17 +113,11 @@ impl TraceWindow {
         };
         let args = [
             ("peer", experiment.node_name(record.peer)),
-            ("message", Self::message_label(experiment, record)),
+            ("message", experiment.message_label(record.label)),
             ("sent", format_time(record.sent)),
         ];
         translate(id, &args)
     }
-}
-
-/// Returns false if an observation of a design is a note from another node or another time than the record's.
-fn belongs_to(observation: &Observation, record: &Record) -> bool {
-    !matches!(observation.what, ObservationKind::Note(..))
-        || (observation.node.0, observation.time) == (record.node, record.time)
 }
 
 /// Describes an observation. Returns `None` for the kinds that other records already cover.

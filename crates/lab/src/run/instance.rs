@@ -1,20 +1,24 @@
 //! [`Instance`]: one system within an experiment.
+//!
+//! The first instance is the scenario's *main* system. The others are *nested* in it: the databases, queues and load
+//! balancers of a design, and then Prometheus if the scenario has monitoring. They all run on one clock, but each has
+//! its own event queue. [`numbering`](super::numbering) gives their nodes, events and messages numbers in the whole run.
 
 use std::ops::Range;
 
 use netsplit_checker::History;
 use netsplit_protocols::registry::Algorithm;
-use netsplit_protocols::systems::maelstrom::CODE;
 use netsplit_sim::Simulation;
 use netsplit_sim::declare::{Promise, Settings};
 
 use crate::run::checker::OnlineChecker;
-use crate::run::experiment::options::Options;
+use crate::run::design::Standalone;
 use crate::run::monitors::loss_log::LossLog;
 use crate::run::monitors::lost_writes::LostWriteMonitor;
 use crate::run::monitors::past_orders::PastOrders;
 use crate::run::monitors::survivors::stored_data;
 use crate::run::monitors::unreachable_keys::UnreachableKeyMonitor;
+use crate::run::numbering::Numbering;
 use crate::run::time_travel::Position;
 
 /// Reading the stored data takes time in proportion to the history. Beyond this many records, a fault that closely
@@ -25,8 +29,8 @@ const RECORDS_PER_EVENT: u64 = 4;
 
 /// One system within an experiment: its configuration, its nodes, and what its clients have seen.
 ///
-/// An experiment has exactly one instance. A design is one instance too, and each of its
-/// [parts](crate::Experiment::part) is an experiment of its own.
+/// A scenario with a single system has one instance. Each of a design's databases, queues and load balancers is another
+/// one, and so is the Prometheus that monitors a run.
 #[derive(Clone)]
 pub struct Instance {
     name: String,
@@ -34,8 +38,9 @@ pub struct Instance {
     settings: Settings,
     promises: Vec<Promise>,
     nodes: Range<u32>,
-    /// Whether monitoring has been added to the system.
-    pub(crate) has_overlay: bool,
+    pub(crate) numbering: Numbering,
+    /// The nested instance as a run of its own, if it can be one.
+    pub(super) standalone: Option<Standalone>,
     pub(super) history: History,
     pub(super) checker: OnlineChecker,
     pub(crate) losses: LossLog,
@@ -47,38 +52,50 @@ pub struct Instance {
 }
 
 impl Instance {
-    pub(super) fn new(
-        algorithm: &'static Algorithm,
-        settings: Settings,
-        promises: Vec<Promise>,
-        nodes: Range<u32>,
-        options: Options,
-    ) -> Self {
-        // Monitors are polled when a sample is taken, so they need samples.
-        // The user's code is judged only by its workload.
-        let is_monitored =
-            options.watch_invariants && options.record_details && algorithm.pattern.id != CODE.id;
-        let declares_durability = promises.iter().any(|promise| promise.id == "durable");
+    /// An instance that is named after its algorithm, and that has no monitors.
+    pub(super) fn new(algorithm: &'static Algorithm, settings: Settings, nodes: Range<u32>) -> Self {
         Self {
             name: algorithm.id.to_owned(),
             algorithm,
+            promises: (algorithm.promises)(&settings),
             settings,
-            promises,
             nodes,
-            has_overlay: false,
+            numbering: Numbering::default(),
+            standalone: None,
             history: History::new(),
             checker: OnlineChecker::new(algorithm),
             losses: LossLog::default(),
             past_orders: PastOrders::default(),
-            lost_writes: (is_monitored && declares_durability).then(LostWriteMonitor::default),
-            unreachable_keys: is_monitored.then(UnreachableKeyMonitor::default),
+            lost_writes: None,
+            unreachable_keys: None,
         }
     }
 
-    /// The name of the instance. A scenario's only system is named after its algorithm's id.
+    pub(super) fn with_name(self, name: String) -> Self {
+        Self { name, ..self }
+    }
+
+    pub(super) fn with_promises(self, promises: Vec<Promise>) -> Self {
+        Self { promises, ..self }
+    }
+
+    /// Starts looking for lost writes and unreachable keys.
+    pub(super) fn start_monitors(&mut self) {
+        let declares_durability = self.promises.iter().any(|promise| promise.id == "durable");
+        self.lost_writes = declares_durability.then(LostWriteMonitor::default);
+        self.unreachable_keys = Some(UnreachableKeyMonitor::default());
+    }
+
+    /// The name of the instance: that of a design's part, or else the algorithm's id.
     #[must_use]
     pub fn name(&self) -> &str {
         &self.name
+    }
+
+    /// Returns the id of one of the instance's promises, metrics or kinds of message in the whole run. That of a nested
+    /// instance starts with its name, as in `db.durable`.
+    pub(crate) fn qualify(&self, id: &str) -> String {
+        if self.numbering.is_nested() { format!("{}.{id}", self.name) } else { id.to_owned() }
     }
 
     /// The algorithm that the instance runs.
@@ -99,7 +116,8 @@ impl Instance {
         &self.settings
     }
 
-    /// The indices of the instance's nodes in the simulation, including its clients and spare nodes.
+    /// The indices of the instance's nodes in the run, including its spare nodes. Those of the main instance include its
+    /// clients, and in a design the nodes of all parts.
     #[must_use]
     pub fn nodes(&self) -> Range<u32> {
         self.nodes.clone()
@@ -111,7 +129,8 @@ impl Instance {
         self.promises.clone()
     }
 
-    /// The operations of the instance's clients, up to the furthest point simulated so far.
+    /// The operations of the instance's clients, up to the furthest point simulated so far. Only the main instance
+    /// keeps them here. Those of a design's part are in [`Experiment::part`](crate::Experiment::part).
     #[must_use]
     pub fn history(&self) -> &History {
         &self.history

@@ -10,7 +10,7 @@ use netsplit_sim::declare::Settings;
 use netsplit_sim::{NodeId, Simulation, node};
 use serde_json::Value;
 
-use crate::catalog::action_params::{accepts_node, is_kubectl_kind};
+use crate::catalog::action_params::{KUBERNETES, accepts_node, is_kubectl_kind};
 use crate::catalog::manifest::{MAX_LISTED, Manifest, Note, SKIP_VALIDATION, list};
 use crate::i18n::text::translate;
 use crate::run::design::on_demand;
@@ -102,9 +102,9 @@ fn actions(scenario: &Scenario) -> Vec<(String, &Action)> {
 /// Adds [`SKIP_VALIDATION`] to each manifest that needs it in a run that was saved before manifests were validated.
 /// The comment stays when the run is edited and saved again, whereas its semantics numbers do not.
 fn exempt_saved_manifests(scenario: &mut Scenario) {
-    // A design's number says nothing about its clusters, but no later version saves an invalid manifest.
-    let is_design = scenario.is_design();
-    if !scenario.semantics.is_some_and(|saved| is_design || saved.algorithm < VALIDATED_SINCE) {
+    // Only Kubernetes's own number says whether it validated manifests, but no later version saves an invalid one.
+    let has_own_number = scenario.system.algorithm == KUBERNETES;
+    if !scenario.semantics.is_some_and(|saved| !has_own_number || saved.algorithm < VALIDATED_SINCE) {
         return;
     }
     let exempted = |text: &str| {

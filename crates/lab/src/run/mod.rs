@@ -1,6 +1,6 @@
 //! Runs a scenario: builds the simulation, moves it forward and backward in time, and records what happens.
 //!
-//! Start with [`experiment`]. An experiment simulates one [`instance`] of a system, feeds it faults from the
+//! Start with [`experiment`]. An experiment simulates one or more systems, each an [`instance`], feeds them faults from the
 //! [`timeline`], and keeps a [`recording`] that the online [`checker`] and the [`monitors`] examine.
 //! [`breakpoints`] stop a run, and [`branches`] keeps several runs that share a common past. [`design`] runs
 //! several systems together, and [`code`] runs the user's own program.
@@ -16,7 +16,10 @@ pub mod instance;
 pub(crate) mod kubernetes;
 pub(crate) mod monitoring;
 pub mod monitors;
+pub(crate) mod numbering;
 pub mod recording;
+pub(crate) mod runner;
 pub(crate) mod setup;
 pub(crate) mod time_travel;
 pub mod timeline;
+pub(crate) mod trace;

@@ -74,28 +74,29 @@ pub(crate) fn build(scenario: &Scenario, algorithm: &'static Algorithm) -> Built
 
 /// Like [`build`], but with a [`system_setup`] that the caller may have changed.
 pub(super) fn build_from(scenario: &Scenario, algorithm: &'static Algorithm, setup: Setup) -> BuiltSystem {
+    build_with(scenario, algorithm, setup, &algorithm.build, scenario.system.restart_time.0)
+}
+
+/// Like [`build_from`], but with another function in place of [`Algorithm::build`].
+pub(super) fn build_with(
+    scenario: &Scenario,
+    algorithm: &Algorithm,
+    setup: Setup,
+    build: &dyn Fn(&Setup) -> Box<dyn Simulation>,
+    restart_time: u64,
+) -> BuiltSystem {
     let settings = setup.settings.clone();
-    let build = |setup: &Setup| {
-        if scenario.system.runs_code() {
-            on_demand!(crate::run::code::build(scenario, setup))
-        } else {
-            (algorithm.build)(setup)
-        }
-    };
     let mut simulation = build(&setup);
     if !scenario.topology.links.is_empty() {
         // Link overrides need node indices, which only a built simulation knows, so build it a second time.
         let network = build_network(scenario, &|name| node_index(simulation.as_ref(), name));
         simulation = build(&Setup { network, ..setup });
     }
-    // Any delay gives each restart its own event. Without one, a fault would start the user's program on all of
-    // its nodes in a single step, which the page cannot interrupt.
-    let min_restart_time = u64::from(scenario.system.runs_code() && scenario.system.recording().is_none());
     // The restart time applies to servers only.
     for node in (0..simulation.core().meta.len() as u32).map(NodeId) {
         let role = algorithm.roles.get(usize::from(simulation.core().meta[node.index()].role));
         if role.is_none_or(|role| !role.client) {
-            simulation.set_restart_time(node, scenario.system.restart_time.0.max(min_restart_time));
+            simulation.set_restart_time(node, restart_time);
         }
     }
     BuiltSystem { settings, simulation }

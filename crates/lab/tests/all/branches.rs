@@ -2,26 +2,15 @@
 
 use netsplit_lab::catalog::declarations::owned_catalog;
 use netsplit_lab::scenario::{self, Decoded, Duration, Fault, Operation, Scenario, Seed, Target};
-use netsplit_lab::{Branches, Experiment, default_scenario};
-use netsplit_testkit::quick_or_soak;
+use netsplit_lab::{Branches, Experiment, capabilities_of};
+use netsplit_testkit::{quick_or_soak, systems};
 use proptest::prelude::*;
 
 const END: u64 = 3_000_000_000;
 
-fn algorithms() -> Vec<(String, String)> {
-    let patterns = owned_catalog().patterns;
-    patterns
-        .iter()
-        .flat_map(|pattern| {
-            pattern.algorithms.iter().map(|algorithm| (pattern.id.clone(), algorithm.id.clone()))
-        })
-        .collect()
-}
-
 fn open(algorithm_index: usize, seed: u64) -> Branches {
-    let entries = algorithms();
-    let (pattern, algorithm) = &entries[algorithm_index % entries.len()];
-    let mut scenario = default_scenario(pattern, algorithm);
+    let mut scenarios = systems::defaults();
+    let mut scenario = scenarios.swap_remove(algorithm_index % scenarios.len());
     scenario.seed = Seed::Number(seed);
     scenario.duration = Duration(END);
     Branches::from_experiment(Experiment::open(&scenario).expect("valid"))
@@ -34,6 +23,10 @@ fn fault(experiment: &Experiment, kind: &str, node: usize, lasts: u64) -> Fault 
     fault.target = Target::Node(servers[node % servers.len()].name.clone());
     fault.lasts = (lasts > 0).then(|| Duration::from_millis(lasts));
     fault
+}
+
+fn accepts_operations(experiment: &Experiment) -> bool {
+    experiment.instance().has_clients() && capabilities_of(experiment.document()).accepts_operations
 }
 
 /// Returns a write, or the closest operation that the system supports.
@@ -149,7 +142,7 @@ proptest! {
                     let list = branches.list();
                     branches.switch(list[node % list.len()].id).expect("valid");
                 }
-                8 if experiment.now() < END && experiment.instance().has_clients() => {
+                8 if experiment.now() < END && accepts_operations(experiment) => {
                     let operation = operation(experiment);
                     branches.edit(|experiment| experiment.inject_operation(operation)).expect("valid");
                 }
@@ -207,7 +200,7 @@ fn branches_can_be_renamed_and_deleted() {
 
 #[test]
 fn a_fork_that_changes_nothing_is_the_same_run() {
-    for algorithm_index in 0..algorithms().len() {
+    for algorithm_index in 0..systems::defaults().len() {
         let mut branches = open(algorithm_index, 5);
         let main = final_hash(branches.current_mut());
         branches.current_mut().seek(END / 2);
@@ -227,11 +220,17 @@ fn a_fork_that_changes_nothing_is_the_same_run() {
 
 #[test]
 fn every_system_with_clients_accepts_an_injected_operation() {
-    for algorithm_index in 0..algorithms().len() {
+    for algorithm_index in 0..systems::defaults().len() {
         let mut branches = open(algorithm_index, 1);
         let operation = operation(branches.current());
-        let has_clients = branches.current().instance().has_clients();
+        let is_accepted = accepts_operations(branches.current());
         let result = branches.edit(|experiment| experiment.inject_operation(operation));
-        assert_eq!(result.is_ok(), has_clients, "{:?}: {:?}", algorithms()[algorithm_index], result.err());
+        assert_eq!(
+            result.is_ok(),
+            is_accepted,
+            "{}: {:?}",
+            branches.current().instance().name(),
+            result.err()
+        );
     }
 }

@@ -3,20 +3,19 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_lab::Experiment;
-use netsplit_lab::catalog::declarations::owned_catalog;
 use netsplit_lab::present::causality;
 use netsplit_lab::present::spacetime::{
     EventDot, LogicalTime, SpaceTime, SpaceTimeBuilder, lane_index, space_time,
 };
-use netsplit_lab::scenario::{Duration, Fault, Target};
+use netsplit_lab::scenario::{Duration, Fault, Scenario, Target};
 use netsplit_testkit::stories::busy_scenario;
+use netsplit_testkit::systems;
 
 const END: u64 = 3_000_000_000;
 
-fn run(pattern: &str, algorithm: &str, crash: bool) -> Experiment {
-    let mut scenario = busy_scenario(pattern, algorithm);
+fn run(mut scenario: Scenario, crash: bool) -> Experiment {
     scenario.duration = Duration(END);
-    scenario.network.loss = if algorithm == "raft" { 0.05 } else { 0.0 };
+    scenario.network.loss = if scenario.system.algorithm == "raft" { 0.05 } else { 0.0 };
     if crash {
         let mut fault = Fault::new(Duration::from_millis(800), "crash");
         (fault.target, fault.lasts) = (Target::All, Some(Duration::from_millis(300)));
@@ -31,11 +30,7 @@ fn run(pattern: &str, algorithm: &str, crash: bool) -> Experiment {
 }
 
 fn run_all(crash: bool) -> Vec<Experiment> {
-    let patterns = owned_catalog().patterns;
-    let ids = patterns.iter().flat_map(|pattern| {
-        pattern.algorithms.iter().map(|algorithm| (pattern.id.clone(), algorithm.id.clone()))
-    });
-    ids.map(|(pattern, algorithm)| run(&pattern, &algorithm, crash)).collect()
+    systems::busy().into_iter().map(|scenario| run(scenario, crash)).collect()
 }
 
 /// Computes the causal past of `target` directly from the definition, by graph search.
@@ -65,20 +60,20 @@ fn the_causal_past_matches_the_definition_of_happens_before() {
         let diagram = space_time(&experiment, 0, END, usize::MAX);
         let events = &diagram.events;
         for percent in [3, 10, 31, 50, 77, 100] {
-            let target = events[(events.len() - 1) * percent / 100].event;
-            let past = causality::causal_past(&experiment, target, 1).expect("it exists");
+            let position = (events.len() - 1) * percent / 100;
+            let target = events[position].event;
+            let past = causality::causal_past(&experiment, target, events[0].event).expect("it exists");
             let expected = reference_past(events, target);
             assert_eq!(past.events.iter().copied().collect::<BTreeSet<_>>(), expected, "{name}: {target}");
-            assert_eq!(past.of, events.iter().filter(|dot| dot.event <= target).count());
+            assert_eq!(past.of, position + 1, "{name}");
             // The chain ends with the event and lies within its causal past.
             assert_eq!(past.chain.last().map(|step| step.event), Some(target), "{name}");
             assert!(past.chain.iter().all(|step| expected.contains(&step.event)), "{name}: {past:?}");
             assert!(past.chain.iter().all(|step| !step.sentence.is_empty()), "{name}: {past:?}");
             // A shorter window yields a subset of the past.
-            let partial =
-                causality::causal_past(&experiment, target, target.saturating_sub(500)).expect("it exists");
-            let from = target.saturating_sub(500);
-            assert!(partial.events.iter().all(|event| *event >= from && expected.contains(event)));
+            let window = &events[position.saturating_sub(500)..=position];
+            let partial = causality::causal_past(&experiment, target, window[0].event).expect("it exists");
+            assert_eq!(BTreeSet::from_iter(partial.events), reference_past(window, target), "{name}");
             // The chain can be continued if it has older causes.
             let older = causality::causal_chain(&experiment, past.older, 5);
             assert_eq!(older.is_empty(), past.older == 0);
@@ -129,18 +124,17 @@ fn a_diagram_shows_each_event_and_message_once() {
             |diagram: &SpaceTime| diagram.arrows.iter().filter(|arrow| arrow.event > 0 || arrow.lost).count();
         assert_eq!(arrived(&left) + arrived(&right), arrived(&whole), "{name}");
         let in_flight = left.arrows.iter().filter(|arrow| arrow.event == 0 && !arrow.lost);
-        assert!(in_flight.clone().all(|arrow| arrow.sent <= END / 2 && arrow.at > END / 2), "{name}");
+        assert!(in_flight.clone().all(|arrow| arrow.sent <= END / 2 && arrow.at >= END / 2), "{name}");
+        let by_number: BTreeMap<u64, &EventDot> = whole.events.iter().map(|dot| (dot.event, dot)).collect();
+        assert_eq!(by_number.len(), whole.events.len(), "{name}");
+        assert!(whole.events.is_sorted_by_key(|dot| dot.time), "{name}");
         for arrow in whole.arrows.iter().filter(|arrow| arrow.event > 0 && arrow.cause > 0) {
-            let sender = whole
-                .events
-                .binary_search_by_key(&arrow.cause, |dot| dot.event)
-                .map(|index| &whole.events[index]);
-            let sender = sender.expect("its cause is in the run");
+            let sender = by_number[&arrow.cause];
             assert_eq!((sender.node, sender.time), (arrow.from, arrow.sent), "{name}");
         }
         // The event limit truncates the diagram.
         let cut = space_time(&experiment, 0, END, 100);
-        assert!(cut.cut && cut.events.len() <= 101 + cut.lanes.len() && cut.to < END);
+        assert!(cut.cut && cut.events.len() <= 101 + 2 * cut.lanes.len() && cut.to < END);
         // Building incrementally gives the same diagram.
         for (from, max_events) in [(0, usize::MAX), (END / 3, usize::MAX), (END / 3, 100)] {
             let mut builder = SpaceTimeBuilder::new(&experiment, from, END, max_events);
@@ -155,7 +149,7 @@ fn a_diagram_shows_each_event_and_message_once() {
 
 #[test]
 fn lanes_show_downtime_pauses_and_clocks() {
-    let experiment = run("leader_election", "raft", true);
+    let experiment = run(busy_scenario("leader_election", "raft"), true);
     let diagram = space_time(&experiment, 0, END, usize::MAX);
     // Spare servers have no lane.
     assert_eq!(diagram.lanes.len(), 8);

@@ -5,22 +5,15 @@ use std::io::Write as _;
 use std::process::{Command, Stdio};
 
 use netsplit_lab::Experiment;
-use netsplit_lab::catalog::declarations::owned_catalog;
 use netsplit_lab::present::{causality, export, spacetime};
-use netsplit_lab::scenario::{Duration, Fault, Target};
-use netsplit_testkit::stories::busy_scenario;
-use netsplit_testkit::{quick_or_soak, sample};
+use netsplit_lab::scenario::{Duration, Fault, Scenario, Target};
+use netsplit_testkit::{quick_or_soak, sample, systems};
 use serde_json::Value;
 
 const END: u64 = 4_000_000_000;
 
 fn run_all() -> Vec<Experiment> {
-    let patterns = owned_catalog().patterns;
-    let ids = patterns.iter().flat_map(|pattern| {
-        pattern.algorithms.iter().map(|algorithm| (pattern.id.clone(), algorithm.id.clone()))
-    });
-    let open = |(pattern, algorithm): (String, String)| {
-        let mut scenario = busy_scenario(&pattern, &algorithm);
+    let open = |mut scenario: Scenario| {
         scenario.title = "A <run> & \"more\"".to_owned();
         scenario.duration = Duration(END);
         let mut crash = Fault::new(Duration::from_millis(700), "crash");
@@ -30,7 +23,7 @@ fn run_all() -> Vec<Experiment> {
         experiment.seek(END);
         experiment
     };
-    ids.map(open).collect()
+    systems::busy().into_iter().map(open).collect()
 }
 
 #[test]
@@ -39,8 +32,13 @@ fn the_trace_is_a_line_of_json_for_each_event() {
         let mut text = String::new();
         export::trace::json_lines(&experiment, 1, u64::MAX, &mut |line| text.push_str(line));
         let lines: Vec<Value> = text.lines().map(|line| serde_json::from_str(line).expect("JSON")).collect();
-        let numbers: Vec<u64> = lines.iter().filter_map(|line| line["event"].as_u64()).collect();
-        assert_eq!(numbers.len(), lines.len());
+        assert!(lines.is_sorted_by_key(|line| line["time"].as_u64()));
+        for nested in &experiment.instances()[1..] {
+            assert!(lines.iter().any(|line| line["instance"] == nested.name()), "{}", nested.name());
+        }
+        let of_main_instance = lines.iter().filter(|line| line["instance"].is_null());
+        let numbers: Vec<u64> =
+            of_main_instance.map(|line| line["event"].as_u64().expect("a number")).collect();
         assert!(
             numbers.is_sorted()
                 && numbers.first() == Some(&1)

@@ -1,9 +1,9 @@
 //! Checks the inspector's details of a node: timers, disk, clock and incarnations.
 
-use netsplit_lab::catalog::declarations::owned_catalog;
 use netsplit_lab::present::frame::{Incarnation, NodeInternals};
 use netsplit_lab::scenario::{Duration, Fault, Target};
 use netsplit_lab::{Experiment, NodeFrame, default_scenario};
+use netsplit_testkit::systems;
 use serde_json::json;
 
 const SECOND: u64 = 1_000_000_000;
@@ -120,32 +120,29 @@ fn a_crashed_node_shows_its_disk_contents() {
 #[test]
 fn no_disk_looks_empty_after_a_crash() {
     let mut empty = Vec::new();
-    for pattern in owned_catalog().patterns {
-        for algorithm in &pattern.algorithms {
-            let mut scenario = default_scenario(&pattern.id, &algorithm.id);
-            scenario.duration = Duration::from_secs(10);
-            scenario.faults = Vec::new();
-            let mut experiment = Experiment::open(&scenario).expect("valid");
-            experiment.advance(5 * SECOND, u64::MAX);
-            let servers =
-                experiment.frame().nodes.into_iter().filter(|node| !node.client && node.status == "up");
-            let has_synced_writes = |node: &NodeFrame| {
-                let (writes, unsynced) =
-                    experiment.inspect(node.id).inside.expect("`inspect` includes the internals").writes;
-                writes > unsynced
-            };
-            let with_data: Vec<NodeFrame> = servers.filter(has_synced_writes).collect();
-            for node in &with_data {
-                let crash = Fault::new(Duration(0), "crash");
-                experiment.inject(Fault { target: Target::Node(node.name.clone()), ..crash }).expect("valid");
-            }
-            experiment.advance(5 * SECOND + 1000, u64::MAX);
-            for node in with_data {
-                let after = experiment.inspect(node.id);
-                let rows = after.facts.len() + after.tables.len() + after.cells.len();
-                if rows == 0 || !after.name_in_words.contains("on disk") {
-                    empty.push(format!("{}: {} ({})", algorithm.id, after.name, after.name_in_words));
-                }
+    for mut scenario in systems::defaults() {
+        scenario.duration = Duration::from_secs(10);
+        scenario.faults = Vec::new();
+        let mut experiment = Experiment::open(&scenario).expect("valid");
+        experiment.advance(5 * SECOND, u64::MAX);
+        let servers = experiment.frame().nodes.into_iter().filter(|node| !node.client && node.status == "up");
+        let has_synced_writes = |node: &NodeFrame| {
+            let (writes, unsynced) =
+                experiment.inspect(node.id).inside.expect("`inspect` includes the internals").writes;
+            writes > unsynced
+        };
+        let with_data: Vec<NodeFrame> = servers.filter(has_synced_writes).collect();
+        for node in &with_data {
+            let crash = Fault::new(Duration(0), "crash");
+            experiment.inject(Fault { target: Target::Node(node.name.clone()), ..crash }).expect("valid");
+        }
+        experiment.advance(5 * SECOND + 1000, u64::MAX);
+        for node in with_data {
+            let after = experiment.inspect(node.id);
+            let rows = after.facts.len() + after.tables.len() + after.cells.len();
+            if rows == 0 || !after.name_in_words.contains("on disk") {
+                empty
+                    .push(format!("{}: {} ({})", scenario.system.algorithm, after.name, after.name_in_words));
             }
         }
     }

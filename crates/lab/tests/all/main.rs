@@ -21,6 +21,7 @@ mod figures;
 mod frames;
 mod gallery;
 mod inspector;
+mod instances;
 mod intervals;
 mod late_faults;
 mod leader;

@@ -4,8 +4,7 @@
 use netsplit_lab::Experiment;
 use netsplit_lab::catalog::declarations::owned_catalog;
 use netsplit_lab::scenario::{Action, Duration, Fault, LinkName, Scenario, Target, catalogue::TargetKind};
-use netsplit_testkit::quick_or_soak;
-use netsplit_testkit::stories::busy_scenario;
+use netsplit_testkit::{quick_or_soak, systems};
 use proptest::prelude::*;
 
 const END: u64 = 3_000_000_000;
@@ -47,19 +46,10 @@ fn user_action() -> impl Strategy<Value = UserAction> {
     ]
 }
 
-fn algorithms() -> Vec<(String, String)> {
-    let patterns = owned_catalog().patterns;
-    let ids = patterns.iter().flat_map(|pattern| {
-        pattern.algorithms.iter().map(|algorithm| (pattern.id.clone(), algorithm.id.clone()))
-    });
-    ids.collect()
-}
-
 /// Uses a constant latency, so that many events have the same time and their order is tested.
 fn scenario(algorithm_index: usize, seed: u64) -> Option<Scenario> {
-    let ids = algorithms();
-    let (pattern, algorithm) = ids.get(algorithm_index % ids.len().max(1))?;
-    let mut scenario = busy_scenario(pattern, algorithm);
+    let mut scenarios = systems::busy();
+    let mut scenario = scenarios.swap_remove(algorithm_index % scenarios.len());
     scenario.seed = netsplit_lab::scenario::Seed::Number(seed);
     scenario.duration = Duration(END);
     scenario.network.latency = netsplit_lab::scenario::Distribution::Constant(Duration::from_millis(2));
@@ -213,11 +203,33 @@ proptest! {
 
     #[test]
     fn live_injection_equals_replay(
-        algorithm_index in 0usize..64,
+        algorithm_index in 0usize..1000,
         seed in 0u64..1000,
         user_actions in prop::collection::vec(user_action(), 1..25),
     ) {
         check(algorithm_index, seed, &user_actions);
+    }
+}
+
+#[test]
+fn live_injection_equals_replay_in_designs_monitored_runs_and_user_code() {
+    use UserAction::{Advance, Back, Edit, Inject, Seek, Steps};
+    let (count, faults) = (systems::busy().len(), owned_catalog().faults);
+    for index in count - 3..count {
+        // Each kind of fault once, with edits of the past in between.
+        let mut user_actions = vec![Advance(500_000_000)];
+        user_actions.extend(
+            (0..faults.len()).flat_map(|kind| [Advance(61_000_000), Inject(kind, kind, kind + 1, 40)]),
+        );
+        user_actions.extend([
+            Seek(400),
+            Steps(7),
+            Back,
+            Inject(0, 3, 0, 100),
+            Edit(2, 300, 50),
+            Advance(300_000_000),
+        ]);
+        check(index, 1, &user_actions);
     }
 }
 
@@ -243,7 +255,7 @@ fn duplicating_a_message_queued_at_a_paused_node_does_not_schedule_it_in_the_pas
 
 #[test]
 fn seeking_back_restores_the_same_state_in_every_algorithm() {
-    for algorithm_index in 0..algorithms().len() {
+    for algorithm_index in 0..systems::busy().len() {
         let scenario = scenario(algorithm_index, 7).expect("it exists");
         let mut experiment = Experiment::open(&scenario).expect("valid");
         let mut checkpoints = Vec::new();
@@ -263,7 +275,7 @@ fn seeking_back_restores_the_same_state_in_every_algorithm() {
             assert_eq!(&experiment.frame().nodes, nodes);
         }
         // Stepping back and forward by single events also restores it.
-        let (events, hash) = (experiment.events(), experiment.trace_hash());
+        let (events, time, hash) = (experiment.events(), experiment.now(), experiment.trace_hash());
         for _ in 0..50 {
             assert!(experiment.step_back());
         }
@@ -271,13 +283,15 @@ fn seeking_back_restores_the_same_state_in_every_algorithm() {
         for _ in 0..50 {
             assert!(experiment.step());
         }
+        // A nested instance may have had events since the main one's last.
+        experiment.advance(time, u64::MAX);
         assert_eq!((experiment.events(), experiment.trace_hash()), (events, hash));
     }
 }
 
 #[test]
 fn the_event_budget_does_not_affect_the_run() {
-    for algorithm_index in 0..algorithms().len() {
+    for algorithm_index in 0..systems::busy().len() {
         let scenario = scenario(algorithm_index, 3).expect("it exists");
         let mut reference = Experiment::open(&scenario).expect("valid");
         finish(&mut reference);

@@ -3,22 +3,15 @@
 use netsplit_lab::catalog::declarations::owned_catalog;
 use netsplit_lab::scenario::{Duration, Fault, Mode, Scenario, Seed};
 use netsplit_lab::{Experiment, default_scenario};
-use netsplit_testkit::quick_or_soak;
+use netsplit_testkit::{quick_or_soak, systems};
 use proptest::prelude::*;
 
 const END: u64 = 4_000_000_000;
 
 /// Returns a scenario for one algorithm, with chaos that draws from every fault kind that has a duration.
 fn scenario(algorithm_index: usize, seed: u64, rate: f64) -> Scenario {
-    let patterns = owned_catalog().patterns;
-    let ids: Vec<(&str, &str)> = patterns
-        .iter()
-        .flat_map(|pattern| {
-            pattern.algorithms.iter().map(|algorithm| (pattern.id.as_str(), algorithm.id.as_str()))
-        })
-        .collect();
-    let (pattern, algorithm) = ids[algorithm_index % ids.len()];
-    let mut scenario = default_scenario(pattern, algorithm);
+    let mut scenarios = systems::defaults();
+    let mut scenario = scenarios.swap_remove(algorithm_index % scenarios.len());
     scenario.seed = Seed::Number(seed);
     scenario.duration = Duration(END);
     let kinds: Vec<String> = owned_catalog()

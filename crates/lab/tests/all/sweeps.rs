@@ -3,8 +3,8 @@
 use netsplit_lab::batch::sweep;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::scenario::{Duration, Fault, Scenario, Target, read};
-use netsplit_lab::{Experiment, default_scenario};
-use netsplit_protocols::registry::ALL_PATTERNS;
+use netsplit_lab::{Experiment, capabilities_of};
+use netsplit_testkit::systems;
 
 /// Returns the sorted `(promise, verdict)` pairs of a fully recorded run, including violated invariants.
 fn full_verdicts(scenario: &Scenario, seed: u64) -> Vec<(String, String)> {
@@ -26,23 +26,17 @@ fn sweep_verdicts(scenario: &Scenario, seed: u64) -> Vec<(String, String)> {
 
 #[test]
 fn sweep_verdicts_match_those_of_full_runs() {
-    for pattern in ALL_PATTERNS {
-        for algorithm in netsplit_protocols::registry::algorithms_of(pattern) {
-            let mut scenario = default_scenario(pattern.id, algorithm.id);
-            scenario.duration = Duration::from_secs(6);
-            let mut cut = Fault::new(Duration::from_secs(2), "partition");
-            let names = initial_nodes(&scenario);
-            cut.target = Target::Groups(vec![names[..1].to_vec(), names[1..].to_vec()]);
-            cut.lasts = Some(Duration::from_secs(2));
-            scenario.faults.push(cut);
-            for seed in [1, 2] {
-                assert_eq!(
-                    sweep_verdicts(&scenario, seed),
-                    full_verdicts(&scenario, seed),
-                    "{} {seed}",
-                    algorithm.id
-                );
-            }
+    for mut scenario in systems::defaults() {
+        scenario.duration = Duration::from_secs(6);
+        let mut cut = Fault::new(Duration::from_secs(2), "partition");
+        let names = initial_nodes(&scenario);
+        let count = if capabilities_of(&scenario).has_immune_clients { 3 } else { names.len() };
+        cut.target = Target::Groups(vec![names[..1].to_vec(), names[1..count].to_vec()]);
+        cut.lasts = Some(Duration::from_secs(2));
+        scenario.faults.push(cut);
+        for seed in [1, 2] {
+            let name = &scenario.system.algorithm;
+            assert_eq!(sweep_verdicts(&scenario, seed), full_verdicts(&scenario, seed), "{name} {seed}");
         }
     }
 }

@@ -14,13 +14,15 @@ impl Engine<'_> {
     /// Processes an input and returns `Break(recorded)`. For the end of a delegated job, returns
     /// `Continue(job_slot)` instead, so that the caller handles it like a timer.
     pub(super) fn dispatch_input(&mut self, slot: u32, event: Event) -> ControlFlow<bool, u32> {
-        let Some(input) = self.core.take_input(slot) else { return ControlFlow::Break(false) };
+        let Some((input, source)) = self.core.take_input(slot) else { return ControlFlow::Break(false) };
         if let Inbound::Finish { job, succeeded } = input {
-            return self
-                .core
-                .finish_delegated(job, succeeded)
-                .map_or(ControlFlow::Break(false), ControlFlow::Continue);
+            let Some(job_slot) = self.core.finish_delegated(job, succeeded) else {
+                return ControlFlow::Break(false);
+            };
+            self.core.set_next_source(source);
+            return ControlFlow::Continue(job_slot);
         }
+        self.core.set_next_source(source);
         let node = NodeId(event.node);
         // The trace has no kind for an input, so it is recorded as a timer.
         self.core.record(Kind::Timer, &Event { node: node.0, digest: input.digest(), ..Event::default() });

@@ -32,6 +32,7 @@ use crate::composite::Member;
 use crate::core::{Core, Event, EventKind, InFlight, NodeMeta};
 use crate::fault::{Entry, Fault};
 use crate::history::Observation;
+use crate::instance::NestedObservation;
 use crate::network::Network;
 use crate::node::{Action, Ctx, Message, Node, NodeId};
 use crate::scene::{Scene, SceneContext};
@@ -133,6 +134,14 @@ pub trait Simulation {
     fn overlay(&self) -> Option<&dyn Simulation> {
         None
     }
+    /// Returns the time of the next pending event in a [nested instance](crate::instance). Running 1 ns past that time
+    /// runs the event.
+    fn next_nested_time(&mut self) -> Option<Nanos> {
+        None
+    }
+    /// Moves the observations that nested instances have made while [listening](Self::listen) to the end of `into`. Call
+    /// it before [`Self::drain`], which discards them.
+    fn drain_nested(&mut self, _into: &mut Vec<NestedObservation>) {}
     /// Lets a composite exchange inputs and outputs with a [`Cluster`] whose node type it does not know.
     #[doc(hidden)]
     fn core_access(&mut self) -> Option<CoreAccess<'_>> {

@@ -10,10 +10,10 @@ use crate::cluster::Simulation;
 use crate::core::Core;
 use crate::core::port::{Delivery, Inbound, Outbound};
 use crate::history::{Cause, Function, Observation, ObservationKind, Outcome};
+use crate::instance::{InstanceEvent, NestedObservation};
 use crate::node::NodeId;
 use crate::small::Map;
 use crate::time::Nanos;
-use crate::view::{Arg, Text};
 
 /// Connects a member's nodes to those of the front.
 #[derive(Clone, Debug, Default)]
@@ -28,6 +28,8 @@ pub struct Wiring {
 
 /// A system that runs as part of a [`Composite`](super::Composite).
 pub struct Member {
+    /// Its position among the members.
+    index: u32,
     simulation: Box<dyn Simulation>,
     /// The simulation at time 0.
     initial: Rc<dyn Simulation>,
@@ -40,6 +42,8 @@ pub struct Member {
     tickets: Map<(u32, u64), u64>,
     /// For each entry in the front's schedule, the index of its projection in this member's schedule.
     pub(super) entries: Vec<Option<usize>>,
+    /// The observations that have not been [drained](Simulation::drain_nested).
+    pub(super) observations: Vec<NestedObservation>,
     utilization: Utilization,
     waits: Waits,
 }
@@ -47,6 +51,7 @@ pub struct Member {
 impl Clone for Member {
     fn clone(&self) -> Self {
         Self {
+            index: self.index,
             simulation: self.simulation.fork(),
             initial: Rc::clone(&self.initial),
             wiring: Rc::clone(&self.wiring),
@@ -54,6 +59,7 @@ impl Clone for Member {
             bodies: self.bodies.clone(),
             tickets: self.tickets.clone(),
             entries: self.entries.clone(),
+            observations: Vec::new(),
             utilization: self.utilization.clone(),
             waits: self.waits.clone(),
         }
@@ -67,7 +73,7 @@ pub(super) fn core_of(simulation: &mut dyn Simulation) -> &mut Core {
 
 impl Member {
     /// Takes over a simulation that has not started. Each node gets the restart time of its host.
-    pub(super) fn new(mut simulation: Box<dyn Simulation>, wiring: Wiring, front: &Core) -> Self {
+    pub(super) fn new(index: u32, mut simulation: Box<dyn Simulation>, wiring: Wiring, front: &Core) -> Self {
         let core = core_of(simulation.as_mut());
         let nodes = (0..wiring.hosts.len() as u32).map(NodeId);
         core.port.attached = nodes.map(|node| wiring.delegates.contains(&node)).collect();
@@ -75,6 +81,7 @@ impl Member {
             machine.restart_time = front.machines[host.index()].restart_time;
         }
         Self {
+            index,
             utilization: Utilization::new(core),
             initial: simulation.fork().into(),
             simulation,
@@ -83,6 +90,7 @@ impl Member {
             inputs: Chunked::default(),
             tickets: Map::new(),
             entries: Vec::new(),
+            observations: Vec::new(),
             waits: Waits::default(),
         }
     }
@@ -149,7 +157,10 @@ impl Member {
         self.utilization.advance(self.simulation.core(), time);
     }
 
-    fn deliver(&mut self, delivery: Delivery) {
+    /// Passes an input from the front's latest event to an incarnation of one of the member's nodes.
+    fn deliver(&mut self, node: NodeId, incarnation: u32, input: Inbound, front: &Core) {
+        let source = InstanceEvent { instance: 0, event: front.events };
+        let delivery = Delivery { at: front.now + HANDOVER, node, incarnation, input, source };
         self.inputs.push(delivery);
         core_of(self.simulation.as_mut()).deliver(delivery);
     }
@@ -164,16 +175,12 @@ impl Member {
     }
 
     /// Sends a signal to the node that `host` hosts.
-    pub(super) fn signal(&mut self, host: NodeId, words: Words, body: Option<Body>, now: Nanos) {
+    pub(super) fn signal(&mut self, host: NodeId, words: Words, body: Option<Body>, front: &Core) {
         let node = self.wiring.hosts.iter().position(|other| *other == host);
         let node = node.expect("a node that signals a member hosts one of its nodes");
-        let token = self.store(self.wiring.clients.len(), body, now);
-        self.deliver(Delivery {
-            at: now + HANDOVER,
-            node: NodeId(node as u32),
-            incarnation: self.simulation.core().nodes[node].incarnation(),
-            input: Inbound::MemberSignal(Signal { words, token }),
-        });
+        let token = self.store(self.wiring.clients.len(), body, front.now);
+        let incarnation = self.simulation.core().nodes[node].incarnation();
+        self.deliver(NodeId(node as u32), incarnation, Inbound::MemberSignal(Signal { words, token }), front);
     }
 
     /// Starts a call at the client that is attached to `caller`.
@@ -185,32 +192,23 @@ impl Member {
         let token = self.store(client, call.body, front.now);
         let (key, value) =
             if call.function == Function::Call { (token, call.key) } else { (call.key, token) };
-        self.deliver(Delivery {
-            at: front.now + HANDOVER,
-            node,
-            // The client has had the same faults as its host, so their incarnations are equal.
-            incarnation: front.nodes[caller.index()].incarnation(),
-            input: Inbound::Operation {
-                ticket: call.ticket,
-                function: call.function,
-                key,
-                value,
-                server: call.server,
-            },
-        });
+        let Call { ticket, function, server, .. } = call;
+        // The client has had the same faults as its host, so their incarnations are equal.
+        let incarnation = front.nodes[caller.index()].incarnation();
+        self.deliver(node, incarnation, Inbound::Operation { ticket, function, key, value, server }, front);
     }
 
-    pub(super) fn finish(&mut self, job: JobId, succeeded: bool, now: Nanos) {
-        self.deliver(Delivery {
-            at: now + HANDOVER,
-            node: NodeId(job.node),
-            incarnation: job.incarnation,
-            input: Inbound::Finish { job: job.number, succeeded },
-        });
+    pub(super) fn finish(&mut self, job: JobId, succeeded: bool, front: &Core) {
+        self.deliver(
+            NodeId(job.node),
+            job.incarnation,
+            Inbound::Finish { job: job.number, succeeded },
+            front,
+        );
     }
 
-    /// Runs the event at `time`, and passes its results to the front. `index` is this member's index.
-    pub(super) fn step(&mut self, index: u32, time: Nanos, front: &mut Core) {
+    /// Runs the event at `time`, and passes its results to the front.
+    pub(super) fn step(&mut self, time: Nanos, front: &mut Core) {
         self.measure_until(time);
         if front.measuring {
             crate::telemetry::enable(self.simulation.as_mut());
@@ -234,14 +232,15 @@ impl Member {
         let (outputs, observations) =
             (std::mem::take(&mut core.port.outputs), std::mem::take(&mut core.observations));
         for (node, output) in outputs {
-            self.route_output(index, node, output, front);
+            self.route_output(node, output, front);
         }
         for observation in observations {
             self.route_observation(observation, front);
         }
     }
 
-    fn route_output(&mut self, member: u32, node: NodeId, output: Outbound, front: &mut Core) {
+    fn route_output(&mut self, node: NodeId, output: Outbound, front: &mut Core) {
+        let member = self.index;
         match output {
             Outbound::Started { ticket, number: Some(number) } => {
                 self.tickets.insert((node.0, number), ticket);
@@ -267,30 +266,47 @@ impl Member {
                     // A server that has exited on its own is ahead of its stand-in in incarnations.
                     incarnation: front.nodes[host.index()].incarnation(),
                     input: Inbound::HostSignal { member, words, body: self.timed_body(token) },
+                    source: self.latest_event(),
                 });
             }
             Outbound::Call(_) | Outbound::Finish { .. } | Outbound::SignalMember { .. } => {}
         }
     }
 
-    fn route_observation(&mut self, observation: Observation, front: &mut Core) {
-        let Observation { time, node, what, .. } = observation;
-        match what {
-            ObservationKind::Complete(number, outcome, _) => {
-                let Some(ticket) = self.tickets.remove(&(node.0, number)) else { return };
+    fn route_observation(&mut self, mut observation: Observation, front: &mut Core) {
+        let node = observation.node;
+        match &mut observation.what {
+            &mut ObservationKind::Complete(number, outcome, _) => {
                 // If the client crashed, so did the caller.
-                if outcome != Outcome::Unknown(Cause::ClientCrash) {
+                if let Some(ticket) = self.tickets.remove(&(node.0, number))
+                    && outcome != Outcome::Unknown(Cause::ClientCrash)
+                {
                     let value = if let Outcome::Ok(Some(token)) = outcome { self.body(token) } else { None };
                     self.send_to_host(node, Input::Returned { ticket, outcome, value }, front);
                 }
             }
-            ObservationKind::Note(text, true) => {
-                let what = ObservationKind::Note(self.with_front_nodes(text), true);
-                let node = self.wiring.hosts[node.index()];
-                front.observations.push(Observation { event: front.events, time, node, what });
+            ObservationKind::Fault(entry, _) => *entry = self.front_entry(*entry),
+            ObservationKind::NoEffect(entry) => {
+                *entry = self.front_entry(*entry);
+                if front.entries[*entry as usize].targets_message() {
+                    front.observations.push(Observation { event: front.events, ..observation.clone() });
+                }
             }
             _ => {}
         }
+        if front.listening {
+            self.observations.push(NestedObservation::new(self.index + 1, front.events, observation));
+        }
+    }
+
+    /// Returns the index in the front's schedule of an entry in the member's.
+    fn front_entry(&self, entry: u32) -> u32 {
+        let position = self.entries.iter().position(|projected| *projected == Some(entry as usize));
+        position.expect("a member's entries come from the front") as u32
+    }
+
+    fn latest_event(&self) -> InstanceEvent {
+        InstanceEvent { instance: self.index + 1, event: self.simulation.events() }
     }
 
     fn send_to_host(&self, node: NodeId, input: Input, front: &mut Core) {
@@ -304,16 +320,8 @@ impl Member {
             node: self.wiring.hosts[node.index()],
             incarnation: core.nodes[node.index()].incarnation(),
             input,
+            source: self.latest_event(),
         });
-    }
-
-    fn with_front_nodes(&self, mut text: Text) -> Text {
-        for (_, arg) in &mut text.args {
-            if let Arg::Node(node) = arg {
-                *node = self.wiring.hosts.get(*node as usize).map_or(*node, |host| host.0);
-            }
-        }
-        text
     }
 
     pub(super) fn footprint(&self) -> usize {

@@ -27,7 +27,8 @@ use crate::cluster::{Cluster, CoreAccess, Simulation, Stop};
 use crate::core::Core;
 use crate::core::port::{Inbound, Outbound};
 use crate::fault::Fault;
-use crate::history::Observation;
+use crate::history::{Observation, ObservationKind};
+use crate::instance::NestedObservation;
 use crate::node::{Action, Ctx, Node, NodeId};
 use crate::scene::{Scene, SceneContext};
 use crate::time::{MICROSECOND, Nanos};
@@ -95,8 +96,8 @@ impl<N: Host> Composite<N> {
     /// If a member is not a [`Cluster`].
     #[must_use]
     pub fn new(front: Cluster<N>, members: Vec<(Box<dyn Simulation>, Wiring)>, journal: N::Journal) -> Self {
-        let member = |(simulation, wiring)| Member::new(simulation, wiring, front.core());
-        let members = members.into_iter().map(member).collect();
+        let member = |(index, (simulation, wiring))| Member::new(index, simulation, wiring, front.core());
+        let members = (0..).zip(members).map(member).collect();
         Self { utilization: Utilization::new(front.core()), front, members, journal }
     }
 
@@ -138,17 +139,23 @@ impl<N: Host> Composite<N> {
         &self.utilization
     }
 
+    /// Returns the time of the front's next pending event, which may turn out to be canceled.
+    pub fn next_event_time(&mut self) -> Option<Nanos> {
+        self.front.next_event_time()
+    }
+
     /// Runs the members' events until the front's next event is due, or up to but excluding `until`. Returns
     /// the time of the front's next event.
     fn run_members(&mut self, until: Nanos) -> Option<Nanos> {
         let front = self.front.core_mut();
         loop {
             let front_time = front.queue.next_time();
-            let times =
-                (0..).zip(&mut self.members).filter_map(|(index, member)| Some((member.next_time()?, index)));
+            let times = (0_u32..)
+                .zip(&mut self.members)
+                .filter_map(|(index, member)| Some((member.next_time()?, index)));
             match times.min() {
                 Some((time, index)) if time < front_time.unwrap_or(until).min(until) => {
-                    self.members[index as usize].step(index, time, front);
+                    self.members[index as usize].step(time, front);
                 }
                 _ => return front_time,
             }
@@ -170,10 +177,10 @@ impl<N: Host> Composite<N> {
             match output {
                 Outbound::Call(call) => self.members[call.member as usize].call(node, call, core),
                 Outbound::Finish { job, succeeded } => {
-                    self.members[job.member as usize].finish(job, succeeded, core.now);
+                    self.members[job.member as usize].finish(job, succeeded, core);
                 }
                 Outbound::SignalMember { member, words, body } => {
-                    self.members[member as usize].signal(node, words, body, core.now);
+                    self.members[member as usize].signal(node, words, body, core);
                 }
                 Outbound::Started { .. }
                 | Outbound::Delegate { .. }
@@ -181,9 +188,17 @@ impl<N: Host> Composite<N> {
                 | Outbound::SignalHost(_) => {}
             }
         }
+        // If a fault's message belongs to a member, it is for that member to report that it found none.
+        core.observations.pop_if(|last| {
+            let ObservationKind::NoEffect(entry) = last.what else { return false };
+            let is_projected = |member: &Member| member.entries[entry as usize].is_some();
+            last.event == core.events
+                && core.entries[entry as usize].targets_message()
+                && self.members.iter().any(is_projected)
+        });
         for violation in N::record(&mut self.journal, nodes, core) {
             let node = violation.nodes.first().copied().unwrap_or_default();
-            core.observe(node, crate::history::ObservationKind::Breach(violation));
+            core.observe(node, ObservationKind::Breach(violation));
         }
         N::after_event(self);
     }
@@ -227,7 +242,7 @@ impl<N: Host> Simulation for Composite<N> {
 
     fn schedule_fault(&mut self, fault: Fault) -> usize {
         for member in &mut self.members {
-            let projected = projection::project(&fault, self.front.core(), &member.wiring().hosts);
+            let projected = projection::project(&fault, self.front.core(), member);
             let entry = projected.map(|fault| member.simulation_mut().schedule_fault(fault));
             member.entries.push(entry);
         }
@@ -276,7 +291,16 @@ impl<N: Host> Simulation for Composite<N> {
     }
 
     fn drain(&mut self, into: &mut Vec<Observation>) {
+        self.members.iter_mut().for_each(|member| member.observations.clear());
         self.front.drain(into);
+    }
+
+    fn drain_nested(&mut self, into: &mut Vec<NestedObservation>) {
+        self.members.iter_mut().for_each(|member| into.append(&mut member.observations));
+    }
+
+    fn next_nested_time(&mut self) -> Option<Nanos> {
+        self.members.iter_mut().filter_map(Member::next_time).min()
     }
 
     fn observe(&self, node: NodeId, detail: Detail) -> NodeView {

@@ -7,6 +7,7 @@
 use super::{Core, Event, EventKind};
 use crate::composite::{Body, Call, Finished, Input, JobId, Signal, Words};
 use crate::history::Function;
+use crate::instance::InstanceEvent;
 use crate::node::NodeId;
 use crate::small::Map;
 use crate::time::Nanos;
@@ -39,6 +40,8 @@ pub(crate) struct Delivery {
     /// The incarnation that the input is meant for.
     pub incarnation: u32,
     pub input: Inbound,
+    /// The event that produced it.
+    pub source: InstanceEvent,
 }
 
 /// An output of one process.
@@ -77,7 +80,10 @@ pub(crate) struct Port {
     /// The input that the latest event delivered to a node of the front.
     pub ready: Option<(NodeId, Inbound)>,
     /// The inputs in the queue, by slot.
-    pending: Map<u32, Inbound>,
+    pending: Map<u32, (Inbound, InstanceEvent)>,
+    /// The sources of the inputs that ran at `sources_time`, by event number.
+    sources: Map<u64, InstanceEvent>,
+    sources_time: Nanos,
     inputs: u64,
     delegated: Map<u64, Delegated>,
     jobs: u64,
@@ -88,16 +94,16 @@ pub(crate) struct Port {
 impl Core {
     /// Schedules an input. Its place among events at the same time does not depend on when this is called.
     pub(crate) fn deliver(&mut self, delivery: Delivery) {
-        let Delivery { at, node, incarnation, input } = delivery;
+        let Delivery { at, node, incarnation, input, source } = delivery;
         let slot = self.allocate();
         self.fill(slot, at, Event { kind: EventKind::Input, node: node.0, incarnation, ..Event::BLANK });
-        self.port.pending.insert(slot, input);
+        self.port.pending.insert(slot, (input, source));
         self.port.inputs += 1;
         self.queue.push_schedule(at, FIRST_INPUT_ORDER + self.port.inputs, slot);
     }
 
     /// Frees the slot of an input that is due, and returns the input if its process can handle it now.
-    pub(crate) fn take_input(&mut self, slot: u32) -> Option<Inbound> {
+    pub(crate) fn take_input(&mut self, slot: u32) -> Option<(Inbound, InstanceEvent)> {
         if !self.check_runnable(slot) {
             if self.slots[slot as usize].kind == EventKind::Free {
                 self.port.pending.remove(&slot);
@@ -106,6 +112,20 @@ impl Core {
         }
         self.release(slot);
         self.port.pending.remove(&slot)
+    }
+
+    /// Notes that the next event is an input that `source` has produced.
+    pub(crate) fn set_next_source(&mut self, source: InstanceEvent) {
+        if std::mem::replace(&mut self.port.sources_time, self.now) != self.now {
+            self.port.sources.clear();
+        }
+        self.port.sources.insert(self.events + 1, source);
+    }
+
+    /// Returns the event in another instance that caused this one. Only the inputs at the latest time are remembered.
+    #[must_use]
+    pub fn source_of(&self, event: u64) -> Option<InstanceEvent> {
+        self.port.sources.get(&event).copied()
     }
 
     /// Starts a delegated job. The caller stores the node's timer value under the returned slot.

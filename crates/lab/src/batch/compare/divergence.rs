@@ -4,15 +4,15 @@
 //! so for different systems it would differ almost immediately. Those runs are compared event by event
 //! instead.
 
-use netsplit_sim::trace::Record;
 use serde::Serialize;
 
 use crate::batch::compare::Comparison;
 use crate::i18n::numbers::format_time;
 use crate::i18n::text::translate;
-use crate::present::trace_window::{NO_NODE, TraceWindow};
+use crate::present::trace_window::TraceWindow;
 use crate::run::experiment::Experiment;
 use crate::run::time_travel::replay::Replay;
+use crate::run::trace::{NO_NODE, TraceRecord};
 
 /// The number of events to replay at a time in an event-by-event comparison.
 const BATCH_SIZE: u64 = 4_096;
@@ -92,9 +92,8 @@ fn first_different_hash(a: &Experiment, b: &Experiment) -> Option<u64> {
 /// Finds the first event that differs in its time, kind, nodes or type of message.
 fn first_different_event(a: &Experiment, b: &Experiment) -> Option<u64> {
     // Compares names, because two systems can number their nodes and messages differently.
-    let comparison_key = |experiment: &Experiment, record: &Record| {
-        let message =
-            if record.sent > 0 { TraceWindow::message_label(experiment, record) } else { String::new() };
+    let comparison_key = |experiment: &Experiment, record: &TraceRecord| {
+        let message = if record.sent > 0 { experiment.message_label(record.label) } else { String::new() };
         let node = experiment.node_name(record.node);
         let peer = experiment.node_name(record.peer);
         (record.event, record.time, record.kind as u8, node, peer, message)
@@ -108,6 +107,9 @@ fn first_different_event(a: &Experiment, b: &Experiment) -> Option<u64> {
         let mut b_records = Vec::new();
         a_replay.run_traced(a, batch_end, a.frontier(), &mut a_records, None);
         b_replay.run_traced(b, batch_end, b.frontier(), &mut b_records, None);
+        // A divergence has the number of an event of the main instance.
+        a_records.retain(|record| !record.is_nested());
+        b_records.retain(|record| !record.is_nested());
         for (a_record, b_record) in a_records.iter().zip(&b_records) {
             if comparison_key(a, a_record) != comparison_key(b, b_record) {
                 return Some(a_record.event);

@@ -47,7 +47,7 @@ impl Coverage {
         let scenario = experiment.document();
         let mut coverage = Self {
             nodes: experiment.timeline.servers.len() as u32,
-            clients: match experiment.design {
+            clients: match experiment.design() {
                 Some(_) => clients(experiment).len() as u32,
                 None if !experiment.instance().has_clients() => 0,
                 None => scenario.workload.clients,

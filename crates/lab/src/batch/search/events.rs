@@ -4,7 +4,6 @@
 //! one, so the search aims at events instead. It sorts them into classes, and gives a rare class, such as a
 //! vote, at least the same chance as a frequent one, such as a heartbeat.
 
-use netsplit_sim::NodeId;
 use netsplit_sim::draw::hash_bytes;
 use netsplit_sim::small::{Map, Set};
 use netsplit_sim::trace::Kind;
@@ -12,6 +11,7 @@ use netsplit_sim::trace::Kind;
 use super::dice::Dice;
 use crate::run::experiment::Experiment;
 use crate::run::recording::records::LogEvent;
+use crate::run::trace::TraceRecord;
 
 /// The census looks at no more than this many events.
 const MAX_CENSUS_EVENTS: u64 = 200_000;
@@ -29,6 +29,8 @@ const MAX_EVENTS_TO_WAIT: u64 = 3000;
 const NOTABLE: u64 = 1 << 63;
 /// The bit of a class that marks an event after which its node has writes that are not synced yet.
 const UNSYNCED: u64 = 1 << 16;
+/// The bits of any other class from this one on hold the index of its instance.
+const INSTANCE_SHIFT: u32 = 17;
 
 /// An event at which a fault can be aimed.
 #[derive(Clone, Copy, Debug)]
@@ -60,13 +62,16 @@ impl Census {
         let mut dice = Dice::new(0);
         experiment.seek(from);
         let last_event = experiment.events() + MAX_CENSUS_EVENTS;
-        while experiment.events() < last_event && experiment.step() {
-            if let Some((class, event)) = latest_event(&experiment) {
+        let mut records = Vec::new();
+        while experiment.events() < last_event && experiment.step_traced(&mut records) {
+            if let Some((class, event)) = latest_event(&experiment, &records) {
                 census.add(class, event, &mut dice);
             }
         }
         for record in experiment.recorder.log.iter().filter(|record| record.time >= from) {
-            if let LogEvent::Note(text, true) = &record.kind {
+            if let LogEvent::Note(text, true) = &record.kind
+                && is_target(&experiment, record.node)
+            {
                 let event = Event { time: record.time, node: record.node, message: None };
                 census.add(NOTABLE | hash_bytes(text.id.as_bytes()), event, &mut dice);
             }
@@ -109,8 +114,12 @@ impl Census {
         let mut seen_classes = Set::new();
         let mut chosen = None;
         let last_event = experiment.events() + MAX_EVENTS_TO_WAIT;
-        while experiment.now() < until && experiment.events() < last_event && experiment.step() {
-            let Some((class, event)) = latest_event(experiment) else { continue };
+        let mut records = Vec::new();
+        while experiment.now() < until
+            && experiment.events() < last_event
+            && experiment.step_traced(&mut records)
+        {
+            let Some((class, event)) = latest_event(experiment, &records) else { continue };
             if needs_message && event.message.is_none() {
                 continue;
             }
@@ -126,17 +135,30 @@ impl Census {
     }
 }
 
-/// The event that has just run at a node, and its class.
-fn latest_event(experiment: &Experiment) -> Option<(u64, Event)> {
-    let core = experiment.simulation.core();
+/// Whether a fault on a node can violate a promise. One on a node that only monitors the system cannot.
+fn is_target(experiment: &Experiment, node: u32) -> bool {
+    experiment.instance().nodes().contains(&node)
+}
+
+/// The last event among the `records` of a step, and its class. Returns `None` if it did not happen at a node.
+fn latest_event(experiment: &Experiment, records: &[TraceRecord]) -> Option<(u64, Event)> {
     // The messages that were lost during an event are recorded after it.
-    let mut records = core.trace.iter().rev().take_while(|record| record.event == core.events);
-    let record = records.find(|record| record.kind != Kind::Lost)?;
-    core.nodes.get(record.node as usize)?;
-    let (_, unsynced_writes) = core.write_counts(NodeId(record.node));
-    let class =
-        (record.kind as u64) << 8 | u64::from(record.label) | if unsynced_writes > 0 { UNSYNCED } else { 0 };
-    let is_in_flight = record.kind == Kind::Arrive && record.peer != record.node && record.sent < record.time;
+    let last = records.last()?.event;
+    let record = records.iter().find(|record| record.event == last && record.kind != Kind::Lost)?;
+    if !is_target(experiment, record.node) {
+        return None;
+    }
+    let numbering = &experiment.locate_event(last).0.numbering;
+    let core = numbering.simulation_in(experiment.simulation.as_ref()).core();
+    let (_, unsynced_writes) = core.write_counts(numbering.local_node(record.node));
+    let class = (numbering.index as u64) << INSTANCE_SHIFT
+        | (record.kind as u64) << 8
+        | u64::from(record.label)
+        | if unsynced_writes > 0 { UNSYNCED } else { 0 };
+    let is_in_flight = record.kind == Kind::Arrive
+        && record.peer != record.node
+        && record.sent < record.time
+        && is_target(experiment, record.peer);
     let message = is_in_flight.then_some((record.peer, record.sent));
     Some((class, Event { time: record.time, node: record.node, message }))
 }

@@ -46,7 +46,7 @@ pub(super) fn clients(experiment: &Experiment) -> Vec<String> {
 
 /// Picks the part of a design that a run concentrates on: the one under attack, or often a random one.
 fn pick_focus(experiment: &Experiment, attack: &Attack, dice: &mut Dice) -> Option<String> {
-    experiment.design.as_ref()?;
+    experiment.design()?;
     if attack.id.contains('.') {
         return Some(part_name(&attack.id).to_owned());
     }

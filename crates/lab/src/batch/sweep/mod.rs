@@ -133,7 +133,7 @@ fn seed_result(experiment: &Experiment, seed: u64) -> SeedResult {
     let to_grade = |verdict: Verdict| {
         // A design guarantees little, so its sweep also counts the runs in which the other properties held.
         // So does that of a system without clients, whose few properties are the main result.
-        let is_end_to_end = experiment.design.is_some() && !verdict.promise.contains('.');
+        let is_end_to_end = experiment.design().is_some() && !verdict.promise.contains('.');
         let has_held = (is_end_to_end || !has_clients) && !verdict.promised && verdict.number == 0;
         (verdict.promise, if has_held { Grade::Kept.id().to_owned() } else { verdict.verdict })
     };

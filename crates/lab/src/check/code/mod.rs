@@ -131,7 +131,7 @@ impl Experiment {
     /// The results of the user's code up to the cursor. Returns `None` for any other system.
     #[must_use]
     pub fn code_results(&self) -> Option<CodeResults> {
-        if self.scenario.system.runs_code() { on_demand!(results(self)) } else { None }
+        self.testbed().and_then(|_| on_demand!(results(self)))
     }
 }
 

@@ -13,7 +13,6 @@ use super::explain::{explain, join_names, node_names, title};
 use super::{Failure, statistics, strictness};
 use crate::check::assumptions::{fault_breaks, is_broken_at};
 use crate::check::consistency::Consistency;
-use crate::check::explain::finding;
 use crate::check::explain::registers::{KeyHistory, register_finding};
 use crate::check::grade::Grade;
 use crate::check::invariants::InvariantViolation;
@@ -283,7 +282,10 @@ pub(crate) fn consistency(experiment: &Experiment) -> Option<Consistency> {
         let grade = grade(failures().all(|graded| graded.excuse.is_some()));
         let online = experiment.instance().checker();
         let mark = online.violations().iter().rfind(|mark| mark.event <= experiment.events());
-        match mark.filter(|mark| mark.object_index.is_none()).map(|mark| finding(experiment, online, mark)) {
+        match mark
+            .filter(|mark| mark.object_index.is_none())
+            .map(|mark| experiment.grader().finding(experiment, mark))
+        {
             Some(on_register) => (grade, on_register.title, on_register.sentence),
             None => (grade, failure.title.clone(), with_excuse(&failure.sentence, excuse.as_deref())),
         }

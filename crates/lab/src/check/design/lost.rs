@@ -13,7 +13,7 @@ impl Experiment {
     /// each part as far as that has been [advanced](Self::advance_part).
     #[must_use]
     pub fn lost_requests(&self) -> Vec<LostRequest> {
-        if self.design.is_some() { on_demand!(lost_requests(self, Effort::Quick)) } else { Vec::new() }
+        self.design().map_or_else(Vec::new, |_| on_demand!(lost_requests(self, Effort::Quick)))
     }
 }
 

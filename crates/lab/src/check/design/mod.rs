@@ -11,9 +11,8 @@ use netsplit_protocols::systems::design::spec::Step;
 use self::lost::{Effort, lost_requests};
 use crate::check::invariants::evidence_for_promise;
 use crate::check::liveness::{describe_waits, find_stalls};
-use crate::check::promises::{CheckResult, Evidence, Scope, run_checks};
+use crate::check::promises::{CheckRequest, CheckResult, Evidence, run_checks};
 use crate::check::remedy::Remedy;
-use crate::check::terms::checkable_ids;
 use crate::i18n::labels;
 use crate::i18n::numbers::format_time;
 use crate::i18n::text::{render_text, translate};
@@ -51,22 +50,17 @@ pub(crate) fn part_finding(design: &Experiment, name: &str, finding: String) -> 
     finding
 }
 
-/// The results of each part in `scope`. With `only_id`, it checks only the part that this id names.
-pub(super) fn part_results(
-    design: &Experiment,
-    step_budget: u64,
-    scope: Scope,
-    only_id: Option<&str>,
-) -> Vec<CheckResult> {
+/// The results of each part, or only of the part that the request's id names.
+pub(super) fn part_results(design: &Experiment, request: CheckRequest<'_>) -> Vec<CheckResult> {
     let mut results = Vec::new();
     for name in design.graded_members() {
-        let own_id = match only_id.map(|id| id.split_once('.')) {
+        let own_id = match request.only_id.map(|id| id.split_once('.')) {
             None => None,
             Some(Some((part, own_id))) if part == name => Some(own_id),
             Some(_) => continue,
         };
         let Some(part) = design.part_after(name, u64::MAX) else { continue };
-        for result in run_checks(&part, step_budget, scope, own_id) {
+        for result in run_checks(&part, CheckRequest { only_id: own_id, ..request }) {
             results.push(CheckResult {
                 id: format!("{name}.{}", result.id),
                 title: part_check_title(design, name, &result.id, result.title),
@@ -79,16 +73,6 @@ pub(super) fn part_results(
         }
     }
     results
-}
-
-/// The ids of everything that can be checked in the parts.
-pub(super) fn part_check_ids(design: &Experiment) -> Vec<String> {
-    let mut ids = Vec::new();
-    for name in design.graded_members() {
-        let own_ids = design.part(name).map(|part| checkable_ids(&part)).unwrap_or_default();
-        ids.extend(own_ids.iter().map(|id| format!("{name}.{id}")));
-    }
-    ids
 }
 
 /// Checks one of the design's own guarantees.

@@ -16,7 +16,6 @@ use netsplit_checker::witness::{self, LinearizedOp};
 use netsplit_sim::small;
 use serde::Serialize;
 
-use crate::check::explain;
 use crate::check::explain::registers::{KeyHistory, WITNESS_STEP_BUDGET};
 use crate::check::period::Period;
 use crate::run::checker::{OnlineChecker, ViolationMark};
@@ -71,7 +70,7 @@ pub(crate) fn witness_context(
     mark: &ViolationMark,
 ) -> Option<WitnessContext> {
     let Some(violation) = checker.register_violation(mark) else {
-        return Some(object_context(experiment, checker, mark));
+        return Some(object_context(experiment, mark));
     };
     let records = experiment.instance().history().records();
     let key_history = KeyHistory::new(records, checker.registers(), violation)?;
@@ -155,8 +154,8 @@ pub(crate) fn witness_context(
 }
 
 /// The context of a violation on an object other than a register. It contains only the witness itself.
-fn object_context(experiment: &Experiment, checker: &OnlineChecker, mark: &ViolationMark) -> WitnessContext {
-    let witness_ops = explain::finding(experiment, checker, mark).shown;
+fn object_context(experiment: &Experiment, mark: &ViolationMark) -> WitnessContext {
+    let witness_ops = experiment.grader().finding(experiment, mark).shown;
     let mut clients: Vec<String> = Vec::new();
     let mut bars = Vec::new();
     for (index, op) in witness_ops.iter().enumerate() {

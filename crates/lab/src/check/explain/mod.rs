@@ -12,23 +12,17 @@ pub(crate) mod registers;
 use netsplit_checker::{Call, Event, Outcome};
 use netsplit_protocols::parts::names;
 
-use crate::check::code;
 use crate::i18n::numbers::format_time;
 use crate::i18n::text::translate;
+use crate::run::checker::ViolationMark;
 use crate::run::checker::finding::Finding;
-use crate::run::checker::{OnlineChecker, ViolationMark};
-use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 use registers::register_finding;
 
 pub use context::{OperationBar, WitnessContext};
 
 /// Describes an operation in a sentence. `invoke` is the index of its invocation in the history.
-pub(crate) fn describe_operation(experiment: &Experiment, invoke: usize) -> String {
-    if experiment.scenario.system.runs_code() {
-        let operation = on_demand!(code::explain::describe_operation(experiment, invoke));
-        return operation.map_or_else(String::new, |operation| operation.sentence);
-    }
+pub(super) fn describe_operation(experiment: &Experiment, invoke: usize) -> String {
     let history = experiment.instance().history();
     let Some(record) = history.records().get(invoke) else { return String::new() };
     let Some(call) = history.call(record) else { return String::new() };
@@ -63,10 +57,8 @@ pub(crate) fn describe_operation(experiment: &Experiment, invoke: usize) -> Stri
 }
 
 /// Explains a violation. The result is cached, because finding a witness takes a search.
-pub(crate) fn finding(experiment: &Experiment, checker: &OnlineChecker, mark: &ViolationMark) -> Finding {
-    if experiment.scenario.system.runs_code() {
-        return on_demand!(code::explain::finding(experiment, mark)).unwrap_or_default();
-    }
+pub(super) fn finding(experiment: &Experiment, mark: &ViolationMark) -> Finding {
+    let checker = experiment.instance().checker();
     experiment.caches.finding(mark.record, || match (checker.register_violation(mark), checker.objects()) {
         (Some(violation), _) => register_finding(experiment, checker.registers(), violation),
         (None, Some(object_checkers)) => object_checkers.finding(experiment, mark),

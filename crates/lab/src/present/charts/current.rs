@@ -6,14 +6,10 @@
 use netsplit_sim::time::SECOND;
 
 use crate::present::charts::{Chart, LATENCY_BY_OUTCOME};
-use crate::present::design::stats::calls_per_second;
-use crate::run::design::on_demand;
+use crate::present::presenter::presenter;
 use crate::run::experiment::Experiment;
 use crate::run::monitors::lost_writes::{LOST_WRITES_SERIES, count_for_picture};
 use crate::run::recording::LastSecond;
-
-/// The series of a design that counts the calls between its parts.
-const CALLS_SERIES: &str = "calls";
 
 /// The figures of one run at its cursor.
 pub(crate) struct CurrentValues<'a> {
@@ -54,8 +50,8 @@ impl<'a> CurrentValues<'a> {
     fn of_series(&self, index: usize) -> Option<f64> {
         let experiment = self.experiment;
         let series = &experiment.instance().algorithm().series[index];
-        if experiment.design.is_some() && series.id == CALLS_SERIES {
-            on_demand!(calls_per_second(experiment))
+        if let Some(value) = presenter(experiment).current_value(experiment, series.id) {
+            Some(value)
         } else if series.counts {
             self.counter_rate(index)
         } else if series.id == LOST_WRITES_SERIES {

@@ -206,17 +206,13 @@ fn part_report(experiment: &Experiment, run: Run<'_>, index: usize) -> PartRepor
     }
 }
 
-/// The verdicts of each part that is an existing system, with ids such as `db.durable`.
-pub(super) fn part_verdicts(design: &Experiment, steps: u64, scope: Scope) -> Vec<Verdict> {
-    let mut all = Vec::new();
-    for name in design.graded_members() {
-        let Some(part) = design.part_after(name, u64::MAX) else { continue };
-        let rename = |verdict: Verdict| Verdict {
-            promise: format!("{name}.{}", verdict.promise),
-            found: verdict.found.map(|found| part_finding(design, name, found)),
-            ..verdict
-        };
-        all.extend(verdicts(&part, steps, scope).into_iter().map(rename));
-    }
-    all
+/// The verdicts of a part that is an existing system, with ids such as `db.durable`.
+pub(super) fn part_verdicts(design: &Experiment, name: &str, steps: u64, scope: Scope) -> Vec<Verdict> {
+    let Some(part) = design.part_after(name, u64::MAX) else { return Vec::new() };
+    let rename = |verdict: Verdict| Verdict {
+        promise: format!("{name}.{}", verdict.promise),
+        found: verdict.found.map(|found| part_finding(design, name, found)),
+        ..verdict
+    };
+    verdicts(&part, steps, scope).into_iter().map(rename).collect()
 }

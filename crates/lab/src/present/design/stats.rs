@@ -7,6 +7,9 @@ use crate::run::design::{PartStats, Run};
 use crate::run::experiment::Experiment;
 use crate::run::recording::latency::recent_p99;
 
+/// The series that counts the calls between the parts.
+pub(crate) const CALLS_SERIES: &str = "calls";
+
 impl Experiment {
     /// The statistics of each part at the cursor. It is empty for a single system.
     ///

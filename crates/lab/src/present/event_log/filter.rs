@@ -134,11 +134,15 @@ impl FilteredLog {
     /// Returns the number of the first matching line that `event` wrote.
     #[must_use]
     pub fn line_of_event(&self, experiment: &Experiment, event: u64) -> Option<u64> {
-        let index = self.matching_lines.partition_point(|number| {
-            record_at(experiment, *number).is_none_or(|record| record.event < event)
-        });
-        let number = *self.matching_lines.get(index)?;
-        record_at(experiment, number).filter(|record| record.event == event).map(|_| number)
+        let is_from_event =
+            |line: &u64| record_at(experiment, *line).is_some_and(|record| record.source == event);
+        self.matching_lines.iter().copied().find(is_from_event)
+    }
+
+    /// Returns the event that wrote a line. Unlike [`LogEntry::event`], it may belong to any instance.
+    #[must_use]
+    pub fn event_of_line(experiment: &Experiment, line: u64) -> Option<u64> {
+        record_at(experiment, line).map(|record| record.source)
     }
 }
 

@@ -24,7 +24,7 @@ const FAILURE_BURST_GAP: u64 = 1_000_000_000;
 /// An entry of the event log.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct LogEntry {
-    /// The event number.
+    /// The event number. For an entry of a nested instance, it is the main instance's latest event at the time.
     pub event: u64,
     /// The time of the event (ns).
     pub time: u64,

@@ -38,7 +38,7 @@ pub(crate) fn to_entry(experiment: &Experiment, log_record: &LogRecord) -> LogEn
             (String::new(), text::translate("entry-no-effect", &[("what", label)]))
         }
         LogEvent::Lost(to, kind) => {
-            let label = labels::message_by_index(experiment.instance().algorithm(), *kind);
+            let label = experiment.message_label(*kind);
             let args = [("from", name(log_record.node)), ("to", name(*to)), ("message", label)];
             (name(log_record.node), text::translate("entry-lost", &args))
         }
@@ -75,8 +75,8 @@ pub(crate) fn observation_sentence(experiment: &Experiment, observation: &Observ
         ObservationKind::NoEffect(index) => LogEvent::NoOp(*index),
         _ => return None,
     };
-    let log_record =
-        LogRecord { event: observation.event, time: observation.time, node: observation.node.0, kind };
+    let Observation { event, time, node, .. } = *observation;
+    let log_record = LogRecord { event, source: event, time, node: node.0, kind };
     Some(to_entry(experiment, &log_record).sentence)
 }
 

@@ -7,7 +7,7 @@ use crate::run::checker::code::{Pace, checked};
 use crate::run::experiment::Experiment;
 
 /// Formats a record whose Jepsen `type` is `kind`. Its `value` is the result, or else the request's argument.
-pub(super) fn history_line(experiment: &Experiment, record: &Record, kind: &str) -> Option<String> {
+pub(crate) fn history_line(experiment: &Experiment, record: &Record, kind: &str) -> Option<String> {
     let checker = checked(experiment, Pace::Live)?;
     let (workload, operations) = (checker.workload, &checker.operations);
     let operation = operations.get(match record.what {

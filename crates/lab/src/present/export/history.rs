@@ -11,8 +11,8 @@ use netsplit_protocols::parts::names;
 use netsplit_sim::history::{Function, Step};
 use serde_json::{Value, json};
 
+use crate::present::presenter::presenter;
 use crate::run::checker::objects::function_of;
-use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 
 /// Returns the name of the `netsplit check-history` model for an object. "text" and "search" have no checker.
@@ -136,8 +136,10 @@ pub fn history_line(experiment: &Experiment, record: &Record) -> String {
         Event::Complete { outcome: Outcome::Fail(_), .. } => ("fail", None),
         Event::Complete { outcome: Outcome::Unknown(_), .. } => ("info", None),
     };
-    if experiment.scenario.system.runs_code() && call.key().is_none() {
-        return on_demand!(super::code::history_line(experiment, record, kind)).unwrap_or_default();
+    if call.key().is_none()
+        && let Some(line) = presenter(experiment).keyless_history_line(experiment, record, kind)
+    {
+        return line;
     }
     let named = |number| to_json(experiment, number);
     let (name, value) = match call {

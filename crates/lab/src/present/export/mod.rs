@@ -7,7 +7,7 @@
 //! - [`mod@card`]: the thumbnail of a cluster for the gallery.
 
 pub mod card;
-mod code;
+pub(super) mod code;
 pub mod history;
 pub mod metrics;
 pub mod poster;

@@ -2,17 +2,16 @@
 //!
 //! There are two formats: lines of JSON, and a log for ShiViz, a tool that visualizes vector clocks.
 
-use std::ops::RangeInclusive;
-
-use netsplit_sim::history::Observation;
-use netsplit_sim::trace::{Kind, Record};
+use netsplit_sim::history::ObservationKind;
+use netsplit_sim::trace::Kind;
 
 use crate::catalog::ids::StringId;
 use crate::present::event_log::sentences::observation_sentence;
 use crate::present::spacetime::clocks::LogicalClocks;
-use crate::present::trace_window::{NO_NODE, TraceWindow};
+use crate::present::trace_window::TraceWindow;
 use crate::run::experiment::Experiment;
 use crate::run::time_travel::replay::Replay;
+use crate::run::trace::{NO_NODE, TraceRecord};
 
 /// The number of events to replay at a time.
 const BATCH_EVENTS: u64 = 4_096;
@@ -24,61 +23,39 @@ pub const SHIVIZ_PARSER: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
 /// The host name used for faults and actions.
 const ENVIRONMENT: &str = "environment";
 
-/// The event number of a note in the logical clocks. No event has it as its cause.
-const NO_EVENT: u64 = u64::MAX;
-
-/// One entry of an exported trace.
-enum Entry<'a> {
-    Record(&'a Record),
-    /// A [note of a design's member](TraceWindow::member_notes), with its sentence.
-    Note(&'a Observation, String),
-}
-
-/// Calls `visit` with each entry of the events `from..=to`, as far as the run has been simulated.
-fn for_each_entry(
+/// Calls `visit` with each record from the main instance's event `from` to its event `to`, as far as the run
+/// has been simulated. It also gets the number of the main instance's latest event.
+fn for_each_record(
     experiment: &Experiment,
     from: u64,
     to: u64,
-    visit: &mut dyn FnMut(&TraceWindow, Entry<'_>),
+    visit: &mut dyn FnMut(&TraceWindow, &TraceRecord, u64),
 ) {
     let to = to.min(experiment.time_travel.frontier.events);
     let mut replay = Replay::before_event(experiment, from);
-    let mut window = TraceWindow::default();
     while replay.simulation.events() < to {
         let before = replay.simulation.events();
+        let (mut records, mut observations) = (Vec::new(), Vec::new());
+        let batch_end = to.min(before + BATCH_EVENTS);
         replay.run_traced(
             experiment,
-            to.min(before + BATCH_EVENTS),
+            batch_end,
             experiment.frontier(),
-            &mut window.records,
-            Some(&mut window.observations),
+            &mut records,
+            Some(&mut observations),
         );
-        visit_window(experiment, &window, &(from..=to), visit);
-        window.records.clear();
-        window.observations.clear();
-        if replay.simulation.events() == before {
-            return;
-        }
-    }
-}
-
-/// Calls `visit` with the entries of `window` that belong to these events, in the order of their times.
-fn visit_window(
-    experiment: &Experiment,
-    window: &TraceWindow,
-    events: &RangeInclusive<u64>,
-    visit: &mut dyn FnMut(&TraceWindow, Entry<'_>),
-) {
-    let mut notes = window.member_notes(experiment).filter(|note| events.contains(&note.event)).peekable();
-    let records = window.records.iter().filter(|record| events.contains(&record.event));
-    for record in records.map(Some).chain([None]) {
-        while let Some(note) = notes.next_if(|note| record.is_none_or(|record| note.event < record.event)) {
-            if let Some(sentence) = observation_sentence(experiment, note) {
-                visit(window, Entry::Note(note, sentence));
+        let window = TraceWindow::new(records, observations);
+        let mut main_event = before;
+        for record in &window.records {
+            if !record.is_nested() {
+                main_event = record.event;
+            }
+            if (from..=to).contains(&main_event) || (from <= 1 && main_event == 0) {
+                visit(&window, record, main_event);
             }
         }
-        if let Some(record) = record {
-            visit(window, Entry::Record(record));
+        if replay.simulation.events() == before {
+            return;
         }
     }
 }
@@ -106,25 +83,25 @@ fn host_name(experiment: &Experiment, node: u32) -> String {
 ///
 /// Every line has `event`, `time` (ns), `kind` and `node`. The fields `cause`, `peer`, `message`, `sent` (ns)
 /// and `text` are present if they apply. A lost message gets its own line, with the number of the event
-/// during which it was lost. So does a note from a design's database, queue or job, whose `kind` is `note`, with
-/// the number of the event before it.
+/// during which it was lost.
+///
+/// The events of nested instances, such as a design's database, appear in between. They also have an `instance`, and
+/// their numbers start at 10¹². Each of their important decisions gets one more line, whose `kind` is `note`, with the
+/// number of the main instance's latest event.
 pub fn json_lines(experiment: &Experiment, from: u64, to: u64, write: &mut dyn FnMut(&str)) {
     let start = |event: u64, time: u64, kind: &str, node: u32| {
         let node = json_string(&host_name(experiment, node));
         format!("{{\"event\":{event},\"time\":{time},\"kind\":\"{kind}\",\"node\":{node}")
     };
-    for_each_entry(experiment, from, to, &mut |window, entry| {
-        let record = match entry {
-            Entry::Record(record) => record,
-            Entry::Note(note, sentence) => {
-                let start = start(note.event, note.time, "note", note.node.0);
-                return write(&format!("{start},\"text\":{}}}\n", json_string(&sentence)));
-            }
-        };
+    for_each_record(experiment, from, to, &mut |window, record, main_event| {
         let mut line = start(record.event, record.time, record.kind.id(), record.node);
-        if record.cause() > 0 {
+        if record.is_nested() {
+            line.push_str(",\"instance\":");
+            line.push_str(&json_string(experiment.locate_event(record.event).0.name()));
+        }
+        if record.cause > 0 {
             line.push_str(",\"cause\":");
-            line.push_str(&record.cause().to_string());
+            line.push_str(&record.cause.to_string());
         }
         if record.peer != NO_NODE {
             line.push_str(",\"peer\":");
@@ -133,7 +110,7 @@ pub fn json_lines(experiment: &Experiment, from: u64, to: u64, write: &mut dyn F
         // A connection reset (`Broken`) has a peer but no message.
         if record.peer != NO_NODE && record.kind != Kind::Broken {
             line.push_str(",\"message\":");
-            line.push_str(&json_string(&TraceWindow::message_label(experiment, record)));
+            line.push_str(&json_string(&experiment.message_label(record.label)));
             line.push_str(",\"sent\":");
             line.push_str(&record.sent.to_string());
         }
@@ -143,6 +120,13 @@ pub fn json_lines(experiment: &Experiment, from: u64, to: u64, write: &mut dyn F
         }
         line.push_str("}\n");
         write(&line);
+        if record.is_nested() && record.kind != Kind::Lost {
+            let observations = window.observations_of(record.event);
+            for note in observations.filter(|note| matches!(note.what, ObservationKind::Note(_, true))) {
+                let text = json_string(&observation_sentence(experiment, note).unwrap_or_default());
+                write(&format!("{},\"text\":{text}}}\n", start(main_event, note.time, "note", note.node.0)));
+            }
+        }
     });
 }
 
@@ -153,18 +137,14 @@ pub fn json_lines(experiment: &Experiment, from: u64, to: u64, write: &mut dyn F
 pub fn shiviz(experiment: &Experiment, from: u64, to: u64, write: &mut dyn FnMut(&str)) {
     let mut clocks = LogicalClocks::default();
     write("\n\n");
-    for_each_entry(experiment, from, to, &mut |window, entry| {
-        let (node, event, cause, sentence) = match entry {
-            Entry::Record(record) if record.kind == Kind::Lost => return,
-            Entry::Record(record) => {
-                (record.node, record.event, record.cause(), window.sentence(experiment, record))
-            }
-            Entry::Note(note, sentence) => (note.node.0, NO_EVENT, 0, sentence),
-        };
-        let clock = clocks.tick(node, event, cause);
-        let mut line = sentence.replace('\n', " ");
+    for_each_record(experiment, from, to, &mut |window, record, _| {
+        if record.kind == Kind::Lost {
+            return;
+        }
+        let clock = clocks.tick(record.node, record.event, record.cause);
+        let mut line = window.sentence(experiment, record).replace('\n', " ");
         line.push('\n');
-        line.push_str(&host_name(experiment, node));
+        line.push_str(&host_name(experiment, record.node));
         for (index, (node, count)) in clock.vector.iter().enumerate() {
             line.push_str(if index == 0 { " {" } else { ", " });
             line.push_str(&json_string(&host_name(experiment, *node)));

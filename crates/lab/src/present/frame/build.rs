@@ -1,7 +1,5 @@
 //! Builds a [`Frame`] from the simulation's state at the cursor.
 
-use netsplit_protocols::parts::host::FIRST_SERVER_KIND;
-use netsplit_protocols::systems::prometheus::monitoring;
 use netsplit_scenario::MessageName;
 use netsplit_sim::NodeId;
 use netsplit_sim::core::{Core, InFlight};
@@ -20,6 +18,7 @@ use crate::present::frame::{
 };
 use crate::run::experiment::Experiment;
 use crate::run::instance::Instance;
+use crate::run::numbering::ListedKind;
 use crate::run::timeline::entry::{EntryKind, Origin};
 
 /// The fault index of a partition that comes from neither the scenario nor chaos.
@@ -32,12 +31,10 @@ const MAX_LINKS: usize = 4096;
 const MAX_NODES_WITH_CARDS: usize = 64;
 
 impl Instance {
-    /// The system's message kinds, indexed by [`MessageFrame::kind`].
+    /// The message kinds of all instances in the run, indexed by [`MessageFrame::kind`].
     #[must_use]
     pub fn legend(&self) -> Vec<LegendEntry> {
-        let algorithm = self.algorithm();
-        let added = if self.has_overlay { monitoring::MESSAGES } else { &[] };
-        let entries = algorithm.messages.iter().chain(added).map(|kind| LegendEntry {
+        let entries = self.numbering.run_kinds.iter().map(|ListedKind { algorithm, kind, .. }| LegendEntry {
             label: labels::message(algorithm, kind),
             role: kind.role.id().to_owned(),
             shape: kind.shape.id().to_owned(),
@@ -56,21 +53,15 @@ pub struct FrameUpdate {
 }
 
 fn update_frame(experiment: &Experiment, frame: &mut Frame, update: FrameUpdate) {
-    let core = experiment.simulation.core();
-    (frame.time, frame.events) = (core.now, core.events);
-    update_messages(experiment, core, &mut frame.messages, update.message_ids);
-    if let Some(overlay) = experiment.simulation.overlay() {
-        let mut added = Vec::new();
-        update_messages(experiment, overlay.core(), &mut added, update.message_ids);
-        // In the legend, the kinds of monitoring follow the system's.
-        let first_kind = experiment.instance().algorithm().messages.len() as u8;
-        added.iter_mut().for_each(|message| message.kind = message.kind - FIRST_SERVER_KIND + first_kind);
-        frame.messages.append(&mut added);
+    (frame.time, frame.events) = (experiment.now(), experiment.events());
+    frame.messages.clear();
+    for (instance, core) in experiment.cores(experiment.simulation.as_ref()) {
+        add_messages(experiment, instance, core, &mut frame.messages, update.message_ids);
     }
     if update.messages_only {
         return;
     }
-    let core = experiment.core_with_overlay();
+    let core = experiment.whole_core();
     let overview = experiment.simulation.overview();
     let detail = if core.nodes.len() > MAX_NODES_WITH_CARDS { Detail::Dot } else { Detail::Card };
     let mut badges = fault_badges(experiment);
@@ -116,26 +107,35 @@ fn arc_frame(arc: &RingArc) -> ArcFrame {
     }
 }
 
-fn update_messages(experiment: &Experiment, core: &Core, messages: &mut Vec<MessageFrame>, with_ids: bool) {
-    let message_id = |message: &InFlight| {
-        let (from, to) = (experiment.node_name(message.from.0), experiment.node_name(message.to.0));
-        MessageName { from, to, at: message.sent, nth: message.count, copy: u32::from(message.copy) }
-            .to_string()
-    };
-    messages.clear();
-    messages.extend(core.in_flight().filter(|message| message.from != message.to).map(|message| {
+/// Appends an instance's messages: those in flight, and then those that were lost recently.
+fn add_messages(
+    experiment: &Experiment,
+    instance: &Instance,
+    core: &Core,
+    all: &mut Vec<MessageFrame>,
+    with_ids: bool,
+) {
+    let (now, first, numbering) = (experiment.now(), all.len(), &instance.numbering);
+    let to_frame = |message: InFlight| {
+        let (from, to) = (numbering.node(message.from.0), numbering.node(message.to.0));
+        let name = || {
+            let (from, to) = (experiment.node_name(from), experiment.node_name(to));
+            MessageName { from, to, at: message.sent, nth: message.count, copy: u32::from(message.copy) }
+        };
         MessageFrame {
-            from: message.from.0,
-            to: message.to.0,
+            from,
+            to,
             sent: message.sent,
             due: message.at,
-            kind: message.kind,
+            kind: numbering.kind(message.kind),
             lost: false,
             held: message.held,
             left: message.left,
-            id: if with_ids { message_id(&message) } else { String::new() },
+            id: if with_ids { name().to_string() } else { String::new() },
         }
-    }));
+    };
+    all.extend(core.in_flight().filter(|message| message.from != message.to).map(to_frame));
+    let messages = &mut all[first..];
     // Streams deliver in order, so a message that is due waits if an earlier one on its stream is held up.
     let blocked_streams: Set<(u32, u32)> = messages
         .iter()
@@ -143,24 +143,26 @@ fn update_messages(experiment: &Experiment, core: &Core, messages: &mut Vec<Mess
         .map(|message| ((message.from, message.to), ()))
         .collect();
     if !blocked_streams.is_empty() {
-        let due = messages.iter_mut().filter(|message| {
-            message.due <= core.now && blocked_streams.contains(&(message.from, message.to))
-        });
+        let due = messages
+            .iter_mut()
+            .filter(|message| message.due <= now && blocked_streams.contains(&(message.from, message.to)));
         due.for_each(|message| message.held = true);
     }
     if with_ids {
-        small::sort_by_key(messages, |message| message.sent);
+        let mut messages = all.split_off(first);
+        small::sort_by_key(&mut messages, |message| message.sent);
+        all.append(&mut messages);
     }
     // Lost messages are no longer in flight, so they come from the trace.
-    let since = core.now.saturating_sub(LOST_MESSAGE_VISIBLE_NS);
+    let since = now.saturating_sub(LOST_MESSAGE_VISIBLE_NS);
     let recent = core.trace.iter().rev().take_while(|record| record.time >= since);
     let lost = recent.filter(|record| record.kind == Kind::Lost).take(MAX_LOST_MESSAGES);
-    messages.extend(lost.map(|record| MessageFrame {
-        from: record.peer,
-        to: record.node,
+    all.extend(lost.map(|record| MessageFrame {
+        from: numbering.node(record.peer),
+        to: numbering.node(record.node),
         sent: record.sent,
         due: record.time,
-        kind: record.label,
+        kind: numbering.kind(record.label),
         lost: true,
         held: false,
         left: record.sent,
@@ -176,12 +178,12 @@ pub(super) fn active_faults(core: &Core) -> impl Iterator<Item = (u32, &Fault)> 
     })
 }
 
-/// Like [`active_faults`], but with the partitions that a run of the user's code carries out as cuts.
+/// Like [`active_faults`], but with the partitions that are carried out as cuts in order to spare the clients.
 fn displayed_faults(experiment: &Experiment) -> impl Iterator<Item = (u32, &Fault)> {
-    let (timeline, runs_code) = (&experiment.timeline, experiment.scenario.system.runs_code());
-    active_faults(experiment.core_with_overlay()).filter_map(move |(index, fault)| {
+    let (timeline, spares_clients) = (&experiment.timeline, experiment.capabilities.has_immune_clients);
+    active_faults(experiment.whole_core()).filter_map(move |(index, fault)| {
         match timeline.entries.get(index as usize).map(|entry| &entry.kind) {
-            Some(EntryKind::Fault(fault)) if runs_code => {
+            Some(EntryKind::Fault(fault)) if spares_clients => {
                 (!timeline.continues_fault(index)).then_some((index, fault))
             }
             _ => Some((index, fault)),
@@ -190,7 +192,7 @@ fn displayed_faults(experiment: &Experiment) -> impl Iterator<Item = (u32, &Faul
 }
 
 fn faulty_links(experiment: &Experiment) -> Vec<LinkFrame> {
-    let core = experiment.core_with_overlay();
+    let core = experiment.whole_core();
     let mut links: Vec<LinkFrame> = Vec::new();
     for (_, fault) in displayed_faults(experiment) {
         let fault_type = match &fault.kind {
@@ -227,17 +229,16 @@ fn faulty_links(experiment: &Experiment) -> Vec<LinkFrame> {
 }
 
 fn partitions(experiment: &Experiment) -> Vec<PartitionFrame> {
-    let core = experiment.core_with_overlay();
+    let core = experiment.whole_core();
     let mut partitions = Vec::new();
     for (index, fault) in displayed_faults(experiment) {
         let FaultKind::Partition(groups) = &fault.kind else { continue };
         let mut sides: Vec<Vec<u32>> =
             groups.iter().map(|group| core.selected(group).iter().map(|node| node.0).collect()).collect();
-        // The nodes that the fault does not list form one more side.
+        // The nodes that the fault does not list form one more side, unless they reach every side.
         let is_unlisted = |id: &u32| !sides.iter().any(|side: &Vec<u32>| side.contains(id));
         let rest: Vec<u32> = (0..core.nodes.len() as u32).filter(is_unlisted).collect();
-        // Maelstrom's clients and services reach every side.
-        if !experiment.scenario.system.runs_code() {
+        if !experiment.capabilities.has_immune_clients {
             sides.push(rest);
         }
         // Absent nodes belong to no side.

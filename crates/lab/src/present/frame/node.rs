@@ -60,7 +60,7 @@ fn incarnations(experiment: &Experiment, id: u32) -> Vec<Incarnation> {
 
 /// Returns the badges for active faults, as `(kind, amount)` per node.
 pub(super) fn fault_badges(experiment: &Experiment) -> Map<u32, Vec<(String, String)>> {
-    let core = experiment.core_with_overlay();
+    let core = experiment.whole_core();
     let mut badges: Map<u32, Vec<(String, String)>> = Map::new();
     for (_, fault) in active_faults(core) {
         let (kind, amount) = match &fault.kind {
@@ -117,11 +117,11 @@ pub(super) fn node_frame(
     let (meta, state) = (&core.meta[id as usize], &core.nodes[id as usize]);
     let role = experiment.instance().algorithm().roles.get(usize::from(meta.role));
     let view = experiment.simulation.observe(NodeId(id), detail);
-    // Starting a user's programs can take several frames. A node that is waiting for its turn has not crashed.
+    // If events are slow, starting all nodes can take several frames. A node that is waiting for its turn has not crashed.
     let awaits_start = core.now == 0
         && state.incarnation() == 0
         && badges.is_empty()
-        && experiment.document().system.runs_code();
+        && experiment.capabilities.has_slow_events;
     let status = match (state.absent, state.up || awaits_start, state.paused()) {
         (true, ..) => NodeStatus::Absent,
         (_, false, _) => NodeStatus::Crashed,

@@ -18,6 +18,7 @@ use self::arguments::{Arguments, Target};
 use crate::catalog::action_params::KUBERNETES;
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
+use crate::run::instance::Instance;
 
 const VERBS: [&str; 14] = [
     "get",
@@ -78,24 +79,21 @@ impl Experiment {
     /// The names of a design's Kubernetes clusters, or one empty name if the system itself is Kubernetes.
     #[must_use]
     pub fn kubernetes_clusters(&self) -> Vec<&str> {
-        let members = self.blueprint().into_iter().flat_map(|blueprint| &blueprint.members);
-        let parts =
-            members.filter(|member| member.algorithm.id == KUBERNETES).map(|member| member.name.as_str());
-        parts.chain((self.scenario.system.algorithm == KUBERNETES).then_some("")).collect()
+        let clusters = self.instances().iter().filter(|instance| instance.algorithm().id == KUBERNETES);
+        clusters.map(cluster_name).collect()
     }
 
     /// The console for one of the [`Self::kubernetes_clusters`].
     #[must_use]
     pub fn kubectl<'a>(&'a self, part: &'a str) -> Option<Kubectl<'a>> {
-        let simulation = match self.blueprint() {
-            Some(blueprint) => {
-                let index = blueprint.members.iter().position(|member| member.name == part)?;
-                self.simulation.members()[index].simulation()
-            }
-            None => self.simulation.as_ref(),
-        };
+        let instance = self.instances().iter().find(|instance| cluster_name(instance) == part)?;
+        let simulation = instance.numbering.simulation_in(self.simulation.as_ref());
         Some(Kubectl { status: Status::of(simulation)?, part, experiment: self })
     }
+}
+
+fn cluster_name(instance: &Instance) -> &str {
+    if instance.numbering.is_nested() { instance.name() } else { "" }
 }
 
 impl Kubectl<'_> {

@@ -4,16 +4,17 @@ use netsplit_sim::NodeId;
 use netsplit_sim::core::{Core, InFlight, LinkEffect};
 use netsplit_sim::fault::FaultKind;
 use netsplit_sim::network::Transport;
-use netsplit_sim::trace::{Kind, Record};
+use netsplit_sim::trace::Kind;
 
 use crate::catalog::ids::StringId;
 use crate::present::spacetime::intervals::IntervalTracker;
 use crate::present::spacetime::{EventDot, Lane, MessageArrow, SpaceTime};
-use crate::present::trace_window::NO_NODE;
 use crate::run::experiment::Experiment;
 use crate::run::experiment::pacing::WorkLimit;
+use crate::run::numbering::Numbering;
 use crate::run::time_travel::replay::Replay;
 use crate::run::timeline::spans::FaultSpan;
+use crate::run::trace::{NO_NODE, TraceRecord};
 
 /// The number of equal intervals into which the window is divided to sample each node's clock.
 const CLOCK_INTERVALS: u64 = 8;
@@ -34,9 +35,9 @@ pub struct SpaceTimeBuilder {
     to: u64,
     max_events: usize,
     replay: Replay,
-    records: Vec<Record>,
-    /// The number of the last event before the window. `None` until the replay reaches the window.
-    event_before_window: Option<u64>,
+    records: Vec<TraceRecord>,
+    /// The number of events of all instances at which the window is truncated. `None` until the replay reaches the window.
+    event_limit: Option<u64>,
     /// The `(true time, clock reading)` samples of each node.
     clocks: Vec<Vec<(u64, u64)>>,
     intervals: IntervalTracker,
@@ -51,14 +52,14 @@ impl SpaceTimeBuilder {
         let to = to.min(experiment.frontier()).max(from);
         let clocks = vec![Vec::new(); experiment.node_names.len()];
         let replay = Replay::before_time(experiment, from.max(1));
-        let intervals = IntervalTracker::new(experiment.node_names.len());
+        let intervals = IntervalTracker::new(experiment.instance().nodes().len());
         Self {
             from,
             to,
             max_events,
             replay,
             records: Vec::new(),
-            event_before_window: None,
+            event_limit: None,
             clocks,
             intervals,
             clock_samples: 0,
@@ -68,35 +69,38 @@ impl SpaceTimeBuilder {
     /// Replays up to `budget` more events. Returns true once the replay has reached the end of the window or
     /// `max_events`. The run must not change between calls.
     pub fn advance(&mut self, experiment: &Experiment, budget: u64) -> bool {
-        if !experiment.document().system.runs_code() {
+        if !experiment.capabilities.has_slow_events {
             return self.replay_events(experiment, budget);
         }
         let work_limit = WorkLimit::for_budget(budget);
         (0..budget).take_while(|_| !work_limit.is_exceeded()).any(|_| self.replay_events(experiment, 1))
     }
 
+    /// The number of events that the replay has run in all instances.
+    fn events(&self, experiment: &Experiment) -> u64 {
+        experiment.total_events(&*self.replay.simulation)
+    }
+
     fn replay_events(&mut self, experiment: &Experiment, budget: u64) -> bool {
-        let replay = &mut self.replay;
-        let budget_end = replay.simulation.events().saturating_add(budget);
-        let event_before_window = match self.event_before_window {
-            Some(event_before_window) => event_before_window,
+        let budget_end = self.events(experiment).saturating_add(budget);
+        let limit = match self.event_limit {
+            Some(limit) => limit,
             // First replay up to the start of the window, without tracing.
-            None if self.from > 0 && !replay.run(experiment, self.from - 1, budget) => return false,
+            None if self.from > 0 && !self.replay.run(experiment, self.from - 1, budget) => return false,
             None => {
-                self.intervals.observe_initial(&*replay.simulation);
-                *self.event_before_window.insert(replay.simulation.events())
+                self.intervals.observe_initial(&*self.replay.simulation);
+                *self.event_limit.insert(self.events(experiment).saturating_add(self.max_events as u64))
             }
         };
-        let limit = event_before_window.saturating_add(self.max_events as u64);
-        while self.clock_samples <= CLOCK_INTERVALS && self.replay.simulation.events() < limit {
+        while self.clock_samples <= CLOCK_INTERVALS && self.events(experiment) < limit {
             let elapsed = u128::from(self.to - self.from) * u128::from(self.clock_samples)
                 / u128::from(CLOCK_INTERVALS);
             if !self.run_until(experiment, limit.min(budget_end), self.from + elapsed as u64) {
                 // The event limit completes the diagram, whereas an exhausted budget needs another call.
-                return self.replay.simulation.events() >= limit;
+                return self.events(experiment) >= limit;
             }
-            let core = self.replay.simulation.core();
             for (clock, node) in self.clocks.iter_mut().zip(0..) {
+                let core = experiment.core_in(&*self.replay.simulation, node);
                 clock.push((core.now, core.clock(NodeId(node))));
             }
             self.clock_samples += 1;
@@ -104,31 +108,25 @@ impl SpaceTimeBuilder {
         true
     }
 
-    /// Replays up to the time `until`, but not past `max_event`. Returns true if it reached `until`.
+    /// Replays up to the time `until`, but only until all instances have run `max_events` events. Returns true if it
+    /// reached `until`.
     ///
     /// While intervals are tracked, it runs one event at a time and observes the node that handled it.
-    fn run_until(&mut self, experiment: &Experiment, max_event: u64, until: u64) -> bool {
-        let (replay, records) = (&mut self.replay, &mut self.records);
-        if self.intervals.is_disabled() {
-            return replay.run_traced(experiment, max_event, until, records, None);
-        }
-        while replay.simulation.events() < max_event {
-            let (next_expiry, first_new) = (self.intervals.next_expiry(), records.len());
-            let reached_time = replay.run_traced(
-                experiment,
-                replay.simulation.events() + 1,
-                until.min(next_expiry),
-                records,
-                None,
-            );
-            for record in &records[first_new..] {
+    fn run_until(&mut self, experiment: &Experiment, max_events: u64, until: u64) -> bool {
+        while let Some(remaining @ 1..) = max_events.checked_sub(self.events(experiment)) {
+            let (next_expiry, first_new) = (self.intervals.next_expiry(), self.records.len());
+            let budget = if self.intervals.is_disabled() { remaining } else { 1 };
+            let reached_time =
+                self.replay.trace_slice(experiment, until.min(next_expiry), budget, &mut self.records, None);
+            let simulation = &*self.replay.simulation;
+            for record in &self.records[first_new..] {
                 match record.node {
-                    NO_NODE => self.intervals.observe_all(&*replay.simulation),
-                    node => self.intervals.observe(&*replay.simulation, node as usize),
+                    NO_NODE => self.intervals.observe_all(simulation),
+                    node => self.intervals.observe(simulation, node as usize),
                 }
             }
             if reached_time && next_expiry <= until {
-                self.intervals.observe_expired(&*replay.simulation);
+                self.intervals.observe_expired(simulation);
             } else if reached_time {
                 return true;
             }
@@ -139,47 +137,43 @@ impl SpaceTimeBuilder {
     /// Returns the diagram for the part of the window replayed so far.
     #[must_use]
     pub fn finish(self, experiment: &Experiment) -> SpaceTime {
-        let from = self.from;
-        let simulation = self.replay.simulation;
-        let event_before_window = self.event_before_window.unwrap_or_default();
-        let is_truncated = simulation.events() >= event_before_window.saturating_add(self.max_events as u64);
-        let to = if is_truncated { simulation.now() } else { self.to };
-        let dot = |record: &Record| EventDot {
+        let is_truncated = self.event_limit.is_some_and(|limit| self.events(experiment) >= limit);
+        let simulation = &*self.replay.simulation;
+        let (from, to) = (self.from, if is_truncated { simulation.now() } else { self.to });
+        let dot = |record: &TraceRecord| EventDot {
             event: record.event,
             time: record.time,
             node: record.node,
             kind: record.kind.id(),
-            cause: record.cause(),
+            cause: record.cause,
         };
-        let in_window = self
-            .records
-            .iter()
-            .filter(|record| record.event > event_before_window || record.kind == Kind::Lost);
-        let events = in_window.clone().filter(|record| record.kind != Kind::Lost).map(dot).collect();
-        let messages = in_window.filter(|record| {
-            matches!(record.kind, Kind::Arrive | Kind::Lost)
-                && record.peer != record.node
-                && record.peer != NO_NODE
-        });
-        let mut arrows: Vec<MessageArrow> = messages
-            .map(|record| MessageArrow {
+        let events = self.records.iter().filter(|record| record.kind != Kind::Lost).map(dot).collect();
+        let cuts = link_cuts(experiment);
+        let arrow = |record: &TraceRecord| {
+            let arrow = MessageArrow {
                 from: record.peer,
                 to: record.node,
                 sent: record.sent,
                 at: record.time,
                 kind: record.label,
-                cause: record.cause(),
+                cause: record.cause,
                 event: if record.kind == Kind::Arrive { record.event } else { 0 },
                 lost: record.kind == Kind::Lost,
                 held: None,
-            })
-            .collect();
-        let core = simulation.core();
-        let cuts = link_cuts(experiment);
-        for arrow in &mut arrows {
-            arrow.held = held_period(core, &cuts, arrow);
+            };
+            let numbering = &experiment.locate_event(record.event).0.numbering;
+            let held = held_period(numbering, numbering.simulation_in(simulation).core(), &cuts, &arrow);
+            MessageArrow { held, ..arrow }
+        };
+        let messages = self.records.iter().filter(|record| {
+            matches!(record.kind, Kind::Arrive | Kind::Lost)
+                && record.peer != record.node
+                && record.peer != NO_NODE
+        });
+        let mut arrows: Vec<MessageArrow> = messages.map(arrow).collect();
+        for (instance, core) in experiment.cores(simulation) {
+            arrows.extend(in_flight_arrows(&instance.numbering, core, to));
         }
-        arrows.extend(in_flight_arrows(core, to));
         let mut tracks = self.intervals.finish(from, to).into_iter();
         let lanes = self.clocks.into_iter().zip(0..).map(|(clock, node)| {
             let (spans, readings) = tracks.next().unwrap_or_default();
@@ -191,7 +185,7 @@ impl SpaceTimeBuilder {
 }
 
 /// Returns arrows for the messages that are still in flight at `window_end`.
-fn in_flight_arrows(core: &Core, window_end: u64) -> Vec<MessageArrow> {
+fn in_flight_arrows(numbering: &Numbering, core: &Core, window_end: u64) -> Vec<MessageArrow> {
     let in_flight: Vec<InFlight> = core.in_flight().filter(|message| message.from != message.to).collect();
     // A stream delivers in order, so an overdue message waits behind the last held message on its link.
     let blocker = |message: &InFlight| {
@@ -208,11 +202,11 @@ fn in_flight_arrows(core: &Core, window_end: u64) -> Vec<MessageArrow> {
         // The release time is unknown while the link is still blocked.
         let still_held = head.held && (head.left <= core.now || is_blocked(core, message.from, message.to));
         MessageArrow {
-            from: message.from.0,
-            to: message.to.0,
+            from: numbering.node(message.from.0),
+            to: numbering.node(message.to.0),
             sent: message.sent,
             at: if still_held { window_end.max(message.sent) } else { head.at },
-            kind: message.kind,
+            kind: numbering.kind(message.kind),
             held: head.held.then(|| (held_since, (!still_held).then_some(head.left))),
             ..MessageArrow::default()
         }
@@ -230,7 +224,7 @@ struct LinkCut {
 /// Returns all faults of the run that cut links.
 fn link_cuts(experiment: &Experiment) -> Vec<LinkCut> {
     let to_cut = |span: &FaultSpan| {
-        let effect = experiment.simulation.core().cut_effect(&span.fault)?;
+        let effect = experiment.whole_core().cut_effect(&span.fault)?;
         Some(LinkCut { start: span.fault.at, end: span.end, effect })
     };
     experiment.fault_spans().iter().filter_map(to_cut).collect()
@@ -246,11 +240,16 @@ fn is_blocked(core: &Core, from: NodeId, to: NodeId) -> bool {
 ///
 /// A cut delays a stream's message by at least one retransmission timeout. A message that a stream lost after
 /// that long was held until the connection was reset.
-fn held_period(core: &Core, cuts: &[LinkCut], arrow: &MessageArrow) -> Option<(u64, Option<u64>)> {
+fn held_period(
+    numbering: &Numbering,
+    core: &Core,
+    cuts: &[LinkCut],
+    arrow: &MessageArrow,
+) -> Option<(u64, Option<u64>)> {
     if arrow.at - arrow.sent < core.network.retransmit {
         return None;
     }
-    let (from, to) = (NodeId(arrow.from), NodeId(arrow.to));
+    let (from, to) = (numbering.local_node(arrow.from), numbering.local_node(arrow.to));
     let zone = |node: NodeId| core.meta[node.index()].zone;
     if core.network.profile(from.0, to.0, zone(from), zone(to)).transport != Transport::Stream {
         return None;
@@ -262,7 +261,9 @@ fn held_period(core: &Core, cuts: &[LinkCut], arrow: &MessageArrow) -> Option<(u
         return Some((since, None));
     }
     let in_the_way = |cut: &&LinkCut| {
-        cut.start < arrow.at && cut.end > arrow.sent && cut.effect.applies_to(from.index(), to.index())
+        cut.start < arrow.at
+            && cut.end > arrow.sent
+            && cut.effect.applies_to(arrow.from as usize, arrow.to as usize)
     };
     let first_cut = cuts.iter().filter(in_the_way).map(|cut| cut.start).min()?;
     let healed = cuts.iter().filter(in_the_way).map(|cut| cut.end).filter(|end| *end <= arrow.at).max();
@@ -293,13 +294,19 @@ fn lane(experiment: &Experiment, node: u32, window: (u64, u64)) -> Lane {
         }
     }
     down.extend(down_since.map(|from| (from, u64::MAX)));
-    let (down, paused) = (clip(down), clip(paused_periods(experiment, node)));
+    // The recorder follows only the main instance's processes. Any other node is down while a fault says so.
+    if !experiment.instance().nodes().contains(&node) {
+        first_start = Some(0);
+        down = fault_periods(experiment, node, |kind| matches!(kind, FaultKind::Crash { .. }));
+    }
+    let (down, paused) =
+        (clip(down), clip(fault_periods(experiment, node, |kind| *kind == FaultKind::Pause)));
     Lane { node, name: experiment.node_name(node), born: first_start, down, paused, ..Lane::default() }
 }
 
-/// Returns the periods in which faults paused `node`.
-fn paused_periods(experiment: &Experiment, node: u32) -> Vec<(u64, u64)> {
-    let pauses = experiment.fault_spans().into_iter().filter(|span| span.fault.kind == FaultKind::Pause);
-    let on_node = pauses.filter(|span| span.node_ends.iter().any(|(paused, _)| paused.0 == node));
+/// Returns the periods in which faults of some kinds stopped `node`.
+fn fault_periods(experiment: &Experiment, node: u32, is_wanted: fn(&FaultKind) -> bool) -> Vec<(u64, u64)> {
+    let spans = experiment.fault_spans().into_iter().filter(|span| is_wanted(&span.fault.kind));
+    let on_node = spans.filter(|span| span.node_ends.iter().any(|(stopped, _)| stopped.0 == node));
     on_node.map(|span| (span.fault.at, span.end_on(NodeId(node)))).collect()
 }

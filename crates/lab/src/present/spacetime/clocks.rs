@@ -3,6 +3,8 @@
 use netsplit_sim::small::Map;
 use serde::Serialize;
 
+use crate::run::numbering::EVENTS_PER_INSTANCE;
+
 /// The logical clocks of an event, counted from the first event of the diagram or export.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct LogicalTime {
@@ -18,15 +20,18 @@ pub struct LogicalTime {
 pub(crate) struct LogicalClocks {
     /// The clocks of each node's latest event.
     nodes: Map<u32, LogicalTime>,
-    /// The clocks of every event so far, since any of them may cause a later one.
-    events: Map<u64, LogicalTime>,
+    /// The clocks of every event so far, since any of them may cause a later one. Each instance has its own map,
+    /// which therefore only grows at its end.
+    events: Map<u64, Map<u64, LogicalTime>>,
 }
 
 impl LogicalClocks {
     /// Records the next event and returns its clocks.
     pub(crate) fn tick(&mut self, node: u32, event: u64, cause: u64) -> LogicalTime {
         let mut clock = self.nodes.remove(&node).unwrap_or_default();
-        if let Some(cause) = self.events.get(&cause) {
+        if let Some(cause) =
+            self.events.get(&(cause / EVENTS_PER_INSTANCE)).and_then(|events| events.get(&cause))
+        {
             clock.lamport = clock.lamport.max(cause.lamport);
             let mut merged: Map<u32, u64> = clock.vector.iter().copied().collect();
             for (other, count) in &cause.vector {
@@ -44,7 +49,7 @@ impl LogicalClocks {
             }
         }
         self.nodes.insert(node, clock.clone());
-        self.events.insert(event, clock.clone());
+        self.events.get_or_insert_with(event / EVENTS_PER_INSTANCE, Map::new).insert(event, clock.clone());
         clock
     }
 }

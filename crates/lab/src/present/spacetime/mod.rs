@@ -27,7 +27,7 @@ pub struct SpaceTime {
     pub to: u64,
     /// One lane per node, including clients, sorted by node index. Nodes that have never started are omitted.
     pub lanes: Vec<Lane>,
-    /// The events, in order.
+    /// The events of all instances, in the order in which they happened. Within one instance, their numbers ascend.
     pub events: Vec<EventDot>,
     /// The messages that were in flight during the window.
     pub arrows: Vec<MessageArrow>,
@@ -136,12 +136,8 @@ impl SpaceTime {
     /// Returns the logical clocks of `event`, or `None` if it is not in the diagram.
     #[must_use]
     pub fn logical_time(&self, event: u64) -> Option<LogicalTime> {
-        let end = self.events.partition_point(|dot| dot.event <= event);
+        let last = self.events.iter().position(|dot| dot.event == event)?;
         let mut clocks = LogicalClocks::default();
-        let mut last = None;
-        for dot in &self.events[..end] {
-            last = Some((dot.event, clocks.tick(dot.node, dot.event, dot.cause)));
-        }
-        last.filter(|(last_event, _)| *last_event == event).map(|(_, clock)| clock)
+        self.events[..=last].iter().fold(None, |_, dot| Some(clocks.tick(dot.node, dot.event, dot.cause)))
     }
 }

@@ -17,8 +17,8 @@ use netsplit_sim::trace::Ring;
 use netsplit_stage::{InFlight, Partition, Snapshot};
 
 use crate::i18n::{numbers, text};
-use crate::present::design;
 use crate::present::frame::{Frame, GroupFrame, LegendEntry, PartitionFrame};
+use crate::present::presenter::presenter;
 use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 use crate::run::monitors::lost_writes;
@@ -35,8 +35,7 @@ impl Experiment {
         context.board = board.and_then(BoardKind::from_id);
         context.subjects = subjects;
         context.lost_writes = lost_writes::count_for_picture(self);
-        let design_scene = self.design.as_ref().and_then(|_| on_demand!(design::stats::scene(self)));
-        let mut scene = design_scene.unwrap_or_else(|| self.simulation.scene(&context));
+        let mut scene = presenter(self).scene(self).unwrap_or_else(|| self.simulation.scene(&context));
         figures::complete(self, &mut scene);
         let mut snapshot = snapshot(frame, scene, &self.scenario.topology.zones, Some(&context.core.trace));
         if let Some(sides) = clients::scripted_sides(&self.scenario) {

@@ -9,7 +9,7 @@
 
 use netsplit_sim::NodeId;
 use netsplit_sim::history::{Observation, ObservationKind, Outcome};
-use netsplit_sim::trace::{Kind, Record};
+use netsplit_sim::trace::Kind;
 use netsplit_sim::view::{Detail, Item};
 
 use crate::catalog::ids::StringId;
@@ -18,13 +18,21 @@ use crate::run::breakpoints::{Breakpoint, StopCondition};
 use crate::run::experiment::Experiment;
 use crate::run::monitors::lost_writes::{DROPPED_WRITES_SERIES, LOST_WRITES_SERIES, series_values};
 use crate::run::recording::recorder::SAMPLES_PER_BUCKET;
-use crate::run::time_travel::Position;
+use crate::run::trace::{NO_NODE, TraceRecord};
 
 /// The checker's step budget for each evaluation of a promise.
 const PROMISE_CHECK_STEPS: u64 = 100_000;
 /// The `together` metric ([`max_reachable_servers`]) takes quadratic time, so it is undefined for more
 /// servers than this.
 const MAX_SERVERS_FOR_REACHABILITY: usize = 256;
+
+/// What happened since the conditions were last evaluated.
+pub(crate) struct Step<'a> {
+    /// The time at which the step began (ns).
+    pub start: u64,
+    pub records: &'a [TraceRecord],
+    pub observations: &'a [Observation],
+}
 
 /// The current value of a node's fact, by its English label. The labels `"state"` and `"caption"` select
 /// those parts of its view.
@@ -37,8 +45,7 @@ fn fact_wordings(experiment: &Experiment, node: u32, label: &str) -> Option<(Str
     if node as usize >= experiment.node_names.len() {
         return None;
     }
-    let core = experiment.simulation.core();
-    let state = &core.nodes[node as usize];
+    let state = &experiment.core_of(node).nodes[node as usize];
     if label == "state" && !state.up {
         return Some(("crashed".to_owned(), None));
     }
@@ -86,7 +93,7 @@ fn max_reachable_servers(experiment: &Experiment) -> Option<usize> {
         .then(|| servers.iter().map(reachable_from).max().unwrap_or(0))
 }
 
-/// The current value of one of the [`COMMON_METRICS`](super::COMMON_METRICS) or of the algorithm's series.
+/// The current value of one of the [`COMMON_METRICS`](super::COMMON_METRICS) or of an instance's series.
 fn metric_value(experiment: &Experiment, id: &str) -> Option<f64> {
     let core = experiment.simulation.core();
     match id {
@@ -99,13 +106,12 @@ fn metric_value(experiment: &Experiment, id: &str) -> Option<f64> {
         LOST_WRITES_SERIES | DROPPED_WRITES_SERIES => {
             series_values(experiment).into_iter().find(|(name, _)| *name == id).map(|(_, value)| value)
         }
-        _ => experiment
-            .simulation
-            .overview()
-            .values
-            .into_iter()
-            .find(|(name, _)| *name == id)
-            .map(|(_, value)| value),
+        _ => {
+            let (name, own_id) = id.split_once('.').unwrap_or((experiment.instance().name(), id));
+            let instance = experiment.instances().iter().find(|instance| instance.name() == name)?;
+            let values = instance.numbering.simulation_in(experiment.simulation.as_ref()).overview().values;
+            values.into_iter().find(|(name, _)| *name == own_id).map(|(_, value)| value)
+        }
     }
 }
 
@@ -159,28 +165,24 @@ fn poll_interval(experiment: &Experiment, condition: &StopCondition) -> Option<u
     }
 }
 
-/// Whether an occurrence happened in the step that began at `before` and produced `observations`. Always
-/// false for a state.
-pub(super) fn has_occurred(
-    experiment: &Experiment,
-    condition: &StopCondition,
-    before: Position,
-    observations: &[Observation],
-) -> bool {
+/// Whether an occurrence happened in a step. Always false for a state.
+pub(super) fn has_occurred(experiment: &Experiment, condition: &StopCondition, step: &Step<'_>) -> bool {
     match condition {
-        StopCondition::At(time) => before.now < *time && *time <= experiment.now(),
+        StopCondition::At(time) => step.start < *time && *time <= experiment.now(),
         StopCondition::Message(kind) => {
-            // A program's type has one kind for the clients' messages, and one for those between nodes.
-            let label = |kind: u8| {
-                experiment.instance().algorithm().messages.get(usize::from(kind)).map(|it| it.label)
+            // Kinds can share a name, such as a program's type for the clients' messages and for those between nodes.
+            let name = |kind: u8| {
+                experiment
+                    .message_kinds()
+                    .get(usize::from(kind))
+                    .map(|listed| (listed.instance, listed.kind.label))
             };
-            let runs_code = experiment.scenario.system.runs_code();
-            let matches = |other: u8| other == *kind || (runs_code && label(other) == label(*kind));
-            trace_since(experiment, before).any(|record| record.kind == Kind::Arrive && matches(record.label))
+            step.records.iter().any(|record| record.kind == Kind::Arrive && name(record.label) == name(*kind))
         }
         StopCondition::Event(kind, node_filter) => {
             let matches_node = |node: u32| node_filter.is_none_or(|wanted| wanted == node);
-            let mut observed = observations
+            let mut observed = step
+                .observations
                 .iter()
                 .filter(|observation| matches_node(observation.node.0))
                 .map(|observation| &observation.what);
@@ -190,8 +192,7 @@ pub(super) fn has_occurred(
                     matches!(kind, ObservationKind::Complete(_, Outcome::Fail(_) | Outcome::Unknown(_), _))
                 }),
                 "lost" => observed.any(|kind| matches!(kind, ObservationKind::Lost(..))),
-                id => trace_since(experiment, before)
-                    .any(|record| record.kind.id() == id && matches_node(record.node)),
+                id => step.records.iter().any(|record| record.kind.id() == id && matches_node(record.node)),
             }
         }
         StopCondition::Metric(..)
@@ -201,35 +202,28 @@ pub(super) fn has_occurred(
     }
 }
 
-/// Whether a state condition needs to be tested again after the step that began at `before`.
-pub(super) fn may_have_changed(experiment: &Experiment, condition: &StopCondition, before: Position) -> bool {
+/// Whether a state condition needs to be tested again after a step.
+pub(super) fn may_have_changed(experiment: &Experiment, condition: &StopCondition, step: &Step<'_>) -> bool {
     match (condition, poll_interval(experiment, condition)) {
-        // A record without a node, such as a fault's, has `u32::MAX` and may affect any node.
+        // A record without a node, such as a fault's, may affect any node.
         (StopCondition::Fact(node, ..), _) => {
-            trace_since(experiment, before).any(|record| record.node == *node || record.node == u32::MAX)
+            step.records.iter().any(|record| record.node == *node || record.node == NO_NODE)
         }
-        (_, Some(interval)) => before.now / interval != experiment.now() / interval,
+        (_, Some(interval)) => step.start / interval != experiment.now() / interval,
         _ => false,
     }
 }
 
-/// The trace records after `position`, newest first.
-fn trace_since(experiment: &Experiment, position: Position) -> impl Iterator<Item = &Record> {
-    experiment.simulation.core().trace.iter().rev().take_while(move |record| record.event > position.events)
-}
-
-/// Updates all enabled breakpoints after the step that began at `before`, and returns the index of the first
-/// that fires.
+/// Updates all enabled breakpoints after a step, and returns the index of the first that fires.
 pub(crate) fn find_hit(
     experiment: &Experiment,
     breakpoints: &mut [Breakpoint],
-    before: Position,
-    observations: &[Observation],
+    step: &Step<'_>,
 ) -> Option<usize> {
     let mut first_hit = None;
     for (index, breakpoint) in breakpoints.iter_mut().enumerate().filter(|(_, breakpoint)| breakpoint.on) {
-        let mut fires = has_occurred(experiment, &breakpoint.at, before, observations);
-        if may_have_changed(experiment, &breakpoint.at, before) {
+        let mut fires = has_occurred(experiment, &breakpoint.at, step);
+        if may_have_changed(experiment, &breakpoint.at, step) {
             let is_true = condition_holds(experiment, &breakpoint.at);
             fires = is_true && !breakpoint.was_true;
             breakpoint.was_true = is_true;

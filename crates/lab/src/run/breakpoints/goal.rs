@@ -1,13 +1,11 @@
 //! Goals: sets of conditions that stop a run the first time they all hold together.
 
 use netsplit_scenario::BreakpointSpec;
-use netsplit_sim::history::Observation;
 
 use crate::run::breakpoints::StopCondition;
-use crate::run::breakpoints::evaluate::{condition_holds, due_time, has_occurred, may_have_changed};
+use crate::run::breakpoints::evaluate::{Step, condition_holds, due_time, has_occurred, may_have_changed};
 use crate::run::breakpoints::spec::from_specs;
 use crate::run::experiment::Experiment;
-use crate::run::time_travel::Position;
 
 /// Tracks progress toward a goal. An occurrence, such as the arrival of a message, counts as true once it has
 /// happened.
@@ -57,18 +55,13 @@ impl GoalTracker {
         self.mark_if_met(now)
     }
 
-    /// Updates the conditions after the step that began at `before`. Returns whether that meets the goal.
-    pub(crate) fn update(
-        &mut self,
-        experiment: &Experiment,
-        before: Position,
-        observations: &[Observation],
-    ) -> bool {
+    /// Updates the conditions after a step. Returns whether that meets the goal.
+    pub(crate) fn update(&mut self, experiment: &Experiment, step: &Step<'_>) -> bool {
         let now = experiment.now();
         for (condition, since) in self.conditions.iter().zip(&mut self.true_since) {
-            if may_have_changed(experiment, condition, before) {
+            if may_have_changed(experiment, condition, step) {
                 *since = condition_holds(experiment, condition).then(|| since.unwrap_or(now));
-            } else if since.is_none() && has_occurred(experiment, condition, before, observations) {
+            } else if since.is_none() && has_occurred(experiment, condition, step) {
                 *since = Some(now);
             }
         }

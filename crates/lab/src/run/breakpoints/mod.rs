@@ -14,6 +14,7 @@ use netsplit_sim::history::Observation;
 
 use crate::run::experiment::Experiment;
 use crate::run::time_travel::Position;
+use evaluate::Step;
 use goal::GoalTracker;
 pub use spec::{from_specs, to_spec};
 
@@ -35,10 +36,10 @@ pub enum StopCondition {
     /// [`EventKind`](crate::catalog::ids::EventKind), `"notable"` for a note that a node marks as important,
     /// or `"failed"` for a failed operation.
     Event(String, Option<u32>),
-    /// A message arrives whose kind has this index in the algorithm's `messages`.
+    /// A message arrives whose kind has this index in the [legend](crate::Instance::legend).
     Message(u8),
     /// `(id, above, threshold)`: a metric rises above the threshold, or falls below it if `above` is false.
-    /// The id names one of the algorithm's series or of [`COMMON_METRICS`]. Polled at every sample.
+    /// The id names one of the algorithm's series or of [`COMMON_METRICS`], or a part's, such as `db.lag`. Polled at every sample.
     Metric(String, bool, f64),
     /// `(node, label, value)`: a fact (a labeled value in the node's view) takes this value. The labels
     /// `"state"` and `"caption"` select those parts of the view. As in documents, both strings are in English
@@ -135,9 +136,9 @@ impl StopConditions {
         }
     }
 
-    pub(super) fn collect(&mut self, observations: &[Observation]) {
+    pub(super) fn collect<'a>(&mut self, observations: impl Iterator<Item = &'a Observation>) {
         if self.is_collecting {
-            self.observations.extend_from_slice(observations);
+            self.observations.extend(observations.cloned());
         }
     }
 
@@ -161,18 +162,11 @@ impl StopConditions {
         goal_time.min(evaluate::next_check_time(experiment, &self.breakpoints))
     }
 
-    /// Evaluates the conditions after a step that began at `before`. Returns whether to stop.
-    pub(super) fn update(
-        &mut self,
-        experiment: &Experiment,
-        before: Position,
-        observations: &[Observation],
-    ) -> bool {
-        self.hit = evaluate::find_hit(experiment, &mut self.breakpoints, before, observations);
-        let is_goal_met = self
-            .goal
-            .as_mut()
-            .is_some_and(|goal| goal.is_pending() && goal.update(experiment, before, observations));
+    /// Evaluates the conditions after a step. Returns whether to stop.
+    pub(super) fn update(&mut self, experiment: &Experiment, step: &Step<'_>) -> bool {
+        self.hit = evaluate::find_hit(experiment, &mut self.breakpoints, step);
+        let is_goal_met =
+            self.goal.as_mut().is_some_and(|goal| goal.is_pending() && goal.update(experiment, step));
         is_goal_met || self.hit.is_some()
     }
 }

@@ -34,10 +34,7 @@ pub fn to_spec(experiment: &Experiment, breakpoint: &Breakpoint) -> Option<Break
                 spec.node = Some(node_name(*node)?);
             }
         }
-        StopCondition::Message(kind) => {
-            let message = experiment.instance().algorithm().messages.get(usize::from(*kind))?;
-            spec.message = Some(message.label.to_owned());
-        }
+        StopCondition::Message(kind) => spec.message = Some(experiment.message_id(*kind)?),
         StopCondition::Metric(id, above, threshold) => {
             spec.metric = Some(checked_name(id)?);
             let threshold = Some(*threshold).filter(|value| value.abs() <= limits::BREAKPOINT_THRESHOLD)?;
@@ -87,8 +84,9 @@ fn from_spec(experiment: &Experiment, spec: &BreakpointSpec) -> Option<Breakpoin
         // The document may use a former name of the message kind.
         let renamed = algorithm.former.iter().find(|(old_name, _)| old_name == name);
         let name = renamed.map_or(name.as_str(), |(_, new_name)| new_name);
-        let kind = algorithm.messages.iter().position(|kind| kind.label == name)?;
-        StopCondition::Message(u8::try_from(kind).ok()?)
+        StopCondition::Message(
+            (0..=u8::MAX).find(|kind| experiment.message_id(*kind).is_some_and(|id| id == name))?,
+        )
     } else if let Some(id) = &spec.metric {
         StopCondition::Metric(id.clone(), spec.above.is_some(), spec.above.or(spec.below)?)
     } else if let Some(id) = &spec.promise {

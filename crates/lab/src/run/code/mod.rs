@@ -16,6 +16,7 @@ use netsplit_scenario::{Code, Duration, Problem, ProblemMessage, Problems, Scena
 use netsplit_sim::Simulation;
 use netsplit_sim::time::SECOND;
 
+pub(super) use netsplit_protocols::systems::maelstrom::BACKLOG_LIMIT;
 pub use netsplit_protocols::systems::maelstrom::interpreter::Program;
 pub use netsplit_protocols::systems::maelstrom::topology::Topology;
 pub use netsplit_protocols::systems::maelstrom::workload::Workload;
@@ -24,6 +25,8 @@ pub use plan::{PlanError, TestPlan};
 
 use crate::catalog::params::{resolve_settings, to_sim_distribution};
 use crate::run::experiment::Experiment;
+use crate::run::runner::Assembly;
+use crate::run::setup::{build_with, system_setup};
 use crate::run::timeline::entry::{Entry, EntryKind};
 
 /// The most requests in one run. The clients keep every request and its reply.
@@ -101,16 +104,21 @@ pub(crate) fn complete(scenario: &mut Scenario) -> Result<(), Problems> {
 }
 
 /// Builds the simulation of a valid scenario.
-pub(crate) fn build(scenario: &Scenario, setup: &Setup) -> Box<dyn Simulation> {
-    let code = scenario.system.code().unwrap_or_else(|| Code::single(""));
-    let source =
-        recording::find_tape(scenario).map_or_else(|_| Source::Script(program(&code)), Source::External);
-    Box::new(Testbed::new(setup, workload_of(scenario), source))
-}
-
-/// Returns the record that lists the program's own kinds of message, if the simulation runs a program.
-pub(crate) fn record(simulation: &dyn Simulation) -> Option<&'static Algorithm> {
-    Testbed::of(simulation).map(Testbed::record)
+pub(super) fn build(scenario: &Scenario, algorithm: &'static Algorithm) -> Assembly {
+    let build_testbed = |setup: &Setup| -> Box<dyn Simulation> {
+        let code = scenario.system.code().unwrap_or_else(|| Code::single(""));
+        let source =
+            recording::find_tape(scenario).map_or_else(|_| Source::Script(program(&code)), Source::External);
+        Box::new(Testbed::new(setup, workload_of(scenario), source))
+    };
+    // Any delay gives each restart its own event. Without one, a fault would start the user's program on all of
+    // its nodes in a single step, which the page cannot interrupt.
+    let restart_time = scenario.system.restart_time.0.max(scenario.system.recording().is_none().into());
+    let built =
+        build_with(scenario, algorithm, system_setup(scenario, algorithm), &build_testbed, restart_time);
+    // The testbed's own record also lists the program's kinds of message.
+    let record = Testbed::of(built.simulation.as_ref()).map_or(algorithm, Testbed::record);
+    Assembly::single(record, built)
 }
 
 /// Restricts the faults to the servers. A partition into more than two groups takes several entries in a row.

@@ -1,8 +1,5 @@
 //! Builds the simulation of a design from its document.
 
-use std::cell::RefCell;
-use std::rc::Rc;
-
 use netsplit_protocols::systems::design::params::StepConfig;
 use netsplit_protocols::systems::design::spec::{self, MemberNeeds, Verb};
 use netsplit_protocols::systems::design::{self, BuiltMember, Category, DESIGN, PART_KINDS};
@@ -10,13 +7,14 @@ use netsplit_scenario::design::{Design, DesignNodes, Part, Step};
 use netsplit_scenario::{Duration, LinkSpec, Scenario, Seed, System, Topology};
 use netsplit_sim::draw;
 
-use super::{Blueprint, DesignState, MemberSetup};
+use super::{MemberSetup, assemble};
 use crate::catalog::declarations::catalog;
 use crate::catalog::params::{resolve_settings, value_to_json};
+use crate::run::runner::Assembly;
 use crate::run::setup::{self, BuiltSystem, build_network, find_algorithm, node_index, system_setup};
 
 /// Builds the simulation of a validated design.
-pub(in crate::run) fn build(scenario: &Scenario) -> (BuiltSystem, DesignState) {
+pub(in crate::run) fn build(scenario: &Scenario) -> Assembly {
     let document = scenario.design().unwrap_or_default();
     let designs = catalog().designs().expect("the lab's catalog accepts designs");
     let nodes = document.nodes(designs);
@@ -74,9 +72,7 @@ pub(in crate::run) fn build(scenario: &Scenario) -> (BuiltSystem, DesignState) {
         setup.network = build_network(scenario, &|name| node_index(simulation.as_ref(), name));
         simulation = design::build(&spec, &setup, build_members());
     }
-    let parts = members.iter().map(|_| RefCell::new(None)).collect();
-    let blueprint = Rc::new(Blueprint { promises: spec.promises(), nodes, members });
-    (BuiltSystem { settings: setup.settings, simulation }, DesignState { blueprint, parts })
+    assemble(BuiltSystem { settings: setup.settings, simulation }, spec.promises(), nodes, members)
 }
 
 /// Converts a part. `member_category` is its category if it is an existing system.

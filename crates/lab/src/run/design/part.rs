@@ -3,12 +3,16 @@
 //! The replay gets the inputs, faults and actions that the member has received up to the cursor. It never runs
 //! past the cursor, so it needs nothing else.
 
-use netsplit_scenario::{Action, Duration, Fault, LinkName, Target};
+use std::cell::{Ref, RefCell};
+use std::rc::Rc;
+
+use netsplit_scenario::{Action, Duration, Fault, LinkName, MessageName, Scenario, Target};
 use netsplit_sim::composite::{Feed, Member};
 use netsplit_sim::fault::{self, FaultKind, Selector};
 
 use crate::run::experiment::Experiment;
 use crate::run::experiment::options::Options;
+use crate::run::runner::Assembly;
 use crate::run::setup::BuiltSystem;
 use crate::run::time_travel::snapshots::MEMORY_BUDGET;
 use crate::run::timeline::entry::{Entry, EntryKind, Origin};
@@ -16,9 +20,37 @@ use crate::run::timeline::entry::{Entry, EntryKind, Origin};
 /// The memory for the snapshots and the recording of each part (bytes).
 const PART_MEMORY_BUDGET: usize = MEMORY_BUDGET / 4;
 
+/// A member as a run of its own.
+#[derive(Clone)]
+pub(in crate::run) struct Standalone {
+    /// The member's scenario, without faults or actions.
+    scenario: Rc<Scenario>,
+    /// Whether the design reports the member's own guarantees.
+    pub is_graded: bool,
+    /// The replay, once it has been asked for.
+    replay: RefCell<Option<Box<PartRun>>>,
+}
+
+impl Standalone {
+    pub(super) fn new(scenario: Scenario, is_graded: bool) -> Self {
+        Self { scenario: Rc::new(scenario), is_graded, replay: RefCell::new(None) }
+    }
+
+    /// Tells the replay that the run may change from `time` (ns) on.
+    pub(in crate::run) fn invalidate_from(&mut self, time: u64) {
+        if let Some(replay) = self.replay.get_mut() {
+            replay.changed_from = Some(replay.changed_from.map_or(time, |earlier| earlier.min(time)));
+        }
+    }
+
+    pub(in crate::run) fn memory_bytes(&self) -> usize {
+        self.replay.borrow().as_ref().map_or(0, |replay| replay.experiment.memory_bytes())
+    }
+}
+
 /// The replay of one member.
-pub(super) struct PartRun {
-    pub experiment: Experiment,
+struct PartRun {
+    experiment: Experiment,
     /// Forks of the design share this feed, so it is refilled before each use.
     feed: Feed,
     /// The earliest time (ns) from which the design's run has changed since the replay last moved.
@@ -32,21 +64,18 @@ impl Clone for PartRun {
 }
 
 impl PartRun {
-    fn new(design: &Experiment, index: usize) -> Option<Self> {
-        let setup = &design.blueprint()?.members[index];
-        let feed = Feed::default();
-        let member = &design.simulation.members()[index];
-        let simulation = member.replay(feed.clone());
-        let built = BuiltSystem { settings: setup.settings.clone(), simulation };
+    fn new(design: &Experiment, index: usize, scenario: &Scenario) -> Self {
+        let (instance, feed) = (&design.instances()[index], Feed::default());
+        let simulation = member_of(design, index).replay(feed.clone());
+        let run = Assembly::single(
+            instance.algorithm(),
+            BuiltSystem { settings: instance.settings().clone(), simulation },
+        );
         // The monitor for lost writes needs samples, even if the design takes none.
         let options = Options { take_snapshots: design.options.take_snapshots, ..Options::FORWARD_ONLY };
-        let mut experiment = Experiment::start(setup.scenario.clone(), setup.algorithm, built, None, options);
+        let mut experiment = Experiment::start(scenario.clone(), run, options);
         experiment.set_memory_budget(PART_MEMORY_BUDGET);
-        Some(Self { experiment, feed, changed_from: None })
-    }
-
-    pub(super) fn invalidate_from(&mut self, time: u64) {
-        self.changed_from = Some(self.changed_from.map_or(time, |earlier| earlier.min(time)));
+        Self { experiment, feed, changed_from: None }
     }
 
     fn follow(&mut self, design: &Experiment, member: &Member, budget: u64) {
@@ -76,29 +105,36 @@ impl PartRun {
     }
 }
 
-/// Creates the replay of the member at `index` if necessary, and runs it toward the design's cursor.
-pub(super) fn follow(slot: &mut Option<Box<PartRun>>, design: &Experiment, index: usize, budget: u64) {
-    if slot.is_none() {
-        *slot = PartRun::new(design, index).map(Box::new);
+/// The member that runs the instance at `index`.
+fn member_of(design: &Experiment, index: usize) -> &Member {
+    &design.simulation.members()[index - 1]
+}
+
+/// Creates the replay of the instance at `index` if necessary, and runs it toward the design's cursor.
+pub(super) fn follow(design: &Experiment, index: usize, budget: u64) -> Option<Ref<'_, Experiment>> {
+    let Standalone { scenario, replay, .. } = design.instances()[index].standalone.as_ref()?;
+    // If the caller still holds this part, it cannot move.
+    if let Ok(mut slot) = replay.try_borrow_mut() {
+        let part = slot.get_or_insert_with(|| Box::new(PartRun::new(design, index, scenario)));
+        part.follow(design, member_of(design, index), budget);
     }
-    if let Some(part) = slot {
-        part.follow(design, &design.simulation.members()[index], budget);
-    }
+    Ref::filter_map(replay.borrow(), |slot| Some(&slot.as_ref()?.experiment)).ok()
 }
 
 pub(super) fn has_caught_up(part: &Experiment, design: &Experiment) -> bool {
     part.now() >= design.now() || part.finished()
 }
 
-pub(super) fn run_checkers(design: &Experiment, steps: u64) -> bool {
-    let Some(state) = &design.design else { return true };
-    let steps = steps.div_ceil(state.parts.len().max(1) as u64);
+/// Advances each part and its checker by about `steps` steps. Returns whether all have caught up.
+pub(in crate::run) fn run_checkers(design: &Experiment, steps: u64) -> bool {
+    let steps = steps.div_ceil(design.member_names().count().max(1) as u64);
     let mut all_done = true;
-    for (index, cell) in state.parts.iter().enumerate() {
-        let mut slot = cell.borrow_mut();
-        follow(&mut slot, design, index, steps);
-        if let Some(part) = slot.as_mut().map(|part| &mut part.experiment) {
-            all_done &= part.run_checker(steps) && has_caught_up(part, design);
+    for (index, instance) in design.instances().iter().enumerate() {
+        drop(follow(design, index, steps));
+        if let Some(standalone) = &instance.standalone
+            && let Some(part) = standalone.replay.borrow_mut().as_mut()
+        {
+            all_done &= part.experiment.run_checker(steps) && has_caught_up(&part.experiment, design);
         }
     }
     all_done
@@ -158,6 +194,10 @@ fn local_target(part: &Experiment, fault: &fault::Fault) -> Target {
     let names = |selectors: &[Selector]| -> Vec<String> {
         part.simulation.core().selected(selectors).iter().map(|node| part.node_name(node.0)).collect()
     };
+    if let Some(fault::MessageName { from, to, sent, count, copy }) = fault.message {
+        let (from, to) = (part.node_name(from.0), part.node_name(to.0));
+        return Target::Message(MessageName { from, to, at: sent, nth: count, copy: copy.into() });
+    }
     if let FaultKind::Partition(groups) = &fault.kind {
         return Target::Groups(groups.iter().map(|group| names(group)).collect());
     }

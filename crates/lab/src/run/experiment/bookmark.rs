@@ -49,7 +49,7 @@ impl Experiment {
             }
             self.seek_saved_cursor();
         } else if let Some(first_moment) = self.scenario.moments.first().and_then(|moment| moment.at) {
-            let budget = if self.scenario.system.runs_code() { WARM_UP_EVENTS } else { CATCH_UP_EVENTS };
+            let budget = if self.capabilities.has_slow_events { WARM_UP_EVENTS } else { CATCH_UP_EVENTS };
             self.advance(first_moment.0.saturating_sub(OPENING_LEAD), budget);
         } else {
             self.advance(default_opening_time(&self.scenario), WARM_UP_EVENTS);

@@ -15,6 +15,7 @@ use crate::catalog::declarations::{ADD_NODE, catalog};
 use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 use crate::run::kubernetes;
+use crate::run::runner::Definition;
 use crate::run::timeline::resolve::Resolver;
 
 impl Experiment {
@@ -236,12 +237,11 @@ impl Experiment {
 
     /// Rebuilds the timeline from the scenario. Entries before the cursor must be unchanged.
     pub(crate) fn rebuild_timeline(&mut self) {
-        let algorithm = self.instance().algorithm();
         self.timeline.rebuild(&Resolver {
             simulation: self.simulation.as_ref(),
-            algorithm,
+            instances: &self.instances,
+            groups: &self.groups,
             scenario: &self.scenario,
-            blueprint: self.design.as_ref().map(|design| &*design.blueprint),
         });
     }
 
@@ -263,9 +263,7 @@ impl Experiment {
 /// Validates a scenario by converting it to JSON, so that the same rules apply as to a document.
 pub(super) fn validate(scenario: &Scenario) -> Result<Scenario, Problems> {
     let mut scenario = netsplit_scenario::validate(netsplit_scenario::to_value(scenario), catalog())?;
-    if scenario.system.runs_code() {
-        on_demand!(crate::run::code::complete(&mut scenario))?;
-    }
+    Definition::of(&scenario).runner().complete(&mut scenario)?;
     if uses_kubectl(&scenario) {
         on_demand!(kubernetes::check(&mut scenario))?;
     }

@@ -5,7 +5,6 @@
 //! which stop before each timeline *entry* (a fault, action or operation) so that it can be scheduled.
 
 use netsplit_interpreter::work_done;
-use netsplit_protocols::systems::maelstrom::BACKLOG_LIMIT;
 use netsplit_sim::Simulation;
 use netsplit_sim::cluster::Stop;
 use netsplit_sim::history::{Observation, ObservationKind};
@@ -17,6 +16,7 @@ use crate::run::time_travel::Position;
 use crate::run::time_travel::replay::Replay;
 use crate::run::time_travel::snapshots::Snapshot;
 use crate::run::timeline::entry::Origin;
+use crate::run::trace::{NestedEntry, drain_nested};
 
 /// The most events to run before their observations are recorded. This bounds the size of the simulation's
 /// buffer.
@@ -48,8 +48,8 @@ impl Experiment {
         self.timeline.forget_unscheduled_hits();
         self.caches.clear_findings();
         self.time_travel.truncate(&snapshot);
-        if let Some(design) = &mut self.design {
-            design.invalidate_from(time);
+        for part in self.instances.iter_mut().filter_map(|instance| instance.standalone.as_mut()) {
+            part.invalidate_from(time);
         }
     }
 
@@ -91,8 +91,8 @@ impl Experiment {
 
     /// Like [`Self::run_until`], but also stops once the interpreter has exceeded `work_limit`.
     pub(super) fn run_within(&mut self, until: u64, budget: u64, work_limit: WorkLimit) -> RunOutcome {
-        // Any single event of user-written code can exceed the limit.
-        let max_batch = if self.scenario.system.runs_code() { 1 } else { u64::MAX };
+        // Any single slow event can exceed the limit.
+        let max_batch = if self.capabilities.has_slow_events { 1 } else { u64::MAX };
         let mut remaining = budget;
         // Whether every event at the cursor's time has run.
         let mut settled = false;
@@ -127,7 +127,7 @@ impl Experiment {
                 self.time_travel.instant_start = Some(Position { events: before.events, now: self.now() });
             }
             let work = work_done() - work_before;
-            self.drain_observations();
+            let nested = self.drain_observations();
             if is_recording {
                 self.time_travel.snapshots.work += work;
                 if max_batch == 1 && self.options.take_snapshots && self.events() > before.events {
@@ -138,7 +138,7 @@ impl Experiment {
                         &self.observation_buffer,
                     );
                 }
-                self.record_batch(stop);
+                self.record_batch(stop, nested);
             } else {
                 self.take_waypoint_if_due(work);
             }
@@ -195,23 +195,42 @@ impl Experiment {
         }
     }
 
-    /// Moves the last batch's observations into the buffer, and passes them to the stop conditions.
-    fn drain_observations(&mut self) {
+    /// Moves the last batch's observations into the buffer, and passes them to the stop conditions. Returns the notes and
+    /// lost messages of the nested instances.
+    fn drain_observations(&mut self) -> Vec<NestedEntry> {
+        let mut nested = Vec::new();
+        if self.has_nested_instances() {
+            nested = drain_nested(self.simulation.as_mut(), &self.instances);
+            nested.retain(|entry| {
+                matches!(entry.observation.what, ObservationKind::Note(..) | ObservationKind::Lost(..))
+            });
+            self.stop_conditions.collect(nested.iter().map(|entry| &entry.observation));
+        }
         self.simulation.drain(&mut self.observation_buffer);
-        if self.scenario.system.runs_code() {
+        // To spare the clients, a partition may take several entries, which count as one fault.
+        if self.capabilities.has_immune_clients {
             self.observation_buffer.retain(|observation| {
                 !matches!(observation.what, ObservationKind::Fault(entry, _) if self.timeline.continues_fault(entry))
             });
         }
-        self.stop_conditions.collect(&self.observation_buffer);
+        self.stop_conditions.collect(self.observation_buffer.iter());
+        nested
     }
 
     /// Records the buffered observations, moves the frontier to the cursor, and takes a sample or a snapshot
     /// if one is due.
-    fn record_batch(&mut self, stop: Stop) {
+    fn record_batch(&mut self, stop: Stop, nested: Vec<NestedEntry>) {
         let lists = &self.simulation.core().lists;
         let history = &mut self.instances[0].history;
-        for observation in self.observation_buffer.drain(..) {
+        let mut observations = self.observation_buffer.drain(..);
+        for entry in nested {
+            let earlier = observations.as_slice().partition_point(|other| other.event <= entry.after);
+            for observation in observations.by_ref().take(earlier) {
+                self.recorder.observe(observation, lists, history);
+            }
+            self.recorder.log_nested(entry);
+        }
+        for observation in observations {
             self.recorder.observe(observation, lists, history);
         }
         let blocked = &mut self.recorder.first_blocked_times;
@@ -219,7 +238,7 @@ impl Experiment {
         self.time_travel.frontier = self.cursor();
         if stop == Stop::Limit {
             self.time_travel.limit =
-                self.simulation.core().limit_reached().or(self.testbed().map(|_| BACKLOG_LIMIT));
+                self.simulation.core().limit_reached().or(self.definition.runner().limit());
         } else if self.events() >= MAX_EVENTS {
             self.time_travel.limit = Some("more than 200,000,000 events");
         }

@@ -2,7 +2,7 @@
 //!
 //! Forks of an experiment share data. Methods that take `others` leave out what is shared with those forks.
 
-use crate::run::design::DesignState;
+use crate::run::design::Standalone;
 use crate::run::experiment::Experiment;
 
 impl Experiment {
@@ -10,7 +10,8 @@ impl Experiment {
     /// history.
     #[must_use]
     pub fn memory_bytes(&self) -> usize {
-        let parts = self.design.as_ref().map_or(0, DesignState::memory_bytes);
+        let parts = self.instances.iter().filter_map(|instance| instance.standalone.as_ref());
+        let parts: usize = parts.map(Standalone::memory_bytes).sum();
         self.time_travel.snapshots.bytes() + self.recording_bytes([].into_iter()) + parts
     }
 

@@ -14,21 +14,26 @@ pub(crate) mod pacing;
 mod statistics;
 pub(crate) mod stepping;
 
+use std::rc::Rc;
+
+use netsplit_protocols::parts::capabilities::Capabilities;
 use netsplit_protocols::registry::Algorithm;
+use netsplit_scenario::design::DesignNodes;
 use netsplit_scenario::{Problems, Scenario};
 use netsplit_sim::Simulation;
-use netsplit_sim::core::Core;
 use netsplit_sim::history::Observation;
 
+use crate::catalog::declarations::capabilities_of;
 use crate::run::breakpoints::StopConditions;
-use crate::run::design::{self, DesignState, on_demand};
+use crate::run::design::on_demand;
 use crate::run::instance::Instance;
-use crate::run::monitoring;
 use crate::run::recording::recorder::Recorder;
-use crate::run::setup::{self, BuiltSystem, find_algorithm};
+use crate::run::runner::{Assembly, Definition};
+use crate::run::setup::find_algorithm;
 use crate::run::time_travel::{Position, TimeTravel};
 use crate::run::timeline::Timeline;
 use crate::run::timeline::resolve::Resolver;
+use crate::run::{monitoring, numbering};
 use caches::Caches;
 use options::Options;
 pub use stepping::{Advance, MAX_EVENTS};
@@ -71,11 +76,15 @@ pub struct Experiment {
     pub(crate) options: Options,
     /// The simulation at the cursor.
     pub(crate) simulation: Box<dyn Simulation>,
+    pub(crate) definition: Definition,
+    /// What the main instance's system can do.
+    pub(crate) capabilities: &'static Capabilities,
+    /// The systems in the run, starting with the main one.
+    pub(super) instances: Vec<Instance>,
+    /// The names of the nodes of all instances.
     pub(crate) node_names: Vec<String>,
-    /// The systems in the run. There is always exactly one.
-    instances: Vec<Instance>,
-    /// `None` unless the scenario is a design.
-    pub(crate) design: Option<DesignState>,
+    /// The names that stand for several nodes.
+    pub(super) groups: Rc<DesignNodes>,
     pub(crate) timeline: Timeline,
     pub(crate) recorder: Recorder,
     pub(crate) time_travel: TimeTravel,
@@ -140,50 +149,49 @@ impl Experiment {
         algorithm: &'static Algorithm,
         options: Options,
     ) -> Self {
-        let (mut built, design) = if scenario.is_design() {
-            let (built, design) = on_demand!(design::build(&scenario));
-            (built, Some(design))
-        } else {
-            (setup::build(&scenario, algorithm), None)
-        };
+        let mut run = Definition::of(&scenario).runner().build(&scenario, algorithm);
         if scenario.has_monitoring() {
-            built.simulation = on_demand!(monitoring::add_to(built.simulation, &scenario, algorithm));
+            run = on_demand!(monitoring::add_to(run, &scenario));
         }
-        Self::start(scenario, algorithm, built, design, options)
+        Self::start(scenario, run, options)
     }
 
     /// Starts a scenario whose simulation has been built.
-    pub(super) fn start(
-        scenario: Scenario,
-        algorithm: &'static Algorithm,
-        BuiltSystem { settings, mut simulation }: BuiltSystem,
-        design: Option<DesignState>,
-        options: Options,
-    ) -> Self {
+    pub(super) fn start(scenario: Scenario, run: Assembly, options: Options) -> Self {
+        let Assembly { mut simulation, mut instances, groups } = run;
         simulation.listen(options.record_details);
-        let algorithm = crate::run::code::record(simulation.as_ref()).unwrap_or(algorithm);
-        let node_names: Vec<String> = simulation.core().meta.iter().map(|meta| meta.name.clone()).collect();
-        let blueprint = design.as_ref().map(|design| &*design.blueprint);
-        let promises = blueprint.map_or_else(|| (algorithm.promises)(&settings), |it| it.promises.clone());
-        let mut instance = Instance::new(algorithm, settings, promises, 0..node_names.len() as u32, options);
-        instance.has_overlay = simulation.overlay().is_some();
+        numbering::assign(&mut instances);
+        let definition = Definition::of(&scenario);
+        let is_judged_by_workload = definition.runner().is_judged_by_workload();
+        // Monitors are polled when a sample is taken, so they need samples.
+        if options.watch_invariants && options.record_details && !is_judged_by_workload {
+            instances[0].start_monitors();
+        }
+        let mut node_names = Vec::new();
+        for instance in &instances {
+            let nodes = &instance.numbering.simulation_in(simulation.as_ref()).core().meta;
+            let added = node_names.len()..instance.nodes().end as usize;
+            node_names.extend(added.map(|node| nodes[node].name.clone()));
+        }
         let timeline = Timeline::new(&Resolver {
             simulation: simulation.as_ref(),
-            algorithm,
+            instances: &instances,
+            groups: &groups,
             scenario: &scenario,
-            blueprint,
         });
-        let mut recorder = Recorder::new(scenario.duration.0, &scenario.workload, algorithm);
-        recorder.records_work_requests |= scenario.system.runs_code();
+        let mut recorder = Recorder::new(scenario.duration.0, &scenario.workload, instances[0].algorithm());
+        recorder.records_work_requests = is_judged_by_workload;
         recorder.keeps_event_log = options.record_details;
-        let time_travel = TimeTravel::new(simulation.as_ref(), recorder.checkpoint(instance.history()));
+        let time_travel = TimeTravel::new(simulation.as_ref(), recorder.checkpoint(instances[0].history()));
         Self {
+            capabilities: capabilities_of(&scenario),
             scenario,
             options,
             simulation,
+            definition,
+            instances,
             node_names,
-            instances: vec![instance],
-            design,
+            groups: Rc::new(groups),
             timeline,
             recorder,
             time_travel,
@@ -203,7 +211,9 @@ impl Experiment {
             simulation: self.simulation.fork(),
             node_names: self.node_names.clone(),
             instances: self.instances.clone(),
-            design: self.design.clone(),
+            definition: self.definition,
+            capabilities: self.capabilities,
+            groups: self.groups.clone(),
             timeline: self.timeline.clone(),
             recorder: self.recorder.clone(),
             time_travel: self.time_travel.clone(),
@@ -214,13 +224,18 @@ impl Experiment {
         }
     }
 
-    /// The systems in the run. There is currently exactly one.
+    /// The systems in the run: the [main one](Self::instance), then the databases, queues and load balancers of a design,
+    /// and then Prometheus if it monitors the run.
     #[must_use]
     pub fn instances(&self) -> &[Instance] {
         &self.instances
     }
 
-    /// The system that the scenario's `system` field describes.
+    pub(crate) fn has_nested_instances(&self) -> bool {
+        self.instances.len() > 1
+    }
+
+    /// The main instance: the scenario's `system`, or the users and services of its design.
     #[must_use]
     pub fn instance(&self) -> &Instance {
         &self.instances[0]
@@ -299,7 +314,7 @@ impl Experiment {
         self.scenario.duration.0
     }
 
-    /// The number of events processed up to the cursor.
+    /// The number of events that the main instance has processed up to the cursor.
     #[must_use]
     pub fn events(&self) -> u64 {
         self.simulation.events()
@@ -333,21 +348,6 @@ impl Experiment {
     /// The name of the node with this index, or `#` and the index if there is no such node.
     #[must_use]
     pub fn node_name(&self, node: u32) -> String {
-        let added = || Some(&self.core_with_overlay().meta.get(node as usize)?.name);
-        self.node_names.get(node as usize).or_else(added).cloned().unwrap_or_else(|| format!("#{node}"))
-    }
-
-    /// The engine's state for all nodes and faults, including the nodes that monitoring adds.
-    pub(crate) fn core_with_overlay(&self) -> &Core {
-        self.simulation.overlay().unwrap_or(self.simulation.as_ref()).core()
-    }
-
-    /// The state of the engine that runs this node.
-    pub(crate) fn core_of(&self, node: u32) -> &Core {
-        if (node as usize) < self.node_names.len() {
-            self.simulation.core()
-        } else {
-            self.core_with_overlay()
-        }
+        self.node_names.get(node as usize).cloned().unwrap_or_else(|| format!("#{node}"))
     }
 }

@@ -9,6 +9,7 @@ use netsplit_interpreter::work_done;
 
 use crate::run::experiment::Experiment;
 use crate::run::experiment::event_loop::RunOutcome;
+use crate::run::time_travel::Position;
 
 /// The work that one event of a caller's budget stands for.
 const WORK_PER_BUDGETED_EVENT: u64 = 2;
@@ -51,6 +52,13 @@ impl Experiment {
         let limit = WorkLimit::for_budget(budget_events);
         match target {
             SeekTarget::Time(time) => self.seek_time_within(time.min(self.duration()), limit),
+            SeekTarget::Event(event) if self.locate_event(event).0.numbering.is_nested() => {
+                let start =
+                    Position::of(self.time_travel.start_before(&|start| !self.has_run(start, event)).0);
+                self.restore_snapshot(|snapshot| snapshot.events <= start.events);
+                self.run_to_event(event);
+                true
+            }
             SeekTarget::Event(event) => {
                 self.restore_if_closer(|position| position.events < event);
                 self.step_within(event, self.duration(), limit)

@@ -2,10 +2,11 @@
 //!
 //! The *cursor* is the run's current position, and the *frontier* is the furthest position simulated so far.
 
-use crate::run::design::on_demand;
+use crate::run::breakpoints::evaluate::Step;
 use crate::run::experiment::Experiment;
 use crate::run::experiment::event_loop::RunOutcome;
 use crate::run::experiment::pacing::WorkLimit;
+use crate::run::trace::{TraceRecord, instant_end};
 
 /// The maximum number of events in a run. A run that reaches it ends early.
 pub const MAX_EVENTS: u64 = 200_000_000;
@@ -28,16 +29,8 @@ impl Experiment {
     /// Checks the recorded history for about `steps` steps. Returns whether the checker has caught up with
     /// the frontier. In a design, it also advances and checks the [parts](Self::part), up to the cursor.
     pub fn run_checker(&mut self, steps: u64) -> bool {
-        let parts_are_checked = self.run_part_checkers(steps);
-        let code_is_checked = !self.scenario.system.runs_code() || self.run_code_checker();
-        self.instances[0].run_checker(steps) && parts_are_checked && code_is_checked
-    }
-
-    fn run_code_checker(&mut self) -> bool {
-        let (marks, has_caught_up) = on_demand!(crate::run::checker::code::marks(&*self));
-        let now = self.now();
-        self.instances[0].checker.set_code_marks(marks, now);
-        has_caught_up
+        let others_have_caught_up = self.definition.runner().run_checkers(self, steps);
+        self.instances[0].run_checker(steps) && others_have_caught_up
     }
 
     /// Moves the cursor forward to `until_ns`, running about `budget_events` events at most. Stops early at a
@@ -69,9 +62,26 @@ impl Experiment {
         self.events() > before
     }
 
+    /// Runs the next [instant](crate::run::trace) of any instance. Returns false at the end of the run.
+    fn step_instant(&mut self) -> bool {
+        let (before, duration) = (self.cursor(), self.duration());
+        let until = instant_end(self.simulation.as_mut(), duration);
+        self.run_until(until, 1);
+        self.cursor() != before
+    }
+
+    /// Like [`Self::step_instant`], and replaces `records` with what happened.
+    pub(crate) fn step_traced(&mut self, records: &mut Vec<TraceRecord>) -> bool {
+        let counts = self.event_counts(self.simulation.as_ref());
+        let has_moved = self.step_instant();
+        records.clear();
+        self.read_trace(self.simulation.as_ref(), &counts, records);
+        has_moved
+    }
+
     /// The most events in one step: a fault on all nodes produces one event for itself and one per node.
     pub(crate) fn max_events_per_step(&self) -> u64 {
-        self.node_names.len() as u64 + 1
+        u64::from(self.instance().nodes().end) + 1
     }
 
     /// The number of steps that cannot produce more than `events` events, but at least 1. The simulator's budget
@@ -82,6 +92,10 @@ impl Experiment {
 
     /// Runs to the end of the step that contains event number `event`, or until the run ends. Ignores stop conditions.
     pub fn run_to_event(&mut self, event: u64) {
+        if self.locate_event(event).0.numbering.is_nested() {
+            while !self.has_run(self.simulation.as_ref(), event) && self.step_instant() {}
+            return;
+        }
         // Stop if a pass runs no event, which means that the run has ended.
         let mut before = None;
         while self.events() < event && before != Some(self.events()) {
@@ -139,7 +153,7 @@ impl Experiment {
         while self.run_until(target, u64::MAX) == RunOutcome::OutOfBudget {}
     }
 
-    /// The slow path of [`Self::advance`], which evaluates the stop conditions after every event.
+    /// The slow path of [`Self::advance`], which evaluates the stop conditions after every event of any instance.
     fn advance_to_stop(&mut self, until: u64, budget: u64) -> Advance {
         // Evaluating conditions reads the whole experiment, so they are moved out of it for the duration of
         // the call.
@@ -151,11 +165,16 @@ impl Experiment {
         done |= is_goal_already_met;
         let last_event = self.events().saturating_add(budget);
         let work_limit = WorkLimit::for_budget(budget);
+        let mut records = Vec::new();
         while !done && self.events() < last_event && !work_limit.is_exceeded() {
-            let before = self.cursor();
-            let target = until.min(conditions.next_check_time(self));
+            let (start, counts) = (self.now(), self.event_counts(self.simulation.as_ref()));
+            let check_time = until.min(conditions.next_check_time(self));
+            let target = instant_end(self.simulation.as_mut(), check_time);
             let outcome = self.run_until(target, 1);
-            let must_stop = conditions.update(self, before, &self.stop_conditions.observations);
+            records.clear();
+            self.read_trace(self.simulation.as_ref(), &counts, &mut records);
+            let step = Step { start, records: &records, observations: &self.stop_conditions.observations };
+            let must_stop = conditions.update(self, &step);
             self.stop_conditions.observations.clear();
             let reached_until = outcome == RunOutcome::Done && target >= until;
             done = must_stop || reached_until || self.finished();

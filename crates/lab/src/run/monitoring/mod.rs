@@ -3,16 +3,19 @@
 mod rules;
 mod warnings;
 
-use netsplit_protocols::registry::Algorithm;
+use netsplit_protocols::systems::prometheus::PROMETHEUS;
 use netsplit_protocols::systems::prometheus::monitoring::{self, Config, Panel};
 use netsplit_scenario::Scenario;
 use netsplit_scenario::monitoring::{Monitoring, NODES, SYSTEM};
-use netsplit_sim::{NodeId, Simulation};
+use netsplit_sim::NodeId;
 pub use rules::explain_query_error;
 pub(crate) use rules::{check_rules, invalid_expressions};
 pub use warnings::RuleWarning;
 pub(crate) use warnings::{Inspector, query_warnings};
 
+use crate::catalog::params::resolve_settings;
+use crate::run::instance::Instance;
+use crate::run::runner::Assembly;
 use crate::run::setup::{build_network, node_index, system_setup};
 
 /// Returns the settings that the panel's query depends on.
@@ -40,12 +43,10 @@ fn config(scenario: &Scenario) -> Config {
     config
 }
 
-/// Returns the monitored form of a simulation that has not started.
-pub(super) fn add_to(
-    system: Box<dyn Simulation>,
-    scenario: &Scenario,
-    algorithm: &'static Algorithm,
-) -> Box<dyn Simulation> {
+/// Adds monitoring to a run that has not started.
+pub(super) fn add_to(run: Assembly, scenario: &Scenario) -> Assembly {
+    let Assembly { simulation: system, mut instances, groups } = run;
+    let algorithm = instances[0].algorithm();
     let node_count = system.core().nodes.len() as u32;
     let added_index =
         |name: &str| (node_count..).zip(NODES).find_map(|(index, node)| (node == name).then_some(index));
@@ -53,12 +54,18 @@ pub(super) fn add_to(
     setup.network =
         build_network(scenario, &|name| node_index(system.as_ref(), name).or_else(|| added_index(name)));
     if algorithm.id != SYSTEM {
-        return monitoring::attach(system, algorithm, &setup, config(scenario));
+        let nodes = node_count..node_count + NODES.len() as u32;
+        let instance = Instance::new(&PROMETHEUS, resolve_settings(PROMETHEUS.params, &[]), nodes);
+        let instance = instances.push_mut(instance.with_promises(Vec::new()));
+        // Only when it runs on its own does Prometheus have an application with clients.
+        instance.numbering.unused_kinds = PROMETHEUS.messages.len() - monitoring::MESSAGES.len();
+        let simulation = monitoring::attach(system, algorithm, &setup, config(scenario));
+        return Assembly { simulation, instances, groups };
     }
     // This system already has both servers, but its record built them without the document's settings.
     let mut rebuilt = monitoring::standalone(&setup, config(scenario));
     (0..node_count)
         .map(NodeId)
         .for_each(|node| rebuilt.set_restart_time(node, system.core().restart_time(node)));
-    rebuilt
+    Assembly { simulation: rebuilt, instances, groups }
 }

@@ -289,10 +289,7 @@ pub(crate) fn query_warnings(experiment: &Experiment) -> Vec<String> {
 
 /// Returns whether the system or one of its parts is an orchestrator, whose containers become targets as they start.
 fn runs_containers(experiment: &Experiment) -> bool {
-    let members = experiment.blueprint().into_iter().flat_map(|blueprint| &blueprint.members);
-    let mut ids =
-        members.map(|member| member.algorithm.id).chain([experiment.scenario.system.algorithm.as_str()]);
-    ids.any(|id| ORCHESTRATORS.contains(&id))
+    experiment.instances().iter().any(|instance| ORCHESTRATORS.contains(&instance.algorithm().id))
 }
 
 /// Checks the syntax of the queries in a story's replay and in the steps of a lesson.

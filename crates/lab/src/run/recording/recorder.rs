@@ -33,6 +33,7 @@ use crate::run::recording::records::{
 };
 use crate::run::recording::write_outage::is_write;
 use crate::run::timeline::leader::current_leader;
+use crate::run::trace::NestedEntry;
 
 /// The capacity of the event log. The oldest records are dropped first.
 const MAX_LOG_RECORDS: usize = 50_000;
@@ -366,8 +367,19 @@ impl Recorder {
             }
         };
         if let Some(kind) = log_event {
-            self.append_to_log(LogRecord { event, time, node, kind });
+            self.append_to_log(LogRecord { event, source: event, time, node, kind });
         }
+    }
+
+    /// Adds a note or a lost message of a nested instance to the event log.
+    pub(crate) fn log_nested(&mut self, NestedEntry { after, observation }: NestedEntry) {
+        let Observation { event, time, node, what } = observation;
+        let kind = match what {
+            ObservationKind::Note(text, notable) => LogEvent::Note(text, notable),
+            ObservationKind::Lost(receiver, kind) => LogEvent::Lost(receiver.0, kind),
+            _ => return,
+        };
+        self.append_to_log(LogRecord { event: after, source: event, time, node: node.0, kind });
     }
 
     fn append_to_log(&mut self, record: LogRecord) {

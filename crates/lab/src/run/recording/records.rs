@@ -40,7 +40,10 @@ pub(crate) struct Completion {
 /// An entry of the event log, before it is formatted and translated.
 #[derive(Clone, Debug)]
 pub(crate) struct LogRecord {
+    /// The main instance's latest event at the time.
     pub event: u64,
+    /// The event that wrote the record. It differs from `event` if it belongs to a nested instance.
+    pub source: u64,
     pub time: u64,
     pub node: u32,
     pub kind: LogEvent,

@@ -69,8 +69,16 @@ impl TimeTravel {
     /// The latest snapshot or waypoint that satisfies `condition`, with its number of scheduled timeline
     /// entries. The condition must also hold for all earlier positions.
     pub(crate) fn starting_point(&self, condition: &dyn Fn(Position) -> bool) -> (&dyn Simulation, usize) {
-        let snapshot = self.snapshots.latest(|snapshot| condition(Position::of(&*snapshot.simulation)));
-        match self.waypoints.latest(|position| position.events > snapshot.events && condition(position)) {
+        self.start_before(&|simulation| condition(Position::of(simulation)))
+    }
+
+    /// Like [`Self::starting_point`], with a condition on the whole simulation.
+    pub(crate) fn start_before(
+        &self,
+        condition: &dyn Fn(&dyn Simulation) -> bool,
+    ) -> (&dyn Simulation, usize) {
+        let snapshot = self.snapshots.latest(|snapshot| condition(&*snapshot.simulation));
+        match self.waypoints.latest(|waypoint| waypoint.events() > snapshot.events && condition(waypoint)) {
             Some(waypoint) => (&*waypoint.simulation, waypoint.scheduled),
             None => (&*snapshot.simulation, snapshot.scheduled),
         }

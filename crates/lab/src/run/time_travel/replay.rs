@@ -10,10 +10,10 @@
 use netsplit_sim::Simulation;
 use netsplit_sim::cluster::Stop;
 use netsplit_sim::history::Observation;
-use netsplit_sim::trace::Record;
 
 use crate::run::experiment::Experiment;
 use crate::run::recording::recorder::OperationCounter;
+use crate::run::trace::{TraceRecord, drain_nested, instant_end};
 
 /// The number of events to run between two reads of the trace. Their records must fit in its ring buffer.
 const EVENTS_PER_SLICE: u64 = 1_024;
@@ -26,9 +26,10 @@ pub(crate) struct Replay {
 }
 
 impl Replay {
-    /// Starts from the latest snapshot or waypoint with fewer than `event` events.
+    /// Starts from the latest snapshot or waypoint before an event of any instance.
     pub(crate) fn before_event(experiment: &Experiment, event: u64) -> Self {
-        let (start, scheduled) = experiment.time_travel.starting_point(&|position| position.events < event);
+        let (start, scheduled) =
+            experiment.time_travel.start_before(&|start| !experiment.has_run(start, event));
         Self { simulation: start.fork(), scheduled }
     }
 
@@ -94,33 +95,46 @@ impl Replay {
         }
     }
 
-    /// Like [`Self::run_to_event`], but appends the trace to `records` and the observations to
-    /// `observations`. Returns true if it stopped at time `until` or at a resource limit, and false if it
-    /// stopped at `event`.
+    /// Runs until the step that contains `event` has ended, or until time `until`, and appends the trace to `records` and
+    /// the observations to `observations`. The event may belong to any instance.
     pub(crate) fn run_traced(
         &mut self,
         experiment: &Experiment,
         event: u64,
         until: u64,
-        records: &mut Vec<Record>,
+        records: &mut Vec<TraceRecord>,
         mut observations: Option<&mut Vec<Observation>>,
+    ) {
+        let mut done = false;
+        while !done && !experiment.has_run(self.simulation.as_ref(), event) {
+            let budget = event.saturating_sub(self.simulation.events());
+            done = self.trace_slice(experiment, until, budget, records, observations.as_deref_mut());
+        }
+    }
+
+    /// Like [`Self::run_traced`], but runs only as many events as the engine's trace can hold, and at most `budget`.
+    /// Returns true if it stopped at time `until` or at a resource limit.
+    pub(crate) fn trace_slice(
+        &mut self,
+        experiment: &Experiment,
+        until: u64,
+        budget: u64,
+        records: &mut Vec<TraceRecord>,
+        observations: Option<&mut Vec<Observation>>,
     ) -> bool {
         // The optional observations, such as notes, are needed only if the caller collects them.
         self.simulation.listen(observations.is_some());
-        let mut done = false;
-        while self.simulation.events() < event && !done {
-            let events_before = self.simulation.events();
-            done = self.run(experiment, until, EVENTS_PER_SLICE.min(event - events_before));
-            // Copy this slice's records from the end of the ring buffer, then put them in order.
-            let slice_start = records.len();
-            let newest_first = self.simulation.core().trace.iter().rev();
-            records.extend(newest_first.take_while(|record| record.event > events_before));
-            records[slice_start..].reverse();
-            if let Some(observations) = observations.as_deref_mut() {
-                self.simulation.drain(observations);
-            }
+        let counts = experiment.event_counts(self.simulation.as_ref());
+        let slice_end = instant_end(self.simulation.as_mut(), until);
+        let budget = if experiment.has_nested_instances() { 1 } else { budget.min(EVENTS_PER_SLICE) };
+        let has_arrived = self.run(experiment, slice_end, budget);
+        experiment.read_trace(self.simulation.as_ref(), &counts, records);
+        if let Some(observations) = observations {
+            let nested = drain_nested(self.simulation.as_mut(), experiment.instances());
+            observations.extend(nested.into_iter().map(|entry| entry.observation));
+            self.simulation.drain(observations);
         }
-        done
+        has_arrived && slice_end == until
     }
 
     fn schedule_entries_up_to(&mut self, experiment: &Experiment, time: u64) {

@@ -8,7 +8,6 @@ use std::rc::Rc;
 
 use netsplit_sim::Simulation;
 
-use super::Position;
 use super::replay::Replay;
 
 /// With two, the cursor can move back a little even if it has just passed one.
@@ -32,8 +31,8 @@ impl Waypoints {
     }
 
     /// The furthest waypoint that satisfies `condition`.
-    pub(super) fn latest(&self, condition: impl Fn(Position) -> bool) -> Option<&Replay> {
-        let matching = self.list.iter().filter(|waypoint| condition(Position::of(&*waypoint.simulation)));
+    pub(super) fn latest(&self, condition: impl Fn(&dyn Simulation) -> bool) -> Option<&Replay> {
+        let matching = self.list.iter().filter(|waypoint| condition(&*waypoint.simulation));
         matching.max_by_key(|waypoint| waypoint.simulation.events()).map(Rc::as_ref)
     }
 }

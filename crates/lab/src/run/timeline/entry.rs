@@ -2,12 +2,13 @@
 
 use netsplit_scenario::Fault;
 use netsplit_sim::Simulation;
+use netsplit_sim::composite::WHOLE_MEMBER;
 use netsplit_sim::fault;
 use netsplit_sim::node::{self, NodeId};
 
-use crate::run::design::{Blueprint, on_demand};
 use crate::run::experiment::Experiment;
-use crate::run::timeline::leader::{engine_fault, targeted_leaders};
+use crate::run::setup::{node_index, part_name};
+use crate::run::timeline::leader::{engine_fault, is_leader_name, named_leader, targeted_leaders};
 
 /// The part of the scenario that an entry comes from. Each variant holds an index into the corresponding
 /// list.
@@ -54,10 +55,10 @@ impl Entry {
             EntryKind::Fault(fault) => fault::Entry::Fault(fault.clone()),
             EntryKind::Action(action) => {
                 let mut action = action.clone();
-                if let (Some(blueprint), Origin::Action(index)) = (experiment.blueprint(), self.origin)
+                if let (None, Origin::Action(index)) = (action.node, self.origin)
                     && let Some(name) = &experiment.scenario.actions[index].node
                 {
-                    on_demand!(Blueprint::address(blueprint, simulation, name, self.at, &mut action));
+                    address_part(experiment, simulation, name, self.at, &mut action);
                 }
                 fault::Entry::Action(self.at, action)
             }
@@ -67,6 +68,28 @@ impl Entry {
             }
         };
         PreparedEntry { entry, leaders }
+    }
+}
+
+/// Points an action at the nested instance, or at its leader, that `name` stands for at `time` (ns).
+fn address_part(
+    experiment: &Experiment,
+    simulation: &dyn Simulation,
+    name: &str,
+    time: u64,
+    action: &mut node::Action,
+) {
+    let nested = &experiment.instances()[1..];
+    if nested.iter().all(|instance| instance.name() != part_name(name)) {
+        return;
+    }
+    if is_leader_name(name) {
+        // Without a leader, the action goes to a node that does not exist, and so has no effect.
+        action.node = Some(named_leader(nested, simulation, name, time).unwrap_or(NodeId(u32::MAX)));
+    } else {
+        let first = experiment.groups.expand(name).first().and_then(|node| node_index(simulation, node));
+        action.node = first.map(NodeId);
+        action.args = vec![WHOLE_MEMBER];
     }
 }
 

@@ -70,7 +70,7 @@ fn fault_blocks(experiment: &Experiment, spans: &[FaultSpan]) -> Vec<FaultBlock>
             .any(|(_, entry)| experiment.timeline.origin(*entry) == Some(origin))
             && !stop.is_some_and(|span| pauses_later(experiment, span));
         let no_effect = found_no_target
-            || (no_op_reason(scenario, &fault.kind).is_some() && !hits_only_monitoring(experiment, fault));
+            || (no_op_reason(scenario, &fault.kind).is_some() && !spares_main_instance(experiment, fault));
         FaultBlock { index, kind: fault.kind.clone(), label, from, to, no_effect }
     };
     scenario.faults.iter().chain(&experiment.chaos_faults()).enumerate().map(to_block).collect()
@@ -146,15 +146,12 @@ impl Experiment {
     }
 }
 
-/// Whether a fault affects nothing but the nodes that monitoring has added to the system.
-fn hits_only_monitoring(experiment: &Experiment, fault: &Fault) -> bool {
-    if !experiment.instance().has_overlay {
-        return false;
-    }
+/// Whether a fault affects only nodes or links that the main instance does not have.
+fn spares_main_instance(experiment: &Experiment, fault: &Fault) -> bool {
+    let added_nodes = &experiment.node_names[experiment.instance().nodes().end as usize..];
     let mut target = fault.target.clone();
     let names = names_mut(&mut target);
-    let added =
-        names.iter().filter(|name| netsplit_scenario::monitoring::NODES.contains(&name.as_str())).count();
+    let added = names.iter().filter(|name| added_nodes.contains(name)).count();
     added > 0 && (added == names.len() || matches!(fault.target, Target::Link(_) | Target::Message(_)))
 }
 

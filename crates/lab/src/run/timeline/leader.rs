@@ -9,8 +9,8 @@ use netsplit_sim::fault::{self, FaultKind};
 use netsplit_sim::view::{Detail, Mark};
 use netsplit_sim::{NodeId, Simulation};
 
-use crate::run::design::{Blueprint, on_demand};
 use crate::run::experiment::Experiment;
+use crate::run::instance::Instance;
 use crate::run::setup::part_name;
 use crate::run::timeline::entry::{Entry, EntryKind, Origin};
 use crate::run::timeline::faults::names_mut;
@@ -59,6 +59,21 @@ pub(crate) fn leader_at(time: u64, simulation: &dyn Simulation, algorithm: &Algo
     current_leader(started.as_ref(), algorithm)
 }
 
+/// The node that a name such as `db.leader` stands for at `time`. A plain `leader` is that of the main instance.
+pub(crate) fn named_leader(
+    instances: &[Instance],
+    simulation: &dyn Simulation,
+    name: &str,
+    time: u64,
+) -> Option<NodeId> {
+    let is_meant = |instance: &&Instance| {
+        if instance.numbering.is_nested() { instance.name() == part_name(name) } else { name == LEADER }
+    };
+    let instance = instances.iter().find(is_meant)?;
+    let leader = leader_at(time, instance.numbering.simulation_in(simulation), instance.algorithm())?;
+    Some(NodeId(instance.numbering.node(leader.0)))
+}
+
 /// Whether a name is `leader`, or a part's leader such as `db.leader`.
 pub(crate) fn is_leader_name(name: &str) -> bool {
     name.strip_suffix(LEADER).is_some_and(|part| part.is_empty() || part.ends_with('.'))
@@ -76,10 +91,7 @@ pub(super) fn targeted_leaders(
     simulation: &dyn Simulation,
     fault: &Fault,
 ) -> Vec<NodeId> {
-    let find = |name: &String| match experiment.blueprint() {
-        Some(blueprint) => on_demand!(Blueprint::leader(blueprint, simulation, name, fault.at.0)),
-        None => leader_at(fault.at.0, simulation, experiment.instance().algorithm()),
-    };
+    let find = |name: &String| named_leader(experiment.instances(), simulation, name, fault.at.0);
     leader_names(&fault.target).iter().filter_map(find).collect()
 }
 

@@ -5,6 +5,7 @@
 use netsplit_protocols::parts::client::UNIQUE_ELEMENT;
 use netsplit_protocols::parts::names;
 use netsplit_protocols::registry::Algorithm;
+use netsplit_scenario::design::DesignNodes;
 use netsplit_scenario::{Action, Fault, LinkName, Operation, Scenario, Target};
 use netsplit_sim::declare::Settings;
 use netsplit_sim::draw::{self, Purpose};
@@ -17,9 +18,11 @@ use serde_json::Value;
 use crate::catalog::action_params::is_kubectl_kind;
 use crate::catalog::declarations::{catalog, is_server_role};
 use crate::catalog::params::resolve_settings;
-use crate::run::design::{Blueprint, on_demand};
+use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
+use crate::run::instance::Instance;
 use crate::run::kubernetes;
+use crate::run::runner::Definition;
 use crate::run::setup::node_index;
 use crate::run::timeline::entry::{Entry, EntryKind, Origin};
 use crate::run::timeline::leader::leader_names;
@@ -30,19 +33,19 @@ const CHAOS: Purpose = Purpose::named("lab.chaos");
 /// The context needed to turn a scenario's faults, actions and operations into timeline entries.
 pub(crate) struct Resolver<'a> {
     pub simulation: &'a dyn Simulation,
-    pub algorithm: &'static Algorithm,
+    pub instances: &'a [Instance],
+    /// The names that stand for several nodes.
+    pub groups: &'a DesignNodes,
     pub scenario: &'a Scenario,
-    /// `None` unless the scenario is a design.
-    pub blueprint: Option<&'a Blueprint>,
 }
 
 impl Experiment {
     pub(super) fn resolver(&self) -> Resolver<'_> {
         Resolver {
             simulation: self.simulation.as_ref(),
-            algorithm: self.instance().algorithm(),
+            instances: self.instances(),
+            groups: &self.groups,
             scenario: &self.scenario,
-            blueprint: self.blueprint(),
         }
     }
 }
@@ -61,10 +64,11 @@ pub(crate) fn resolve_entries(resolver: &Resolver<'_>, servers: &[String]) -> Ve
     }
     for (index, action) in scenario.actions.iter().enumerate() {
         let origin = Origin::Action(index);
-        match (resolver.blueprint, &action.node) {
-            // An existing system passes an action on to its nodes. In any other part, each node gets its own.
-            (Some(blueprint), Some(name)) if blueprint.member_index(name).is_none() => {
-                for node in on_demand!(Blueprint::processes(blueprint, name)) {
+        let is_instance = |name: &str| resolver.instances[1..].iter().any(|instance| instance.name() == name);
+        match &action.node {
+            // An instance passes an action on to its nodes. In any other group, each node gets its own.
+            Some(name) if !is_instance(name) => {
+                for node in resolver.expand(name) {
                     entries.push(resolver.action(&Action { node: Some(node), ..action.clone() }, origin));
                 }
             }
@@ -74,18 +78,20 @@ pub(crate) fn resolve_entries(resolver: &Resolver<'_>, servers: &[String]) -> Ve
     for (index, operation) in scenario.operations.iter().enumerate() {
         entries.extend(resolver.operation(operation, Origin::Operation(index)));
     }
-    if scenario.system.runs_code() {
-        entries = on_demand!(crate::run::code::confine_faults(resolver.simulation, entries));
-    }
+    let mut entries = Definition::of(scenario).runner().adapt_entries(resolver.simulation, entries);
     // The sort is stable, so entries with the same time keep the order in which they were added.
     small::sort_by_key(&mut entries, |entry| entry.at);
     entries
 }
 
 impl Resolver<'_> {
+    fn algorithm(&self) -> &'static Algorithm {
+        self.instances[0].algorithm()
+    }
+
     /// The names of the initial servers, which excludes clients and spare nodes.
     pub(crate) fn servers(&self) -> Vec<String> {
-        let is_server = |index: u8| self.algorithm.roles.get(usize::from(index)).is_none_or(is_server_role);
+        let is_server = |index: u8| self.algorithm().roles.get(usize::from(index)).is_none_or(is_server_role);
         let nodes = self.simulation.core().meta.iter();
         nodes.filter(|node| is_server(node.role) && !node.absent).map(|node| node.name.clone()).collect()
     }
@@ -99,13 +105,7 @@ impl Resolver<'_> {
             return Vec::new();
         }
         let candidates = |target: &Target| {
-            let names = self.chaos_candidates(servers, target);
-            match self.blueprint {
-                Some(blueprint) => {
-                    names.iter().flat_map(|name| on_demand!(Blueprint::processes(blueprint, name))).collect()
-                }
-                None => names,
-            }
+            self.chaos_candidates(servers, target).iter().flat_map(|name| self.expand(name)).collect()
         };
         let key = draw::mix(scenario.seed.value() ^ CHAOS.0);
         let random = |entry, counter| draw::keyed(draw::join(key, entry), counter);
@@ -122,19 +122,11 @@ impl Resolver<'_> {
                 zone.map_or(Vec::new(), |zone| zone.nodes.clone())
             }
             Target::Role(id) => {
-                let role = self.algorithm.roles.iter().find(|role| role.id == *id);
-                let prefix = role.map_or("", |role| role.prefix);
-                let core = self.simulation.core();
-                let in_role = |name: &&String| match self.blueprint {
-                    Some(_) => self
-                        .node(name)
-                        .is_some_and(|node| core.selected(&self.selectors(target)).contains(&node)),
-                    // A node's name is its role's prefix followed by a number, such as `n3`.
-                    None => {
-                        !prefix.is_empty() && name.trim_end_matches(|c: char| c.is_ascii_digit()) == prefix
-                    }
-                };
-                servers.iter().filter(in_role).cloned().collect()
+                let role = self.algorithm().roles.iter().position(|role| role.id == *id);
+                let nodes = self.simulation.core().meta.iter();
+                let in_role =
+                    nodes.filter(|node| Some(usize::from(node.role)) == role).map(|node| &node.name);
+                in_role.filter(|name| servers.contains(name)).cloned().collect()
             }
             _ => servers.to_vec(),
         }
@@ -144,19 +136,52 @@ impl Resolver<'_> {
         node_index(self.simulation, name).map(NodeId)
     }
 
+    /// The names of the nodes that a name stands for. Anything but a group stands for itself.
+    fn expand(&self, name: &str) -> Vec<String> {
+        let nodes = self.groups.expand(name);
+        if nodes.is_empty() { vec![name.to_owned()] } else { nodes }
+    }
+
+    /// Selects the nodes that these names stand for. `others` are the names on the other sides of a link or a
+    /// partition. A node that one of them names directly stays there, so that `db.leader<>db` means the links between
+    /// the leader and the rest of its part.
+    fn select(&self, names: &[String], others: &[&String]) -> Vec<Selector> {
+        let mut selectors = Vec::new();
+        for name in names {
+            let mut nodes = self.expand(name);
+            if nodes.len() > 1 {
+                nodes.retain(|node| !others.contains(&node));
+            }
+            selectors.extend(nodes.iter().filter_map(|node| self.node(node)).map(Selector::Node));
+        }
+        selectors
+    }
+
+    /// Adds the other processes on the machines of the selected nodes.
+    fn add_neighbors(&self, selectors: &mut Vec<Selector>) {
+        let core = self.simulation.core();
+        for node in core.selected(selectors) {
+            let Some(machine) = self.groups.machine_of(&core.meta[node.index()].name) else { continue };
+            for neighbor in self.select(&[machine.to_owned()], &[]) {
+                if !selectors.contains(&neighbor) {
+                    selectors.push(neighbor);
+                }
+            }
+        }
+    }
+
     /// The selectors for a target that names nodes. Empty for links, messages and groups.
     fn selectors(&self, target: &Target) -> Vec<Selector> {
-        let node = |name: &String| self.node(name).map(Selector::Node);
         match target {
-            Target::Node(name) => node(name).into_iter().collect(),
-            Target::Nodes(names) => names.iter().filter_map(node).collect(),
+            Target::Node(name) => self.select(std::slice::from_ref(name), &[]),
+            Target::Nodes(names) => self.select(names, &[]),
             Target::Zone(name) => {
                 let index = self.scenario.topology.zones.iter().position(|zone| zone.name == *name);
                 // Zone 0 is for the nodes that the scenario assigns to no zone.
                 index.map(|index| Selector::Zone(index as u16 + 1)).into_iter().collect()
             }
             Target::Role(id) => {
-                let index = self.algorithm.roles.iter().position(|role| role.id == *id);
+                let index = self.algorithm().roles.iter().position(|role| role.id == *id);
                 index.map(|index| Selector::Role(index as u8)).into_iter().collect()
             }
             Target::All => vec![Selector::All],
@@ -179,8 +204,8 @@ impl Resolver<'_> {
         let mut directed = false;
         match &spec.target {
             Target::Link(LinkName { from: sender, to: receiver, both }) => {
-                from = self.node(sender).map(Selector::Node).into_iter().collect();
-                to = self.node(receiver).map(Selector::Node).into_iter().collect();
+                from = self.select(std::slice::from_ref(sender), &[receiver]);
+                to = self.select(std::slice::from_ref(receiver), &[sender]);
                 // The link's name decides whether one direction is cut or both, even against the fault's
                 // kind.
                 directed = !both;
@@ -200,10 +225,8 @@ impl Resolver<'_> {
                 });
             }
             Target::Groups(groups) => {
-                let group = |names: &Vec<String>| {
-                    names.iter().filter_map(|name| self.node(name).map(Selector::Node)).collect()
-                };
-                kind = FaultKind::Partition(groups.iter().map(group).collect());
+                let all: Vec<&String> = groups.iter().flatten().collect();
+                kind = FaultKind::Partition(groups.iter().map(|group| self.select(group, &all)).collect());
             }
             Target::None
             | Target::Node(_)
@@ -218,10 +241,11 @@ impl Resolver<'_> {
             }
         }
         let duration = spec.lasts.map(|lasts| lasts.0).filter(|_| declared.lasts);
-        let mut fault = fault::Fault { at: spec.at.0, duration, kind, from, to, message, directed };
-        if let Some(blueprint) = self.blueprint {
-            on_demand!(Blueprint::retarget(blueprint, self.simulation, &spec.target, &mut fault));
+        // A power cut stops every process on the machine.
+        if kind == (FaultKind::Crash { host: true }) {
+            self.add_neighbors(&mut from);
         }
+        let fault = fault::Fault { at: spec.at.0, duration, kind, from, to, message, directed };
         Some(Entry { at: spec.at.0, origin, kind: EntryKind::Fault(fault) })
     }
 
@@ -278,7 +302,7 @@ impl Resolver<'_> {
     /// The function with this id if the algorithm offers it, or else the closest register function.
     fn function(&self, id: &str) -> Function {
         let is_match = |function: &&Function| {
-            function.id() == id && self.algorithm.operations.iter().any(|object| object.offers(**function))
+            function.id() == id && self.algorithm().operations.iter().any(|object| object.offers(**function))
         };
         Function::ALL.iter().find(is_match).copied().unwrap_or(match id {
             "read" | "get" => Function::Read,

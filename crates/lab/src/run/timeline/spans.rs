@@ -75,7 +75,7 @@ impl Experiment {
     /// The timeline's faults in the order of their starts. A fault on the leader selects no node until the run has
     /// reached it.
     pub(crate) fn fault_spans(&self) -> Vec<FaultSpan> {
-        let core = self.core_with_overlay();
+        let core = self.whole_core();
         let indices = self.timeline.entries.iter().filter_map(|entry| match entry.origin {
             Origin::Fault(index) => Some(index),
             Origin::Chaos(index) => Some(self.scenario.faults.len() + index),

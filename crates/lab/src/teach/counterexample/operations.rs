@@ -4,16 +4,17 @@ use netsplit_checker::{Call, Event, History, Outcome};
 use netsplit_protocols::operations::Model;
 use netsplit_protocols::parts::names;
 use netsplit_sim::history::{Function, Step};
-use netsplit_sim::trace::{Kind, Record};
+use netsplit_sim::trace::Kind;
 
 use crate::check::explain::objects::describe_result;
 use crate::check::period::Period;
 use crate::i18n::labels::{self, value_list};
 use crate::i18n::text::translate;
-use crate::present::trace_window::{NO_NODE, TraceWindow};
+use crate::present::trace_window::TraceWindow;
 use crate::run::checker::objects::function_of;
 use crate::run::experiment::Experiment;
 use crate::run::timeline::entry::EntryKind;
+use crate::run::trace::{NO_NODE, TraceRecord};
 use crate::teach::counterexample::draft::{Draft, Topic, join_list, lead_of, phrase};
 
 /// With more operations than this, only the last ones get a step.
@@ -162,7 +163,7 @@ impl Operation {
         let sentence = phrase(id, &args);
         let label = if id == "object" { lead_of(&sentence).to_owned() } else { label };
         // If a fault begins while the reply is in flight, the server's part belongs before the fault.
-        let overlaps_fault = |reply: &Record| {
+        let overlaps_fault = |reply: &TraceRecord| {
             let mut faults = experiment
                 .timeline
                 .entries
@@ -219,7 +220,7 @@ fn format_value(value: Option<u64>) -> String {
 }
 
 /// The arrival of the message that completed an operation during `event`. `None` if it was not a message.
-fn reply_record(experiment: &Experiment, event: u64) -> Option<Record> {
+fn reply_record(experiment: &Experiment, event: u64) -> Option<TraceRecord> {
     let record = *TraceWindow::replay(experiment, event, event).event(event)?;
     (matches!(record.kind, Kind::Arrive | Kind::Served) && record.peer != NO_NODE).then_some(record)
 }

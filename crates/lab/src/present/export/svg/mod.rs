@@ -14,7 +14,7 @@ use crate::i18n::text::translate;
 use crate::present::frame::{Frame, LegendEntry};
 use crate::present::spacetime::{Lane, MessageArrow, SpaceTime, lane_index};
 use crate::present::stage::{plain_snapshot, still_messages};
-use crate::present::trace_window::NO_NODE;
+use crate::run::trace::NO_NODE;
 use intervals::draw_labels;
 
 const WIDTH: f64 = 1_200.0;

@@ -16,6 +16,7 @@ use netsplit_sim::composite::{Composite, Member};
 use netsplit_sim::core::{Core, NodeMeta};
 use netsplit_sim::fault::{Entry, Fault, FaultKind, Selector};
 use netsplit_sim::history::{Observation, ObservationKind};
+use netsplit_sim::instance::NestedObservation;
 use netsplit_sim::network::Transport;
 use netsplit_sim::node::Action;
 use netsplit_sim::scene::{Group, Scene, SceneContext};
@@ -42,6 +43,8 @@ struct Monitored {
     no_op_entries: Set<u32>,
     /// Whether the system is an orchestrator. Only its containers count requests, not the proxies in front of them.
     runs_containers: bool,
+    /// The overlay's observations that have not been drained, or `None` if nobody is listening.
+    observations: Option<Vec<NestedObservation>>,
 }
 
 /// Adds Prometheus and Alertmanager to a simulation that has not started. They get the next two node indices.
@@ -71,10 +74,22 @@ pub fn attach(
     overlay.listen(true);
     let node_ids = (0..core.nodes.len() as u32).map(NodeId);
     node_ids.clone().for_each(|node| overlay.set_restart_time(node, core.restart_time(node)));
-    let mut monitored =
-        Monitored { system, algorithm, overlay, no_op_entries: Set::new(), runs_containers: false };
+    let mut monitored = Monitored {
+        system,
+        algorithm,
+        overlay,
+        no_op_entries: Set::new(),
+        runs_containers: false,
+        observations: None,
+    };
     node_ids.for_each(|node| monitored.discover_server(node));
     Box::new(monitored)
+}
+
+/// Returns the number of events that the system ran before `time`, which must lie within its latest batch.
+fn events_before(system: &Core, time: Nanos) -> u64 {
+    let later = system.trace.iter().rev().take_while(|record| record.time >= time);
+    later.last().map_or(system.events, |first| first.event - 1)
 }
 
 impl Monitored {
@@ -165,6 +180,11 @@ impl Monitored {
                     ObservationKind::NoEffect(index) => drop(self.no_op_entries.add(index)),
                     _ => {}
                 }
+                if let Some(kept) = &mut self.observations {
+                    let instance = self.system.members().len() as u32 + 1;
+                    let after = events_before(self.system.core(), observation.time);
+                    kept.push(NestedObservation::new(instance, after, observation));
+                }
             }
         }
     }
@@ -251,6 +271,7 @@ impl Simulation for Monitored {
 
     /// A fault that hits only the overlay is not reported as having no effect.
     fn drain(&mut self, into: &mut Vec<Observation>) {
+        self.observations.iter_mut().for_each(Vec::clear);
         self.system.drain(into);
         let hit_overlay = |index: u32| {
             matches!(self.core().entries.get(index as usize), Some(Entry::Fault(_)))
@@ -259,6 +280,15 @@ impl Simulation for Monitored {
         into.retain(
             |observation| !matches!(observation.what, ObservationKind::NoEffect(index) if hit_overlay(index)),
         );
+    }
+
+    fn drain_nested(&mut self, into: &mut Vec<NestedObservation>) {
+        self.system.drain_nested(into);
+        self.observations.iter_mut().for_each(|observations| into.append(observations));
+    }
+
+    fn next_nested_time(&mut self) -> Option<Nanos> {
+        self.system.next_nested_time().into_iter().chain(self.overlay.next_event_time()).min()
     }
 
     fn observe(&self, node: NodeId, detail: Detail) -> NodeView {
@@ -295,6 +325,7 @@ impl Simulation for Monitored {
             overlay: self.overlay.clone(),
             no_op_entries: self.no_op_entries.clone(),
             runs_containers: self.runs_containers,
+            observations: self.observations.as_ref().map(|_| Vec::new()),
         })
     }
 
@@ -313,6 +344,7 @@ impl Simulation for Monitored {
         self.system.trace_hash()
     }
     fn listen(&mut self, listening: bool) {
+        self.observations = listening.then(|| self.observations.take().unwrap_or_default());
         self.system.listen(listening);
     }
     fn watch(&mut self, watching: bool) {

@@ -1,0 +1,152 @@
+//! [`Grader`]: grades a run and explains its violations, for built-in systems, designs and the user's code.
+//!
+//! The page downloads the code for the last two on demand, so their implementations only forward to it.
+
+use netsplit_sim::declare::Promise;
+
+use crate::check::consistency::{self, Consistency};
+use crate::check::grade::Grade;
+use crate::check::promises::{self, CheckRequest, CheckResult, Evidence};
+use crate::check::remedy::{self, Remedy};
+use crate::check::{code, design, explain, liveness, warnings};
+use crate::run::checker::ViolationMark;
+use crate::run::checker::finding::Finding;
+use crate::run::design::on_demand;
+use crate::run::experiment::Experiment;
+use crate::run::runner::Definition;
+
+/// The judgments that differ between kinds of run. The defaults are those of a built-in system.
+pub(crate) trait Grader {
+    /// Grades the main instance's promises, consistency models and violated invariants.
+    fn results(&self, run: &Experiment, request: CheckRequest<'_>) -> Vec<CheckResult> {
+        promises::check_system(run, request)
+    }
+
+    /// Grades the nested instances. Their results have ids such as `db.durable`.
+    fn nested_results(&self, _run: &Experiment, _request: CheckRequest<'_>) -> Vec<CheckResult> {
+        Vec::new()
+    }
+
+    /// Checks a safety promise that no consistency model covers. Returns `None` if nothing decides it.
+    fn evidence(&self, run: &Experiment, promise: &Promise, step_budget: u64) -> Option<Evidence> {
+        promises::object_or_invariant_evidence(run, promise.id, step_budget)
+    }
+
+    /// The online checker's verdict at the cursor.
+    fn consistency(&self, run: &Experiment) -> Option<Consistency> {
+        consistency::consistency(run)
+    }
+
+    /// The grade of each of the online checker's violations.
+    fn violation_grades(&self, run: &Experiment) -> Vec<Grade> {
+        consistency::violation_grades(run)
+    }
+
+    /// The grade of the liveness promise, given that requests are going unanswered at the cursor.
+    fn unanswered_grade(&self, run: &Experiment) -> Option<Grade> {
+        liveness::unanswered_grade(run)
+    }
+
+    /// Explains one of the online checker's violations.
+    fn finding(&self, run: &Experiment, mark: &ViolationMark) -> Finding {
+        explain::finding(run, mark)
+    }
+
+    /// Describes an operation in a sentence. `invoke` is the index of its invocation in the history.
+    fn describe_operation(&self, run: &Experiment, invoke: usize) -> String {
+        explain::describe_operation(run, invoke)
+    }
+
+    /// The measurements that the checks add to a report, by id.
+    fn metrics(&self, _run: &Experiment) -> Vec<(&'static str, f64)> {
+        Vec::new()
+    }
+
+    /// The step that an operator has to take at the cursor.
+    fn remedy(&self, run: &Experiment) -> Option<Remedy> {
+        remedy::system_remedy(run)
+    }
+
+    /// Warns about combinations of settings, which may explain a violation.
+    fn setting_warnings(&self, run: &Experiment) -> Vec<String> {
+        warnings::system_warnings(run)
+    }
+
+    /// Warns about what the document declares but the run ignores.
+    fn ignored_entries(&self, run: &Experiment) -> Vec<String> {
+        warnings::leader_fault_warnings(run)
+    }
+}
+
+impl Experiment {
+    pub(crate) fn grader(&self) -> &'static dyn Grader {
+        match self.definition {
+            Definition::BuiltIn => &BuiltInGrader,
+            Definition::Design => &DesignGrader,
+            Definition::UserCode => &CodeGrader,
+        }
+    }
+}
+
+struct BuiltInGrader;
+
+impl Grader for BuiltInGrader {}
+
+struct DesignGrader;
+
+impl Grader for DesignGrader {
+    fn nested_results(&self, run: &Experiment, request: CheckRequest<'_>) -> Vec<CheckResult> {
+        on_demand!(design::part_results(run, request))
+    }
+
+    fn evidence(&self, run: &Experiment, promise: &Promise, _: u64) -> Option<Evidence> {
+        on_demand!(design::end_to_end_evidence(run, promise.id))
+    }
+
+    fn remedy(&self, run: &Experiment) -> Option<Remedy> {
+        on_demand!(design::part_remedy(run))
+    }
+
+    fn setting_warnings(&self, run: &Experiment) -> Vec<String> {
+        on_demand!(design::part_warnings(run))
+    }
+
+    fn ignored_entries(&self, run: &Experiment) -> Vec<String> {
+        let unconnected = on_demand!(design::ignored::unconnected_parts(&run.scenario));
+        [unconnected, warnings::ignored_settings(&run.scenario)].concat()
+    }
+}
+
+struct CodeGrader;
+
+impl Grader for CodeGrader {
+    fn results(&self, run: &Experiment, _: CheckRequest<'_>) -> Vec<CheckResult> {
+        on_demand!(code::verdicts::check_results(run))
+    }
+
+    fn consistency(&self, run: &Experiment) -> Option<Consistency> {
+        on_demand!(code::verdicts::consistency(run))
+    }
+
+    fn violation_grades(&self, run: &Experiment) -> Vec<Grade> {
+        on_demand!(code::verdicts::violation_grades(run))
+    }
+
+    /// A program's availability is judged over the whole run.
+    fn unanswered_grade(&self, _: &Experiment) -> Option<Grade> {
+        None
+    }
+
+    fn finding(&self, run: &Experiment, mark: &ViolationMark) -> Finding {
+        on_demand!(code::explain::finding(run, mark)).unwrap_or_default()
+    }
+
+    fn describe_operation(&self, run: &Experiment, invoke: usize) -> String {
+        let operation = on_demand!(code::explain::describe_operation(run, invoke));
+        operation.map_or_else(String::new, |operation| operation.sentence)
+    }
+
+    fn metrics(&self, run: &Experiment) -> Vec<(&'static str, f64)> {
+        on_demand!(code::statistics::metrics(run))
+    }
+}

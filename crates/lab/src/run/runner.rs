@@ -1,0 +1,147 @@
+//! [`Runner`]: how a scenario becomes a simulation.
+//!
+//! A scenario names a built-in system, a design or the user's code. This module is the only one that asks which. The
+//! answer selects a [`Runner`], and in the layers above a grader and a presenter.
+//!
+//! The page downloads the code for designs and for the user's programs on demand, so their implementations only forward
+//! to it.
+
+use netsplit_protocols::registry::Algorithm;
+use netsplit_scenario::design::DesignNodes;
+use netsplit_scenario::{Problems, Scenario};
+use netsplit_sim::Simulation;
+
+use crate::run::design::{self, on_demand};
+use crate::run::experiment::Experiment;
+use crate::run::instance::Instance;
+use crate::run::setup::{self, BuiltSystem};
+use crate::run::timeline::entry::Entry;
+use crate::run::{checker, code};
+
+/// Where the behavior of a run's main instance is defined.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Definition {
+    BuiltIn,
+    Design,
+    UserCode,
+}
+
+impl Definition {
+    pub(crate) fn of(scenario: &Scenario) -> Self {
+        match (scenario.is_design(), scenario.system.runs_code()) {
+            (true, _) => Self::Design,
+            (_, true) => Self::UserCode,
+            _ => Self::BuiltIn,
+        }
+    }
+
+    pub(super) fn runner(self) -> &'static dyn Runner {
+        match self {
+            Self::BuiltIn => &BuiltInRunner,
+            Self::Design => &DesignRunner,
+            Self::UserCode => &CodeRunner,
+        }
+    }
+}
+
+/// A run at time 0.
+pub(crate) struct Assembly {
+    pub simulation: Box<dyn Simulation>,
+    /// In the order in which the simulation numbers them.
+    pub instances: Vec<Instance>,
+    /// The names that stand for several nodes, such as parts and machines.
+    pub groups: DesignNodes,
+}
+
+impl Assembly {
+    /// A run with one instance.
+    pub(super) fn single(
+        algorithm: &'static Algorithm,
+        BuiltSystem { settings, simulation }: BuiltSystem,
+    ) -> Self {
+        let instance = Instance::new(algorithm, settings, 0..simulation.core().meta.len() as u32);
+        Self { simulation, instances: vec![instance], groups: DesignNodes::default() }
+    }
+}
+
+/// Builds and drives one kind of scenario. The defaults are those of a built-in system.
+pub(super) trait Runner {
+    /// Builds the simulation of a valid scenario.
+    fn build(&self, scenario: &Scenario, algorithm: &'static Algorithm) -> Assembly;
+
+    /// Checks what the document format cannot, and fills in the values that follow from the rest.
+    fn complete(&self, _scenario: &mut Scenario) -> Result<(), Problems> {
+        Ok(())
+    }
+
+    /// Converts the timeline's entries to the ones that the simulation carries out.
+    fn adapt_entries(&self, _simulation: &dyn Simulation, entries: Vec<Entry>) -> Vec<Entry> {
+        entries
+    }
+
+    /// Describes the simulation's own resource limit, if it has one besides the engine's.
+    fn limit(&self) -> Option<&'static str> {
+        None
+    }
+
+    /// Whether a workload's checker alone judges the run. It needs every request in the history, and no monitors.
+    fn is_judged_by_workload(&self) -> bool {
+        false
+    }
+
+    /// Advances the checkers besides the main instance's by about `steps` steps. Returns whether they have caught up.
+    fn run_checkers(&self, _experiment: &mut Experiment, _steps: u64) -> bool {
+        true
+    }
+}
+
+struct BuiltInRunner;
+
+impl Runner for BuiltInRunner {
+    fn build(&self, scenario: &Scenario, algorithm: &'static Algorithm) -> Assembly {
+        Assembly::single(algorithm, setup::build(scenario, algorithm))
+    }
+}
+
+struct DesignRunner;
+
+impl Runner for DesignRunner {
+    fn build(&self, scenario: &Scenario, _: &'static Algorithm) -> Assembly {
+        on_demand!(design::build(scenario))
+    }
+
+    fn run_checkers(&self, experiment: &mut Experiment, steps: u64) -> bool {
+        on_demand!(design::run_checkers(&*experiment, steps))
+    }
+}
+
+struct CodeRunner;
+
+impl Runner for CodeRunner {
+    fn build(&self, scenario: &Scenario, algorithm: &'static Algorithm) -> Assembly {
+        on_demand!(code::build(scenario, algorithm))
+    }
+
+    fn complete(&self, scenario: &mut Scenario) -> Result<(), Problems> {
+        on_demand!(code::complete(scenario))
+    }
+
+    fn adapt_entries(&self, simulation: &dyn Simulation, entries: Vec<Entry>) -> Vec<Entry> {
+        on_demand!(code::confine_faults(simulation, entries))
+    }
+
+    fn limit(&self) -> Option<&'static str> {
+        Some(code::BACKLOG_LIMIT)
+    }
+
+    fn is_judged_by_workload(&self) -> bool {
+        true
+    }
+
+    fn run_checkers(&self, experiment: &mut Experiment, _: u64) -> bool {
+        let (marks, has_caught_up) = on_demand!(checker::code::marks(&*experiment));
+        let now = experiment.now();
+        experiment.instances[0].checker.set_code_marks(marks, now);
+        has_caught_up
+    }
+}
