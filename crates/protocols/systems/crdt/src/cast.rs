@@ -12,95 +12,96 @@ use super::update::Update;
 /// The maximum number of updates per message.
 const BATCH: usize = 64;
 
-/// The progress of local updates to one peer: acknowledged (`has`), sent, and sent as of the previous tick
-/// (`before`).
+/// The progress of local updates to one peer, as sequence numbers.
 #[derive(Clone, Copy, Debug, Default)]
 struct Link {
-    has: u64,
+    acked: u64,
     sent: u64,
-    before: u64,
+    sent_at_last_tick: u64,
 }
 
 /// The volatile state of the broadcast.
 #[derive(Clone, Debug, Default)]
-pub struct Cast {
+pub struct Broadcast {
     links: [Link; SITES],
     /// Received updates whose dependencies are missing.
-    early: Vec<Arc<Update>>,
+    buffered: Vec<Arc<Update>>,
     /// The last local update that is durable and can be sent.
-    open: u64,
+    last_durable: u64,
     /// The last local update that all peers have acknowledged.
-    least: u64,
+    acked_by_all: u64,
 }
 
-impl Cast {
-    /// Creates the state after a restart, with `own` local updates on disk.
+impl Broadcast {
+    /// Creates the state after a restart, with `update_count` local updates on disk.
     #[must_use]
-    pub fn since(own: u64) -> Self {
-        Self { open: own, ..Self::default() }
+    pub fn after_restart(update_count: u64) -> Self {
+        Self { last_durable: update_count, ..Self::default() }
     }
 
     /// Marks the local updates up to `number` as durable.
-    pub fn open(&mut self, number: u64) {
-        self.open = number.max(self.open);
+    pub fn mark_durable(&mut self, number: u64) {
+        self.last_durable = number.max(self.last_durable);
     }
 
     /// Returns the next batch for a site, and marks it as sent.
     #[must_use]
-    pub fn due(&mut self, site: u32, own: &[Arc<Update>]) -> Arc<[Arc<Update>]> {
+    pub fn next_batch(&mut self, site: u32, local_updates: &[Arc<Update>]) -> Arc<[Arc<Update>]> {
         let link = &mut self.links[site as usize];
-        let new = own.iter().filter(|update| (link.sent + 1..=self.open).contains(&update.dot.number));
-        let due: Arc<[Arc<Update>]> = new.take(BATCH).cloned().collect();
-        link.sent = due.last().map_or(link.sent, |last| last.dot.number);
-        due
+        let unsent = local_updates
+            .iter()
+            .filter(|update| (link.sent + 1..=self.last_durable).contains(&update.dot.number));
+        let batch: Arc<[Arc<Update>]> = unsent.take(BATCH).cloned().collect();
+        link.sent = batch.last().map_or(link.sent, |last| last.dot.number);
+        batch
     }
 
     /// Schedules the retransmission of updates that have been unacknowledged for a full interval.
-    pub fn again(&mut self) {
+    pub fn schedule_retransmission(&mut self) {
         for link in &mut self.links {
-            if link.has < link.before {
-                link.sent = link.has;
+            if link.acked < link.sent_at_last_tick {
+                link.sent = link.acked;
             }
-            link.before = link.sent;
+            link.sent_at_last_tick = link.sent;
         }
     }
 
-    /// Records that a site has acknowledged up to `number`. `others` lists all peers.
-    pub fn got(&mut self, site: u32, number: u64, others: impl Iterator<Item = u32>) {
+    /// Records that a site has acknowledged up to `number`. `peers` lists all peers.
+    pub fn record_ack(&mut self, site: u32, number: u64, peers: impl Iterator<Item = u32>) {
         let link = &mut self.links[site as usize];
-        link.has = number.max(link.has);
-        link.sent = link.sent.max(link.has);
-        self.least = others.map(|other| self.links[other as usize].has).min().unwrap_or(0);
+        link.acked = number.max(link.acked);
+        link.sent = link.sent.max(link.acked);
+        self.acked_by_all = peers.map(|peer| self.links[peer as usize].acked).min().unwrap_or(0);
     }
 
     /// The last local update that a site has acknowledged.
     #[must_use]
-    pub fn has(&self, site: u32) -> u64 {
-        self.links[site as usize].has
+    pub fn acked_by(&self, site: u32) -> u64 {
+        self.links[site as usize].acked
     }
 
     /// The last local update that all peers have acknowledged.
     #[must_use]
-    pub fn least(&self) -> u64 {
-        self.least
+    pub fn acked_by_all(&self) -> u64 {
+        self.acked_by_all
     }
 
     /// Buffers an update that has not been applied yet.
-    pub fn hold(&mut self, update: &Arc<Update>) {
-        if !self.early.iter().any(|known| known.dot == update.dot) {
-            self.early.push(Arc::clone(update));
+    pub fn buffer(&mut self, update: &Arc<Update>) {
+        if !self.buffered.iter().any(|buffered| buffered.dot == update.dot) {
+            self.buffered.push(Arc::clone(update));
         }
     }
 
     /// Removes and returns a buffered update whose dependencies are all in `seen`.
-    pub fn next(&mut self, seen: &Vector) -> Option<Arc<Update>> {
-        let at = self.early.iter().position(|update| update.may_follow(seen))?;
-        Some(self.early.remove(at))
+    pub fn pop_deliverable(&mut self, seen: &Vector) -> Option<Arc<Update>> {
+        let index = self.buffered.iter().position(|update| update.may_follow(seen))?;
+        Some(self.buffered.remove(index))
     }
 
     /// The buffered updates.
     #[must_use]
-    pub fn early(&self) -> &[Arc<Update>] {
-        &self.early
+    pub fn buffered(&self) -> &[Arc<Update>] {
+        &self.buffered
     }
 }

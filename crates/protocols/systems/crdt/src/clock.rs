@@ -46,7 +46,7 @@ impl Dot {
 pub struct Context {
     vector: Vector,
     /// The updates beyond the vector, as (site, number).
-    loose: Set<(u32, u64)>,
+    dot_cloud: Set<(u32, u64)>,
 }
 
 impl Context {
@@ -59,49 +59,51 @@ impl Context {
     /// Whether the context includes an update.
     #[must_use]
     pub fn has(&self, dot: &Dot) -> bool {
-        dot.is_in(&self.vector) || self.loose.contains(&(dot.site, dot.number))
+        dot.is_in(&self.vector) || self.dot_cloud.contains(&(dot.site, dot.number))
     }
 
     /// Whether this context is a superset of `other`.
     #[must_use]
     pub fn covers(&self, other: &Self) -> bool {
         let has = |site: u32, number: u64| {
-            number <= self.vector[site as usize] || self.loose.contains(&(site, number))
+            number <= self.vector[site as usize] || self.dot_cloud.contains(&(site, number))
         };
         let mut rows = (0u32..).zip(self.vector.iter().zip(other.vector));
-        rows.all(|(site, (mine, theirs))| (*mine + 1..=theirs).all(|number| has(site, number)))
-            && other.loose.keys().all(|(site, number)| has(*site, *number))
+        rows.all(|(site, (our_count, their_count))| {
+            (*our_count + 1..=their_count).all(|number| has(site, number))
+        }) && other.dot_cloud.keys().all(|(site, number)| has(*site, *number))
     }
 
     /// Adds an update.
     pub fn add(&mut self, dot: &Dot) {
         if !self.has(dot) {
-            self.loose.add((dot.site, dot.number));
-            self.settle();
+            self.dot_cloud.add((dot.site, dot.number));
+            self.compact();
         }
     }
 
     /// Merges `other` into this context, and returns whether it added any updates.
     pub fn join(&mut self, other: &Self) -> bool {
-        let mut news = false;
-        for (site, (mine, theirs)) in (0u32..).zip(self.vector.iter_mut().zip(other.vector)) {
-            news |= (*mine + 1..=theirs).any(|number| !self.loose.contains(&(site, number)));
-            *mine = theirs.max(*mine);
+        let mut has_new_updates = false;
+        for (site, (our_count, their_count)) in (0u32..).zip(self.vector.iter_mut().zip(other.vector)) {
+            has_new_updates |=
+                (*our_count + 1..=their_count).any(|number| !self.dot_cloud.contains(&(site, number)));
+            *our_count = their_count.max(*our_count);
         }
-        for (site, number) in other.loose.keys() {
+        for (site, number) in other.dot_cloud.keys() {
             if *number > self.vector[*site as usize] {
-                news |= self.loose.add((*site, *number));
+                has_new_updates |= self.dot_cloud.add((*site, *number));
             }
         }
-        self.settle();
-        news
+        self.compact();
+        has_new_updates
     }
 
-    /// Compacts loose dots that have become contiguous into the vector. One pass is enough because they are
+    /// Compacts the dots that have become contiguous into the vector. One pass is enough because they are
     /// sorted.
-    fn settle(&mut self) {
+    fn compact(&mut self) {
         let vector = &mut self.vector;
-        self.loose.retain(|(site, number), ()| {
+        self.dot_cloud.retain(|(site, number), ()| {
             let last = &mut vector[*site as usize];
             if *number == *last + 1 {
                 *last += 1;
@@ -113,6 +115,6 @@ impl Context {
     /// The number of dots beyond the vector.
     #[must_use]
     pub fn loose(&self) -> usize {
-        self.loose.len()
+        self.dot_cloud.len()
     }
 }

@@ -1,13 +1,13 @@
 //! A PN-counter: one G-counter for increments and one for decrements.
 
 use super::clock::SITES;
-use super::settings::Mistake;
+use super::settings::PlantedBug;
 
 /// The total increments and decrements of each site.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Counter([(u64, u64); SITES]);
 
-fn whole(sum: u64) -> i64 {
+fn to_signed(sum: u64) -> i64 {
     i64::try_from(sum).unwrap_or(i64::MAX)
 }
 
@@ -15,8 +15,8 @@ impl Counter {
     /// One site's net contribution.
     #[must_use]
     pub fn of(&self, site: u32) -> i64 {
-        let (up, down) = self.0[site as usize];
-        whole(up).saturating_sub(whole(down))
+        let (increments, decrements) = self.0[site as usize];
+        to_signed(increments).saturating_sub(to_signed(decrements))
     }
 
     /// One site's total increments and decrements.
@@ -32,9 +32,9 @@ impl Counter {
 
     /// Adds a positive or negative amount at a site.
     pub fn add(&mut self, site: u32, amount: i64) {
-        let (up, down) = &mut self.0[site as usize];
-        let side = if amount < 0 { down } else { up };
-        *side = side.saturating_add(amount.unsigned_abs());
+        let (increments, decrements) = &mut self.0[site as usize];
+        let total = if amount < 0 { decrements } else { increments };
+        *total = total.saturating_add(amount.unsigned_abs());
     }
 
     /// The delta for adding `amount`: only this site's new totals.
@@ -47,13 +47,13 @@ impl Counter {
     }
 
     /// Merges by taking the maximum of each total. Totals only grow, so the larger one includes the smaller.
-    pub fn join(&mut self, other: &Self, broken: Mistake) {
-        let joined = |mine: u64, theirs: u64| match broken {
-            Mistake::Adds => mine.saturating_add(theirs),
-            _ => mine.max(theirs),
+    pub fn join(&mut self, other: &Self, bug: PlantedBug) {
+        let joined = |ours: u64, theirs: u64| match bug {
+            PlantedBug::Adds => ours.saturating_add(theirs),
+            _ => ours.max(theirs),
         };
-        for (mine, theirs) in self.0.iter_mut().zip(other.0) {
-            *mine = (joined(mine.0, theirs.0), joined(mine.1, theirs.1));
+        for (ours, theirs) in self.0.iter_mut().zip(other.0) {
+            *ours = (joined(ours.0, theirs.0), joined(ours.1, theirs.1));
         }
     }
 }

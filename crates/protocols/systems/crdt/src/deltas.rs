@@ -15,7 +15,7 @@ use super::state::State;
 pub struct Deltas {
     /// The sequence number of the first buffered delta.
     first: u64,
-    all: Vec<Arc<State>>,
+    buffer: Vec<Arc<State>>,
     /// For each site, the first delta that it has not acknowledged.
     acks: [u64; SITES],
 }
@@ -23,44 +23,44 @@ pub struct Deltas {
 impl Deltas {
     /// Creates an empty buffer after a restart. The next delta has the number `count`.
     #[must_use]
-    pub fn since(count: u64) -> Self {
+    pub fn after_restart(count: u64) -> Self {
         Self { first: count, ..Self::default() }
     }
 
     /// Appends a delta.
     pub fn push(&mut self, delta: Arc<State>) {
-        self.all.push(delta);
+        self.buffer.push(delta);
     }
 
     /// The number of buffered deltas.
     #[must_use]
     pub fn len(&self) -> usize {
-        self.all.len()
+        self.buffer.len()
     }
 
     /// The first delta that a site has not acknowledged.
     #[must_use]
-    pub fn has(&self, site: u32) -> u64 {
+    pub fn acked_by(&self, site: u32) -> u64 {
         self.acks[site as usize]
     }
 
     /// Records that a site has all deltas before `number`.
     pub fn ack(&mut self, site: u32, number: u64) {
-        let known = &mut self.acks[site as usize];
-        *known = number.max(*known);
+        let acked = &mut self.acks[site as usize];
+        *acked = number.max(*acked);
     }
 
     /// The joined deltas or full state that a site needs, or `None` if it is up to date.
     #[must_use]
-    pub fn lacks(&self, site: u32, kept: &Kept, rules: Rules) -> Option<Arc<State>> {
+    pub fn missing_deltas(&self, site: u32, kept: &Kept, rules: Rules) -> Option<Arc<State>> {
         let from = self.acks[site as usize];
         if from >= kept.count {
             return None;
         }
-        let Some(skip) = from.checked_sub(self.first).filter(|_| !self.all.is_empty()) else {
+        let Some(skip) = from.checked_sub(self.first).filter(|_| !self.buffer.is_empty()) else {
             return Some(Arc::clone(&kept.state));
         };
-        let mut group = self.all[skip as usize..].iter();
+        let mut group = self.buffer[skip as usize..].iter();
         let mut joined = Arc::clone(group.next()?);
         for delta in group {
             Arc::make_mut(&mut joined).join(delta, rules, &mut Vec::new());
@@ -69,10 +69,10 @@ impl Deltas {
     }
 
     /// Discards the deltas that all these sites have acknowledged.
-    pub fn trim(&mut self, neighbours: impl Iterator<Item = u32>) {
-        let least = neighbours.map(|site| self.acks[site as usize]).min().unwrap_or(0);
-        let gone = least.saturating_sub(self.first).min(self.all.len() as u64);
-        self.all.drain(..gone as usize);
-        self.first += gone;
+    pub fn trim(&mut self, peers: impl Iterator<Item = u32>) {
+        let acked_by_all = peers.map(|site| self.acks[site as usize]).min().unwrap_or(0);
+        let discarded = acked_by_all.saturating_sub(self.first).min(self.buffer.len() as u64);
+        self.buffer.drain(..discarded as usize);
+        self.first += discarded;
     }
 }

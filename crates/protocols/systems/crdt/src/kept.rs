@@ -34,13 +34,13 @@ impl Kept {
     /// Applies a write and appends the affected keys to `changed`. Returns whether it contained new updates.
     pub fn take(&mut self, write: &Write, changed: &mut Vec<u64>) -> bool {
         match write {
-            Write::Apply(rules, update, own) => {
-                let news = !self.state.seen.has(&update.dot);
+            Write::Apply(rules, update, keep_until_acked) => {
+                let has_new_updates = !self.state.seen.has(&update.dot);
                 Arc::make_mut(&mut self.state).apply(update, *rules);
                 changed.push(update.key);
-                self.own.extend(own.then(|| Arc::clone(update)));
+                self.own.extend(keep_until_acked.then(|| Arc::clone(update)));
                 self.count += 1;
-                news
+                has_new_updates
             }
             Write::Join(rules, state) => {
                 self.count += 1;

@@ -5,15 +5,15 @@ use netsplit_sim::draw;
 use netsplit_testkit::seeds;
 
 use super::clock::Dot;
-use super::settings::{Data, Kind, Mistake, Rules};
+use super::settings::{Data, Kind, PlantedBug, Rules};
 use super::spec;
 use super::state::State;
-use super::update::{Update, Wish};
+use super::update::{Edit, Update};
 
 const SITES: usize = 3;
 const KEYS: u32 = 2;
 const STEPS: usize = 40;
-const COURSES: u64 = 2_000;
+const RUNS: u64 = 2_000;
 const KINDS: [Kind; 6] =
     [Kind::UpDown, Kind::Grows, Kind::LastWriter, Kind::MultiValue, Kind::AddWins, Kind::Rga];
 
@@ -25,17 +25,17 @@ impl Draws {
         draw::below(self.0, bound)
     }
 
-    fn wish(&mut self, kind: Kind) -> Wish {
+    fn edit(&mut self, kind: Kind) -> Edit {
         match kind.data() {
             Data::Counter if kind != Kind::Grows && self.below(3) == 0 => {
-                Wish::Add(-i64::from(self.below(4)))
+                Edit::Add(-i64::from(self.below(4)))
             }
-            Data::Counter => Wish::Add(i64::from(self.below(4))),
-            Data::Register => Wish::Put(1 + u64::from(self.below(5))),
-            Data::Set if self.below(3) == 0 => Wish::Take(1 + u64::from(self.below(3))),
-            Data::Set => Wish::Put(1 + u64::from(self.below(3))),
-            Data::Text if self.below(4) == 0 => Wish::Erase(self.below(6)),
-            Data::Text => Wish::Insert(self.below(6), char::from(b'a' + self.below(26) as u8)),
+            Data::Counter => Edit::Add(i64::from(self.below(4))),
+            Data::Register => Edit::Put(1 + u64::from(self.below(5))),
+            Data::Set if self.below(3) == 0 => Edit::Take(1 + u64::from(self.below(3))),
+            Data::Set => Edit::Put(1 + u64::from(self.below(3))),
+            Data::Text if self.below(4) == 0 => Edit::Erase(self.below(6)),
+            Data::Text => Edit::Insert(self.below(6), char::from(b'a' + self.below(26) as u8)),
         }
     }
 }
@@ -57,9 +57,9 @@ fn joined(mut one: State, other: &State, rules: Rules) -> State {
 }
 
 impl World {
-    fn new(kind: Kind, broken: Mistake) -> Self {
+    fn new(kind: Kind, bug: PlantedBug) -> Self {
         Self {
-            rules: Rules { kind, broken },
+            rules: Rules { kind, broken: bug },
             by_state: Default::default(),
             by_delta: Default::default(),
             by_operations: Default::default(),
@@ -69,10 +69,10 @@ impl World {
         }
     }
 
-    fn update(&mut self, site: usize, key: u64, wish: Wish) {
+    fn update(&mut self, site: usize, key: u64, edit: Edit) {
         let kind = self.rules.kind;
-        let Some(update) = self.by_state[site].prepare(site as u32, key, wish, kind) else { return };
-        assert_eq!(self.by_operations[site].prepare(site as u32, key, wish, kind).as_ref(), Some(&update));
+        let Some(update) = self.by_state[site].prepare(site as u32, key, edit, kind) else { return };
+        assert_eq!(self.by_operations[site].prepare(site as u32, key, edit, kind).as_ref(), Some(&update));
         self.by_state[site].apply(&update, self.rules);
         self.by_operations[site].apply(&update, self.rules);
         let delta = self.by_delta[site].delta(&update, kind);
@@ -82,7 +82,7 @@ impl World {
     }
 
     /// Syncs one site to another in all three modes.
-    fn tell(&mut self, from: usize, to: usize, draws: &mut Draws) {
+    fn sync(&mut self, from: usize, to: usize, draws: &mut Draws) {
         let rules = self.rules;
         self.by_state[to] = joined(self.by_state[to].clone(), &self.by_state[from], rules);
 
@@ -101,11 +101,12 @@ impl World {
         }
 
         loop {
-            let (seen, theirs) = (*self.by_operations[to].seen.vector(), &self.by_operations[from].seen);
-            let fits = |update: &&Update| {
-                theirs.has(&update.dot) && !update.dot.is_in(&seen) && update.may_follow(&seen)
+            let (seen, sender_context) =
+                (*self.by_operations[to].seen.vector(), &self.by_operations[from].seen);
+            let is_deliverable = |update: &&Update| {
+                sender_context.has(&update.dot) && !update.dot.is_in(&seen) && update.may_follow(&seen)
             };
-            let next: Vec<&Update> = self.updates.iter().filter(fits).collect();
+            let next: Vec<&Update> = self.updates.iter().filter(is_deliverable).collect();
             if next.is_empty() {
                 break;
             }
@@ -115,65 +116,65 @@ impl World {
     }
 
     /// Describes the first violated law, if any.
-    fn wrong(&self, site: usize) -> Option<String> {
+    fn violated_law(&self, site: usize) -> Option<String> {
         let (rules, kind) = (self.rules, self.rules.kind);
-        let own = &self.by_state[site];
+        let state = &self.by_state[site];
         let join = |one: &State, other: &State| joined(one.clone(), other, rules);
         let [a, b, c] = &self.by_state;
         let laws = [
-            ("joined twice", join(own, own) == *own),
+            ("joined twice", join(state, state) == *state),
             ("in another order", join(a, b) == join(b, a)),
             ("in other groups", join(&join(a, b), c) == join(a, &join(b, c))),
-            ("by delta", self.by_delta[site] == *own),
-            ("by operations", self.by_operations[site] == *own),
+            ("by delta", self.by_delta[site] == *state),
+            ("by operations", self.by_operations[site] == *state),
         ];
         if let Some((law, _)) = laws.iter().find(|(_, holds)| !holds) {
             return Some(format!(
                 "{law}: {:?}\n{:?}\n{:?}",
-                own, self.by_delta[site], self.by_operations[site]
+                state, self.by_delta[site], self.by_operations[site]
             ));
         }
         let seen = |key: u64| -> Vec<&Update> {
-            let known = |update: &&Update| update.key == key && own.seen.has(&update.dot);
-            self.updates.iter().filter(known).collect()
+            let is_seen = |update: &&Update| update.key == key && state.seen.has(&update.dot);
+            self.updates.iter().filter(is_seen).collect()
         };
         (0..u64::from(KEYS)).find_map(|key| {
             let expected = spec::value(kind, &seen(key)).expect("specified");
-            let value = own.value(key, kind);
+            let value = state.value(key, kind);
             (value != expected).then(|| format!("{value:?} is not {expected:?}"))
         })
     }
 }
 
 /// Runs a random sequence of steps. Returns any violated law, and the number of updates.
-fn course(kind: Kind, broken: Mistake, seed: u64) -> (Option<String>, usize) {
-    let (mut world, mut draws) = (World::new(kind, broken), Draws(draw::mix(seed)));
+fn run_sequence(kind: Kind, bug: PlantedBug, seed: u64) -> (Option<String>, usize) {
+    let (mut world, mut draws) = (World::new(kind, bug), Draws(draw::mix(seed)));
     for _ in 0..STEPS {
         let site = draws.below(SITES as u32) as usize;
         if draws.below(3) > 0 {
-            let (key, wish) = (u64::from(draws.below(KEYS)), draws.wish(kind));
-            world.update(site, key, wish);
+            let (key, edit) = (u64::from(draws.below(KEYS)), draws.edit(kind));
+            world.update(site, key, edit);
         } else {
             let from = (site + 1 + draws.below(SITES as u32 - 1) as usize) % SITES;
-            world.tell(from, site, &mut draws);
+            world.sync(from, site, &mut draws);
         }
-        if let Some(wrong) = world.wrong(site) {
-            return (Some(wrong), world.updates.len());
+        if let Some(violation) = world.violated_law(site) {
+            return (Some(violation), world.updates.len());
         }
     }
     (None, world.updates.len())
 }
 
 #[test]
-fn merges_commute_group_and_repeat_and_all_three_ways_agree() {
-    let seeds = seeds(500, COURSES);
+fn merges_are_commutative_associative_and_idempotent_in_all_modes() {
+    let seeds = seeds(500, RUNS);
     let runs = seeds.count;
     for kind in KINDS {
         let mut updates = 0;
         for seed in seeds {
-            let (wrong, made) = course(kind, Mistake::Nothing, seed);
-            assert_eq!(wrong, None, "{kind:?}, seed {seed}");
-            updates += made;
+            let (violation, update_count) = run_sequence(kind, PlantedBug::Nothing, seed);
+            assert_eq!(violation, None, "{kind:?}, seed {seed}");
+            updates += update_count;
         }
         println!("{kind:?}: {runs} courses, {updates} updates");
         assert!(updates > 20 * runs as usize);
@@ -181,22 +182,22 @@ fn merges_commute_group_and_repeat_and_all_three_ways_agree() {
 }
 
 #[test]
-fn mistakes_and_plain_data_break_the_laws() {
-    let mistakes = [
-        (Kind::UpDown, Mistake::Adds),
-        (Kind::MultiValue, Mistake::OneValue),
-        (Kind::AddWins, Mistake::NoContext),
-        (Kind::Rga, Mistake::NoOrder),
+fn planted_bugs_violate_the_laws() {
+    let planted_bugs = [
+        (Kind::UpDown, PlantedBug::Adds),
+        (Kind::MultiValue, PlantedBug::OneValue),
+        (Kind::AddWins, PlantedBug::NoContext),
+        (Kind::Rga, PlantedBug::NoOrder),
     ];
-    for (kind, broken) in mistakes {
-        let found = (0..200).find(|seed| course(kind, broken, *seed).0.is_some());
-        println!("{broken:?}: seed {found:?}");
-        assert!(found.is_some(), "{broken:?}");
+    for (kind, bug) in planted_bugs {
+        let found = (0..200).find(|seed| run_sequence(kind, bug, *seed).0.is_some());
+        println!("{bug:?}: seed {found:?}");
+        assert!(found.is_some(), "{bug:?}");
     }
 }
 
 #[test]
-fn names_follow_what_their_sites_had_seen() {
+fn dot_order_is_consistent_with_causality() {
     let first = Dot::next(2, &[0; super::clock::SITES]);
     let mut seen = [0; super::clock::SITES];
     seen[2] = 1;

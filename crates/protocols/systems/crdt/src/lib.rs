@@ -17,6 +17,7 @@
 mod capabilities;
 mod cast;
 mod clock;
+mod compat;
 mod counter;
 mod deltas;
 mod history;
@@ -47,9 +48,10 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::CAPABILITIES;
+pub use compat::*;
 pub use message::Gossip;
 pub use replica::Replica;
-pub use settings::{By, Config, Kind, Mistake, Rules};
+pub use settings::{Config, Kind, PlantedBug, ReplicationMode, Rules};
 pub use value::Value;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
@@ -67,18 +69,22 @@ pub static RECORDS: &[&Algorithm] = &[&TEXT, &COUNTER, &SET, &REGISTER];
 /// Every promise depends on every server.
 pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 
-const fn asks(data: ReplicatedType, functions: &'static [(Function, u32)]) -> Object {
+const fn replicated_object(data: ReplicatedType, functions: &'static [(Function, u32)]) -> Object {
     Object { model: Model::Replicated(data), functions, promise: "linearizable", aside: false }
 }
 
-static COUNTS: &[Object] =
-    &[asks(ReplicatedType::Counter, &[(Function::Add, 2), (Function::Remove, 1), (Function::Read, 1)])];
+static COUNTER_OPERATIONS: &[Object] = &[replicated_object(
+    ReplicatedType::Counter,
+    &[(Function::Add, 2), (Function::Remove, 1), (Function::Read, 1)],
+)];
 /// The operations of a grow-only counter.
-static GROWS: &[Object] = &[asks(ReplicatedType::Counter, &[(Function::Add, 1), (Function::Read, 1)])];
+static GROW_ONLY_OPERATIONS: &[Object] =
+    &[replicated_object(ReplicatedType::Counter, &[(Function::Add, 1), (Function::Read, 1)])];
 
-const SAME: Invariant = Invariant::equivalent_to("strong_convergence", "same_updates_same_value");
-const SPECIFIED: Invariant = Invariant::equivalent_to("as_specified", "as_updates_say");
-const LATEST: Invariant = Invariant::equivalent_to("linearizable", "latest_seen");
+const STRONG_CONVERGENCE: Invariant =
+    Invariant::equivalent_to("strong_convergence", "same_updates_same_value");
+const AS_SPECIFIED: Invariant = Invariant::equivalent_to("as_specified", "as_updates_say");
+const LINEARIZABLE: Invariant = Invariant::equivalent_to("linearizable", "latest_seen");
 
 /// The declarations that all four data types share.
 const REPLICAS: Algorithm = Algorithm {
@@ -93,7 +99,7 @@ const REPLICAS: Algorithm = Algorithm {
     transport: Transport::Datagram,
     uses: |_| Uses::DATA,
     promises,
-    invariants: &[SAME, SPECIFIED, LATEST],
+    invariants: &[STRONG_CONVERGENCE, AS_SPECIFIED, LINEARIZABLE],
     build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
     ..Algorithm::DEFAULTS
 };
@@ -102,7 +108,7 @@ const REPLICAS: Algorithm = Algorithm {
 pub static TEXT: Algorithm = Algorithm {
     id: "crdt_text",
     params: settings::TEXT,
-    operations: &[asks(
+    operations: &[replicated_object(
         ReplicatedType::Text,
         &[(Function::Insert, 3), (Function::Erase, 1), (Function::Poll, 1)],
     )],
@@ -114,8 +120,13 @@ pub static TEXT: Algorithm = Algorithm {
 pub static COUNTER: Algorithm = Algorithm {
     id: "crdt_counter",
     params: settings::COUNTER,
-    operations: COUNTS,
-    invariants: &[SAME, SPECIFIED, LATEST, Invariant::equivalent_to("enough", "not_below_zero")],
+    operations: COUNTER_OPERATIONS,
+    invariants: &[
+        STRONG_CONVERGENCE,
+        AS_SPECIFIED,
+        LINEARIZABLE,
+        Invariant::equivalent_to("enough", "not_below_zero"),
+    ],
     start: Start { rate: 12.0, params: &[] },
     ..REPLICAS
 };
@@ -124,7 +135,7 @@ pub static COUNTER: Algorithm = Algorithm {
 pub static SET: Algorithm = Algorithm {
     id: "crdt_set",
     params: settings::SET,
-    operations: &[asks(
+    operations: &[replicated_object(
         ReplicatedType::Set,
         &[(Function::Add, 1), (Function::Remove, 1), (Function::Poll, 1)],
     )],
@@ -136,47 +147,50 @@ pub static SET: Algorithm = Algorithm {
 pub static REGISTER: Algorithm = Algorithm {
     id: "crdt_register",
     params: settings::REGISTER,
-    operations: &[Object::REGISTERS, asks(ReplicatedType::Register, &[(Function::Poll, 0)])],
+    operations: &[Object::REGISTERS, replicated_object(ReplicatedType::Register, &[(Function::Poll, 0)])],
     start: Start { rate: 12.0, params: &[] },
     ..REPLICAS
 };
 
 /// Whether a type guarantees eventual convergence, strong convergence and its specification in this mode.
-const fn keeps(kind: Kind, by: By) -> (bool, bool, bool) {
+const fn guarantees(kind: Kind, by: ReplicationMode) -> (bool, bool, bool) {
     match (kind, by) {
         _ if !kind.is_plain() => (true, true, true),
         // Additions commute, so exactly-once delivery is enough.
-        (Kind::Largest | Kind::Added, By::Operations) => (true, true, true),
+        (Kind::Largest | Kind::Added, ReplicationMode::Operations) => (true, true, true),
         (Kind::Added, _) => (false, false, false),
         // Exchanging full states converges, but it can undo removals or lose new updates.
-        (_, By::State) => (true, false, false),
+        (_, ReplicationMode::State) => (true, false, false),
         _ => (false, false, false),
     }
 }
 
 fn promises(settings: &Settings) -> Vec<Promise> {
     let kind = Rules::of(settings).kind;
-    let (eventual, strong, specified) = keeps(kind, Config::of(settings).by);
-    let row = |id, promised, assuming, otherwise| Promise {
+    let (eventual, strong, specified) = guarantees(kind, Config::of(settings).by);
+    let promise = |id, promised, assuming, otherwise| Promise {
         id,
         aspect: Aspect::Consistency,
         promised,
         assuming,
         sentence: if promised { "" } else { otherwise },
     };
-    let end: &[Condition] = &[Condition::WritesStop, Condition::AllReachable];
-    let disks: &[Condition] = &[Condition::NoDiskLost];
-    let mut all = vec![
-        row("eventual", eventual, end, "eventual-never"),
-        row("strong_convergence", strong, disks, "strong-never"),
-        row("as_specified", specified, disks, "specified-never"),
-        row("linearizable", false, &[], ""),
+    let quiescence: &[Condition] = &[Condition::WritesStop, Condition::AllReachable];
+    let no_disk_lost: &[Condition] = &[Condition::NoDiskLost];
+    let mut promises = vec![
+        promise("eventual", eventual, quiescence, "eventual-never"),
+        promise("strong_convergence", strong, no_disk_lost, "strong-never"),
+        promise("as_specified", specified, no_disk_lost, "specified-never"),
+        promise("linearizable", false, &[], ""),
     ];
     if kind.data() == settings::Data::Counter {
-        all.push(row("enough", false, &[], ""));
+        promises.push(promise("enough", false, &[], ""));
     }
-    all.push(Promise { aspect: Aspect::Liveness, ..row("available", true, &[Condition::OneReachable], "") });
-    all
+    promises.push(Promise {
+        aspect: Aspect::Liveness,
+        ..promise("available", true, &[Condition::OneReachable], "")
+    });
+    promises
 }
 
 /// Builds the cluster with its concrete type, so that tests can inspect replicas.
@@ -185,17 +199,17 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Replica>> {
     let nodes: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
     let replicas = nodes.iter().map(|me| {
         let name = format!("n{}", me.0 + 1);
-        let own = setup.settings_of(&name);
-        let config = Config::of(own);
+        let settings = setup.settings_of(&name);
+        let config = Config::of(settings);
         let mut meta = setup.meta(name, 0);
         (meta.workers, meta.sync) = (1, config.sync.clone());
-        (meta, Replica::new(config, Rules::of(own), own.bool("check"), *me, setup.nodes))
+        (meta, Replica::new(config, Rules::of(settings), settings.bool("check"), *me, setup.nodes))
     });
     let replicas = replicas.collect();
-    let asked = match Rules::of(&setup.settings).kind {
-        Kind::Grows => GROWS,
+    let operations = match Rules::of(&setup.settings).kind {
+        Kind::Grows => GROW_ONLY_OPERATIONS,
         kind => match kind.data() {
-            settings::Data::Counter => COUNTS,
+            settings::Data::Counter => COUNTER_OPERATIONS,
             settings::Data::Register => REGISTER.operations,
             settings::Data::Set => SET.operations,
             settings::Data::Text => TEXT.operations,
@@ -203,5 +217,5 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Replica>> {
     };
     let mut clients = ClientConfig::new(setup.workload.clone(), nodes, Route::Session);
     clients.careful = true;
-    hosted_cluster(setup, replicas, clients.with_objects(asked), 1)
+    hosted_cluster(setup, replicas, clients.with_objects(operations), 1)
 }

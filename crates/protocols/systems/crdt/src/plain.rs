@@ -35,13 +35,13 @@ impl Plain {
         match (self, &update.effect) {
             (Self::Number(sum), Effect::Add(amount)) => *sum = sum.saturating_add(*amount),
             (Self::One(value), Effect::Put(new, _)) => *value = Some(*new),
-            (Self::Things(all), Effect::Put(new, _)) => drop(all.add(*new)),
-            (Self::Things(all), Effect::Take(gone, _)) => drop(all.remove(gone)),
-            (Self::Letters(all), Effect::InsertAt(place, letter)) => {
-                all.insert((*place as usize).min(all.len()), (*letter, update.dot.site));
+            (Self::Things(elements), Effect::Put(new, _)) => drop(elements.add(*new)),
+            (Self::Things(elements), Effect::Take(removed, _)) => drop(elements.remove(removed)),
+            (Self::Letters(elements), Effect::InsertAt(position, letter)) => {
+                elements.insert((*position as usize).min(elements.len()), (*letter, update.dot.site));
             }
-            (Self::Letters(all), Effect::EraseAt(place)) if (*place as usize) < all.len() => {
-                all.remove(*place as usize);
+            (Self::Letters(elements), Effect::EraseAt(position)) if (*position as usize) < elements.len() => {
+                elements.remove(*position as usize);
             }
             _ => {}
         }
@@ -50,19 +50,19 @@ impl Plain {
     /// Merges two values naively.
     pub fn join(&mut self, other: &Self, kind: Kind) {
         match (self, other) {
-            (Self::Number(mine), Self::Number(theirs)) if kind == Kind::Added => {
+            (Self::Number(ours), Self::Number(theirs)) if kind == Kind::Added => {
                 // Repeated merges grow exponentially and soon overflow.
-                *mine = mine.wrapping_add(*theirs);
+                *ours = ours.wrapping_add(*theirs);
             }
-            (Self::Number(mine), Self::Number(theirs)) => *mine = (*mine).max(*theirs),
+            (Self::Number(ours), Self::Number(theirs)) => *ours = (*ours).max(*theirs),
             // The last value to arrive wins.
-            (Self::One(mine), Self::One(theirs)) => *mine = theirs.or(*mine),
-            (Self::Things(mine), Self::Things(theirs)) => {
-                mine.extend(theirs.keys().map(|thing| (*thing, ())))
+            (Self::One(ours), Self::One(theirs)) => *ours = theirs.or(*ours),
+            (Self::Things(ours), Self::Things(theirs)) => {
+                ours.extend(theirs.keys().map(|element| (*element, ())))
             }
             // The longer text wins.
-            (Self::Letters(mine), Self::Letters(theirs)) if (theirs.len(), theirs) > (mine.len(), &*mine) => {
-                mine.clone_from(theirs);
+            (Self::Letters(ours), Self::Letters(theirs)) if (theirs.len(), theirs) > (ours.len(), &*ours) => {
+                ours.clone_from(theirs);
             }
             _ => {}
         }

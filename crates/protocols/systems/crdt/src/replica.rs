@@ -11,14 +11,14 @@ use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
-use super::cast::Cast;
+use super::cast::Broadcast;
 use super::deltas::Deltas;
 use super::history::{History, Source};
 use super::kept::{Kept, Write};
 use super::message::Gossip;
-use super::settings::{By, Config, Data, Kind, Mistake, Rules};
+use super::settings::{Config, Data, Kind, PlantedBug, ReplicationMode, Rules};
 use super::state::State;
-use super::update::{Update, Wish};
+use super::update::{Edit, Update};
 use super::value::Value;
 use super::view;
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
@@ -35,12 +35,16 @@ pub struct Tick;
 
 /// An action that waits until all earlier writes are durable.
 #[derive(Clone, Debug)]
-enum Then {
-    /// Responds to a client. The number is the last local update before the response.
-    Answer(Request, Answer, u64),
+enum AfterSync {
+    /// Responds to a client. `last_update` is the last local update before the response.
+    Answer {
+        request: Request,
+        answer: Answer,
+        last_update: u64,
+    },
     Send(NodeId, Gossip),
     /// Broadcasts the local updates up to this number.
-    Cast(u64),
+    Broadcast(u64),
 }
 
 /// The effects of the latest event, for the invariant checks.
@@ -68,10 +72,10 @@ pub struct Replica {
     pub(super) sites: u32,
     /// The in-memory copy of the durable state.
     pub kept: Kept,
-    disk: Durable<Then, Write>,
+    disk: Durable<AfterSync, Write>,
     rounds: u64,
     pub(super) deltas: Deltas,
-    pub(super) cast: Cast,
+    pub(super) cast: Broadcast,
     /// The bytes sent to peers since the last restart.
     pub(super) sent: u64,
     /// The last local update acknowledged to a client.
@@ -95,7 +99,7 @@ impl Replica {
             disk: Durable::default(),
             rounds: 0,
             deltas: Deltas::default(),
-            cast: Cast::default(),
+            cast: Broadcast::default(),
             sent: 0,
             acknowledged: 0,
             happened: Happened::default(),
@@ -122,67 +126,72 @@ impl Replica {
     }
 
     /// The number of local updates so far.
-    fn own(&self) -> u64 {
+    fn local_update_count(&self) -> u64 {
         self.kept.state.seen.vector()[self.me as usize]
     }
 
     fn write(&mut self, write: Write, ctx: &mut Ctx<'_, Self>) -> bool {
-        let news = self.kept.take(&write, &mut self.happened.changed);
+        let has_new_updates = self.kept.take(&write, &mut self.happened.changed);
         self.disk.write(write, ctx);
-        self.happened.news |= news;
-        news
+        self.happened.news |= has_new_updates;
+        has_new_updates
     }
 
     /// Translates a client operation into single edits, or returns `None` if the type does not support it.
-    fn wishes(&self, op: &Operation) -> Option<Vec<Wish>> {
+    fn edits(&self, op: &Operation) -> Option<Vec<Edit>> {
         let amount = op.value as i64;
         Some(match (self.rules.kind.data(), op.function) {
-            (Data::Counter, Function::Add) => vec![Wish::Add(amount)],
-            (Data::Counter, Function::Remove) => vec![Wish::Add(amount.saturating_neg())],
-            (Data::Register, Function::Write) | (Data::Set, Function::Add) => vec![Wish::Put(op.value)],
-            (Data::Set, Function::Remove) => vec![Wish::Take(op.value)],
+            (Data::Counter, Function::Add) => vec![Edit::Add(amount)],
+            (Data::Counter, Function::Remove) => vec![Edit::Add(amount.saturating_neg())],
+            (Data::Register, Function::Write) | (Data::Set, Function::Add) => vec![Edit::Put(op.value)],
+            (Data::Set, Function::Remove) => vec![Edit::Take(op.value)],
             (Data::Text, Function::Insert) => {
                 let letters = names::format_value(op.value);
-                let place =
-                    |at: usize| u32::try_from(op.expected).unwrap_or(u32::MAX).saturating_add(at as u32);
-                letters.chars().enumerate().map(|(at, letter)| Wish::Insert(place(at), letter)).collect()
+                let position = |offset: usize| {
+                    u32::try_from(op.expected).unwrap_or(u32::MAX).saturating_add(offset as u32)
+                };
+                letters
+                    .chars()
+                    .enumerate()
+                    .map(|(offset, letter)| Edit::Insert(position(offset), letter))
+                    .collect()
             }
-            (Data::Text, Function::Erase) => vec![Wish::Erase(u32::try_from(op.value).unwrap_or(u32::MAX))],
+            (Data::Text, Function::Erase) => vec![Edit::Erase(u32::try_from(op.value).unwrap_or(u32::MAX))],
             _ => return None,
         })
     }
 
     /// Whether the operation passes the check that a decrement does not exceed the local value.
-    fn has_left(&self, op: &Operation) -> bool {
-        let takes = self.checks && op.function == Function::Remove;
-        !(takes && matches!(self.value(op.key), Value::Number(left) if left < op.value as i64))
+    fn passes_decrement_check(&self, op: &Operation) -> bool {
+        let is_removal = self.checks && op.function == Function::Remove;
+        !(is_removal && matches!(self.value(op.key), Value::Number(remaining) if remaining < op.value as i64))
     }
 
     /// Applies a client's edits, and returns whether any had an effect.
-    fn update(&mut self, op: &Operation, wishes: Vec<Wish>, ctx: &mut Ctx<'_, Self>) -> bool {
-        let operations = self.config.by == By::Operations;
+    fn update(&mut self, op: &Operation, edits: Vec<Edit>, ctx: &mut Ctx<'_, Self>) -> bool {
+        let is_operation_based = self.config.by == ReplicationMode::Operations;
         // Discard fully acknowledged updates now, because a disk write is needed anyway.
-        if self.kept.own.first().is_some_and(|first| first.dot.number <= self.cast.least()) {
-            self.write(Write::Forget(self.cast.least()), ctx);
+        if self.kept.own.first().is_some_and(|first| first.dot.number <= self.cast.acked_by_all()) {
+            self.write(Write::Forget(self.cast.acked_by_all()), ctx);
         }
-        let mut done = false;
-        for wish in wishes {
+        let mut has_effect = false;
+        for edit in edits {
             let kind = self.rules.kind;
-            let Some(update) = self.kept.state.prepare(self.me, op.key, wish, kind) else { continue };
-            if self.config.by == By::Delta {
+            let Some(update) = self.kept.state.prepare(self.me, op.key, edit, kind) else { continue };
+            if self.config.by == ReplicationMode::Delta {
                 self.deltas.push(Arc::new(self.kept.state.delta(&update, kind)));
             }
             let update = Arc::new(update);
             self.happened.made.push(Arc::clone(&update));
-            self.write(Write::Apply(self.rules, update, operations), ctx);
-            done = true;
+            self.write(Write::Apply(self.rules, update, is_operation_based), ctx);
+            has_effect = true;
         }
-        done
+        has_effect
     }
 
-    fn request(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
+    fn handle_request(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
         let op = request.operation;
-        let answer = match (op.function, self.wishes(&op)) {
+        let answer = match (op.function, self.edits(&op)) {
             (Function::Read, _) => {
                 self.happened.read = Some(op.key);
                 Answer::Ok(match self.value(op.key) {
@@ -193,7 +202,7 @@ impl Replica {
             }
             (Function::Poll, _) => {
                 self.happened.read = Some(op.key);
-                let all = match self.value(op.key) {
+                let values = match self.value(op.key) {
                     Value::Number(sum) => vec![sum as u64],
                     Value::Versions(values) | Value::Things(values) => values,
                     Value::Text(text) => text
@@ -201,28 +210,30 @@ impl Replica {
                         .filter_map(|letter| names::pack(letter.encode_utf8(&mut [0; 4])))
                         .collect(),
                 };
-                Answer::Ok(Some(ctx.store_list(&all)))
+                Answer::Ok(Some(ctx.store_list(&values)))
             }
             (_, None) => Answer::Refused(Cause::Unavailable),
-            (_, Some(_)) if !self.has_left(&op) => {
-                let left = self.value(op.key).words();
-                ctx.note(|| Text::new("crdt-none-left").with("client", request.client).with("left", left));
+            (_, Some(_)) if !self.passes_decrement_check(&op) => {
+                let remaining = self.value(op.key).words();
+                ctx.note(|| {
+                    Text::new("crdt-none-left").with("client", request.client).with("left", remaining)
+                });
                 Answer::Ok(Some(0))
             }
-            (function, Some(wishes)) => {
-                let done = self.update(&op, wishes, ctx);
-                let takes = matches!(function, Function::Remove | Function::Erase);
-                Answer::Ok(takes.then_some(u64::from(done)))
+            (function, Some(edits)) => {
+                let has_effect = self.update(&op, edits, ctx);
+                let is_removal = matches!(function, Function::Remove | Function::Erase);
+                Answer::Ok(is_removal.then_some(u64::from(has_effect)))
             }
         };
-        self.then(Then::Answer(request, answer, self.own()), ctx);
-        if self.config.by == By::Operations && !self.happened.made.is_empty() {
-            self.then(Then::Cast(self.own()), ctx);
+        self.after_sync(AfterSync::Answer { request, answer, last_update: self.local_update_count() }, ctx);
+        if self.config.by == ReplicationMode::Operations && !self.happened.made.is_empty() {
+            self.after_sync(AfterSync::Broadcast(self.local_update_count()), ctx);
         }
     }
 
     /// Whether merging this state would change anything.
-    fn moves(&self, state: &State) -> bool {
+    fn would_change(&self, state: &State) -> bool {
         let mut changed = Vec::new();
         State::clone(&self.kept.state).join(state, self.rules, &mut changed) || !changed.is_empty()
     }
@@ -230,32 +241,36 @@ impl Replica {
     /// Merges a peer's state or delta, and returns whether it contained new updates.
     fn join(&mut self, from: NodeId, state: &Arc<State>, ctx: &mut Ctx<'_, Self>) -> bool {
         let before = *self.kept.state.seen.vector();
-        let known = self.kept.state.seen.covers(&state.seen);
-        if known && (self.rules.is_sound() || self.config.by == By::Delta || !self.moves(state)) {
+        let is_covered = self.kept.state.seen.covers(&state.seen);
+        if is_covered
+            && (self.rules.is_sound()
+                || self.config.by == ReplicationMode::Delta
+                || !self.would_change(state))
+        {
             return false;
         }
-        let news = self.write(Write::Join(self.rules, Arc::clone(state)), ctx);
-        if news {
-            let more = self.kept.state.seen.vector().iter().sum::<u64>() - before.iter().sum::<u64>();
-            ctx.note(|| Text::new("crdt-joined").with("peer", from).with("count", more));
+        let has_new_updates = self.write(Write::Join(self.rules, Arc::clone(state)), ctx);
+        if has_new_updates {
+            let new_updates = self.kept.state.seen.vector().iter().sum::<u64>() - before.iter().sum::<u64>();
+            ctx.note(|| Text::new("crdt-joined").with("peer", from).with("count", new_updates));
         }
-        news
+        has_new_updates
     }
 
-    fn operations(&mut self, from: NodeId, updates: &[Arc<Update>], ctx: &mut Ctx<'_, Self>) {
+    fn handle_operations(&mut self, from: NodeId, updates: &[Arc<Update>], ctx: &mut Ctx<'_, Self>) {
         let before = *self.kept.state.seen.vector();
         for update in updates {
             if !self.kept.state.seen.has(&update.dot) {
-                self.cast.hold(update);
-            } else if self.rules.broken == Mistake::Twice {
+                self.cast.buffer(update);
+            } else if self.rules.broken == PlantedBug::Twice {
                 self.write(Write::Apply(self.rules, Arc::clone(update), false), ctx);
             }
         }
-        while let Some(update) = self.cast.next(self.kept.state.seen.vector()) {
+        while let Some(update) = self.cast.pop_deliverable(self.kept.state.seen.vector()) {
             self.write(Write::Apply(self.rules, update, false), ctx);
         }
-        if let Some(early) = self.cast.early().iter().find(|early| early.dot.site == from.0) {
-            let number = early.dot.number;
+        if let Some(buffered) = self.cast.buffered().iter().find(|buffered| buffered.dot.site == from.0) {
+            let number = buffered.dot.number;
             ctx.note(|| Text::new("crdt-holds-back").with("peer", from).with("number", number));
         }
         // Buffered updates from other sites may have been applied too, so acknowledge those as well.
@@ -263,54 +278,54 @@ impl Replica {
         for site in
             self.others().filter(|site| *site == from.0 || seen[*site as usize] > before[*site as usize])
         {
-            self.then(Then::Send(NodeId(site), Gossip::Got(seen[site as usize])), ctx);
+            self.after_sync(AfterSync::Send(NodeId(site), Gossip::Got(seen[site as usize])), ctx);
         }
     }
 
-    fn gossip(&mut self, from: NodeId, message: Gossip, ctx: &mut Ctx<'_, Self>) {
+    fn handle_gossip(&mut self, from: NodeId, message: Gossip, ctx: &mut Ctx<'_, Self>) {
         match message {
             Gossip::State(state) => drop(self.join(from, &state, ctx)),
             Gossip::Delta(delta, number) => {
                 if self.join(from, &delta, ctx) {
                     self.deltas.push(delta);
                 }
-                self.then(Then::Send(from, Gossip::Ack(number)), ctx);
+                self.after_sync(AfterSync::Send(from, Gossip::Ack(number)), ctx);
             }
             Gossip::Ack(number) => self.deltas.ack(from.0, number),
-            Gossip::Operations(updates) => self.operations(from, &updates, ctx),
-            Gossip::Got(number) => self.cast.got(from.0, number, self.others()),
+            Gossip::Operations(updates) => self.handle_operations(from, &updates, ctx),
+            Gossip::Got(number) => self.cast.record_ack(from.0, number, self.others()),
         }
-        let tells = self.checks || self.rules.kind == Kind::MultiValue;
-        for key in self.happened.changed.iter().filter(|_| tells) {
+        let should_log = self.checks || self.rules.kind == Kind::MultiValue;
+        for key in self.happened.changed.iter().filter(|_| should_log) {
             let text = |id| {
                 Text::new(id).with("key", names::format_key(*key)).with("value", self.value(*key).words())
             };
             match self.value(*key) {
-                Value::Number(left) if left < 0 => ctx.notable(|| text("crdt-below-zero")),
+                Value::Number(remaining) if remaining < 0 => ctx.notable(|| text("crdt-below-zero")),
                 Value::Versions(values) if values.len() > 1 => ctx.note(|| text("crdt-several")),
                 _ => {}
             }
         }
     }
 
-    fn then(&mut self, then: Then, ctx: &mut Ctx<'_, Self>) {
-        if let Some(then) = self.disk.when_durable(then, ctx) {
-            self.run(then, ctx);
+    fn after_sync(&mut self, action: AfterSync, ctx: &mut Ctx<'_, Self>) {
+        if let Some(action) = self.disk.when_durable(action, ctx) {
+            self.run(action, ctx);
         }
     }
 
-    fn run(&mut self, then: Then, ctx: &mut Ctx<'_, Self>) {
-        match then {
-            Then::Answer(request, answer, own) => {
-                self.acknowledged = own.max(self.acknowledged);
+    fn run(&mut self, action: AfterSync, ctx: &mut Ctx<'_, Self>) {
+        match action {
+            AfterSync::Answer { request, answer, last_update } => {
+                self.acknowledged = last_update.max(self.acknowledged);
                 let (number, attempt) = (request.operation.number, request.attempt);
                 let reply = Reply { number, attempt, answer, session: 0 };
                 ctx.send(request.client, ClientMessage::Reply(reply).into());
             }
-            Then::Send(to, message) => self.send(to, message, ctx),
-            Then::Cast(number) => {
-                self.cast.open(number);
-                self.spread(ctx);
+            AfterSync::Send(to, message) => self.send(to, message, ctx),
+            AfterSync::Broadcast(number) => {
+                self.cast.mark_durable(number);
+                self.send_pending_updates(ctx);
             }
         }
     }
@@ -329,11 +344,11 @@ impl Replica {
     }
 
     /// Sends each peer the local updates that are due.
-    fn spread(&mut self, ctx: &mut Ctx<'_, Self>) {
+    fn send_pending_updates(&mut self, ctx: &mut Ctx<'_, Self>) {
         for site in self.others() {
-            let due = self.cast.due(site, &self.kept.own);
-            if !due.is_empty() {
-                self.send(NodeId(site), Gossip::Operations(due), ctx);
+            let batch = self.cast.next_batch(site, &self.kept.own);
+            if !batch.is_empty() {
+                self.send(NodeId(site), Gossip::Operations(batch), ctx);
             }
         }
     }
@@ -348,16 +363,16 @@ impl Node for Replica {
     fn start(&mut self, disk: &Kept, ctx: &mut Ctx<'_, Self>) {
         self.recall(disk);
         self.record(Source::Disk, ctx);
-        self.deltas = Deltas::since(self.kept.count);
-        self.cast = Cast::since(self.own());
-        self.spread(ctx);
+        self.deltas = Deltas::after_restart(self.kept.count);
+        self.cast = Broadcast::after_restart(self.local_update_count());
+        self.send_pending_updates(ctx);
         // Start at a random phase, so that replicas do not gossip in lockstep.
         ctx.set_timer(ctx.draw(PHASE, 0) % self.config.interval.max(1), Tick);
     }
 
     fn recall(&mut self, disk: &Kept) -> bool {
         self.kept = disk.clone();
-        self.acknowledged = self.own();
+        self.acknowledged = self.local_update_count();
         true
     }
 
@@ -365,9 +380,9 @@ impl Node for Replica {
         self.happened = Happened::default();
         self.disk.retry(ctx);
         match message {
-            Envelope::Client(ClientMessage::Request(request)) => self.request(request, ctx),
+            Envelope::Client(ClientMessage::Request(request)) => self.handle_request(request, ctx),
             Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
-            Envelope::Server(message) => self.gossip(from, message, ctx),
+            Envelope::Server(message) => self.handle_gossip(from, message, ctx),
         }
         if !self.happened.made.is_empty() {
             self.record(Source::Edit, ctx);
@@ -385,16 +400,18 @@ impl Node for Replica {
         let partner = draw::below(ctx.draw(PARTNER, self.rounds), self.sites - 1);
         let to = NodeId(partner + u32::from(partner >= self.me));
         match self.config.by {
-            By::State => self.then(Then::Send(to, Gossip::State(Arc::clone(&self.kept.state))), ctx),
-            By::Delta => {
+            ReplicationMode::State => {
+                self.after_sync(AfterSync::Send(to, Gossip::State(Arc::clone(&self.kept.state))), ctx)
+            }
+            ReplicationMode::Delta => {
                 self.deltas.trim(self.others());
-                if let Some(delta) = self.deltas.lacks(to.0, &self.kept, self.rules) {
-                    self.then(Then::Send(to, Gossip::Delta(delta, self.kept.count)), ctx);
+                if let Some(delta) = self.deltas.missing_deltas(to.0, &self.kept, self.rules) {
+                    self.after_sync(AfterSync::Send(to, Gossip::Delta(delta, self.kept.count)), ctx);
                 }
             }
-            By::Operations => {
-                self.cast.again();
-                self.spread(ctx);
+            ReplicationMode::Operations => {
+                self.cast.schedule_retransmission();
+                self.send_pending_updates(ctx);
             }
         }
         ctx.set_timer(self.config.interval, Tick);
@@ -402,8 +419,8 @@ impl Node for Replica {
 
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Self>) {
         self.happened = Happened::default();
-        for then in self.disk.synced(ticket) {
-            self.run(then, ctx);
+        for action in self.disk.synced(ticket) {
+            self.run(action, ctx);
         }
     }
 
@@ -413,7 +430,7 @@ impl Node for Replica {
 
     fn heap(&self) -> usize {
         // Memory, disk and snapshots share the state by copy-on-write.
-        let updates = self.kept.own.len() + self.cast.early().len();
+        let updates = self.kept.own.len() + self.cast.buffered().len();
         self.kept.state.bytes() + 200 * updates + 1_024
     }
 
@@ -422,7 +439,7 @@ impl Node for Replica {
         Digest::new().add(digest::hashed(&*self.kept.state)).all(counts).end()
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::replica(self, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        view::replica(self, status, detail)
     }
 }

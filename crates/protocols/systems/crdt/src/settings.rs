@@ -11,7 +11,7 @@ use netsplit_parts::{choices, parameters};
 parameters! {
     /// The replica settings that all data types share.
     pub struct Config {
-        by: By = By::OPTION,
+        by: ReplicationMode = ReplicationMode::OPTION,
         interval: Nanos = duration(500 * MILLISECOND, MILLISECOND, 3600 * SECOND),
         sync: Distribution = SYNC_TIME,
         service: Nanos = SERVICE_TIME,
@@ -20,7 +20,7 @@ parameters! {
 
 choices! {
     /// How updates reach the other replicas.
-    pub enum By {
+    pub enum ReplicationMode {
         /// Each replica periodically sends its full state to a random peer.
         State = "state",
         /// Each replica sends the deltas that a peer has not acknowledged.
@@ -60,7 +60,7 @@ choices! {
 
 choices! {
     /// A planted bug.
-    pub enum Mistake {
+    pub enum PlantedBug {
         /// No bug.
         Nothing = "none",
         /// A merge adds the per-site counts instead of taking the maximum.
@@ -114,7 +114,7 @@ pub struct Rules {
     /// The data type.
     pub kind: Kind,
     /// The planted bug, if any.
-    pub broken: Mistake,
+    pub broken: PlantedBug,
 }
 
 impl Rules {
@@ -122,14 +122,14 @@ impl Rules {
     #[must_use]
     pub fn of(settings: &Settings) -> Self {
         let kind = settings.get("type").and_then(Kind::read).unwrap_or(Kind::UpDown);
-        let broken = settings.get("broken").and_then(Mistake::read).unwrap_or(Mistake::Nothing);
-        Self { kind, broken }
+        let bug = settings.get("broken").and_then(PlantedBug::read).unwrap_or(PlantedBug::Nothing);
+        Self { kind, broken: bug }
     }
 
     /// Whether merging a state with no new updates is guaranteed to be a no-op.
     #[must_use]
     pub fn is_sound(self) -> bool {
-        !self.kind.is_plain() && self.broken == Mistake::Nothing
+        !self.kind.is_plain() && self.broken == PlantedBug::Nothing
     }
 }
 
@@ -139,14 +139,14 @@ const SETS: Parameter<Kind> = choice(&[("add_wins", ""), ("plain", "")]);
 const TEXTS: Parameter<Kind> = choice(&[("rga", ""), ("index", "")]);
 
 /// The number of shared parameters: the replica settings, the type and the planted bug.
-const ROWS: usize = Config::TABLE.len() + 2;
+const SHARED_PARAM_COUNT: usize = Config::TABLE.len() + 2;
 
-const fn table(kind: Parameter<Kind>, broken: Parameter<Mistake>) -> [Param; ROWS] {
-    concat(&[&[kind.param("type")], Config::TABLE, &[broken.in_group("broken").param("broken")]])
+const fn table(kind: Parameter<Kind>, bug: Parameter<PlantedBug>) -> [Param; SHARED_PARAM_COUNT] {
+    concat(&[&[kind.param("type")], Config::TABLE, &[bug.in_group("broken").param("broken")]])
 }
 
 /// Parameters of counters. With `check`, a site rejects decrements that exceed its local value.
-pub const COUNTER: &[Param] = &concat::<Param, { ROWS + 1 }>(&[
+pub const COUNTER: &[Param] = &concat::<Param, { SHARED_PARAM_COUNT + 1 }>(&[
     &table(COUNTERS, choice(&[("none", ""), ("adds", ""), ("twice", "")])),
     &[switch(false).param("check")],
 ]);

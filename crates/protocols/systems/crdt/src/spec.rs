@@ -36,15 +36,16 @@ fn add_dependencies(vector: &mut Vector, update: &Update) {
 
 /// The value with the highest dot or, for a multi-value register, all values that were not overwritten.
 fn register(kind: Kind, updates: &[&Update]) -> Vec<u64> {
-    let set = |update: &Update| if let Effect::Put(value, _) = update.effect { Some(value) } else { None };
+    let written_value =
+        |update: &Update| if let Effect::Put(value, _) = update.effect { Some(value) } else { None };
     if kind != Kind::MultiValue {
         let last = updates.iter().max_by_key(|update| update.dot);
-        return last.and_then(|last| set(last)).into_iter().collect();
+        return last.and_then(|last| written_value(last)).into_iter().collect();
     }
     let mut overwritten = Vector::default();
     updates.iter().for_each(|update| add_dependencies(&mut overwritten, update));
-    let stays = |update: &&&Update| !update.dot.is_in(&overwritten);
-    sorted(updates.iter().filter(stays).filter_map(|update| set(update)).collect())
+    let survives = |update: &&&Update| !update.dot.is_in(&overwritten);
+    sorted(updates.iter().filter(survives).filter_map(|update| written_value(update)).collect())
 }
 
 /// The elements with an add that no remove of the same element had seen.
@@ -52,15 +53,15 @@ fn set(updates: &[&Update]) -> Vec<u64> {
     // For each element, the updates that any of its removes had seen.
     let mut removed: Map<u64, Vector> = Map::new();
     for update in updates {
-        if let Effect::Take(thing, _) = update.effect {
-            add_dependencies(removed.get_or_insert_with(thing, Vector::default), update);
+        if let Effect::Take(element, _) = update.effect {
+            add_dependencies(removed.get_or_insert_with(element, Vector::default), update);
         }
     }
-    let stays = |update: &&Update| {
-        let Effect::Put(thing, _) = update.effect else { return None };
-        removed.get(&thing).is_none_or(|seen| !update.dot.is_in(seen)).then_some(thing)
+    let survives = |update: &&Update| {
+        let Effect::Put(element, _) = update.effect else { return None };
+        removed.get(&element).is_none_or(|seen| !update.dot.is_in(seen)).then_some(element)
     };
-    sorted(updates.iter().filter_map(stays).collect())
+    sorted(updates.iter().filter_map(survives).collect())
 }
 
 /// A depth-first traversal of the insertion tree, with the newest sibling first.
@@ -70,7 +71,7 @@ fn text(updates: &[&Update]) -> String {
     let mut erased = Vec::new();
     for update in updates {
         match update.effect {
-            Effect::Insert(behind, letter) => letters.push((behind, update.dot, letter)),
+            Effect::Insert(predecessor, letter) => letters.push((predecessor, update.dot, letter)),
             Effect::Erase(dot) => erased.push(dot),
             _ => {}
         }
@@ -82,11 +83,11 @@ fn text(updates: &[&Update]) -> String {
         letters[first..].iter().take_while(move |letter| letter.0 == parent)
     };
     let mut text = String::new();
-    // `open` is the stack of characters still to visit.
-    let mut open: Vec<&(Option<Dot>, Dot, char)> = children(None).collect();
-    while let Some((_, dot, letter)) = open.pop() {
+    // The characters still to visit.
+    let mut stack: Vec<&(Option<Dot>, Dot, char)> = children(None).collect();
+    while let Some((_, dot, letter)) = stack.pop() {
         text.extend(erased.binary_search(dot).is_err().then_some(*letter));
-        open.extend(children(Some(*dot)));
+        stack.extend(children(Some(*dot)));
     }
     text
 }

@@ -8,7 +8,7 @@ use super::plain::Plain;
 use super::settings::{Data, Kind, Rules};
 use super::tagged::Tagged;
 use super::text::{Letter, Text};
-use super::update::{Effect, Update, Wish};
+use super::update::{Edit, Effect, Update};
 use super::value::Value;
 
 /// The internal representation of one object.
@@ -46,38 +46,40 @@ impl Object {
             Self::Text(text) => Value::Text(text.read()),
             Self::Plain(Plain::Number(sum)) => Value::Number(*sum),
             Self::Plain(Plain::One(value)) => Value::Versions(value.iter().copied().collect()),
-            Self::Plain(Plain::Things(all)) => Value::Things(all.keys().copied().collect()),
-            Self::Plain(Plain::Letters(all)) => Value::Text(all.iter().map(|letter| letter.0).collect()),
+            Self::Plain(Plain::Things(elements)) => Value::Things(elements.keys().copied().collect()),
+            Self::Plain(Plain::Letters(elements)) => {
+                Value::Text(elements.iter().map(|letter| letter.0).collect())
+            }
         }
     }
 
     /// Turns a client's edit into an effect (the prepare phase). Returns `None` if there is nothing to
     /// remove.
     #[must_use]
-    pub fn prepare(&self, wish: Wish, kind: Kind) -> Option<Effect> {
-        Some(match (self, wish) {
-            (_, Wish::Add(amount)) => Effect::Add(amount),
+    pub fn prepare(&self, edit: Edit, kind: Kind) -> Option<Effect> {
+        Some(match (self, edit) {
+            (_, Edit::Add(amount)) => Effect::Add(amount),
             // A write replaces all values of a register, but only the same element of a set.
-            (Self::Tagged(all), Wish::Put(value)) => {
-                Effect::Put(value, all.names((kind.data() == Data::Set).then_some(value)))
+            (Self::Tagged(elements), Edit::Put(value)) => {
+                Effect::Put(value, elements.names((kind.data() == Data::Set).then_some(value)))
             }
-            (_, Wish::Put(value)) => Effect::Put(value, Vec::new()),
-            (Self::Tagged(all), Wish::Take(value)) => {
-                let names = all.names(Some(value));
-                (!names.is_empty()).then_some(Effect::Take(value, names))?
+            (_, Edit::Put(value)) => Effect::Put(value, Vec::new()),
+            (Self::Tagged(elements), Edit::Take(value)) => {
+                let dots = elements.names(Some(value));
+                (!dots.is_empty()).then_some(Effect::Take(value, dots))?
             }
-            (Self::Text(text), Wish::Insert(place, letter)) => {
-                Effect::Insert(text.before(place as usize), letter)
+            (Self::Text(text), Edit::Insert(position, letter)) => {
+                Effect::Insert(text.before(position as usize), letter)
             }
-            (Self::Text(text), Wish::Erase(place)) => Effect::Erase(text.at(place as usize)?.dot),
-            (Self::Plain(Plain::Things(all)), Wish::Take(value)) => {
-                all.contains(&value).then_some(Effect::Take(value, Vec::new()))?
+            (Self::Text(text), Edit::Erase(position)) => Effect::Erase(text.at(position as usize)?.dot),
+            (Self::Plain(Plain::Things(elements)), Edit::Take(value)) => {
+                elements.contains(&value).then_some(Effect::Take(value, Vec::new()))?
             }
-            (Self::Plain(Plain::Letters(all)), Wish::Insert(place, letter)) => {
-                Effect::InsertAt(place.min(all.len() as u32), letter)
+            (Self::Plain(Plain::Letters(elements)), Edit::Insert(position, letter)) => {
+                Effect::InsertAt(position.min(elements.len() as u32), letter)
             }
-            (Self::Plain(Plain::Letters(all)), Wish::Erase(place)) => {
-                ((place as usize) < all.len()).then_some(Effect::EraseAt(place))?
+            (Self::Plain(Plain::Letters(elements)), Edit::Erase(position)) => {
+                ((position as usize) < elements.len()).then_some(Effect::EraseAt(position))?
             }
             _ => return None,
         })
@@ -86,12 +88,14 @@ impl Object {
     fn apply(&mut self, update: &Update, rules: Rules) {
         match (self, &update.effect) {
             (Self::Counter(counter), Effect::Add(amount)) => counter.add(update.dot.site, *amount),
-            (Self::Tagged(all), Effect::Put(value, gone)) => {
-                all.replace(gone, Some((update.dot, *value)), rules.kind);
+            (Self::Tagged(elements), Effect::Put(value, removed_dots)) => {
+                elements.replace(removed_dots, Some((update.dot, *value)), rules.kind);
             }
-            (Self::Tagged(all), Effect::Take(_, gone)) => all.replace(gone, None, rules.kind),
-            (Self::Text(text), Effect::Insert(behind, letter)) => {
-                let letter = Letter { dot: update.dot, behind: *behind, letter: *letter, gone: false };
+            (Self::Tagged(elements), Effect::Take(_, removed_dots)) => {
+                elements.replace(removed_dots, None, rules.kind)
+            }
+            (Self::Text(text), Effect::Insert(predecessor, letter)) => {
+                let letter = Letter { dot: update.dot, behind: *predecessor, letter: *letter, gone: false };
                 text.put(letter, rules.broken);
             }
             (Self::Text(text), Effect::Erase(dot)) => text.erase(*dot),
@@ -108,9 +112,9 @@ impl Object {
             }
             (Self::Tagged(_), Effect::Put(value, _)) => Self::Tagged(Tagged::one(update.dot, *value)),
             (Self::Tagged(_), _) => Self::Tagged(Tagged::default()),
-            (Self::Text(_), Effect::Insert(behind, letter)) => {
-                let (dot, behind, letter) = (update.dot, *behind, *letter);
-                Self::Text(Text::part(Letter { dot, behind, letter, gone: false }))
+            (Self::Text(_), Effect::Insert(predecessor, letter)) => {
+                let (dot, predecessor, letter) = (update.dot, *predecessor, *letter);
+                Self::Text(Text::part(Letter { dot, behind: predecessor, letter, gone: false }))
             }
             (Self::Text(text), Effect::Erase(dot)) => {
                 let erased = text.letters().iter().find(|letter| letter.dot == *dot);
@@ -119,27 +123,27 @@ impl Object {
                 )
             }
             // A naive type has no deltas, so send the whole object.
-            (whole, _) => {
-                let mut whole = whole.clone();
-                if let Self::Plain(plain) = &mut whole {
+            (object, _) => {
+                let mut object = object.clone();
+                if let Self::Plain(plain) = &mut object {
                     plain.apply(update);
                 }
-                whole
+                object
             }
         }
     }
 
     /// Merges `other`, and returns whether this object changed.
-    fn join(&mut self, mine: &Context, other: &Self, theirs: &Context, rules: Rules) -> bool {
+    fn join(&mut self, our_context: &Context, other: &Self, their_context: &Context, rules: Rules) -> bool {
         // A text grows without limit, so it reports its changes instead of being copied and compared.
-        if let (Self::Text(own), Self::Text(other)) = (&mut *self, other) {
-            return own.join(other, rules.broken);
+        if let (Self::Text(ours), Self::Text(other)) = (&mut *self, other) {
+            return ours.join(other, rules.broken);
         }
         let before = self.clone();
         match (&mut *self, other) {
-            (Self::Counter(own), Self::Counter(other)) => own.join(other, rules.broken),
-            (Self::Tagged(own), Self::Tagged(other)) => own.join(mine, other, theirs, rules),
-            (Self::Plain(own), Self::Plain(other)) => own.join(other, rules.kind),
+            (Self::Counter(ours), Self::Counter(other)) => ours.join(other, rules.broken),
+            (Self::Tagged(ours), Self::Tagged(other)) => ours.join(our_context, other, their_context, rules),
+            (Self::Plain(ours), Self::Plain(other)) => ours.join(other, rules.kind),
             _ => {}
         }
         *self != before
@@ -150,10 +154,10 @@ impl Object {
     pub fn bytes(&self) -> usize {
         match self {
             Self::Counter(_) => 16 * SITES,
-            Self::Tagged(all) => 24 * all.iter().count(),
+            Self::Tagged(elements) => 24 * elements.iter().count(),
             Self::Text(text) => 40 * text.letters().len(),
-            Self::Plain(Plain::Things(all)) => 8 * all.len(),
-            Self::Plain(Plain::Letters(all)) => all.len(),
+            Self::Plain(Plain::Things(elements)) => 8 * elements.len(),
+            Self::Plain(Plain::Letters(elements)) => elements.len(),
             Self::Plain(_) => 8,
         }
     }
@@ -179,16 +183,18 @@ impl State {
     #[must_use]
     pub fn agrees_with(&self, other: &Self, key: u64, kind: Kind) -> bool {
         match (self.objects.get(&key), other.objects.get(&key)) {
-            (Some(Object::Text(own)), Some(Object::Text(theirs))) => own.characters().eq(theirs.characters()),
+            (Some(Object::Text(ours)), Some(Object::Text(theirs))) => {
+                ours.characters().eq(theirs.characters())
+            }
             _ => self.value(key, kind) == other.value(key, kind),
         }
     }
 
     /// Turns a client's edit into an update. Returns `None` if there is nothing to remove.
     #[must_use]
-    pub fn prepare(&self, site: u32, key: u64, wish: Wish, kind: Kind) -> Option<Update> {
-        let none = Object::new(kind);
-        let effect = self.objects.get(&key).unwrap_or(&none).prepare(wish, kind)?;
+    pub fn prepare(&self, site: u32, key: u64, edit: Edit, kind: Kind) -> Option<Update> {
+        let empty = Object::new(kind);
+        let effect = self.objects.get(&key).unwrap_or(&empty).prepare(edit, kind)?;
         let after = *self.seen.vector();
         Some(Update { dot: Dot::next(site, &after), after, key, effect })
     }
@@ -204,19 +210,19 @@ impl State {
     pub fn delta(&self, update: &Update, kind: Kind) -> Self {
         let mut seen = Context::default();
         seen.add(&update.dot);
-        if let Effect::Put(_, gone) | Effect::Take(_, gone) = &update.effect {
-            gone.iter().for_each(|dot| seen.add(dot));
+        if let Effect::Put(_, removed_dots) | Effect::Take(_, removed_dots) = &update.effect {
+            removed_dots.iter().for_each(|dot| seen.add(dot));
         }
-        let none = Object::new(kind);
-        let delta = self.objects.get(&update.key).unwrap_or(&none).delta(update);
+        let empty = Object::new(kind);
+        let delta = self.objects.get(&update.key).unwrap_or(&empty).delta(update);
         Self { seen, objects: std::iter::once((update.key, delta)).collect() }
     }
 
     /// Merges `other` and appends the changed keys to `changed`. Returns whether it contained new updates.
     pub fn join(&mut self, other: &Self, rules: Rules, changed: &mut Vec<u64>) -> bool {
         for (key, theirs) in other.objects.iter() {
-            let mine = self.objects.get_or_insert_with(*key, || Object::new(rules.kind));
-            changed.extend(mine.join(&self.seen, theirs, &other.seen, rules).then_some(*key));
+            let ours = self.objects.get_or_insert_with(*key, || Object::new(rules.kind));
+            changed.extend(ours.join(&self.seen, theirs, &other.seen, rules).then_some(*key));
         }
         self.seen.join(&other.seen)
     }

@@ -8,7 +8,7 @@
 use netsplit_sim::small::{Map, Set};
 
 use super::clock::{Context, Dot};
-use super::settings::{Kind, Mistake, Rules};
+use super::settings::{Kind, PlantedBug, Rules};
 
 /// A map from dots to values.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -33,34 +33,34 @@ impl Tagged {
         values.keys().copied().collect()
     }
 
-    /// The dots of the value `of`, or of all values if it is `None`.
+    /// The dots of the value `wanted`, or of all values if it is `None`.
     #[must_use]
-    pub fn names(&self, of: Option<u64>) -> Vec<Dot> {
-        let named = self.0.iter().filter(|(_, value)| of.is_none_or(|of| of == **value));
-        named.map(|(dot, _)| *dot).collect()
+    pub fn names(&self, wanted: Option<u64>) -> Vec<Dot> {
+        let matching = self.0.iter().filter(|(_, value)| wanted.is_none_or(|wanted| wanted == **value));
+        matching.map(|(dot, _)| *dot).collect()
     }
 
-    /// Applies an update by removing the dots in `gone` and inserting `new`.
-    pub fn replace(&mut self, gone: &[Dot], new: Option<(Dot, u64)>, kind: Kind) {
-        self.0.retain(|dot, _| !gone.contains(dot));
+    /// Applies an update by removing the dots in `removed_dots` and inserting `new`.
+    pub fn replace(&mut self, removed_dots: &[Dot], new: Option<(Dot, u64)>, kind: Kind) {
+        self.0.retain(|dot, _| !removed_dots.contains(dot));
         self.0.extend(new);
-        self.latest(kind == Kind::LastWriter);
+        self.keep_only_latest(kind == Kind::LastWriter);
     }
 
     /// Keeps the entries that both sides have, and those that one side has and the other has not seen.
-    pub fn join(&mut self, mine: &Context, other: &Self, theirs: &Context, rules: Rules) {
-        let blind = rules.broken == Mistake::NoContext;
-        self.0.retain(|dot, _| blind || other.0.contains_key(dot) || !theirs.has(dot));
+    pub fn join(&mut self, our_context: &Context, other: &Self, their_context: &Context, rules: Rules) {
+        let ignores_contexts = rules.broken == PlantedBug::NoContext;
+        self.0.retain(|dot, _| ignores_contexts || other.0.contains_key(dot) || !their_context.has(dot));
         for (dot, value) in other.0.iter() {
-            if !self.0.contains_key(dot) && (blind || !mine.has(dot)) {
+            if !self.0.contains_key(dot) && (ignores_contexts || !our_context.has(dot)) {
                 self.0.insert(*dot, *value);
             }
         }
-        self.latest(rules.kind == Kind::LastWriter || rules.broken == Mistake::OneValue);
+        self.keep_only_latest(rules.kind == Kind::LastWriter || rules.broken == PlantedBug::OneValue);
     }
 
-    fn latest(&mut self, only: bool) {
-        while only && self.0.len() > 1 {
+    fn keep_only_latest(&mut self, enabled: bool) {
+        while enabled && self.0.len() > 1 {
             self.0.pop_first();
         }
     }

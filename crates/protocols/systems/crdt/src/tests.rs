@@ -16,48 +16,54 @@ use netsplit_testkit::{SetupBuilder, engine, seeds};
 use super::replica::Tick;
 use super::*;
 
-const TRIP: Nanos = 7 * MILLISECOND;
+const LATENCY: Nanos = 7 * MILLISECOND;
 const SYNC: Nanos = 2 * MILLISECOND;
-const EVERY: Nanos = 500 * MILLISECOND;
+const GOSSIP_INTERVAL: Nanos = 500 * MILLISECOND;
 
 type Choice = (&'static str, &'static str);
 
 /// A cluster with constant delays and no service time, so that latencies can be predicted exactly.
 fn baseline(algorithm: &Algorithm) -> SetupBuilder {
-    SetupBuilder::new(algorithm).no_service_time().sync_time(SYNC).constant_latency(TRIP).datagrams()
+    SetupBuilder::new(algorithm).no_service_time().sync_time(SYNC).constant_latency(LATENCY).datagrams()
 }
 
 /// A workload in which one client makes a single update.
-fn once() -> Workload {
+fn single_update() -> Workload {
     let think = Distribution::Constant(SECOND);
     let arrivals = Arrivals::Closed;
     Workload { clients: 1, arrivals, think, read_share: 0.0, stop: SECOND, ..Workload::default() }
 }
 
-fn arrived(sim: &Cluster<Hosted<Replica>>) -> usize {
-    sim.core().trace.iter().filter(|record| record.kind == Event::Arrive).count()
+fn delivered_messages(sim: &Cluster<Hosted<Replica>>) -> usize {
+    sim.core().trace.iter().filter(|algorithm| algorithm.kind == Event::Arrive).count()
 }
 
 fn replicas(sim: &Cluster<Hosted<Replica>>) -> impl Iterator<Item = &Replica> {
     sim.nodes().iter().filter_map(Hosted::server)
 }
 
-fn having(sim: &Cluster<Hosted<Replica>>) -> usize {
+fn replicas_with_data(sim: &Cluster<Hosted<Replica>>) -> usize {
     replicas(sim).filter(|replica| !replica.kept.state.objects.is_empty()).count()
 }
 
 #[test]
-fn a_client_waits_for_its_own_site_alone() {
+fn an_update_waits_only_for_the_local_site() {
     for by in ["state", "delta", "operations"] {
         let mut sim = cluster(
-            &baseline(&COUNTER).nodes(5).choices(&[("type", "g"), ("by", by)]).workload(once()).build(),
+            &baseline(&COUNTER)
+                .nodes(5)
+                .choices(&[("type", "g"), ("by", by)])
+                .workload(single_update())
+                .build(),
         );
         sim.listen(true);
         sim.run(2 * SECOND, u64::MAX);
-        let seen = engine::observations(&mut sim);
-        let done =
-            seen.iter().find(|seen| matches!(seen.what, ObservationKind::Complete(..))).expect("answered");
-        assert_eq!(done.time, SECOND + 2 * TRIP + SYNC, "{by}");
+        let observations = engine::observations(&mut sim);
+        let output = observations
+            .iter()
+            .find(|observations| matches!(observations.what, ObservationKind::Complete(..)))
+            .expect("answered");
+        assert_eq!(output.time, SECOND + 2 * LATENCY + SYNC, "{by}");
     }
 }
 
@@ -68,19 +74,19 @@ fn an_operation_goes_to_each_other_site_once() {
             &baseline(&COUNTER)
                 .nodes(sites)
                 .choices(&[("type", "g"), ("by", "operations")])
-                .workload(once())
+                .workload(single_update())
                 .build(),
         );
         sim.listen(true);
-        let there = SECOND + TRIP + SYNC + TRIP;
-        sim.run(there - 1, u64::MAX);
-        assert_eq!(having(&sim), 1);
-        sim.run(there, u64::MAX);
-        assert_eq!(having(&sim), sites as usize);
+        let arrival_time = SECOND + LATENCY + SYNC + LATENCY;
+        sim.run(arrival_time - 1, u64::MAX);
+        assert_eq!(replicas_with_data(&sim), 1);
+        sim.run(arrival_time, u64::MAX);
+        assert_eq!(replicas_with_data(&sim), sites as usize);
         sim.run(20 * SECOND, u64::MAX);
         // Expect the client's request and response, one operation and one acknowledgment per peer, and
         // nothing else.
-        assert_eq!(arrived(&sim), 2 + 2 * (sites as usize - 1));
+        assert_eq!(delivered_messages(&sim), 2 + 2 * (sites as usize - 1));
     }
 }
 
@@ -91,45 +97,45 @@ fn each_site_sends_its_state_once_a_round() {
             &baseline(&COUNTER)
                 .nodes(sites)
                 .choices(&[("type", "g"), ("by", "state")])
-                .workload(once())
+                .workload(single_update())
                 .build(),
         );
         sim.listen(true);
         // Each replica starts at a random phase within the first interval.
-        sim.run(40 * EVERY + TRIP - 1, u64::MAX);
-        let sent = arrived(&sim) - 2;
-        let on_the_way = 40 * sites as usize - sent;
-        assert!(on_the_way <= sites as usize, "{sites} sites: {sent}");
-        assert_eq!(having(&sim), sites as usize);
+        sim.run(40 * GOSSIP_INTERVAL + LATENCY - 1, u64::MAX);
+        let sent = delivered_messages(&sim) - 2;
+        let in_flight = 40 * sites as usize - sent;
+        assert!(in_flight <= sites as usize, "{sites} sites: {sent}");
+        assert_eq!(replicas_with_data(&sim), sites as usize);
     }
 }
 
 #[test]
-fn a_delta_goes_from_each_to_each_once_and_then_nobody_speaks() {
+fn a_delta_crosses_each_link_once_and_then_traffic_stops() {
     for sites in 2..=6_u32 {
         let mut sim = cluster(
             &baseline(&COUNTER)
                 .nodes(sites)
                 .choices(&[("type", "g"), ("by", "delta")])
-                .workload(once())
+                .workload(single_update())
                 .build(),
         );
         sim.listen(true);
         sim.run(100 * SECOND, u64::MAX);
         let pairs = (sites * (sites - 1)) as usize;
-        assert_eq!((arrived(&sim), having(&sim)), (2 + 2 * pairs, sites as usize));
+        assert_eq!((delivered_messages(&sim), replicas_with_data(&sim)), (2 + 2 * pairs, sites as usize));
     }
 }
 
 /// The outcome of a ten-second run with random faults.
 #[derive(Debug, Default)]
-struct Storm {
+struct ChaosRun {
     updates: u64,
-    equal: bool,
-    broken: Vec<&'static str>,
+    has_converged: bool,
+    violations: Vec<&'static str>,
 }
 
-const STORM: [&str; 10] = [
+const FAULT_KINDS: [&str; 10] = [
     "crash",
     "pause",
     "unsynced_lost",
@@ -144,58 +150,66 @@ const STORM: [&str; 10] = [
 
 /// Runs ten seconds of updates and nine of faults, then lets the replicas converge. The network loses,
 /// duplicates and delays messages throughout.
-fn storm(record: &Algorithm, seed: u64, chosen: &[Choice]) -> Storm {
+fn run_with_faults(algorithm: &Algorithm, seed: u64, choices: &[Choice]) -> ChaosRun {
     let workload = Workload { clients: 4, rate: 25.0, keys: 3, stop: 10 * SECOND, ..Workload::default() };
-    let mut setup = baseline(record).nodes(2 + (seed % 4) as u32).choices(chosen).workload(workload).build();
+    let mut setup =
+        baseline(algorithm).nodes(2 + (seed % 4) as u32).choices(choices).workload(workload).build();
     setup.seed = seed;
     let latency = Distribution::Uniform { min: MILLISECOND, max: 90 * MILLISECOND };
     let (loss, duplicate, reorder) = (0.1, 0.1, 0.1);
     let profile = Profile { loss, duplicate, reorder, ..Profile::new(latency, Transport::Datagram) };
     setup.network = Network::uniform(profile);
     let mut sim = engine::monitored(cluster(&setup));
-    let kinds = &STORM;
-    let storm = RandomFaults { kinds, rate: 1.5, max_at_once: 3, period: SECOND..9 * SECOND };
-    for fault in storm.generate(seed, 0..setup.nodes) {
+    let kinds = &FAULT_KINDS;
+    let chaos = RandomFaults { kinds, rate: 1.5, max_at_once: 3, period: SECOND..9 * SECOND };
+    for fault in chaos.generate(seed, 0..setup.nodes) {
         sim.schedule_fault(fault);
     }
     sim.run(45 * SECOND, u64::MAX);
-    let seen = engine::observations(&mut sim);
-    let breach = |what: ObservationKind| {
-        if let ObservationKind::Breach(breach) = what { Some(breach.invariant) } else { None }
+    let observations = engine::observations(&mut sim);
+    let violation = |what: ObservationKind| {
+        if let ObservationKind::Breach(violation) = what { Some(violation.invariant) } else { None }
     };
-    let all: Vec<&Replica> = replicas(&sim).collect();
-    let shown = |replica: &Replica| -> Vec<(u64, Value)> {
+    let all_replicas: Vec<&Replica> = replicas(&sim).collect();
+    let values = |replica: &Replica| -> Vec<(u64, Value)> {
         replica.kept.state.objects.keys().map(|key| (*key, replica.value(*key))).collect()
     };
-    Storm {
-        updates: all[0].kept.state.seen.vector().iter().sum(),
-        equal: all.iter().all(|replica| shown(replica) == shown(all[0])),
-        broken: seen.into_iter().filter_map(|seen| breach(seen.what)).collect(),
+    ChaosRun {
+        updates: all_replicas[0].kept.state.seen.vector().iter().sum(),
+        has_converged: all_replicas.iter().all(|replica| values(replica) == values(all_replicas[0])),
+        violations: observations
+            .into_iter()
+            .filter_map(|observations| violation(observations.what))
+            .collect(),
     }
 }
 
-const WAYS: [(&str, By); 3] = [("state", By::State), ("delta", By::Delta), ("operations", By::Operations)];
+const MODES: [(&str, ReplicationMode); 3] = [
+    ("state", ReplicationMode::State),
+    ("delta", ReplicationMode::Delta),
+    ("operations", ReplicationMode::Operations),
+];
 
 /// The data types that an algorithm offers, with their ids.
-fn types(record: &Algorithm) -> Vec<(&'static str, Kind)> {
-    let netsplit_sim::declare::Kind::Choice(options) = record.params[0].kind else { panic!("a choice") };
+fn types(algorithm: &Algorithm) -> Vec<(&'static str, Kind)> {
+    let netsplit_sim::declare::Kind::Choice(options) = algorithm.params[0].kind else { panic!("a choice") };
     options.iter().map(|(id, _)| (*id, Kind::named(id).expect("a type"))).collect()
 }
 
 #[test]
-fn whatever_breaks_replicas_agree_in_the_end_and_show_what_updates_say() {
+fn crdts_converge_to_their_specification_under_random_faults() {
     let seeds = seeds(8, 25);
     let runs = seeds.count;
-    for record in RECORDS {
-        for (id, kind) in types(record).into_iter().filter(|(_, kind)| !kind.is_plain()) {
-            for (by, _) in WAYS {
+    for algorithm in RECORDS {
+        for (id, kind) in types(algorithm).into_iter().filter(|(_, kind)| !kind.is_plain()) {
+            for (by, _) in MODES {
                 let mut updates = 0;
                 for seed in seeds {
-                    let storm = storm(record, seed, &[("type", id), ("by", by)]);
-                    assert!(storm.equal, "{kind:?} by {by}, seed {seed}: {storm:?}");
-                    let only_late = storm.broken.iter().all(|broken| *broken == "latest_seen");
-                    assert!(only_late, "{kind:?} by {by}, seed {seed}: {storm:?}");
-                    updates += storm.updates;
+                    let run = run_with_faults(algorithm, seed, &[("type", id), ("by", by)]);
+                    assert!(run.has_converged, "{kind:?} by {by}, seed {seed}: {run:?}");
+                    let only_stale_reads = run.violations.iter().all(|invariant| *invariant == "latest_seen");
+                    assert!(only_stale_reads, "{kind:?} by {by}, seed {seed}: {run:?}");
+                    updates += run.updates;
                 }
                 println!("{kind:?} by {by}: {runs} storms, {updates} updates");
                 assert!(updates > seeds.scale(25 * 50), "{kind:?} by {by}: {updates} updates");
@@ -205,57 +219,57 @@ fn whatever_breaks_replicas_agree_in_the_end_and_show_what_updates_say() {
 }
 
 #[test]
-fn plain_data_keeps_what_is_promised_of_it_and_breaks_the_rest() {
-    for record in RECORDS {
-        for (id, kind) in types(record).into_iter().filter(|(_, kind)| kind.is_plain()) {
-            for (by, way) in WAYS {
-                let promised = keeps(kind, way);
-                let mut kept = (true, true, true);
+fn naive_types_meet_exactly_their_declared_guarantees() {
+    for algorithm in RECORDS {
+        for (id, kind) in types(algorithm).into_iter().filter(|(_, kind)| kind.is_plain()) {
+            for (by, mode) in MODES {
+                let promised = guarantees(kind, mode);
+                let mut held = (true, true, true);
                 for seed in 0..200 {
-                    let storm = storm(record, seed, &[("type", id), ("by", by)]);
-                    let holds = |invariant: &str| !storm.broken.contains(&invariant);
-                    kept.0 &= storm.equal;
-                    kept.1 &= holds("same_updates_same_value");
-                    kept.2 &= holds("as_updates_say");
+                    let run = run_with_faults(algorithm, seed, &[("type", id), ("by", by)]);
+                    let holds = |invariant: &str| !run.violations.contains(&invariant);
+                    held.0 &= run.has_converged;
+                    held.1 &= holds("same_updates_same_value");
+                    held.2 &= holds("as_updates_say");
                     // A text that is edited by position has no specification.
-                    let said = (promised.0, promised.1, promised.2 || kind == Kind::Index);
+                    let expected = (promised.0, promised.1, promised.2 || kind == Kind::Index);
                     assert!(
-                        (kept.0 || !said.0) && (kept.1 || !said.1) && (kept.2 || !promised.2),
-                        "{kind:?} by {by}, seed {seed}: {storm:?}"
+                        (held.0 || !expected.0) && (held.1 || !expected.1) && (held.2 || !promised.2),
+                        "{kind:?} by {by}, seed {seed}: {run:?}"
                     );
-                    if kept == said && seed >= 12 {
+                    if held == expected && seed >= 12 {
                         break;
                     }
                 }
-                let said = (promised.0, promised.1, promised.2 || kind == Kind::Index);
-                println!("{kind:?} by {by}: {kept:?}");
-                assert_eq!(kept, said, "{kind:?} by {by}");
+                let expected = (promised.0, promised.1, promised.2 || kind == Kind::Index);
+                println!("{kind:?} by {by}: {held:?}");
+                assert_eq!(held, expected, "{kind:?} by {by}");
             }
         }
     }
 }
 
-fn replica(record: &Algorithm, me: u32, chosen: &[Choice]) -> Replica {
-    let settings = baseline(record).nodes(3).choices(chosen).build().settings;
+fn replica(algorithm: &Algorithm, me: u32, choices: &[Choice]) -> Replica {
+    let settings = baseline(algorithm).nodes(3).choices(choices).build().settings;
     Replica::new(Config::of(&settings), Rules::of(&settings), settings.bool("check"), NodeId(me), 3)
 }
 
-fn ask(function: Function, value: u64) -> Envelope<Gossip> {
+fn request(function: Function, value: u64) -> Envelope<Gossip> {
     let operation = Operation { number: 0, function, key: 0, value, expected: 0 };
     let (client, attempt, work, session, patience) = (NodeId(2), 0, 0, 0, 0);
     Envelope::Client(ClientMessage::Request(Request { client, operation, attempt, work, session, patience }))
 }
 
 #[test]
-fn after_a_crash_a_neighbour_gets_the_whole_state() {
+fn after_a_crash_a_peer_gets_the_full_state() {
     let (mut bench, _) = Bench::new(&replica(&SET, 0, &[("by", "delta")]), NodeId(0), 3);
-    for thing in [5, 6] {
-        bench.receive(NodeId(2), ask(Function::Add, thing));
+    for element in [5, 6] {
+        bench.receive(NodeId(2), request(Function::Add, element));
         bench.sync();
     }
     let sent = |bench: &mut Bench<Replica>| {
-        let done = bench.fire(EVERY, Tick);
-        match &done.sent[..] {
+        let output = bench.fire(GOSSIP_INTERVAL, Tick);
+        match &output.sent[..] {
             [(to, Envelope::Server(Gossip::Delta(delta, number)))] => (*to, delta.clone(), *number),
             other => panic!("{other:?}"),
         }
@@ -271,12 +285,12 @@ fn after_a_crash_a_neighbour_gets_the_whole_state() {
 }
 
 #[test]
-fn an_operation_waits_for_the_one_before_it() {
+fn operations_are_applied_once_and_in_causal_order() {
     let other = |me: u32| replica(&COUNTER, me, &[("by", "operations")]);
     let (mut source, _) = Bench::new(&other(1), NodeId(1), 3);
     let mut updates = Vec::new();
     for _ in 0..2 {
-        source.receive(NodeId(2), ask(Function::Add, 1));
+        source.receive(NodeId(2), request(Function::Add, 1));
         let sent = source.sync().expect("it writes").sent;
         let to_first = sent
             .into_iter()

@@ -7,7 +7,7 @@
 use netsplit_sim::small;
 
 use super::clock::Dot;
-use super::settings::Mistake;
+use super::settings::PlantedBug;
 
 /// One character of a text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -50,17 +50,17 @@ impl Text {
         self.0.iter().filter(|letter| !letter.gone).map(|letter| letter.letter)
     }
 
-    /// The visible character at index `place`.
+    /// The visible character at index `position`.
     #[must_use]
-    pub fn at(&self, place: usize) -> Option<&Letter> {
-        self.0.iter().filter(|letter| !letter.gone).nth(place)
+    pub fn at(&self, position: usize) -> Option<&Letter> {
+        self.0.iter().filter(|letter| !letter.gone).nth(position)
     }
 
-    /// The visible character just before the cursor position `place`.
+    /// The visible character just before the cursor position `position`.
     #[must_use]
-    pub fn before(&self, place: usize) -> Option<Dot> {
-        let all = self.0.iter().filter(|letter| !letter.gone);
-        all.take(place).last().map(|letter| letter.dot)
+    pub fn before(&self, position: usize) -> Option<Dot> {
+        let visible = self.0.iter().filter(|letter| !letter.gone);
+        visible.take(position).last().map(|letter| letter.dot)
     }
 
     fn find(&self, dot: Dot) -> Option<usize> {
@@ -68,43 +68,43 @@ impl Text {
     }
 
     /// Inserts a character after its predecessor, skipping any characters with higher dots.
-    pub fn put(&mut self, letter: Letter, broken: Mistake) {
-        let neighbour = letter.behind.map(|dot| self.find(dot));
+    pub fn put(&mut self, letter: Letter, bug: PlantedBug) {
+        let predecessor = letter.behind.map(|dot| self.find(dot));
         // A delta may not contain the predecessor.
-        let mut at = neighbour.map_or(0, |found| found.map_or(self.0.len(), |at| at + 1));
-        while broken != Mistake::NoOrder && self.0.get(at).is_some_and(|other| other.dot > letter.dot) {
-            at += 1;
+        let mut index = predecessor.map_or(0, |found| found.map_or(self.0.len(), |index| index + 1));
+        while bug != PlantedBug::NoOrder && self.0.get(index).is_some_and(|other| other.dot > letter.dot) {
+            index += 1;
         }
-        self.0.insert(at, letter);
+        self.0.insert(index, letter);
     }
 
     /// Turns a character into a tombstone.
     pub fn erase(&mut self, dot: Dot) {
-        if let Some(at) = self.find(dot) {
-            self.0[at].gone = true;
+        if let Some(index) = self.find(dot) {
+            self.0[index].gone = true;
         }
     }
 
     /// Merges the other text's tombstones and missing characters. Inserting in dot order puts predecessors
     /// first. Returns whether this text changed.
-    pub fn join(&mut self, other: &Self, broken: Mistake) -> bool {
+    pub fn join(&mut self, other: &Self, bug: PlantedBug) -> bool {
         let (mut missing, mut erased) = (Vec::new(), false);
         // The two texts are mostly in the same order, so search from the last match.
         let mut next = 0;
         for letter in &other.0 {
-            let same = |own: &Letter| own.dot == letter.dot;
-            let ahead = self.0[next..].iter().position(same).map(|at| at + next);
-            match ahead.or_else(|| self.0[..next].iter().position(same)) {
-                Some(at) => {
-                    erased |= letter.gone && !self.0[at].gone;
-                    self.0[at].gone |= letter.gone;
-                    next = at + 1;
+            let is_same = |ours: &Letter| ours.dot == letter.dot;
+            let ahead = self.0[next..].iter().position(is_same).map(|index| index + next);
+            match ahead.or_else(|| self.0[..next].iter().position(is_same)) {
+                Some(index) => {
+                    erased |= letter.gone && !self.0[index].gone;
+                    self.0[index].gone |= letter.gone;
+                    next = index + 1;
                 }
                 None => missing.push(*letter),
             }
         }
         small::sort_by_key(&mut missing, |letter| letter.dot.place());
-        missing.iter().for_each(|letter| self.put(*letter, broken));
+        missing.iter().for_each(|letter| self.put(*letter, bug));
         erased || !missing.is_empty()
     }
 }

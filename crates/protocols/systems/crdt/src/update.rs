@@ -5,7 +5,7 @@ use super::clock::{Dot, Vector};
 
 /// An edit that a client requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Wish {
+pub enum Edit {
     /// Adds a positive or negative amount to a counter.
     Add(i64),
     /// Writes a register, or adds an element to a set.
@@ -63,8 +63,8 @@ impl Update {
     /// The size in bytes.
     #[must_use]
     pub fn bytes(&self) -> u32 {
-        let names =
-            if let Effect::Put(_, names) | Effect::Take(_, names) = &self.effect { names.len() } else { 0 };
-        Self::BASE_BYTES + 16 * names as u32
+        let dots =
+            if let Effect::Put(_, dots) | Effect::Take(_, dots) = &self.effect { dots.len() } else { 0 };
+        Self::BASE_BYTES + 16 * dots as u32
     }
 }

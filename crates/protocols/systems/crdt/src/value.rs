@@ -5,7 +5,7 @@ use netsplit_sim::digest::Digest;
 use netsplit_parts::names;
 
 /// The magnitude from which numbers use scientific notation.
-const LONG: u64 = 10_000_000;
+const SCIENTIFIC_THRESHOLD: u64 = 10_000_000;
 /// The number of available hues.
 const HUES: u64 = 6;
 
@@ -26,15 +26,15 @@ impl Value {
     /// Formats the value in English.
     #[must_use]
     pub fn words(&self) -> String {
-        let all =
+        let format_all =
             |values: &[u64]| values.iter().map(|value| names::format_value(*value)).collect::<Vec<String>>();
         match self {
-            Self::Number(sum) if sum.unsigned_abs() < LONG => sum.to_string(),
+            Self::Number(sum) if sum.unsigned_abs() < SCIENTIFIC_THRESHOLD => sum.to_string(),
             Self::Number(sum) => format!("{sum:.1e}"),
             Self::Versions(values) if values.is_empty() => "nothing".to_owned(),
-            Self::Versions(values) => all(values).join(" or "),
-            Self::Things(things) if things.is_empty() => "empty".to_owned(),
-            Self::Things(things) => all(things).join(" "),
+            Self::Versions(values) => format_all(values).join(" or "),
+            Self::Things(elements) if elements.is_empty() => "empty".to_owned(),
+            Self::Things(elements) => format_all(elements).join(" "),
             Self::Text(text) if text.is_empty() => "empty".to_owned(),
             Self::Text(text) => text.clone(),
         }
@@ -54,11 +54,11 @@ impl Value {
     /// The display hue. Equal values share a hue, and consecutive numbers differ.
     #[must_use]
     pub fn hue(&self) -> u32 {
-        let word = if let Self::Number(sum) = self {
+        let index = if let Self::Number(sum) = self {
             sum.rem_euclid(HUES as i64) as u64
         } else {
             self.word() % HUES
         };
-        1 + word as u32
+        1 + index as u32
     }
 }

@@ -10,7 +10,7 @@ use netsplit_sim::view::{
 use super::clock::{Dot, SITES};
 use super::plain::Plain;
 use super::replica::Replica;
-use super::settings::{By, Data};
+use super::settings::{Data, ReplicationMode};
 use super::state::Object;
 use super::text::Letter;
 use super::value::Value;
@@ -33,9 +33,9 @@ measures! {
 }
 
 /// The number of characters that fit on a node.
-const ROOM: usize = 11;
+const MAX_CAPTION_CHARS: usize = 11;
 /// The maximum text length for which the insertion tree is shown.
-const TREE: usize = 60;
+const MAX_TREE_LETTERS: usize = 60;
 
 fn cell(label: String, site: Option<u32>, solid: bool) -> Cell {
     Cell { label, hue: site.map_or(0, |site| site + 1), solid }
@@ -48,18 +48,20 @@ fn parts(object: &Object, sites: u32) -> Vec<Cell> {
         Object::Counter(counter) => {
             (0..sites).map(|site| cell(counter.of(site).to_string(), Some(site), true)).collect()
         }
-        Object::Tagged(all) => {
-            all.iter().map(|(dot, value)| cell(names::format_value(*value), Some(dot.site), true)).collect()
-        }
+        Object::Tagged(elements) => elements
+            .iter()
+            .map(|(dot, value)| cell(names::format_value(*value), Some(dot.site), true))
+            .collect(),
         Object::Text(text) => {
-            let one = |letter: &Letter| cell(letter.letter.to_string(), Some(letter.dot.site), !letter.gone);
-            text.letters().iter().map(one).collect()
+            let letter_cell =
+                |letter: &Letter| cell(letter.letter.to_string(), Some(letter.dot.site), !letter.gone);
+            text.letters().iter().map(letter_cell).collect()
         }
-        Object::Plain(Plain::Letters(all)) => {
-            all.iter().map(|(letter, site)| cell(letter.to_string(), Some(*site), true)).collect()
+        Object::Plain(Plain::Letters(elements)) => {
+            elements.iter().map(|(letter, site)| cell(letter.to_string(), Some(*site), true)).collect()
         }
-        Object::Plain(Plain::Things(all)) => {
-            all.keys().map(|thing| cell(names::format_value(*thing), None, true)).collect()
+        Object::Plain(Plain::Things(elements)) => {
+            elements.keys().map(|element| cell(names::format_value(*element), None, true)).collect()
         }
         Object::Plain(_) => Vec::new(),
     }
@@ -69,8 +71,8 @@ fn parts(object: &Object, sites: u32) -> Vec<Cell> {
 fn tree(letters: &[Letter]) -> Vec<TreeRow> {
     let mut depths: Map<Dot, u8> = Map::new();
     let row = |letter: &Letter| {
-        let above = letter.behind.and_then(|dot| depths.get(&dot).copied());
-        let depth = above.map_or(0, |above| above.saturating_add(1));
+        let parent_depth = letter.behind.and_then(|dot| depths.get(&dot).copied());
+        let depth = parent_depth.map_or(0, |parent_depth| parent_depth.saturating_add(1));
         depths.insert(letter.dot, depth);
         let id = if letter.gone { "phrase-erased-letter" } else { "phrase-letter" };
         let value = localized(
@@ -93,7 +95,7 @@ fn value_label(value: &Value) -> String {
             ),
             _ => value.words(),
         },
-        Value::Things(things) if things.is_empty() => localized("phrase-empty", &[]),
+        Value::Things(elements) if elements.is_empty() => localized("phrase-empty", &[]),
         Value::Text(text) if text.is_empty() => localized("phrase-empty", &[]),
         _ => value.words(),
     }
@@ -101,10 +103,10 @@ fn value_label(value: &Value) -> String {
 
 /// Formats a value that is a replica's only object, for the caption.
 fn caption(value: &Value) -> String {
-    let fits = value.words().chars().count() <= ROOM;
+    let fits = value.words().chars().count() <= MAX_CAPTION_CHARS;
     match value {
-        Value::Things(things) if !fits => localized("phrase-elements", &[("number", &things.len())]),
-        Value::Text(_) if !fits => short(value),
+        Value::Things(elements) if !fits => localized("phrase-elements", &[("number", &elements.len())]),
+        Value::Text(_) if !fits => truncated_label(value),
         _ => value_label(value),
     }
 }
@@ -113,8 +115,8 @@ fn caption(value: &Value) -> String {
 fn keyed_caption(key: u64, value: &Value) -> String {
     let with_key = |text: String| format!("{} {text}", names::format_key(key));
     match value {
-        Value::Things(things) if value.words().chars().count() > ROOM => {
-            localized("phrase-elements", &[("number", &with_key(things.len().to_string()))])
+        Value::Things(elements) if value.words().chars().count() > MAX_CAPTION_CHARS => {
+            localized("phrase-elements", &[("number", &with_key(elements.len().to_string()))])
         }
         Value::Versions(values) if values.len() == 2 => localized(
             "phrase-either-value",
@@ -123,31 +125,31 @@ fn keyed_caption(key: u64, value: &Value) -> String {
                 ("second", &names::format_value(values[1])),
             ],
         ),
-        _ => with_key(short(value)),
+        _ => with_key(truncated_label(value)),
     }
 }
 
 /// Formats a value, keeping only the end of a text that is too long for a node.
-fn short(value: &Value) -> String {
-    let words = value.words();
-    let count = words.chars().count();
+fn truncated_label(value: &Value) -> String {
+    let formatted = value.words();
+    let count = formatted.chars().count();
     match value {
-        Value::Text(_) if count > ROOM => {
-            format!("…{}", words.chars().skip(count - ROOM + 1).collect::<String>())
+        Value::Text(_) if count > MAX_CAPTION_CHARS => {
+            format!("…{}", formatted.chars().skip(count - MAX_CAPTION_CHARS + 1).collect::<String>())
         }
-        _ => words,
+        _ => formatted,
     }
 }
 
 /// Builds a replica's node view.
-pub(super) fn replica(me: &Replica, look: &NodeStatus, detail: Detail) -> NodeView {
-    let objects = &me.kept.state.objects;
-    let text = me.rules.kind.data() == Data::Text;
-    let mut view = NodeView::new(Body::Ring, if text { "role-editor" } else { "role-replica" });
-    let first = objects.iter().next().map(|(key, object)| (*key, object, me.value(*key)));
+pub(super) fn replica(replica: &Replica, status: &NodeStatus, detail: Detail) -> NodeView {
+    let objects = &replica.kept.state.objects;
+    let is_text = replica.rules.kind.data() == Data::Text;
+    let mut view = NodeView::new(Body::Ring, if is_text { "role-editor" } else { "role-replica" });
+    let first = objects.iter().next().map(|(key, object)| (*key, object, replica.value(*key)));
     view.hue = match &first {
         // An editor has the same color as the characters that it inserts.
-        _ if text => me.me + 1,
+        _ if is_text => replica.me + 1,
         Some((.., value)) => value.hue(),
         None => 0,
     };
@@ -155,55 +157,62 @@ pub(super) fn replica(me: &Replica, look: &NodeStatus, detail: Detail) -> NodeVi
         return view;
     }
     if let Some((key, object, value)) = &first {
-        let alone = objects.len() == 1;
-        view.caption = if alone { caption(value) } else { keyed_caption(*key, value) };
-        let parts = parts(object, me.sites);
+        let is_only_object = objects.len() == 1;
+        view.caption = if is_only_object { caption(value) } else { keyed_caption(*key, value) };
+        let parts = parts(object, replica.sites);
         if !parts.is_empty() {
             view.items.push(Item::Cells("crdt-parts", parts));
         }
     }
-    let vector = me.kept.state.seen.vector();
+    let vector = replica.kept.state.seen.vector();
     view.items.push(Item::Fact("crdt-seen", vector.iter().sum::<u64>().to_string()));
-    if look.up {
-        match me.config.by {
-            By::State => {}
-            By::Delta => view.items.push(Item::Fact("crdt-deltas", me.deltas.len().to_string())),
-            By::Operations => view.items.push(Item::Fact("crdt-early", me.cast.early().len().to_string())),
+    if status.up {
+        match replica.config.by {
+            ReplicationMode::State => {}
+            ReplicationMode::Delta => {
+                view.items.push(Item::Fact("crdt-deltas", replica.deltas.len().to_string()))
+            }
+            ReplicationMode::Operations => {
+                view.items.push(Item::Fact("crdt-early", replica.cast.buffered().len().to_string()))
+            }
         }
-        view.items.push(Item::Fact("crdt-sent", format!("{:.1} KB", me.sent as f64 / 1000.0)));
+        view.items.push(Item::Fact("crdt-sent", format!("{:.1} KB", replica.sent as f64 / 1000.0)));
     }
     if detail == Detail::Full {
-        full(me, look, &mut view);
+        add_full_detail(replica, status, &mut view);
     }
     view
 }
 
-fn full(me: &Replica, look: &NodeStatus, view: &mut NodeView) {
-    let vector = me.kept.state.seen.vector();
-    let seen = (0..me.sites).map(|site| (site, vector[site as usize].to_string(), site + 1));
+fn add_full_detail(replica: &Replica, status: &NodeStatus, view: &mut NodeView) {
+    let vector = replica.kept.state.seen.vector();
+    let seen = (0..replica.sites).map(|site| (site, vector[site as usize].to_string(), site + 1));
     view.items.push(Item::Matrix("crdt-vector", seen.collect()));
-    let has = |site: u32| match me.config.by {
-        By::Delta => (me.deltas.has(site), me.kept.count),
-        _ => (me.cast.has(site), vector[me.me as usize]),
+    let acked_and_total = |site: u32| match replica.config.by {
+        ReplicationMode::Delta => (replica.deltas.acked_by(site), replica.kept.count),
+        _ => (replica.cast.acked_by(site), vector[replica.me as usize]),
     };
-    if look.up && me.config.by != By::State {
+    if status.up && replica.config.by != ReplicationMode::State {
         let row = |site: u32| {
             (
                 site,
-                localized("phrase-part-of-total", &[("part", &has(site).0), ("total", &has(site).1)]),
+                localized(
+                    "phrase-part-of-total",
+                    &[("part", &acked_and_total(site).0), ("total", &acked_and_total(site).1)],
+                ),
                 site + 1,
             )
         };
-        view.items.push(Item::Matrix("crdt-acks", me.others().map(row).collect()));
+        view.items.push(Item::Matrix("crdt-acks", replica.others().map(row).collect()));
     }
-    let objects = &me.kept.state.objects;
+    let objects = &replica.kept.state.objects;
     let rows = objects.keys().map(|key| {
-        let value = me.value(*key);
+        let value = replica.value(*key);
         (names::format_key(*key), value_label(&value), value.hue())
     });
     view.items.push(Item::Table("values", rows.collect()));
     if let Some(Object::Text(text)) = objects.values().next()
-        && (1..=TREE).contains(&text.letters().len())
+        && (1..=MAX_TREE_LETTERS).contains(&text.letters().len())
     {
         view.items.push(Item::Tree("crdt-tree", tree(text.letters())));
     }
@@ -219,30 +228,35 @@ impl Overview for Replica {
         for (_, replica) in replicas {
             keys.extend(replica.kept.state.objects.keys().map(|key| (*key, ())));
             let seen = replica.kept.state.seen.vector();
-            union.iter_mut().zip(seen).for_each(|(most, seen)| *most = (*most).max(*seen));
+            union.iter_mut().zip(seen).for_each(|(highest, seen)| *highest = (*highest).max(*seen));
         }
         let differs = |key: &&u64| replicas.windows(2).any(|pair| !pair[0].1.agrees_with(pair[1].1, **key));
-        let differ = keys.keys().filter(differs).count();
-        let all: u64 = union.iter().sum();
-        let missing = replicas.iter().map(|(_, it)| all - it.kept.state.seen.vector().iter().sum::<u64>());
+        let divergent_keys = keys.keys().filter(differs).count();
+        let total_updates: u64 = union.iter().sum();
+        let missing = replicas
+            .iter()
+            .map(|(_, replica)| total_updates - replica.kept.state.seen.vector().iter().sum::<u64>());
         let sent: u64 = replicas.iter().map(|(_, replica)| replica.sent).sum();
-        let label = if differ == 0 { "phrase-all-agree" } else { "phrase-replicas-differ" };
+        let label = if divergent_keys == 0 { "phrase-all-agree" } else { "phrase-replicas-differ" };
         let measured = Measured {
-            divergent_keys: differ as f64,
+            divergent_keys: divergent_keys as f64,
             missing: missing.sum::<u64>() as f64,
             sent: sent as f64 / 1000.0,
         };
         ClusterView {
-            bands: vec![("agreement", localized(label, &[]), if differ == 0 { 3 } else { 2 })],
+            bands: vec![("agreement", localized(label, &[]), if divergent_keys == 0 { 3 } else { 2 })],
             values: measured.values(),
             ..ClusterView::default()
         }
     }
 
     fn data(replicas: &[(usize, &Self)], up: &[bool]) -> Held {
-        let holds = |(_, replica): &(usize, &Self)| {
+        let stored_values = |(_, replica): &(usize, &Self)| {
             replica.kept.state.objects.keys().map(|key| (*key, replica.value(*key).word())).collect()
         };
-        Held { versions: None, replicas: replicas.iter().filter(|(at, _)| up[*at]).map(holds).collect() }
+        Held {
+            versions: None,
+            replicas: replicas.iter().filter(|(node, _)| up[*node]).map(stored_values).collect(),
+        }
     }
 }

@@ -17,7 +17,7 @@ use netsplit_parts::host::AsServer;
 use netsplit_parts::names;
 
 /// The maximum number of updates to one object for which the specification is evaluated.
-const MOST: usize = 500;
+const MAX_CHECKED_UPDATES: usize = 500;
 
 /// The invariants. Each is reported at most once.
 const INVARIANTS: [&str; 4] = ["as_updates_say", "same_updates_same_value", "not_below_zero", "latest_seen"];
@@ -28,108 +28,114 @@ pub struct Watch {
     /// All updates, by key.
     updates: Map<u64, Vec<Arc<Update>>>,
     /// The last update of each site.
-    last: Vector,
+    last_updates: Vector,
     /// The last update that each site acknowledged to a client.
     acknowledged: Vector,
-    told: [bool; INVARIANTS.len()],
+    reported: [bool; INVARIANTS.len()],
 }
 
 impl Watch {
     fn remember(&mut self, update: &Arc<Update>) {
         let (site, number) = (update.dot.site, update.dot.number);
-        if number <= self.last[site as usize] {
+        if number <= self.last_updates[site as usize] {
             // The number is being reused, so a crash lost the earlier updates from here on before they were
             // replicated.
-            let stays = |old: &Arc<Update>| old.dot.site != site || old.dot.number < number;
-            self.updates.iter_mut().for_each(|(_, all)| all.retain(stays));
+            let survives = |old: &Arc<Update>| old.dot.site != site || old.dot.number < number;
+            self.updates.iter_mut().for_each(|(_, updates)| updates.retain(survives));
         }
-        self.last[site as usize] = number;
+        self.last_updates[site as usize] = number;
         self.updates.get_or_insert_with(update.key, Vec::new).push(Arc::clone(update));
     }
 
     /// Finds a changed key whose value violates the specification, and returns it with the expected value.
-    fn odd(&self, replica: &Replica) -> Option<(u64, Value)> {
+    fn find_spec_violation(&self, replica: &Replica) -> Option<(u64, Value)> {
         let seen = replica.kept.state.seen.vector();
         replica.happened.changed.iter().find_map(|key| {
-            let all = self.updates.get(key).filter(|all| all.len() <= MOST)?;
-            let known: Vec<&Update> =
-                all.iter().map(|update| &**update).filter(|update| update.dot.is_in(seen)).collect();
-            let expected = spec::value(replica.rules.kind, &known)?;
+            let updates = self.updates.get(key).filter(|updates| updates.len() <= MAX_CHECKED_UPDATES)?;
+            let seen_updates: Vec<&Update> =
+                updates.iter().map(|update| &**update).filter(|update| update.dot.is_in(seen)).collect();
+            let expected = spec::value(replica.rules.kind, &seen_updates)?;
             (replica.value(*key) != expected).then_some((*key, expected))
         })
     }
 
-    fn tell(&mut self, which: usize, nodes: &[usize], text: Text) -> Option<Violation> {
-        self.told[which] = true;
-        Some(Violation::new(INVARIANTS[which], nodes, text))
+    fn report(&mut self, invariant: usize, nodes: &[usize], text: Text) -> Option<Violation> {
+        self.reported[invariant] = true;
+        Some(Violation::new(INVARIANTS[invariant], nodes, text))
     }
 
     /// Counts the acknowledged updates to the key just read that this replica has not seen.
     fn missed(&self, replica: &Replica) -> usize {
         let (seen, key) = (replica.kept.state.seen.vector(), replica.happened.read);
-        let all = key.and_then(|key| self.updates.get(&key));
+        let updates = key.and_then(|key| self.updates.get(&key));
         let missed = |update: &&Arc<Update>| update.dot.is_in(&self.acknowledged) && !update.dot.is_in(seen);
-        all.map_or(0, |all| all.iter().filter(missed).count())
+        updates.map_or(0, |updates| updates.iter().filter(missed).count())
     }
 }
 
 /// Finds a replica with the same updates but a different value, and returns its index, the key and that
 /// value.
-fn other<N: AsServer<Replica>>(nodes: &[N], replica: &Replica, up: &[bool]) -> Option<(usize, u64, String)> {
-    let same = |at: &usize| up[*at] && *at != replica.me as usize;
-    (0..replica.sites as usize).filter(same).find_map(|at| {
-        let other = nodes[at].server()?;
+fn find_divergent_peer<N: AsServer<Replica>>(
+    nodes: &[N],
+    replica: &Replica,
+    up: &[bool],
+) -> Option<(usize, u64, String)> {
+    let is_live_peer = |peer: &usize| up[*peer] && *peer != replica.me as usize;
+    (0..replica.sites as usize).filter(is_live_peer).find_map(|peer| {
+        let other = nodes[peer].server()?;
         if other.kept.state.seen.vector() != replica.kept.state.seen.vector() {
             return None;
         }
         let differs = |key: &&u64| !replica.agrees_with(other, **key);
-        replica.kept.state.objects.keys().find(differs).map(|key| (at, *key, other.value(*key).words()))
+        replica.kept.state.objects.keys().find(differs).map(|key| (peer, *key, other.value(*key).words()))
     })
 }
 
 impl<N: AsServer<Replica>> watch::Watch<N> for Watch {
     fn heap(&self) -> usize {
-        self.updates.values().map(|all| 40 + 8 * all.len()).sum()
+        self.updates.values().map(|updates| 40 + 8 * updates.len()).sum()
     }
 
     /// - `as_updates_say`: a replica's value matches the specification for the updates it has seen.
     /// - `same_updates_same_value`: replicas that have seen the same updates have the same value.
     /// - `not_below_zero`: if sites check before decrementing, no counter becomes negative.
     /// - `latest_seen`: a replica that serves a read has seen all updates acknowledged before it.
-    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
-        let replica = nodes.get(who.index())?.server()?;
+    fn after(&mut self, nodes: &[N], node_id: NodeId, up: &[bool]) -> Option<Violation> {
+        let replica = nodes.get(node_id.index())?.server()?;
         let happened = &replica.happened;
         happened.made.iter().for_each(|update| self.remember(update));
-        let known = &mut self.acknowledged[who.index().min(SITES - 1)];
-        *known = replica.acknowledged.max(*known);
+        let acknowledged = &mut self.acknowledged[node_id.index().min(SITES - 1)];
+        *acknowledged = replica.acknowledged.max(*acknowledged);
         let text = |id, key: u64| {
             Text::new(id)
-                .with("node", who)
+                .with("node", node_id)
                 .with("key", names::format_key(key))
                 .with("value", replica.value(key).words())
         };
-        let me = who.index();
-        if !self.told[0]
-            && let Some((key, expected)) = self.odd(replica)
+        let me = node_id.index();
+        if !self.reported[0]
+            && let Some((key, expected)) = self.find_spec_violation(replica)
         {
             let text = text("breach-crdt-odd", key).with("expected", expected.words());
-            return self.tell(0, &[me], text);
+            return self.report(0, &[me], text);
         }
-        let moved = happened.news || !happened.changed.is_empty();
-        if !self.told[1]
-            && moved
-            && let Some((at, key, theirs)) = other(nodes, replica, up)
+        let has_changed = happened.news || !happened.changed.is_empty();
+        if !self.reported[1]
+            && has_changed
+            && let Some((peer, key, other_value)) = find_divergent_peer(nodes, replica, up)
         {
-            let text = text("breach-crdt-apart", key).with("peer", NodeId(at as u32)).with("other", theirs);
-            return self.tell(1, &[me, at], text);
+            let text =
+                text("breach-crdt-apart", key).with("peer", NodeId(peer as u32)).with("other", other_value);
+            return self.report(1, &[me, peer], text);
         }
-        let below = |key: &&u64| matches!(replica.value(**key), Value::Number(left) if left < 0);
-        let short = happened.changed.iter().filter(|_| replica.checks && !self.told[2]).find(below);
-        if let Some(key) = short.copied() {
-            return self.tell(2, &[me], text("breach-crdt-below-zero", key));
+        let is_negative = |key: &&u64| matches!(replica.value(**key), Value::Number(sum) if sum < 0);
+        let negative_key =
+            happened.changed.iter().filter(|_| replica.checks && !self.reported[2]).find(is_negative);
+        if let Some(key) = negative_key.copied() {
+            return self.report(2, &[me], text("breach-crdt-below-zero", key));
         }
-        let key = happened.read.filter(|_| !self.told[3])?;
+        let key = happened.read.filter(|_| !self.reported[3])?;
         let missed = Some(self.missed(replica)).filter(|missed| *missed > 0)?;
-        self.tell(3, &[me], text("breach-crdt-missed", key).with("count", missed as u64))
+        self.report(3, &[me], text("breach-crdt-missed", key).with("count", missed as u64))
     }
 }

@@ -70,11 +70,11 @@ pub(crate) fn scene(
 impl<'a> Sites<'a> {
     fn new(servers: &[(usize, &'a Replica)], context: &'a SceneContext<'a>) -> Self {
         let replicas: Vec<&Replica> = servers.iter().map(|(_, replica)| *replica).collect();
-        let mut all = Set::new();
+        let mut all_keys = Set::new();
         for replica in &replicas {
-            all.extend(replica.kept.state.objects.keys().map(|key| (*key, ())));
+            all_keys.extend(replica.kept.state.objects.keys().map(|key| (*key, ())));
         }
-        let (mut keys, numbered): (Vec<u64>, Vec<u64>) = all.keys().partition(|key| is_name(**key));
+        let (mut keys, numbered): (Vec<u64>, Vec<u64>) = all_keys.keys().partition(|key| is_name(**key));
         keys.extend(numbered);
         Self { replicas, keys, context }
     }
@@ -94,8 +94,8 @@ impl<'a> Sites<'a> {
                 .nodes(local.chain([replica.me]))
                 .row()
         };
-        let all = Group::default().groups(self.replicas.iter().map(site));
-        if count <= 3 { all.column() } else { all }
+        let sites = Group::default().groups(self.replicas.iter().map(site));
+        if count <= 3 { sites.column() } else { sites }
     }
 
     /// Returns the number of updates made at all sites.
@@ -186,12 +186,13 @@ impl<'a> Sites<'a> {
     }
 
     fn counters(&self) -> Vec<Counter> {
-        let allies =
+        let agreeing_with =
             |replica: &&Replica| self.replicas.iter().filter(|other| self.agree(replica, other)).count();
-        let agreeing = self.replicas.iter().map(allies).max().unwrap_or(0);
-        let everywhere: u64 = (0..self.replicas.len()).filter_map(|site| self.seen_from(site).min()).sum();
+        let agreeing = self.replicas.iter().map(agreeing_with).max().unwrap_or(0);
+        let fully_replicated: u64 =
+            (0..self.replicas.len()).filter_map(|site| self.seen_from(site).min()).sum();
         let unmerged =
-            Counter::problem(text!("scene-crdt-unmerged"), self.updates() - everywhere, Tone::Warning);
+            Counter::problem(text!("scene-crdt-unmerged"), self.updates() - fully_replicated, Tone::Warning);
         vec![
             Counter::count(text!("scene-crdt-updates"), self.updates()),
             self.total().unwrap_or(unmerged),

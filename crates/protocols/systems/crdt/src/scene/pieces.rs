@@ -58,7 +58,9 @@ pub(super) fn of(object: Option<&Object>, replica: &Replica) -> Vec<Piece> {
         }
         Some(Object::Text(text)) => {
             let visible = text.letters().iter().filter(|letter| !letter.gone);
-            visible.map(|it| Piece::new(it.letter.to_string(), Some(it.dot.site), it.dot.number)).collect()
+            visible
+                .map(|letter| Piece::new(letter.letter.to_string(), Some(letter.dot.site), letter.dot.number))
+                .collect()
         }
         Some(Object::Plain(Plain::Number(sum))) => vec![total(*sum, replica)],
         Some(Object::Plain(Plain::One(value))) => value.iter().map(untagged).collect(),

@@ -147,7 +147,8 @@ fn cell(sites: &Sites<'_>, steps: &[Step<'_>], site: usize, index: usize) -> Vec
 fn describe_merge(before: Option<&Object>, after: &Object, replica: &Replica) -> String {
     let kind = replica.rules.kind;
     if let Value::Number(sum) = after.value(kind) {
-        let earlier = if let Some(Value::Number(sum)) = before.map(|it| it.value(kind)) { sum } else { 0 };
+        let earlier =
+            if let Some(Value::Number(sum)) = before.map(|object| object.value(kind)) { sum } else { 0 };
         return pieces::signed(sum.wrapping_sub(earlier), "+");
     }
     let (old, new) = (pieces::of(before, replica), pieces::of(Some(after), replica));

@@ -4,7 +4,7 @@ use netsplit_sim::scene::{Board, Chip, Counter, Header, Scene, Span, Track, Trac
 use netsplit_sim::text;
 
 use crate::replica::Replica;
-use crate::settings::By;
+use crate::settings::ReplicationMode;
 use crate::update::Update;
 
 /// The axis grows in steps of this many bytes.
@@ -26,9 +26,9 @@ pub(super) fn add(scene: &mut Scene, replicas: &[&Replica]) {
     for replica in replicas {
         let bytes = u64::from(replica.last_message_bytes.0);
         let label = match replica.config.by {
-            By::State => text!("scene-crdt-full-state", size = size(bytes)),
-            By::Delta => text!("scene-crdt-delta", size = size(bytes)),
-            By::Operations => text!("scene-crdt-operations", size = size(bytes)),
+            ReplicationMode::State => text!("scene-crdt-full-state", size = size(bytes)),
+            ReplicationMode::Delta => text!("scene-crdt-delta", size = size(bytes)),
+            ReplicationMode::Operations => text!("scene-crdt-operations", size = size(bytes)),
         };
         let bar = Span::bar(0, bytes).id("message").label(label).hue(1);
         tracks.rows.push(Track::new(Header::node(replica.me)).with(bar));
