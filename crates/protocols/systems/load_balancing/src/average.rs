@@ -22,40 +22,40 @@ pub(super) struct Average {
     /// The average in nanoseconds, or 0 before the first response.
     pub value: f64,
     /// The time of the last update.
-    stamp: Nanos,
+    updated_at: Nanos,
 }
 
 impl Average {
     /// The weight of the old value, given the time since the last update.
-    fn left(&self, now: Nanos, decay: Nanos) -> f64 {
-        math::exp(-(now.saturating_sub(self.stamp) as f64) / decay.max(1) as f64)
+    fn decay_factor(&self, now: Nanos, decay: Nanos) -> f64 {
+        math::exp(-(now.saturating_sub(self.updated_at) as f64) / decay.max(1) as f64)
     }
 
     /// Adds a sample. With `peak`, a sample above the average replaces it immediately.
-    pub(super) fn add(&mut self, took: Nanos, now: Nanos, decay: Nanos, peak: bool) {
-        let took = took as f64;
-        if self.value <= 0.0 || (peak && took > self.value) {
-            self.value = took;
+    pub(super) fn add(&mut self, latency: Nanos, now: Nanos, decay: Nanos, peak: bool) {
+        let latency = latency as f64;
+        if self.value <= 0.0 || (peak && latency > self.value) {
+            self.value = latency;
         } else {
-            let left = self.left(now, decay);
-            self.value = self.value * left + took * (1.0 - left);
+            let decay_factor = self.decay_factor(now, decay);
+            self.value = self.value * decay_factor + latency * (1.0 - decay_factor);
         }
-        self.stamp = now;
+        self.updated_at = now;
     }
 
     /// The current value, which decays toward 0 while no samples arrive.
-    pub(super) fn faded(&self, now: Nanos, decay: Nanos) -> f64 {
-        self.value * self.left(now, decay)
+    pub(super) fn decayed(&self, now: Nanos, decay: Nanos) -> f64 {
+        self.value * self.decay_factor(now, decay)
     }
 }
 
 /// Hashes the averages of all backends.
-pub(super) fn digest(all: &[Average]) -> Digest {
-    Digest::new().all(all.iter().flat_map(|average| [average.value.to_bits(), average.stamp]))
+pub(super) fn digest(averages: &[Average]) -> Digest {
+    Digest::new().all(averages.iter().flat_map(|average| [average.value.to_bits(), average.updated_at]))
 }
 
 /// Rounds a time in nanoseconds for display.
-pub(super) fn shown(nanos: f64) -> netsplit_sim::view::Arg {
+pub(super) fn display_time(nanos: f64) -> netsplit_sim::view::Arg {
     // Three significant digits are enough to compare two times.
     let whole = nanos as Nanos;
     let unit = (0..17).map(|n| 10u64.pow(n)).find(|unit| whole / unit < 1000).unwrap_or(1);

@@ -14,7 +14,7 @@ use netsplit_sim::small;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 
-use super::rule::{Ask, HashOn, Rule, View};
+use super::rule::{HashOn, RequestInfo, Rule, View};
 use super::system::declare;
 use netsplit_parts::declare::count;
 use netsplit_parts::hashing::ring_position;
@@ -44,7 +44,7 @@ parameters! {
 #[must_use]
 pub fn make(settings: &Settings, _backends: u32) -> Box<dyn Rule> {
     let config = Config::of(settings);
-    Box::new(BoundedHash { config, ring: Vec::new(), generation: Nanos::MAX, last: None })
+    Box::new(BoundedHash { config, ring: Vec::new(), generation: Nanos::MAX, last_pick: None })
 }
 
 /// The load bound of a backend with this `weight`, given `open` active requests overall. `total` is the sum
@@ -55,10 +55,10 @@ pub fn bound(percent: u64, open: u64, weight: u64, total: u64) -> u64 {
 }
 
 #[derive(Clone, Copy, Debug)]
-struct Last {
+struct LastPick {
     pick: u32,
     /// The number of backends skipped because they were at their bound or not eligible.
-    passed: u32,
+    skipped: u32,
     bound: u64,
 }
 
@@ -68,7 +68,7 @@ struct BoundedHash {
     /// The virtual nodes as (position, backend), sorted by position.
     ring: Vec<(u64, u32)>,
     generation: u64,
-    last: Option<Last>,
+    last_pick: Option<LastPick>,
 }
 
 impl BoundedHash {
@@ -85,44 +85,45 @@ impl BoundedHash {
 }
 
 impl Rule for BoundedHash {
-    fn pick(&mut self, ask: &Ask, view: &View<'_>) -> Option<u32> {
+    fn pick(&mut self, request: &RequestInfo, view: &View<'_>) -> Option<u32> {
         if self.generation != view.generation {
             self.build(view);
         }
-        let hash = self.config.hash_on.of(ask);
+        let hash = self.config.hash_on.of(request);
         let weight = |backend: u32| u64::from(view.peers[backend as usize].weight);
         let bound = |backend| {
             bound(self.config.load_bound, view.open_in_use + 1, weight(backend), view.weight_in_use)
         };
-        let start = self.ring.partition_point(|(place, _)| *place < hash);
+        let start = self.ring.partition_point(|(position, _)| *position < hash);
         let (before, after) = self.ring.split_at(start);
-        let way = after.iter().chain(before).map(|(_, backend)| *backend);
-        let (mut passed, mut latest) = (0, u32::MAX);
-        for backend in way {
-            if backend == latest {
+        let clockwise = after.iter().chain(before).map(|(_, backend)| *backend);
+        let (mut skipped, mut previous) = (0, u32::MAX);
+        for backend in clockwise {
+            if backend == previous {
                 continue;
             }
-            latest = backend;
-            let within = self.config.load_bound == 0 || u64::from(view.open(backend)) < bound(backend);
-            if within && view.is_ready(backend) {
+            previous = backend;
+            let is_within_bound =
+                self.config.load_bound == 0 || u64::from(view.open(backend)) < bound(backend);
+            if is_within_bound && view.is_ready(backend) {
                 let bound = if self.config.load_bound == 0 { 0 } else { bound(backend) };
-                self.last = Some(Last { pick: backend, passed, bound });
+                self.last_pick = Some(LastPick { pick: backend, skipped, bound });
                 return Some(backend);
             }
-            passed += 1;
+            skipped += 1;
         }
         // Every eligible backend is at its bound, so fall back to the least loaded one.
         let pick = view.best(0, |a, b| view.lighter(a, b))?;
-        self.last = Some(Last { pick, passed, bound: bound(pick) });
+        self.last_pick = Some(LastPick { pick, skipped, bound: bound(pick) });
         Some(pick)
     }
     fn why(&self, view: &View<'_>) -> Option<Text> {
-        let last = self.last?;
+        let last = self.last_pick?;
         let pick = view.node(last.pick);
-        Some(if last.passed == 0 {
+        Some(if last.skipped == 0 {
             Text::new("lb-choice-ring").with("c", pick)
         } else {
-            let text = Text::new("lb-choice-ring-full").with("n", last.passed).with("bound", last.bound);
+            let text = Text::new("lb-choice-ring-full").with("n", last.skipped).with("bound", last.bound);
             text.with("c", pick)
         })
     }

@@ -11,37 +11,40 @@ use netsplit_sim::declare::Settings;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::view::Text;
 
-use super::rule::{Ask, Rule, View};
+use super::rule::{RequestInfo, Rule, View};
 use super::system::declare;
 use netsplit_parts::record::Algorithm;
 
 /// The Join-Idle-Queue algorithm.
-pub static ALGORITHM: Algorithm =
-    Algorithm { id: "join_idle_queue", build: |setup| declare::build_telling(setup, make), ..declare::BASE };
+pub static ALGORITHM: Algorithm = Algorithm {
+    id: "join_idle_queue",
+    build: |setup| declare::build_with_idle_reports(setup, make),
+    ..declare::BASE
+};
 
 /// Creates the Join-Idle-Queue rule.
 #[must_use]
 pub fn make(_settings: &Settings, _backends: u32) -> Box<dyn Rule> {
-    Box::new(JoinIdleQueue { idle: VecDeque::new(), last: None })
+    Box::new(JoinIdleQueue { idle: VecDeque::new(), last_pick: None })
 }
 
 #[derive(Clone, Debug)]
 struct JoinIdleQueue {
     idle: VecDeque<u32>,
     /// The last backend picked, and whether it came from the idle queue.
-    last: Option<(u32, bool)>,
+    last_pick: Option<(u32, bool)>,
 }
 
 impl Rule for JoinIdleQueue {
-    fn pick(&mut self, ask: &Ask, view: &View<'_>) -> Option<u32> {
+    fn pick(&mut self, request: &RequestInfo, view: &View<'_>) -> Option<u32> {
         while let Some(idle) = self.idle.pop_front() {
             if view.is_ready(idle) {
-                self.last = Some((idle, true));
+                self.last_pick = Some((idle, true));
                 return Some(idle);
             }
         }
-        let pick = view.any(ask.word)?;
-        self.last = Some((pick, false));
+        let pick = view.any(request.word)?;
+        self.last_pick = Some((pick, false));
         Some(pick)
     }
     fn idle(&mut self, backend: u32) {
@@ -50,7 +53,7 @@ impl Rule for JoinIdleQueue {
         }
     }
     fn why(&self, view: &View<'_>) -> Option<Text> {
-        let (pick, idle) = self.last?;
+        let (pick, idle) = self.last_pick?;
         let id = if idle { Text::new("lb-choice-idle") } else { Text::new("lb-choice-none-idle") };
         Some(id.with("c", view.node(pick)))
     }

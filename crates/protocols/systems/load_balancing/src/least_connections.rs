@@ -16,7 +16,7 @@ use netsplit_sim::digest::Digest;
 use netsplit_sim::draw;
 use netsplit_sim::view::Text;
 
-use super::rule::{Ask, Rule, View};
+use super::rule::{RequestInfo, Rule, View};
 use super::smooth_weighted;
 use super::system::declare;
 use netsplit_parts::record::Algorithm;
@@ -59,7 +59,7 @@ pub fn make(settings: &Settings, backends: u32) -> Box<dyn Rule> {
         Product::Envoy => Ranking::Envoy(Schedule::new(backends)),
         Product::Haproxy => Ranking::Haproxy { turn: 0 },
     };
-    Box::new(LeastConnections { ranking, last: None })
+    Box::new(LeastConnections { ranking, last_pick: None })
 }
 
 #[derive(Clone, Debug)]
@@ -72,12 +72,20 @@ enum Ranking {
 #[derive(Clone, Debug)]
 struct LeastConnections {
     ranking: Ranking,
-    /// The last backend picked, its active requests, and the number of candidates.
-    last: Option<(u32, u32, u32)>,
+    last_pick: Option<LastPick>,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct LastPick {
+    pick: u32,
+    /// The active requests at that backend.
+    open: u32,
+    /// The number of eligible backends.
+    candidates: u32,
 }
 
 /// Whether HAProxy ranks `a` ahead of `b`.
-fn sooner(view: &View<'_>, a: u32, b: u32) -> bool {
+fn ranks_ahead(view: &View<'_>, a: u32, b: u32) -> bool {
     let (load_a, load_b) = (u64::from(view.open(a)), u64::from(view.open(b)));
     if view.even || load_a == 0 || load_b == 0 {
         return load_a < load_b;
@@ -86,22 +94,22 @@ fn sooner(view: &View<'_>, a: u32, b: u32) -> bool {
 }
 
 impl Rule for LeastConnections {
-    fn pick(&mut self, ask: &Ask, view: &View<'_>) -> Option<u32> {
+    fn pick(&mut self, request: &RequestInfo, view: &View<'_>) -> Option<u32> {
         let pick = match &mut self.ranking {
             Ranking::Haproxy { turn } => {
-                let pick = view.best(*turn, |a, b| sooner(view, a, b))?;
+                let pick = view.best(*turn, |a, b| ranks_ahead(view, a, b))?;
                 *turn = pick + 1;
                 pick
             }
             Ranking::Nginx { turns, tied } => {
                 let least = view.best(0, |a, b| view.lighter(a, b))?;
                 tied.clear();
-                tied.extend(view.ready.iter().copied().filter(|at| !view.lighter(least, *at)));
-                if tied.len() == 1 { least } else { turns.pick(ask, &View { ready: tied, ..*view })? }
+                tied.extend(view.ready.iter().copied().filter(|index| !view.lighter(least, *index)));
+                if tied.len() == 1 { least } else { turns.pick(request, &View { ready: tied, ..*view })? }
             }
-            Ranking::Envoy(schedule) => schedule.pick(ask, view)?,
+            Ranking::Envoy(schedule) => schedule.pick(request, view)?,
         };
-        self.last = Some((pick, view.open(pick), view.ready.len() as u32));
+        self.last_pick = Some(LastPick { pick, open: view.open(pick), candidates: view.ready.len() as u32 });
         Some(pick)
     }
     fn failed(&mut self, backend: u32) {
@@ -110,10 +118,10 @@ impl Rule for LeastConnections {
         }
     }
     fn why(&self, view: &View<'_>) -> Option<Text> {
-        let (pick, open, among) = self.last?;
+        let LastPick { pick, open, candidates } = self.last_pick?;
         let id =
             if matches!(self.ranking, Ranking::Envoy(_)) { "lb-choice-share" } else { "lb-choice-least" };
-        Some(Text::new(id).with("c", view.node(pick)).with("q", open).with("n", among))
+        Some(Text::new(id).with("c", view.node(pick)).with("q", open).with("n", candidates))
     }
     fn digest(&self) -> u64 {
         match &self.ranking {
@@ -128,7 +136,7 @@ impl Rule for LeastConnections {
 }
 
 /// The virtual time by which one request advances the deadline of a backend with weight 1.
-const STEP: u64 = 1 << 40;
+const VIRTUAL_TIME_STEP: u64 = 1 << 40;
 
 /// Envoy's earliest-deadline-first scheduler (source/common/upstream/edf_scheduler.h). A backend that is
 /// picked is due again after (active + 1) / weight.
@@ -138,39 +146,43 @@ struct Schedule {
     generation: u64,
     now: u64,
     /// Each backend's deadline, and a sequence number that breaks ties.
-    due: Vec<(u64, u64)>,
+    deadlines: Vec<(u64, u64)>,
     picks: u64,
 }
 
 impl Schedule {
     fn new(backends: u32) -> Self {
-        Self { generation: u64::MAX, now: 0, due: vec![(0, 0); backends as usize], picks: 0 }
+        Self { generation: u64::MAX, now: 0, deadlines: vec![(0, 0); backends as usize], picks: 0 }
     }
 
-    fn pick(&mut self, ask: &Ask, view: &View<'_>) -> Option<u32> {
+    fn pick(&mut self, request: &RequestInfo, view: &View<'_>) -> Option<u32> {
         if view.even {
-            let drawn = |number| view.any(draw::keyed(ask.word, number));
+            let drawn = |number| view.any(draw::keyed(request.word, number));
             let (first, second) = (drawn(0)?, drawn(1)?);
             return Some(if view.open(second) < view.open(first) { second } else { first });
         }
         // Weights are in thousandths.
-        let after = |backend| STEP / view.weight(backend) * 1000 * (u64::from(view.open(backend)) + 1);
+        let interval =
+            |backend| VIRTUAL_TIME_STEP / view.weight(backend) * 1000 * (u64::from(view.open(backend)) + 1);
         if self.generation != view.generation {
             self.generation = view.generation;
             self.now = 0;
             for backend in view.usable {
-                self.due[*backend as usize] = (after(*backend), 0);
+                self.deadlines[*backend as usize] = (interval(*backend), 0);
             }
         }
-        let pick = view.best(0, |a, b| self.due[a as usize] < self.due[b as usize])?;
-        let due = &mut self.due[pick as usize];
-        self.now = self.now.max(due.0);
+        let pick = view.best(0, |a, b| self.deadlines[a as usize] < self.deadlines[b as usize])?;
+        let deadline = &mut self.deadlines[pick as usize];
+        self.now = self.now.max(deadline.0);
         self.picks += 1;
-        *due = (self.now.saturating_add(after(pick)), self.picks);
+        *deadline = (self.now.saturating_add(interval(pick)), self.picks);
         Some(pick)
     }
 
     fn digest(&self) -> u64 {
-        Digest::new().add(self.now).all(self.due.iter().map(|(at, place)| at ^ place.rotate_left(32))).end()
+        Digest::new()
+            .add(self.now)
+            .all(self.deadlines.iter().map(|(deadline, sequence)| deadline ^ sequence.rotate_left(32)))
+            .end()
     }
 }

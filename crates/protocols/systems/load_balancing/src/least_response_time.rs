@@ -10,7 +10,7 @@ use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 
 use super::average::{self, Average, Config};
-use super::rule::{Ask, Rule, View};
+use super::rule::{RequestInfo, Rule, View};
 use super::system::declare;
 use netsplit_parts::record::Algorithm;
 
@@ -26,7 +26,7 @@ pub static ALGORITHM: Algorithm = Algorithm {
 #[must_use]
 pub fn make(settings: &Settings, backends: u32) -> Box<dyn Rule> {
     let times = vec![Average::default(); backends as usize];
-    Box::new(LeastResponseTime { times, decay: Config::of(settings).ewma_decay, turn: 0, last: None })
+    Box::new(LeastResponseTime { times, decay: Config::of(settings).ewma_decay, turn: 0, last_pick: None })
 }
 
 #[derive(Clone, Debug)]
@@ -34,8 +34,16 @@ struct LeastResponseTime {
     times: Vec<Average>,
     decay: Nanos,
     turn: u32,
-    /// The last backend picked, its score in nanoseconds, and the number of candidates.
-    last: Option<(u32, f64, u32)>,
+    last_pick: Option<LastPick>,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct LastPick {
+    pick: u32,
+    /// That backend's score, in nanoseconds.
+    score: f64,
+    /// The number of eligible backends.
+    candidates: u32,
 }
 
 impl LeastResponseTime {
@@ -46,19 +54,20 @@ impl LeastResponseTime {
 }
 
 impl Rule for LeastResponseTime {
-    fn pick(&mut self, _ask: &Ask, view: &View<'_>) -> Option<u32> {
+    fn pick(&mut self, _request: &RequestInfo, view: &View<'_>) -> Option<u32> {
         let pick = view.best(self.turn, |a, b| self.score(a, view) < self.score(b, view))?;
         self.turn = pick + 1;
-        self.last = Some((pick, self.score(pick, view), view.ready.len() as u32));
+        self.last_pick =
+            Some(LastPick { pick, score: self.score(pick, view), candidates: view.ready.len() as u32 });
         Some(pick)
     }
-    fn answered(&mut self, backend: u32, took: Nanos, now: Nanos) {
-        self.times[backend as usize].add(took, now, self.decay, false);
+    fn answered(&mut self, backend: u32, latency: Nanos, now: Nanos) {
+        self.times[backend as usize].add(latency, now, self.decay, false);
     }
     fn why(&self, view: &View<'_>) -> Option<Text> {
-        let (pick, score, among) = self.last?;
-        let text = Text::new("lb-choice-time").with("n", among).with("c", view.node(pick));
-        Some(text.with("t", average::shown(score)))
+        let LastPick { pick, score, candidates } = self.last_pick?;
+        let text = Text::new("lb-choice-time").with("n", candidates).with("c", view.node(pick));
+        Some(text.with("t", average::display_time(score)))
     }
     fn digest(&self) -> u64 {
         average::digest(&self.times).add(u64::from(self.turn)).end()

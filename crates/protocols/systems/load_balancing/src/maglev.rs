@@ -8,7 +8,7 @@ use netsplit_sim::declare::Settings;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 
-use super::rule::{Ask, HashOn, Rule, View};
+use super::rule::{HashOn, RequestInfo, Rule, View};
 use super::system::declare;
 use netsplit_parts::maglev;
 use netsplit_parts::record::Algorithm;
@@ -53,7 +53,7 @@ pub fn make(settings: &Settings, _backends: u32) -> Box<dyn Rule> {
         Size::Middle => 2039,
         Size::Small => 251,
     };
-    Box::new(Maglev { size, hash_on, table: Arc::default(), generation: Nanos::MAX, last: None })
+    Box::new(Maglev { size, hash_on, table: Arc::default(), generation: Nanos::MAX, last_pick: None })
 }
 
 #[derive(Clone, Debug)]
@@ -63,27 +63,27 @@ struct Maglev {
     table: Arc<Vec<u32>>,
     generation: u64,
     /// The last backend picked, and the table index that the request hashed to.
-    last: Option<(u32, u32)>,
+    last_pick: Option<(u32, u32)>,
 }
 
 impl Rule for Maglev {
-    fn pick(&mut self, ask: &Ask, view: &View<'_>) -> Option<u32> {
+    fn pick(&mut self, request: &RequestInfo, view: &View<'_>) -> Option<u32> {
         if self.generation != view.generation {
             self.generation = view.generation;
-            let of = |backend: &u32| (*backend, u64::from(view.peers[*backend as usize].weight));
-            let backends: Vec<(u32, u64)> = view.usable.iter().map(of).collect();
+            let with_weight = |backend: &u32| (*backend, u64::from(view.peers[*backend as usize].weight));
+            let backends: Vec<(u32, u64)> = view.usable.iter().map(with_weight).collect();
             self.table = Arc::new(maglev::table(&backends, |backend| format!("b{}", backend + 1), self.size));
         }
-        let hash = self.hash_on.of(ask);
+        let hash = self.hash_on.of(request);
         let entry = (hash % u64::from(self.size)) as usize;
         let (before, after) = self.table.split_at(entry.min(self.table.len()));
         // If this entry's backend is not eligible, use the next entry whose backend is.
         let pick = after.iter().chain(before).copied().find(|backend| view.is_ready(*backend))?;
-        self.last = Some((pick, entry as u32));
+        self.last_pick = Some((pick, entry as u32));
         Some(pick)
     }
     fn why(&self, view: &View<'_>) -> Option<Text> {
-        let (pick, entry) = self.last?;
+        let (pick, entry) = self.last_pick?;
         Some(Text::new("lb-choice-maglev").with("e", entry).with("c", view.node(pick)))
     }
     fn digest(&self) -> u64 {

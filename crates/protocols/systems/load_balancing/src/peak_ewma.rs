@@ -10,7 +10,7 @@ use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 
 use super::average::{self, Average, Config};
-use super::rule::{Ask, Rule, View, sign};
+use super::rule::{RequestInfo, Rule, View, sign};
 use super::system::declare;
 use super::two_choices;
 use netsplit_parts::record::Algorithm;
@@ -30,7 +30,7 @@ const PENALTY: f64 = (i64::MAX >> 16) as f64;
 #[must_use]
 pub fn make(settings: &Settings, backends: u32) -> Box<dyn Rule> {
     let times = vec![Average::default(); backends as usize];
-    Box::new(PeakEwma { times, decay: Config::of(settings).ewma_decay, drawn: Vec::new(), last: None })
+    Box::new(PeakEwma { times, decay: Config::of(settings).ewma_decay, drawn: Vec::new(), last_pick: None })
 }
 
 #[derive(Clone, Debug)]
@@ -39,7 +39,7 @@ struct PeakEwma {
     decay: Nanos,
     drawn: Vec<u32>,
     /// The last two backends sampled, with their costs in nanoseconds.
-    last: Option<[(u32, f64); 2]>,
+    last_pick: Option<[(u32, f64); 2]>,
 }
 
 impl PeakEwma {
@@ -49,29 +49,29 @@ impl PeakEwma {
         if time.value <= 0.0 && open > 0.0 {
             return PENALTY + open;
         }
-        time.faded(view.now, self.decay) * (open + 1.0) / (view.weight(backend) as f64 / 1000.0)
+        time.decayed(view.now, self.decay) * (open + 1.0) / (view.weight(backend) as f64 / 1000.0)
     }
 }
 
 impl Rule for PeakEwma {
-    fn pick(&mut self, ask: &Ask, view: &View<'_>) -> Option<u32> {
-        two_choices::distinct(ask.word, view.ready.len() as u32, 2, &mut self.drawn);
+    fn pick(&mut self, request: &RequestInfo, view: &View<'_>) -> Option<u32> {
+        two_choices::distinct(request.word, view.ready.len() as u32, 2, &mut self.drawn);
         let first = view.ready[*self.drawn.first()? as usize];
         let second = self.drawn.get(1).map_or(first, |place| view.ready[*place as usize]);
         let (a, b) = (self.cost(first, view), self.cost(second, view));
-        self.last = Some([(first, a), (second, b)]);
+        self.last_pick = Some([(first, a), (second, b)]);
         Some(if b < a { second } else { first })
     }
-    fn answered(&mut self, backend: u32, took: Nanos, now: Nanos) {
-        self.times[backend as usize].add(took, now, self.decay, true);
+    fn answered(&mut self, backend: u32, latency: Nanos, now: Nanos) {
+        self.times[backend as usize].add(latency, now, self.decay, true);
     }
     fn why(&self, view: &View<'_>) -> Option<Text> {
-        let [(first, a), (second, b)] = self.last?;
-        let shown = |cost: f64| -> netsplit_sim::view::Arg {
-            if cost >= PENALTY { "?".into() } else { average::shown(cost) }
+        let [(first, a), (second, b)] = self.last_pick?;
+        let display_cost = |cost: f64| -> netsplit_sim::view::Arg {
+            if cost >= PENALTY { "?".into() } else { average::display_time(cost) }
         };
         let text = Text::new("lb-choice-ewma").with("a", view.node(first)).with("b", view.node(second));
-        let text = text.with("ta", shown(a)).with("cmp", sign(a, b)).with("tb", shown(b));
+        let text = text.with("ta", display_cost(a)).with("cmp", sign(a, b)).with("tb", display_cost(b));
         Some(text.with("c", view.node(if b < a { second } else { first })))
     }
     fn digest(&self) -> u64 {

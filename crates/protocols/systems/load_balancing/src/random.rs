@@ -4,7 +4,7 @@
 use netsplit_sim::declare::Settings;
 use netsplit_sim::view::Text;
 
-use super::rule::{Ask, Rule, View};
+use super::rule::{RequestInfo, Rule, View};
 use super::system::declare;
 use netsplit_parts::record::Algorithm;
 
@@ -15,23 +15,24 @@ pub static ALGORITHM: Algorithm =
 /// Creates the random rule.
 #[must_use]
 pub fn make(_settings: &Settings, _backends: u32) -> Box<dyn Rule> {
-    Box::new(Random { last: None })
+    Box::new(Random { last_pick: None })
 }
 
 #[derive(Clone, Debug)]
 struct Random {
-    last: Option<(u32, u32)>,
+    /// The last backend picked, and the number of candidates.
+    last_pick: Option<(u32, u32)>,
 }
 
 impl Rule for Random {
-    fn pick(&mut self, ask: &Ask, view: &View<'_>) -> Option<u32> {
-        let pick = view.any(ask.word)?;
-        self.last = Some((pick, view.ready.len() as u32));
+    fn pick(&mut self, request: &RequestInfo, view: &View<'_>) -> Option<u32> {
+        let pick = view.any(request.word)?;
+        self.last_pick = Some((pick, view.ready.len() as u32));
         Some(pick)
     }
     fn why(&self, view: &View<'_>) -> Option<Text> {
-        let (pick, among) = self.last?;
-        Some(Text::new("lb-choice-random").with("n", among).with("c", view.node(pick)))
+        let (pick, candidates) = self.last_pick?;
+        Some(Text::new("lb-choice-random").with("n", candidates).with("c", view.node(pick)))
     }
     fn digest(&self) -> u64 {
         0

@@ -4,7 +4,7 @@
 use netsplit_sim::declare::Settings;
 use netsplit_sim::view::Text;
 
-use super::rule::{Ask, Rule, View};
+use super::rule::{RequestInfo, Rule, View};
 use super::system::declare;
 use netsplit_parts::record::Algorithm;
 
@@ -15,24 +15,24 @@ pub static ALGORITHM: Algorithm =
 /// Creates the round robin rule.
 #[must_use]
 pub fn make(_settings: &Settings, _backends: u32) -> Box<dyn Rule> {
-    Box::new(RoundRobin { turn: 0, last: None })
+    Box::new(RoundRobin { turn: 0, last_pick: None })
 }
 
 #[derive(Clone, Debug)]
 struct RoundRobin {
     turn: u32,
-    last: Option<u32>,
+    last_pick: Option<u32>,
 }
 
 impl Rule for RoundRobin {
-    fn pick(&mut self, _ask: &Ask, view: &View<'_>) -> Option<u32> {
+    fn pick(&mut self, _request: &RequestInfo, view: &View<'_>) -> Option<u32> {
         let pick = view.in_turn(self.turn)?;
         self.turn = pick + 1;
-        self.last = Some(pick);
+        self.last_pick = Some(pick);
         Some(pick)
     }
     fn why(&self, view: &View<'_>) -> Option<Text> {
-        Some(Text::new("lb-choice-turn").with("c", view.node(self.last?)))
+        Some(Text::new("lb-choice-turn").with("c", view.node(self.last_pick?)))
     }
     fn digest(&self) -> u64 {
         u64::from(self.turn)

@@ -13,9 +13,11 @@ use super::system::Peer;
 use netsplit_parts::choices;
 use netsplit_parts::record::Uses;
 
+pub use crate::compat::rule::*;
+
 /// The request properties that a rule can use.
 #[derive(Clone, Copy, Debug)]
-pub struct Ask {
+pub struct RequestInfo {
     /// A random draw that is specific to this request and attempt.
     pub word: u64,
     /// The hash of the client, which is the same for all of its requests.
@@ -37,10 +39,10 @@ choices! {
 impl HashOn {
     /// Returns the hash of the selected property.
     #[must_use]
-    pub fn of(self, ask: &Ask) -> u64 {
+    pub fn of(self, request: &RequestInfo) -> u64 {
         match self {
-            Self::Key => ask.key,
-            Self::Client => ask.flow,
+            Self::Key => request.key,
+            Self::Client => request.flow,
         }
     }
 
@@ -88,14 +90,14 @@ impl View<'_> {
     pub fn weight(&self, backend: u32) -> u64 {
         let peer = &self.peers[backend as usize];
         let full = u64::from(peer.weight) * 1000;
-        let (length, least) = self.slow_start;
+        let (length, min_percent) = self.slow_start;
         let since = self.now.saturating_sub(peer.since);
         if length == 0 || peer.since == Nanos::MAX || since >= length {
             return full.max(1);
         }
         // Envoy's slow start with an aggression of 1: a linear ramp with a minimum weight.
         let share = (u128::from(since) * 1000 / u128::from(length)) as u64;
-        (full * share.max(u64::from(least) * 10) / 1000).max(1)
+        (full * share.max(u64::from(min_percent) * 10) / 1000).max(1)
     }
 
     /// Whether `a` has fewer active requests per unit of weight than `b`.
@@ -114,10 +116,10 @@ impl View<'_> {
     /// Returns the best eligible backend. Ties go to the first one at or after `turn`.
     #[must_use]
     pub fn best(&self, turn: u32, better: impl Fn(u32, u32) -> bool) -> Option<u32> {
-        let at = self.ready.partition_point(|index| *index < turn);
-        let (before, after) = self.ready.split_at(at);
-        let all = after.iter().chain(before).copied();
-        all.reduce(|best, next| if better(next, best) { next } else { best })
+        let index = self.ready.partition_point(|index| *index < turn);
+        let (before, after) = self.ready.split_at(index);
+        let candidates = after.iter().chain(before).copied();
+        candidates.reduce(|best, next| if better(next, best) { next } else { best })
     }
 
     /// Returns the first eligible backend at or after `turn`, wrapping around.
@@ -126,10 +128,10 @@ impl View<'_> {
         self.best(turn, |_, _| false)
     }
 
-    /// Picks an eligible backend uniformly, using the random draw `word`.
+    /// Picks an eligible backend uniformly, using the random draw `random`.
     #[must_use]
-    pub fn any(&self, word: u64) -> Option<u32> {
-        self.ready.get(draw::below(word, self.ready.len() as u32) as usize).copied()
+    pub fn any(&self, random: u64) -> Option<u32> {
+        self.ready.get(draw::below(random, self.ready.len() as u32) as usize).copied()
     }
 
     /// The node id of a backend, for use in texts.
@@ -142,9 +144,9 @@ impl View<'_> {
 /// A policy for picking backends.
 pub trait Rule: Debug {
     /// Picks an eligible backend. Returns `None` only if there is none.
-    fn pick(&mut self, ask: &Ask, view: &View<'_>) -> Option<u32>;
+    fn pick(&mut self, request: &RequestInfo, view: &View<'_>) -> Option<u32>;
     /// Called with the response time when a backend responds successfully.
-    fn answered(&mut self, _backend: u32, _took: Nanos, _now: Nanos) {}
+    fn answered(&mut self, _backend: u32, _latency: Nanos, _now: Nanos) {}
     /// Called when a request fails in a way that passive health checks count.
     fn failed(&mut self, _backend: u32) {}
     /// Called when a backend reports that it is idle.

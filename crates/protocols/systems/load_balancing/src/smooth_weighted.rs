@@ -9,9 +9,9 @@ use netsplit_sim::declare::Settings;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::view::Text;
 
-use super::rule::{Ask, Rule, View};
+use super::rule::{RequestInfo, Rule, View};
 use super::system::declare;
-use super::system::params::Balancing;
+use super::system::params::BalancerSettings;
 use netsplit_parts::record::Algorithm;
 
 /// The smooth weighted round robin algorithm.
@@ -26,11 +26,11 @@ pub static ALGORITHM: Algorithm = Algorithm {
 /// Creates the smooth weighted round robin rule.
 #[must_use]
 pub fn make(settings: &Settings, backends: u32) -> Box<dyn Rule> {
-    let none = vec![Weight::default(); backends as usize];
+    let weights = vec![Weight::default(); backends as usize];
     Box::new(SmoothWeighted {
-        all: none,
-        max_fails: i64::from(Balancing::of(settings).max_fails),
-        last: None,
+        weights,
+        max_fails: i64::from(BalancerSettings::of(settings).max_fails),
+        last_pick: None,
     })
 }
 
@@ -45,40 +45,41 @@ struct Weight {
 
 #[derive(Clone, Debug)]
 struct SmoothWeighted {
-    all: Vec<Weight>,
+    weights: Vec<Weight>,
     max_fails: i64,
-    last: Option<(u32, u64)>,
+    /// The last backend picked, and its weight.
+    last_pick: Option<(u32, u64)>,
 }
 
 impl Rule for SmoothWeighted {
-    fn pick(&mut self, _ask: &Ask, view: &View<'_>) -> Option<u32> {
+    fn pick(&mut self, _request: &RequestInfo, view: &View<'_>) -> Option<u32> {
         let mut total = 0;
         let mut best: Option<u32> = None;
         for index in view.ready {
-            let weight = &mut self.all[*index as usize];
+            let weight = &mut self.weights[*index as usize];
             weight.full = view.weight(*index) as i64;
             let effective = (weight.full - weight.lowered).max(0);
             weight.current += effective;
             total += effective;
             weight.lowered = (weight.lowered - 1000).max(0);
             let current = weight.current;
-            if best.is_none_or(|best| current > self.all[best as usize].current) {
+            if best.is_none_or(|best| current > self.weights[best as usize].current) {
                 best = Some(*index);
             }
         }
         let pick = best?;
-        self.all[pick as usize].current -= total;
-        self.last = Some((pick, view.weight(pick)));
+        self.weights[pick as usize].current -= total;
+        self.last_pick = Some((pick, view.weight(pick)));
         Some(pick)
     }
     fn failed(&mut self, backend: u32) {
-        let weight = &mut self.all[backend as usize];
+        let weight = &mut self.weights[backend as usize];
         if self.max_fails > 0 {
             weight.lowered = (weight.lowered + weight.full / self.max_fails).min(weight.full);
         }
     }
     fn why(&self, view: &View<'_>) -> Option<Text> {
-        let (pick, weight) = self.last?;
+        let (pick, weight) = self.last_pick?;
         let weight = if weight.is_multiple_of(1000) {
             (weight / 1000).to_string()
         } else {
@@ -87,7 +88,7 @@ impl Rule for SmoothWeighted {
         Some(Text::new("lb-choice-weight").with("c", view.node(pick)).with("w", weight))
     }
     fn digest(&self) -> u64 {
-        let words = self.all.iter().flat_map(|w| [w.current as u64, w.lowered as u64]);
+        let words = self.weights.iter().flat_map(|weight| [weight.current as u64, weight.lowered as u64]);
         Digest::new().all(words).end()
     }
     fn boxed(&self) -> Box<dyn Rule> {

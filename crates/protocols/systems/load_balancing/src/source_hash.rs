@@ -8,7 +8,7 @@
 use netsplit_sim::declare::Settings;
 use netsplit_sim::view::Text;
 
-use super::rule::{Ask, Rule, View};
+use super::rule::{RequestInfo, Rule, View};
 use super::system::declare;
 use netsplit_parts::record::Algorithm;
 
@@ -23,33 +23,34 @@ pub static ALGORITHM: Algorithm = Algorithm {
 /// Creates the source hashing rule.
 #[must_use]
 pub fn make(_settings: &Settings, _backends: u32) -> Box<dyn Rule> {
-    Box::new(SourceHash { last: None })
+    Box::new(SourceHash { last_pick: None })
 }
 
 #[derive(Clone, Debug)]
 struct SourceHash {
-    last: Option<(u32, u32)>,
+    /// The last backend picked, and the number of candidates.
+    last_pick: Option<(u32, u32)>,
 }
 
 impl Rule for SourceHash {
-    fn pick(&mut self, ask: &Ask, view: &View<'_>) -> Option<u32> {
+    fn pick(&mut self, request: &RequestInfo, view: &View<'_>) -> Option<u32> {
         // Use the full weights, because the changing weights of a slow start would keep moving clients.
         let weight = |index: &u32| u64::from(view.peers[*index as usize].weight);
-        let mut left = ask.flow % view.weight_in_use.max(1);
-        let at = view.usable.iter().position(|index| {
-            let here = left < weight(index);
-            left = left.saturating_sub(weight(index));
-            here
+        let mut remaining = request.flow % view.weight_in_use.max(1);
+        let index = view.usable.iter().position(|index| {
+            let is_hit = remaining < weight(index);
+            remaining = remaining.saturating_sub(weight(index));
+            is_hit
         })?;
         // If that backend is not eligible, use the next one that is.
-        let (before, after) = view.usable.split_at(at);
+        let (before, after) = view.usable.split_at(index);
         let pick = after.iter().chain(before).copied().find(|index| view.is_ready(*index))?;
-        self.last = Some((pick, view.usable.len() as u32));
+        self.last_pick = Some((pick, view.usable.len() as u32));
         Some(pick)
     }
     fn why(&self, view: &View<'_>) -> Option<Text> {
-        let (pick, among) = self.last?;
-        Some(Text::new("lb-choice-source").with("n", among).with("c", view.node(pick)))
+        let (pick, candidates) = self.last_pick?;
+        Some(Text::new("lb-choice-source").with("n", candidates).with("c", view.node(pick)))
     }
     fn digest(&self) -> u64 {
         0

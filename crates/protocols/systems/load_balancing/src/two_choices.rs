@@ -10,9 +10,9 @@ use netsplit_sim::draw;
 use netsplit_sim::small;
 use netsplit_sim::view::Text;
 
-use super::rule::{Ask, Rule, View, sign};
+use super::rule::{RequestInfo, Rule, View, sign};
 use super::system::declare;
-use super::weighted_random::place;
+use super::weighted_random::scale_draw;
 use netsplit_parts::declare::count;
 use netsplit_parts::parameters;
 use netsplit_parts::record::Algorithm;
@@ -28,107 +28,111 @@ pub static ALGORITHM: Algorithm = Algorithm {
 parameters! {
     /// Settings of the power of two choices.
     pub struct Config {
-        choices: u32 = count(2, 1, MOST as u64),
+        choices: u32 = count(2, 1, MAX_CHOICES as u64),
     }
 }
 
 /// The maximum number of choices.
-pub(super) const MOST: usize = 16;
+pub(super) const MAX_CHOICES: usize = 16;
 
 /// Creates the power of two choices rule.
 #[must_use]
 pub fn make(settings: &Settings, _backends: u32) -> Box<dyn Rule> {
-    Box::new(Choices { choices: Config::of(settings).choices, drawn: Vec::new(), last: None })
+    Box::new(Choices { choices: Config::of(settings).choices, drawn: Vec::new(), last_pick: None })
 }
 
-/// Samples `count` (at most [`MOST`]) distinct indexes below `len` uniformly, using the random draw `word`.
-pub(super) fn distinct(word: u64, len: u32, count: u32, into: &mut Vec<u32>) {
+/// Samples `count` (at most [`MAX_CHOICES`]) distinct indexes below `len` uniformly, using the random draw
+/// `random`.
+pub(super) fn distinct(random: u64, len: u32, count: u32, into: &mut Vec<u32>) {
     into.clear();
     for i in 0..count.min(len) {
         // Draw among the remaining indexes, then skip over those already taken.
-        let mut place = draw::below(draw::keyed(word, u64::from(i)), len - i);
-        let mut order = [u32::MAX; MOST];
+        let mut index = draw::below(draw::keyed(random, u64::from(i)), len - i);
+        let mut order = [u32::MAX; MAX_CHOICES];
         let drawn = &mut order[..into.len()];
         drawn.copy_from_slice(into);
         small::sort(drawn);
         for taken in drawn.iter() {
-            if place >= *taken {
-                place += 1;
+            if index >= *taken {
+                index += 1;
             }
         }
-        into.push(place);
+        into.push(index);
     }
 }
 
 /// Samples `count` distinct indexes into the eligible backends, in proportion to their weights.
-fn by_weight(word: u64, view: &View<'_>, count: u32, into: &mut Vec<u32>) {
+fn by_weight(random: u64, view: &View<'_>, count: u32, into: &mut Vec<u32>) {
     into.clear();
     for number in 0..count.min(view.ready.len() as u32) {
-        let left = || (0u32..).zip(view.ready).filter(|(at, _)| !into.contains(at));
-        let total = left().map(|(_, backend)| view.weight(*backend)).sum();
-        let mut way = place(draw::keyed(word, u64::from(number)), total);
-        let drawn = left().find(|(_, backend)| {
+        let remaining = || (0u32..).zip(view.ready).filter(|(index, _)| !into.contains(index));
+        let total = remaining().map(|(_, backend)| view.weight(*backend)).sum();
+        let mut offset = scale_draw(draw::keyed(random, u64::from(number)), total);
+        let drawn = remaining().find(|(_, backend)| {
             let weight = view.weight(**backend);
-            let here = way < weight;
-            way = way.saturating_sub(weight);
-            here
+            let is_hit = offset < weight;
+            offset = offset.saturating_sub(weight);
+            is_hit
         });
-        let Some((at, _)) = drawn else { return };
-        into.push(at);
+        let Some((index, _)) = drawn else { return };
+        into.push(index);
     }
 }
 
 /// The last pick and its rival, each with its active requests. `other` is set only if exactly two were
 /// sampled.
 #[derive(Clone, Copy, Debug)]
-struct Last {
+struct LastPick {
     pick: (u32, u32),
     other: Option<(u32, u32)>,
     picked_first: bool,
-    among: u32,
+    candidates: u32,
 }
 
 #[derive(Clone, Debug)]
 struct Choices {
     choices: u32,
     drawn: Vec<u32>,
-    last: Option<Last>,
+    last_pick: Option<LastPick>,
 }
 
 impl Rule for Choices {
-    fn pick(&mut self, ask: &Ask, view: &View<'_>) -> Option<u32> {
+    fn pick(&mut self, request: &RequestInfo, view: &View<'_>) -> Option<u32> {
         if view.even {
-            distinct(ask.word, view.ready.len() as u32, self.choices, &mut self.drawn);
+            distinct(request.word, view.ready.len() as u32, self.choices, &mut self.drawn);
         } else {
-            by_weight(ask.word, view, self.choices, &mut self.drawn);
+            by_weight(request.word, view, self.choices, &mut self.drawn);
         }
-        self.drawn.iter_mut().for_each(|place| *place = view.ready[*place as usize]);
-        let all = self.drawn.iter().copied();
-        let pick = all.reduce(|best, next| if view.lighter(next, best) { next } else { best })?;
+        self.drawn.iter_mut().for_each(|index| *index = view.ready[*index as usize]);
+        let sampled = self.drawn.iter().copied();
+        let pick = sampled.reduce(|best, next| if view.lighter(next, best) { next } else { best })?;
         let picked_first = self.drawn[0] == pick;
         let other = match self.drawn.as_slice() {
             [first, second] => Some(if picked_first { *second } else { *first }),
             _ => None,
         };
-        self.last = Some(Last {
+        self.last_pick = Some(LastPick {
             pick: (pick, view.open(pick)),
             other: other.map(|other| (other, view.open(other))),
             picked_first,
-            among: self.drawn.len() as u32,
+            candidates: self.drawn.len() as u32,
         });
         Some(pick)
     }
     fn why(&self, view: &View<'_>) -> Option<Text> {
-        let last = self.last?;
+        let last = self.last_pick?;
         let (pick, open) = last.pick;
         let picked = view.node(pick);
-        let Some((other, others)) = last.other else {
-            let few = Text::new("lb-choice-few").with("n", last.among);
+        let Some((other, other_open)) = last.other else {
+            let few = Text::new("lb-choice-few").with("n", last.candidates);
             return Some(few.with("c", picked).with("q", open));
         };
         let other = view.node(other);
-        let (a, qa, b, qb) =
-            if last.picked_first { (picked, open, other, others) } else { (other, others, picked, open) };
+        let (a, qa, b, qb) = if last.picked_first {
+            (picked, open, other, other_open)
+        } else {
+            (other, other_open, picked, open)
+        };
         let text = Text::new("lb-choice-two").with("a", a).with("b", b).with("qa", qa);
         Some(text.with("cmp", sign(qa, qb)).with("qb", qb).with("c", picked))
     }

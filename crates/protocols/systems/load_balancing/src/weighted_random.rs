@@ -5,7 +5,7 @@
 use netsplit_sim::declare::Settings;
 use netsplit_sim::view::Text;
 
-use super::rule::{Ask, Rule, View};
+use super::rule::{RequestInfo, Rule, View};
 use super::system::declare;
 use netsplit_parts::record::Algorithm;
 
@@ -16,34 +16,35 @@ pub static ALGORITHM: Algorithm =
 /// Creates the weighted random rule.
 #[must_use]
 pub fn make(_settings: &Settings, _backends: u32) -> Box<dyn Rule> {
-    Box::new(WeightedRandom { last: None })
+    Box::new(WeightedRandom { last_pick: None })
 }
 
-/// Scales the random draw `word` to `0..total`.
-pub(super) fn place(word: u64, total: u64) -> u64 {
-    ((u128::from(word) * u128::from(total)) >> 64) as u64
+/// Scales the random draw `random` to `0..total`.
+pub(super) fn scale_draw(random: u64, total: u64) -> u64 {
+    ((u128::from(random) * u128::from(total)) >> 64) as u64
 }
 
 #[derive(Clone, Debug)]
 struct WeightedRandom {
-    last: Option<(u32, u32)>,
+    /// The last backend picked, and its share of the total weight in thousandths.
+    last_pick: Option<(u32, u32)>,
 }
 
 impl Rule for WeightedRandom {
-    fn pick(&mut self, ask: &Ask, view: &View<'_>) -> Option<u32> {
+    fn pick(&mut self, request: &RequestInfo, view: &View<'_>) -> Option<u32> {
         let total: u64 = view.ready.iter().map(|index| view.weight(*index)).sum();
-        let mut left = place(ask.word, total);
+        let mut remaining = scale_draw(request.word, total);
         let pick = *view.ready.iter().find(|index| {
             let weight = view.weight(**index);
-            let here = left < weight;
-            left = left.saturating_sub(weight);
-            here
+            let is_hit = remaining < weight;
+            remaining = remaining.saturating_sub(weight);
+            is_hit
         })?;
-        self.last = Some((pick, (view.weight(pick) * 1000 / total.max(1)) as u32));
+        self.last_pick = Some((pick, (view.weight(pick) * 1000 / total.max(1)) as u32));
         Some(pick)
     }
     fn why(&self, view: &View<'_>) -> Option<Text> {
-        let (pick, permille) = self.last?;
+        let (pick, permille) = self.last_pick?;
         let share = format!("{}.{}", permille / 10, permille % 10);
         Some(Text::new("lb-choice-weighted-random").with("c", view.node(pick)).with("share", share))
     }

@@ -8,10 +8,10 @@ use netsplit_sim::view::Text;
 
 use super::super::presets::PRESETS;
 use super::super::rule::Make;
-use super::balancer::outlier::LONGEST;
+use super::balancer::outlier::MAX_EJECTION_TIME;
 use super::balancer::view::Measured;
 use super::message::MESSAGES;
-use super::params::{Balancing, Tiers};
+use super::params::{BalancerSettings, TierSettings};
 pub use super::params::{HOUR, SHARED, with};
 use super::{cluster, cluster_with};
 use netsplit_parts::operations::Object;
@@ -36,7 +36,7 @@ pub fn build(setup: &Setup, rule: Make) -> Box<dyn Simulation> {
 
 /// Builds a run with this rule, in which backends report when they are idle.
 #[must_use]
-pub fn build_telling(setup: &Setup, rule: Make) -> Box<dyn Simulation> {
+pub fn build_with_idle_reports(setup: &Setup, rule: Make) -> Box<dyn Simulation> {
     Box::new(cluster_with(setup, rule, true))
 }
 
@@ -89,38 +89,42 @@ pub(crate) const HASHED_START: Start = Start {
 };
 
 fn warnings(setup: &Setup) -> Vec<Text> {
-    let (limit, parts) = (Balancing::of(&setup.settings).max_open, Tiers::of(&setup.settings).fan_out);
+    let (limit, parts) =
+        (BalancerSettings::of(&setup.settings).max_open, TierSettings::of(&setup.settings).fan_out);
     let warning = || Text::new("lb-warning-fan-out").with("limit", limit).with("parts", parts);
     (1..parts).contains(&limit).then(warning).into_iter().collect()
 }
 
 /// How long health checks can keep a backend out of rotation after it has recovered.
 pub(crate) fn readmission_time(settings: &Settings) -> Nanos {
-    let set = Balancing::of(settings);
-    let active = set.check_interval.saturating_mul(u64::from(set.check_rise) + 1);
-    let passive = if set.max_fails > 0 { set.fail_timeout } else { 0 };
+    let balancing = BalancerSettings::of(settings);
+    let active = balancing.check_interval.saturating_mul(u64::from(balancing.check_rise) + 1);
+    let passive = if balancing.max_fails > 0 { balancing.fail_timeout } else { 0 };
     // Each ejection of a backend lasts longer than the one before.
-    let ejection =
-        if detects_outliers(&set) { set.outlier_ejection.max(LONGEST) + set.outlier_interval } else { 0 };
+    let ejection = if detects_outliers(&balancing) {
+        balancing.outlier_ejection.max(MAX_EJECTION_TIME) + balancing.outlier_interval
+    } else {
+        0
+    };
     active.max(passive).max(ejection)
 }
 
-fn detects_outliers(set: &Balancing) -> bool {
-    set.outlier_errors > 0 || set.outlier_success > 0
+fn detects_outliers(settings: &BalancerSettings) -> bool {
+    settings.outlier_errors > 0 || settings.outlier_success > 0
 }
 
 /// Whether a few errors can take every backend out of rotation for longer than a brief outage.
-fn can_eject_all(set: &Balancing) -> bool {
-    let by_outliers = detects_outliers(set) && set.outlier_max_percent == 100;
-    let by_failures = set.max_fails > 0 && set.fail_timeout > 10 * SECOND;
-    set.panic_threshold == 0 && (by_outliers || by_failures)
+fn can_eject_all(settings: &BalancerSettings) -> bool {
+    let by_outliers = detects_outliers(settings) && settings.outlier_max_percent == 100;
+    let by_failures = settings.max_fails > 0 && settings.fail_timeout > 10 * SECOND;
+    settings.panic_threshold == 0 && (by_outliers || by_failures)
 }
 
 fn promises(settings: &Settings) -> Vec<Promise> {
-    let set = Balancing::of(settings);
-    let checks = set.max_fails > 0 || set.outlier_errors > 0 || set.check_interval > 0;
-    let retries = set.retries > 0;
-    let ejects_all = can_eject_all(&set);
+    let balancing = BalancerSettings::of(settings);
+    let checks = balancing.max_fails > 0 || balancing.outlier_errors > 0 || balancing.check_interval > 0;
+    let retries = balancing.retries > 0;
+    let ejects_all = can_eject_all(&balancing);
     vec![
         Promise {
             id: "answers",

@@ -32,10 +32,10 @@ pub struct Work {
 impl Work {
     /// Creates the work for a deep health check, which is processed like a request.
     #[must_use]
-    pub fn probe(number: u64, word: u64) -> Self {
+    pub fn probe(number: u64, random: u64) -> Self {
         let operation = Operation { number, function: Function::Call, key: 0, value: 0, expected: 0 };
         let client = NodeId(u32::MAX);
-        let request = Request { client, operation, attempt: 0, work: word, session: 0, patience: 0 };
+        let request = Request { client, operation, attempt: 0, work: random, session: 0, patience: 0 };
         Self { ticket: number, request, patience: 0, twin: None }
     }
 }
@@ -109,9 +109,11 @@ impl Message for Hop {
                 digest::of(&[tag, *ticket, answer])
             }
             Self::Connect(ticket) | Self::Accepted(ticket) => digest::of(&[tag, *ticket]),
-            Self::Register(joins, life) => digest::of(&[tag, u64::from(*life) << 1 | u64::from(*joins)]),
-            Self::Probe(number, kind, word) => digest::of(&[tag, *number, *kind as u64, *word]),
-            Self::Well(number, well) => digest::of(&[tag, *number, u64::from(*well)]),
+            Self::Register(joins, incarnation) => {
+                digest::of(&[tag, u64::from(*incarnation) << 1 | u64::from(*joins)])
+            }
+            Self::Probe(number, kind, random) => digest::of(&[tag, *number, *kind as u64, *random]),
+            Self::Well(number, is_success) => digest::of(&[tag, *number, u64::from(*is_success)]),
             Self::Idle => tag,
             Self::View(open) => Digest::new().add(tag).all(open.iter().map(|n| u64::from(*n))).end(),
         }

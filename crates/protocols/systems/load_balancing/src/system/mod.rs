@@ -31,7 +31,9 @@ use netsplit_parts::record::Setup;
 use backend::{Backend, BackendConfig};
 use balancer::BalancerConfig;
 pub use balancer::{Balancer, Ledger, Peer};
-use params::{Abandoned, Balancing, Discipline, Resending, Spread, Tiers, Working};
+use params::{
+    Abandoned, BackendSettings, BalancerSettings, Discipline, ResendSettings, Spread, TierSettings,
+};
 use router::{Router, RouterConfig};
 pub use tier::Tier;
 
@@ -46,22 +48,23 @@ pub fn cluster(setup: &Setup, rule: Make) -> Cluster<Hosted<Tier>> {
     cluster_with(setup, rule, false)
 }
 
-/// Like [`cluster`], but if `tells_idle` is set, backends report when they are idle.
+/// Like [`cluster`], but if `reports_idle` is set, backends report when they are idle.
 #[must_use]
-pub fn cluster_with(setup: &Setup, rule: Make, tells_idle: bool) -> Cluster<Hosted<Tier>> {
+pub fn cluster_with(setup: &Setup, rule: Make, reports_idle: bool) -> Cluster<Hosted<Tier>> {
     let settings = &setup.settings;
-    let (tiers, abandoned) = (Tiers::of(settings), Working::of(settings).abandoned);
-    let (fronts, routers) = (tiers.balancers, tiers.routers);
+    let (tiers, abandoned) = (TierSettings::of(settings), BackendSettings::of(settings).abandoned);
+    let (balancer_count, routers) = (tiers.balancers, tiers.routers);
     let backends = setup.nodes + setup.spares;
-    let balancers: Arc<[NodeId]> = (0..fronts).map(NodeId).collect();
-    let database = (tiers.databases > 0).then_some(NodeId(fronts + backends + routers));
-    let first_client = fronts + backends + routers + u32::from(database.is_some());
+    let balancers: Arc<[NodeId]> = (0..balancer_count).map(NodeId).collect();
+    let database = (tiers.databases > 0).then_some(NodeId(balancer_count + backends + routers));
+    let first_client = balancer_count + backends + routers + u32::from(database.is_some());
     let clients = setup.workload.clients;
     let hash = |name: String| draw::mix(draw::hash_bytes(name.as_bytes()));
     let flows: Arc<Vec<u64>> = Arc::new((1..=clients).map(|n| hash(format!("c{n}"))).collect());
-    let backend_name = |at: u32| format!("b{}", at + 1);
-    let own = |name: &str| Working { abandoned, ..Working::of(setup.settings_of(name)) };
-    let front = Arc::new(RouterConfig {
+    let backend_name = |index: u32| format!("b{}", index + 1);
+    let overrides =
+        |name: &str| BackendSettings { abandoned, ..BackendSettings::of(setup.settings_of(name)) };
+    let router_config = Arc::new(RouterConfig {
         balancers: Arc::clone(&balancers),
         maglev: tiers.spread == Spread::Maglev,
         check: tiers.front_check,
@@ -69,44 +72,44 @@ pub fn cluster_with(setup: &Setup, rule: Make, tells_idle: bool) -> Cluster<Host
         first_client,
     });
     let config = Arc::new(BalancerConfig {
-        set: Balancing::of(settings),
+        settings: BalancerSettings::of(settings),
         tiers,
         abandoned,
-        retries_non_idempotent: Resending::of(settings).retry_non_idempotent,
+        retries_non_idempotent: ResendSettings::of(settings).retry_non_idempotent,
         balancers: Arc::clone(&balancers),
-        first: fronts,
+        first: balancer_count,
         present: setup.nodes,
-        weights: (0..backends).map(|at| own(&backend_name(at)).weight).collect(),
+        weights: (0..backends).map(|index| overrides(&backend_name(index)).weight).collect(),
         flows,
         first_client,
         client_timeout: setup.workload.timeout,
         reports_limits: !settings.attachment().is_empty(),
     });
     let mut servers: Vec<(NodeMeta, Tier)> = Vec::new();
-    for at in 0..fronts {
-        let meta = setup.meta(format!("lb{}", at + 1), declare::BALANCER);
+    for index in 0..balancer_count {
+        let meta = setup.meta(format!("lb{}", index + 1), declare::BALANCER);
         servers.push((meta, Tier::Balancer(Balancer::new(Arc::clone(&config), rule(settings, backends)))));
     }
-    for at in 0..backends {
+    for index in 0..backends {
         let config = BackendConfig {
-            set: own(&backend_name(at)),
+            settings: overrides(&backend_name(index)),
             balancers: Arc::clone(&balancers),
-            registers: at >= setup.nodes,
-            tells_idle,
+            registers: index >= setup.nodes,
+            reports_idle,
             database,
             is_database: false,
         };
-        servers.push(worker(setup, backend_name(at), declare::BACKEND, config));
+        servers.push(worker(setup, backend_name(index), declare::BACKEND, config));
     }
-    for at in 0..routers {
-        let meta = setup.meta(format!("r{}", at + 1), declare::ROUTER);
-        servers.push((meta, Tier::Router(Router::new(Arc::clone(&front)))));
+    for index in 0..routers {
+        let meta = setup.meta(format!("r{}", index + 1), declare::ROUTER);
+        servers.push((meta, Tier::Router(Router::new(Arc::clone(&router_config)))));
     }
     if database.is_some() {
-        let own = Tiers::of(setup.settings_of("db1"));
-        let set = Working {
-            service: own.database_service,
-            workers: own.database_workers,
+        let overrides = TierSettings::of(setup.settings_of("db1"));
+        let database_settings = BackendSettings {
+            service: overrides.database_service,
+            workers: overrides.database_workers,
             queue_limit: 0,
             weight: 1,
             discipline: Discipline::Queue,
@@ -118,21 +121,21 @@ pub fn cluster_with(setup: &Setup, rule: Make, tells_idle: bool) -> Cluster<Host
             error_latency: 0,
         };
         let config = BackendConfig {
-            set,
+            settings: database_settings,
             balancers: Arc::default(),
             registers: false,
-            tells_idle: false,
+            reports_idle: false,
             database: None,
             is_database: true,
         };
         servers.push(worker(setup, "db1".to_owned(), declare::DATABASE, config));
     }
-    let asked = if routers > 0 {
-        (fronts + backends..fronts + backends + routers).map(NodeId).collect()
+    let entry_points = if routers > 0 {
+        (balancer_count + backends..balancer_count + backends + routers).map(NodeId).collect()
     } else {
         balancers.to_vec()
     };
-    let clients = ClientConfig::new(setup.workload.clone(), asked, Route::Session);
+    let clients = ClientConfig::new(setup.workload.clone(), entry_points, Route::Session);
     let mut clients = clients.with_objects(declare::BASE.operations);
     clients.cancels = abandoned == Abandoned::Cancel;
     clients.tells_patience = abandoned == Abandoned::Deadline;
@@ -142,8 +145,8 @@ pub fn cluster_with(setup: &Setup, rule: Make, tells_idle: bool) -> Cluster<Host
 
 fn worker(setup: &Setup, name: String, role: u8, config: BackendConfig) -> (NodeMeta, Tier) {
     let mut meta = setup.meta(name, role);
-    (meta.workers, meta.queue_limit) = (config.set.workers, config.set.queue_limit);
-    meta.cores = if config.sharing() { config.set.workers } else { 0 };
+    (meta.workers, meta.queue_limit) = (config.settings.workers, config.settings.queue_limit);
+    meta.cores = if config.sharing() { config.settings.workers } else { 0 };
     meta.absent = config.registers;
     if config.database.is_some() {
         meta.patience.push((declare::DATABASE, DATABASE_KEEPALIVE));

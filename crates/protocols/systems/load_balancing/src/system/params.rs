@@ -11,22 +11,22 @@ use netsplit_parts::{choices, parameters};
 pub const HOUR: Nanos = 3600 * SECOND;
 
 /// A duration parameter whose default, 0, disables the feature.
-const fn off() -> Parameter<Nanos> {
+const fn optional_duration() -> Parameter<Nanos> {
     duration(0, 0, HOUR)
 }
 
 /// A count parameter whose default, 0, disables the feature.
-const fn none(most: u64) -> Parameter<u32> {
-    count(0, 0, most)
+const fn optional_count(max: u64) -> Parameter<u32> {
+    count(0, 0, max)
 }
 
-const fn percent(usual: u64) -> Parameter<u32> {
-    count(usual, 0, 100)
+const fn percent(default: u64) -> Parameter<u32> {
+    count(default, 0, 100)
 }
 
 parameters! {
     /// The settings of a backend.
-    pub struct Working {
+    pub struct BackendSettings {
         service: Distribution = distribution(DefaultDistribution::Exponential(100 * MILLISECOND), HOUR),
         workers: u32 = count(1, 1, 10_000),
         /// The queue capacity, or 0 for no limit.
@@ -34,10 +34,10 @@ parameters! {
         weight: u32 = count(1, 1, 1000).in_group("backends"),
         discipline: Discipline = Discipline::OPTION.in_group("backends"),
         /// The time that caches take to warm up, or 0 for no warm-up.
-        warm_up: Nanos = off().in_group("backends"),
+        warm_up: Nanos = optional_duration().in_group("backends"),
         cold_factor: f64 = real(4.0, 1.0, 100.0).in_group("backends"),
         /// The queueing delay at which a request is shed, or 0 for never.
-        shed_wait: Nanos = off().in_group("backends"),
+        shed_wait: Nanos = optional_duration().in_group("backends"),
         abandoned: Abandoned = Abandoned::OPTION.in_group("backends"),
         /// The time from which the backend returns errors, or 0 for never.
         error_from: Nanos = duration(0, 0, 86_400 * SECOND).in_group("backends"),
@@ -47,44 +47,44 @@ parameters! {
 
 parameters! {
     /// The settings of a balancer. A value of 0 disables a feature if the parameter's help says so.
-    pub struct Balancing {
-        check_interval: Nanos = off().in_group("checks"),
+    pub struct BalancerSettings {
+        check_interval: Nanos = optional_duration().in_group("checks"),
         check_kind: Check = Check::OPTION.in_group("checks"),
         check_timeout: Nanos = duration(SECOND, MILLISECOND, HOUR).in_group("checks"),
         check_fall: u32 = count(3, 1, 100).in_group("checks"),
         check_rise: u32 = count(2, 1, 100).in_group("checks"),
-        max_fails: u32 = none(1000).in_group("checks"),
+        max_fails: u32 = optional_count(1000).in_group("checks"),
         fail_timeout: Nanos = duration(10 * SECOND, MILLISECOND, HOUR).in_group("checks"),
-        outlier_errors: u32 = none(1000).in_group("checks"),
+        outlier_errors: u32 = optional_count(1000).in_group("checks"),
         /// The success rate threshold, in thousandths of a standard deviation below the mean.
-        outlier_success: u32 = none(10_000).in_group("checks"),
+        outlier_success: u32 = optional_count(10_000).in_group("checks"),
         outlier_interval: Nanos = duration(10 * SECOND, MILLISECOND, HOUR).in_group("checks"),
         outlier_ejection: Nanos = duration(30 * SECOND, MILLISECOND, HOUR).in_group("checks"),
         /// The maximum percentage of backends that can be ejected.
         outlier_max_percent: u32 = percent(10).in_group("checks"),
         /// The percentage of healthy backends below which health is ignored.
         panic_threshold: u32 = percent(0).in_group("checks"),
-        connect_timeout: Nanos = off().in_group("retries"),
+        connect_timeout: Nanos = optional_duration().in_group("retries"),
         response_timeout: Nanos = duration(60 * SECOND, MILLISECOND, HOUR).in_group("retries"),
-        request_timeout: Nanos = off().in_group("retries"),
-        retries: u32 = none(10).in_group("retries"),
+        request_timeout: Nanos = optional_duration().in_group("retries"),
+        retries: u32 = optional_count(10).in_group("retries"),
         retry_on: RetryOn = RetryOn::OPTION.in_group("retries"),
         retry_elsewhere: bool = switch(true).in_group("retries"),
         retry_once: bool = switch(false).in_group("retries"),
-        retry_backoff: Nanos = off().in_group("retries"),
-        retry_pause: Nanos = off().in_group("retries"),
-        retry_open: u32 = none(100_000).in_group("retries"),
+        retry_backoff: Nanos = optional_duration().in_group("retries"),
+        retry_pause: Nanos = optional_duration().in_group("retries"),
+        retry_open: u32 = optional_count(100_000).in_group("retries"),
         /// The limit on active retries, as a percentage of active requests.
         retry_budget: u32 = percent(0).in_group("retries"),
         /// The percentage of requests that are not idempotent, besides the writes of a design.
         non_idempotent: u32 = percent(0).in_group("retries"),
         hedge: Hedge = Hedge::OPTION.in_group("retries"),
         hedge_after: Nanos = duration(50 * MILLISECOND, 0, HOUR).in_group("retries"),
-        maxconn: u32 = none(100_000).in_group("limits"),
-        queue_max: u32 = none(1_000_000).in_group("limits"),
-        queue_timeout: Nanos = off().in_group("limits"),
-        max_open: u32 = none(1_000_000).in_group("limits"),
-        slow_start: Nanos = off().in_group("limits"),
+        maxconn: u32 = optional_count(100_000).in_group("limits"),
+        queue_max: u32 = optional_count(1_000_000).in_group("limits"),
+        queue_timeout: Nanos = optional_duration().in_group("limits"),
+        max_open: u32 = optional_count(1_000_000).in_group("limits"),
+        slow_start: Nanos = optional_duration().in_group("limits"),
         /// The percentage of its weight that a backend starts with.
         slow_start_least: u32 = percent(10).in_group("limits"),
         sticky: Sticky = Sticky::OPTION.in_group("limits"),
@@ -94,7 +94,7 @@ parameters! {
 parameters! {
     /// A balancer's policy for requests that are not idempotent.
     #[non_exhaustive]
-    pub struct Resending {
+    pub struct ResendSettings {
         /// Whether they are retried and hedged like any other request.
         retry_non_idempotent: bool = switch(false).in_group("retries"),
     }
@@ -102,10 +102,10 @@ parameters! {
 
 parameters! {
     /// The settings of the topology: balancers, routers, fan-out and the database.
-    pub struct Tiers {
+    pub struct TierSettings {
         balancers: u32 = count(1, 1, 64).in_group("tiers"),
         /// The interval at which balancers exchange load counts, or 0 for never.
-        view_sync: Nanos = off().in_group("tiers"),
+        view_sync: Nanos = optional_duration().in_group("tiers"),
         routers: u32 = count(0, 0, 8).in_group("tiers"),
         spread: Spread = Spread::OPTION.in_group("tiers"),
         front_check: Nanos = duration(SECOND, MILLISECOND, HOUR).in_group("tiers"),
@@ -113,8 +113,8 @@ parameters! {
         databases: u32 = count(0, 0, 1).in_group("tiers"),
         database_service: Distribution = distribution(DefaultDistribution::Exponential(10 * MILLISECOND), HOUR).in_group("tiers"),
         database_workers: u32 = count(4, 1, 10_000).in_group("tiers"),
-        /// The planted bug. The last two variants of `Mistake` can be set only by tests.
-        broken: Mistake = choice(&[("none", ""), ("left_out_chosen", ""), ("leak", "")]).in_group("broken"),
+        /// The planted bug. The last two variants of `PlantedBug` can be set only by tests.
+        broken: PlantedBug = choice(&[("none", ""), ("left_out_chosen", ""), ("leak", "")]).in_group("broken"),
     }
 }
 
@@ -199,7 +199,7 @@ choices! {
 
 choices! {
     /// A planted bug.
-    pub enum Mistake {
+    pub enum PlantedBug {
         /// No bug.
         Nothing = "none",
         /// The balancer still picks backends that a health check excludes.
@@ -214,11 +214,19 @@ choices! {
 }
 
 /// How many parameters all rules share.
-pub const SHARED: usize =
-    Working::TABLE.len() + Balancing::TABLE.len() + Resending::TABLE.len() + Tiers::TABLE.len();
+pub const SHARED: usize = BackendSettings::TABLE.len()
+    + BalancerSettings::TABLE.len()
+    + ResendSettings::TABLE.len()
+    + TierSettings::TABLE.len();
 
 /// Concatenates a rule's own parameters and the shared ones.
 #[must_use]
-pub const fn with<const ALL: usize>(own: &[Param]) -> [Param; ALL] {
-    concat(&[own, Working::TABLE, Balancing::TABLE, Resending::TABLE, Tiers::TABLE])
+pub const fn with<const ALL: usize>(rule_params: &[Param]) -> [Param; ALL] {
+    concat(&[
+        rule_params,
+        BackendSettings::TABLE,
+        BalancerSettings::TABLE,
+        ResendSettings::TABLE,
+        TierSettings::TABLE,
+    ])
 }

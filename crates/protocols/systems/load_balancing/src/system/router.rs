@@ -25,10 +25,10 @@ use netsplit_parts::host::Envelope;
 use netsplit_parts::maglev;
 
 /// The size of a router's Maglev table.
-const TABLE: u32 = 65_537;
+const MAGLEV_TABLE_SIZE: u32 = 65_537;
 /// The number of unanswered probes at which a balancer is removed. It includes the probe just sent, so 3
 /// means two consecutive misses.
-pub(super) const MISSES: u32 = 3;
+pub(super) const MAX_MISSED_PROBES: u32 = 3;
 
 /// The configuration that all routers share.
 #[derive(Debug)]
@@ -82,7 +82,7 @@ impl Router {
     }
 
     fn refresh(&mut self) -> bool {
-        let up = |at: &u32| self.missed[*at as usize] < MISSES;
+        let up = |index: &u32| self.missed[*index as usize] < MAX_MISSED_PROBES;
         let live: Vec<u32> = (0..self.missed.len() as u32).filter(up).collect();
         if live == self.live {
             return false;
@@ -90,8 +90,8 @@ impl Router {
         let before: Vec<Option<u32>> = self.config.flows.iter().map(|flow| self.balancer(*flow)).collect();
         self.live = live;
         if self.config.maglev {
-            let all: Vec<(u32, u64)> = self.live.iter().map(|at| (*at, 1)).collect();
-            self.table = Arc::new(maglev::table(&all, |at| format!("lb{}", at + 1), TABLE));
+            let all: Vec<(u32, u64)> = self.live.iter().map(|index| (*index, 1)).collect();
+            self.table = Arc::new(maglev::table(&all, |index| format!("lb{}", index + 1), MAGLEV_TABLE_SIZE));
         }
         let after = self.config.flows.iter().map(|flow| self.balancer(*flow));
         self.moved += before.iter().zip(after).filter(|(a, b)| a.is_some() && *a != b).count() as u64;
@@ -102,7 +102,7 @@ impl Router {
     /// The balancer of a flow.
     pub(super) fn balancer(&self, flow: u64) -> Option<u32> {
         if self.config.maglev {
-            return self.table.get((flow % u64::from(TABLE)) as usize).copied();
+            return self.table.get((flow % u64::from(MAGLEV_TABLE_SIZE)) as usize).copied();
         }
         let count = self.live.len() as u64;
         (count > 0).then(|| self.live[(flow % count) as usize])
@@ -136,7 +136,7 @@ impl Role<Tier> for Router {
                     ClientMessage::Reply(_) => return,
                 };
                 let flow = client.0.checked_sub(self.config.first_client);
-                let flow = flow.and_then(|at| self.config.flows.get(at as usize)).copied().unwrap_or(0);
+                let flow = flow.and_then(|index| self.config.flows.get(index as usize)).copied().unwrap_or(0);
                 if let Some(balancer) = self.balancer(flow) {
                     self.forwarded += 1;
                     let to = self.config.balancers[balancer as usize];
@@ -144,10 +144,10 @@ impl Role<Tier> for Router {
                 }
             }
             Envelope::Server(Hop::Well(number, _)) => {
-                if let Some(at) = self.config.balancers.iter().position(|balancer| *balancer == from)
+                if let Some(index) = self.config.balancers.iter().position(|balancer| *balancer == from)
                     && number == self.probes
                 {
-                    self.missed[at] = 0;
+                    self.missed[index] = 0;
                     self.changed(ctx);
                 }
             }
@@ -155,7 +155,7 @@ impl Role<Tier> for Router {
         }
     }
     fn timer(&mut self, _: TierTimer, ctx: &mut Ctx<'_, Tier>) {
-        self.missed.iter_mut().for_each(|missed| *missed = (*missed + 1).min(MISSES));
+        self.missed.iter_mut().for_each(|missed| *missed = (*missed + 1).min(MAX_MISSED_PROBES));
         self.probes += 1;
         let probe = Envelope::Server(Hop::Probe(self.probes, Check::Shallow, 0));
         ctx.send_all(self.config.balancers.iter().copied(), &probe);
@@ -163,8 +163,8 @@ impl Role<Tier> for Router {
         ctx.set_timer(self.config.check, TierTimer::Router(RouterTimer::Check));
     }
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Tier>) {
-        if let Some(at) = self.config.balancers.iter().position(|balancer| *balancer == peer) {
-            self.missed[at] = MISSES;
+        if let Some(index) = self.config.balancers.iter().position(|balancer| *balancer == peer) {
+            self.missed[index] = MAX_MISSED_PROBES;
             self.changed(ctx);
         }
     }

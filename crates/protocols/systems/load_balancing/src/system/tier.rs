@@ -38,8 +38,8 @@ pub enum TierTimer {
 
 impl Overview for Tier {
     fn overview(servers: &[(usize, &Self)], up: &[bool], clients: ClientTotals) -> ClusterView {
-        let up = |at: &usize| up.get(*at).copied().unwrap_or(false);
-        let live = servers.iter().filter(|(at, _)| up(at));
+        let up = |index: &usize| up.get(*index).copied().unwrap_or(false);
+        let live = servers.iter().filter(|(index, _)| up(index));
         let balancers: Vec<&Balancer> = live.filter_map(|(_, server)| server.balancer()).collect();
         let backends = servers.iter().filter_map(|(_, server)| server.backend());
         let done = backends.filter(|backend| !backend.is_database()).map(Backend::done).sum();

@@ -4,46 +4,52 @@ use netsplit_sim::node::NodeStatus;
 use netsplit_sim::view::{Body, Detail, Item, NodeView, Text};
 
 use super::backend::{Backend, Stage};
-use super::router::{MISSES, Router};
+use super::router::{MAX_MISSED_PROBES, Router};
 
 /// Builds a backend's node view.
-pub(super) fn backend(me: &Backend, look: &NodeStatus, detail: Detail) -> NodeView {
-    let role = if me.config.is_database { "role-database" } else { "role-backend" };
+pub(super) fn backend(backend: &Backend, status: &NodeStatus, detail: Detail) -> NodeView {
+    let role = if backend.config.is_database { "role-database" } else { "role-backend" };
     let mut view = NodeView::new(Body::Backend, role);
-    view.hue = u32::from(me.failing);
+    view.hue = u32::from(backend.failing);
     if detail >= Detail::Card {
-        view.items.push(Item::Queue(look.busy, look.waiting, me.config.set.queue_limit));
-        view.items.push(Item::Fact("lb-served", me.served.to_string()));
-        view.items.push(Item::Fact("lb-errors", me.errors.to_string()));
-        if me.failing {
+        view.items.push(Item::Queue(status.busy, status.waiting, backend.config.settings.queue_limit));
+        view.items.push(Item::Fact("lb-served", backend.served.to_string()));
+        view.items.push(Item::Fact("lb-errors", backend.errors.to_string()));
+        if backend.failing {
             view.items.push(Item::Line(Text::new("lb-answers-errors")));
         }
-        if me.draining {
+        if backend.draining {
             view.items.push(Item::Line(Text::new("lb-draining")));
         }
     }
     if detail == Detail::Full {
-        view.items.push(Item::Fact("lb-turned-away", me.turned_away.to_string()));
-        view.items.push(Item::Fact("lb-stopped", me.stopped.to_string()));
-        let called = me.running.iter().filter(|(_, r)| matches!(r.stage, Stage::Called)).count();
-        if me.config.database.is_some() {
-            view.items.push(Item::Fact("lb-waits-for-database", called.to_string()));
+        view.items.push(Item::Fact("lb-turned-away", backend.rejected.to_string()));
+        view.items.push(Item::Fact("lb-stopped", backend.aborted.to_string()));
+        let awaiting_database =
+            backend.running.iter().filter(|(_, job)| matches!(job.stage, Stage::AwaitingDependency)).count();
+        if backend.config.database.is_some() {
+            view.items.push(Item::Fact("lb-waits-for-database", awaiting_database.to_string()));
         }
     }
     view
 }
 
 /// Builds a router's node view.
-pub(super) fn router(me: &Router, detail: Detail) -> NodeView {
+pub(super) fn router(router: &Router, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Balancer, "role-front-router");
     if detail >= Detail::Card {
-        view.items.push(Item::Fact("lb-forwarded", me.forwarded.to_string()));
-        view.items.push(Item::Fact("lb-flows-moved", me.moved.to_string()));
+        view.items.push(Item::Fact("lb-forwarded", router.forwarded.to_string()));
+        view.items.push(Item::Fact("lb-flows-moved", router.moved.to_string()));
     }
     if detail == Detail::Full {
-        let rows = me.config.balancers.iter().enumerate().map(|(at, node)| {
-            let count = me.config.flows.iter().filter(|f| me.balancer(**f) == Some(at as u32)).count();
-            (node.0, count.to_string(), u32::from(me.missed[at] >= MISSES))
+        let rows = router.config.balancers.iter().enumerate().map(|(index, node)| {
+            let count = router
+                .config
+                .flows
+                .iter()
+                .filter(|flow| router.balancer(**flow) == Some(index as u32))
+                .count();
+            (node.0, count.to_string(), u32::from(router.missed[index] >= MAX_MISSED_PROBES))
         });
         view.items.push(Item::Matrix("lb-flows-by-balancer", rows.collect()));
     }

@@ -10,55 +10,57 @@ use super::tier::Tier;
 use netsplit_parts::host::AsServer;
 
 /// The number of balancer events between checks of the active request counts.
-const NOW_AND_THEN: u64 = 64;
+const COUNT_CHECK_INTERVAL: u64 = 64;
 
 /// Checks the balancers' invariants.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
     /// For each balancer, the version of its rotation that was checked last.
-    lists: Vec<u64>,
+    rotation_versions: Vec<u64>,
     events: u64,
-    told_left_out: bool,
-    told_open: bool,
+    reported_left_out: bool,
+    reported_open_count: bool,
 }
 
 impl Watch {
     /// `left_out_unused`: no backend that a health check excludes is in rotation.
-    fn left_out(&mut self, who: NodeId, balancer: &Balancer) -> Option<Violation> {
-        if self.lists.len() <= who.index() {
-            self.lists.resize(who.index() + 1, 0);
+    fn check_rotation(&mut self, node_id: NodeId, balancer: &Balancer) -> Option<Violation> {
+        if self.rotation_versions.len() <= node_id.index() {
+            self.rotation_versions.resize(node_id.index() + 1, 0);
         }
-        let lists = balancer.lists()?;
-        if self.told_left_out || std::mem::replace(&mut self.lists[who.index()], lists) == lists {
+        let version = balancer.rotation_version()?;
+        if self.reported_left_out
+            || std::mem::replace(&mut self.rotation_versions[node_id.index()], version) == version
+        {
             return None;
         }
-        let backend = balancer.node(balancer.used_though_out()?);
-        self.told_left_out = true;
-        let text = Text::new("breach-lb-left-out").with("node", who).with("backend", backend);
-        Some(Violation::new("left_out_unused", &[who.index(), backend.index()], text))
+        let backend = balancer.node(balancer.excluded_in_rotation()?);
+        self.reported_left_out = true;
+        let text = Text::new("breach-lb-left-out").with("node", node_id).with("backend", backend);
+        Some(Violation::new("left_out_unused", &[node_id.index(), backend.index()], text))
     }
 
     /// `open_counted`: a balancer's active request count for a backend equals its attempts in flight there.
-    fn open(&mut self, who: NodeId, balancer: &Balancer) -> Option<Violation> {
+    fn check_open_counts(&mut self, node_id: NodeId, balancer: &Balancer) -> Option<Violation> {
         self.events += 1;
-        if self.told_open || !self.events.is_multiple_of(NOW_AND_THEN) {
+        if self.reported_open_count || !self.events.is_multiple_of(COUNT_CHECK_INTERVAL) {
             return None;
         }
-        let mut live = vec![0; balancer.peers().len()];
-        balancer.tries().for_each(|(backend, _)| live[backend as usize] += 1);
-        let mut books = balancer.peers().iter().zip(live).zip(0..);
-        let ((peer, live), at) = books.find(|((peer, live), _)| peer.open != *live)?;
-        self.told_open = true;
-        let backend = balancer.node(at);
-        let text = Text::new("breach-lb-open").with("node", who).with("backend", backend);
-        let text = text.with("counted", peer.open).with("under_way", live);
-        Some(Violation::new("open_counted", &[who.index(), backend.index()], text))
+        let mut in_flight = vec![0; balancer.peers().len()];
+        balancer.tries().for_each(|(backend, _)| in_flight[backend as usize] += 1);
+        let mut counts = balancer.peers().iter().zip(in_flight).zip(0..);
+        let ((peer, in_flight), index) = counts.find(|((peer, in_flight), _)| peer.open != *in_flight)?;
+        self.reported_open_count = true;
+        let backend = balancer.node(index);
+        let text = Text::new("breach-lb-open").with("node", node_id).with("backend", backend);
+        let text = text.with("counted", peer.open).with("under_way", in_flight);
+        Some(Violation::new("open_counted", &[node_id.index(), backend.index()], text))
     }
 }
 
 impl<N: AsServer<Tier>> watch::Watch<N> for Watch {
-    fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Violation> {
-        let balancer = nodes.get(who.index())?.server()?.balancer()?;
-        self.left_out(who, balancer).or_else(|| self.open(who, balancer))
+    fn after(&mut self, nodes: &[N], node_id: NodeId, _: &[bool]) -> Option<Violation> {
+        let balancer = nodes.get(node_id.index())?.server()?.balancer()?;
+        self.check_rotation(node_id, balancer).or_else(|| self.check_open_counts(node_id, balancer))
     }
 }

@@ -28,9 +28,9 @@ fn run(sim: &mut dyn Simulation, until: Nanos) -> Vec<Observation> {
     engine::observations(sim)
 }
 
-fn begun(seen: &[Observation]) -> Vec<(NodeId, Operation, Nanos)> {
-    let invoked = seen.iter().filter_map(|o| match o.what {
-        ObservationKind::Invoke(operation, intended) => Some((o.node, operation, intended)),
+fn invocations(observations: &[Observation]) -> Vec<(NodeId, Operation, Nanos)> {
+    let invoked = observations.iter().filter_map(|observation| match observation.what {
+        ObservationKind::Invoke(operation, intended) => Some((observation.node, operation, intended)),
         _ => None,
     });
     invoked.collect()
@@ -38,24 +38,26 @@ fn begun(seen: &[Observation]) -> Vec<(NodeId, Operation, Nanos)> {
 
 /// The outcomes of the operations that end within a time range.
 #[derive(Debug, Default)]
-struct Ends {
+struct Outcomes {
     ok: u32,
     failed: BTreeMap<Cause, u32>,
 }
 
-impl Ends {
-    fn of(seen: &[Observation], from: Nanos, to: Nanos) -> Self {
-        let mut ends = Self::default();
-        for o in seen.iter().filter(|o| o.time >= from && o.time < to) {
-            match o.what {
-                ObservationKind::Complete(_, Outcome::Ok(_), _) => ends.ok += 1,
+impl Outcomes {
+    fn of(observations: &[Observation], from: Nanos, to: Nanos) -> Self {
+        let mut outcomes = Self::default();
+        for observation in
+            observations.iter().filter(|observation| observation.time >= from && observation.time < to)
+        {
+            match observation.what {
+                ObservationKind::Complete(_, Outcome::Ok(_), _) => outcomes.ok += 1,
                 ObservationKind::Complete(_, Outcome::Fail(cause) | Outcome::Unknown(cause), _) => {
-                    *ends.failed.entry(cause).or_default() += 1;
+                    *outcomes.failed.entry(cause).or_default() += 1;
                 }
                 _ => {}
             }
         }
-        ends
+        outcomes
     }
     fn error_share(&self) -> f64 {
         let failed: u32 = self.failed.values().sum();
@@ -87,7 +89,7 @@ fn same_seed_same_run() {
 #[test]
 fn arrivals_do_not_depend_on_the_system() {
     let plain = |rule: Make| {
-        begun(&run(
+        invocations(&run(
             &mut cluster(
                 &SetupBuilder::new(algorithm("two_choices")).seed(7).nodes(4).workload(load(60.0)).build(),
                 rule,
@@ -107,7 +109,7 @@ fn arrivals_do_not_depend_on_the_system() {
                 two_choices::make,
             );
             sim.schedule_fault(faults::on_nodes(5 * SECOND, 5 * SECOND, kind.clone(), &[node.0]));
-            assert_eq!(begun(&run(&mut sim, 20 * SECOND)), expected, "{kind:?} of {node:?}");
+            assert_eq!(invocations(&run(&mut sim, 20 * SECOND)), expected, "{kind:?} of {node:?}");
         }
     }
     // A spike adds operations and leaves the others as they are.
@@ -117,8 +119,9 @@ fn arrivals_do_not_depend_on_the_system() {
     );
     let spike = FaultKind::TrafficSpike(3.0);
     sim.schedule_fault(Fault { from: Vec::new(), ..faults::on_nodes(5 * SECOND, 5 * SECOND, spike, &[0]) });
-    let with_spike = begun(&run(&mut sim, 20 * SECOND));
-    let (base, extra): (Vec<_>, Vec<_>) = with_spike.into_iter().partition(|(_, o, _)| o.number < 1 << 30);
+    let with_spike = invocations(&run(&mut sim, 20 * SECOND));
+    let (base, extra): (Vec<_>, Vec<_>) =
+        with_spike.into_iter().partition(|(_, observation, _)| observation.number < 1 << 30);
     assert_eq!(base, expected);
     assert!((500..700).contains(&extra.len()), "{}", extra.len());
     assert!(extra.iter().all(|(_, _, at)| (5 * SECOND..=10 * SECOND).contains(at)));
@@ -148,19 +151,19 @@ fn every_operation_ends_once_or_is_open() {
         sim.schedule_fault(faults::on_nodes(5 * SECOND, 2 * SECOND, FaultKind::Crash { host: true }, &[2]));
         sim.schedule_fault(faults::on_nodes(8 * SECOND, SECOND, FaultKind::Crash { host: false }, &[0]));
         sim.schedule_fault(faults::on_nodes(11 * SECOND, SECOND, FaultKind::Pause, &[5]));
-        let seen = run(&mut *sim, 20 * SECOND);
+        let observations = run(&mut *sim, 20 * SECOND);
         let mut open: BTreeMap<(u32, u64), Nanos> = BTreeMap::new();
         let mut names: BTreeMap<(u32, u64), u32> = BTreeMap::new();
-        for o in &seen {
-            match o.what {
+        for observation in &observations {
+            match observation.what {
                 ObservationKind::Invoke(operation, intended) => {
                     assert_eq!(operation.function, Function::Call);
-                    assert!(intended <= o.time);
-                    assert!(open.insert((o.node.0, operation.number), o.time).is_none());
-                    *names.entry((o.node.0, operation.number)).or_default() += 1;
+                    assert!(intended <= observation.time);
+                    assert!(open.insert((observation.node.0, operation.number), observation.time).is_none());
+                    *names.entry((observation.node.0, operation.number)).or_default() += 1;
                 }
                 ObservationKind::Complete(number, _, attempts) => {
-                    assert!(open.remove(&(o.node.0, number)).is_some(), "{id}: ended twice");
+                    assert!(open.remove(&(observation.node.0, number)).is_some(), "{id}: ended twice");
                     assert!((1..=3).contains(&attempts));
                 }
                 _ => {}
@@ -170,14 +173,14 @@ fn every_operation_ends_once_or_is_open() {
         assert!(names.len() > 500);
         // Any operation that is still open started too recently to have used up its attempts.
         assert!(open.values().all(|at| at + 1300 * MILLISECOND > 20 * SECOND), "{id}: {open:?}");
-        let ends = Ends::of(&seen, 0, 20 * SECOND);
-        println!("{id} over {transport:?}: {ends:?}");
-        assert!(ends.ok > 250 && !ends.failed.is_empty(), "{id} over {transport:?}: {ends:?}");
+        let outcomes = Outcomes::of(&observations, 0, 20 * SECOND);
+        println!("{id} over {transport:?}: {outcomes:?}");
+        assert!(outcomes.ok > 250 && !outcomes.failed.is_empty(), "{id} over {transport:?}: {outcomes:?}");
     }
 }
 
 #[test]
-fn closed_loop_asks_one_at_a_time() {
+fn closed_loop_clients_send_one_request_at_a_time() {
     let closed = Workload { arrivals: Arrivals::Closed, clients: 5, ..Workload::default() };
     let mut sim = cluster(
         &SetupBuilder::new(algorithm("round_robin")).seed(7).nodes(4).workload(closed).build(),
@@ -185,13 +188,13 @@ fn closed_loop_asks_one_at_a_time() {
     );
     let mut open: BTreeMap<u32, u64> = BTreeMap::new();
     let mut ended = 0;
-    for o in run(&mut sim, 20 * SECOND) {
-        match o.what {
+    for observation in run(&mut sim, 20 * SECOND) {
+        match observation.what {
             ObservationKind::Invoke(operation, _) => {
-                assert!(open.insert(o.node.0, operation.number).is_none())
+                assert!(open.insert(observation.node.0, operation.number).is_none())
             }
             ObservationKind::Complete(number, ..) => {
-                assert_eq!(open.remove(&o.node.0), Some(number));
+                assert_eq!(open.remove(&observation.node.0), Some(number));
                 ended += 1;
             }
             _ => {}
@@ -222,7 +225,7 @@ fn round_robin_takes_turns() {
 }
 
 #[test]
-fn the_line_says_what_was_compared() {
+fn the_explanation_names_the_compared_backends() {
     let mut sim = cluster(
         &SetupBuilder::new(algorithm("two_choices")).seed(7).nodes(5).workload(load(40.0)).build(),
         two_choices::make,
@@ -294,18 +297,18 @@ fn outage(budget_permille: u32) -> Vec<Observation> {
 
 #[test]
 fn an_outage_outlives_its_cause() {
-    let goodput = |seen: &[Observation], from: u64, to: u64| {
-        f64::from(Ends::of(seen, from * SECOND, to * SECOND).ok) / (to - from) as f64
+    let goodput = |observations: &[Observation], from: u64, to: u64| {
+        f64::from(Outcomes::of(observations, from * SECOND, to * SECOND).ok) / (to - from) as f64
     };
-    let seen = outage(0);
-    let report: Vec<f64> = (0..7).map(|i| goodput(&seen, i * 10, i * 10 + 10)).collect();
+    let observations = outage(0);
+    let report: Vec<f64> = (0..7).map(|i| goodput(&observations, i * 10, i * 10 + 10)).collect();
     println!("no budget: {report:.0?}");
-    assert!(goodput(&seen, 5, 20) > 260.0);
-    assert!(goodput(&seen, 40, 70) < 15.0, "retries keep the overload alive: {report:?}");
-    let seen = outage(100);
-    let report: Vec<f64> = (0..14).map(|i| goodput(&seen, i * 5, i * 5 + 5)).collect();
+    assert!(goodput(&observations, 5, 20) > 260.0);
+    assert!(goodput(&observations, 40, 70) < 15.0, "retries keep the overload alive: {report:?}");
+    let observations = outage(100);
+    let report: Vec<f64> = (0..14).map(|i| goodput(&observations, i * 5, i * 5 + 5)).collect();
     println!("budget of 10 %: {report:.0?}");
-    assert!(goodput(&seen, 50, 70) > 260.0, "{report:?}");
+    assert!(goodput(&observations, 50, 70) > 260.0, "{report:?}");
 }
 
 /// Story 2: five backends of 100 ms, 200 requests a second; b3 answers errors in 1 ms from 10 s.
@@ -327,13 +330,13 @@ fn black_hole(id: &str, rule: Make, outlier_errors: i64) -> (f64, f64) {
     let mut broken = setup.settings.clone();
     broken.set("error_from", Value::Duration(10 * SECOND)).unwrap();
     setup.overrides.push(("b3".to_owned(), broken));
-    let seen = run(&mut cluster(&setup, rule), 30 * SECOND);
-    let share = |from, to| Ends::of(&seen, from, to).error_share();
+    let observations = run(&mut cluster(&setup, rule), 30 * SECOND);
+    let share = |from, to| Outcomes::of(&observations, from, to).error_share();
     (share(5 * SECOND, 10 * SECOND), share(11 * SECOND, 30 * SECOND))
 }
 
 #[test]
-fn the_fastest_backend_is_the_broken_one() {
+fn least_connections_prefers_a_backend_that_fails_fast() {
     let (before, least) = black_hole("least_connections", least_connections::make, 0);
     let (_, turn) = black_hole("round_robin", round_robin::make, 0);
     let (_, two) = black_hole("two_choices", two_choices::make, 0);
@@ -358,7 +361,7 @@ fn ejections_cascade_without_a_panic_threshold() {
             ("panic_threshold", Value::Int(panic)),
         ];
         // The load is 10% above capacity.
-        let seen = run(
+        let observations = run(
             &mut cluster(
                 &SetupBuilder::new(algorithm("round_robin"))
                     .seed(7)
@@ -370,7 +373,7 @@ fn ejections_cascade_without_a_panic_threshold() {
             ),
             60 * SECOND,
         );
-        Ends::of(&seen, 0, 60 * SECOND).error_share()
+        Outcomes::of(&observations, 0, 60 * SECOND).error_share()
     };
     let (cascade, panic) = (share(0), share(100));
     println!("failed: without {cascade:.2}, with a panic threshold {panic:.2}");

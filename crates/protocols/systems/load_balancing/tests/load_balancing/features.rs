@@ -26,9 +26,9 @@ fn baseline(id: &str) -> SetupBuilder {
 
 fn weighted(mut setup: Setup, weights: &[i64]) -> Setup {
     for (at, weight) in weights.iter().enumerate() {
-        let mut own = setup.settings.clone();
-        own.set("weight", Value::Int(*weight)).unwrap();
-        setup.overrides.push((format!("b{}", at + 1), own));
+        let mut overrides = setup.settings.clone();
+        overrides.set("weight", Value::Int(*weight)).unwrap();
+        setup.overrides.push((format!("b{}", at + 1), overrides));
     }
     setup
 }
@@ -39,15 +39,15 @@ fn load(rate: f64) -> Workload {
 
 /// Backends of the first requests, in order.
 fn sequence(setup: &Setup, make: Make, count: usize) -> String {
-    let mut world = cluster(setup, make);
-    let tries = |world: &Cluster<Hosted<Tier>>| -> Vec<u64> {
-        balancer(world).peers().iter().map(|peer| peer.tries).collect()
+    let mut sim = cluster(setup, make);
+    let tries = |sim: &Cluster<Hosted<Tier>>| -> Vec<u64> {
+        balancer(sim).peers().iter().map(|peer| peer.tries).collect()
     };
     let mut letters = String::new();
     while letters.len() < count {
-        let before = tries(&world);
-        world.run(Nanos::MAX, 1);
-        let chosen = before.iter().zip(tries(&world)).position(|(was, is)| is > *was);
+        let before = tries(&sim);
+        sim.run(Nanos::MAX, 1);
+        let chosen = before.iter().zip(tries(&sim)).position(|(old, new)| new > *old);
         letters.extend(chosen.map(|at| (b'a' + at as u8) as char));
     }
     letters
@@ -81,13 +81,13 @@ fn no_backend_gets_more_than_its_bound() {
         ];
         let setup =
             weighted(baseline("bounded_hash").nodes(10).workload(workload).params(&values).build(), &weights);
-        let mut world = cluster(&setup, bounded_hash::make);
+        let mut sim = cluster(&setup, bounded_hash::make);
         let mut at_bound = 0;
-        let total: u32 = balancer(&world).peers().iter().map(|peer| peer.weight).sum();
+        let total: u32 = balancer(&sim).peers().iter().map(|peer| peer.weight).sum();
         for _ in 0..60_000 {
-            let before: Vec<u64> = balancer(&world).peers().iter().map(|peer| peer.tries).collect();
-            world.run(Nanos::MAX, 1);
-            let peers = balancer(&world).peers();
+            let before: Vec<u64> = balancer(&sim).peers().iter().map(|peer| peer.tries).collect();
+            sim.run(Nanos::MAX, 1);
+            let peers = balancer(&sim).peers();
             let open: u32 = peers.iter().map(|peer| peer.open).sum();
             for (peer, before) in peers.iter().zip(before) {
                 if peer.tries > before {
@@ -103,13 +103,13 @@ fn no_backend_gets_more_than_its_bound() {
     }
 }
 
-fn ledger_after(world: &mut Cluster<Hosted<Tier>>, seconds: u64) -> Ledger {
-    world.run(seconds * SECOND, u64::MAX);
-    balancer(world).ledger()
+fn ledger_after(sim: &mut Cluster<Hosted<Tier>>, seconds: u64) -> Ledger {
+    sim.run(seconds * SECOND, u64::MAX);
+    balancer(sim).ledger()
 }
 
 #[test]
-fn hedging_after_a_quantile_adds_the_rest() {
+fn hedging_adds_requests_for_the_share_above_the_quantile() {
     // Exponential service of 10 ms without queueing: the quantile q is reached after -ln(1 - q) times that.
     for quantile in [0.5f64, 0.9, 0.95, 0.99] {
         let after = (-math::ln(1.0 - quantile) * 10.0 * MILLISECOND as f64) as Nanos;
@@ -128,18 +128,18 @@ fn hedging_after_a_quantile_adds_the_rest() {
 }
 
 /// Latencies of all answers.
-fn latencies(world: &mut Cluster<Hosted<Tier>>, seconds: u64) -> Vec<Nanos> {
-    world.run(seconds * SECOND, u64::MAX);
-    let (mut seen, mut open) = (Vec::new(), std::collections::BTreeMap::new());
-    world.drain(&mut seen);
+fn latencies(sim: &mut Cluster<Hosted<Tier>>, seconds: u64) -> Vec<Nanos> {
+    sim.run(seconds * SECOND, u64::MAX);
+    let (mut observations, mut open) = (Vec::new(), std::collections::BTreeMap::new());
+    sim.drain(&mut observations);
     let mut spans = Vec::new();
-    for o in seen {
-        match o.what {
+    for observation in observations {
+        match observation.what {
             ObservationKind::Invoke(operation, _) => {
-                open.insert((o.node, operation.number), o.time);
+                open.insert((observation.node, operation.number), observation.time);
             }
             ObservationKind::Complete(number, Outcome::Ok(_), _) => {
-                spans.push(o.time - open[&(o.node, number)])
+                spans.push(observation.time - open[&(observation.node, number)])
             }
             _ => {}
         }
@@ -150,8 +150,8 @@ fn latencies(world: &mut Cluster<Hosted<Tier>>, seconds: u64) -> Vec<Nanos> {
 /// One answer in 100 is slow.
 fn slow_tail(values: &[(&'static str, Value)]) -> Vec<(&'static str, Value)> {
     let fast = Distribution::Uniform { min: 5 * MILLISECOND, max: 10 * MILLISECOND };
-    let law = Distribution::Mixture(vec![(0.99, fast), (0.01, Distribution::Constant(SECOND))]);
-    let mut all = vec![("service", Value::Law(law)), ("workers", Value::Int(10_000))];
+    let distribution = Distribution::Mixture(vec![(0.99, fast), (0.01, Distribution::Constant(SECOND))]);
+    let mut all = vec![("service", Value::Law(distribution)), ("workers", Value::Int(10_000))];
     all.extend(values.iter().cloned());
     all
 }
@@ -176,10 +176,10 @@ fn the_tail_at_scale() {
         ("hedge_after", Value::Duration(10 * MILLISECOND)),
     ]);
     let setup = baseline("round_robin").nodes(100).workload(load(50.0)).params(&values).build();
-    let mut world = cluster(&setup, round_robin::make);
-    let spans = latencies(&mut world, 200);
+    let mut sim = cluster(&setup, round_robin::make);
+    let spans = latencies(&mut sim, 200);
     let slow = spans.iter().filter(|span| **span >= SECOND).count() as f64 / spans.len() as f64;
-    let ledger = balancer(&world).ledger();
+    let ledger = balancer(&sim).ledger();
     let more = ledger.hedges as f64 / ledger.requests as f64;
     println!("hedged: {:.1} % slow, {:.2} % more requests", slow * 100.0, more * 100.0);
     assert!(slow < 0.02 && (more - 0.01).abs() < 0.001, "{slow} {more}");
@@ -196,8 +196,8 @@ fn tied_requests_shorten_the_wait_in_queues() {
         let mut setup = baseline("random").nodes(10).workload(load(500.0)).params(&values).build();
         setup.network =
             Network::uniform(Profile::new(Distribution::Constant(MILLISECOND / 4), Transport::Stream));
-        let mut world = cluster(&setup, netsplit_system_load_balancing::random::make);
-        let spans = latencies(&mut world, 100);
+        let mut sim = cluster(&setup, netsplit_system_load_balancing::random::make);
+        let spans = latencies(&mut sim, 100);
         spans.iter().sum::<u64>() as f64 / spans.len() as f64 / MILLISECOND as f64
     };
     let (plain, tied) = (mean("off"), mean("tied"));
@@ -208,7 +208,7 @@ fn tied_requests_shorten_the_wait_in_queues() {
 }
 
 #[test]
-fn a_request_that_is_sent_is_not_repeated_if_it_must_not_be() {
+fn non_idempotent_requests_are_not_resent() {
     let retries = |percent, resends| {
         let values = [
             ("retry_non_idempotent", Value::Bool(resends)),
@@ -228,7 +228,7 @@ fn a_request_that_is_sent_is_not_repeated_if_it_must_not_be() {
 }
 
 #[test]
-fn a_budget_holds_retries_down() {
+fn a_budget_limits_retries() {
     let values = [
         ("retries", Value::Int(3)),
         ("retry_on", Value::Choice("error")),
@@ -254,16 +254,16 @@ fn connections_beyond_the_limit_wait_in_the_balancer() {
         ("workers", Value::Int(2)),
     ];
     let setup = baseline("least_connections").nodes(2).workload(load(380.0)).params(&values).build();
-    let mut world = cluster(&setup, least_connections::make);
+    let mut sim = cluster(&setup, least_connections::make);
     let mut most_waiting = 0;
     for _ in 0..40_000 {
-        world.run(Nanos::MAX, 1);
-        let balancer = balancer(&world);
+        sim.run(Nanos::MAX, 1);
+        let balancer = balancer(&sim);
         assert!(balancer.peers().iter().all(|peer| peer.open <= 2));
         most_waiting = most_waiting.max(balancer.ledger().waiting);
     }
     // Nothing is lost meanwhile: the queue is in the balancer.
-    let ledger = balancer(&world).ledger();
+    let ledger = balancer(&sim).ledger();
     println!("{most_waiting} waited at most; {ledger:?}");
     assert!(most_waiting > 3 && ledger.all_failed() == 0);
 }
@@ -298,14 +298,14 @@ fn moved(spread: &'static str) -> u32 {
         ("service", Value::Law(Distribution::Constant(MILLISECOND))),
     ];
     let workload = Workload { clients: 400, ..load(2000.0) };
-    let mut world = cluster(
+    let mut sim = cluster(
         &baseline("round_robin").nodes(4).workload(workload).params(&values).build(),
         round_robin::make,
     );
-    world.schedule_fault(faults::on_nodes(5 * SECOND, None, FaultKind::Crash { host: true }, &[3]));
-    world.run(15 * SECOND, u64::MAX);
+    sim.schedule_fault(faults::on_nodes(5 * SECOND, None, FaultKind::Crash { host: true }, &[3]));
+    sim.run(15 * SECOND, u64::MAX);
     let router = NodeId(10 + 4);
-    let view = world.observe(router, netsplit_sim::view::Detail::Full);
+    let view = sim.observe(router, netsplit_sim::view::Detail::Full);
     let count = view.items.iter().find_map(|item| match item {
         netsplit_sim::view::Item::Fact("lb-flows-moved", count) => count.parse().ok(),
         _ => None,

@@ -41,61 +41,61 @@ const RULES: [(&str, Make); 12] = [
 ];
 
 /// A random number generator for one test case.
-struct Dice(u64);
+struct Rng(u64);
 
-impl Dice {
-    fn word(&mut self) -> u64 {
+impl Rng {
+    fn next_u64(&mut self) -> u64 {
         self.0 = draw::mix(self.0.wrapping_add(0x9e37_79b9_7f4a_7c15));
         self.0
     }
     fn below(&mut self, bound: u32) -> u32 {
-        let word = self.word();
-        draw::below(word, bound)
+        let random = self.next_u64();
+        draw::below(random, bound)
     }
-    fn one<T: Copy>(&mut self, of: &[T]) -> T {
+    fn choose<T: Copy>(&mut self, of: &[T]) -> T {
         of[self.below(of.len() as u32) as usize]
     }
-    fn often(&mut self, percent: u32) -> bool {
+    fn chance(&mut self, percent: u32) -> bool {
         self.below(100) < percent
     }
 }
 
 /// Picks a parameter value that is suitable for a run of a few seconds.
-fn value(param: &Param, dice: &mut Dice) -> Value {
+fn value(param: &Param, rng: &mut Rng) -> Value {
     let ms = MILLISECOND;
     match (param.id, param.kind) {
-        ("balancers", _) => Value::Int(i64::from(1 + dice.below(3))),
-        ("routers", _) => Value::Int(i64::from(dice.below(3))),
+        ("balancers", _) => Value::Int(i64::from(1 + rng.below(3))),
+        ("routers", _) => Value::Int(i64::from(rng.below(3))),
         ("response_timeout" | "request_timeout" | "connect_timeout", _) => {
-            Value::Duration(dice.one(&[20 * ms, 80 * ms, 300 * ms, 1000 * ms]))
+            Value::Duration(rng.choose(&[20 * ms, 80 * ms, 300 * ms, 1000 * ms]))
         }
-        ("queue_limit", _) => Value::Int(dice.one(&[0, 1, 4, 20])),
-        ("maxconn" | "queue_max" | "max_open" | "retry_open", _) => Value::Int(dice.one(&[1, 2, 5, 20])),
-        ("max_fails" | "outlier_errors", _) => Value::Int(dice.one(&[1, 2, 3, 5])),
-        ("outlier_max_percent", _) => Value::Int(dice.one(&[10, 50, 100])),
-        ("fan_out", _) => Value::Int(dice.one(&[1, 2, 5])),
-        ("retries", _) => Value::Int(dice.one(&[1, 2, 3])),
-        ("workers" | "database_workers", _) => Value::Int(dice.one(&[1, 2, 4])),
-        ("error_from", _) => Value::Duration(dice.one(&[0, SECOND])),
+        ("queue_limit", _) => Value::Int(rng.choose(&[0, 1, 4, 20])),
+        ("maxconn" | "queue_max" | "max_open" | "retry_open", _) => Value::Int(rng.choose(&[1, 2, 5, 20])),
+        ("max_fails" | "outlier_errors", _) => Value::Int(rng.choose(&[1, 2, 3, 5])),
+        ("outlier_max_percent", _) => Value::Int(rng.choose(&[10, 50, 100])),
+        ("fan_out", _) => Value::Int(rng.choose(&[1, 2, 5])),
+        ("retries", _) => Value::Int(rng.choose(&[1, 2, 3])),
+        ("workers" | "database_workers", _) => Value::Int(rng.choose(&[1, 2, 4])),
+        ("error_from", _) => Value::Duration(rng.choose(&[0, SECOND])),
         ("service", _) => Value::Law(Distribution::Exponential { mean: 20 * ms }),
         ("database_service", _) => Value::Law(Distribution::Exponential { mean: 4 * ms }),
-        (_, Kind::Bool(_)) => Value::Bool(dice.often(50)),
-        (_, Kind::Choice(options)) => Value::Choice(dice.one(options).0),
+        (_, Kind::Bool(_)) => Value::Bool(rng.chance(50)),
+        (_, Kind::Choice(options)) => Value::Choice(rng.choose(options).0),
         (_, Kind::Int(_, least, most)) => {
-            Value::Int(least + i64::from(dice.below((most - least).min(100) as u32 + 1)))
+            Value::Int(least + i64::from(rng.below((most - least).min(100) as u32 + 1)))
         }
-        (_, Kind::Duration(..)) => Value::Duration(dice.one(&[5 * ms, 30 * ms, 100 * ms, 500 * ms])),
-        (_, Kind::Real(_, least, _)) => Value::Real(least + f64::from(dice.below(5))),
-        (_, Kind::Law(law, _)) => Value::Law(law.distribution()),
+        (_, Kind::Duration(..)) => Value::Duration(rng.choose(&[5 * ms, 30 * ms, 100 * ms, 500 * ms])),
+        (_, Kind::Real(_, least, _)) => Value::Real(least + f64::from(rng.below(5))),
+        (_, Kind::Law(distribution, _)) => Value::Law(distribution.distribution()),
     }
 }
 
-fn settings(table: &'static [Param], dice: &mut Dice) -> Settings {
+fn settings(table: &'static [Param], rng: &mut Rng) -> Settings {
     let mut settings = Settings::defaults(table);
     for param in table.iter().filter(|param| param.id != "broken") {
         let always = matches!(param.id, "service" | "response_timeout" | "database_service");
-        if always || dice.often(25) {
-            let value = value(param, dice);
+        if always || rng.chance(25) {
+            let value = value(param, rng);
             settings.set(param.id, value).expect("declared");
         }
     }
@@ -103,44 +103,44 @@ fn settings(table: &'static [Param], dice: &mut Dice) -> Settings {
 }
 
 fn random_setup(seed: u64) -> (Setup, Make, &'static str, Vec<Fault>) {
-    let mut dice = Dice(seed);
-    let (id, make) = dice.one(&RULES);
+    let mut rng = Rng(seed);
+    let (id, make) = rng.choose(&RULES);
     let table = algorithm(id).params;
-    let all = settings(table, &mut dice);
-    let nodes = 1 + dice.below(6);
+    let shared = settings(table, &mut rng);
+    let nodes = 1 + rng.below(6);
     let mut overrides = Vec::new();
-    if dice.often(40) {
-        let mut own = all.clone();
-        own.set("weight", Value::Int(i64::from(1 + dice.below(5)))).unwrap();
-        own.set("error_from", Value::Duration(SECOND)).unwrap();
-        overrides.push(("b1".to_owned(), own));
+    if rng.chance(40) {
+        let mut b1_settings = shared.clone();
+        b1_settings.set("weight", Value::Int(i64::from(1 + rng.below(5)))).unwrap();
+        b1_settings.set("error_from", Value::Duration(SECOND)).unwrap();
+        overrides.push(("b1".to_owned(), b1_settings));
     }
-    let transport = if dice.often(70) { Transport::Stream } else { Transport::Datagram };
+    let transport = if rng.chance(70) { Transport::Stream } else { Transport::Datagram };
     let mut profile = Profile::new(Distribution::Uniform { min: 0, max: 4 * MILLISECOND }, transport);
-    if dice.often(40) {
+    if rng.chance(40) {
         (profile.loss, profile.duplicate, profile.reorder) = (0.03, 0.03, 0.03);
     }
     let workload = Workload {
-        clients: 1 + dice.below(6),
-        arrivals: dice.one(&[Arrivals::Open, Arrivals::Open, Arrivals::Closed, Arrivals::Paced]),
-        rate: dice.one(&[20.0, 100.0, 300.0]),
-        timeout: dice.one(&[0, 50, 200, 1000]) * MILLISECOND,
-        retries: dice.below(3),
+        clients: 1 + rng.below(6),
+        arrivals: rng.choose(&[Arrivals::Open, Arrivals::Open, Arrivals::Closed, Arrivals::Paced]),
+        rate: rng.choose(&[20.0, 100.0, 300.0]),
+        timeout: rng.choose(&[0, 50, 200, 1000]) * MILLISECOND,
+        retries: rng.below(3),
         ..Workload::default()
     };
     let setup = Setup {
         seed,
         nodes,
-        spares: dice.below(2),
-        settings: all,
+        spares: rng.below(2),
+        settings: shared,
         overrides,
         network: Network::uniform(profile),
         zones: Vec::new(),
         workload,
     };
     let servers = 3 + nodes;
-    let faults = (0..dice.below(5)).map(|_| {
-        let kind = match dice.below(6) {
+    let faults = (0..rng.below(5)).map(|_| {
+        let kind = match rng.below(6) {
             0 => FaultKind::Crash { host: false },
             1 => FaultKind::Crash { host: true },
             2 => FaultKind::Pause,
@@ -149,28 +149,28 @@ fn random_setup(seed: u64) -> (Setup, Make, &'static str, Vec<Fault>) {
             _ => FaultKind::TrafficSpike(3.0),
         };
         faults::on_nodes(
-            u64::from(dice.below(2500)) * MILLISECOND,
-            u64::from(100 + dice.below(1500)) * MILLISECOND,
+            u64::from(rng.below(2500)) * MILLISECOND,
+            u64::from(100 + rng.below(1500)) * MILLISECOND,
             kind,
-            &[dice.below(servers)],
+            &[rng.below(servers)],
         )
     });
     let faults: Vec<Fault> = faults.collect();
     (setup, make, id, faults)
 }
 
-type World = Cluster<Hosted<Tier>>;
+type Sim = Cluster<Hosted<Tier>>;
 
-fn balancers(world: &World) -> impl Iterator<Item = (NodeId, &Balancer)> {
-    world.nodes().iter().enumerate().filter_map(|(at, node)| match node.server() {
+fn balancers(sim: &Sim) -> impl Iterator<Item = (NodeId, &Balancer)> {
+    sim.nodes().iter().enumerate().filter_map(|(at, node)| match node.server() {
         Some(Tier::Balancer(balancer)) => Some((NodeId(at as u32), balancer)),
         _ => None,
     })
 }
 
 /// Checks that every request and every attempt is counted exactly once.
-fn conserved(world: &World) -> Result<(), String> {
-    for (_, balancer) in balancers(world) {
+fn check_conservation(sim: &Sim) -> Result<(), String> {
+    for (_, balancer) in balancers(sim) {
         let ledger = balancer.ledger();
         let ended = ledger.answered + ledger.all_failed() + ledger.cancelled;
         if ledger.requests != ended + ledger.open {
@@ -180,10 +180,10 @@ fn conserved(world: &World) -> Result<(), String> {
         for (backend, _) in balancer.tries() {
             *live.entry(backend).or_default() += 1;
         }
-        let under_way: u32 = live.values().sum();
+        let in_flight: u32 = live.values().sum();
         let ended = ledger.tries_answered + ledger.tries_failed + ledger.tries_given_up;
-        if ledger.tries != ended + u64::from(under_way) {
-            return Err(format!("tries do not add up: {ledger:?} and {under_way} under way"));
+        if ledger.tries != ended + u64::from(in_flight) {
+            return Err(format!("tries do not add up: {ledger:?} and {in_flight} under way"));
         }
         if ledger.tries - ledger.retries - ledger.hedges > ledger.requests {
             return Err(format!("more first tries than requests: {ledger:?}"));
@@ -205,28 +205,28 @@ fn conserved(world: &World) -> Result<(), String> {
 /// Runs one random configuration and counts the outcomes.
 fn check(seed: u64) -> Result<[u64; 4], String> {
     let (setup, make, id, faults) = random_setup(seed);
-    let mut world = cluster_with(&setup, make, id == "join_idle_queue");
-    let mut dice = Dice(!seed);
+    let mut sim = cluster_with(&setup, make, id == "join_idle_queue");
+    let mut rng = Rng(!seed);
     for fault in faults {
-        world.schedule_fault(fault);
+        sim.schedule_fault(fault);
     }
-    let mut seen = Vec::new();
-    while world.now() < 4 * SECOND {
-        let slice = u64::from(1 + dice.below(400));
-        world.run(4 * SECOND, slice);
-        conserved(&world).map_err(|why| format!("{id}: {why}"))?;
+    let mut observations = Vec::new();
+    while sim.now() < 4 * SECOND {
+        let slice = u64::from(1 + rng.below(400));
+        sim.run(4 * SECOND, slice);
+        check_conservation(&sim).map_err(|error| format!("{id}: {error}"))?;
     }
-    world.drain(&mut seen);
+    sim.drain(&mut observations);
     let mut open = BTreeSet::new();
     let [mut ok, mut timed_out, mut shed, mut failed] = [0u64; 4];
-    for o in &seen {
-        match o.what {
+    for observation in &observations {
+        match observation.what {
             ObservationKind::Invoke(operation, _) => {
-                let new = open.insert((o.node.0, operation.number));
+                let new = open.insert((observation.node.0, operation.number));
                 new.then_some(()).ok_or_else(|| format!("{id}: an operation began twice"))?;
             }
             ObservationKind::Complete(number, outcome, _) => {
-                if !open.remove(&(o.node.0, number)) {
+                if !open.remove(&(observation.node.0, number)) {
                     return Err(format!("{id}: an operation ended twice"));
                 }
                 match outcome {
@@ -248,8 +248,8 @@ fn every_request_ends_once_under_random_settings() {
     let mut sums = [0u64; 4];
     for seed in seeds {
         match check(seed) {
-            Ok(ends) => ends.iter().zip(&mut sums).for_each(|(end, sum)| *sum += end),
-            Err(why) => panic!("seed {seed}: {why}"),
+            Ok(outcomes) => outcomes.iter().zip(&mut sums).for_each(|(end, sum)| *sum += end),
+            Err(error) => panic!("seed {seed}: {error}"),
         }
     }
     println!("answered, timed out, shed, failed otherwise: {sums:?}");
@@ -258,8 +258,8 @@ fn every_request_ends_once_under_random_settings() {
 }
 
 /// Adds a planted bug to the settings.
-fn with<'a>(values: &[(&'a str, Value)], mistake: &'static str) -> Vec<(&'a str, Value)> {
-    values.iter().cloned().chain([("broken", Value::Choice(mistake))]).collect()
+fn with<'a>(values: &[(&'a str, Value)], bug: &'static str) -> Vec<(&'a str, Value)> {
+    values.iter().cloned().chain([("broken", Value::Choice(bug))]).collect()
 }
 
 /// Two random choices over backends with exponential service times, under a constant open-loop load.
@@ -274,13 +274,13 @@ fn steady(values: &[(&str, Value)], nodes: u32, rate: f64, timeout: Nanos) -> Se
 }
 
 /// Finds the first violation of conservation within 200 seeds.
-fn caught(values: &[(&str, Value)], mistake: &'static str) -> Option<(u64, String)> {
+fn caught(values: &[(&str, Value)], bug: &'static str) -> Option<(u64, String)> {
     (0..200).find_map(|seed| {
-        let setup = Setup { seed, ..steady(&with(values, mistake), 4, 150.0, SECOND) };
-        let mut world = cluster(&setup, two_choices::make);
+        let setup = Setup { seed, ..steady(&with(values, bug), 4, 150.0, SECOND) };
+        let mut sim = cluster(&setup, two_choices::make);
         (0..40).find_map(|_| {
-            world.run(Nanos::MAX, 100);
-            conserved(&world).err().map(|why| (seed, why))
+            sim.run(Nanos::MAX, 100);
+            check_conservation(&sim).err().map(|error| (seed, error))
         })
     })
 }
@@ -294,35 +294,35 @@ const RETRYING: [(&str, Value); 3] = [
 #[test]
 fn planted_a_retry_counted_twice() {
     assert_eq!(caught(&RETRYING, "none"), None);
-    let (seed, why) = caught(&RETRYING, "counted_twice").expect("caught");
-    println!("seed {seed}: {why}");
+    let (seed, error) = caught(&RETRYING, "counted_twice").expect("caught");
+    println!("seed {seed}: {error}");
 }
 
 #[test]
 fn planted_a_connection_count_that_leaks_on_timeout() {
-    let (seed, why) = caught(&RETRYING, "leak").expect("caught");
-    println!("seed {seed}: {why}");
+    let (seed, error) = caught(&RETRYING, "leak").expect("caught");
+    println!("seed {seed}: {error}");
 }
 
 /// Steps through the events to find the first pick of an excluded backend.
-fn chosen_though_left_out(mistake: &'static str, values: &[(&str, Value)]) -> Option<String> {
-    let mut setup = steady(&with(values, mistake), 4, 150.0, SECOND);
+fn chosen_though_left_out(bug: &'static str, values: &[(&str, Value)]) -> Option<String> {
+    let mut setup = steady(&with(values, bug), 4, 150.0, SECOND);
     let mut broken = setup.settings.clone();
     broken.set("error_from", Value::Duration(SECOND)).unwrap();
     setup.overrides.push(("b2".to_owned(), broken));
-    let mut world = cluster(&setup, two_choices::make);
-    let state = |world: &World| balancers(world).map(|(_, one)| one.clone()).collect::<Vec<_>>();
+    let mut sim = cluster(&setup, two_choices::make);
+    let state = |sim: &Sim| balancers(sim).map(|(_, one)| one.clone()).collect::<Vec<_>>();
     let mut ejected = false;
-    while world.now() < 20 * SECOND {
-        let before = state(&world);
-        world.run(20 * SECOND, 1);
+    while sim.now() < 20 * SECOND {
+        let before = state(&sim);
+        sim.run(20 * SECOND, 1);
         // There is one balancer, and its clock matches the simulation time.
-        let now = world.now();
-        for (was, is) in before.iter().zip(state(&world)) {
+        let now = sim.now();
+        for (old, new) in before.iter().zip(state(&sim)) {
             for backend in 0..4 {
-                let left_out = was.leaves_out(backend, now) && is.leaves_out(backend, now);
+                let left_out = old.leaves_out(backend, now) && new.leaves_out(backend, now);
                 ejected |= left_out;
-                let tried = is.peers()[backend as usize].tries > was.peers()[backend as usize].tries;
+                let tried = new.peers()[backend as usize].tries > old.peers()[backend as usize].tries;
                 if left_out && tried {
                     return Some(format!("b{} at {now} ns", backend + 1));
                 }
@@ -347,32 +347,32 @@ fn planted_an_ejected_backend_still_chosen() {
         vec![("check_interval", Value::Duration(SECOND / 2)), ("check_kind", Value::Choice("deep"))],
     ] {
         assert_eq!(chosen_though_left_out("none", &values), None);
-        let why = chosen_though_left_out("left_out_chosen", &values).expect("caught");
-        println!("{}: {why}", values[0].0);
+        let error = chosen_though_left_out("left_out_chosen", &values).expect("caught");
+        println!("{}: {error}", values[0].0);
     }
 }
 
 /// Longest time for which a backend had a request that its balancer no longer waited for.
-fn longest_orphan(mistake: &'static str, hedge: &'static str) -> (Nanos, u64) {
+fn longest_orphan(bug: &'static str, hedge: &'static str) -> (Nanos, u64) {
     let values = [("hedge", Value::Choice(hedge)), ("hedge_after", Value::Duration(30 * MILLISECOND))];
-    let mut world = cluster(&steady(&with(&values, mistake), 4, 120.0, 0), two_choices::make);
+    let mut sim = cluster(&steady(&with(&values, bug), 4, 120.0, 0), two_choices::make);
     let mut since: BTreeMap<(usize, u64), Nanos> = BTreeMap::new();
     let mut longest = 0;
-    while world.now() < 20 * SECOND {
-        world.run(20 * SECOND, 1);
-        let awaited: Vec<u64> = balancers(&world).flat_map(|(_, one)| one.tries()).map(|t| t.1).collect();
+    while sim.now() < 20 * SECOND {
+        sim.run(20 * SECOND, 1);
+        let awaited: Vec<u64> = balancers(&sim).flat_map(|(_, one)| one.tries()).map(|t| t.1).collect();
         let mut now = BTreeMap::new();
-        for (at, node) in world.nodes().iter().enumerate() {
+        for (at, node) in sim.nodes().iter().enumerate() {
             let Some(Tier::Backend(backend)) = node.server() else { continue };
             for (_, ticket) in backend.tickets().filter(|(_, ticket)| !awaited.contains(ticket)) {
-                let began = since.get(&(at, ticket)).copied().unwrap_or(world.now());
-                longest = longest.max(world.now() - began);
+                let began = since.get(&(at, ticket)).copied().unwrap_or(sim.now());
+                longest = longest.max(sim.now() - began);
                 now.insert((at, ticket), began);
             }
         }
         since = now;
     }
-    let hedges = balancers(&world).map(|(_, one)| one.ledger().hedges).sum();
+    let hedges = balancers(&sim).map(|(_, one)| one.ledger().hedges).sum();
     (longest, hedges)
 }
 

@@ -14,7 +14,7 @@ use netsplit_testkit::{SetupBuilder, faults, with_node_param};
 
 use crate::load_balancing::{algorithm, balancer};
 
-type World = Cluster<Hosted<Tier>>;
+type Sim = Cluster<Hosted<Tier>>;
 
 /// One balancer with a product's preset. Messages take 1 ms and backends 10 ms. The only client sends at most one
 /// request per second, one at a time, and practically never times out.
@@ -39,14 +39,14 @@ const DEAD: FaultKind = FaultKind::Crash { host: false };
 const SILENT: FaultKind = FaultKind::Crash { host: true };
 
 /// The time and zero-based backend index of each attempt before `until`.
-fn tries(world: &mut World, until: Nanos) -> Vec<(Nanos, usize)> {
-    let counts = |world: &World| balancer(world).peers().iter().map(|peer| peer.tries).collect::<Vec<_>>();
+fn tries(sim: &mut Sim, until: Nanos) -> Vec<(Nanos, usize)> {
+    let counts = |sim: &Sim| balancer(sim).peers().iter().map(|peer| peer.tries).collect::<Vec<_>>();
     let mut all = Vec::new();
-    while world.now() < until {
-        let before = counts(world);
-        world.run(until, 1);
-        for (at, (was, is)) in before.iter().zip(counts(world)).enumerate() {
-            all.extend((*was..is).map(|_| (world.now(), at)));
+    while sim.now() < until {
+        let before = counts(sim);
+        sim.run(until, 1);
+        for (at, (old, new)) in before.iter().zip(counts(sim)).enumerate() {
+            all.extend((*old..new).map(|_| (sim.now(), at)));
         }
     }
     all
@@ -64,40 +64,40 @@ fn seconds(span: u64) -> Value {
 #[test]
 fn a_silent_backend_costs_the_products_own_timeouts() {
     // NGINX waits 60 s to connect and HAProxy waits 50 s for a response. No stream may be reset earlier.
-    let mut world = cluster(&preset("nginx").nodes(2).build(), round_robin::make);
-    world.schedule_fault(faults::on_nodes(0, None, SILENT, &[1]));
-    world.run(60 * SECOND, u64::MAX);
-    assert_eq!(balancer(&world).ledger().retries, 0);
-    world.run(64 * SECOND, u64::MAX);
-    assert!(balancer(&world).ledger().retries > 0);
+    let mut sim = cluster(&preset("nginx").nodes(2).build(), round_robin::make);
+    sim.schedule_fault(faults::on_nodes(0, None, SILENT, &[1]));
+    sim.run(60 * SECOND, u64::MAX);
+    assert_eq!(balancer(&sim).ledger().retries, 0);
+    sim.run(64 * SECOND, u64::MAX);
+    assert!(balancer(&sim).ledger().retries > 0);
 
     let slow = [("service", Value::Law(Distribution::Constant(SECOND / 2))), ("check_interval", seconds(0))];
-    let mut world = cluster(&preset("haproxy").nodes(1).params(&slow).build(), round_robin::make);
-    world.run(SECOND / 2, u64::MAX);
-    while balancer(&world).tries().count() == 0 {
-        world.run(Nanos::MAX, 1);
+    let mut sim = cluster(&preset("haproxy").nodes(1).params(&slow).build(), round_robin::make);
+    sim.run(SECOND / 2, u64::MAX);
+    while balancer(&sim).tries().count() == 0 {
+        sim.run(Nanos::MAX, 1);
     }
-    let began = world.now();
+    let began = sim.now();
     // By now the connection is established and the request has arrived.
-    world.schedule_fault(faults::on_nodes(began + 100 * MILLISECOND, None, SILENT, &[1]));
-    world.run(began + 50 * SECOND, u64::MAX);
-    assert_eq!(balancer(&world).ledger().failed[..], [0; 6]);
-    world.run(began + 51 * SECOND, u64::MAX);
-    assert_eq!(balancer(&world).ledger().all_failed(), 1);
+    sim.schedule_fault(faults::on_nodes(began + 100 * MILLISECOND, None, SILENT, &[1]));
+    sim.run(began + 50 * SECOND, u64::MAX);
+    assert_eq!(balancer(&sim).ledger().failed[..], [0; 6]);
+    sim.run(began + 51 * SECOND, u64::MAX);
+    assert_eq!(balancer(&sim).ledger().all_failed(), 1);
 }
 
 #[test]
-fn nobody_works_on_what_was_given_up_during_a_cut() {
+fn requests_abandoned_during_a_cut_are_not_delivered() {
     // The client sends 50 requests per second with a 1 s timeout, and is partitioned for a minute.
     let mut setup = preset("nginx").nodes(2).build();
     setup.workload =
         Workload { rate: 50.0, arrivals: Arrivals::Open, timeout: SECOND, ..setup.workload.clone() };
-    let mut world = cluster(&setup, round_robin::make);
-    world.schedule_fault(faults::on_nodes(5 * SECOND, 60 * SECOND, FaultKind::Cut, &[0]));
-    world.run(65 * SECOND, u64::MAX);
-    let before = balancer(&world).ledger().requests;
-    world.run(67 * SECOND, u64::MAX);
-    let after = balancer(&world).ledger().requests - before;
+    let mut sim = cluster(&setup, round_robin::make);
+    sim.schedule_fault(faults::on_nodes(5 * SECOND, 60 * SECOND, FaultKind::Cut, &[0]));
+    sim.run(65 * SECOND, u64::MAX);
+    let before = balancer(&sim).ledger().requests;
+    sim.run(67 * SECOND, u64::MAX);
+    let after = balancer(&sim).ledger().requests - before;
     assert!((70..200).contains(&after), "two seconds' requests, and one second's that still wait: {after}");
 }
 
@@ -108,13 +108,13 @@ fn haproxy_stays_with_its_server_up_or_down_unless_it_redispatches() {
         let values = [("retry_elsewhere", Value::Bool(redispatch)), ("maxconn", Value::Int(maxconn))];
         let mut setup = preset("haproxy").nodes(3).params(&values).build();
         setup.workload.rate = 20.0;
-        let mut world = cluster(&setup, round_robin::make);
-        world.schedule_fault(faults::on_nodes(0, None, DEAD, &[1]));
-        let all = tries(&mut world, 30 * SECOND);
+        let mut sim = cluster(&setup, round_robin::make);
+        sim.schedule_fault(faults::on_nodes(0, None, DEAD, &[1]));
+        let all = tries(&mut sim, 30 * SECOND);
         let down = |at: Nanos| at > 2 * SECOND + 10 * MILLISECOND;
         let late = all.iter().filter(|(at, backend)| down(*at) && *backend == 0).count();
         assert_eq!(late > 0, !redispatch, "{late}");
-        let ledger = balancer(&world).ledger();
+        let ledger = balancer(&sim).ledger();
         assert_eq!(ledger.all_failed() > 0, !redispatch, "{ledger:?}");
         assert!(ledger.answered > 500, "the others go on: {ledger:?}");
     }
@@ -126,9 +126,9 @@ fn haproxy_pauses_for_a_second_after_a_refusal_only() {
         let values = [("check_interval", seconds(0)), ("connect_timeout", Value::Duration(connect))];
         let mut setup = preset("haproxy").nodes(1).params(&values).build();
         setup.workload.rate = 0.01;
-        let mut world = cluster(&setup, round_robin::make);
-        world.schedule_fault(faults::on_nodes(0, None, kind, &[1]));
-        let all = tries(&mut world, 400 * SECOND);
+        let mut sim = cluster(&setup, round_robin::make);
+        sim.schedule_fault(faults::on_nodes(0, None, kind, &[1]));
+        let all = tries(&mut sim, 400 * SECOND);
         gaps(&all[..4])
     };
     // The round trip adds 2 ms, and the pause never exceeds `timeout connect`.
@@ -140,26 +140,26 @@ fn haproxy_pauses_for_a_second_after_a_refusal_only() {
 
 #[test]
 fn one_probe_takes_out_a_server_that_was_dead_from_the_start() {
-    let left_out = |world: &World, at: Nanos| balancer(world).leaves_out(0, at);
-    let mut world = cluster(&preset("haproxy").nodes(2).build(), round_robin::make);
-    world.schedule_fault(faults::on_nodes(0, None, DEAD, &[1]));
-    world.run(2 * SECOND + 10 * MILLISECOND, u64::MAX);
-    assert!(left_out(&world, world.now()));
+    let left_out = |sim: &Sim, at: Nanos| balancer(sim).leaves_out(0, at);
+    let mut sim = cluster(&preset("haproxy").nodes(2).build(), round_robin::make);
+    sim.schedule_fault(faults::on_nodes(0, None, DEAD, &[1]));
+    sim.run(2 * SECOND + 10 * MILLISECOND, u64::MAX);
+    assert!(left_out(&sim, sim.now()));
     // A backend that has passed a check takes three failures to go down.
-    let mut world = cluster(&preset("haproxy").nodes(2).build(), round_robin::make);
-    world.schedule_fault(faults::on_nodes(3 * SECOND, None, DEAD, &[1]));
-    world.run(7 * SECOND, u64::MAX);
-    assert!(!left_out(&world, world.now()));
-    world.run(8 * SECOND + 10 * MILLISECOND, u64::MAX);
-    assert!(left_out(&world, world.now()));
+    let mut sim = cluster(&preset("haproxy").nodes(2).build(), round_robin::make);
+    sim.schedule_fault(faults::on_nodes(3 * SECOND, None, DEAD, &[1]));
+    sim.run(7 * SECOND, u64::MAX);
+    assert!(!left_out(&sim, sim.now()));
+    sim.run(8 * SECOND + 10 * MILLISECOND, u64::MAX);
+    assert!(left_out(&sim, sim.now()));
     // A restarted balancer has no check history.
-    world.schedule_fault(faults::on_nodes(9 * SECOND, SECOND, DEAD, &[0]));
-    world.run(12 * SECOND + 10 * MILLISECOND, u64::MAX);
-    assert!(left_out(&world, 2 * SECOND + 10 * MILLISECOND));
+    sim.schedule_fault(faults::on_nodes(9 * SECOND, SECOND, DEAD, &[0]));
+    sim.run(12 * SECOND + 10 * MILLISECOND, u64::MAX);
+    assert!(left_out(&sim, 2 * SECOND + 10 * MILLISECOND));
 }
 
 #[test]
-fn nginx_counts_error_answers_only_where_it_passes_them_on() {
+fn nginx_counts_error_responses_only_if_it_retries_them() {
     let ejections = |nodes, values: &[(&str, Value)]| {
         let setup = with_node_param(
             preset("nginx").nodes(nodes).params(values).build(),
@@ -167,9 +167,9 @@ fn nginx_counts_error_answers_only_where_it_passes_them_on() {
             "error_from",
             Value::Duration(1),
         );
-        let mut world = cluster(&setup, round_robin::make);
-        world.run(9 * SECOND, u64::MAX);
-        let ledger = balancer(&world).ledger();
+        let mut sim = cluster(&setup, round_robin::make);
+        sim.run(9 * SECOND, u64::MAX);
+        let ledger = balancer(&sim).ledger();
         (ledger.ejections, ledger.all_failed())
     };
     // `error timeout`: an HTTP 500 is an answer like any other.
@@ -182,10 +182,10 @@ fn nginx_counts_error_answers_only_where_it_passes_them_on() {
     assert!(left_out == 0 && failed >= 4, "{left_out} {failed}");
     // A refused connection counts even without a retry.
     let off = [("retries", Value::Int(0))];
-    let mut world = cluster(&preset("nginx").nodes(2).params(&off).build(), round_robin::make);
-    world.schedule_fault(faults::on_nodes(0, None, DEAD, &[1]));
-    world.run(9 * SECOND, u64::MAX);
-    assert_eq!(balancer(&world).ledger().ejections, 1);
+    let mut sim = cluster(&preset("nginx").nodes(2).params(&off).build(), round_robin::make);
+    sim.schedule_fault(faults::on_nodes(0, None, DEAD, &[1]));
+    sim.run(9 * SECOND, u64::MAX);
+    assert_eq!(balancer(&sim).ledger().ejections, 1);
 }
 
 #[test]
@@ -194,13 +194,12 @@ fn nginx_tries_each_server_once_and_a_lone_one_never_again() {
         let values = [("connect_timeout", seconds(1)), ("max_fails", Value::Int(0))];
         let mut setup = preset("nginx").nodes(nodes).params(&values).build();
         setup.workload.rate = 0.01;
-        let mut world = cluster(&setup, round_robin::make);
+        let mut sim = cluster(&setup, round_robin::make);
         for backend in 1..=nodes {
-            world.schedule_fault(faults::on_nodes(0, None, kind.clone(), &[backend]));
+            sim.schedule_fault(faults::on_nodes(0, None, kind.clone(), &[backend]));
         }
-        world.run(950 * SECOND, u64::MAX);
-        let (ledger, tries) =
-            (balancer(&world).ledger(), balancer(&world).peers().iter().map(|peer| peer.tries));
+        sim.run(950 * SECOND, u64::MAX);
+        let (ledger, tries) = (balancer(&sim).ledger(), balancer(&sim).peers().iter().map(|peer| peer.tries));
         assert!(ledger.requests > 0 && ledger.open == 0);
         assert!(
             tries.clone().all(|tries| tries == ledger.requests),
@@ -214,16 +213,16 @@ fn nginx_tries_each_server_once_and_a_lone_one_never_again() {
 fn nginx_forgets_a_failure_after_the_fail_timeout() {
     // b1 gets a request every 2 s, and refuses one during each of two crashes.
     let ejections = |second: u64| {
-        let mut world = cluster(
+        let mut sim = cluster(
             &preset("nginx").nodes(2).params(&[("max_fails", Value::Int(2))]).build(),
             round_robin::make,
         );
         for at in [4, second] {
-            world.schedule_fault(faults::on_nodes(at * SECOND + 1, 2 * SECOND, DEAD, &[1]));
+            sim.schedule_fault(faults::on_nodes(at * SECOND + 1, 2 * SECOND, DEAD, &[1]));
         }
-        world.run(60 * SECOND, u64::MAX);
-        assert_eq!(balancer(&world).ledger().retries, 2);
-        balancer(&world).ledger().ejections
+        sim.run(60 * SECOND, u64::MAX);
+        assert_eq!(balancer(&sim).ledger().retries, 2);
+        balancer(&sim).ledger().ejections
     };
     assert_eq!(ejections(8), 1);
     assert_eq!(ejections(30), 0);
@@ -254,7 +253,7 @@ fn products_rank_idle_backends_each_in_its_own_way() {
 }
 
 #[test]
-fn busy_backends_count_for_their_weight() {
+fn products_weigh_busy_backends_differently() {
     // b1 never finishes a request, while b2 finishes immediately.
     let share = |product: &str, weight: i64| {
         let mut all = preset(product)
@@ -283,8 +282,8 @@ fn envoy_waits_up_to_25_ms_before_the_first_retry() {
         ("error_latency", Value::Duration(0)),
         ("outlier_errors", Value::Int(0)),
     ];
-    let mut world = cluster(&preset("envoy").nodes(1).params(&values).build(), round_robin::make);
-    let all = tries(&mut world, 400 * SECOND);
+    let mut sim = cluster(&preset("envoy").nodes(1).params(&values).build(), round_robin::make);
+    let all = tries(&mut sim, 400 * SECOND);
     // Connecting and receiving the error take 4 ms.
     let pauses = |nth: usize| {
         let pauses = all.chunks_exact(3).map(|tries| gaps(tries)[nth] as f64 / 1e6 - 4.0).collect::<Vec<_>>();
@@ -311,9 +310,9 @@ fn a_passed_check_ends_an_ejection() {
             Value::Duration(1),
         );
         setup.workload.rate = 50.0;
-        let mut world = cluster(&setup, round_robin::make);
-        world.run(25 * SECOND, u64::MAX);
-        balancer(&world).ledger().ejections
+        let mut sim = cluster(&setup, round_robin::make);
+        sim.run(25 * SECOND, u64::MAX);
+        balancer(&sim).ledger().ejections
     };
     assert_eq!(ejections(0), 1);
     assert!((10..=13).contains(&ejections(2)), "{}", ejections(2));

@@ -46,11 +46,11 @@ impl Case {
 
     fn to_setup(&self) -> Setup {
         let discipline = if self.sharing { "sharing" } else { "queue" };
-        let places = f64::from(self.servers * self.workers);
+        let total_workers = f64::from(self.servers * self.workers);
         let workload = Workload {
             clients: 1,
             arrivals: Arrivals::Open,
-            rate: self.load * places * SECOND as f64 / UNIT as f64,
+            rate: self.load * total_workers * SECOND as f64 / UNIT as f64,
             timeout: 3600 * SECOND,
             stop: Nanos::MAX,
             ..Workload::default()
@@ -84,12 +84,12 @@ impl Case {
 /// Measures the time in the system of `jobs` jobs. Outside a soak it cuts large samples to a quarter.
 fn times_of(sim: &mut dyn Simulation, jobs: usize) -> Vec<f64> {
     let jobs = if jobs > 400_000 { quick_or_soak(jobs / 4, jobs) } else { jobs };
-    let (mut seen, mut open, mut times) = (Vec::new(), BTreeMap::new(), Vec::with_capacity(jobs));
+    let (mut observations, mut open, mut times) = (Vec::new(), BTreeMap::new(), Vec::with_capacity(jobs));
     let mut skip = jobs / 10;
     while times.len() < jobs {
         assert_eq!(sim.run(Nanos::MAX, 100_000), Stop::Events, "arrivals must not end");
-        sim.drain(&mut seen);
-        for observation in seen.drain(..) {
+        sim.drain(&mut observations);
+        for observation in observations.drain(..) {
             match observation.what {
                 ObservationKind::Invoke(operation, intended) => {
                     open.insert(operation.number, intended);
@@ -110,7 +110,7 @@ fn times_of(sim: &mut dyn Simulation, jobs: usize) -> Vec<f64> {
     times
 }
 
-fn close(what: &str, measured: f64, published: f64, tolerance: f64) {
+fn assert_close(what: &str, measured: f64, published: f64, tolerance: f64) {
     // A quarter of the jobs doubles the standard error. The rest of the factor is a safety margin.
     let tolerance = quick_or_soak(2.5 * tolerance, tolerance);
     let off = measured / published - 1.0;
@@ -122,17 +122,17 @@ fn close(what: &str, measured: f64, published: f64, tolerance: f64) {
 fn one_server_mean_and_tail() {
     let case = Case::new(round_robin::make, 1, 1, 0.8);
     let mut times = case.times(2_000_000);
-    close("M/M/1 at 0.8", times.iter().sum::<f64>() / times.len() as f64, 5.0, 0.02);
+    assert_close("M/M/1 at 0.8", times.iter().sum::<f64>() / times.len() as f64, 5.0, 0.02);
     times.sort_by(f64::total_cmp);
-    close("M/M/1 at 0.8, 99 %", times[times.len() / 100 * 99], 4.60517 / 0.2, 0.02);
-    close("M/M/1 at 0.5", Case::new(round_robin::make, 1, 1, 0.5).mean(1_000_000), 2.0, 0.02);
+    assert_close("M/M/1 at 0.8, 99 %", times[times.len() / 100 * 99], 4.60517 / 0.2, 0.02);
+    assert_close("M/M/1 at 0.5", Case::new(round_robin::make, 1, 1, 0.5).mean(1_000_000), 2.0, 0.02);
 }
 
 #[test]
 fn several_workers_share_a_queue() {
     for (workers, published) in [(2, 2.77778), (4, 1.74554)] {
         let mean = Case::new(round_robin::make, 1, workers, 0.8).mean(2_000_000);
-        close(&format!("M/M/{workers} at 0.8"), mean, published, 0.02);
+        assert_close(&format!("M/M/{workers} at 0.8"), mean, published, 0.02);
     }
 }
 
@@ -143,7 +143,7 @@ fn hyperexponential() -> Distribution {
     Distribution::Mixture(vec![part(p), part(1.0 - p)])
 }
 
-fn laws() -> [(&'static str, Distribution, f64); 3] {
+fn service_distributions() -> [(&'static str, Distribution, f64); 3] {
     [
         ("deterministic", Distribution::Constant(UNIT), 0.0),
         ("Erlang-2", Distribution::Erlang { mean: UNIT, phases: 2 }, 0.5),
@@ -152,30 +152,30 @@ fn laws() -> [(&'static str, Distribution, f64); 3] {
 }
 
 #[test]
-fn service_laws() {
+fn service_distributions_match_pollaczek_khinchine() {
     // M/G/1: the wait is rho (1 + scv) / (2 (1 - rho)).
-    for (name, service, scv) in laws() {
+    for (name, service, scv) in service_distributions() {
         let mean = Case { service, ..Case::new(round_robin::make, 1, 1, 0.8) }.mean(2_000_000);
-        close(&format!("M/G/1 {name} at 0.8"), mean, 1.0 + 0.8 * (1.0 + scv) / 0.4, 0.02);
+        assert_close(&format!("M/G/1 {name} at 0.8"), mean, 1.0 + 0.8 * (1.0 + scv) / 0.4, 0.02);
     }
 }
 
 #[test]
-fn sharing_does_not_care_for_the_law() {
+fn processor_sharing_is_insensitive_to_the_distribution() {
     let shared = |service, load| Case { service, sharing: true, ..Case::new(round_robin::make, 1, 1, load) };
-    for (name, service, _) in laws() {
+    for (name, service, _) in service_distributions() {
         let mean = shared(service, 0.8).mean(1_500_000);
-        close(&format!("M/G/1-PS {name} at 0.8"), mean, 5.0, 0.02);
+        assert_close(&format!("M/G/1-PS {name} at 0.8"), mean, 5.0, 0.02);
     }
     let exponential = Distribution::Exponential { mean: UNIT };
-    close("M/M/1-PS at 0.5", shared(exponential, 0.5).mean(500_000), 2.0, 0.02);
+    assert_close("M/M/1-PS at 0.5", shared(exponential, 0.5).mean(500_000), 2.0, 0.02);
 }
 
 #[test]
-fn random_placement_is_many_queues_of_their_own() {
+fn random_placement_gives_independent_mm1_queues() {
     for (load, jobs) in [(0.5, 500_000), (0.8, 2_000_000)] {
         let mean = Case::new(random::make, 100, 1, load).mean(jobs);
-        close(&format!("random at {load}"), mean, 1.0 / (1.0 - load), 0.02);
+        assert_close(&format!("random at {load}"), mean, 1.0 / (1.0 - load), 0.02);
     }
 }
 
@@ -190,13 +190,13 @@ fn more_choices_approach_their_limit() {
     // With 100 servers the mean lies a little above the limit: the paper's table 1 has 1.2 % for d = 2 at 0.9.
     for (choices, load) in [(3, 0.7), (3, 0.9), (5, 0.9)] {
         let mean = Case { choices, ..Case::new(two_choices::make, 100, 1, load) }.mean(1_000_000);
-        close(&format!("{choices} choices at {load}"), mean, limit(load, choices as f64), 0.03);
+        assert_close(&format!("{choices} choices at {load}"), mean, limit(load, choices as f64), 0.03);
     }
 }
 
 fn two_choices(load: f64, published: f64) {
     let mean = Case::new(two_choices::make, 100, 1, load).mean(2_000_000);
-    close(&format!("two choices at {load}"), mean, published, 0.01);
+    assert_close(&format!("two choices at {load}"), mean, published, 0.01);
 }
 
 #[test]
@@ -215,7 +215,7 @@ fn two_choices_at_nine_tenths() {
 }
 
 #[test]
-fn the_more_a_rule_knows_the_shorter_the_wait() {
+fn rules_with_more_load_information_have_shorter_waits() {
     for load in [0.3, 0.5, 0.7, 0.8, 0.9, 0.95] {
         let mean = |rule: Make, choices| Case { choices, ..Case::new(rule, 20, 1, load) }.mean(100_000);
         let least = mean(least_connections::make, 2);
@@ -229,7 +229,7 @@ fn the_more_a_rule_knows_the_shorter_the_wait() {
 }
 
 #[test]
-fn an_idle_queue_is_as_good_as_asking_at_half_load() {
+fn join_idle_queue_beats_two_choices_at_half_load() {
     // Lu et al. 2011: with few balancers and a load that leaves many idle, a request hardly ever waits.
     let case = |rule: Make| Case::new(rule, 50, 1, 0.5);
     let setup = case(join_idle_queue::make).to_setup();
@@ -244,20 +244,25 @@ fn an_idle_queue_is_as_good_as_asking_at_half_load() {
 #[test]
 #[ignore = "long, ten million jobs each: `cargo xtask theory`"]
 fn heavy_load() {
-    close("M/M/1 at 0.9", Case::new(round_robin::make, 1, 1, 0.9).mean(10_000_000), 10.0, 0.02);
+    assert_close("M/M/1 at 0.9", Case::new(round_robin::make, 1, 1, 0.9).mean(10_000_000), 10.0, 0.02);
     for (workers, published) in [(2, 5.26316), (4, 2.96938), (10, 1.66873)] {
         let mean = Case::new(round_robin::make, 1, workers, 0.9).mean(10_000_000);
-        close(&format!("M/M/{workers} at 0.9"), mean, published, 0.02);
+        assert_close(&format!("M/M/{workers} at 0.9"), mean, published, 0.02);
     }
-    for (name, service, scv) in laws() {
+    for (name, service, scv) in service_distributions() {
         let case = Case { service: service.clone(), ..Case::new(round_robin::make, 1, 1, 0.9) };
-        close(&format!("M/G/1 {name} at 0.9"), case.mean(10_000_000), 1.0 + 0.9 * (1.0 + scv) / 0.2, 0.02);
+        assert_close(
+            &format!("M/G/1 {name} at 0.9"),
+            case.mean(10_000_000),
+            1.0 + 0.9 * (1.0 + scv) / 0.2,
+            0.02,
+        );
         let shared = Case { sharing: true, ..case };
-        close(&format!("M/G/1-PS {name} at 0.9"), shared.mean(10_000_000), 10.0, 0.02);
+        assert_close(&format!("M/G/1-PS {name} at 0.9"), shared.mean(10_000_000), 10.0, 0.02);
     }
-    close("random at 0.9", Case::new(random::make, 100, 1, 0.9).mean(10_000_000), 10.0, 0.02);
+    assert_close("random at 0.9", Case::new(random::make, 100, 1, 0.9).mean(10_000_000), 10.0, 0.02);
     for (load, published) in [(0.7, 1.6202), (0.9, 2.6454), (0.95, 3.4610)] {
         let mean = Case::new(two_choices::make, 100, 1, load).mean(10_000_000);
-        close(&format!("two choices at {load}"), mean, published, 0.01);
+        assert_close(&format!("two choices at {load}"), mean, published, 0.01);
     }
 }

@@ -68,7 +68,7 @@ fn an_outage_outlives_its_cause_unless_retries_have_a_budget() {
 }
 
 #[test]
-fn the_fastest_backend_is_the_broken_one() {
+fn least_connections_prefers_a_backend_that_fails_fast() {
     compare("fastest-is-broken", |least, turn| {
         let share = |report: &Report| not_ok(report) / 4000.0;
         assert!((0.65..0.9).contains(&share(least)), "{}", share(least));
@@ -111,7 +111,7 @@ fn a_cold_backend_needs_a_slow_start() {
 }
 
 #[test]
-fn a_sticky_hash_drowns_one_backend() {
+fn source_hashing_overloads_one_backend() {
     compare("sticky-hot-client", |hash, two| {
         assert!(not_ok(hash) > 500.0 && not_ok(two) < 1.0 && p99(two) < 300.0);
     });
@@ -130,7 +130,7 @@ fn stale_views_are_worse_than_none() {
 }
 
 #[test]
-fn a_second_copy_cuts_the_tail_for_a_twentieth() {
+fn hedging_cuts_the_tail_for_five_percent_more_requests() {
     compare("hedging", |hedged, plain| {
         let more = hedged.metrics.own["tries_per_request"] - 1.0;
         assert!((0.04..0.06).contains(&more), "{more}");
@@ -170,7 +170,7 @@ fn ejections_cascade_without_a_panic_threshold() {
 }
 
 #[test]
-fn a_shallow_probe_sees_nothing() {
+fn a_shallow_probe_misses_the_failure() {
     compare("shallow-check", |shallow, deep| {
         assert!(not_ok(shallow) > 1000.0 && not_ok(deep) < 200.0);
     });
@@ -201,7 +201,7 @@ fn work_is_wasted_unless_it_is_dropped_or_cancelled() {
 }
 
 #[test]
-fn a_queue_in_the_balancer_walks_around_a_slow_backend() {
+fn queueing_in_the_balancer_avoids_a_slow_backend() {
     compare("queue-in-balancer", |balancer, backends| {
         assert!(not_ok(balancer) < 1.0 && not_ok(backends) > 20.0 && p99(backends) > 4.0 * p99(balancer));
     });
@@ -230,7 +230,7 @@ fn a_dead_balancer_moves_few_clients_by_maglev() {
 }
 
 #[test]
-fn the_tables_of_queueing_theory() {
+fn stories_match_queueing_theory() {
     compare("mm1-md1", |exponential, constant| {
         assert!((mean(exponential) / 5.0 - 5.0).abs() < 1.0, "{}", mean(exponential));
         assert!((mean(constant) / 5.0 - 3.0).abs() < 0.4, "{}", mean(constant));

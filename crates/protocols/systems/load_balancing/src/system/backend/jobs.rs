@@ -36,7 +36,7 @@ impl Backend {
     /// Counts the requests at elapsed time `now`. `is_awaited` tells whether a sender still needs the response
     /// for a ticket.
     pub(in crate::system) fn jobs(&self, now: Nanos, is_awaited: &dyn Fn(NodeId, u64) -> bool) -> Jobs {
-        let is_abandoned = |job: &Job| !job.probe && !is_awaited(job.from, job.work.ticket);
+        let is_abandoned = |job: &Job| !job.is_probe && !is_awaited(job.from, job.work.ticket);
         let mut jobs = Jobs {
             running: u64::from(self.running.len()),
             queued: self.queue.len() as u64,
@@ -47,7 +47,7 @@ impl Backend {
         };
         for (_, running) in self.running.iter() {
             jobs.running_abandoned += u64::from(is_abandoned(&running.job));
-            jobs.blocked += u64::from(matches!(running.stage, Stage::Called));
+            jobs.blocked += u64::from(matches!(running.stage, Stage::AwaitingDependency));
             jobs.oldest = jobs.oldest.max(now.saturating_sub(running.job.arrived));
         }
         jobs
@@ -61,6 +61,6 @@ impl Backend {
 
     /// Returns whether this database query belongs to a deep health check.
     pub(in crate::system) fn is_probe(&self, query: u64) -> bool {
-        self.running.get(query).is_some_and(|running| running.job.probe)
+        self.running.get(query).is_some_and(|running| running.job.is_probe)
     }
 }

@@ -18,7 +18,7 @@ use netsplit_sim::time::{Nanos, SECOND, nanos_from_f64};
 use netsplit_sim::view::{Detail, NodeView, Text};
 
 use super::message::{Hop, Wire, Work};
-use super::params::{Abandoned, Check, Discipline, Working};
+use super::params::{Abandoned, BackendSettings, Check, Discipline};
 use super::rate::Rate;
 use super::tier::{Tier, TierTimer};
 use super::view;
@@ -30,23 +30,23 @@ use netsplit_parts::proxy::Notice;
 use netsplit_parts::slab::Slab;
 
 /// The random draw for the balancer that an idle backend notifies.
-const TELLS: Purpose = Purpose::named("backend.tells");
+const IDLE_REPORT_TARGET: Purpose = Purpose::named("backend.tells");
 /// A salt that makes a request's database time independent of its backend time.
-const DATABASE: u64 = 0x64_62;
+const DATABASE_SALT: u64 = 0x64_62;
 /// The number of cancellations to remember for tied copies that have not arrived yet.
-const EARLY: usize = 64;
+const MAX_EARLY_CANCELS: usize = 64;
 /// How often a backend that was added or drained repeats its registration, so that a restarted balancer learns of it.
-const RENEWAL: Nanos = 5 * SECOND;
+const REGISTRATION_INTERVAL: Nanos = 5 * SECOND;
 
 /// A backend's configuration.
 #[derive(Debug)]
 pub struct BackendConfig {
-    pub(super) set: Working,
+    pub(super) settings: BackendSettings,
     pub(super) balancers: Arc<[NodeId]>,
     /// Whether the backend is added later and has to register with the balancers.
     pub(super) registers: bool,
     /// Whether the backend notifies a balancer when it becomes idle.
-    pub(super) tells_idle: bool,
+    pub(super) reports_idle: bool,
     /// The database to query after the local work, if any.
     pub(super) database: Option<NodeId>,
     pub(super) is_database: bool,
@@ -55,7 +55,7 @@ pub struct BackendConfig {
 impl BackendConfig {
     /// Whether the backend uses processor sharing.
     pub(super) fn sharing(&self) -> bool {
-        self.set.discipline == Discipline::Sharing
+        self.settings.discipline == Discipline::Sharing
     }
 }
 
@@ -79,15 +79,15 @@ struct Job {
     arrived: Nanos,
     /// The deadline in elapsed time, or `Nanos::MAX` if there is none.
     expires: Nanos,
-    probe: bool,
+    is_probe: bool,
 }
 
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Stage {
     /// The job is running locally.
-    Own(WorkId),
+    Local(WorkId),
     /// The job is waiting for the database or, in a design, for the service that this backend stands for.
-    Called,
+    AwaitingDependency,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -119,13 +119,13 @@ pub struct Backend {
     queue: VecDeque<Job>,
     pub(super) running: Slab<Running>,
     serial: u64,
-    early: VecDeque<(NodeId, u64)>,
+    early_cancels: VecDeque<(NodeId, u64)>,
     pub(super) failing: bool,
     pub(super) draining: bool,
     pub(super) served: u64,
     pub(super) errors: u64,
-    pub(super) turned_away: u64,
-    pub(super) stopped: u64,
+    pub(super) rejected: u64,
+    pub(super) aborted: u64,
     recent_errors: DisplayOnly<Rate>,
 }
 
@@ -136,13 +136,13 @@ impl Backend {
             queue: VecDeque::new(),
             running: Slab::default(),
             serial: 0,
-            early: VecDeque::new(),
+            early_cancels: VecDeque::new(),
             failing: false,
             draining: false,
             served: 0,
             errors: 0,
-            turned_away: 0,
-            stopped: 0,
+            rejected: 0,
+            aborted: 0,
             recent_errors: DisplayOnly::default(),
         }
     }
@@ -168,7 +168,7 @@ impl Backend {
     /// The sender and ticket of each queued or running request.
     pub fn tickets(&self) -> impl Iterator<Item = (NodeId, u64)> {
         let running = self.running.iter().map(|(_, running)| &running.job);
-        self.queue.iter().chain(running).filter(|job| !job.probe).map(|job| (job.from, job.work.ticket))
+        self.queue.iter().chain(running).filter(|job| !job.is_probe).map(|job| (job.from, job.work.ticket))
     }
 
     /// Tells every balancer whether this backend wants requests.
@@ -177,7 +177,7 @@ impl Backend {
             ctx.send_within(
                 *balancer,
                 Envelope::Server(Hop::Register(!self.draining, ctx.incarnation())),
-                RENEWAL,
+                REGISTRATION_INTERVAL,
             );
         }
     }
@@ -185,23 +185,23 @@ impl Backend {
     /// Registers now and at every renewal.
     fn keep_registered(&self, ctx: &mut Ctx<'_, Tier>) {
         self.register(ctx);
-        ctx.set_timer(RENEWAL, TierTimer::Backend(BackendTimer::Renew));
+        ctx.set_timer(REGISTRATION_INTERVAL, TierTimer::Backend(BackendTimer::Renew));
     }
 
-    fn tell_idle(&mut self, ctx: &mut Ctx<'_, Tier>) {
+    fn report_idle(&mut self, ctx: &mut Ctx<'_, Tier>) {
         let balancers = &self.config.balancers;
-        if !self.config.tells_idle || self.draining || !self.running.is_empty() || balancers.is_empty() {
+        if !self.config.reports_idle || self.draining || !self.running.is_empty() || balancers.is_empty() {
             return;
         }
-        let at = draw::below(ctx.draw(TELLS, self.serial), balancers.len() as u32) as usize;
-        ctx.send(balancers[at], Envelope::Server(Hop::Idle));
+        let index = draw::below(ctx.draw(IDLE_REPORT_TARGET, self.serial), balancers.len() as u32) as usize;
+        ctx.send(balancers[index], Envelope::Server(Hop::Idle));
     }
 
-    fn hear(&mut self, from: NodeId, hop: Hop, ctx: &mut Ctx<'_, Tier>) {
+    fn handle_message(&mut self, from: NodeId, hop: Hop, ctx: &mut Ctx<'_, Tier>) {
         match hop {
-            Hop::Forward(work) => self.arrive(from, work, false, ctx),
+            Hop::Forward(work) => self.admit(from, work, false, ctx),
             Hop::Cancel(ticket, None) => self.cancel(from, ticket, ctx),
-            Hop::Cancel(ticket, Some(owner)) => self.twin_begun(owner, ticket, ctx),
+            Hop::Cancel(ticket, Some(owner)) => self.handle_twin_started(owner, ticket, ctx),
             Hop::Connect(ticket) => ctx.send_syn_ack(from, Envelope::Server(Hop::Accepted(ticket))),
             Hop::Probe(number, Check::Tcp, _) => {
                 ctx.send_syn_ack(from, Envelope::Server(Hop::Well(number, true)))
@@ -209,49 +209,49 @@ impl Backend {
             Hop::Probe(number, Check::Shallow, _) => {
                 ctx.send(from, Envelope::Server(Hop::Well(number, true)))
             }
-            Hop::Probe(number, Check::Deep, word) => {
-                self.arrive(from, Work::probe(number, word), true, ctx);
+            Hop::Probe(number, Check::Deep, random) => {
+                self.admit(from, Work::probe(number, random), true, ctx);
             }
-            Hop::Response(job, Some(answer)) => self.called_back(job, answer, ctx),
+            Hop::Response(job, Some(answer)) => self.handle_database_response(job, answer, ctx),
             _ => {}
         }
         ctx.report_load(self.running.len(), self.queue.len() as u32);
     }
 
-    fn arrive(&mut self, from: NodeId, work: Work, probe: bool, ctx: &mut Ctx<'_, Tier>) {
+    fn admit(&mut self, from: NodeId, work: Work, is_probe: bool, ctx: &mut Ctx<'_, Tier>) {
         let now = ctx.elapsed();
-        if let Some(at) = self.early.iter().position(|early| *early == (from, work.ticket)) {
-            self.early.remove(at);
+        if let Some(index) = self.early_cancels.iter().position(|canceled| *canceled == (from, work.ticket)) {
+            self.early_cancels.remove(index);
             ctx.send(from, Envelope::Server(Hop::Response(work.ticket, None)));
             return;
         }
-        let deadline = self.config.set.abandoned == Abandoned::Deadline && work.patience > 0;
-        let expires = if deadline { now.saturating_add(work.patience) } else { Nanos::MAX };
-        let job = Job { from, work, arrived: now, expires, probe };
-        let (workers, limit) = (self.config.set.workers, self.config.set.queue_limit);
-        let full = if self.config.sharing() {
+        let has_deadline = self.config.settings.abandoned == Abandoned::Deadline && work.patience > 0;
+        let expires = if has_deadline { now.saturating_add(work.patience) } else { Nanos::MAX };
+        let job = Job { from, work, arrived: now, expires, is_probe };
+        let (workers, limit) = (self.config.settings.workers, self.config.settings.queue_limit);
+        let is_full = if self.config.sharing() {
             limit > 0 && self.running.len() >= workers.saturating_add(limit)
         } else {
             limit > 0 && self.running.len() >= workers && self.queue.len() >= limit as usize
         };
-        if full {
+        if is_full {
             let me = ctx.me();
             ctx.note(|| Text::new("lb-queue-full").with("node", me).with("limit", limit));
             self.refuse(&job, ctx);
         } else if self.config.sharing() || self.running.len() < workers {
-            self.begin(job, ctx);
+            self.start_job(job, ctx);
         } else {
             self.queue.push_back(job);
         }
     }
 
     fn refuse(&mut self, job: &Job, ctx: &mut Ctx<'_, Tier>) {
-        self.turned_away += 1;
+        self.rejected += 1;
         Self::answer(job, Answer::Refused(Cause::Overload), ctx);
     }
 
     fn answer(job: &Job, answer: Answer, ctx: &mut Ctx<'_, Tier>) {
-        let hop = if job.probe {
+        let hop = if job.is_probe {
             Hop::Well(job.work.ticket, matches!(answer, Answer::Ok(_)))
         } else {
             Hop::Response(job.work.ticket, Some(answer))
@@ -260,28 +260,28 @@ impl Backend {
     }
 
     /// The factor by which cold caches currently slow down a request.
-    pub(super) fn coldness(&self, now: Nanos, life: u32) -> f64 {
-        let warm_up = self.config.set.warm_up;
+    pub(super) fn cold_cache_factor(&self, now: Nanos, incarnation: u32) -> f64 {
+        let warm_up = self.config.settings.warm_up;
         // The initial backends start with warm caches.
-        if warm_up == 0 || now >= warm_up || (life == 0 && !self.config.registers) {
+        if warm_up == 0 || now >= warm_up || (incarnation == 0 && !self.config.registers) {
             return 1.0;
         }
-        let left = 1.0 - now as f64 / warm_up as f64;
-        1.0 + (self.config.set.cold_factor - 1.0) * left
+        let remaining = 1.0 - now as f64 / warm_up as f64;
+        1.0 + (self.config.settings.cold_factor - 1.0) * remaining
     }
 
-    fn begin(&mut self, job: Job, ctx: &mut Ctx<'_, Tier>) {
-        let takes = if self.failing && !self.config.is_database {
-            self.config.set.error_latency
+    fn start_job(&mut self, job: Job, ctx: &mut Ctx<'_, Tier>) {
+        let service_time = if self.failing && !self.config.is_database {
+            self.config.settings.error_latency
         } else {
-            let word = if self.config.is_database {
-                draw::join(job.work.request.work, DATABASE)
+            let random = if self.config.is_database {
+                draw::join(job.work.request.work, DATABASE_SALT)
             } else {
                 job.work.request.work
             };
-            let takes = self.config.set.service.sample(word);
-            let cold = self.coldness(ctx.elapsed(), ctx.incarnation());
-            if cold > 1.0 { nanos_from_f64(takes as f64 * cold) } else { takes }
+            let service_time = self.config.settings.service.sample(random);
+            let cold = self.cold_cache_factor(ctx.elapsed(), ctx.incarnation());
+            if cold > 1.0 { nanos_from_f64(service_time as f64 * cold) } else { service_time }
         };
         let delegates = ctx.is_attached() && !self.failing;
         let awaits_worker = delegates && job.work.twin.is_some();
@@ -292,8 +292,8 @@ impl Backend {
         let serial = (u64::from(ctx.incarnation()) << 28) | self.serial;
         // The timer needs the slot number and the slot needs the work id, so reserve the slot with a
         // placeholder.
-        let nothing = Running { job, stage: Stage::Called, awaits_worker };
-        let Some(number) = self.running.add(serial, nothing) else {
+        let placeholder = Running { job, stage: Stage::AwaitingDependency, awaits_worker };
+        let Some(number) = self.running.add(serial, placeholder) else {
             self.refuse(&job, ctx);
             return;
         };
@@ -305,26 +305,26 @@ impl Backend {
             }
         } else {
             // Every request occupies a worker for at least 1 ns.
-            let work = ctx.start_work(takes.max(1), done);
+            let work = ctx.start_work(service_time.max(1), done);
             if let Some(running) = self.running.get_mut(number) {
-                running.stage = Stage::Own(work);
+                running.stage = Stage::Local(work);
             }
         }
         if job.expires != Nanos::MAX {
-            let left = job.expires.saturating_sub(ctx.elapsed());
-            ctx.set_timer(left, TierTimer::Backend(BackendTimer::Expired(number)));
+            let remaining = job.expires.saturating_sub(ctx.elapsed());
+            ctx.set_timer(remaining, TierTimer::Backend(BackendTimer::Expired(number)));
         }
     }
 
-    fn own_work_done(&mut self, number: u64, ctx: &mut Ctx<'_, Tier>) {
+    fn finish_local_work(&mut self, number: u64, ctx: &mut Ctx<'_, Tier>) {
         let Some(running) = self.running.get_mut(number) else { return };
         match self.config.database {
             Some(database) if !self.failing => {
-                running.stage = Stage::Called;
+                running.stage = Stage::AwaitingDependency;
                 let job = &running.job;
-                let left = job.expires.saturating_sub(ctx.elapsed());
-                let patience = if job.expires == Nanos::MAX { 0 } else { left.max(1) };
-                let work = Work { ticket: number, request: job.work.request, patience, twin: None };
+                let remaining = job.expires.saturating_sub(ctx.elapsed());
+                let timeout = if job.expires == Nanos::MAX { 0 } else { remaining.max(1) };
+                let work = Work { ticket: number, request: job.work.request, patience: timeout, twin: None };
                 ctx.send(database, Envelope::Server(Hop::Forward(work)));
             }
             _ => {
@@ -336,8 +336,8 @@ impl Backend {
     }
 
     /// Handles the database's response.
-    fn called_back(&mut self, number: u64, answer: Answer, ctx: &mut Ctx<'_, Tier>) {
-        if matches!(self.running.get(number), Some(Running { stage: Stage::Called, .. })) {
+    fn handle_database_response(&mut self, number: u64, answer: Answer, ctx: &mut Ctx<'_, Tier>) {
+        if matches!(self.running.get(number), Some(Running { stage: Stage::AwaitingDependency, .. })) {
             // The balancer sees any database failure as an error from the backend.
             let answer = if let Answer::Ok(_) = answer { answer } else { Answer::Refused(Cause::Error) };
             self.finish(number, answer, ctx);
@@ -346,7 +346,7 @@ impl Backend {
 
     fn finish(&mut self, number: u64, answer: Answer, ctx: &mut Ctx<'_, Tier>) {
         let Some(running) = self.running.remove(number) else { return };
-        if !running.job.probe {
+        if !running.job.is_probe {
             if let Answer::Ok(_) = answer {
                 self.served += 1;
             } else {
@@ -355,94 +355,95 @@ impl Backend {
             }
         }
         Self::answer(&running.job, answer, ctx);
-        self.next(ctx);
+        self.start_queued(ctx);
     }
 
     /// Starts queued jobs while workers are free, and drops those that have waited too long.
-    fn next(&mut self, ctx: &mut Ctx<'_, Tier>) {
-        while self.running.len() < self.config.set.workers {
+    fn start_queued(&mut self, ctx: &mut Ctx<'_, Tier>) {
+        while self.running.len() < self.config.settings.workers {
             let Some(job) = self.queue.pop_front() else { break };
             let now = ctx.elapsed();
             if job.expires <= now {
-                self.stopped += 1;
-            } else if self.config.set.shed_wait > 0
-                && now.saturating_sub(job.arrived) >= self.config.set.shed_wait
+                self.aborted += 1;
+            } else if self.config.settings.shed_wait > 0
+                && now.saturating_sub(job.arrived) >= self.config.settings.shed_wait
             {
                 self.refuse(&job, ctx);
             } else {
-                self.begin(job, ctx);
+                self.start_job(job, ctx);
             }
         }
         if self.queue.is_empty() {
-            self.tell_idle(ctx);
+            self.report_idle(ctx);
         }
     }
 
     /// Aborts a running job without responding.
-    fn stop(&mut self, number: u64, ctx: &mut Ctx<'_, Tier>) {
+    fn abort_job(&mut self, number: u64, ctx: &mut Ctx<'_, Tier>) {
         let Some(running) = self.running.remove(number) else { return };
-        self.stopped += 1;
+        self.aborted += 1;
         match (running.stage, self.config.database) {
-            (Stage::Own(work), _) => {
+            (Stage::Local(work), _) => {
                 ctx.stop_work(work);
             }
-            (Stage::Called, Some(database)) => {
+            (Stage::AwaitingDependency, Some(database)) => {
                 ctx.send(database, Envelope::Server(Hop::Cancel(number, None)));
             }
-            (Stage::Called, None) => running.job.notify_service(Notice::Cancel, ctx),
+            (Stage::AwaitingDependency, None) => running.job.notify_service(Notice::Cancel, ctx),
         }
     }
 
     fn cancel(&mut self, from: NodeId, ticket: u64, ctx: &mut Ctx<'_, Tier>) {
-        let named = |job: &Job| job.work.ticket == ticket && job.from == from && !job.probe;
-        if let Some(at) = self.queue.iter().position(named) {
-            self.queue.remove(at);
-            self.stopped += 1;
+        let is_target = |job: &Job| job.work.ticket == ticket && job.from == from && !job.is_probe;
+        if let Some(index) = self.queue.iter().position(is_target) {
+            self.queue.remove(index);
+            self.aborted += 1;
             return;
         }
-        let running = self.running.iter().find(|(_, running)| named(&running.job)).map(|(number, _)| number);
+        let running =
+            self.running.iter().find(|(_, running)| is_target(&running.job)).map(|(number, _)| number);
         if let Some(number) = running {
-            self.stop(number, ctx);
-            self.next(ctx);
+            self.abort_job(number, ctx);
+            self.start_queued(ctx);
         }
     }
 
     /// Drops a tied copy because another backend started its twin. A copy that has not arrived yet is dropped
     /// on arrival.
-    fn twin_begun(&mut self, owner: NodeId, ticket: u64, ctx: &mut Ctx<'_, Tier>) {
-        let named = |job: &Job| job.work.ticket == ticket && job.from == owner && !job.probe;
-        let running = self.running.iter().find(|(_, running)| named(&running.job));
+    fn handle_twin_started(&mut self, owner: NodeId, ticket: u64, ctx: &mut Ctx<'_, Tier>) {
+        let is_target = |job: &Job| job.work.ticket == ticket && job.from == owner && !job.is_probe;
+        let running = self.running.iter().find(|(_, running)| is_target(&running.job));
         let running = running.map(|(number, running)| (number, running.awaits_worker));
-        if let Some(at) = self.queue.iter().position(named) {
-            self.queue.remove(at);
-            self.stopped += 1;
+        if let Some(index) = self.queue.iter().position(is_target) {
+            self.queue.remove(index);
+            self.aborted += 1;
             ctx.send(owner, Envelope::Server(Hop::Response(ticket, None)));
         } else if let Some((number, true)) = running {
-            self.stop(number, ctx);
+            self.abort_job(number, ctx);
             ctx.send(owner, Envelope::Server(Hop::Response(ticket, None)));
         } else if running.is_none() {
-            if self.early.len() == EARLY {
-                self.early.pop_front();
+            if self.early_cancels.len() == MAX_EARLY_CANCELS {
+                self.early_cancels.pop_front();
             }
-            self.early.push_back((owner, ticket));
+            self.early_cancels.push_back((owner, ticket));
         }
     }
 }
 
 impl Role<Tier> for Backend {
     fn start(&mut self, (): &(), ctx: &mut Ctx<'_, Tier>) {
-        if self.config.set.error_from > 0 {
-            let delay = self.config.set.error_from.saturating_sub(ctx.clock());
+        if self.config.settings.error_from > 0 {
+            let delay = self.config.settings.error_from.saturating_sub(ctx.clock());
             ctx.set_timer(delay, TierTimer::Backend(BackendTimer::Fails));
         }
         if self.config.registers {
             self.keep_registered(ctx);
         }
-        self.tell_idle(ctx);
+        self.report_idle(ctx);
     }
     fn receive(&mut self, from: NodeId, message: Wire, ctx: &mut Ctx<'_, Tier>) {
         if let Envelope::Server(hop) = message {
-            self.hear(from, hop, ctx);
+            self.handle_message(from, hop, ctx);
         }
     }
     fn timer(&mut self, timer: TierTimer, ctx: &mut Ctx<'_, Tier>) {
@@ -454,11 +455,11 @@ impl Role<Tier> for Backend {
                 ctx.notable(|| Text::new("lb-fails-fast").with("node", me));
             }
             BackendTimer::Renew => self.keep_registered(ctx),
-            BackendTimer::Done(job) => self.own_work_done(job, ctx),
+            BackendTimer::Done(job) => self.finish_local_work(job, ctx),
             BackendTimer::Expired(job) => {
                 if self.running.get(job).is_some() {
-                    self.stop(job, ctx);
-                    self.next(ctx);
+                    self.abort_job(job, ctx);
+                    self.start_queued(ctx);
                 }
             }
         }
@@ -471,7 +472,7 @@ impl Role<Tier> for Backend {
         let lost: Vec<u64> = self
             .running
             .iter()
-            .filter(|(_, running)| matches!(running.stage, Stage::Called))
+            .filter(|(_, running)| matches!(running.stage, Stage::AwaitingDependency))
             .map(|(number, _)| number)
             .collect();
         for number in lost {
@@ -489,9 +490,9 @@ impl Role<Tier> for Backend {
             }
             return true;
         }
-        let named = action.id == "decommission" && action.node == Some(ctx.me()) && !self.draining;
-        let named = named && !self.config.is_database;
-        if named {
+        let is_target = action.id == "decommission" && action.node == Some(ctx.me()) && !self.draining;
+        let is_target = is_target && !self.config.is_database;
+        if is_target {
             self.draining = true;
             if self.config.registers {
                 self.register(ctx);
@@ -501,20 +502,21 @@ impl Role<Tier> for Backend {
             let me = ctx.me();
             ctx.notable(|| Text::new("lb-drains").with("node", me));
         }
-        named
+        is_target
     }
     fn digest(&self) -> u64 {
         let flags = u64::from(self.failing) << 1 | u64::from(self.draining);
-        let digest = Digest::new().add(flags).add(self.served).add(self.errors).add(self.turned_away);
-        let digest = digest.add(self.stopped).add(self.serial);
+        let digest = Digest::new().add(flags).add(self.served).add(self.errors).add(self.rejected);
+        let digest = digest.add(self.aborted).add(self.serial);
         let queued = self.queue.iter().map(|job| job.work.ticket);
         digest.all(queued).all(self.running.iter().map(|(_, running)| running.job.work.ticket)).end()
     }
     fn heap(&self) -> usize {
-        let lists = self.queue.len() * size_of::<Job>() + self.early.len() * size_of::<(NodeId, u64)>();
+        let lists =
+            self.queue.len() * size_of::<Job>() + self.early_cancels.len() * size_of::<(NodeId, u64)>();
         lists + self.running.heap()
     }
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::backend(self, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        view::backend(self, status, detail)
     }
 }

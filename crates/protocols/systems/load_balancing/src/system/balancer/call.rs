@@ -8,13 +8,13 @@ use netsplit_sim::node::{Ctx, TimerId};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 
-use super::super::super::rule::Ask;
+use super::super::super::rule::RequestInfo;
 use super::super::message::Hop;
-use super::super::params::{Abandoned, Hedge, Mistake};
+use super::super::params::{Abandoned, Hedge, PlantedBug};
 use super::super::tier::Tier;
 use super::limits::Limit;
 use super::timeouts::arm;
-use super::{Balancer, BalancerTimer};
+use super::{Balancer, BalancerTimer, LastPick};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::host::Envelope;
 use netsplit_parts::proxy::Header;
@@ -22,20 +22,20 @@ use netsplit_parts::proxy::Header;
 const CHOICE: Purpose = Purpose::named("balancer.choice");
 
 /// The number of low bits in a ticket that hold the attempt number. The rest hold the call number.
-pub(super) const TICKETS: u32 = 8;
+pub(super) const ATTEMPT_BITS: u32 = 8;
 /// The number of tried backends that a call remembers, enough for the maximum retries plus a hedged copy.
-pub(super) const TRIED: usize = 12;
-const NOBODY: u32 = u32::MAX;
+pub(super) const MAX_TRIED_BACKENDS: usize = 12;
+const NO_BACKEND: u32 = u32::MAX;
 
 /// The outcome of an attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum End {
+pub(super) enum AttemptOutcome {
     /// The connection was refused.
     Refused,
     /// The connection attempt timed out.
     NoConnection,
     /// The connection was reset after the request was sent.
-    Broken,
+    ConnectionReset,
     /// The response timed out.
     TimedOut,
     /// The backend responded, with a success or an error.
@@ -44,7 +44,7 @@ pub(super) enum End {
 
 /// An attempt in flight.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Live {
+pub(super) struct Attempt {
     pub(super) ticket: u64,
     pub(super) backend: u32,
     pub(super) began: Nanos,
@@ -57,19 +57,19 @@ pub(super) struct Live {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Phase {
     /// An attempt is in flight or about to start.
-    Trying,
+    InFlight,
     /// The call is queued until a backend is below its connection limit.
     Waiting,
     /// The call is backing off before a retry.
-    Pausing,
+    BackingOff,
 }
 
 /// A fanned-out request, with one call for each subrequest.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Gather {
+pub(super) struct FanOut {
     request: Request,
     /// The number of outstanding subrequests.
-    pub(super) left: u32,
+    pub(super) outstanding: u32,
     failed: Option<Cause>,
     /// Whether the client canceled the request.
     cancelled: bool,
@@ -80,7 +80,7 @@ pub(super) struct Gather {
 pub(super) struct Call {
     pub(super) request: Request,
     /// The fanned-out request that this call belongs to, if any.
-    pub(super) gather: Option<u64>,
+    pub(super) fan_out: Option<u64>,
     pub(super) began: Nanos,
     /// The deadline, in the balancer's elapsed time.
     pub(super) expires: Nanos,
@@ -90,26 +90,27 @@ pub(super) struct Call {
     pub(super) retries: u32,
     /// Whether the call counts toward the active retries.
     pub(super) retrying: bool,
-    pub(super) live: [Option<Live>; 2],
-    pub(super) tried: [u32; TRIED],
+    pub(super) in_flight: [Option<Attempt>; 2],
+    pub(super) tried: [u32; MAX_TRIED_BACKENDS],
     /// The backend chosen for the second tied copy.
     pub(super) twin: Option<u32>,
 }
 
 impl Call {
     /// The attempt with this ticket, if it is still connecting.
-    pub(super) fn connecting(&mut self, ticket: u64) -> Option<&mut Live> {
-        self.live.iter_mut().flatten().find(|live| live.ticket == ticket && !live.sent)
+    pub(super) fn connecting(&mut self, ticket: u64) -> Option<&mut Attempt> {
+        self.in_flight.iter_mut().flatten().find(|attempt| attempt.ticket == ticket && !attempt.sent)
     }
 
-    pub(super) fn live(&self) -> impl Iterator<Item = &Live> {
-        self.live.iter().flatten()
+    pub(super) fn in_flight(&self) -> impl Iterator<Item = &Attempt> {
+        self.in_flight.iter().flatten()
     }
 
-    pub(super) fn word(&self) -> u64 {
-        let live =
-            self.live().fold(0, |word, live| word ^ live.ticket.rotate_left(7) ^ u64::from(live.backend));
-        live ^ u64::from(self.tries) << 48 ^ (self.phase as u64) << 60
+    pub(super) fn digest(&self) -> u64 {
+        let attempt = self
+            .in_flight()
+            .fold(0, |hash, attempt| hash ^ attempt.ticket.rotate_left(7) ^ u64::from(attempt.backend));
+        attempt ^ u64::from(self.tries) << 48 ^ (self.phase as u64) << 60
     }
 }
 
@@ -163,30 +164,30 @@ impl Ledger {
 }
 
 /// The result of picking a backend.
-pub(super) enum Place {
+pub(super) enum Selection {
     Backend(u32),
     /// The backends that could take the request are at their connection limit.
     Full,
-    Nobody,
+    NoBackend,
 }
 
 impl Balancer {
-    pub(super) fn request(&mut self, request: Request, ctx: &mut Ctx<'_, Tier>) {
-        self.seen = ctx.elapsed();
+    pub(super) fn handle_request(&mut self, request: Request, ctx: &mut Ctx<'_, Tier>) {
+        self.last_event_at = ctx.elapsed();
         let parts = self.config.tiers.fan_out;
         if parts < 2 {
             self.admit(request, None, ctx);
             return;
         }
-        let gather = Gather { request, left: parts, failed: None, cancelled: false };
+        let fan_out = FanOut { request, outstanding: parts, failed: None, cancelled: false };
         let serial = self.next_serial(ctx);
-        let Some(gather) = self.gathers.add(serial, gather) else {
+        let Some(fan_out) = self.fan_outs.add(serial, fan_out) else {
             answer(&request, Answer::Refused(Cause::Overload), ctx);
             return;
         };
         for part in 0..parts {
             let work = draw::join(request.work, u64::from(part));
-            self.admit(Request { work, ..request }, Some(gather), ctx);
+            self.admit(Request { work, ..request }, Some(fan_out), ctx);
         }
     }
 
@@ -196,38 +197,38 @@ impl Balancer {
     }
 
     /// Admits a request or subrequest, unless the circuit breaker rejects it.
-    pub(super) fn admit(&mut self, request: Request, gather: Option<u64>, ctx: &mut Ctx<'_, Tier>) {
+    pub(super) fn admit(&mut self, request: Request, fan_out: Option<u64>, ctx: &mut Ctx<'_, Tier>) {
         let now = ctx.elapsed();
         self.ledger.requests += 1;
-        let (max_open, limit) = (self.config.set.max_open, self.config.set.request_timeout);
-        let patience = if self.config.abandoned == Abandoned::Deadline { request.patience } else { 0 };
-        let limit = [limit, patience].into_iter().filter(|span| *span > 0).min();
+        let (max_open, limit) = (self.config.settings.max_open, self.config.settings.request_timeout);
+        let client_timeout = if self.config.abandoned == Abandoned::Deadline { request.patience } else { 0 };
+        let limit = [limit, client_timeout].into_iter().filter(|span| *span > 0).min();
         let call = Call {
             request,
-            gather,
+            fan_out,
             began: now,
             expires: limit.map_or(Nanos::MAX, |limit| now.saturating_add(limit)),
-            phase: Phase::Trying,
+            phase: Phase::InFlight,
             tries: 0,
             retries: 0,
             retrying: false,
-            live: [None; 2],
-            tried: [NOBODY; TRIED],
+            in_flight: [None; 2],
+            tried: [NO_BACKEND; MAX_TRIED_BACKENDS],
             twin: None,
         };
         let serial = self.next_serial(ctx);
-        let full = max_open > 0 && self.calls.len() >= max_open;
-        let number = if full { None } else { self.calls.add(serial, call) };
+        let is_full = max_open > 0 && self.calls.len() >= max_open;
+        let number = if is_full { None } else { self.calls.add(serial, call) };
         let Some(number) = number else {
             ctx.note(|| Text::new("lb-breaker").with("limit", max_open));
             self.limits.add(Limit::MaxOpen);
             self.ledger.failed[Cause::Overload as usize] += 1;
-            self.conclude(&request, gather, Some(Answer::Refused(Cause::Overload)), ctx);
+            self.reply_if_complete(&request, fan_out, Some(Answer::Refused(Cause::Overload)), ctx);
             return;
         };
         if call.expires != Nanos::MAX {
-            self.requests.push(call.expires, number, 0);
-            arm(&mut self.requests, BalancerTimer::Request, ctx);
+            self.request_deadlines.push(call.expires, number, 0);
+            arm(&mut self.request_deadlines, BalancerTimer::Request, ctx);
         }
         self.dispatch(number, ctx);
     }
@@ -235,78 +236,83 @@ impl Balancer {
     /// Sends a call to a backend, queues it if all are full, or fails it if none is in rotation.
     pub(super) fn dispatch(&mut self, number: u64, ctx: &mut Ctx<'_, Tier>) {
         let Some(call) = self.calls.get(number).copied() else { return };
-        match self.place(&call, ctx) {
-            Place::Backend(backend) => {
-                if self.config.set.hedge == Hedge::Tied
+        match self.select_backend(&call, ctx) {
+            Selection::Backend(backend) => {
+                if self.config.settings.hedge == Hedge::Tied
                     && call.tries == 0
                     && self.may_resend(&call.request, ctx)
                 {
                     self.choose_twin(number, backend, ctx);
                 }
-                self.begin(number, backend, false, ctx);
+                self.start_attempt(number, backend, false, ctx);
             }
-            Place::Full => self.wait(number, ctx),
-            Place::Nobody => {
+            Selection::Full => self.enqueue(number, ctx),
+            Selection::NoBackend => {
                 ctx.note(|| Text::new("lb-none-left"));
                 self.limits.add(Limit::NoBackend);
-                self.end(number, Some(Answer::Refused(Cause::Unavailable)), ctx);
+                self.finish_call(number, Some(Answer::Refused(Cause::Unavailable)), ctx);
             }
         }
     }
 
-    pub(super) fn place(&mut self, call: &Call, ctx: &Ctx<'_, Tier>) -> Place {
+    pub(super) fn select_backend(&mut self, call: &Call, ctx: &Ctx<'_, Tier>) -> Selection {
         let now = ctx.elapsed();
         self.peers.refresh(now, &self.config);
         // The draw is keyed by the operation, so the same operation gets the same draw in every run.
         let work = call.request.work;
         let occasion = if call.tries == 0 { work } else { draw::join(work, u64::from(call.tries)) };
         let client = call.request.client.0.wrapping_sub(self.config.first_client) as usize;
-        let ask = Ask {
+        let request_info = RequestInfo {
             word: ctx.draw(CHOICE, occasion),
             flow: self.config.flows.get(client).copied().unwrap_or(0),
             key: draw::mix(Header::of(&call.request.operation).key),
         };
-        if call.retrying && !self.config.set.retry_elsewhere {
+        if call.retrying && !self.config.settings.retry_elsewhere {
             // Without `option redispatch`, HAProxy retries the same backend even if it is down
             // (stream_choose_redispatch in src/stream.c).
-            let last = call.tried[(call.tries as usize + TRIED - 1) % TRIED];
-            let below =
-                self.config.set.maxconn == 0 || self.peers.all[last as usize].open < self.config.set.maxconn;
-            return if below { Place::Backend(last) } else { Place::Full };
+            let last = call.tried[(call.tries as usize + MAX_TRIED_BACKENDS - 1) % MAX_TRIED_BACKENDS];
+            let has_capacity = self.config.settings.maxconn == 0
+                || self.peers.all[last as usize].open < self.config.settings.maxconn;
+            return if has_capacity { Selection::Backend(last) } else { Selection::Full };
         }
         if self.peers.usable.is_empty() {
-            return Place::Nobody;
+            return Selection::NoBackend;
         }
         let mut untried = std::mem::take(&mut self.untried);
         untried.clear();
-        let elsewhere = call.tries > 0;
-        if elsewhere {
-            untried.extend(self.peers.ready.iter().copied().filter(|at| !call.tried.contains(at)));
+        let has_tried = call.tries > 0;
+        if has_tried {
+            untried.extend(self.peers.ready.iter().copied().filter(|index| !call.tried.contains(index)));
         }
-        let again = untried.is_empty() && !(call.retrying && self.config.set.retry_once);
-        let ready: &[u32] = if again { &self.peers.ready } else { &untried };
-        let stuck = self.stuck.get(client).copied().filter(|at| ready.binary_search(at).is_ok());
-        let place = if ready.is_empty() {
-            Place::Full
-        } else if let Some(backend) = stuck {
-            self.latest = Some((ctx.clock(), Some((call.request.client, backend))));
-            Place::Backend(backend)
+        let allows_repeat = untried.is_empty() && !(call.retrying && self.config.settings.retry_once);
+        let ready: &[u32] = if allows_repeat { &self.peers.ready } else { &untried };
+        let sticky =
+            self.sticky_backends.get(client).copied().filter(|index| ready.binary_search(index).is_ok());
+        let selection = if ready.is_empty() {
+            Selection::Full
+        } else if let Some(backend) = sticky {
+            self.last_pick =
+                Some(LastPick { clock: ctx.clock(), sticky: Some((call.request.client, backend)) });
+            Selection::Backend(backend)
         } else {
             let view = self.peers.view(ready, now, &self.config);
-            match self.rule.pick(&ask, &view) {
+            match self.rule.pick(&request_info, &view) {
                 Some(backend) => {
-                    self.latest = Some((ctx.clock(), None));
-                    let in_use = self.stuck.get(client).is_some_and(|at| self.peers.usable.contains(at));
-                    if let (Some(stuck), false) = (self.stuck.get_mut(client), in_use) {
-                        *stuck = backend;
+                    self.last_pick = Some(LastPick { clock: ctx.clock(), sticky: None });
+                    let in_use = self
+                        .sticky_backends
+                        .get(client)
+                        .is_some_and(|index| self.peers.usable.contains(index));
+                    if let (Some(sticky), false) = (self.sticky_backends.get_mut(client), in_use) {
+                        *sticky = backend;
                     }
-                    Place::Backend(backend)
+                    Selection::Backend(backend)
                 }
-                None => Place::Nobody,
+                None => Selection::NoBackend,
             }
         };
         self.untried = untried;
-        place
+        selection
     }
 
     /// Picks the backend for the second tied copy up front, so that each copy can identify the other.
@@ -314,71 +320,72 @@ impl Balancer {
         let Some(call) = self.calls.get_mut(number) else { return };
         (call.tries, call.tried[0]) = (1, first);
         let call = *call;
-        let twin = match self.place(&call, ctx) {
-            Place::Backend(twin) if twin != first => Some(twin),
+        let twin = match self.select_backend(&call, ctx) {
+            Selection::Backend(twin) if twin != first => Some(twin),
             _ => None,
         };
         if let Some(call) = self.calls.get_mut(number) {
-            (call.tries, call.tried[0], call.twin) = (0, NOBODY, twin);
+            (call.tries, call.tried[0], call.twin) = (0, NO_BACKEND, twin);
         }
     }
 
-    /// Ends a call and responds to the client. `with` is `None` if the client canceled.
-    pub(super) fn end(&mut self, number: u64, with: Option<Answer>, ctx: &mut Ctx<'_, Tier>) {
+    /// Ends a call and responds to the client. `result` is `None` if the client canceled.
+    pub(super) fn finish_call(&mut self, number: u64, result: Option<Answer>, ctx: &mut Ctx<'_, Tier>) {
         let Some(call) = self.calls.remove(number) else { return };
         if call.phase == Phase::Waiting {
-            self.waits -= 1;
+            self.waiting_count -= 1;
         }
         if call.retrying {
             self.retries_open -= 1;
         }
-        for live in call.live() {
+        for attempt in call.in_flight() {
             self.ledger.tries_given_up += 1;
-            self.peers.ends(live.backend, &self.config);
-            if with.is_none() {
+            self.peers.attempt_ended(attempt.backend, &self.config);
+            if result.is_none() {
                 // NGINX releases the backend of an aborted request without a failure, which can clear earlier
                 // failures.
-                self.forgive(live.backend, ctx);
+                self.record_passive_success(attempt.backend, ctx);
             }
             // The losing copy of a hedge is always canceled. Other abandoned work is canceled only if so
             // configured.
-            let loser = matches!(with, Some(Answer::Ok(_))) && self.config.tiers.broken != Mistake::LoserRuns;
-            if live.sent && (loser || self.config.abandoned == Abandoned::Cancel) {
-                ctx.send(self.node(live.backend), Envelope::Server(Hop::Cancel(live.ticket, None)));
+            let loser =
+                matches!(result, Some(Answer::Ok(_))) && self.config.tiers.broken != PlantedBug::LoserRuns;
+            if attempt.sent && (loser || self.config.abandoned == Abandoned::Cancel) {
+                ctx.send(self.node(attempt.backend), Envelope::Server(Hop::Cancel(attempt.ticket, None)));
             }
         }
-        match with {
+        match result {
             Some(Answer::Refused(cause)) => self.ledger.failed[cause as usize] += 1,
             Some(_) => self.ledger.answered += 1,
             None => self.ledger.cancelled += 1,
         }
-        self.conclude(&call.request, call.gather, with, ctx);
+        self.reply_if_complete(&call.request, call.fan_out, result, ctx);
         self.serve_waiting(ctx);
     }
 
     /// Responds to the client once all subrequests have ended.
-    pub(super) fn conclude(
+    pub(super) fn reply_if_complete(
         &mut self,
         request: &Request,
-        gather: Option<u64>,
-        with: Option<Answer>,
+        fan_out: Option<u64>,
+        result: Option<Answer>,
         ctx: &mut Ctx<'_, Tier>,
     ) {
-        let Some(number) = gather else {
-            if let Some(with) = with {
-                answer(request, with, ctx);
+        let Some(number) = fan_out else {
+            if let Some(result) = result {
+                answer(request, result, ctx);
             }
             return;
         };
-        let Some(gather) = self.gathers.get_mut(number) else { return };
-        gather.left -= 1;
-        gather.cancelled |= with.is_none();
-        if let Some(Answer::Refused(cause)) = with {
-            gather.failed = Some(cause);
+        let Some(fan_out) = self.fan_outs.get_mut(number) else { return };
+        fan_out.outstanding -= 1;
+        fan_out.cancelled |= result.is_none();
+        if let Some(Answer::Refused(cause)) = result {
+            fan_out.failed = Some(cause);
         }
-        if gather.left == 0 {
-            let Gather { request, failed, cancelled, .. } = *gather;
-            self.gathers.remove(number);
+        if fan_out.outstanding == 0 {
+            let FanOut { request, failed, cancelled, .. } = *fan_out;
+            self.fan_outs.remove(number);
             if !cancelled {
                 answer(&request, failed.map_or(Answer::Ok(None), Answer::Refused), ctx);
             }
@@ -386,15 +393,21 @@ impl Balancer {
     }
 
     /// Handles a client's cancellation.
-    pub(super) fn cancelled(&mut self, client: NodeId, number: u64, attempt: u32, ctx: &mut Ctx<'_, Tier>) {
-        let named = |call: &Call| {
+    pub(super) fn handle_cancel(
+        &mut self,
+        client: NodeId,
+        number: u64,
+        attempt: u32,
+        ctx: &mut Ctx<'_, Tier>,
+    ) {
+        let is_canceled = |call: &Call| {
             let request = &call.request;
             (request.client, request.operation.number, request.attempt) == (client, number, attempt)
         };
-        let calls = self.calls.iter().filter(|(_, call)| named(call));
+        let calls = self.calls.iter().filter(|(_, call)| is_canceled(call));
         let calls: Vec<u64> = calls.map(|(call, _)| call).collect();
         for call in calls {
-            self.end(call, None, ctx);
+            self.finish_call(call, None, ctx);
         }
     }
 }

@@ -6,7 +6,7 @@ use netsplit_sim::view::Text;
 
 use super::super::message::Hop;
 use super::super::tier::{Tier, TierTimer};
-use super::call::{End, TICKETS};
+use super::call::{ATTEMPT_BITS, AttemptOutcome};
 use super::{Balancer, BalancerTimer};
 use netsplit_parts::host::Envelope;
 
@@ -22,28 +22,28 @@ impl Balancer {
     /// Sends the SYN of a try that is still connecting, after `earlier` SYNs went unanswered.
     pub(super) fn connect(&mut self, ticket: u64, earlier: u8, ctx: &mut Ctx<'_, Tier>) {
         let first = self.config.first;
-        let call = self.calls.get_mut(ticket >> TICKETS);
-        let Some(live) = call.and_then(|call| call.connecting(ticket)) else { return };
-        let node = NodeId(first + live.backend);
+        let call = self.calls.get_mut(ticket >> ATTEMPT_BITS);
+        let Some(attempt) = call.and_then(|call| call.connecting(ticket)) else { return };
+        let node = NodeId(first + attempt.backend);
         let Some(timeout) = syn_timeout(earlier) else {
             ctx.note(|| Text::new("lb-no-connection").with("node", node));
-            return self.settle(ticket, End::NoConnection, ctx);
+            return self.finish_attempt(ticket, AttemptOutcome::NoConnection, ctx);
         };
         ctx.send_syn(node, Envelope::Server(Hop::Connect(ticket)));
-        live.syn_timer =
+        attempt.syn_timer =
             Some(ctx.set_timer(timeout, TierTimer::Balancer(BalancerTimer::Syn(ticket, earlier + 1))));
     }
 
     /// The connection is established, so the request can be sent.
-    pub(super) fn accepted(&mut self, ticket: u64, ctx: &mut Ctx<'_, Tier>) {
-        let Some(call) = self.calls.get_mut(ticket >> TICKETS) else { return };
+    pub(super) fn handle_connected(&mut self, ticket: u64, ctx: &mut Ctx<'_, Tier>) {
+        let Some(call) = self.calls.get_mut(ticket >> ATTEMPT_BITS) else { return };
         let (request, twin, expires) = (call.request, call.twin, call.expires);
-        let Some(live) = call.connecting(ticket) else { return };
-        if let Some(timer) = live.syn_timer.take() {
+        let Some(attempt) = call.connecting(ticket) else { return };
+        if let Some(timer) = attempt.syn_timer.take() {
             ctx.cancel(timer);
         }
-        live.sent = true;
-        let live = *live;
-        self.forward(&request, &live, twin, expires, ctx);
+        attempt.sent = true;
+        let attempt = *attempt;
+        self.forward(&request, &attempt, twin, expires, ctx);
     }
 }

@@ -42,7 +42,7 @@ impl LimitCounts {
 }
 
 /// Iterates over the counts of all balancers together.
-pub(super) fn metrics(all: &[&Balancer]) -> impl Iterator<Item = (&'static str, f64)> {
-    let total = |index: usize| all.iter().map(|balancer| balancer.limits.0[index]).sum::<u64>();
+pub(super) fn metrics(balancers: &[&Balancer]) -> impl Iterator<Item = (&'static str, f64)> {
+    let total = |index: usize| balancers.iter().map(|balancer| balancer.limits.0[index]).sum::<u64>();
     METRICS.into_iter().enumerate().map(move |(index, id)| (id, total(index) as f64))
 }

@@ -27,11 +27,11 @@ use netsplit_sim::view::{Detail, NodeView, Text};
 
 use super::super::rule::Rule;
 use super::message::{Hop, Wire};
-use super::params::{Abandoned, Balancing, Sticky, Tiers};
+use super::params::{Abandoned, BalancerSettings, Sticky, TierSettings};
 use super::rate::Rate;
 use super::tier::{Tier, TierTimer};
 pub use call::Ledger;
-use call::{Call, End, Gather};
+use call::{AttemptOutcome, Call, FanOut};
 use limits::LimitCounts;
 use netsplit_parts::client::ClientMessage;
 use netsplit_parts::deadlines::Deadlines;
@@ -42,13 +42,13 @@ pub use peers::Peer;
 use peers::Peers;
 
 /// The approximate size of a rule's state per backend, in bytes.
-const RULE: usize = 16;
+const RULE_BYTES_PER_BACKEND: usize = 16;
 
 /// The configuration that all balancers share.
 #[derive(Debug)]
 pub struct BalancerConfig {
-    pub set: Balancing,
-    pub tiers: Tiers,
+    pub settings: BalancerSettings,
+    pub tiers: TierSettings,
     pub abandoned: Abandoned,
     pub retries_non_idempotent: bool,
     /// All balancers.
@@ -94,6 +94,14 @@ pub enum BalancerTimer {
     Share,
 }
 
+/// A balancer's most recent pick.
+#[derive(Clone, Copy, Debug)]
+struct LastPick {
+    clock: Nanos,
+    /// The client and its backend, if a sticky session decided the pick.
+    sticky: Option<(NodeId, u32)>,
+}
+
 /// A load balancer.
 #[derive(Clone, Debug)]
 pub struct Balancer {
@@ -101,70 +109,73 @@ pub struct Balancer {
     rule: Box<dyn Rule>,
     peers: Peers,
     calls: Slab<Call>,
-    gathers: Slab<Gather>,
+    fan_outs: Slab<FanOut>,
     serial: u64,
     /// Calls queued for a backend, oldest first. Some may have ended already.
     waiting: VecDeque<u64>,
     /// The number of calls in `waiting` that have not ended.
-    waits: u32,
+    waiting_count: u32,
     retries_open: u32,
-    connects: Deadlines,
-    responses: Deadlines,
-    hedges: Deadlines,
-    queued: Deadlines,
-    requests: Deadlines,
+    connect_deadlines: Deadlines,
+    response_deadlines: Deadlines,
+    hedge_deadlines: Deadlines,
+    queue_deadlines: Deadlines,
+    request_deadlines: Deadlines,
     probes: u64,
     /// The active requests that each balancer last reported, per backend.
-    heard: Vec<Arc<[u32]>>,
+    reported_loads: Vec<Arc<[u32]>>,
     /// Each client's backend under sticky sessions.
-    stuck: Vec<u32>,
+    sticky_backends: Vec<u32>,
     /// A scratch list of the eligible backends that a call has not tried.
     untried: Vec<u32>,
     ledger: Ledger,
     limits: LimitCounts,
-    /// The clock time of the last pick, with the client and backend if a sticky session decided it.
-    latest: Option<(Nanos, Option<(NodeId, u32)>)>,
+    last_pick: Option<LastPick>,
     /// The elapsed time of the last event, for rendering views.
-    seen: Nanos,
+    last_event_at: Nanos,
 }
 
 impl Balancer {
     pub(super) fn new(config: Arc<BalancerConfig>, rule: Box<dyn Rule>) -> Self {
         let mut peers = Peers::new(&config);
         peers.refresh(0, &config);
-        let stuck =
-            if config.set.sticky == Sticky::Client { vec![u32::MAX; config.flows.len()] } else { Vec::new() };
-        let heard = vec![Arc::default(); if config.tiers.view_sync > 0 { config.balancers.len() } else { 0 }];
+        let sticky_backends = if config.settings.sticky == Sticky::Client {
+            vec![u32::MAX; config.flows.len()]
+        } else {
+            Vec::new()
+        };
+        let reported_loads =
+            vec![Arc::default(); if config.tiers.view_sync > 0 { config.balancers.len() } else { 0 }];
         Self {
             config,
             rule,
             peers,
             calls: Slab::default(),
-            gathers: Slab::default(),
+            fan_outs: Slab::default(),
             serial: 0,
             waiting: VecDeque::new(),
-            waits: 0,
+            waiting_count: 0,
             retries_open: 0,
-            connects: Deadlines::default(),
-            responses: Deadlines::default(),
-            hedges: Deadlines::default(),
-            queued: Deadlines::default(),
-            requests: Deadlines::default(),
+            connect_deadlines: Deadlines::default(),
+            response_deadlines: Deadlines::default(),
+            hedge_deadlines: Deadlines::default(),
+            queue_deadlines: Deadlines::default(),
+            request_deadlines: Deadlines::default(),
             probes: 0,
-            heard,
-            stuck,
+            reported_loads,
+            sticky_backends,
             untried: Vec::new(),
             ledger: Ledger::default(),
             limits: LimitCounts::default(),
-            latest: None,
-            seen: 0,
+            last_pick: None,
+            last_event_at: 0,
         }
     }
 
     /// Returns the balancer's counters.
     #[must_use]
     pub fn ledger(&self) -> Ledger {
-        Ledger { open: u64::from(self.calls.len()), waiting: u64::from(self.waits), ..self.ledger }
+        Ledger { open: u64::from(self.calls.len()), waiting: u64::from(self.waiting_count), ..self.ledger }
     }
 
     /// Returns the balancer's state for each backend.
@@ -175,27 +186,30 @@ impl Balancer {
 
     /// The backend and ticket of each attempt in flight.
     pub fn tries(&self) -> impl Iterator<Item = (u32, u64)> {
-        self.calls.iter().flat_map(|(_, call)| call.live()).map(|live| (live.backend, live.ticket))
+        self.calls
+            .iter()
+            .flat_map(|(_, call)| call.in_flight())
+            .map(|attempt| (attempt.backend, attempt.ticket))
     }
 
     /// Whether a health check excludes this backend at elapsed time `now`. Panic mode excludes none.
     #[must_use]
     pub fn leaves_out(&self, backend: u32, now: Nanos) -> bool {
-        let all = self.peers.members().count();
-        let out = |peer: &Peer| peer.is_out(now, all == 1, &self.config);
-        let well = self.peers.members().filter(|(_, peer)| !out(peer)).count();
-        let panic = well * 100 < all * self.config.set.panic_threshold as usize;
-        !panic && out(&self.peers.all[backend as usize])
+        let member_count = self.peers.members().count();
+        let is_excluded = |peer: &Peer| peer.is_out(now, member_count == 1, &self.config);
+        let healthy = self.peers.members().filter(|(_, peer)| !is_excluded(peer)).count();
+        let panic = healthy * 100 < member_count * self.config.settings.panic_threshold as usize;
+        !panic && is_excluded(&self.peers.all[backend as usize])
     }
 
     /// How often the rotation has been recomputed, or `None` while it is stale.
-    pub(super) fn lists(&self) -> Option<u64> {
-        self.peers.lists()
+    pub(super) fn rotation_version(&self) -> Option<u64> {
+        self.peers.rotation_version()
     }
 
     /// Finds a backend that is in rotation although a health check excludes it.
-    pub(super) fn used_though_out(&self) -> Option<u32> {
-        self.peers.used_though_out(&self.config)
+    pub(super) fn excluded_in_rotation(&self) -> Option<u32> {
+        self.peers.excluded_in_rotation(&self.config)
     }
 
     pub(super) fn node(&self, backend: u32) -> NodeId {
@@ -203,20 +217,20 @@ impl Balancer {
     }
 
     fn backend(&self, node: NodeId) -> Option<u32> {
-        node.0.checked_sub(self.config.first).filter(|at| (*at as usize) < self.peers.all.len())
+        node.0.checked_sub(self.config.first).filter(|index| (*index as usize) < self.peers.all.len())
     }
 
-    fn hear(&mut self, from: NodeId, hop: Hop, ctx: &mut Ctx<'_, Tier>) {
-        self.seen = ctx.elapsed();
+    fn handle_message(&mut self, from: NodeId, hop: Hop, ctx: &mut Ctx<'_, Tier>) {
+        self.last_event_at = ctx.elapsed();
         match hop {
-            Hop::Response(ticket, Some(answer)) => self.response(ticket, answer, ctx),
-            Hop::Response(ticket, None) => self.dropped(ticket, ctx),
-            Hop::Accepted(ticket) => self.accepted(ticket, ctx),
+            Hop::Response(ticket, Some(answer)) => self.handle_response(ticket, answer, ctx),
+            Hop::Response(ticket, None) => self.handle_dropped_copy(ticket, ctx),
+            Hop::Accepted(ticket) => self.handle_connected(ticket, ctx),
             Hop::Register(joins, incarnation) => self.register(from, joins, incarnation, ctx),
             Hop::Probe(number, ..) => ctx.send(from, Envelope::Server(Hop::Well(number, true))),
-            Hop::Well(number, well) => {
+            Hop::Well(number, is_healthy) => {
                 if let Some(backend) = self.backend(from) {
-                    self.probed(backend, number, well, ctx);
+                    self.handle_check_result(backend, number, is_healthy, ctx);
                 }
             }
             Hop::Idle => {
@@ -224,7 +238,7 @@ impl Balancer {
                     self.rule.idle(backend);
                 }
             }
-            Hop::View(open) => self.told(from, open),
+            Hop::View(open) => self.handle_load_report(from, open),
             Hop::Cancel(..) | Hop::Forward(_) | Hop::Connect(_) => {}
         }
     }
@@ -232,17 +246,17 @@ impl Balancer {
     fn register(&mut self, from: NodeId, joins: bool, incarnation: u32, ctx: &mut Ctx<'_, Tier>) {
         let Some(backend) = self.backend(from) else { return };
         let peer = &mut self.peers.all[backend as usize];
-        let was = std::mem::replace(&mut peer.member, joins);
+        let was_member = std::mem::replace(&mut peer.member, joins);
         let restarted = std::mem::replace(&mut peer.incarnation, incarnation) != incarnation;
-        if was == joins && !restarted {
+        if was_member == joins && !restarted {
             return;
         }
-        self.peers.changed();
+        self.peers.invalidate();
         if joins {
             self.start_checks(backend, ctx);
-            self.peers.returns(backend, ctx.elapsed());
+            self.peers.enter_rotation(backend, ctx.elapsed());
         }
-        if was != joins {
+        if was_member != joins {
             let id = if joins { Text::new("lb-joined") } else { Text::new("lb-left") };
             ctx.notable(|| id.with("node", from));
         }
@@ -259,8 +273,8 @@ impl Balancer {
         for backend in &members {
             let outlier = &mut self.peers.all[*backend as usize].outlier;
             let was_out = outlier.is_out();
-            if outlier.sweep(now, config.set.outlier_ejection) {
-                self.peers.returns(*backend, now);
+            if outlier.sweep(now, config.settings.outlier_ejection) {
+                self.peers.enter_rotation(*backend, now);
                 let node = self.node(*backend);
                 ctx.notable(|| Text::new("lb-back-in").with("node", node));
             }
@@ -269,38 +283,39 @@ impl Balancer {
                 rates.push((*backend, rate));
             }
         }
-        let all: Vec<f64> = rates.iter().map(|(_, rate)| *rate).collect();
-        if let Some(least) = outlier::threshold(&all, config.set.outlier_success) {
-            for (backend, rate) in rates.into_iter().filter(|(_, rate)| *rate < least) {
+        let success_rates: Vec<f64> = rates.iter().map(|(_, rate)| *rate).collect();
+        if let Some(threshold) = outlier::threshold(&success_rates, config.settings.outlier_success) {
+            for (backend, rate) in rates.into_iter().filter(|(_, rate)| *rate < threshold) {
                 if self.eject(backend, now) {
                     let node = self.node(backend);
-                    let (rate, least) = ((rate * 100.0) as u64, (least * 100.0) as u64);
+                    let (rate, threshold) = ((rate * 100.0) as u64, (threshold * 100.0) as u64);
                     ctx.notable(|| {
                         let text = Text::new("lb-outlier-rate").with("node", node);
-                        text.with("rate", rate).with("least", least)
+                        text.with("rate", rate).with("least", threshold)
                     });
                 }
             }
         }
-        ctx.set_timer(config.set.outlier_interval, TierTimer::Balancer(BalancerTimer::Sweep));
+        ctx.set_timer(config.settings.outlier_interval, TierTimer::Balancer(BalancerTimer::Sweep));
         self.serve_waiting(ctx);
     }
 
     /// Ejects a backend if the maximum ejection percentage allows it.
     fn eject(&mut self, backend: u32, now: Nanos) -> bool {
         let members = self.peers.members();
-        let (out, all) =
-            members.fold((0, 0), |(out, all), (_, peer)| (out + usize::from(peer.outlier.is_out()), all + 1));
-        let may = outlier::may_eject(out, all, self.config.set.outlier_max_percent);
-        if may {
+        let (ejected, total) = members.fold((0, 0), |(ejected, total), (_, peer)| {
+            (ejected + usize::from(peer.outlier.is_out()), total + 1)
+        });
+        let is_allowed = outlier::may_eject(ejected, total, self.config.settings.outlier_max_percent);
+        if is_allowed {
             self.peers.all[backend as usize].outlier.eject(now);
-            self.peers.changed();
+            self.peers.invalidate();
         }
-        may
+        is_allowed
     }
 
     /// Sends this balancer's active request counts to the other balancers.
-    fn share(&mut self, ctx: &mut Ctx<'_, Tier>) {
+    fn share_load(&mut self, ctx: &mut Ctx<'_, Tier>) {
         let open: Arc<[u32]> = self.peers.all.iter().map(|peer| peer.open).collect();
         let me = ctx.me();
         let others = self.config.balancers.iter().copied().filter(|node| *node != me);
@@ -308,12 +323,13 @@ impl Balancer {
         ctx.set_timer(self.config.tiers.view_sync, TierTimer::Balancer(BalancerTimer::Share));
     }
 
-    fn told(&mut self, from: NodeId, open: Arc<[u32]>) {
-        let Some(at) = self.config.balancers.iter().position(|node| *node == from) else { return };
-        let Some(heard) = self.heard.get_mut(at) else { return };
-        *heard = open;
-        let all = &self.heard;
-        self.peers.others(|backend| all.iter().filter_map(|heard| heard.get(backend)).sum());
+    fn handle_load_report(&mut self, from: NodeId, open: Arc<[u32]>) {
+        let Some(index) = self.config.balancers.iter().position(|node| *node == from) else { return };
+        let Some(reported_loads) = self.reported_loads.get_mut(index) else { return };
+        *reported_loads = open;
+        let reports = &self.reported_loads;
+        self.peers
+            .others(|backend| reports.iter().filter_map(|reported_loads| reported_loads.get(backend)).sum());
     }
 }
 
@@ -323,9 +339,9 @@ impl Role<Tier> for Balancer {
         self.probes = u64::from(ctx.incarnation()) << 32;
         (0..self.config.present).for_each(|backend| self.start_checks(backend, ctx));
         let config = &self.config;
-        let compares = config.set.outlier_errors > 0 || config.set.outlier_success > 0;
+        let detects_outliers = config.settings.outlier_errors > 0 || config.settings.outlier_success > 0;
         for (interval, timer) in [
-            (if compares { config.set.outlier_interval } else { 0 }, BalancerTimer::Sweep),
+            (if detects_outliers { config.settings.outlier_interval } else { 0 }, BalancerTimer::Sweep),
             (config.tiers.view_sync, BalancerTimer::Share),
         ] {
             if interval > 0 {
@@ -335,57 +351,66 @@ impl Role<Tier> for Balancer {
     }
     fn receive(&mut self, from: NodeId, message: Wire, ctx: &mut Ctx<'_, Tier>) {
         match message {
-            Envelope::Client(ClientMessage::Request(request)) => self.request(request, ctx),
+            Envelope::Client(ClientMessage::Request(request)) => self.handle_request(request, ctx),
             Envelope::Client(ClientMessage::Cancel(client, number, attempt)) => {
-                self.cancelled(client, number, attempt, ctx);
+                self.handle_cancel(client, number, attempt, ctx);
             }
             Envelope::Client(ClientMessage::Reply(_)) => {}
-            Envelope::Server(hop) => self.hear(from, hop, ctx),
+            Envelope::Server(hop) => self.handle_message(from, hop, ctx),
         }
     }
     fn timer(&mut self, timer: TierTimer, ctx: &mut Ctx<'_, Tier>) {
         let TierTimer::Balancer(timer) = timer else { return };
-        self.seen = ctx.elapsed();
+        self.last_event_at = ctx.elapsed();
         match timer {
-            BalancerTimer::Connect => self.overdue(End::NoConnection, ctx),
-            BalancerTimer::Response => self.overdue(End::TimedOut, ctx),
-            BalancerTimer::Hedge => self.second_copies(ctx),
-            BalancerTimer::Queue => self.waited_too_long(ctx),
-            BalancerTimer::Request => self.took_too_long(ctx),
-            BalancerTimer::Retry(call) => self.again(call, ctx),
+            BalancerTimer::Connect => self.expire_attempts(AttemptOutcome::NoConnection, ctx),
+            BalancerTimer::Response => self.expire_attempts(AttemptOutcome::TimedOut, ctx),
+            BalancerTimer::Hedge => self.send_hedged_copies(ctx),
+            BalancerTimer::Queue => self.expire_queued_calls(ctx),
+            BalancerTimer::Request => self.expire_calls(ctx),
+            BalancerTimer::Retry(call) => self.retry_after_backoff(call, ctx),
             BalancerTimer::Syn(ticket, earlier) => self.connect(ticket, earlier, ctx),
             BalancerTimer::Check(backend) => self.check(backend, ctx),
             BalancerTimer::Sweep => self.sweep(ctx),
-            BalancerTimer::Share => self.share(ctx),
+            BalancerTimer::Share => self.share_load(ctx),
         }
     }
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Tier>) {
-        self.lost(peer, ctx);
+        self.handle_reset(peer, ctx);
     }
     fn digest(&self) -> u64 {
         let ledger = &self.ledger;
         let digest = Digest::new().add(ledger.requests).add(ledger.tries).add(ledger.answered);
         let digest = digest.add(self.rule.digest()).add(self.probes).add(u64::from(self.retries_open));
-        let digest = digest.add(u64::from(self.gathers.len()));
+        let digest = digest.add(u64::from(self.fan_outs.len()));
         let digest = self.peers.all.iter().fold(digest, |digest, peer| {
-            let digest = digest.add(peer.word()).add(peer.passive.word());
-            digest.add(peer.outlier.word()).add(peer.probed.word())
+            let digest = digest.add(peer.digest()).add(peer.passive.digest());
+            digest.add(peer.outlier.digest()).add(peer.active_check.digest())
         });
-        let digest = digest.all(self.calls.iter().map(|(number, call)| number ^ call.word()));
-        digest.all(self.stuck.iter().map(|backend| u64::from(*backend))).end()
+        let digest = digest.all(self.calls.iter().map(|(number, call)| number ^ call.digest()));
+        digest.all(self.sticky_backends.iter().map(|backend| u64::from(*backend))).end()
     }
     fn heap(&self) -> usize {
-        let deadlines = [&self.connects, &self.responses, &self.hedges, &self.queued, &self.requests];
-        let words = self.waiting.len() * 2 + self.heard.len() * 4 + self.stuck.len() + self.untried.len();
+        let deadlines = [
+            &self.connect_deadlines,
+            &self.response_deadlines,
+            &self.hedge_deadlines,
+            &self.queue_deadlines,
+            &self.request_deadlines,
+        ];
+        let words = self.waiting.len() * 2
+            + self.reported_loads.len() * 4
+            + self.sticky_backends.len()
+            + self.untried.len();
         // The rule's state is estimated as a fixed size per backend.
-        let each = size_of::<Peer>() + size_of::<Rate>() + 16 + 1 + RULE;
-        self.peers.all.len() * each
+        let bytes_per_backend = size_of::<Peer>() + size_of::<Rate>() + 16 + 1 + RULE_BYTES_PER_BACKEND;
+        self.peers.all.len() * bytes_per_backend
             + self.calls.heap()
-            + self.gathers.heap()
+            + self.fan_outs.heap()
             + deadlines.into_iter().map(Deadlines::heap).sum::<usize>()
             + words * size_of::<u32>()
     }
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        self.show(look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        self.node_view(status, detail)
     }
 }

@@ -14,70 +14,72 @@ use netsplit_sim::math;
 use netsplit_sim::time::{Nanos, SECOND};
 
 /// The longest ejection (Envoy `max_ejection_time`).
-pub(in crate::system) const LONGEST: Nanos = 300 * SECOND;
+pub(in crate::system) const MAX_EJECTION_TIME: Nanos = 300 * SECOND;
 /// The requests that a backend needs in an interval for its success rate to count
 /// (`success_rate_request_volume`).
-const VOLUME: u32 = 100;
+const MIN_REQUEST_VOLUME: u32 = 100;
 /// The backends with enough requests that are needed to compare rates (`success_rate_minimum_hosts`).
-const HOSTS: usize = 5;
+const MIN_HOSTS: usize = 5;
 
 /// The outlier detection state of one backend.
 #[derive(Clone, Copy, Debug, Default)]
 pub(in super::super) struct Outlier {
     /// The number of consecutive failures.
-    row: u32,
-    /// The successful requests in this interval, out of `all`.
-    good: u32,
-    all: u32,
+    consecutive_failures: u32,
+    /// The successful requests in this interval, out of `requests`.
+    successes: u32,
+    requests: u32,
     /// The multiplier for the ejection time.
-    times: u32,
+    multiplier: u32,
     /// The start of the current ejection, if any.
-    since: Option<Nanos>,
+    ejected_at: Option<Nanos>,
 }
 
 impl Outlier {
     pub(super) fn is_out(&self) -> bool {
-        self.since.is_some()
+        self.ejected_at.is_some()
     }
 
     /// Records an outcome, and returns whether the backend has reached `errors` consecutive failures. The
     /// count then resets, even if the backend cannot be ejected.
-    pub(super) fn ended(&mut self, well: bool, errors: u32) -> bool {
-        self.all += 1;
-        if well {
-            self.good += 1;
-            self.row = 0;
+    pub(super) fn record_outcome(&mut self, is_success: bool, errors: u32) -> bool {
+        self.requests += 1;
+        if is_success {
+            self.successes += 1;
+            self.consecutive_failures = 0;
         } else {
-            self.row += 1;
+            self.consecutive_failures += 1;
         }
-        let full = errors > 0 && self.row >= errors && self.since.is_none();
-        if full {
-            self.row = 0;
+        let reached_limit = errors > 0 && self.consecutive_failures >= errors && self.ejected_at.is_none();
+        if reached_limit {
+            self.consecutive_failures = 0;
         }
-        full
+        reached_limit
     }
 
     pub(super) fn eject(&mut self, now: Nanos) {
-        self.since = Some(now);
-        self.times += 1;
+        self.ejected_at = Some(now);
+        self.multiplier += 1;
     }
 
     /// Ends the ejection, and returns whether there was one.
-    pub(super) fn returns(&mut self) -> bool {
-        let was_out = self.since.take().is_some();
+    pub(super) fn end_ejection(&mut self) -> bool {
+        let was_out = self.ejected_at.take().is_some();
         if was_out {
-            self.row = 0;
+            self.consecutive_failures = 0;
         }
         was_out
     }
 
     /// Runs one sweep, and returns whether the ejection expired.
     pub(super) fn sweep(&mut self, now: Nanos, base: Nanos) -> bool {
-        match self.since {
-            Some(since) if now >= since.saturating_add(time(base, self.times)) => self.returns(),
+        match self.ejected_at {
+            Some(since) if now >= since.saturating_add(ejection_time(base, self.multiplier)) => {
+                self.end_ejection()
+            }
             Some(_) => false,
             None => {
-                self.times = self.times.saturating_sub(1);
+                self.multiplier = self.multiplier.saturating_sub(1);
                 false
             }
         }
@@ -85,24 +87,27 @@ impl Outlier {
 
     /// Ends the interval and returns its success rate, if it had enough requests.
     pub(super) fn rate(&mut self) -> Option<f64> {
-        let (good, all) = (std::mem::take(&mut self.good), std::mem::take(&mut self.all));
-        (all >= VOLUME).then(|| f64::from(good) / f64::from(all))
+        let (successes, total) = (std::mem::take(&mut self.successes), std::mem::take(&mut self.requests));
+        (total >= MIN_REQUEST_VOLUME).then(|| f64::from(successes) / f64::from(total))
     }
 
-    pub(super) fn word(&self) -> u64 {
-        let since = self.since.map_or(0, |since| since + 1);
-        u64::from(self.row) ^ u64::from(self.all) << 20 ^ u64::from(self.times) << 40 ^ since.rotate_left(13)
+    pub(super) fn digest(&self) -> u64 {
+        let since = self.ejected_at.map_or(0, |since| since + 1);
+        u64::from(self.consecutive_failures)
+            ^ u64::from(self.requests) << 20
+            ^ u64::from(self.multiplier) << 40
+            ^ since.rotate_left(13)
     }
 }
 
-/// The duration of an ejection with the multiplier `times`.
-fn time(base: Nanos, times: u32) -> Nanos {
-    base.saturating_mul(u64::from(times)).min(LONGEST.max(base))
+/// The duration of an ejection with this multiplier.
+fn ejection_time(base: Nanos, multiplier: u32) -> Nanos {
+    base.saturating_mul(u64::from(multiplier)).min(MAX_EJECTION_TIME.max(base))
 }
 
 /// The success rate below which a backend is an outlier: mean − standard deviation × `factor` / 1000.
 pub(super) fn threshold(rates: &[f64], factor: u32) -> Option<f64> {
-    if factor == 0 || rates.len() < HOSTS {
+    if factor == 0 || rates.len() < MIN_HOSTS {
         return None;
     }
     let count = rates.len() as f64;
@@ -111,9 +116,9 @@ pub(super) fn threshold(rates: &[f64], factor: u32) -> Option<f64> {
     Some(mean - math::sqrt(variance) * f64::from(factor) / 1000.0)
 }
 
-/// Whether another backend can be ejected when `out` of `all` already are.
-pub(super) fn may_eject(out: usize, all: usize, max_percent: u32) -> bool {
-    (out + 1) * 100 <= all * max_percent as usize
+/// Whether another backend can be ejected when `ejected` of `total` already are.
+pub(super) fn may_eject(ejected: usize, total: usize, max_percent: u32) -> bool {
+    (ejected + 1) * 100 <= total * max_percent as usize
 }
 
 #[cfg(test)]
@@ -121,12 +126,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn ejections_grow_and_are_forgiven() {
+    fn ejection_time_grows_and_resets() {
         let mut outlier = Outlier::default();
         for _ in 0..4 {
-            assert!(!outlier.ended(false, 5));
+            assert!(!outlier.record_outcome(false, 5));
         }
-        assert!(outlier.ended(false, 5));
+        assert!(outlier.record_outcome(false, 5));
         outlier.eject(100);
         assert!(!outlier.sweep(129, 30) && outlier.is_out());
         assert!(outlier.sweep(130, 30) && !outlier.is_out());
@@ -138,35 +143,36 @@ mod tests {
         outlier.sweep(280, 30);
         outlier.eject(300);
         assert!(outlier.sweep(330, 30));
-        assert_eq!(time(30 * SECOND, 100), LONGEST);
+        assert_eq!(ejection_time(30 * SECOND, 100), MAX_EJECTION_TIME);
     }
 
     #[test]
-    fn failures_count_from_none_after_an_ejection_and_after_a_refused_one() {
+    fn consecutive_failures_reset_after_an_ejection_or_a_denied_one() {
         let mut outlier = Outlier::default();
-        let rows =
-            |outlier: &mut Outlier, failures| (0..failures).filter(|_| outlier.ended(false, 3)).count();
-        assert_eq!(rows(&mut outlier, 3), 1);
+        let triggers = |outlier: &mut Outlier, failures| {
+            (0..failures).filter(|_| outlier.record_outcome(false, 3)).count()
+        };
+        assert_eq!(triggers(&mut outlier, 3), 1);
         outlier.eject(100);
         // Requests that were in flight fail too.
-        assert_eq!(rows(&mut outlier, 9), 0);
+        assert_eq!(triggers(&mut outlier, 9), 0);
         assert!(outlier.sweep(130, 30));
-        assert_eq!(rows(&mut outlier, 2), 0);
-        assert_eq!(rows(&mut outlier, 1), 1);
+        assert_eq!(triggers(&mut outlier, 2), 0);
+        assert_eq!(triggers(&mut outlier, 1), 1);
         // If the ejection is denied, it takes another three failures to trigger the next one.
-        assert_eq!(rows(&mut outlier, 2), 0);
-        assert_eq!(rows(&mut outlier, 1), 1);
+        assert_eq!(triggers(&mut outlier, 2), 0);
+        assert_eq!(triggers(&mut outlier, 1), 1);
     }
 
     #[test]
-    fn a_tenth_of_few_is_none() {
+    fn ten_percent_of_fewer_than_ten_backends_allows_no_ejection() {
         assert!(
             !may_eject(0, 9, 10) && may_eject(0, 10, 10) && may_eject(1, 20, 10) && !may_eject(2, 20, 10)
         );
     }
 
     #[test]
-    fn rates_are_compared_among_enough() {
+    fn success_rate_threshold_needs_five_hosts() {
         assert_eq!(threshold(&[1.0, 1.0, 1.0, 0.2], 1900), None);
         let rates = [1.0, 1.0, 1.0, 1.0, 1.0, 0.2];
         // Mean 0.8667, standard deviation 0.2981.

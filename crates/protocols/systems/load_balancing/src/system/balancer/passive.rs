@@ -37,10 +37,10 @@ impl Passive {
 
     /// Records a failure, and returns whether it made the backend unavailable.
     pub(super) fn failed(&mut self, now: Nanos, max_fails: u32, fail_timeout: Nanos) -> bool {
-        let before = self.left_out(now, max_fails, fail_timeout).is_some();
+        let was_unavailable = self.left_out(now, max_fails, fail_timeout).is_some();
         self.fails = self.fails.saturating_add(1);
         (self.accessed, self.checked) = (now, now);
-        !before && self.left_out(now, max_fails, fail_timeout).is_some()
+        !was_unavailable && self.left_out(now, max_fails, fail_timeout).is_some()
     }
 
     /// Records a success, and returns whether it made the backend available again.
@@ -52,7 +52,7 @@ impl Passive {
         std::mem::take(&mut self.fails) >= max_fails
     }
 
-    pub(super) fn word(&self) -> u64 {
+    pub(super) fn digest(&self) -> u64 {
         u64::from(self.fails) ^ self.accessed.rotate_left(20) ^ self.checked.rotate_left(41)
     }
 }
@@ -62,7 +62,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn left_out_and_forgiven_as_by_nginx() {
+    fn max_fails_and_fail_timeout_match_nginx() {
         let mut passive = Passive::default();
         assert!(!passive.failed(100, 2, 10));
         assert_eq!(passive.left_out(100, 2, 10), None);
@@ -78,7 +78,7 @@ mod tests {
     }
 
     #[test]
-    fn a_failure_is_forgotten_after_its_time() {
+    fn a_success_after_fail_timeout_resets_the_count() {
         // After one of two allowed failures, a success in the next period resets the count.
         let mut passive = Passive::default();
         passive.failed(100, 2, 10);

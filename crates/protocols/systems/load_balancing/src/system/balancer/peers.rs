@@ -4,12 +4,12 @@ use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::time::Nanos;
 
 use super::super::super::rule::View;
-use super::super::params::Mistake;
+use super::super::params::PlantedBug;
 use super::super::rate::Rate;
 use super::BalancerConfig;
 use super::outlier::Outlier;
 use super::passive::Passive;
-use super::probe::Probed;
+use super::probe::ActiveCheck;
 
 /// A balancer's state for one backend.
 #[derive(Clone, Copy, Debug)]
@@ -31,18 +31,19 @@ pub struct Peer {
     pub(super) incarnation: u32,
     pub(super) passive: Passive,
     pub(super) outlier: Outlier,
-    pub(super) probed: Probed,
+    pub(super) active_check: ActiveCheck,
 }
 
 impl Peer {
     /// Whether any health check excludes the backend. NGINX's passive checks never exclude a `lone` backend.
     pub(super) fn is_out(&self, now: Nanos, lone: bool, config: &BalancerConfig) -> bool {
-        let passive = || self.passive.left_out(now, config.set.max_fails, config.set.fail_timeout).is_some();
-        self.probed.down || self.outlier.is_out() || (!lone && passive())
+        let passive =
+            || self.passive.left_out(now, config.settings.max_fails, config.settings.fail_timeout).is_some();
+        self.active_check.down || self.outlier.is_out() || (!lone && passive())
     }
 
-    pub(super) fn word(&self) -> u64 {
-        let flags = u64::from(self.member) << 1 | u64::from(self.probed.down);
+    pub(super) fn digest(&self) -> u64 {
+        let flags = u64::from(self.member) << 1 | u64::from(self.active_check.down);
         u64::from(self.open) << 32 ^ u64::from(self.others) << 2 ^ flags ^ self.since.rotate_left(17)
     }
 }
@@ -68,13 +69,15 @@ pub(super) struct Peers {
     /// Whether the balancer is in panic mode, in which it ignores health.
     pub panic: bool,
     /// Whether `usable` needs recomputing.
-    stale: bool,
+    is_usable_stale: bool,
     /// Whether `ready` needs recomputing.
-    moved: bool,
+    is_ready_stale: bool,
     /// The time after which `usable` is stale because a fail timeout expires.
-    until: Nanos,
-    /// How often `usable` has been recomputed, and the time of the last recomputation.
-    listed: (u64, Nanos),
+    usable_valid_until: Nanos,
+    /// How often `usable` has been recomputed.
+    rotation_version: u64,
+    /// The time of the last recomputation.
+    recomputed_at: Nanos,
     /// The rate of attempts sent to each backend.
     pub recent_attempts: DisplayOnly<Vec<Rate>>,
 }
@@ -91,7 +94,7 @@ impl Peers {
             incarnation: 0,
             passive: Passive::default(),
             outlier: Outlier::default(),
-            probed: Probed::default(),
+            active_check: ActiveCheck::default(),
         };
         Self {
             all: (0..config.weights.len() as u32).map(peer).collect(),
@@ -104,128 +107,136 @@ impl Peers {
             ready: Vec::new(),
             generation: 0,
             panic: false,
-            stale: true,
-            moved: true,
-            until: Nanos::MAX,
-            listed: (0, 0),
+            is_usable_stale: true,
+            is_ready_stale: true,
+            usable_valid_until: Nanos::MAX,
+            rotation_version: 0,
+            recomputed_at: 0,
             recent_attempts: DisplayOnly(vec![Rate::default(); config.weights.len()]),
         }
     }
 
     /// Marks the rotation as stale after a change in health or membership.
-    pub(super) fn changed(&mut self) {
-        self.stale = true;
+    pub(super) fn invalidate(&mut self) {
+        self.is_usable_stale = true;
     }
 
     /// Recomputes `usable` and `ready` if needed.
     pub(super) fn refresh(&mut self, now: Nanos, config: &BalancerConfig) {
-        if self.stale || now > self.until {
-            self.stale = false;
-            self.until = Nanos::MAX;
+        if self.is_usable_stale || now > self.usable_valid_until {
+            self.is_usable_stale = false;
+            self.usable_valid_until = Nanos::MAX;
             self.list_usable(now, config);
         }
-        if self.moved {
-            self.moved = false;
+        if self.is_ready_stale {
+            self.is_ready_stale = false;
             self.ready.clear();
-            let below =
-                |at: &&u32| config.set.maxconn == 0 || self.all[**at as usize].open < config.set.maxconn;
-            self.ready.extend(self.usable.iter().filter(below));
+            let has_capacity = |index: &&u32| {
+                config.settings.maxconn == 0 || self.all[**index as usize].open < config.settings.maxconn
+            };
+            self.ready.extend(self.usable.iter().filter(has_capacity));
         }
     }
 
     fn list_usable(&mut self, now: Nanos, config: &BalancerConfig) {
-        let members = || (0..self.all.len() as u32).filter(|at| self.all[*at as usize].member);
+        let members = || (0..self.all.len() as u32).filter(|index| self.all[*index as usize].member);
         let count = members().count();
-        let mut usable: Vec<u32> = if config.tiers.broken == Mistake::LeftOutChosen {
+        let mut usable: Vec<u32> = if config.tiers.broken == PlantedBug::LeftOutChosen {
             members().collect()
         } else {
-            members().filter(|at| !self.all[*at as usize].is_out(now, count == 1, config)).collect()
+            members().filter(|index| !self.all[*index as usize].is_out(now, count == 1, config)).collect()
         };
-        let left_out =
-            |at| self.all[at as usize].passive.left_out(now, config.set.max_fails, config.set.fail_timeout);
+        let left_out = |index| {
+            self.all[index as usize].passive.left_out(
+                now,
+                config.settings.max_fails,
+                config.settings.fail_timeout,
+            )
+        };
         let until = members().filter_map(left_out).min();
-        let panic = usable.len() * 100 < count * config.set.panic_threshold as usize;
+        let panic = usable.len() * 100 < count * config.settings.panic_threshold as usize;
         if panic {
             usable = members().collect();
         }
         self.panic = panic;
-        self.listed = (self.listed.0 + 1, now);
-        self.until = until.unwrap_or(Nanos::MAX);
+        self.rotation_version += 1;
+        self.recomputed_at = now;
+        self.usable_valid_until = until.unwrap_or(Nanos::MAX);
         if usable != self.usable {
             self.in_use.fill(false);
-            usable.iter().for_each(|at| self.in_use[*at as usize] = true);
-            let weights = || usable.iter().map(|at| self.all[*at as usize].weight);
+            usable.iter().for_each(|index| self.in_use[*index as usize] = true);
+            let weights = || usable.iter().map(|index| self.all[*index as usize].weight);
             self.weight = weights().map(u64::from).sum();
             self.even = weights().min() == weights().max();
             self.usable = usable;
-            self.sum();
+            self.update_total_load();
             self.generation += 1;
         }
-        self.moved = true;
+        self.is_ready_stale = true;
     }
 
-    fn sum(&mut self) {
-        self.open = self.usable.iter().map(|at| u64::from(self.load[*at as usize])).sum();
+    fn update_total_load(&mut self) {
+        self.open = self.usable.iter().map(|index| u64::from(self.load[*index as usize])).sum();
     }
 
     /// Updates the loads with the counts that other balancers reported.
     pub(super) fn others(&mut self, open: impl Fn(usize) -> u32) {
-        for (at, peer) in self.all.iter_mut().enumerate() {
-            peer.others = open(at);
-            self.load[at] = peer.open + peer.others;
+        for (index, peer) in self.all.iter_mut().enumerate() {
+            peer.others = open(index);
+            self.load[index] = peer.open + peer.others;
         }
-        self.sum();
+        self.update_total_load();
     }
 
     /// Records the start of an attempt.
-    pub(super) fn begins(&mut self, backend: u32, now: Nanos, config: &BalancerConfig) {
-        let at = backend as usize;
-        let peer = &mut self.all[at];
+    pub(super) fn attempt_started(&mut self, backend: u32, now: Nanos, config: &BalancerConfig) {
+        let index = backend as usize;
+        let peer = &mut self.all[index];
         peer.open += 1;
         peer.tries += 1;
-        self.recent_attempts.0[at].record(now);
-        self.load[at] += 1;
-        self.open += u64::from(self.in_use[at]);
-        self.moved |= config.set.maxconn > 0 && peer.open >= config.set.maxconn;
-        if config.set.max_fails > 0 && peer.passive.fails > 0 {
-            peer.passive.picked(now, config.set.fail_timeout);
-            self.stale |= peer.passive.fails >= config.set.max_fails;
+        self.recent_attempts.0[index].record(now);
+        self.load[index] += 1;
+        self.open += u64::from(self.in_use[index]);
+        self.is_ready_stale |= config.settings.maxconn > 0 && peer.open >= config.settings.maxconn;
+        if config.settings.max_fails > 0 && peer.passive.fails > 0 {
+            peer.passive.picked(now, config.settings.fail_timeout);
+            self.is_usable_stale |= peer.passive.fails >= config.settings.max_fails;
         }
     }
 
     /// Records the end of an attempt.
-    pub(super) fn ends(&mut self, backend: u32, config: &BalancerConfig) {
-        let at = backend as usize;
-        let peer = &mut self.all[at];
+    pub(super) fn attempt_ended(&mut self, backend: u32, config: &BalancerConfig) {
+        let index = backend as usize;
+        let peer = &mut self.all[index];
         if peer.open > 0 {
             peer.open -= 1;
-            self.load[at] -= 1;
-            self.open -= u64::from(self.in_use[at]);
+            self.load[index] -= 1;
+            self.open -= u64::from(self.in_use[index]);
         }
-        self.moved |= config.set.maxconn > 0 && peer.open + 1 >= config.set.maxconn;
+        self.is_ready_stale |= config.settings.maxconn > 0 && peer.open + 1 >= config.settings.maxconn;
     }
 
     /// How often the rotation has been recomputed, or `None` while it is stale.
-    pub(super) fn lists(&self) -> Option<u64> {
-        (!self.stale).then_some(self.listed.0)
+    pub(super) fn rotation_version(&self) -> Option<u64> {
+        (!self.is_usable_stale).then_some(self.rotation_version)
     }
 
     /// Finds a backend that a health check excluded at the last recomputation, but that is in rotation.
-    pub(super) fn used_though_out(&self, config: &BalancerConfig) -> Option<u32> {
+    pub(super) fn excluded_in_rotation(&self, config: &BalancerConfig) -> Option<u32> {
         let lone = self.members().count() == 1;
-        let out = |at: &u32| self.all[*at as usize].is_out(self.listed.1, lone, config);
-        self.usable.iter().copied().find(|at| !self.panic && out(at))
+        let is_excluded = |index: &u32| self.all[*index as usize].is_out(self.recomputed_at, lone, config);
+        self.usable.iter().copied().find(|index| !self.panic && is_excluded(index))
     }
 
     /// Starts a backend's slow start as it enters rotation.
-    pub(super) fn returns(&mut self, backend: u32, now: Nanos) {
+    pub(super) fn enter_rotation(&mut self, backend: u32, now: Nanos) {
         self.all[backend as usize].since = now;
-        self.stale = true;
+        self.is_usable_stale = true;
     }
 
     /// The member backends with their indexes.
     pub(super) fn members(&self) -> impl Iterator<Item = (u32, &Peer)> {
-        self.all.iter().enumerate().filter(|(_, peer)| peer.member).map(|(at, peer)| (at as u32, peer))
+        self.all.iter().enumerate().filter(|(_, peer)| peer.member).map(|(index, peer)| (index as u32, peer))
     }
 
     /// Builds the rule's view for a request whose eligible backends are `ready`.
@@ -238,8 +249,8 @@ impl Peers {
             ready,
             open_in_use: self.open,
             weight_in_use: self.weight,
-            even: self.even && config.set.slow_start == 0,
-            slow_start: (config.set.slow_start, config.set.slow_start_least),
+            even: self.even && config.settings.slow_start == 0,
+            slow_start: (config.settings.slow_start, config.settings.slow_start_least),
             now,
             first: config.first,
         }

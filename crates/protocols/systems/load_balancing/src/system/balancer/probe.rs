@@ -21,21 +21,21 @@ const DEMAND: Purpose = Purpose::named("balancer.probe");
 
 /// The active health check state of one backend.
 #[derive(Clone, Copy, Debug, Default)]
-pub(in super::super) struct Probed {
+pub(in super::super) struct ActiveCheck {
     pub down: bool,
     /// Whether any check has completed.
-    known: bool,
+    has_result: bool,
     /// The number of consecutive results that contradict the current state.
-    against: u32,
+    contrary_results: u32,
     /// The number and send time of the outstanding check.
-    asked: Option<(u64, Nanos)>,
+    outstanding: Option<(u64, Nanos)>,
     /// SYNs that a TCP check has sent so far.
     syns: u8,
     /// The backend's only check timer.
     timer: Option<TimerId>,
 }
 
-impl Probed {
+impl ActiveCheck {
     /// Replaces the backend's check timer.
     fn wake_after(&mut self, delay: Nanos, backend: u32, ctx: &mut Ctx<'_, Tier>) {
         let timer = ctx.set_timer(delay, TierTimer::Balancer(BalancerTimer::Check(backend)));
@@ -45,108 +45,117 @@ impl Probed {
     }
 
     /// Records a result, and returns whether the backend changed between up and down.
-    fn result(&mut self, well: bool, fall: u32, rise: u32) -> bool {
-        self.asked = None;
-        let first = !std::mem::replace(&mut self.known, true);
-        if well != self.down {
-            self.against = 0;
+    fn record_result(&mut self, is_success: bool, fall: u32, rise: u32) -> bool {
+        self.outstanding = None;
+        let first = !std::mem::replace(&mut self.has_result, true);
+        if is_success != self.down {
+            self.contrary_results = 0;
             return false;
         }
-        self.against += 1;
-        let turns = first || self.against >= if self.down { rise } else { fall };
-        if turns {
+        self.contrary_results += 1;
+        let changes_state = first || self.contrary_results >= if self.down { rise } else { fall };
+        if changes_state {
             self.down = !self.down;
-            self.against = 0;
+            self.contrary_results = 0;
         }
-        turns
+        changes_state
     }
 
-    pub(super) fn word(&self) -> u64 {
-        let (number, at) = self.asked.unwrap_or_default();
-        u64::from(self.against) ^ u64::from(self.known) << 7 ^ number << 8 ^ at.rotate_left(32)
+    pub(super) fn digest(&self) -> u64 {
+        let (number, sent_at) = self.outstanding.unwrap_or_default();
+        u64::from(self.contrary_results)
+            ^ u64::from(self.has_result) << 7
+            ^ number << 8
+            ^ sent_at.rotate_left(32)
     }
 }
 
 impl Balancer {
     /// Forgets what earlier checks said about a backend, and schedules its first check.
     pub(super) fn start_checks(&mut self, backend: u32, ctx: &mut Ctx<'_, Tier>) {
-        let probed = &mut self.peers.all[backend as usize].probed;
-        *probed = Probed { timer: probed.timer, ..Probed::default() };
-        if self.config.set.check_interval > 0 {
-            probed.wake_after(self.config.set.check_interval, backend, ctx);
+        let active_check = &mut self.peers.all[backend as usize].active_check;
+        *active_check = ActiveCheck { timer: active_check.timer, ..ActiveCheck::default() };
+        if self.config.settings.check_interval > 0 {
+            active_check.wake_after(self.config.settings.check_interval, backend, ctx);
         }
     }
 
     /// A backend's timer has fired: starts a check, retransmits its SYN, or counts it as failed.
     pub(super) fn check(&mut self, backend: u32, ctx: &mut Ctx<'_, Tier>) {
         let (now, node) = (ctx.elapsed(), self.node(backend));
-        let (kind, timeout) = (self.config.set.check_kind, self.config.set.check_timeout);
+        let (kind, timeout) = (self.config.settings.check_kind, self.config.settings.check_timeout);
         let peer = &mut self.peers.all[backend as usize];
         if !peer.member {
             return;
         }
-        let probed = &mut peer.probed;
-        if probed.asked.is_none() {
+        let active_check = &mut peer.active_check;
+        if active_check.outstanding.is_none() {
             self.probes += 1;
-            probed.syns = 0;
+            active_check.syns = 0;
         }
-        let (number, began) = *probed.asked.get_or_insert((self.probes, now));
-        let left = began.saturating_add(timeout).saturating_sub(now);
+        let (number, began) = *active_check.outstanding.get_or_insert((self.probes, now));
+        let remaining = began.saturating_add(timeout).saturating_sub(now);
         let wait = match kind {
-            Check::Tcp => syn_timeout(probed.syns).map(|wait| wait.min(left)),
-            Check::Shallow | Check::Deep => (began == now).then_some(left),
+            Check::Tcp => syn_timeout(active_check.syns).map(|wait| wait.min(remaining)),
+            Check::Shallow | Check::Deep => (began == now).then_some(remaining),
         };
         let Some(wait) = wait.filter(|wait| *wait > 0) else {
             self.limits.add(Limit::CheckTimeout);
-            return self.probed(backend, number, false, ctx);
+            return self.handle_check_result(backend, number, false, ctx);
         };
         let probe = Envelope::Server(Hop::Probe(number, kind, ctx.draw(DEMAND, number)));
         if kind == Check::Tcp {
-            probed.syns += 1;
+            active_check.syns += 1;
             ctx.send_syn(node, probe);
         } else {
             ctx.send_within(node, probe, timeout);
         }
-        probed.wake_after(wait, backend, ctx);
+        active_check.wake_after(wait, backend, ctx);
     }
 
     /// Fails the outstanding check of a backend whose connection was reset.
     pub(super) fn probe_refused(&mut self, backend: u32, ctx: &mut Ctx<'_, Tier>) {
-        if let Some((number, _)) = self.peers.all[backend as usize].probed.asked {
-            self.probed(backend, number, false, ctx);
+        if let Some((number, _)) = self.peers.all[backend as usize].active_check.outstanding {
+            self.handle_check_result(backend, number, false, ctx);
         }
     }
 
     /// Handles the result of a health check.
-    pub(super) fn probed(&mut self, backend: u32, number: u64, well: bool, ctx: &mut Ctx<'_, Tier>) {
-        let (fall, rise) = (self.config.set.check_fall, self.config.set.check_rise);
+    pub(super) fn handle_check_result(
+        &mut self,
+        backend: u32,
+        number: u64,
+        is_success: bool,
+        ctx: &mut Ctx<'_, Tier>,
+    ) {
+        let (fall, rise) = (self.config.settings.check_fall, self.config.settings.check_rise);
         let now = ctx.elapsed();
         let Some(peer) = self.peers.all.get_mut(backend as usize) else { return };
-        let Some((asked, sent)) = peer.probed.asked else { return };
-        if asked != number {
+        let Some((outstanding, sent)) = peer.active_check.outstanding else { return };
+        if outstanding != number {
             return;
         }
-        let well = well && now.saturating_sub(sent) <= self.config.set.check_timeout;
-        let first = !peer.probed.known;
-        let turned = peer.probed.result(well, fall, rise);
-        peer.probed.wake_after(self.config.set.check_interval, backend, ctx);
-        let down = peer.probed.down;
+        let is_success = is_success && now.saturating_sub(sent) <= self.config.settings.check_timeout;
+        let first = !peer.active_check.has_result;
+        let has_changed = peer.active_check.record_result(is_success, fall, rise);
+        peer.active_check.wake_after(self.config.settings.check_interval, backend, ctx);
+        let down = peer.active_check.down;
         // A successful check ends the outlier ejection of a backend that is up.
-        let ends_ejection = well && !down && peer.outlier.returns();
+        let ends_ejection = is_success && !down && peer.outlier.end_ejection();
         let node = self.node(backend);
         if ends_ejection {
-            self.peers.returns(backend, now);
+            self.peers.enter_rotation(backend, now);
             ctx.notable(|| Text::new("lb-back-in").with("node", node));
         }
-        if !turned {
+        if !has_changed {
             return;
         }
         if down {
-            self.peers.changed();
+            self.peers.invalidate();
             let text = Text::new(if first { "lb-check-dead" } else { "lb-check-down" });
             ctx.notable(|| text.with("node", node).with("fall", fall));
         } else {
-            self.peers.returns(backend, now);
+            self.peers.enter_rotation(backend, now);
             ctx.notable(|| Text::new("lb-check-up").with("node", node).with("rise", rise));
         }
     }
@@ -157,17 +166,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn falls_and_rises() {
-        let of = |results: &str| -> String {
-            let mut probed = Probed::default();
+    fn state_changes_after_fall_failures_and_rise_successes() {
+        let states = |results: &str| -> String {
+            let mut active_check = ActiveCheck::default();
             let down = |result| {
-                probed.result(result == '+', 3, 2);
-                if probed.down { 'd' } else { 'u' }
+                active_check.record_result(result == '+', 3, 2);
+                if active_check.down { 'd' } else { 'u' }
             };
             results.chars().map(down).collect()
         };
-        assert_eq!(of("+--+---+-++"), "uuuuuuddddu");
+        assert_eq!(states("+--+---+-++"), "uuuuuuddddu");
         // A failed first check is enough to mark it down, but coming back up still takes `rise` checks.
-        assert_eq!(of("-+-++--"), "dddduuu");
+        assert_eq!(states("-+-++--"), "dddduuu");
     }
 }

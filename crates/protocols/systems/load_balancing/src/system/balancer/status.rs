@@ -2,7 +2,7 @@
 
 use netsplit_sim::time::{MILLISECOND, Nanos};
 
-use super::call::TICKETS;
+use super::call::ATTEMPT_BITS;
 use super::{Balancer, BalancerConfig};
 
 /// A connection attempt that takes longer than this is shown as unanswered.
@@ -42,21 +42,23 @@ impl Balancer {
 
     /// Returns whether both the balancer and the client are still waiting for this attempt.
     pub(in crate::system) fn awaits(&self, ticket: u64, now: Nanos) -> bool {
-        self.calls.get(ticket >> TICKETS).is_some_and(|call| {
-            call.live().any(|live| live.ticket == ticket)
+        self.calls.get(ticket >> ATTEMPT_BITS).is_some_and(|call| {
+            call.in_flight().any(|attempt| attempt.ticket == ticket)
                 && now.saturating_sub(call.began) < self.config.client_timeout
         })
     }
 
     /// Iterates over the backend of each attempt that is stuck connecting.
     pub(in crate::system) fn stalled_connections(&self, now: Nanos) -> impl Iterator<Item = u32> {
-        let attempts = self.calls.iter().flat_map(|(_, call)| call.live());
-        attempts.filter(move |live| !live.sent && now >= live.began + SLOW_CONNECT).map(|live| live.backend)
+        let attempts = self.calls.iter().flat_map(|(_, call)| call.in_flight());
+        attempts
+            .filter(move |attempt| !attempt.sent && now >= attempt.began + SLOW_CONNECT)
+            .map(|attempt| attempt.backend)
     }
 
     /// Finds a request with two copies in flight, and returns the backends of the original and of the copy.
     pub(in crate::system) fn hedged_request(&self) -> Option<(u32, u32)> {
-        self.calls.iter().find_map(|(_, call)| match call.live {
+        self.calls.iter().find_map(|(_, call)| match call.in_flight {
             [Some(a), Some(b)] if a.ticket < b.ticket => Some((a.backend, b.backend)),
             [Some(a), Some(b)] => Some((b.backend, a.backend)),
             _ => None,
@@ -65,6 +67,6 @@ impl Balancer {
 
     /// Returns the outstanding subrequests of the fanned-out request that is closest to completion.
     pub(in crate::system) fn missing_parts(&self) -> Option<u32> {
-        self.gathers.iter().map(|(_, gather)| gather.left).min()
+        self.fan_outs.iter().map(|(_, fan_out)| fan_out.outstanding).min()
     }
 }

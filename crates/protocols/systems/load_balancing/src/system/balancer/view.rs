@@ -32,18 +32,18 @@ measures! {
 
 impl Balancer {
     /// Builds the balancer's node view.
-    pub(super) fn show(&self, look: &NodeStatus, detail: Detail) -> NodeView {
+    pub(super) fn node_view(&self, status: &NodeStatus, detail: Detail) -> NodeView {
         let mut view = NodeView::new(Body::Balancer, "role-balancer");
         if detail >= Detail::Card {
             view.items.push(Item::Fact("lb-open", self.calls.len().to_string()));
-            if self.config.set.maxconn > 0 {
-                view.items.push(Item::Queue(0, self.waits, self.config.set.queue_max));
-                view.items.push(Item::Fact("lb-waiting", self.waits.to_string()));
+            if self.config.settings.maxconn > 0 {
+                view.items.push(Item::Queue(0, self.waiting_count, self.config.settings.queue_max));
+                view.items.push(Item::Fact("lb-waiting", self.waiting_count.to_string()));
             }
             let lone = self.peers.members().count() == 1;
-            let rows = self.peers.members().map(|(at, peer)| {
-                let out = peer.is_out(look.elapsed, lone, &self.config);
-                (self.node(at).0, peer.open.to_string(), u32::from(out))
+            let rows = self.peers.members().map(|(index, peer)| {
+                let is_excluded = peer.is_out(status.elapsed, lone, &self.config);
+                (self.node(index).0, peer.open.to_string(), u32::from(is_excluded))
             });
             view.items.push(Item::Matrix("lb-open-by-backend", rows.collect()));
             if let Some(text) = self.why() {
@@ -54,10 +54,10 @@ impl Balancer {
             let ledger = self.ledger();
             let tries: u64 = self.peers.members().map(|(_, peer)| peer.tries).sum();
             let weights: u64 = self.peers.members().map(|(_, peer)| u64::from(peer.weight)).sum();
-            let rows = self.peers.members().map(|(at, peer)| {
-                let of = |part: u64, all: u64| part as f64 * 100.0 / all.max(1) as f64;
-                let (has, ideal) = (of(peer.tries, tries), of(u64::from(peer.weight), weights));
-                (self.node(at).0, format!("{has:.1} % · {ideal:.1} %"), u32::from(has > ideal * 1.1))
+            let rows = self.peers.members().map(|(index, peer)| {
+                let percent = |part: u64, total: u64| part as f64 * 100.0 / total.max(1) as f64;
+                let (actual, ideal) = (percent(peer.tries, tries), percent(u64::from(peer.weight), weights));
+                (self.node(index).0, format!("{actual:.1} % · {ideal:.1} %"), u32::from(actual > ideal * 1.1))
             });
             view.items.push(Item::Matrix("lb-share-and-ideal", rows.collect()));
             for (label, value) in [
@@ -82,68 +82,76 @@ impl Balancer {
 
     /// Explains the most recent pick.
     fn why(&self) -> Option<Text> {
-        let (_, stuck) = self.latest?;
-        if let Some((client, backend)) = stuck {
+        if let Some((client, backend)) = self.last_pick?.sticky {
             return Some(Text::new("lb-choice-sticky").with("client", client).with("c", self.node(backend)));
         }
-        self.rule.why(&self.peers.view(&self.peers.ready, self.seen, &self.config))
+        self.rule.why(&self.peers.view(&self.peers.ready, self.last_event_at, &self.config))
     }
 }
 
-/// Combines all balancers into a cluster view. `done` is the number of requests that backends have finished.
-pub(in super::super) fn overview(all: &[&Balancer], done: u64, clients: ClientTotals) -> ClusterView {
+/// Combines all balancers into a cluster view. `finished` is the number of requests that backends have
+/// finished.
+pub(in super::super) fn overview(
+    balancers: &[&Balancer],
+    finished: u64,
+    clients: ClientTotals,
+) -> ClusterView {
     let mut view = ClusterView::default();
-    let Some(one) = all.first() else { return view };
-    let (mut most, mut total, mut ejected) = (0.0f64, 0u64, 0u64);
+    let Some(first) = balancers.first() else { return view };
+    let (mut max_load, mut total, mut ejected) = (0.0f64, 0u64, 0u64);
     let mut weights = 0u64;
-    let members = one.peers.members().count();
-    for at in 0..one.peers.all.len() {
-        if !all.iter().any(|balancer| balancer.peers.all[at].member) {
+    let members = first.peers.members().count();
+    for index in 0..first.peers.all.len() {
+        if !balancers.iter().any(|balancer| balancer.peers.all[index].member) {
             continue;
         }
-        let open: u64 = all.iter().map(|balancer| u64::from(balancer.peers.all[at].open)).sum();
-        let weight = u64::from(one.peers.all[at].weight);
+        let open: u64 = balancers.iter().map(|balancer| u64::from(balancer.peers.all[index].open)).sum();
+        let weight = u64::from(first.peers.all[index].weight);
         weights += weight;
-        most = most.max(open as f64 / weight as f64);
+        max_load = max_load.max(open as f64 / weight as f64);
         total += open;
-        let out = |one: &&Balancer| one.peers.all[at].is_out(one.seen, members == 1, &one.config);
-        if all.iter().any(out) {
+        let excludes = |first: &&Balancer| {
+            first.peers.all[index].is_out(first.last_event_at, members == 1, &first.config)
+        };
+        if balancers.iter().any(excludes) {
             ejected += 1;
-            view.bands.push(("ejected", format!("b{}", at + 1), at as u32 + 1));
-            view.held.push((one.node(at as u32).0, "left_out"));
+            view.bands.push(("ejected", format!("b{}", index + 1), index as u32 + 1));
+            view.held.push((first.node(index as u32).0, "left_out"));
         }
     }
-    if all.iter().any(|balancer| balancer.peers.panic) {
+    if balancers.iter().any(|balancer| balancer.peers.panic) {
         view.bands.push(("ejected", "panic".to_owned(), 0));
     }
-    let imbalance = if total == 0 { 1.0 } else { most * weights as f64 / total as f64 };
-    let sum = |of: fn(&Ledger) -> u64| all.iter().map(|balancer| of(&balancer.ledger())).sum::<u64>();
-    let (requests, tries) = (sum(|l| l.requests), sum(|l| l.tries));
-    let answered = clients.answered * u64::from(one.config.tiers.fan_out);
+    let imbalance = if total == 0 { 1.0 } else { max_load * weights as f64 / total as f64 };
+    let sum = |counter: fn(&Ledger) -> u64| {
+        balancers.iter().map(|balancer| counter(&balancer.ledger())).sum::<u64>()
+    };
+    let (requests, tries) = (sum(|ledger| ledger.requests), sum(|ledger| ledger.tries));
+    let answered = clients.answered * u64::from(first.config.tiers.fan_out);
     let ratio = |a: u64, b: u64| if b == 0 { 0.0 } else { a as f64 / b as f64 };
     let measured = Measured {
-        finished: done as f64,
+        finished: finished as f64,
         answered: answered as f64,
         tries: tries as f64,
         requests: requests as f64,
         imbalance,
         open_requests: total as f64,
-        waiting: sum(|l| l.waiting) as f64,
+        waiting: sum(|ledger| ledger.waiting) as f64,
         ejected: ejected as f64,
     };
     view.values = measured.values();
     view.values.extend([
         ("tries_per_request", ratio(tries, requests)),
-        ("wasted_share", ratio(done.saturating_sub(answered), done)),
-        ("second_copies", sum(|l| l.hedges) as f64),
-        ("retries", sum(|l| l.retries) as f64),
+        ("wasted_share", ratio(finished.saturating_sub(answered), finished)),
+        ("second_copies", sum(|ledger| ledger.hedges) as f64),
+        ("retries", sum(|ledger| ledger.retries) as f64),
         ("shed", sum(Ledger::shed) as f64),
     ]);
-    if one.config.reports_limits {
-        view.values.extend(super::limits::metrics(all));
+    if first.config.reports_limits {
+        view.values.extend(super::limits::metrics(balancers));
     }
     // Show the most recent pick by any balancer.
-    let latest = all.iter().filter_map(|balancer| Some((balancer.latest?.0, balancer)));
-    view.line = latest.max_by_key(|(at, _)| *at).and_then(|(_, balancer)| balancer.why());
+    let latest = balancers.iter().filter_map(|balancer| Some((balancer.last_pick?.clock, balancer)));
+    view.line = latest.max_by_key(|(index, _)| *index).and_then(|(_, balancer)| balancer.why());
     view
 }

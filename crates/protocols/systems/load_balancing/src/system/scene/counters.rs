@@ -21,7 +21,7 @@ pub(super) fn all(pool: &Pool<'_>, demand: &Demand) -> Vec<Counter> {
 
 /// Returns the counter for the feature that the run uses.
 fn for_settings(pool: &Pool<'_>, demand: &Demand) -> Counter {
-    let settings = &pool.config.set;
+    let settings = &pool.config.settings;
     if !pool.routers.is_empty() {
         let moved = pool.router().map_or(0, |router| router.moved);
         Counter::problem(text!("scene-lb-clients-moved"), moved, Tone::Warning)

@@ -22,7 +22,7 @@ impl Demand {
     pub(super) fn new(pool: &Pool<'_>, clients: &[(usize, &Client)]) -> Self {
         let clients = || clients.iter().filter(|(node, _)| pool.context.is_up(*node as u32));
         let by_clients = clients().map(|(_, client)| client.retries_in_flight()).sum::<Option<u64>>();
-        let by_balancers = (pool.config.set.retries > 0)
+        let by_balancers = (pool.config.settings.retries > 0)
             .then(|| pool.balancers.iter().map(|(_, balancer)| balancer.retries_in_flight()).sum());
         let overdue = clients().map(|(node, client)| {
             client.schedule_backlog(pool.context.status(*node as u32).elapsed).map(|(_, overdue)| overdue)

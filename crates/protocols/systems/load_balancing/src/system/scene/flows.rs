@@ -34,7 +34,7 @@ fn to_hot_backend(pool: &Pool<'_>) -> Option<Flow> {
 }
 
 fn hedge(pool: &Pool<'_>) -> Option<[Flow; 2]> {
-    if pool.config.set.hedge == Hedge::Off {
+    if pool.config.settings.hedge == Hedge::Off {
         return None;
     }
     pool.balancers.iter().find_map(|(node, balancer)| {

@@ -77,11 +77,11 @@ pub(super) fn state(pool: &Pool<'_>, member: &Member<'_>) -> Note {
 /// Describes the load of a backend that is working.
 fn load(pool: &Pool<'_>, member: &Member<'_>) -> Note {
     let Member { jobs, server, .. } = member;
-    let settings = &server.config.set;
+    let settings = &server.config.settings;
     let queued = count(jobs.queued);
     let is_long = jobs.queued >= LONG_QUEUE.max(u64::from(settings.workers));
     let incarnation = pool.context.core.nodes[member.node as usize].life;
-    let is_cold = server.coldness(pool.context.status(member.node).elapsed, incarnation) > 1.0;
+    let is_cold = server.cold_cache_factor(pool.context.status(member.node).elapsed, incarnation) > 1.0;
     let is_slow =
         server.config.database.is_none() && jobs.oldest as f64 > settings.service.mean() * SLOW_FACTOR;
     if settings.queue_limit > 0 && jobs.queued >= u64::from(settings.queue_limit) {

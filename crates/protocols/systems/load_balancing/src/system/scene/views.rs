@@ -46,7 +46,7 @@ pub(super) fn add_board(scene: &mut Scene, pool: &Pool<'_>) {
 
 /// Returns whether the board shows request counts. With passive health checks, it shows failures instead.
 fn shows_load(pool: &Pool<'_>) -> bool {
-    pool.config.set.max_fails == 0
+    pool.config.settings.max_fails == 0
 }
 
 fn belief(pool: &Pool<'_>, (node, balancer): (u32, &Balancer), index: usize, backend: &Member<'_>) -> Chip {
@@ -58,7 +58,8 @@ fn belief(pool: &Pool<'_>, (node, balancer): (u32, &Balancer), index: usize, bac
         let tone = if backend.jobs.total() >= load + MISLEADING_GAP { Tone::Warning } else { Tone::Normal };
         Chip::new(count(load)).fill(Fill::Tinted).tone(tone)
     } else if failures > 0 {
-        Chip::new(text!("scene-part", part = failures, total = pool.config.set.max_fails)).tone(Tone::Warning)
+        Chip::new(text!("scene-part", part = failures, total = pool.config.settings.max_fails))
+            .tone(Tone::Warning)
     } else {
         healthy()
     }
