@@ -23,12 +23,12 @@ impl Arrivals {
         Self { last: now, intervals: vec![period - period / 4, period + period / 4], next: 0 }
     }
 
-    /// Records a heartbeat. If `usual` is false, the member had been declared dead, so the interval is not
-    /// sampled.
-    pub fn beat(&mut self, now: Nanos, usual: bool) {
+    /// Records a heartbeat. If `was_alive` is false, the member had been declared dead, so the interval is
+    /// not sampled.
+    pub fn beat(&mut self, now: Nanos, was_alive: bool) {
         let interval = now.saturating_sub(self.last);
         self.last = now;
-        if !usual {
+        if !was_alive {
             return;
         }
         if self.intervals.len() < SAMPLES {
@@ -40,22 +40,23 @@ impl Arrivals {
     }
 
     /// Returns the time since the last heartbeat.
-    pub fn silent(&self, now: Nanos) -> Nanos {
+    pub fn silence(&self, now: Nanos) -> Nanos {
         now.saturating_sub(self.last)
     }
 
     /// Returns -log10 of the probability that a heartbeat arrives later than `now`. Intervals are assumed to
-    /// be normally distributed, with a standard deviation of at least `least` and with `pause` added to the
-    /// mean.
-    pub fn phi(&self, now: Nanos, least: Nanos, pause: Nanos) -> f64 {
+    /// be normally distributed, with a standard deviation of at least `min_deviation` and with `pause` added
+    /// to the mean.
+    pub fn phi(&self, now: Nanos, min_deviation: Nanos, pause: Nanos) -> f64 {
         let count = self.intervals.len() as f64;
         let mean = self.intervals.iter().map(|interval| *interval as f64).sum::<f64>() / count;
         let square = |interval: &Nanos| (*interval as f64 - mean) * (*interval as f64 - mean);
-        let deviation = math::sqrt(self.intervals.iter().map(square).sum::<f64>() / count).max(least as f64);
-        let y = (self.silent(now) as f64 - mean - pause as f64) / deviation;
+        let deviation =
+            math::sqrt(self.intervals.iter().map(square).sum::<f64>() / count).max(min_deviation as f64);
+        let y = (self.silence(now) as f64 - mean - pause as f64) / deviation;
         // A logistic approximation of the normal distribution, accurate to 0.00014.
-        let later = 1.0 / (1.0 + math::exp(y * (1.5976 + 0.070_566 * y * y)));
-        -math::ln(later.max(f64::MIN_POSITIVE)) / std::f64::consts::LN_10
+        let p_later = 1.0 / (1.0 + math::exp(y * (1.5976 + 0.070_566 * y * y)));
+        -math::ln(p_later.max(f64::MIN_POSITIVE)) / std::f64::consts::LN_10
     }
 }
 

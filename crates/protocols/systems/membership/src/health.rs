@@ -3,7 +3,7 @@
 
 /// The largest timeout multiplier, which is one more than the highest score (`AwarenessMaxMultiplier` in
 /// memberlist).
-const MOST: u32 = 8;
+const MAX_MULTIPLIER: u32 = 8;
 
 /// A score from 0 (healthy) to 7.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -11,12 +11,12 @@ pub struct Health(u32);
 
 impl Health {
     /// Raises the score after evidence that this member is slow.
-    pub fn worse(&mut self, by: u32) {
-        self.0 = (self.0 + by).min(MOST - 1);
+    pub fn raise(&mut self, by: u32) {
+        self.0 = (self.0 + by).min(MAX_MULTIPLIER - 1);
     }
 
     /// Lowers the score after a successful probe.
-    pub fn better(&mut self) {
+    pub fn lower(&mut self) {
         self.0 = self.0.saturating_sub(1);
     }
 

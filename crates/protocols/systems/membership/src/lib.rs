@@ -15,6 +15,7 @@
 mod accrual;
 mod aliases;
 mod capabilities;
+mod compat;
 mod health;
 mod member;
 mod message;
@@ -34,6 +35,7 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::CAPABILITIES;
+pub use compat::*;
 pub use member::Member;
 pub use message::{Gossip, State, Update};
 
@@ -105,7 +107,7 @@ parameters! {
         pause: Nanos = duration(3 * SECOND, 0, 600 * SECOND).in_group("heartbeats"),
         together: bool = switch(false).in_group("machine"),
         service: Nanos = SERVICE_TIME.in_group("machine"),
-        broken: Mistake = Mistake::OPTION.in_group("broken"),
+        broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
     }
 }
 
@@ -133,7 +135,7 @@ choices! {
 
 choices! {
     /// A planted bug.
-    pub enum Mistake {
+    pub enum PlantedBug {
         /// The correct algorithm.
         Nothing = "none",
         /// The last update to arrive wins, regardless of its incarnation number.
@@ -199,14 +201,18 @@ fn promises(settings: &Settings) -> Vec<Promise> {
 /// Builds the cluster with its concrete node type, so that tests can inspect the members.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Member> {
-    let plain = Arc::new(Config::of(&setup.settings));
-    let member = |at: u32| {
-        let name = format!("n{}", at + 1);
-        let own = setup.overrides.iter().any(|(node, _)| *node == name);
-        let config = if own { Arc::new(Config::of(setup.settings_of(&name))) } else { Arc::clone(&plain) };
+    let shared_config = Arc::new(Config::of(&setup.settings));
+    let member = |index: u32| {
+        let name = format!("n{}", index + 1);
+        let has_overrides = setup.overrides.iter().any(|(node, _)| *node == name);
+        let config = if has_overrides {
+            Arc::new(Config::of(setup.settings_of(&name)))
+        } else {
+            Arc::clone(&shared_config)
+        };
         let mut meta = setup.meta(name, 0);
         meta.workers = 1;
-        (meta, Member::new(config, at, setup.nodes))
+        (meta, Member::new(config, index, setup.nodes))
     };
     Cluster::new(setup.seed, setup.network.clone(), (0..setup.nodes).map(member).collect())
 }

@@ -14,9 +14,9 @@ use netsplit_sim::view::{ClusterView, Detail, NodeView, Text};
 
 use super::accrual::Arrivals;
 use super::health::Health;
-use super::message::{Gossip, Riders, State, Update};
-use super::news::News;
-use super::{Config, Detector, Mistake, Order, view};
+use super::message::{Gossip, Piggyback, State, Update};
+use super::news::BroadcastQueue;
+use super::{Config, Detector, Order, PlantedBug, view};
 
 const PHASE: Purpose = Purpose::named("membership.phase");
 const TARGET: Purpose = Purpose::named("membership.target");
@@ -24,7 +24,7 @@ const HELPER: Purpose = Purpose::named("membership.helper");
 const COMPARE: Purpose = Purpose::named("membership.compare");
 
 /// The percentage of the probe timeout after which an indirect prober sends a nack, as in memberlist.
-const NACK_AFTER: u64 = 80;
+const NACK_AFTER_PERCENT: u64 = 80;
 
 /// One member's view of another.
 #[derive(Clone, Debug, Default)]
@@ -43,11 +43,11 @@ pub struct Opinion {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Probe {
     pub(super) target: u32,
-    number: u64,
-    pub(super) answered: bool,
-    /// The number of indirect probes requested. The next field counts the nacks received.
-    pub(super) asked: u32,
-    heard: u32,
+    sequence: u64,
+    pub(super) is_acked: bool,
+    /// The number of indirect probes requested.
+    pub(super) indirect_probes: u32,
+    nacks: u32,
 }
 
 /// A member's timers.
@@ -71,22 +71,24 @@ pub struct Member {
     pub(super) config: Arc<Config>,
     pub(super) me: u32,
     pub(super) opinions: Vec<Opinion>,
-    pub(super) news: News,
+    pub(super) broadcasts: BroadcastQueue,
     pub(super) health: Health,
     pub(super) probe: Option<Probe>,
     /// The members that were asked to help with the current probe.
     pub(super) helpers: DisplayOnly<Vec<u32>>,
-    number: u64,
+    sequence: u64,
     /// Indirect pings in progress, by sequence number: the requester and its own sequence number.
-    helping: Map<u64, (NodeId, u64)>,
+    relayed_pings: Map<u64, (NodeId, u64)>,
     /// The remaining probe targets of this round, last one first.
-    round: Vec<u32>,
+    remaining_targets: Vec<u32>,
     rounds: u64,
     arrivals: Vec<Arrivals>,
     /// The number of messages sent.
     pub(super) sent: u64,
-    /// The start of the next period (local elapsed time) and the length of the current one, in ns.
-    pub(super) next: (Nanos, Nanos),
+    /// The start of the next period (local elapsed time, ns).
+    pub(super) next_period_at: Nanos,
+    /// The length of the current period (ns).
+    pub(super) period_length: Nanos,
     /// The time of the member's last event (local elapsed time, ns).
     pub(super) now: Nanos,
 }
@@ -97,17 +99,18 @@ impl Member {
             config,
             me,
             opinions: vec![Opinion::default(); members as usize],
-            news: News::default(),
+            broadcasts: BroadcastQueue::default(),
             health: Health::default(),
             probe: None,
             helpers: DisplayOnly::default(),
-            number: 0,
-            helping: Map::new(),
-            round: Vec::new(),
+            sequence: 0,
+            relayed_pings: Map::new(),
+            remaining_targets: Vec::new(),
             rounds: 0,
             arrivals: Vec::new(),
             sent: 0,
-            next: (0, 0),
+            next_period_at: 0,
+            period_length: 0,
             now: 0,
         }
     }
@@ -124,15 +127,15 @@ impl Member {
         self.sent
     }
 
-    fn say(&mut self, to: u32, message: Gossip, ctx: &mut Ctx<'_, Self>) {
+    fn send_to(&mut self, to: u32, message: Gossip, ctx: &mut Ctx<'_, Self>) {
         self.sent += 1;
         ctx.send(NodeId(to), message);
     }
 
-    /// Schedules the next period to begin after `span`.
-    fn wait(&mut self, span: Nanos, ctx: &mut Ctx<'_, Self>) {
-        self.next = (ctx.elapsed() + span, span);
-        ctx.set_timer(span, Timer::Period);
+    /// Schedules the next period to begin after `delay`.
+    fn schedule_period(&mut self, delay: Nanos, ctx: &mut Ctx<'_, Self>) {
+        (self.next_period_at, self.period_length) = (ctx.elapsed() + delay, delay);
+        ctx.set_timer(delay, Timer::Period);
     }
 
     /// The scale factor for the group size: log10(n + 1), but at least 1 (memberlist).
@@ -142,40 +145,44 @@ impl Member {
 
     /// Picks the updates to piggyback on a message to `to`. With Lifeguard, a suspicion of the recipient goes
     /// first.
-    fn riders(&mut self, to: u32) -> Riders {
-        let times = (f64::from(self.config.retransmit_mult) * self.scale()) as u32;
-        let known = &self.opinions[to as usize];
-        let tells = self.config.lifeguard && known.state != State::Alive;
-        let first = Update { member: to, state: known.state, incarnation: known.incarnation, from: self.me };
-        self.news.riders(tells.then_some(first), times)
+    fn piggyback(&mut self, to: u32) -> Piggyback {
+        let retransmit_limit = (f64::from(self.config.retransmit_mult) * self.scale()) as u32;
+        let opinion = &self.opinions[to as usize];
+        let notifies_suspect = self.config.lifeguard && opinion.state != State::Alive;
+        let first =
+            Update { member: to, state: opinion.state, incarnation: opinion.incarnation, from: self.me };
+        self.broadcasts.piggyback(notifies_suspect.then_some(first), retransmit_limit)
     }
 
     /// Returns the suspicion timeout, which shrinks as more members confirm the suspicion (Lifeguard, section
     /// 3.2).
-    fn suspicion(&self, confirmations: u32) -> Nanos {
-        let least =
+    fn suspicion_timeout(&self, confirmations: u32) -> Nanos {
+        let min_timeout =
             (f64::from(self.config.suspicion_mult) * self.scale() * self.config.period as f64) as Nanos;
-        let wanted = self.config.suspicion_mult.saturating_sub(2);
+        let expected_confirmations = self.config.suspicion_mult.saturating_sub(2);
         // As in memberlist, a group too small to supply the confirmations uses the minimum timeout.
-        if !self.config.lifeguard || wanted == 0 || self.opinions.len() < wanted as usize + 2 {
-            return least;
+        if !self.config.lifeguard
+            || expected_confirmations == 0
+            || self.opinions.len() < expected_confirmations as usize + 2
+        {
+            return min_timeout;
         }
-        let most = least * u64::from(self.config.suspicion_max);
+        let max_timeout = min_timeout * u64::from(self.config.suspicion_max);
         let ln = |count: u32| math::ln(f64::from(count) + 1.0);
-        let share = ln(confirmations.min(wanted)) / ln(wanted);
-        most - (share * (most - least) as f64) as Nanos
+        let share = ln(confirmations.min(expected_confirmations)) / ln(expected_confirmations);
+        max_timeout - (share * (max_timeout - min_timeout) as f64) as Nanos
     }
 
     /// An upper bound on the time until all members know of a crash, with round-robin probes and no message
     /// loss.
-    pub(super) fn settles(&self) -> Nanos {
+    pub(super) fn max_detection_time(&self) -> Nanos {
         let (config, members) = (&self.config, self.opinions.len() as u64);
         match config.detector {
             Detector::Swim => {
-                let waits = if config.suspicion { self.suspicion(0) } else { 0 };
-                let slowest = if config.lifeguard { 8 } else { 1 };
+                let suspicion_timeout = if config.suspicion { self.suspicion_timeout(0) } else { 0 };
+                let max_health_factor = if config.lifeguard { 8 } else { 1 };
                 // Two rounds to detect the failure, and one more for the update to spread.
-                config.period * slowest * (3 * members + 2) + 2 * waits
+                config.period * max_health_factor * (3 * members + 2) + 2 * suspicion_timeout
             }
             Detector::Heartbeats => config.patience + 3 * config.period,
             Detector::Phi => 10 * (config.pause + config.period + 10 * config.deviation),
@@ -183,52 +190,53 @@ impl Member {
     }
 
     /// Applies a membership update, or refutes it if it wrongly accuses this member.
-    fn hear(&mut self, update: Update, ctx: &mut Ctx<'_, Self>) {
-        let Some(known) = self.opinions.get_mut(update.member as usize) else { return };
-        let believes = self.config.broken == Mistake::AnyIncarnation && update.state != known.state;
+    fn apply_update(&mut self, update: Update, ctx: &mut Ctx<'_, Self>) {
+        let Some(opinion) = self.opinions.get_mut(update.member as usize) else { return };
+        let ignores_incarnation =
+            self.config.broken == PlantedBug::AnyIncarnation && update.state != opinion.state;
         if update.member == self.me {
-            if update.state != State::Alive && update.incarnation >= known.incarnation {
-                known.incarnation = update.incarnation + 1;
-                let incarnation = known.incarnation;
-                self.health.worse(1);
-                self.news.add(Update { state: State::Alive, incarnation, from: self.me, ..update });
+            if update.state != State::Alive && update.incarnation >= opinion.incarnation {
+                opinion.incarnation = update.incarnation + 1;
+                let incarnation = opinion.incarnation;
+                self.health.raise(1);
+                self.broadcasts.add(Update { state: State::Alive, incarnation, from: self.me, ..update });
                 ctx.notable(|| Text::new("membership-objects").with("incarnation", incarnation));
             }
             return;
         }
-        if known.state == State::Suspect
+        if opinion.state == State::Suspect
             && update.state == State::Suspect
-            && !known.accusers.contains(&update.from)
+            && !opinion.accusers.contains(&update.from)
         {
-            known.accusers.push(update.from);
+            opinion.accusers.push(update.from);
             if self.config.lifeguard {
-                self.news.add(update);
-                let (since, confirmations) = (known.since, known.accusers.len() as u32 - 1);
-                let left = (since + self.suspicion(confirmations)).saturating_sub(ctx.elapsed());
-                ctx.set_timer(left, Timer::Judge(update.member, update.incarnation));
+                self.broadcasts.add(update);
+                let (since, confirmations) = (opinion.since, opinion.accusers.len() as u32 - 1);
+                let remaining = (since + self.suspicion_timeout(confirmations)).saturating_sub(ctx.elapsed());
+                ctx.set_timer(remaining, Timer::Judge(update.member, update.incarnation));
             }
         }
-        let known = &mut self.opinions[update.member as usize];
-        if update.overrides(known.state, known.incarnation) || believes {
+        let opinion = &mut self.opinions[update.member as usize];
+        if update.overrides(opinion.state, opinion.incarnation) || ignores_incarnation {
             let accusers = if update.state == State::Suspect { vec![update.from] } else { Vec::new() };
-            let was = known.state;
-            *known = Opinion {
+            let old_state = opinion.state;
+            *opinion = Opinion {
                 state: update.state,
                 incarnation: update.incarnation,
                 since: ctx.elapsed(),
                 accusers,
             };
-            self.news.add(update);
+            self.broadcasts.add(update);
             if update.state == State::Suspect {
-                ctx.set_timer(self.suspicion(0), Timer::Judge(update.member, update.incarnation));
+                ctx.set_timer(self.suspicion_timeout(0), Timer::Judge(update.member, update.incarnation));
             }
-            if was != update.state {
-                self.tell(update, ctx);
+            if old_state != update.state {
+                self.log_state_change(update, ctx);
             }
         }
     }
 
-    fn tell(&self, update: Update, ctx: &mut Ctx<'_, Self>) {
+    fn log_state_change(&self, update: Update, ctx: &mut Ctx<'_, Self>) {
         let id = match update.state {
             State::Alive => "membership-alive",
             State::Suspect => "membership-suspects",
@@ -239,59 +247,64 @@ impl Member {
     }
 
     /// Applies a state change that this member detected itself.
-    fn find(&mut self, member: u32, state: State, ctx: &mut Ctx<'_, Self>) {
+    fn mark(&mut self, member: u32, state: State, ctx: &mut Ctx<'_, Self>) {
         let incarnation = self.opinions[member as usize].incarnation;
-        self.hear(Update { member, state, incarnation, from: self.me }, ctx);
+        self.apply_update(Update { member, state, incarnation, from: self.me }, ctx);
     }
 
     /// Picks the next probe target.
-    fn next(&mut self, ctx: &Ctx<'_, Self>) -> Option<u32> {
+    fn next_target(&mut self, ctx: &Ctx<'_, Self>) -> Option<u32> {
         let (me, opinions) = (self.me, &self.opinions);
-        let pinged = |member: &u32| *member != me && opinions[*member as usize].state != State::Dead;
+        let is_candidate = |member: &u32| *member != me && opinions[*member as usize].state != State::Dead;
         if self.config.order == Order::Random {
-            let all: Vec<u32> = (0..opinions.len() as u32).filter(pinged).collect();
-            let place = |count| draw::below(ctx.draw(TARGET, self.number), count) as usize;
-            return (!all.is_empty()).then(|| all[place(all.len() as u32)]);
+            let candidates: Vec<u32> = (0..opinions.len() as u32).filter(is_candidate).collect();
+            let random_index = |count| draw::below(ctx.draw(TARGET, self.sequence), count) as usize;
+            return (!candidates.is_empty()).then(|| candidates[random_index(candidates.len() as u32)]);
         }
         for _ in 0..2 {
-            while let Some(member) = self.round.pop() {
-                if pinged(&member) {
+            while let Some(member) = self.remaining_targets.pop() {
+                if is_candidate(&member) {
                     return Some(member);
                 }
             }
             self.rounds += 1;
-            self.round = (0..opinions.len() as u32).filter(pinged).collect();
-            for at in (1..self.round.len()).rev() {
-                let word = ctx.draw(TARGET, draw::join(self.rounds, at as u64));
-                self.round.swap(at, draw::below(word, at as u32 + 1) as usize);
+            self.remaining_targets = (0..opinions.len() as u32).filter(is_candidate).collect();
+            for index in (1..self.remaining_targets.len()).rev() {
+                let random = ctx.draw(TARGET, draw::join(self.rounds, index as u64));
+                self.remaining_targets.swap(index, draw::below(random, index as u32 + 1) as usize);
             }
         }
         None
     }
 
     /// Runs one SWIM period: evaluates the last probe and starts the next.
-    fn ping(&mut self, ctx: &mut Ctx<'_, Self>) {
+    fn run_probe_period(&mut self, ctx: &mut Ctx<'_, Self>) {
         if let Some(probe) = self.probe.take() {
-            if probe.answered {
-                self.health.better();
+            if probe.is_acked {
+                self.health.lower();
             } else {
-                ctx.complete(probe.number, Outcome::Unknown(Cause::Timeout), 1);
+                ctx.complete(probe.sequence, Outcome::Unknown(Cause::Timeout), 1);
                 // Missing nacks suggest that this member is the slow one.
-                self.health.worse(if probe.asked == 0 { 1 } else { probe.asked - probe.heard });
+                self.health.raise(if probe.indirect_probes == 0 {
+                    1
+                } else {
+                    probe.indirect_probes - probe.nacks
+                });
                 let state = if self.config.suspicion { State::Suspect } else { State::Dead };
-                self.find(probe.target, state, ctx);
+                self.mark(probe.target, state, ctx);
             }
         }
         self.helpers.0.clear();
-        self.number += 1;
-        let number = self.number;
-        if let Some(target) = self.next(ctx) {
-            self.probe = Some(Probe { target, number, answered: false, asked: 0, heard: 0 });
-            let ping = Operation { number, function: Function::Call, key: 0, value: 0, expected: 0 };
+        self.sequence += 1;
+        let sequence = self.sequence;
+        if let Some(target) = self.next_target(ctx) {
+            self.probe = Some(Probe { target, sequence, is_acked: false, indirect_probes: 0, nacks: 0 });
+            let ping =
+                Operation { number: sequence, function: Function::Call, key: 0, value: 0, expected: 0 };
             ctx.invoke(ping, ctx.elapsed());
-            let riders = self.riders(target);
-            self.say(target, Gossip::Ping(number, riders), ctx);
-            ctx.set_timer(self.config.timeout * self.factor(), Timer::Late(number));
+            let updates = self.piggyback(target);
+            self.send_to(target, Gossip::Ping(sequence, updates), ctx);
+            ctx.set_timer(self.config.timeout * self.factor(), Timer::Late(sequence));
         }
     }
 
@@ -300,49 +313,51 @@ impl Member {
     }
 
     /// Requests indirect probes after a direct ping times out, in case only the direct link is faulty.
-    fn late(&mut self, number: u64, ctx: &mut Ctx<'_, Self>) {
-        let Some(probe) = self.probe.filter(|probe| probe.number == number && !probe.answered) else {
+    fn request_indirect_probes(&mut self, sequence: u64, ctx: &mut Ctx<'_, Self>) {
+        let Some(probe) = self.probe.filter(|probe| probe.sequence == sequence && !probe.is_acked) else {
             return;
         };
         let (me, opinions) = (self.me, &self.opinions);
-        let mut all: Vec<u32> = (0..opinions.len() as u32)
-            .filter(|at| ![me, probe.target].contains(at) && opinions[*at as usize].state == State::Alive)
+        let mut candidates: Vec<u32> = (0..opinions.len() as u32)
+            .filter(|index| {
+                ![me, probe.target].contains(index) && opinions[*index as usize].state == State::Alive
+            })
             .collect();
-        for which in 0..self.config.helpers {
-            if all.is_empty() {
+        for attempt in 0..self.config.helpers {
+            if candidates.is_empty() {
                 break;
             }
-            let word = ctx.draw(HELPER, draw::join(number, u64::from(which)));
-            let helper = all.swap_remove(draw::below(word, all.len() as u32) as usize);
+            let random = ctx.draw(HELPER, draw::join(sequence, u64::from(attempt)));
+            let helper = candidates.swap_remove(draw::below(random, candidates.len() as u32) as usize);
             self.helpers.0.push(helper);
-            let riders = self.riders(helper);
-            self.say(helper, Gossip::PingReq(number, probe.target, riders), ctx);
+            let updates = self.piggyback(helper);
+            self.send_to(helper, Gossip::PingReq(sequence, probe.target, updates), ctx);
             if let Some(probe) = &mut self.probe {
-                probe.asked += 1;
+                probe.indirect_probes += 1;
             }
         }
     }
 
     /// Handles an ack for this member's own probe, or relays the ack for an indirect one.
-    fn answered(&mut self, number: u64, ctx: &mut Ctx<'_, Self>) {
-        if let Some((asked, theirs)) = self.helping.remove(&number) {
-            let riders = self.riders(asked.0);
-            self.say(asked.0, Gossip::Ack(theirs, riders), ctx);
-        } else if let Some(probe) = self.probe.as_mut().filter(|probe| probe.number == number)
-            && !std::mem::replace(&mut probe.answered, true)
+    fn handle_ack(&mut self, sequence: u64, ctx: &mut Ctx<'_, Self>) {
+        if let Some((requester, requester_sequence)) = self.relayed_pings.remove(&sequence) {
+            let updates = self.piggyback(requester.0);
+            self.send_to(requester.0, Gossip::Ack(requester_sequence, updates), ctx);
+        } else if let Some(probe) = self.probe.as_mut().filter(|probe| probe.sequence == sequence)
+            && !std::mem::replace(&mut probe.is_acked, true)
         {
-            ctx.complete(number, Outcome::Ok(None), if probe.asked > 0 { 2 } else { 1 });
+            ctx.complete(sequence, Outcome::Ok(None), if probe.indirect_probes > 0 { 2 } else { 1 });
         }
     }
 
     /// Sends a heartbeat to every member, and declares dead those that have been silent for too long.
-    fn beat(&mut self, ctx: &mut Ctx<'_, Self>) {
+    fn run_heartbeat_period(&mut self, ctx: &mut Ctx<'_, Self>) {
         let now = ctx.elapsed();
         for other in (0..self.opinions.len() as u32).filter(|other| *other != self.me).collect::<Vec<_>>() {
-            self.say(other, Gossip::Heartbeat, ctx);
+            self.send_to(other, Gossip::Heartbeat, ctx);
             let arrivals = &self.arrivals[other as usize];
             if self.opinions[other as usize].state == State::Alive && self.is_silent(arrivals, now) {
-                self.find(other, State::Dead, ctx);
+                self.mark(other, State::Dead, ctx);
             }
         }
     }
@@ -352,7 +367,7 @@ impl Member {
             Detector::Phi => {
                 arrivals.phi(now, self.config.deviation, self.config.pause) > self.config.threshold
             }
-            _ => arrivals.silent(now) > self.config.patience,
+            _ => arrivals.silence(now) > self.config.patience,
         }
     }
 
@@ -363,28 +378,32 @@ impl Member {
         Some(arrivals.phi(now, self.config.deviation, self.config.pause))
     }
 
-    fn all(&self) -> Riders {
-        let update = |(member, known): (u32, &Opinion)| Update {
+    fn full_state(&self) -> Piggyback {
+        let update = |(member, opinion): (u32, &Opinion)| Update {
             member,
-            state: known.state,
-            incarnation: known.incarnation,
+            state: opinion.state,
+            incarnation: opinion.incarnation,
             from: self.me,
         };
         (0..).zip(&self.opinions).map(update).collect()
     }
 
     /// Starts a push/pull exchange with one live member and with one that is marked as dead.
-    fn compare(&mut self, ctx: &mut Ctx<'_, Self>) {
-        self.number += 1;
+    fn start_push_pull(&mut self, ctx: &mut Ctx<'_, Self>) {
+        self.sequence += 1;
         for dead in [false, true] {
             let others = (0..self.opinions.len() as u32).filter(|other| {
                 *other != self.me && (self.opinions[*other as usize].state == State::Dead) == dead
             });
             let others: Vec<u32> = others.collect();
             if let Some(count) = u32::try_from(others.len()).ok().filter(|count| *count > 0) {
-                let word = ctx.draw(COMPARE, 2 * self.number + u64::from(dead));
-                let all = self.all();
-                self.say(others[draw::below(word, count) as usize], Gossip::Members(all, true), ctx);
+                let random = ctx.draw(COMPARE, 2 * self.sequence + u64::from(dead));
+                let full_state = self.full_state();
+                self.send_to(
+                    others[draw::below(random, count) as usize],
+                    Gossip::Members(full_state, true),
+                    ctx,
+                );
             }
         }
     }
@@ -407,58 +426,61 @@ impl Node for Member {
             ctx.set_timer(if ctx.incarnation() > 0 { 1 } else { first }, Timer::Compare);
         }
         let phase = if self.config.together { period } else { ctx.draw(PHASE, 0) % period + 1 };
-        self.wait(phase, ctx);
+        self.schedule_period(phase, ctx);
     }
 
     fn receive(&mut self, from: NodeId, message: Gossip, ctx: &mut Ctx<'_, Self>) {
         self.now = ctx.elapsed();
         match &message {
-            Gossip::Ping(_, riders) | Gossip::Ack(_, riders) | Gossip::PingReq(_, _, riders) => {
-                riders.iter().for_each(|update| self.hear(*update, ctx));
+            Gossip::Ping(_, updates) | Gossip::Ack(_, updates) | Gossip::PingReq(_, _, updates) => {
+                updates.iter().for_each(|update| self.apply_update(*update, ctx));
             }
             _ => {}
         }
         match message {
-            Gossip::Ping(number, _) => {
-                let riders = self.riders(from.0);
-                self.say(from.0, Gossip::Ack(number, riders), ctx);
+            Gossip::Ping(sequence, _) => {
+                let updates = self.piggyback(from.0);
+                self.send_to(from.0, Gossip::Ack(sequence, updates), ctx);
             }
-            Gossip::Ack(number, _) => self.answered(number, ctx),
-            Gossip::PingReq(theirs, target, _) => {
-                self.number += 1;
-                let number = self.number;
-                self.helping.insert(number, (from, theirs));
-                let riders = self.riders(target);
-                self.say(target, Gossip::Ping(number, riders), ctx);
-                ctx.set_timer(self.config.timeout * NACK_AFTER / 100, Timer::Helped(number));
+            Gossip::Ack(sequence, _) => self.handle_ack(sequence, ctx),
+            Gossip::PingReq(requester_sequence, target, _) => {
+                self.sequence += 1;
+                let sequence = self.sequence;
+                self.relayed_pings.insert(sequence, (from, requester_sequence));
+                let updates = self.piggyback(target);
+                self.send_to(target, Gossip::Ping(sequence, updates), ctx);
+                ctx.set_timer(self.config.timeout * NACK_AFTER_PERCENT / 100, Timer::Helped(sequence));
             }
-            Gossip::Nack(number) => {
-                if let Some(probe) = self.probe.as_mut().filter(|probe| probe.number == number) {
-                    probe.heard += 1;
+            Gossip::Nack(sequence) => {
+                if let Some(probe) = self.probe.as_mut().filter(|probe| probe.sequence == sequence) {
+                    probe.nacks += 1;
                 }
             }
             Gossip::Heartbeat => {
-                let usual = self.opinions[from.index()].state == State::Alive;
-                self.arrivals[from.index()].beat(ctx.elapsed(), usual);
-                if !usual {
+                let was_alive = self.opinions[from.index()].state == State::Alive;
+                self.arrivals[from.index()].beat(ctx.elapsed(), was_alive);
+                if !was_alive {
                     let incarnation = self.opinions[from.index()].incarnation + 1;
-                    self.hear(Update { member: from.0, state: State::Alive, incarnation, from: from.0 }, ctx);
+                    self.apply_update(
+                        Update { member: from.0, state: State::Alive, incarnation, from: from.0 },
+                        ctx,
+                    );
                 }
             }
-            Gossip::Members(all, asks) => {
-                for update in all.iter() {
+            Gossip::Members(full_state, wants_reply) => {
+                for update in full_state.iter() {
                     // As in memberlist, downgrade a reported death to a suspicion, so that the member can
                     // refute it.
                     let state =
                         update.state.min(if self.config.suspicion { State::Suspect } else { State::Dead });
-                    let own = &self.opinions[update.member as usize];
-                    if own.state != State::Dead || state == State::Alive || update.member == self.me {
-                        self.hear(Update { state, ..*update }, ctx);
+                    let opinion = &self.opinions[update.member as usize];
+                    if opinion.state != State::Dead || state == State::Alive || update.member == self.me {
+                        self.apply_update(Update { state, ..*update }, ctx);
                     }
                 }
-                if asks {
-                    let all = self.all();
-                    self.say(from.0, Gossip::Members(all, false), ctx);
+                if wants_reply {
+                    let full_state = self.full_state();
+                    self.send_to(from.0, Gossip::Members(full_state, false), ctx);
                 }
             }
         }
@@ -469,29 +491,29 @@ impl Node for Member {
         match timer {
             Timer::Period => {
                 match self.config.detector {
-                    Detector::Swim => self.ping(ctx),
-                    Detector::Heartbeats | Detector::Phi => self.beat(ctx),
+                    Detector::Swim => self.run_probe_period(ctx),
+                    Detector::Heartbeats | Detector::Phi => self.run_heartbeat_period(ctx),
                 }
-                self.wait(self.config.period * self.factor(), ctx);
+                self.schedule_period(self.config.period * self.factor(), ctx);
             }
-            Timer::Late(number) => self.late(number, ctx),
-            Timer::Helped(number) => {
-                if let Some((asked, theirs)) = self.helping.get(&number).copied()
+            Timer::Late(sequence) => self.request_indirect_probes(sequence, ctx),
+            Timer::Helped(sequence) => {
+                if let Some((requester, requester_sequence)) = self.relayed_pings.get(&sequence).copied()
                     && self.config.lifeguard
                 {
-                    self.say(asked.0, Gossip::Nack(theirs), ctx);
+                    self.send_to(requester.0, Gossip::Nack(requester_sequence), ctx);
                 }
             }
             Timer::Judge(member, incarnation) => {
-                let known = &self.opinions[member as usize];
-                let confirmations = (known.accusers.len() as u32).saturating_sub(1);
-                let old = known.since + self.suspicion(confirmations) <= ctx.elapsed();
-                if known.state == State::Suspect && known.incarnation == incarnation && old {
-                    self.find(member, State::Dead, ctx);
+                let opinion = &self.opinions[member as usize];
+                let confirmations = (opinion.accusers.len() as u32).saturating_sub(1);
+                let has_expired = opinion.since + self.suspicion_timeout(confirmations) <= ctx.elapsed();
+                if opinion.state == State::Suspect && opinion.incarnation == incarnation && has_expired {
+                    self.mark(member, State::Dead, ctx);
                 }
             }
             Timer::Compare => {
-                self.compare(ctx);
+                self.start_push_pull(ctx);
                 ctx.set_timer(self.config.compare_every, Timer::Compare);
             }
         }
@@ -502,17 +524,21 @@ impl Node for Member {
     }
 
     fn digest(&self) -> u64 {
-        let words = self.opinions.iter().flat_map(|known| [known.state as u64, u64::from(known.incarnation)]);
-        digest::of(&[Digest::new().all(words).end(), self.number, self.sent])
+        let words =
+            self.opinions.iter().flat_map(|opinion| [opinion.state as u64, u64::from(opinion.incarnation)]);
+        digest::of(&[Digest::new().all(words).end(), self.sequence, self.sent])
     }
 
     fn heap(&self) -> usize {
         let opinions = self.opinions.len() * (size_of::<Opinion>() + 4);
-        opinions + self.arrivals.len() * (size_of::<Arrivals>() + 800) + self.round.len() * 4 + 256
+        opinions
+            + self.arrivals.len() * (size_of::<Arrivals>() + 800)
+            + self.remaining_targets.len() * 4
+            + 256
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::member(self, self.me, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        view::member(self, self.me, status, detail)
     }
 
     fn overview(nodes: &[Self], up: &[bool]) -> ClusterView {

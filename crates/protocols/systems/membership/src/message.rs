@@ -39,23 +39,23 @@ impl Update {
 }
 
 /// Updates that are piggybacked on a message.
-pub type Riders = Arc<[Update]>;
+pub type Piggyback = Arc<[Update]>;
 
 messages! {
     /// A message between members.
     pub enum Gossip {
         /// A probe, with its sequence number.
-        Ping(u64, Riders): Append HollowSquare,
+        Ping(u64, Piggyback): Append HollowSquare,
         /// The reply to the ping with this sequence number.
-        Ack(u64, Riders): Append TickSquare,
+        Ack(u64, Piggyback): Append TickSquare,
         /// Asks the recipient to ping a member and relay its ack.
-        PingReq(u64, u32, Riders): VoteRequest Diamond "Ping request",
+        PingReq(u64, u32, Piggyback): VoteRequest Diamond "Ping request",
         /// Reports that an indirect ping got no ack, which shows the requester that it can still receive
         /// (Lifeguard).
         Nack(u64): Vote HollowTriangle,
         /// A heartbeat, sent to every member.
         Heartbeat: Append HollowSquare,
         /// The sender's full state for a push/pull exchange, and whether it wants the recipient's in return.
-        Members(Riders, bool): Gossip Hexagon,
+        Members(Piggyback, bool): Gossip Hexagon,
     }
 }

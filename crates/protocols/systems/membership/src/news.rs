@@ -3,39 +3,39 @@
 
 use std::sync::Arc;
 
-use super::message::{Riders, Update};
+use super::message::{Piggyback, Update};
 
 /// The maximum number of updates per message.
-const MOST: usize = 6;
+const MAX_UPDATES_PER_MESSAGE: usize = 6;
 
 /// Pending updates, each with the number of times it has been sent.
 #[derive(Clone, Debug, Default)]
-pub struct News(Vec<(u32, Update)>);
+pub struct BroadcastQueue(Vec<(u32, Update)>);
 
-impl News {
+impl BroadcastQueue {
     /// Queues an update, replacing any earlier one about the same member.
     pub fn add(&mut self, update: Update) {
         self.0.retain(|(_, other)| other.member != update.member);
         self.0.insert(0, (0, update));
     }
 
-    /// Picks the updates for the next message. `first` is always included. Others are dropped after `times`
-    /// sends.
-    pub fn riders(&mut self, first: Option<Update>, times: u32) -> Riders {
+    /// Picks the updates for the next message. `first` is always included. Others are dropped after
+    /// `retransmit_limit` sends.
+    pub fn piggyback(&mut self, first: Option<Update>, retransmit_limit: u32) -> Piggyback {
         if self.0.is_empty() {
             return first.into_iter().collect();
         }
         // The sort is stable, so the newest update wins a tie.
-        self.0.sort_by_key(|(told, _)| *told);
-        let mut all: Vec<Update> = first.into_iter().collect();
-        for (told, update) in &mut self.0 {
-            if all.len() < MOST && !all.contains(update) {
-                *told += 1;
-                all.push(*update);
+        self.0.sort_by_key(|(transmissions, _)| *transmissions);
+        let mut updates: Vec<Update> = first.into_iter().collect();
+        for (transmissions, update) in &mut self.0 {
+            if updates.len() < MAX_UPDATES_PER_MESSAGE && !updates.contains(update) {
+                *transmissions += 1;
+                updates.push(*update);
             }
         }
-        self.0.retain(|(told, _)| *told < times);
-        Arc::from(all)
+        self.0.retain(|(transmissions, _)| *transmissions < retransmit_limit);
+        Arc::from(updates)
     }
 
     /// Returns the number of pending updates.

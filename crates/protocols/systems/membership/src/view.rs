@@ -58,28 +58,29 @@ fn opinion_label(opinion: &Opinion, phi: Option<f64>) -> String {
 }
 
 /// Builds a member's node view.
-pub(super) fn member(of: &Member, me: u32, look: &NodeStatus, detail: Detail) -> NodeView {
+pub(super) fn member(member: &Member, me: u32, status: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Ring, "role-member");
-    let others = || (0..).zip(&of.opinions).filter(|(at, _)| *at != me);
-    let worst = others().map(|(_, known)| known.state).max().unwrap_or_default();
-    view.hue = if look.up { hue(worst) } else { 0 };
-    if detail == Detail::Dot || !look.up {
+    let others = || (0..).zip(&member.opinions).filter(|(peer, _)| *peer != me);
+    let worst = others().map(|(_, opinion)| opinion.state).max().unwrap_or_default();
+    view.hue = if status.up { hue(worst) } else { 0 };
+    if detail == Detail::Dot || !status.up {
         return view;
     }
-    let count = |state| others().filter(|(_, known)| known.state == state).count();
+    let count = |state| others().filter(|(_, opinion)| opinion.state == state).count();
     view.caption = match (count(State::Suspect), count(State::Dead)) {
         (0, 0) => localized("phrase-all-alive", &[]),
         (0, dead) => localized("phrase-dead-members", &[("number", &dead)]),
         (suspect, _) => localized("phrase-suspects", &[("number", &suspect)]),
     };
-    let (next, period) = of.next;
-    view.items.push(Item::Timer("membership-next", next.saturating_sub(look.elapsed), period));
-    view.items.push(Item::Fact("membership-incarnation", of.opinions[me as usize].incarnation.to_string()));
-    view.items.push(Item::Fact("membership-news", of.news.len().to_string()));
+    let (next, period) = (member.next_period_at, member.period_length);
+    view.items.push(Item::Timer("membership-next", next.saturating_sub(status.elapsed), period));
+    view.items
+        .push(Item::Fact("membership-incarnation", member.opinions[me as usize].incarnation.to_string()));
+    view.items.push(Item::Fact("membership-news", member.broadcasts.len().to_string()));
     if detail == Detail::Full {
-        view.items.push(Item::Fact("membership-patience", format!("{}×", of.health.factor())));
-        let row = |(at, known): (u32, &Opinion)| {
-            (at, opinion_label(known, of.phi(at, look.elapsed)), hue(known.state))
+        view.items.push(Item::Fact("membership-patience", format!("{}×", member.health.factor())));
+        let row = |(peer, opinion): (u32, &Opinion)| {
+            (peer, opinion_label(opinion, member.phi(peer, status.elapsed)), hue(opinion.state))
         };
         view.items.push(Item::Matrix("membership-opinions", others().map(row).collect()));
     }
@@ -91,17 +92,17 @@ pub(super) fn overview(nodes: &[Member], up: &[bool]) -> ClusterView {
     // The worst and the best state that any running member assigns to each member.
     let (mut worst, mut best) = (vec![State::Alive; nodes.len()], vec![State::Dead; nodes.len()]);
     for (me, node) in nodes.iter().enumerate().filter(|(me, _)| up[*me]) {
-        for (at, known) in node.opinions.iter().enumerate().filter(|(at, _)| *at != me) {
-            (worst[at], best[at]) = (worst[at].max(known.state), best[at].min(known.state));
+        for (peer, opinion) in node.opinions.iter().enumerate().filter(|(peer, _)| *peer != me) {
+            (worst[peer], best[peer]) = (worst[peer].max(opinion.state), best[peer].min(opinion.state));
         }
     }
-    let count = |living: bool, wrong: &dyn Fn(usize) -> bool| {
-        (0..nodes.len()).filter(|at| up[*at] == living && wrong(*at)).count() as f64
+    let count = |is_up: bool, wrong: &dyn Fn(usize) -> bool| {
+        (0..nodes.len()).filter(|peer| up[*peer] == is_up && wrong(*peer)).count() as f64
     };
     let measured = Measured {
-        wrongly_dead: count(true, &|at| worst[at] == State::Dead),
-        suspected: count(true, &|at| worst[at] == State::Suspect),
-        not_noticed: if up.contains(&true) { count(false, &|at| best[at] == State::Alive) } else { 0.0 },
+        wrongly_dead: count(true, &|peer| worst[peer] == State::Dead),
+        suspected: count(true, &|peer| worst[peer] == State::Suspect),
+        not_noticed: if up.contains(&true) { count(false, &|peer| best[peer] == State::Alive) } else { 0.0 },
         messages: nodes.iter().map(|node| node.sent as f64).sum::<f64>() / nodes.len() as f64,
     };
     let (label, hue) = match measured {
@@ -114,8 +115,8 @@ pub(super) fn overview(nodes: &[Member], up: &[bool]) -> ClusterView {
         values: measured.values(),
         held: (0..)
             .zip(&worst)
-            .filter(|(at, state)| up[*at as usize] && **state == State::Dead)
-            .map(|(at, _)| (at, "left_out"))
+            .filter(|(peer, state)| up[*peer as usize] && **state == State::Dead)
+            .map(|(peer, _)| (peer, "left_out"))
             .collect(),
         ..ClusterView::default()
     }

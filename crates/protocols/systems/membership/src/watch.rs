@@ -14,7 +14,7 @@ use netsplit_parts::stability::StabilityTracker;
 /// The invariant checker for group membership.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    calm: StabilityTracker,
+    stability: StabilityTracker,
 }
 
 impl<N: AsServer<Member>> watch::Watch<N> for Watch {
@@ -22,25 +22,25 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
     ///
     /// - `dead_are_known`: no member considers a crashed member alive.
     /// - `living_are_known`: no member considers a running member dead.
-    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
-        let me = who.index();
+    fn after(&mut self, nodes: &[N], node_id: NodeId, up: &[bool]) -> Option<Violation> {
+        let me = node_id.index();
         let member = nodes.get(me).filter(|_| up[me]).and_then(AsServer::server)?;
-        if !self.calm.check_stable(nodes.len(), up, (me, member.now), member.settles()) {
+        if !self.stability.check_stable(nodes.len(), up, (me, member.now), member.max_detection_time()) {
             return None;
         }
-        let wrong = |(at, state): &(usize, State)| {
-            *at != me && if up[*at] { *state == State::Dead } else { *state == State::Alive }
+        let is_wrong = |(peer, state): &(usize, State)| {
+            *peer != me && if up[*peer] { *state == State::Dead } else { *state == State::Alive }
         };
-        let states = member.opinions().iter().map(|known| known.state).enumerate();
-        let (other, state) = states.into_iter().find(wrong)?;
-        if !self.calm.should_report() {
+        let states = member.opinions().iter().map(|opinion| opinion.state).enumerate();
+        let (other, state) = states.into_iter().find(is_wrong)?;
+        if !self.stability.should_report() {
             return None;
         }
-        let (invariant, words) = match state {
+        let (invariant, text_id) = match state {
             State::Dead => ("living_are_known", "breach-membership-living"),
             _ => ("dead_are_known", "breach-membership-dead"),
         };
-        let text = Text::new(words).with("node", who).with("other", id(other));
+        let text = Text::new(text_id).with("node", node_id).with("other", id(other));
         Some(Violation::new(invariant, &[me, other], text))
     }
 }

@@ -27,7 +27,7 @@ pub(super) fn draw(
         .iter()
         .find_map(|subject| running().find(|member| context.name(member.me) == subject));
     let prober = if context.subjects.is_empty() {
-        running().find(|member| member.probe.is_some_and(|probe| probe.asked > 0))
+        running().find(|member| member.probe.is_some_and(|probe| probe.indirect_probes > 0))
     } else {
         in_spotlight.filter(|_| context.is_subject("ping"))
     };
@@ -41,7 +41,7 @@ fn state(member: &Member, reputation: Reputation, context: &SceneContext<'_>) ->
     let views = (0..).zip(&member.opinions);
     let wrongly_dead =
         views.filter(|(node, opinion)| opinion.state == State::Dead && context.is_up(*node)).count();
-    let detour = member.probe.filter(|probe| probe.asked > 0 && probe.answered);
+    let detour = member.probe.filter(|probe| probe.indirect_probes > 0 && probe.is_acked);
     let (text, tone) = match (reputation.dead, reputation.suspect, detour) {
         (1, ..) => (text!("scene-membership-dead-for", accuser = accuser), Tone::Bad),
         (2.., ..) => (text!("scene-membership-declared-dead"), Tone::Bad),
@@ -62,12 +62,12 @@ fn state(member: &Member, reputation: Reputation, context: &SceneContext<'_>) ->
 fn draw_probe(prober: &Member, context: &SceneContext<'_>, scene: &mut Scene) {
     let Some(probe) = prober.probe else { return };
     let ping = Flow::new(prober.me, probe.target).id("ping");
-    scene.flows.push(match (probe.asked, probe.answered) {
+    scene.flows.push(match (probe.indirect_probes, probe.is_acked) {
         (0, false) => ping.label(text!("scene-membership-ping")),
         (0, true) => ping.label(text!("scene-membership-ping-ack")).tone(Tone::Good),
         _ => ping.label(text!("scene-membership-no-ack")).kind(FlowKind::Stopped).tone(Tone::Bad),
     });
-    let tone = if probe.answered { Tone::Good } else { Tone::Normal };
+    let tone = if probe.is_acked { Tone::Good } else { Tone::Normal };
     for (index, helper) in prober.helpers.0.iter().enumerate() {
         let mut request = Flow::new(prober.me, *helper).id("indirect").tone(tone);
         let mut ping = Flow::new(*helper, probe.target).id("indirect").tone(tone);

@@ -61,14 +61,18 @@ fn counters(reputations: &[Reputation], context: &SceneContext<'_>) -> Vec<Count
         members.filter(|(node, reputation)| context.is_up(*node) == is_up && matches(reputation)).count()
             as u64
     };
-    let undetected = count(false, |it| it.alive + it.suspect > 0);
+    let undetected = count(false, |reputation| reputation.alive + reputation.suspect > 0);
     vec![
         Counter::problem(text!("scene-membership-undetected"), undetected, Tone::Warning),
         Counter::problem(
             text!("scene-membership-false-suspects"),
-            count(true, |it| it.suspect > 0),
+            count(true, |reputation| reputation.suspect > 0),
             Tone::Warning,
         ),
-        Counter::problem(text!("scene-membership-false-deaths"), count(true, |it| it.dead > 0), Tone::Bad),
+        Counter::problem(
+            text!("scene-membership-false-deaths"),
+            count(true, |reputation| reputation.dead > 0),
+            Tone::Bad,
+        ),
     ]
 }

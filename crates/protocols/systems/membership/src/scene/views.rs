@@ -78,7 +78,7 @@ fn worst_view(observer: &Member, context: &SceneContext<'_>) -> Note {
     let names: Vec<&str> = nodes.map(|(node, _)| context.name(node)).collect();
     let names = if names.len() > MAX_NAMES { names.len().to_string() } else { names.join(" & ") };
     match worst {
-        State::Alive => match observer.probe.filter(|probe| probe.asked > 0 && probe.answered) {
+        State::Alive => match observer.probe.filter(|probe| probe.indirect_probes > 0 && probe.is_acked) {
             Some(probe) => {
                 Note::new(text!("scene-membership-relayed", target = context.name(probe.target)), Tone::Good)
             }
