@@ -6,14 +6,14 @@ use std::ops::Deref;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::small::Map;
 
-use super::message::{Held, Version};
+use super::message::{Version, VersionedValue};
 use super::rumor::Hot;
 
 /// An item at a site.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Item {
     /// The value and its version.
-    pub held: Held,
+    pub held: VersionedValue,
     /// The cycle in which the item arrived.
     pub came: u64,
     /// The rumor state, while the site is spreading the item.
@@ -26,26 +26,26 @@ pub struct Item {
 /// which avoids CPU cache misses with thousands of sites.
 #[derive(Clone, Debug, Default)]
 pub struct Items {
-    all: Map<u64, Item>,
+    by_key: Map<u64, Item>,
     summary: Cell<Option<Summary>>,
 }
 
 #[derive(Clone, Copy, Debug)]
 struct Summary {
     digest: u64,
-    spreads: bool,
+    has_hot_rumors: bool,
 }
 
 impl Items {
     fn summary(&self) -> Summary {
-        let make = || {
-            let words = self.all.iter().flat_map(|(key, item)| {
+        let compute = || {
+            let words = self.by_key.iter().flat_map(|(key, item)| {
                 [*key, item.held.version.time, item.held.value.unwrap_or(0), u64::from(item.hot.is_some())]
             });
-            let spreads = self.all.values().any(|item| item.hot.is_some());
-            Summary { digest: Digest::new().all(words).end(), spreads }
+            let has_hot_rumors = self.by_key.values().any(|item| item.hot.is_some());
+            Summary { digest: Digest::new().all(words).end(), has_hot_rumors }
         };
-        let summary = self.summary.get().unwrap_or_else(make);
+        let summary = self.summary.get().unwrap_or_else(compute);
         self.summary.set(Some(summary));
         summary
     }
@@ -58,19 +58,19 @@ impl Items {
 
     /// Whether any item is a hot rumor.
     #[must_use]
-    pub fn any_spreads(&self) -> bool {
-        self.summary().spreads
+    pub fn has_hot_rumors(&self) -> bool {
+        self.summary().has_hot_rumors
     }
 
     /// Returns the items for mutation, and invalidates the summary.
-    pub fn change(&mut self) -> &mut Map<u64, Item> {
+    pub fn items_mut(&mut self) -> &mut Map<u64, Item> {
         self.summary.set(None);
-        &mut self.all
+        &mut self.by_key
     }
 
     /// The rumor state for this version of a key, for counting contacts.
     pub fn rumor(&mut self, key: u64, version: Version) -> Option<&mut Hot> {
-        let item = self.all.get_mut(&key).filter(|item| item.held.version == version)?;
+        let item = self.by_key.get_mut(&key).filter(|item| item.held.version == version)?;
         item.hot.as_mut()
     }
 }
@@ -79,12 +79,12 @@ impl Deref for Items {
     type Target = Map<u64, Item>;
 
     fn deref(&self) -> &Map<u64, Item> {
-        &self.all
+        &self.by_key
     }
 }
 
 impl FromIterator<(u64, Item)> for Items {
     fn from_iter<I: IntoIterator<Item = (u64, Item)>>(items: I) -> Self {
-        Self { all: items.into_iter().collect(), summary: Cell::default() }
+        Self { by_key: items.into_iter().collect(), summary: Cell::default() }
     }
 }

@@ -13,6 +13,7 @@
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
 mod capabilities;
+mod compat;
 mod items;
 mod message;
 mod near;
@@ -35,7 +36,8 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation, math};
 
 pub use capabilities::CAPABILITIES;
-pub use message::{Epidemic, Held, Version};
+pub use compat::*;
+pub use message::{Epidemic, Version, VersionedValue};
 pub use site::Site;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
@@ -66,7 +68,7 @@ pub static EPIDEMICS: Algorithm = Algorithm {
     layout: Layout::Graph,
     series: view::Measured::SERIES,
     amounts: &["told", "spreading"],
-    plots: &[MISSED],
+    plots: &[RESIDUE_PLOT],
     transport: Transport::Datagram,
     uses: |_| Uses { clock: true, ..Uses::DATA },
     promises,
@@ -77,10 +79,10 @@ pub static EPIDEMICS: Algorithm = Algorithm {
 
 /// Plots the residue against the traffic. If each site pushes m copies to random peers, a fraction e^-m of
 /// the sites gets none (section 1.4). Pull does better, and preferring nearby peers does worse.
-const MISSED: Plot = Plot {
+const RESIDUE_PLOT: Plot = Plot {
     id: "missed",
     along: "copies",
-    up: ("told", |told| 1.0 - told / 100.0),
+    up: ("told", |percent_reached| 1.0 - percent_reached / 100.0),
     theory: |copies| math::exp(-copies),
 };
 
@@ -88,7 +90,7 @@ parameters! {
     /// Settings of a site.
     pub struct Config {
         cycle: Nanos = duration(500 * MILLISECOND, MILLISECOND, 3600 * SECOND),
-        rumors: Way = Way::OPTION.in_group("rumors"),
+        rumors: RumorMode = RumorMode::OPTION.in_group("rumors"),
         k: u32 = count(3, 1, 1000).in_group("rumors"),
         interest: Interest = Interest::OPTION.in_group("rumors"),
         feedback: bool = switch(true).in_group("rumors"),
@@ -106,13 +108,13 @@ parameters! {
         together: bool = switch(false).in_group("machine"),
         sync: Distribution = SYNC_TIME.in_group("machine"),
         service: Nanos = SERVICE_TIME.in_group("machine"),
-        broken: Mistake = Mistake::OPTION.in_group("broken"),
+        broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
     }
 }
 
 choices! {
     /// The direction in which rumors travel during a contact.
-    pub enum Way {
+    pub enum RumorMode {
         /// A site sends its hot rumors to a peer.
         Push = "push",
         /// A site asks a peer for its hot rumors.
@@ -150,7 +152,7 @@ choices! {
 
 choices! {
     /// A planted bug.
-    pub enum Mistake {
+    pub enum PlantedBug {
         /// No bug.
         Nothing = "none",
         /// A dormant death certificate is not reactivated when the deleted item reappears.
@@ -200,16 +202,20 @@ fn promises(settings: &Settings) -> Vec<Promise> {
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Site>> {
     let nodes: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
-    let plain = Arc::new(Config::of(&setup.settings));
-    let near = near::Near::of(plain.distance, setup.nodes);
+    let shared_config = Arc::new(Config::of(&setup.settings));
+    let peer_selector = near::PeerSelector::of(shared_config.distance, setup.nodes);
     let servers = nodes.iter().map(|me| {
         let name = format!("n{}", me.0 + 1);
-        let own = setup.overrides.iter().any(|(node, _)| *node == name);
-        let config = if own { Arc::new(Config::of(setup.settings_of(&name))) } else { Arc::clone(&plain) };
+        let has_overrides = setup.overrides.iter().any(|(node, _)| *node == name);
+        let config = if has_overrides {
+            Arc::new(Config::of(setup.settings_of(&name)))
+        } else {
+            Arc::clone(&shared_config)
+        };
         let mut meta = setup.meta(name, 0);
         meta.workers = 1;
         meta.sync = config.sync.clone();
-        (meta, Site::new(config, near.clone(), setup.nodes))
+        (meta, Site::new(config, peer_selector.clone(), setup.nodes))
     });
     let config = ClientConfig::new(setup.workload.clone(), nodes.clone(), Route::Session);
     hosted_cluster(setup, servers.collect(), config.with_objects(EPIDEMICS.operations), 1)

@@ -18,7 +18,7 @@ pub struct Version {
 
 /// A stored value or death certificate.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Held {
+pub struct VersionedValue {
     /// The version of the write or deletion.
     pub version: Version,
     /// The value, or `None` for a death certificate.
@@ -34,7 +34,7 @@ pub struct Rumor {
     /// The key.
     pub key: u64,
     /// The value or death certificate.
-    pub held: Held,
+    pub held: VersionedValue,
     /// The sender's count of unnecessary contacts.
     pub count: u32,
 }
@@ -55,7 +55,7 @@ messages! {
     #[derive(PartialEq, Eq, Hash)]
     pub enum Epidemic {
         /// An update sent to all sites at once (direct mail).
-        Mail(u64, Held): Data Circle,
+        Mail(u64, VersionedValue): Data Circle,
         /// The sender's hot rumors.
         Push(Arc<[Rumor]>): Gossip Pill,
         /// Requests the receiver's hot rumors.
@@ -71,7 +71,7 @@ messages! {
         /// The versions of all the sender's keys (anti-entropy).
         Versions(Arc<[(u64, Version)]>): Gossip Hexagon,
         /// Items that the receiver lacks, and keys for which the sender requests the receiver's newer items.
-        Repair(Arc<[(u64, Held)]>, Arc<[u64]>): Data Pill,
+        Repair(Arc<[(u64, VersionedValue)]>, Arc<[u64]>): Data Pill,
     } by hand
 }
 
@@ -87,9 +87,9 @@ impl Message for Epidemic {
             Self::Mail(..) => 64,
             Self::Push(rumors) | Self::Exchange(rumors) | Self::Rumors(rumors) => 64 * rumors.len() as u32,
             Self::Pull | Self::Busy => 0,
-            Self::Feedback(all) => 21 * all.len() as u32,
-            Self::Versions(all) => 20 * all.len() as u32,
-            Self::Repair(items, wishes) => 64 * items.len() as u32 + 8 * wishes.len() as u32,
+            Self::Feedback(entries) => 21 * entries.len() as u32,
+            Self::Versions(entries) => 20 * entries.len() as u32,
+            Self::Repair(items, requested_keys) => 64 * items.len() as u32 + 8 * requested_keys.len() as u32,
         }
     }
 }

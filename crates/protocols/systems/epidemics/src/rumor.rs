@@ -16,8 +16,8 @@ pub struct Hot {
 impl Hot {
     /// Ends a cycle and returns whether the rumor stays hot. `coin` returns true with probability 1/`k`.
     pub fn goes_on(&mut self, config: &Config, coin: impl FnOnce() -> bool) -> bool {
-        let (met, news) = (std::mem::take(&mut self.met), std::mem::take(&mut self.news));
-        match (met, news, config.interest) {
+        let (had_contact, was_new) = (std::mem::take(&mut self.met), std::mem::take(&mut self.news));
+        match (had_contact, was_new, config.interest) {
             (false, ..) => true,
             // Several peers may pull in one cycle. The counter resets if any of them needed the rumor.
             (true, true, _) => {

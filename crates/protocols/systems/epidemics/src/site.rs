@@ -12,11 +12,11 @@ use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
 use super::items::{Item, Items};
-use super::message::{Epidemic, Heard, Held, Rumor, Version};
-use super::near::Near;
+use super::message::{Epidemic, Heard, Rumor, Version, VersionedValue};
+use super::near::PeerSelector;
 use super::rumor::Hot;
 use super::scene::Trail;
-use super::{Config, Mistake, Repair, Way, view};
+use super::{Config, PlantedBug, Repair, RumorMode, view};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::host::Envelope;
 use netsplit_parts::names;
@@ -24,19 +24,19 @@ use netsplit_parts::names;
 const PHASE: Purpose = Purpose::named("epidemics.phase");
 const PARTNER: Purpose = Purpose::named("epidemics.partner");
 const COIN: Purpose = Purpose::named("epidemics.coin");
-const OTHER: Purpose = Purpose::named("epidemics.anti_entropy");
+const ANTI_ENTROPY_PARTNER: Purpose = Purpose::named("epidemics.anti_entropy");
 const KEEPER: Purpose = Purpose::named("epidemics.keeper");
 
 /// The items on a site's disk.
 #[derive(Clone, Debug, Default)]
-pub struct Disk(Map<u64, Held>);
+pub struct Disk(Map<u64, VersionedValue>);
 
 impl Storage for Disk {
     /// A key and its new item, or `None` to remove it.
-    type Write = (u64, Option<Held>);
-    fn apply(&mut self, (key, held): Self::Write) {
-        match held {
-            Some(held) => drop(self.0.insert(key, held)),
+    type Write = (u64, Option<VersionedValue>);
+    fn apply(&mut self, (key, versioned): Self::Write) {
+        match versioned {
+            Some(versioned) => drop(self.0.insert(key, versioned)),
             None => drop(self.0.remove(&key)),
         }
     }
@@ -57,44 +57,47 @@ pub enum Timer {
 #[derive(Clone, Debug)]
 pub struct Site {
     pub(super) config: Arc<Config>,
-    near: Near,
+    peer_selector: PeerSelector,
     sites: u32,
     phase: Nanos,
     pub(super) items: Items,
-    ticking: bool,
-    /// The last cycle with incoming contacts, and their number.
-    visits: (u64, u32),
+    is_cycle_timer_set: bool,
+    /// The last cycle with incoming contacts.
+    contact_cycle: u64,
+    /// The number of incoming contacts in that cycle.
+    incoming_contacts: u32,
     /// The number of extra peers tried in this cycle after rejections.
-    hunted: u32,
+    hunt_attempts: u32,
     /// The number of update copies sent.
     pub(super) sent: u64,
-    compared: u64,
+    anti_entropy_rounds: u64,
     ticket: u64,
-    waiting: Map<u64, Request>,
+    awaiting_sync: Map<u64, Request>,
     /// The items that the latest event stored, for the invariant checks.
-    pub(super) taken: Vec<(u64, Held)>,
+    pub(super) stored_items: Vec<(u64, VersionedValue)>,
     /// The keys for which the latest event brought a version older than a dormant death certificate.
-    pub(super) met: Vec<u64>,
+    pub(super) stale_keys: Vec<u64>,
     pub(super) trail: DisplayOnly<Trail>,
 }
 
 impl Site {
-    pub(super) fn new(config: Arc<Config>, near: Near, sites: u32) -> Self {
+    pub(super) fn new(config: Arc<Config>, peer_selector: PeerSelector, sites: u32) -> Self {
         Self {
             config,
-            near,
+            peer_selector,
             sites,
             phase: 0,
             items: Items::default(),
-            ticking: false,
-            visits: (0, 0),
-            hunted: 0,
+            is_cycle_timer_set: false,
+            contact_cycle: 0,
+            incoming_contacts: 0,
+            hunt_attempts: 0,
             sent: 0,
-            compared: 0,
+            anti_entropy_rounds: 0,
             ticket: 0,
-            waiting: Map::new(),
-            taken: Vec::new(),
-            met: Vec::new(),
+            awaiting_sync: Map::new(),
+            stored_items: Vec::new(),
+            stale_keys: Vec::new(),
             trail: DisplayOnly::default(),
         }
     }
@@ -122,92 +125,101 @@ impl Site {
     }
 
     /// Whether a rumor arrived in the cycle at `elapsed`. The site starts spreading it in the next cycle.
-    pub(super) fn is_told(&self, elapsed: Nanos) -> bool {
+    pub(super) fn just_received_rumor(&self, elapsed: Nanos) -> bool {
         let cycle = self.cycle_at(elapsed);
-        self.items.any_spreads() && self.items.values().any(|item| item.came >= cycle && item.hot.is_some())
+        self.items.has_hot_rumors()
+            && self.items.values().any(|item| item.came >= cycle && item.hot.is_some())
     }
 
     /// Sets the timer for the next cycle, unless it is already set.
-    fn tick(&mut self, ctx: &mut Ctx<'_, Self>) {
-        if !std::mem::replace(&mut self.ticking, true) {
-            let left = self.config.cycle - (ctx.elapsed() + self.phase) % self.config.cycle;
-            ctx.set_timer(left, Timer::Cycle);
+    fn schedule_cycle(&mut self, ctx: &mut Ctx<'_, Self>) {
+        if !std::mem::replace(&mut self.is_cycle_timer_set, true) {
+            let remaining = self.config.cycle - (ctx.elapsed() + self.phase) % self.config.cycle;
+            ctx.set_timer(remaining, Timer::Cycle);
         }
     }
 
     /// Stores an item if its version is higher and the disk has room, and returns whether it did.
-    fn take(&mut self, key: u64, held: Held, ctx: &mut Ctx<'_, Self>) -> bool {
-        if let Some(known) = self.items.get(&key).map(|item| item.held) {
-            let awakened = held.value.is_none() && held.awake > known.awake;
-            if known.version > held.version || known.version == held.version && !awakened {
-                self.meet(key, held.version, ctx);
+    fn store_if_newer(&mut self, key: u64, versioned: VersionedValue, ctx: &mut Ctx<'_, Self>) -> bool {
+        if let Some(local_copy) = self.items.get(&key).map(|item| item.held) {
+            let is_reactivated = versioned.value.is_none() && versioned.awake > local_copy.awake;
+            if local_copy.version > versioned.version
+                || local_copy.version == versioned.version && !is_reactivated
+            {
+                self.reactivate_certificate(key, versioned.version, ctx);
                 return false;
             }
         }
         // Without a certificate, a deletion leaves nothing behind.
-        let stored = (held.value.is_some() || self.config.certificates).then_some(held);
+        let stored = (versioned.value.is_some() || self.config.certificates).then_some(versioned);
         if ctx.write((key, stored)).is_err() {
             return false;
         }
-        self.taken.push((key, held));
+        self.stored_items.push((key, versioned));
         if stored.is_none() {
-            self.items.change().remove(&key);
+            self.items.items_mut().remove(&key);
             return true;
         }
-        let hot = (self.config.rumors != Way::Off).then(Hot::default);
-        let item = Item { held, came: self.cycle(ctx), hot, dormant: false };
-        self.items.change().insert(key, item);
+        let hot = (self.config.rumors != RumorMode::Off).then(Hot::default);
+        let item = Item { held: versioned, came: self.cycle(ctx), hot, dormant: false };
+        self.items.items_mut().insert(key, item);
         if hot.is_some() {
-            self.tick(ctx);
+            self.schedule_cycle(ctx);
         }
-        if held.value.is_none() {
-            let age = ctx.clock().saturating_sub(held.awake);
+        if versioned.value.is_none() {
+            let age = ctx.clock().saturating_sub(versioned.awake);
             ctx.set_timer(self.config.certificate_for.saturating_sub(age), Timer::Expire(key));
         }
         true
     }
 
     /// Reactivates a dormant death certificate if this version of its key is older.
-    fn meet(&mut self, key: u64, version: Version, ctx: &mut Ctx<'_, Self>) {
-        let sleeps = |item: &&Item| item.dormant && version < item.held.version;
-        let Some(known) = self.items.get(&key).filter(sleeps).map(|item| item.held) else { return };
+    fn reactivate_certificate(&mut self, key: u64, version: Version, ctx: &mut Ctx<'_, Self>) {
+        let is_dormant_and_newer = |item: &&Item| item.dormant && version < item.held.version;
+        let Some(local_copy) = self.items.get(&key).filter(is_dormant_and_newer).map(|item| item.held) else {
+            return;
+        };
         if ctx.disk_is_full() {
             return;
         }
-        self.met.push(key);
-        if self.config.broken != Mistake::SleepsOn {
-            self.take(key, Held { awake: ctx.clock().max(known.awake + 1), ..known }, ctx);
+        self.stale_keys.push(key);
+        if self.config.broken != PlantedBug::SleepsOn {
+            self.store_if_newer(
+                key,
+                VersionedValue { awake: ctx.clock().max(local_copy.awake + 1), ..local_copy },
+                ctx,
+            );
             ctx.notable(|| Text::new("epidemics-awakens").with("key", names::format_key(key)));
         }
     }
 
     /// Expires a death certificate. A few retention sites keep it as dormant, and the others delete it.
     fn expire(&mut self, key: u64, ctx: &mut Ctx<'_, Self>) {
-        let Some(item) = self.items.change().get_mut(&key).filter(|item| item.held.value.is_none()) else {
+        let Some(item) = self.items.items_mut().get_mut(&key).filter(|item| item.held.value.is_none()) else {
             return;
         };
-        let (age, awake) = (ctx.clock().saturating_sub(item.held.awake), self.config.certificate_for);
-        let asleep = awake.saturating_add(self.config.dormant_for);
+        let (age, active_for) = (ctx.clock().saturating_sub(item.held.awake), self.config.certificate_for);
+        let kept_for = active_for.saturating_add(self.config.dormant_for);
         let me = ctx.me().0;
         let version = draw::join(item.held.version.time, u64::from(item.held.version.node));
-        let keeps = (0..u64::from(self.config.keepers))
+        let is_retention_site = (0..u64::from(self.config.keepers))
             .any(|which| draw::below(draw::keyed(version ^ KEEPER.0, which), self.sites) == me);
-        if age < awake {
-            ctx.set_timer(awake - age, Timer::Expire(key));
-        } else if keeps && age < asleep {
+        if age < active_for {
+            ctx.set_timer(active_for - age, Timer::Expire(key));
+        } else if is_retention_site && age < kept_for {
             (item.dormant, item.hot) = (true, None);
-            ctx.set_timer(asleep - age, Timer::Expire(key));
+            ctx.set_timer(kept_for - age, Timer::Expire(key));
         } else if ctx.write((key, None)).is_ok() {
-            self.items.change().remove(&key);
+            self.items.items_mut().remove(&key);
         } else {
             ctx.set_timer(self.config.cycle, Timer::Expire(key));
         }
     }
 
-    fn request(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
+    fn handle_request(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
         let op = request.operation;
         let (version, awake) = (Version { time: ctx.clock(), node: ctx.me().0 }, ctx.clock());
-        let held = match op.function {
+        let versioned = match op.function {
             Function::Read => {
                 let value = self.items.get(&op.key).and_then(|item| item.held.value);
                 return reply(&request, Answer::Ok(value), ctx);
@@ -215,169 +227,181 @@ impl Site {
             Function::Write | Function::Delete if ctx.disk_is_full() => {
                 return reply(&request, Answer::Refused(Cause::Error), ctx);
             }
-            Function::Write => Held { version, value: Some(op.value), awake },
-            Function::Delete => Held { version, value: None, awake },
+            Function::Write => VersionedValue { version, value: Some(op.value), awake },
+            Function::Delete => VersionedValue { version, value: None, awake },
             _ => return reply(&request, Answer::Refused(Cause::Unavailable), ctx),
         };
-        if self.take(op.key, held, ctx) && self.config.mail {
+        if self.store_if_newer(op.key, versioned, ctx) && self.config.mail {
             let me = ctx.me().0;
             self.sent += u64::from(self.sites - 1);
             let others = (0..self.sites).filter(|other| *other != me).map(NodeId);
-            ctx.send_all(others, &Envelope::Server(Epidemic::Mail(op.key, held)));
+            ctx.send_all(others, &Envelope::Server(Epidemic::Mail(op.key, versioned)));
         }
         self.ticket += 1;
-        self.waiting.insert(self.ticket, request);
+        self.awaiting_sync.insert(self.ticket, request);
         ctx.sync(self.ticket);
     }
 
-    /// Returns the hot rumors for this cycle, except those in `told`, and counts them as sent.
-    fn hot(&mut self, cycle: u64, told: &[Rumor]) -> Arc<[Rumor]> {
-        if !self.items.any_spreads() {
+    /// Returns the hot rumors for this cycle, except those in `peer_rumors`, and counts them as sent.
+    fn outgoing_rumors(&mut self, cycle: u64, peer_rumors: &[Rumor]) -> Arc<[Rumor]> {
+        if !self.items.has_hot_rumors() {
             return Arc::default();
         }
-        let spread = |(key, item): (&u64, &Item)| {
+        let to_rumor = |(key, item): (&u64, &Item)| {
             let hot = item.hot.filter(|_| item.came < cycle)?;
-            let told = told.iter().any(|other| (other.key, other.held) == (*key, item.held));
-            (!told).then_some(Rumor { key: *key, held: item.held, count: hot.count })
+            let peer_has_it = peer_rumors.iter().any(|other| (other.key, other.held) == (*key, item.held));
+            (!peer_has_it).then_some(Rumor { key: *key, held: item.held, count: hot.count })
         };
-        let all: Arc<[Rumor]> = self.items.iter().filter_map(spread).collect();
-        self.sent += all.len() as u64;
+        let rumors: Arc<[Rumor]> = self.items.iter().filter_map(to_rumor).collect();
+        self.sent += rumors.len() as u64;
         if !self.config.feedback {
-            self.met(all.iter().map(|rumor| (rumor.key, rumor.held.version)), false);
+            self.record_contact(rumors.iter().map(|rumor| (rumor.key, rumor.held.version)), false);
         }
-        all
+        rumors
     }
 
     /// Records a contact for these rumors, and whether they were new to the peer.
-    fn met(&mut self, rumors: impl Iterator<Item = (u64, Version)>, news: bool) {
+    fn record_contact(&mut self, rumors: impl Iterator<Item = (u64, Version)>, was_new: bool) {
         for (key, version) in rumors {
             if let Some(hot) = self.items.rumor(key, version) {
-                (hot.met, hot.news) = (true, hot.news | news);
+                (hot.met, hot.news) = (true, hot.news | was_new);
             }
         }
     }
 
     /// Contacts a random peer. Each hunting attempt in a cycle uses a different draw.
-    fn turn(&mut self, cycle: u64, ctx: &mut Ctx<'_, Self>) {
+    fn contact_peer(&mut self, cycle: u64, ctx: &mut Ctx<'_, Self>) {
         let message = match self.config.rumors {
-            Way::Push => Epidemic::Push(self.hot(cycle, &[])),
-            Way::Pull => Epidemic::Pull,
-            Way::PushPull => Epidemic::Exchange(self.hot(cycle, &[])),
-            Way::Off => return,
+            RumorMode::Push => Epidemic::Push(self.outgoing_rumors(cycle, &[])),
+            RumorMode::Pull => Epidemic::Pull,
+            RumorMode::PushPull => Epidemic::Exchange(self.outgoing_rumors(cycle, &[])),
+            RumorMode::Off => return,
         };
         if matches!(&message, Epidemic::Push(rumors) if rumors.is_empty()) {
             return;
         }
-        let occasion = draw::join(cycle, u64::from(self.hunted));
-        let partner = self.near.partner(ctx.me().0, |which| ctx.draw(PARTNER, draw::join(occasion, which)));
+        let occasion = draw::join(cycle, u64::from(self.hunt_attempts));
+        let partner =
+            self.peer_selector.partner(ctx.me().0, |which| ctx.draw(PARTNER, draw::join(occasion, which)));
         ctx.send(NodeId(partner), Envelope::Server(message));
     }
 
     /// Handles a rejected contact, which does not count, and hunts for another peer if the limit allows.
-    fn refused(&mut self, cycle: u64, ctx: &mut Ctx<'_, Self>) {
-        for item in self.items.change().iter_mut().map(|(_, item)| item).filter(|item| item.came < cycle) {
+    fn handle_busy(&mut self, cycle: u64, ctx: &mut Ctx<'_, Self>) {
+        for item in self.items.items_mut().iter_mut().map(|(_, item)| item).filter(|item| item.came < cycle) {
             if let Some(hot) = &mut item.hot {
-                self.sent -= u64::from(self.config.rumors != Way::Pull);
+                self.sent -= u64::from(self.config.rumors != RumorMode::Pull);
                 hot.met &= self.config.feedback;
             }
         }
-        if self.hunted < self.config.hunt {
-            self.hunted += 1;
-            self.turn(cycle, ctx);
+        if self.hunt_attempts < self.config.hunt {
+            self.hunt_attempts += 1;
+            self.contact_peer(cycle, ctx);
         }
     }
 
     /// Starts a cycle: applies the stopping rule to the last one, and contacts a peer.
-    fn begin(&mut self, ctx: &mut Ctx<'_, Self>) {
-        (self.ticking, self.hunted) = (false, 0);
+    fn begin_cycle(&mut self, ctx: &mut Ctx<'_, Self>) {
+        (self.is_cycle_timer_set, self.hunt_attempts) = (false, 0);
         let cycle = self.cycle(ctx);
-        if self.items.any_spreads() {
-            for (key, item) in self.items.change().iter_mut() {
+        if self.items.has_hot_rumors() {
+            for (key, item) in self.items.items_mut().iter_mut() {
                 let coin = || draw::below(ctx.draw(COIN, draw::join(cycle, *key)), self.config.k) == 0;
                 if item.hot.as_mut().is_some_and(|hot| !hot.goes_on(&self.config, coin)) {
                     item.hot = None;
                 }
             }
         }
-        self.turn(cycle, ctx);
-        if self.items.any_spreads() || matches!(self.config.rumors, Way::Pull | Way::PushPull) {
-            self.tick(ctx);
+        self.contact_peer(cycle, ctx);
+        if self.items.has_hot_rumors() || matches!(self.config.rumors, RumorMode::Pull | RumorMode::PushPull)
+        {
+            self.schedule_cycle(ctx);
         }
     }
 
     /// Counts an incoming contact, and returns whether it is within the connection limit.
-    fn has_time(&mut self, cycle: u64) -> bool {
-        if self.visits.0 != cycle {
-            self.visits = (cycle, 0);
+    fn admit_contact(&mut self, cycle: u64) -> bool {
+        if self.contact_cycle != cycle {
+            (self.contact_cycle, self.incoming_contacts) = (cycle, 0);
         }
-        self.visits.1 += 1;
-        self.config.connections == 0 || self.visits.1 <= self.config.connections
+        self.incoming_contacts += 1;
+        self.config.connections == 0 || self.incoming_contacts <= self.config.connections
     }
 
     /// Stores incoming rumors and sends feedback on each.
-    fn hear(&mut self, from: NodeId, rumors: &[Rumor], cycle: u64, ctx: &mut Ctx<'_, Self>) {
-        let mut all = Vec::with_capacity(rumors.len());
-        for Rumor { key, held, count } in rumors {
-            let known = self.items.get(key).copied().filter(|item| item.held.version >= held.version);
-            let own = known.filter(|item| item.held.version == held.version).and_then(|item| item.hot);
-            self.take(*key, *held, ctx);
-            all.push((
+    fn handle_rumors(&mut self, from: NodeId, rumors: &[Rumor], cycle: u64, ctx: &mut Ctx<'_, Self>) {
+        let mut feedback = Vec::with_capacity(rumors.len());
+        for Rumor { key, held: versioned, count } in rumors {
+            let local_copy =
+                self.items.get(key).copied().filter(|item| item.held.version >= versioned.version);
+            let local_rumor =
+                local_copy.filter(|item| item.held.version == versioned.version).and_then(|item| item.hot);
+            self.store_if_newer(*key, *versioned, ctx);
+            feedback.push((
                 *key,
-                held.version,
-                match (known, own) {
+                versioned.version,
+                match (local_copy, local_rumor) {
                     // A rumor that arrived during this cycle still counts as new.
-                    (Some(known), _) if known.came < cycle => match own {
+                    (Some(local_copy), _) if local_copy.came < cycle => match local_rumor {
                         // Both sites knew it. With `minimize`, only the lower counter is incremented.
-                        Some(own) if self.config.minimize && own.count < *count => Heard::Mine,
+                        Some(local_rumor) if self.config.minimize && local_rumor.count < *count => {
+                            Heard::Mine
+                        }
                         _ => Heard::Known,
                     },
                     _ => Heard::News,
                 },
             ));
-            if let Some(own) = own.filter(|_| known.is_some_and(|known| known.came < cycle)) {
-                let counts = !self.config.minimize || own.count <= *count;
+            if let Some(local_rumor) =
+                local_rumor.filter(|_| local_copy.is_some_and(|local_copy| local_copy.came < cycle))
+            {
+                let counts = !self.config.minimize || local_rumor.count <= *count;
                 // With push-pull, this site's own copy of the rumor would have been unnecessary too.
-                if counts && self.config.rumors == Way::PushPull && self.config.feedback {
-                    self.met(std::iter::once((*key, held.version)), false);
+                if counts && self.config.rumors == RumorMode::PushPull && self.config.feedback {
+                    self.record_contact(std::iter::once((*key, versioned.version)), false);
                 }
             }
         }
-        if self.config.feedback && !all.is_empty() {
-            ctx.send(from, Envelope::Server(Epidemic::Feedback(all.into())));
+        if self.config.feedback && !feedback.is_empty() {
+            ctx.send(from, Envelope::Server(Epidemic::Feedback(feedback.into())));
         }
     }
 
-    fn gossip(&mut self, from: NodeId, message: &Epidemic, ctx: &mut Ctx<'_, Self>) {
+    fn handle_gossip(&mut self, from: NodeId, message: &Epidemic, ctx: &mut Ctx<'_, Self>) {
         let cycle = self.cycle(ctx);
         match message {
-            Epidemic::Mail(key, held) => drop(self.take(*key, *held, ctx)),
-            Epidemic::Push(_) | Epidemic::Pull | Epidemic::Exchange(_) if !self.has_time(cycle) => {
+            Epidemic::Mail(key, versioned) => drop(self.store_if_newer(*key, *versioned, ctx)),
+            Epidemic::Push(_) | Epidemic::Pull | Epidemic::Exchange(_) if !self.admit_contact(cycle) => {
                 ctx.send(from, Envelope::Server(Epidemic::Busy));
             }
-            Epidemic::Push(rumors) | Epidemic::Rumors(rumors) => self.hear(from, rumors, cycle, ctx),
-            Epidemic::Pull => self.tell(from, &[], cycle, ctx),
+            Epidemic::Push(rumors) | Epidemic::Rumors(rumors) => self.handle_rumors(from, rumors, cycle, ctx),
+            Epidemic::Pull => self.answer_pull(from, &[], cycle, ctx),
             Epidemic::Exchange(rumors) => {
-                self.tell(from, rumors, cycle, ctx);
-                self.hear(from, rumors, cycle, ctx);
+                self.answer_pull(from, rumors, cycle, ctx);
+                self.handle_rumors(from, rumors, cycle, ctx);
             }
-            Epidemic::Feedback(all) => {
-                let of = |wanted: Heard| {
-                    all.iter()
-                        .filter(move |(.., heard)| *heard == wanted)
+            Epidemic::Feedback(feedback) => {
+                let with_feedback = |wanted: Heard| {
+                    feedback
+                        .iter()
+                        .filter(move |(.., kind)| *kind == wanted)
                         .map(|(key, version, _)| (*key, *version))
                 };
-                self.met(of(Heard::News), true);
-                self.met(of(Heard::Known), false);
+                self.record_contact(with_feedback(Heard::News), true);
+                self.record_contact(with_feedback(Heard::Known), false);
             }
-            Epidemic::Busy => self.refused(cycle, ctx),
-            Epidemic::Versions(theirs) => self.compare(from, theirs, ctx),
-            Epidemic::Repair(items, wishes) => {
-                let taken = items.iter().filter(|(key, held)| self.take(*key, *held, ctx)).count() as u64;
-                if taken > 0 {
-                    ctx.note(|| Text::new("epidemics-repaired").with("count", taken).with("peer", from));
+            Epidemic::Busy => self.handle_busy(cycle, ctx),
+            Epidemic::Versions(peer_versions) => self.handle_versions(from, peer_versions, ctx),
+            Epidemic::Repair(items, requested_keys) => {
+                let repaired = items
+                    .iter()
+                    .filter(|(key, versioned)| self.store_if_newer(*key, *versioned, ctx))
+                    .count() as u64;
+                if repaired > 0 {
+                    ctx.note(|| Text::new("epidemics-repaired").with("count", repaired).with("peer", from));
                 }
                 let wanted = |key: &u64| self.items.get(key).map(|item| (*key, item.held));
-                let wanted: Arc<[(u64, Held)]> = wishes.iter().filter_map(wanted).collect();
+                let wanted: Arc<[(u64, VersionedValue)]> = requested_keys.iter().filter_map(wanted).collect();
                 if !wanted.is_empty() {
                     ctx.send(from, Envelope::Server(Epidemic::Repair(wanted, Arc::new([]))));
                 }
@@ -386,34 +410,39 @@ impl Site {
     }
 
     /// Responds to a pull with the hot rumors, except those that the peer has just sent.
-    fn tell(&mut self, to: NodeId, told: &[Rumor], cycle: u64, ctx: &mut Ctx<'_, Self>) {
-        let rumors = self.hot(cycle, told);
+    fn answer_pull(&mut self, to: NodeId, peer_rumors: &[Rumor], cycle: u64, ctx: &mut Ctx<'_, Self>) {
+        let rumors = self.outgoing_rumors(cycle, peer_rumors);
         if !rumors.is_empty() {
             ctx.send(to, Envelope::Server(Epidemic::Rumors(rumors)));
         }
     }
 
     /// Runs anti-entropy by comparing a peer's versions with the local items.
-    fn compare(&mut self, from: NodeId, theirs: &[(u64, Version)], ctx: &mut Ctx<'_, Self>) {
-        let has = |key: &u64| theirs.binary_search_by_key(key, |(key, _)| *key).ok().map(|at| theirs[at].1);
-        let (gives, gets) = match self.config.anti_entropy {
+    fn handle_versions(&mut self, from: NodeId, peer_versions: &[(u64, Version)], ctx: &mut Ctx<'_, Self>) {
+        let peer_version = |key: &u64| {
+            peer_versions.binary_search_by_key(key, |(key, _)| *key).ok().map(|index| peer_versions[index].1)
+        };
+        let (sends_items, requests_items) = match self.config.anti_entropy {
             Repair::Off => (false, false),
             Repair::Push => (false, true),
             Repair::Pull => (true, false),
             Repair::PushPull => (true, true),
         };
-        theirs.iter().for_each(|(key, version)| self.meet(*key, *version, ctx));
+        peer_versions.iter().for_each(|(key, version)| self.reactivate_certificate(*key, *version, ctx));
         let newer = self.items.iter().filter(|(key, item)| {
-            gives && !item.dormant && has(key).is_none_or(|version| version < item.held.version)
+            sends_items
+                && !item.dormant
+                && peer_version(key).is_none_or(|version| version < item.held.version)
         });
-        let newer: Arc<[(u64, Held)]> = newer.map(|(key, item)| (*key, item.held)).collect();
-        let lacks = |key: &u64, version: &Version| {
+        let newer: Arc<[(u64, VersionedValue)]> = newer.map(|(key, item)| (*key, item.held)).collect();
+        let is_missing = |key: &u64, version: &Version| {
             self.items.get(key).is_none_or(|item| item.held.version < *version)
         };
-        let wishes = theirs.iter().filter(|(key, version)| gets && lacks(key, version));
-        let wishes: Arc<[u64]> = wishes.map(|(key, _)| *key).collect();
-        if !newer.is_empty() || !wishes.is_empty() {
-            ctx.send(from, Envelope::Server(Epidemic::Repair(newer, wishes)));
+        let requested_keys =
+            peer_versions.iter().filter(|(key, version)| requests_items && is_missing(key, version));
+        let requested_keys: Arc<[u64]> = requested_keys.map(|(key, _)| *key).collect();
+        if !newer.is_empty() || !requested_keys.is_empty() {
+            ctx.send(from, Envelope::Server(Epidemic::Repair(newer, requested_keys)));
         }
     }
 }
@@ -431,62 +460,67 @@ impl Node for Site {
 
     fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Self>) {
         self.recall(disk);
-        let apart = ctx.draw(PHASE, 0) % self.config.cycle;
-        self.phase = if self.config.together { 0 } else { apart };
+        let random_phase = ctx.draw(PHASE, 0) % self.config.cycle;
+        self.phase = if self.config.together { 0 } else { random_phase };
         let every = self.config.anti_entropy_every;
         if self.config.anti_entropy != Repair::Off {
             ctx.set_timer(ctx.draw(PHASE, 1) % every + 1, Timer::Compare);
         }
-        let dead: Vec<u64> =
+        let deleted_keys: Vec<u64> =
             self.items.iter().filter(|(_, item)| item.held.value.is_none()).map(|(key, _)| *key).collect();
-        dead.into_iter().for_each(|key| self.expire(key, ctx));
-        if matches!(self.config.rumors, Way::Pull | Way::PushPull) {
-            self.tick(ctx);
+        deleted_keys.into_iter().for_each(|key| self.expire(key, ctx));
+        if matches!(self.config.rumors, RumorMode::Pull | RumorMode::PushPull) {
+            self.schedule_cycle(ctx);
         }
     }
 
     /// Items survive a restart, but their rumor state does not.
     fn recall(&mut self, disk: &Disk) -> bool {
-        self.items =
-            disk.0.iter().map(|(key, held)| (*key, Item { held: *held, ..Item::default() })).collect();
+        self.items = disk
+            .0
+            .iter()
+            .map(|(key, versioned)| (*key, Item { held: *versioned, ..Item::default() }))
+            .collect();
         true
     }
 
     fn receive(&mut self, from: NodeId, message: Self::Message, ctx: &mut Ctx<'_, Self>) {
-        self.taken.clear();
-        self.met.clear();
+        self.stored_items.clear();
+        self.stale_keys.clear();
         let is_repair = matches!(message, Envelope::Server(Epidemic::Repair(..)));
         match message {
-            Envelope::Client(ClientMessage::Request(request)) => self.request(request, ctx),
+            Envelope::Client(ClientMessage::Request(request)) => self.handle_request(request, ctx),
             Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
-            Envelope::Server(message) => self.gossip(from, &message, ctx),
+            Envelope::Server(message) => self.handle_gossip(from, &message, ctx),
         }
-        if !self.taken.is_empty() {
-            self.trail.0.record(&self.taken, from.0, is_repair, ctx.elapsed());
+        if !self.stored_items.is_empty() {
+            self.trail.0.record(&self.stored_items, from.0, is_repair, ctx.elapsed());
         }
     }
 
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Self>) {
-        self.taken.clear();
-        self.met.clear();
+        self.stored_items.clear();
+        self.stale_keys.clear();
         match timer {
-            Timer::Cycle => self.begin(ctx),
+            Timer::Cycle => self.begin_cycle(ctx),
             Timer::Expire(key) => self.expire(key, ctx),
             Timer::Compare => {
-                self.compared += 1;
-                let awake = self.items.iter().filter(|(_, item)| !item.dormant);
-                let all: Arc<[(u64, Version)]> = awake.map(|(key, item)| (*key, item.held.version)).collect();
-                let word = |which| ctx.draw(OTHER, draw::join(self.compared, which));
-                let partner = self.near.partner(ctx.me().0, word);
-                ctx.send(NodeId(partner), Envelope::Server(Epidemic::Versions(all)));
+                self.anti_entropy_rounds += 1;
+                let active_items = self.items.iter().filter(|(_, item)| !item.dormant);
+                let versions: Arc<[(u64, Version)]> =
+                    active_items.map(|(key, item)| (*key, item.held.version)).collect();
+                let random =
+                    |which| ctx.draw(ANTI_ENTROPY_PARTNER, draw::join(self.anti_entropy_rounds, which));
+                let partner = self.peer_selector.partner(ctx.me().0, random);
+                ctx.send(NodeId(partner), Envelope::Server(Epidemic::Versions(versions)));
                 ctx.set_timer(self.config.anti_entropy_every, Timer::Compare);
             }
         }
     }
 
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Self>) {
-        let later = self.waiting.split_off(&(ticket + 1));
-        for (_, request) in std::mem::replace(&mut self.waiting, later) {
+        let later = self.awaiting_sync.split_off(&(ticket + 1));
+        for (_, request) in std::mem::replace(&mut self.awaiting_sync, later) {
             reply(&request, Answer::Ok(None), ctx);
         }
     }
@@ -496,14 +530,19 @@ impl Node for Site {
     }
 
     fn digest(&self) -> u64 {
-        digest::of(&[self.items.digest(), self.sent, self.compared, self.waiting.len() as u64])
+        digest::of(&[
+            self.items.digest(),
+            self.sent,
+            self.anti_entropy_rounds,
+            self.awaiting_sync.len() as u64,
+        ])
     }
 
     fn heap(&self) -> usize {
-        self.items.len() * (size_of::<Item>() + 8) + self.waiting.len() * size_of::<Request>()
+        self.items.len() * (size_of::<Item>() + 8) + self.awaiting_sync.len() * size_of::<Request>()
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::site(self, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        view::site(self, status, detail)
     }
 }

@@ -10,17 +10,17 @@ use netsplit_sim::node::Action;
 use netsplit_testkit::{SetupBuilder, sample};
 
 use super::message::{Heard, Rumor};
-use super::near::Near;
+use super::near::PeerSelector;
 use super::site::Timer;
 use super::*;
 
 const SITES: u32 = 1000;
 const CLIENT: NodeId = NodeId(SITES);
 
-fn settings(chosen: &[(&str, Value)]) -> Settings {
+fn settings(params: &[(&str, Value)]) -> Settings {
     let mut settings = Settings::defaults(Config::TABLE);
     let fixed = [("together", Value::Bool(true)), ("service", Value::Duration(0))];
-    for (id, value) in fixed.iter().chain(chosen) {
+    for (id, value) in fixed.iter().chain(params) {
         settings.set(id, value.clone()).expect("declared");
     }
     settings
@@ -37,13 +37,13 @@ struct Spread {
     last: f64,
 }
 
-fn epidemic(chosen: &[(&str, Value)], runs: u64, cycles: u64) -> Spread {
+fn epidemic(params: &[(&str, Value)], runs: u64, cycles: u64) -> Spread {
     let mut sum = Spread::default();
     for seed in 0..runs {
         let setup = SetupBuilder::new(&EPIDEMICS)
             .seed(seed)
             .nodes(SITES)
-            .settings(settings(chosen))
+            .settings(settings(params))
             .constant_latency(10 * MILLISECOND)
             .datagrams()
             .workload(Workload { clients: 1, start: Nanos::MAX, ..Workload::default() })
@@ -58,34 +58,37 @@ fn epidemic(chosen: &[(&str, Value)], runs: u64, cycles: u64) -> Spread {
         sim.schedule_action(100 * MILLISECOND, write);
         sim.run(cycles * 500 * MILLISECOND, u64::MAX);
         let sites: Vec<&Site> = sim.nodes().iter().filter_map(Hosted::server).collect();
-        let told = sites.iter().filter_map(|site| site.items().get(&0));
-        assert!(told.clone().all(|item| item.hot.is_none()), "cycles enough for every rumor to die");
-        sum.residue += 1.0 - told.clone().count() as f64 / f64::from(SITES);
-        sum.last += told.map(|item| item.came).max().unwrap_or(0) as f64;
+        let copies = sites.iter().filter_map(|site| site.items().get(&0));
+        assert!(copies.clone().all(|item| item.hot.is_none()), "cycles enough for every rumor to die");
+        sum.residue += 1.0 - copies.clone().count() as f64 / f64::from(SITES);
+        sum.last += copies.map(|item| item.came).max().unwrap_or(0) as f64;
         sum.traffic += sites.iter().map(|site| site.sent()).sum::<u64>() as f64 / f64::from(SITES);
     }
     let runs = runs as f64;
     Spread { residue: sum.residue / runs, traffic: sum.traffic / runs, last: sum.last / runs }
 }
 
-fn near(found: f64, printed: f64, rounding: f64, tolerance: f64) -> bool {
-    (found - printed).abs() <= printed * tolerance + rounding
+fn is_close(measured: f64, published: f64, rounding: f64, tolerance: f64) -> bool {
+    (measured - published).abs() <= published * tolerance + rounding
 }
 
 /// Compares a simulation with a row of the paper's tables: residue, traffic and last cycle.
-fn as_printed(
-    chosen: &[(&str, Value)],
+fn assert_matches_paper(
+    params: &[(&str, Value)],
     runs: u64,
     cycles: u64,
     (residue, traffic, last): (f64, f64, f64),
-    loose: f64,
+    residue_tolerance: f64,
 ) {
-    let found = epidemic(chosen, runs, cycles);
-    println!("{chosen:?}: {found:?}");
+    let measured = epidemic(params, runs, cycles);
+    println!("{params:?}: {measured:?}");
     // The paper gives two significant digits.
-    assert!(near(found.residue, residue, residue * 0.03, loose), "{chosen:?}: {found:?}");
-    assert!(near(found.traffic, traffic, 0.05, 0.03), "{chosen:?}: {found:?}");
-    assert!(near(found.last, last, 0.5, 0.04), "{chosen:?}: {found:?}");
+    assert!(
+        is_close(measured.residue, residue, residue * 0.03, residue_tolerance),
+        "{params:?}: {measured:?}"
+    );
+    assert!(is_close(measured.traffic, traffic, 0.05, 0.03), "{params:?}: {measured:?}");
+    assert!(is_close(measured.last, last, 0.5, 0.04), "{params:?}: {measured:?}");
 }
 
 #[test]
@@ -93,7 +96,7 @@ fn rumors_with_feedback_and_a_counter_are_as_in_table_1() {
     let rows =
         [(0.18, 1.7, 16.8), (0.037, 3.3, 16.9), (0.011, 4.5, 17.4), (0.0036, 5.6, 17.5), (0.0012, 6.7, 17.7)];
     for (k, row) in sample((1..).zip(rows)) {
-        as_printed(&[("k", Value::Int(k))], 300, 80, row, if k <= 3 { 0.08 } else { 0.25 });
+        assert_matches_paper(&[("k", Value::Int(k))], 300, 80, row, if k <= 3 { 0.08 } else { 0.25 });
     }
 }
 
@@ -103,15 +106,15 @@ fn blind_rumors_with_a_coin_are_as_in_table_2() {
     let rows =
         [(0.96, 0.04, 38.0), (0.20, 1.6, 33.0), (0.060, 2.8, 32.0), (0.021, 3.9, 32.0), (0.008, 4.9, 32.0)];
     for (k, row) in sample((1..).zip(rows)) {
-        as_printed(&[&blind[..], &[("k", Value::Int(k))]].concat(), 300, 200, row, 0.25);
+        assert_matches_paper(&[&blind[..], &[("k", Value::Int(k))]].concat(), 300, 200, row, 0.25);
     }
 }
 
 #[test]
-fn rumors_that_are_asked_for_are_as_in_table_3() {
+fn pulled_rumors_are_as_in_table_3() {
     for (k, row) in (1..).zip([(0.031, 2.7, 17.6), (0.00058, 4.5, 15.4)]) {
         let pull = [("rumors", Value::Choice("pull")), ("k", Value::Int(k))];
-        as_printed(&pull, 40, 40, row, if k == 1 { 0.08 } else { 0.6 });
+        assert_matches_paper(&pull, 40, 40, row, if k == 1 { 0.08 } else { 0.6 });
     }
 }
 
@@ -119,55 +122,55 @@ fn rumors_that_are_asked_for_are_as_in_table_3() {
 #[test]
 fn a_connection_limit_makes_push_better() {
     let exponent = |limit: i64| {
-        let found = epidemic(&[("connections", Value::Int(limit)), ("k", Value::Int(2))], 100, 100);
-        println!("limit {limit}: {found:?}");
-        -math::ln(found.residue) / found.traffic
+        let measured = epidemic(&[("connections", Value::Int(limit)), ("k", Value::Int(2))], 100, 100);
+        println!("limit {limit}: {measured:?}");
+        -math::ln(measured.residue) / measured.traffic
     };
     let (any, one) = (exponent(0), exponent(1));
     assert!((any - 1.0).abs() < 0.05 && one > 1.15, "{any} {one}");
 }
 
-fn bench(chosen: &[(&str, Value)]) -> Bench<Site> {
-    let config = Arc::new(Config::of(&settings(chosen)));
-    Bench::new(&Site::new(config, Near::of(0.0, 5), 5), NodeId(1), 5).0
+fn bench(params: &[(&str, Value)]) -> Bench<Site> {
+    let config = Arc::new(Config::of(&settings(params)));
+    Bench::new(&Site::new(config, PeerSelector::of(0.0, 5), 5), NodeId(1), 5).0
 }
 
-fn held(time: Nanos, value: Option<u64>) -> Held {
-    Held { version: Version { time, node: 4 }, value, awake: time }
+fn held(time: Nanos, value: Option<u64>) -> VersionedValue {
+    VersionedValue { version: Version { time, node: 4 }, value, awake: time }
 }
 
-fn push(count: u32, held: Held) -> Envelope<Epidemic> {
+fn push(count: u32, held: VersionedValue) -> Envelope<Epidemic> {
     Envelope::Server(Epidemic::Push(Arc::new([Rumor { key: 0, held, count }])))
 }
 
 #[test]
-fn a_site_says_whether_it_was_news_and_tells_it_from_the_next_cycle_on() {
+fn a_site_sends_feedback_and_spreads_a_rumor_from_the_next_cycle() {
     let mut bench = bench(&[]);
     let update = held(5, Some(7));
-    let heard = |heard| Envelope::Server(Epidemic::Feedback(Arc::new([(0, update.version, heard)])));
+    let feedback = |feedback| Envelope::Server(Epidemic::Feedback(Arc::new([(0, update.version, feedback)])));
     // Two contacts in the same cycle both count as necessary.
     for _ in 0..2 {
-        let done = bench.receive(NodeId(4), push(0, update));
-        assert_eq!(done.sent, [(NodeId(4), heard(Heard::News))]);
+        let output = bench.receive(NodeId(4), push(0, update));
+        assert_eq!(output.sent, [(NodeId(4), feedback(Heard::News))]);
     }
     let next = bench.fire(500 * MILLISECOND, Timer::Cycle);
     assert!(
         matches!(&next.sent[..], [(_, Envelope::Server(Epidemic::Push(rumors)))] if rumors[0].held == update)
     );
-    let done = bench.receive(NodeId(4), push(0, update));
-    assert_eq!(done.sent, [(NodeId(4), heard(Heard::Known))]);
+    let output = bench.receive(NodeId(4), push(0, update));
+    assert_eq!(output.sent, [(NodeId(4), feedback(Heard::Known))]);
 }
 
 #[test]
-fn a_dormant_certificate_wakes_up_when_it_meets_what_it_deleted() {
-    let every = [("keepers", Value::Int(1000)), ("certificate_for", Value::Duration(SECOND))];
-    for (mistake, left) in [("none", None), ("sleeps_on", None)] {
-        let mut bench = bench(&[&every[..], &[("broken", Value::Choice(mistake))]].concat());
+fn a_dormant_certificate_is_reactivated_by_an_older_version() {
+    let all_retain = [("keepers", Value::Int(1000)), ("certificate_for", Value::Duration(SECOND))];
+    for (bug, value) in [("none", None), ("sleeps_on", None)] {
+        let mut bench = bench(&[&all_retain[..], &[("broken", Value::Choice(bug))]].concat());
         bench.receive(NodeId(4), push(0, held(9, None)));
         bench.fire(2 * SECOND, Timer::Expire(0));
         assert!(bench.node().items().get(&0).is_some_and(|item| item.dormant));
         bench.receive(NodeId(3), push(0, held(5, Some(7))));
         let item = bench.node().items().get(&0).expect("it is kept");
-        assert_eq!((item.held.value, item.dormant), (left, mistake != "none"));
+        assert_eq!((item.held.value, item.dormant), (value, bug != "none"));
     }
 }

@@ -3,10 +3,10 @@
 use netsplit_sim::node::NodeStatus;
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::time::MILLISECOND;
-use netsplit_sim::view::{Body, ClusterView, Detail, Dot, Item as Shown, NodeView, StoredData, localized};
+use netsplit_sim::view::{Body, ClusterView, Detail, Dot, Item as ViewItem, NodeView, StoredData, localized};
 
 use super::items::Item;
-use super::message::Held;
+use super::message::VersionedValue;
 use super::site::Site;
 use netsplit_parts::client::Client;
 use netsplit_parts::declare::gauge;
@@ -27,18 +27,18 @@ measures! {
 }
 
 /// The hue of a site that has data.
-pub(crate) const KNOWS: u32 = 5;
+pub(crate) const HAS_DATA_HUE: u32 = 5;
 
-fn value(held: &Held) -> String {
-    held.value.map_or_else(|| localized("phrase-deleted", &[]), names::format_value)
+fn value(versioned: &VersionedValue) -> String {
+    versioned.value.map_or_else(|| localized("phrase-deleted", &[]), names::format_value)
 }
 
 /// Builds a site's node view.
-pub(super) fn site(me: &Site, look: &NodeStatus, detail: Detail) -> NodeView {
-    let hot = me.items.values().filter(|item| item.hot.is_some()).count();
-    let (role, dot) = if me.items.is_empty() {
+pub(super) fn site(site: &Site, status: &NodeStatus, detail: Detail) -> NodeView {
+    let hot = site.items.values().filter(|item| item.hot.is_some()).count();
+    let (role, dot) = if site.items.is_empty() {
         ("role-not-told", Dot::Faint)
-    } else if me.is_told(look.elapsed) {
+    } else if site.just_received_rumor(status.elapsed) {
         ("role-just-told", Dot::Fresh)
     } else if hot > 0 {
         ("role-spreads", Dot::Full)
@@ -46,18 +46,18 @@ pub(super) fn site(me: &Site, look: &NodeStatus, detail: Detail) -> NodeView {
         ("role-silent", Dot::Ring)
     };
     let mut view = NodeView::new(Body::Ring, role);
-    (view.dot, view.hue) = (dot, if me.items.is_empty() { 0 } else { KNOWS });
+    (view.dot, view.hue) = (dot, if site.items.is_empty() { 0 } else { HAS_DATA_HUE });
     if detail == Detail::Dot {
         return view;
     }
-    view.caption = match me.items.iter().next() {
+    view.caption = match site.items.iter().next() {
         None => String::new(),
-        Some((_, item)) if me.items.len() == 1 => value(&item.held),
-        Some(_) => localized("phrase-keys", &[("number", &me.items.len())]),
+        Some((_, item)) if site.items.len() == 1 => value(&item.held),
+        Some(_) => localized("phrase-keys", &[("number", &site.items.len())]),
     };
-    if look.up {
-        view.items.push(Shown::Fact("epidemics-spreads", hot.to_string()));
-        view.items.push(Shown::Fact("epidemics-sent", me.sent.to_string()));
+    if status.up {
+        view.items.push(ViewItem::Fact("epidemics-spreads", hot.to_string()));
+        view.items.push(ViewItem::Fact("epidemics-sent", site.sent.to_string()));
     }
     if detail == Detail::Full {
         let row = |(key, item): (&u64, &Item)| {
@@ -67,7 +67,7 @@ pub(super) fn site(me: &Site, look: &NodeStatus, detail: Detail) -> NodeView {
                 (_, Some(_)) => ["phrase-version-hot", "phrase-deleted-version-hot"],
                 _ => ["phrase-version", "phrase-deleted-version"],
             };
-            let told = localized(
+            let description = localized(
                 if item.held.value.is_some() { present_id } else { deleted_id },
                 &[
                     ("value", &item.held.value.map(names::format_value).unwrap_or_default()),
@@ -76,9 +76,9 @@ pub(super) fn site(me: &Site, look: &NodeStatus, detail: Detail) -> NodeView {
                     ("misses", &item.hot.map_or(0, |hot| hot.count)),
                 ],
             );
-            (names::format_key(*key), told, if item.hot.is_some() { KNOWS } else { 0 })
+            (names::format_key(*key), description, if item.hot.is_some() { HAS_DATA_HUE } else { 0 })
         };
-        view.items.push(Shown::Table("values", me.items.iter().map(row).collect()));
+        view.items.push(ViewItem::Table("values", site.items.iter().map(row).collect()));
     }
     view
 }
@@ -90,16 +90,16 @@ impl Overview for Site {
 
     fn overview(servers: &[(usize, &Self)], _: &[bool], _: ClientTotals) -> ClusterView {
         // Count the sites that have and spread the newest update in one pass, because there may be thousands.
-        let (mut newest, mut told, mut spreading, mut sent) = (None, 0, 0, 0);
+        let (mut newest, mut reached, mut spreading, mut sent) = (None, 0, 0, 0);
         for (_, site) in servers {
             sent += site.sent;
             for (key, item) in site.items.iter() {
                 let this = Some((item.held.version, *key));
                 if this > newest {
-                    (newest, told, spreading) = (this, 0, 0);
+                    (newest, reached, spreading) = (this, 0, 0);
                 }
                 if this == newest {
-                    told += 1;
+                    reached += 1;
                     spreading += u32::from(item.hot.is_some());
                 }
             }
@@ -110,15 +110,18 @@ impl Overview for Site {
         let share = |count: u32| 100.0 * f64::from(count) / servers.len() as f64;
         let copies = sent as f64 / servers.len() as f64;
         ClusterView {
-            values: Measured { told: share(told), spreading: share(spreading), copies }.values(),
+            values: Measured { told: share(reached), spreading: share(spreading), copies }.values(),
             ..ClusterView::default()
         }
     }
 
     fn data(servers: &[(usize, &Self)], up: &[bool]) -> StoredData {
-        let holds = |(_, site): &(usize, &Self)| {
+        let stored_values = |(_, site): &(usize, &Self)| {
             site.items.iter().filter_map(|(key, item)| Some((*key, item.held.value?))).collect()
         };
-        StoredData { versions: None, replicas: servers.iter().filter(|(at, _)| up[*at]).map(holds).collect() }
+        StoredData {
+            versions: None,
+            replicas: servers.iter().filter(|(node, _)| up[*node]).map(stored_values).collect(),
+        }
     }
 }

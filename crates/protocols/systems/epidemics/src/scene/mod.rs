@@ -18,7 +18,7 @@ pub(crate) use trail::Trail;
 use crate::items::Item;
 use crate::message::Version;
 use crate::site::Site;
-use crate::view::KNOWS as REACHED_HUE;
+use crate::view::HAS_DATA_HUE as REACHED_HUE;
 
 /// More sites than this are a crowd, without labels.
 const MAX_LABELED_SITES: usize = 300;

@@ -8,7 +8,7 @@ use netsplit_sim::time::Nanos;
 
 use super::{MAX_LABELED_SITES, REACHED_HUE, SPREADING_HUE, Sites, Update};
 use crate::site::Site;
-use crate::{Config, Interest, Way};
+use crate::{Config, Interest, RumorMode};
 
 const COLUMNS: u64 = 12;
 
@@ -93,7 +93,7 @@ pub(super) fn add(scene: &mut Scene, sites: &Sites<'_>, update: Option<Update>, 
 /// Says when a site stops spreading a rumor.
 fn stop_rule(config: &Config) -> String {
     match (config.interest, config.feedback) {
-        _ if config.rumors == Way::Off => String::new(),
+        _ if config.rumors == RumorMode::Off => String::new(),
         (Interest::Counter, true) => text!("scene-epidemics-stops-counter", count = config.k),
         (Interest::Counter, false) => text!("scene-epidemics-stops-blind-counter", count = config.k),
         (Interest::Coin, true) => text!("scene-epidemics-stops-coin", k = config.k),

@@ -2,7 +2,7 @@
 
 use netsplit_sim::time::Nanos;
 
-use crate::message::{Held, Version};
+use crate::message::{Version, VersionedValue};
 
 /// The arrival of an update at a site.
 #[derive(Clone, Copy, Debug)]
@@ -27,8 +27,8 @@ pub(crate) struct Trail {
 
 impl Trail {
     /// Records the items that one message made the site store.
-    pub fn record(&mut self, items: &[(u64, Held)], from: u32, is_repair: bool, at: Nanos) {
-        for (key, Held { version, value, .. }) in items {
+    pub fn record(&mut self, items: &[(u64, VersionedValue)], from: u32, is_repair: bool, at: Nanos) {
+        for (key, VersionedValue { version, value, .. }) in items {
             if value.is_none() {
                 self.deletion = Some((*key, *version));
             }
