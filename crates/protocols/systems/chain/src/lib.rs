@@ -1,8 +1,8 @@
 //! Chain replication: writes enter at the head, go down the chain and are acknowledged by the tail.
 //!
-//! Each server keeps the writes that it has passed on until the tail has them (`Sent`). The master removes a failed server: its
-//! successor becomes the head, its predecessor becomes the tail, or its two neighbors connect and resend what is missing. A new
-//! server joins at the end with a copy of the state.
+//! Each server keeps the writes that it has passed on until the tail has them (the paper's `Sent`). The
+//! master removes a failed server: its successor becomes the head, its predecessor becomes the tail, or its
+//! two neighbors connect and resend what is missing. A new server joins at the end with a copy of the state.
 //!
 //! With `reads = any` this is CRAQ: every server answers reads, and one that has an uncommitted write to the key first asks the
 //! tail which version is committed.
@@ -13,6 +13,7 @@
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
 mod capabilities;
+mod compat;
 mod link;
 mod master;
 mod message;
@@ -32,6 +33,7 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::CAPABILITIES;
+pub use compat::*;
 pub use master::Master;
 pub use message::Chain;
 pub use server::Server;
@@ -93,14 +95,14 @@ parameters! {
         patience: Nanos = duration(500 * MILLISECOND, MILLISECOND, 3600 * SECOND),
         sync: Distribution = SYNC_TIME,
         service: Nanos = SERVICE_TIME,
-        broken: Mistake = Mistake::OPTION.in_group("broken"),
+        broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
     }
 }
 
 impl Config {
     /// The length of a read lease (ns), counted from when the heartbeat was sent. It is a fifth shorter than
     /// the master's failure timeout, so the lease expires first as long as clocks drift by less than that.
-    fn right(&self) -> Nanos {
+    fn lease_duration(&self) -> Nanos {
         self.patience / 5 * 4
     }
 }
@@ -117,7 +119,7 @@ choices! {
 
 choices! {
     /// A planted bug.
-    pub enum Mistake {
+    pub enum PlantedBug {
         /// No bug.
         Nothing = "none",
         /// After a server is removed, its predecessor does not resend the writes that its successor missed.
@@ -144,7 +146,7 @@ fn promises(settings: &Settings) -> Vec<Promise> {
         DURABLE,
         Promise {
             // If a lease expires before the next heartbeat renews it, reads are sometimes refused.
-            promised: config.heartbeat < config.right(),
+            promised: config.heartbeat < config.lease_duration(),
             assuming: &[Condition::ChainConnected],
             ..LIVE
         },

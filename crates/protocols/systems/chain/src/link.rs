@@ -8,16 +8,16 @@ use netsplit_sim::view::Text;
 use super::message::{Chain, Resume};
 use super::server::Server;
 use super::state::{State, Update, Write};
-use super::{Member, Mistake};
+use super::{Member, PlantedBug};
 use netsplit_parts::client::Answer;
 use netsplit_parts::host::Envelope;
 
 /// A write that the tail has not acknowledged yet.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Sent {
+pub(super) struct PendingWrite {
     pub update: Update,
     /// The key's previous value.
-    pub before: Option<u64>,
+    pub previous_value: Option<u64>,
     /// Digest of all writes up to and including this one.
     pub history: u64,
 }
@@ -26,39 +26,39 @@ pub(super) struct Sent {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Link {
     /// Whether this server has reported its position to its predecessor.
-    pub introduced: bool,
+    pub has_reported_position: bool,
     /// The next write to send to the successor, once the successor has reported its position.
     pub next: Option<u64>,
     /// A snapshot to send first, if the successor has no state or is too far behind.
-    pub copy: Option<Arc<State>>,
+    pub snapshot: Option<Arc<State>>,
     /// A position report that arrived before this server learned of its epoch.
-    pub early: Option<(NodeId, Resume)>,
+    pub early_report: Option<(NodeId, Resume)>,
 }
 
 impl Server {
     /// Reports this server's position to its predecessor.
-    pub(super) fn introduce(&mut self, ctx: &mut Ctx<'_, Member>) {
-        self.link.introduced = true;
-        if let Some(before) = self.before() {
+    pub(super) fn report_position(&mut self, ctx: &mut Ctx<'_, Member>) {
+        self.link.has_reported_position = true;
+        if let Some(predecessor) = self.predecessor() {
             let last = self.state.as_ref().map(|state| state.last);
             let resume =
                 Resume { epoch: self.plan.epoch, last, clean: if self.ready { self.clean } else { 0 } };
-            ctx.send(before, Envelope::Server(Chain::Resume(resume)));
+            ctx.send(predecessor, Envelope::Server(Chain::Resume(resume)));
         }
     }
 
     /// Handles the successor's position report by resending the missing writes or sending a snapshot.
-    pub(super) fn resume(&mut self, from: NodeId, resume: Resume, ctx: &mut Ctx<'_, Member>) {
+    pub(super) fn handle_resume(&mut self, from: NodeId, resume: Resume, ctx: &mut Ctx<'_, Member>) {
         if resume.epoch > self.plan.epoch {
-            self.link.early = Some((from, resume));
+            self.link.early_report = Some((from, resume));
         }
         let Some(state) = &self.state else { return };
-        if resume.epoch != self.plan.epoch || self.behind() != Some(from) {
+        if resume.epoch != self.plan.epoch || self.successor() != Some(from) {
             return;
         }
-        self.link.copy = None;
+        self.link.snapshot = None;
         self.link.next = Some(match resume.last {
-            Some(_) if self.config.broken == Mistake::NoResend => state.last + 1,
+            Some(_) if self.config.broken == PlantedBug::NoResend => state.last + 1,
             Some(last) if last >= self.clean => {
                 let missing = state.last.saturating_sub(last);
                 if missing > 0 {
@@ -68,8 +68,8 @@ impl Server {
             }
             _ => {
                 ctx.notable(|| Text::new("chain-copies").with("node", from));
-                self.link.copy = Some(Arc::new(state.clone()));
-                self.copied = state.last;
+                self.link.snapshot = Some(Arc::new(state.clone()));
+                self.snapshot_last_write = state.last;
                 state.last + 1
             }
         });
@@ -78,25 +78,25 @@ impl Server {
     }
 
     /// Installs a snapshot from the predecessor.
-    pub(super) fn restore(&mut self, state: &Arc<State>, ctx: &mut Ctx<'_, Member>) {
+    pub(super) fn install_snapshot(&mut self, state: &Arc<State>, ctx: &mut Ctx<'_, Member>) {
         self.sent.clear();
-        (self.since, self.clean, self.durable) = (self.plan.epoch, state.last, 0);
+        (self.state_epoch, self.clean, self.durable) = (self.plan.epoch, state.last, 0);
         (self.whole, self.ready, self.state) = (false, false, Some((**state).clone()));
         self.disk.write(Write::Copy(Arc::clone(state)), ctx);
-        self.keep(state.last, ctx);
+        self.advance_when_durable(state.last, ctx);
     }
 
     /// Continues once the writes up to `number` are durable.
-    pub(super) fn keep(&mut self, number: u64, ctx: &mut Ctx<'_, Member>) {
-        if let Some(kept) = self.disk.when_durable((self.since, number), ctx) {
-            self.kept(kept);
+    pub(super) fn advance_when_durable(&mut self, number: u64, ctx: &mut Ctx<'_, Member>) {
+        if let Some(synced) = self.disk.when_durable((self.state_epoch, number), ctx) {
+            self.mark_durable(synced);
             self.advance(ctx);
         }
     }
 
-    pub(super) fn kept(&mut self, (since, number): (u64, u64)) {
+    pub(super) fn mark_durable(&mut self, (state_epoch, number): (u64, u64)) {
         // Ignore syncs that were started for a state that has since been dropped or replaced.
-        if self.state.is_some() && since == self.since {
+        if self.state.is_some() && state_epoch == self.state_epoch {
             (self.whole, self.durable) = (true, self.durable.max(number));
         }
     }
@@ -107,15 +107,15 @@ impl Server {
             return;
         }
         self.commit(if self.is_tail() { self.durable } else { self.acked }, ctx);
-        let (Some(behind), Some(next)) = (self.behind(), self.link.next) else { return };
+        let (Some(successor), Some(next)) = (self.successor(), self.link.next) else { return };
         let epoch = self.plan.epoch;
-        if let Some(copy) = self.link.copy.take_if(|copy| copy.last <= self.durable) {
-            ctx.send(behind, Envelope::Server(Chain::Copy(epoch, copy)));
+        if let Some(snapshot) = self.link.snapshot.take_if(|snapshot| snapshot.last <= self.durable) {
+            ctx.send(successor, Envelope::Server(Chain::Copy(epoch, snapshot)));
         }
-        if self.link.copy.is_none() {
+        if self.link.snapshot.is_none() {
             let from = self.sent.partition_point(|sent| sent.update.number < next);
             for sent in self.sent.range(from..).take_while(|sent| sent.update.number <= self.durable) {
-                ctx.send(behind, Envelope::Server(Chain::Update(epoch, sent.update)));
+                ctx.send(successor, Envelope::Server(Chain::Update(epoch, sent.update)));
             }
             self.link.next = Some(next.max(self.durable + 1));
         }
@@ -123,23 +123,23 @@ impl Server {
 
     /// Commits the writes up to `number`: removes them from `sent` and acknowledges them to the predecessor.
     fn commit(&mut self, number: u64, ctx: &mut Ctx<'_, Member>) {
-        let tail = self.is_tail();
-        let gets_ready = !self.ready && number >= self.clean;
-        let mut news = gets_ready;
+        let is_tail = self.is_tail();
+        let becomes_ready = !self.ready && number >= self.clean;
+        let mut should_ack = becomes_ready;
         while let Some(sent) = self.sent.pop_front_if(|sent| sent.update.number <= number) {
-            news = true;
+            should_ack = true;
             self.clean = sent.update.number;
             self.committed = (self.clean, sent.history);
-            if tail || self.clean <= self.copied {
+            if is_tail || self.clean <= self.snapshot_last_write {
                 Self::reply(&sent.update.request, Answer::Ok(None), ctx);
             }
         }
-        if let Some(before) = self.before().filter(|_| news) {
-            ctx.send(before, Envelope::Server(Chain::Ack(self.plan.epoch, number)));
+        if let Some(predecessor) = self.predecessor().filter(|_| should_ack) {
+            ctx.send(predecessor, Envelope::Server(Chain::Ack(self.plan.epoch, number)));
         }
-        if gets_ready {
+        if becomes_ready {
             self.ready = true;
-            self.again(0, ctx);
+            self.retry_waiting_reads(0, ctx);
         }
     }
 }

@@ -21,82 +21,91 @@ pub struct Master {
     /// The latest chain configuration. It is empty until the master starts.
     pub plan: Arc<Plan>,
     /// The latest configuration on disk. Only this one is announced to the servers.
-    told: Arc<Plan>,
+    durable_plan: Arc<Plan>,
     /// When each server's last heartbeat arrived (elapsed ns).
-    heard: Vec<Nanos>,
+    last_heartbeat: Vec<Nanos>,
     disk: Durable<Arc<Plan>, Write>,
 }
 
 impl Master {
     pub(super) fn new(config: Config, plan: Arc<Plan>) -> Self {
-        let heard = vec![0; plan.seats.len()];
-        Self { config: Arc::new(config), plan: Arc::default(), told: plan, heard, disk: Durable::default() }
+        let last_heartbeat = vec![0; plan.seats.len()];
+        Self {
+            config: Arc::new(config),
+            plan: Arc::default(),
+            durable_plan: plan,
+            last_heartbeat,
+            disk: Durable::default(),
+        }
     }
 
     /// Whether this server sent a heartbeat within the failure timeout.
-    fn hears(&self, node: NodeId, now: Nanos) -> bool {
-        now - self.heard[node.index()] < self.config.patience
+    fn is_alive(&self, node: NodeId, now: Nanos) -> bool {
+        now - self.last_heartbeat[node.index()] < self.config.patience
     }
 
     /// Whether another live server has the full state.
-    fn replaceable(&self, node: NodeId, now: Nanos) -> bool {
-        self.plan.seats.iter().any(|seat| seat.node != node && seat.whole && self.hears(seat.node, now))
+    fn is_replaceable(&self, node: NodeId, now: Nanos) -> bool {
+        self.plan.seats.iter().any(|seat| seat.node != node && seat.whole && self.is_alive(seat.node, now))
     }
 
-    fn decide(&mut self, seats: Vec<Seat>, ctx: &mut Ctx<'_, Member>) {
+    fn reconfigure(&mut self, seats: Vec<Seat>, ctx: &mut Ctx<'_, Member>) {
         self.plan = Arc::new(Plan { epoch: self.plan.epoch + 1, seats });
         self.disk.write(Write::Plan(Arc::clone(&self.plan)), ctx);
         if let Some(plan) = self.disk.when_durable(Arc::clone(&self.plan), ctx) {
-            self.tell(plan, ctx);
+            self.announce(plan, ctx);
         }
     }
 
-    fn tell(&mut self, plan: Arc<Plan>, ctx: &mut Ctx<'_, Member>) {
-        self.told = plan;
-        let servers = (0..self.heard.len() as u32).map(NodeId);
-        ctx.send_all(servers, &Envelope::Server(Chain::Plan(Arc::clone(&self.told), None)));
+    fn announce(&mut self, plan: Arc<Plan>, ctx: &mut Ctx<'_, Member>) {
+        self.durable_plan = plan;
+        let servers = (0..self.last_heartbeat.len() as u32).map(NodeId);
+        ctx.send_all(servers, &Envelope::Server(Chain::Plan(Arc::clone(&self.durable_plan), None)));
     }
 
-    fn hear(&mut self, from: NodeId, alive: Alive, ctx: &mut Ctx<'_, Member>) {
+    fn handle_heartbeat(&mut self, from: NodeId, heartbeat: Alive, ctx: &mut Ctx<'_, Member>) {
         let now = ctx.elapsed();
-        self.heard[from.index()] = now;
-        if alive.epoch > self.plan.epoch {
+        self.last_heartbeat[from.index()] = now;
+        if heartbeat.epoch > self.plan.epoch {
             // The master has lost its disk. Servers accept only a plan that is newer than theirs.
-            self.plan = Arc::new(Plan { epoch: alive.epoch, seats: self.plan.seats.clone() });
-            self.decide(self.plan.seats.clone(), ctx);
+            self.plan = Arc::new(Plan { epoch: heartbeat.epoch, seats: self.plan.seats.clone() });
+            self.reconfigure(self.plan.seats.clone(), ctx);
         }
         let mut seats = self.plan.seats.clone();
         match seats.iter().position(|seat| seat.node == from) {
-            Some(at) if seats[at].life < alive.life => {
+            Some(index) if seats[index].life < heartbeat.life => {
                 // A server that was still waiting for its snapshot has only stale data on its disk.
-                if !seats[at].whole || self.replaceable(from, now) {
+                if !seats[index].whole || self.is_replaceable(from, now) {
                     ctx.notable(|| Text::new("chain-restarted").with("node", from));
-                    seats.remove(at);
+                    seats.remove(index);
                 } else {
                     // No other live server has the state, so this one continues from its disk.
                     ctx.notable(|| Text::new("chain-kept").with("node", from));
-                    seats[at] = Seat { life: alive.life, since: self.plan.epoch + 1, ..seats[at] };
+                    seats[index] = Seat { life: heartbeat.life, since: self.plan.epoch + 1, ..seats[index] };
                 }
-                self.decide(seats, ctx);
+                self.reconfigure(seats, ctx);
             }
-            Some(at) => {
-                let seat = &mut seats[at];
-                if seat.life == alive.life && seat.since <= alive.epoch && seat.whole != alive.whole {
-                    seat.whole = alive.whole;
+            Some(index) => {
+                let seat = &mut seats[index];
+                if seat.life == heartbeat.life
+                    && seat.since <= heartbeat.epoch
+                    && seat.whole != heartbeat.whole
+                {
+                    seat.whole = heartbeat.whole;
                     self.plan = Arc::new(Plan { epoch: self.plan.epoch, seats });
                 }
             }
             // The server knows that it was removed, so it has dropped its state. Servers join one at a time.
-            None if alive.epoch == self.plan.epoch && seats.iter().all(|seat| seat.whole) => {
+            None if heartbeat.epoch == self.plan.epoch && seats.iter().all(|seat| seat.whole) => {
                 ctx.notable(|| Text::new("chain-joins").with("node", from));
                 let since = self.plan.epoch + 1;
-                seats.push(Seat { node: from, life: alive.life, since, whole: false });
-                self.decide(seats, ctx);
+                seats.push(Seat { node: from, life: heartbeat.life, since, whole: false });
+                self.reconfigure(seats, ctx);
             }
             None => {}
         }
-        let sits = self.plan.seats.iter().any(|seat| seat.node == from && seat.life == alive.life);
-        let answer = Chain::Plan(Arc::clone(&self.told), sits.then_some(alive.sent));
+        let is_member = self.plan.seats.iter().any(|seat| seat.node == from && seat.life == heartbeat.life);
+        let answer = Chain::Plan(Arc::clone(&self.durable_plan), is_member.then_some(heartbeat.sent));
         ctx.send(from, Envelope::Server(answer));
     }
 }
@@ -109,16 +118,16 @@ impl Role<Member> for Master {
 
     fn recall(&mut self, disk: &Disk) -> bool {
         if let Some(plan) = &disk.plan {
-            self.told = Arc::clone(plan);
+            self.durable_plan = Arc::clone(plan);
         }
-        self.plan = Arc::clone(&self.told);
+        self.plan = Arc::clone(&self.durable_plan);
         true
     }
 
     fn receive(&mut self, from: NodeId, message: Envelope<Chain>, ctx: &mut Ctx<'_, Member>) {
         self.disk.retry(ctx);
-        if let Envelope::Server(Chain::Alive(alive)) = message {
-            self.hear(from, alive, ctx);
+        if let Envelope::Server(Chain::Alive(heartbeat)) = message {
+            self.handle_heartbeat(from, heartbeat, ctx);
         }
     }
 
@@ -127,24 +136,26 @@ impl Role<Member> for Master {
         self.disk.retry(ctx);
         let now = ctx.elapsed();
         let mut seats = self.plan.seats.clone();
-        seats.retain(|seat| self.hears(seat.node, now) || seat.whole && !self.replaceable(seat.node, now));
+        seats.retain(|seat| {
+            self.is_alive(seat.node, now) || seat.whole && !self.is_replaceable(seat.node, now)
+        });
         if seats.len() < self.plan.seats.len() {
-            for gone in self.plan.seats.iter().filter(|seat| !seats.contains(seat)) {
-                ctx.notable(|| Text::new("chain-silent").with("node", gone.node));
+            for removed in self.plan.seats.iter().filter(|seat| !seats.contains(seat)) {
+                ctx.notable(|| Text::new("chain-silent").with("node", removed.node));
             }
-            self.decide(seats, ctx);
+            self.reconfigure(seats, ctx);
         }
         ctx.set_timer(self.config.heartbeat, ());
     }
 
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Member>) {
         if let Some(plan) = self.disk.synced(ticket).pop() {
-            self.tell(plan, ctx);
+            self.announce(plan, ctx);
         }
     }
 
     fn digest(&self) -> u64 {
-        digest::hashed(&(&*self.plan, self.told.epoch, &self.heard))
+        digest::hashed(&(&*self.plan, self.durable_plan.epoch, &self.last_heartbeat))
     }
 
     fn observe(&self, _: &NodeStatus, detail: Detail) -> NodeView {

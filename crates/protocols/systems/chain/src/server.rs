@@ -10,11 +10,11 @@ use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
-use super::link::{Link, Sent};
+use super::link::{Link, PendingWrite};
 use super::message::{Alive, Chain};
-use super::reads::Waiting;
+use super::reads::WaitingRead;
 use super::state::{Disk, Plan, State, Update, Write};
-use super::{Config, Member, Mistake, view};
+use super::{Config, Member, PlantedBug, view};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::declare::Role;
 use netsplit_parts::durable::Durable;
@@ -27,20 +27,20 @@ pub struct Server {
     pub(super) config: Arc<Config>,
     pub(super) me: NodeId,
     pub(super) master: NodeId,
-    life: u32,
+    incarnation: u32,
     /// The newest chain configuration that this server knows.
     pub plan: Arc<Plan>,
     /// The state with all writes applied, including uncommitted ones. `None` while the server is out of the
     /// chain or waiting for a snapshot.
     pub state: Option<State>,
     /// The epoch in which the server received `state`.
-    pub(super) since: u64,
+    pub(super) state_epoch: u64,
     /// Whether the full state is on disk, up to write `durable`.
     pub whole: bool,
     /// Whether every write outside `sent` is known to be committed, so that the server can answer reads.
     pub(super) ready: bool,
     /// The writes after `clean`, in order.
-    pub(super) sent: VecDeque<Sent>,
+    pub(super) sent: VecDeque<PendingWrite>,
     /// The last write that is known to have reached the tail.
     pub clean: u64,
     /// The last write that is synced to this server's disk.
@@ -51,13 +51,13 @@ pub struct Server {
     pub(super) acked: u64,
     /// The last write in the snapshot for the successor. A snapshot does not say which clients are waiting,
     /// so this server replies to them.
-    pub(super) copied: u64,
+    pub(super) snapshot_last_write: u64,
     pub(super) link: Link,
-    pub(super) waiting: Vec<Waiting>,
+    pub(super) waiting_reads: Vec<WaitingRead>,
     /// The number of version queries sent to the tail.
     pub asked: u64,
     /// When the read lease expires (elapsed ns).
-    pub(super) right: Nanos,
+    pub(super) lease_expiry: Nanos,
     pub(super) disk: Durable<(u64, u64), Write>,
     pub(super) reads_answered: DisplayOnly<u64>,
     /// The last range of writes that a planted bug made this server skip.
@@ -67,14 +67,14 @@ pub struct Server {
 impl Server {
     pub(super) fn new(config: Arc<Config>, me: NodeId, master: NodeId, plan: Arc<Plan>) -> Self {
         Self {
-            right: config.right(),
+            lease_expiry: config.lease_duration(),
             config,
             me,
             master,
-            life: 0,
+            incarnation: 0,
             plan,
             state: None,
-            since: 1,
+            state_epoch: 1,
             whole: false,
             ready: false,
             sent: VecDeque::new(),
@@ -82,9 +82,9 @@ impl Server {
             durable: 0,
             committed: (0, 0),
             acked: 0,
-            copied: 0,
-            link: Link { introduced: true, next: Some(1), ..Link::default() },
-            waiting: Vec::new(),
+            snapshot_last_write: 0,
+            link: Link { has_reported_position: true, next: Some(1), ..Link::default() },
+            waiting_reads: Vec::new(),
             asked: 0,
             disk: Durable::default(),
             reads_answered: DisplayOnly(0),
@@ -95,20 +95,20 @@ impl Server {
     /// The server's position in the chain, where 0 is the head.
     #[must_use]
     pub fn place(&self) -> Option<usize> {
-        self.plan.seats.iter().position(|seat| seat.node == self.me && seat.life == self.life)
+        self.plan.seats.iter().position(|seat| seat.node == self.me && seat.life == self.incarnation)
     }
 
     /// Whether the server believes that it is the tail.
     #[must_use]
     pub fn is_tail(&self) -> bool {
-        self.place().is_some_and(|at| at + 1 == self.plan.seats.len())
+        self.place().is_some_and(|index| index + 1 == self.plan.seats.len())
     }
 
-    pub(super) fn before(&self) -> Option<NodeId> {
+    pub(super) fn predecessor(&self) -> Option<NodeId> {
         Some(self.plan.seats[self.place()?.checked_sub(1)?].node)
     }
 
-    pub(super) fn behind(&self) -> Option<NodeId> {
+    pub(super) fn successor(&self) -> Option<NodeId> {
         Some(self.plan.seats.get(self.place()? + 1)?.node)
     }
 
@@ -125,55 +125,57 @@ impl Server {
     }
 
     /// Sends a heartbeat to the master, and retries position reports and waiting reads.
-    fn beat(&mut self, ctx: &mut Ctx<'_, Member>) {
-        let alive = Alive { epoch: self.plan.epoch, life: self.life, whole: self.whole, sent: ctx.elapsed() };
+    fn send_heartbeat(&mut self, ctx: &mut Ctx<'_, Member>) {
+        let alive =
+            Alive { epoch: self.plan.epoch, life: self.incarnation, whole: self.whole, sent: ctx.elapsed() };
         ctx.send(self.master, Envelope::Server(Chain::Alive(alive)));
-        if !self.link.introduced {
-            self.introduce(ctx);
+        if !self.link.has_reported_position {
+            self.report_position(ctx);
         }
-        self.again(self.config.heartbeat, ctx);
+        self.retry_waiting_reads(self.config.heartbeat, ctx);
         ctx.set_timer(self.config.heartbeat, ());
     }
 
     /// Handles the master's configuration and lease renewal.
-    fn learn(&mut self, plan: Arc<Plan>, sent: Option<Nanos>, ctx: &mut Ctx<'_, Member>) {
-        let older = |life: u32| life < self.life;
-        if plan.seats.iter().any(|seat| seat.node == self.me && older(seat.life)) {
+    fn handle_plan(&mut self, plan: Arc<Plan>, heartbeat_sent_at: Option<Nanos>, ctx: &mut Ctx<'_, Member>) {
+        let is_older = |incarnation: u32| incarnation < self.incarnation;
+        if plan.seats.iter().any(|seat| seat.node == self.me && is_older(seat.life)) {
             // The master does not know yet that this server has restarted.
             return;
         }
-        if let Some(sent) = sent {
-            self.right = self.right.max(sent.saturating_add(self.config.right()));
+        if let Some(heartbeat_sent_at) = heartbeat_sent_at {
+            self.lease_expiry =
+                self.lease_expiry.max(heartbeat_sent_at.saturating_add(self.config.lease_duration()));
         }
         if plan.epoch <= self.plan.epoch {
             return;
         }
-        let (place, tail) = (self.place(), self.is_tail());
+        let (old_position, was_tail) = (self.place(), self.is_tail());
         self.plan = plan;
-        self.link = Link { early: self.link.early.take(), ..Link::default() };
+        self.link = Link { early_report: self.link.early_report.take(), ..Link::default() };
         if self.place().is_none() {
             return self.leave(ctx);
         }
-        if self.place() == Some(0) && place != Some(0) {
+        if self.place() == Some(0) && old_position != Some(0) {
             ctx.notable(|| Text::new("chain-heads"));
         }
-        if self.is_tail() && !tail {
+        if self.is_tail() && !was_tail {
             ctx.notable(|| Text::new("chain-ends"));
         }
-        self.introduce(ctx);
-        if let Some((from, resume)) = self.link.early {
-            self.resume(from, resume, ctx);
+        self.report_position(ctx);
+        if let Some((from, resume)) = self.link.early_report {
+            self.handle_resume(from, resume, ctx);
         }
         self.advance(ctx);
-        self.again(0, ctx);
+        self.retry_waiting_reads(0, ctx);
     }
 
     /// Drops the state after the server was removed from the chain.
     fn leave(&mut self, ctx: &mut Ctx<'_, Member>) {
         (self.state, self.whole, self.ready) = (None, false, false);
-        (self.clean, self.durable, self.acked, self.copied) = (0, 0, 0, 0);
+        (self.clean, self.durable, self.acked, self.snapshot_last_write) = (0, 0, 0, 0);
         self.sent.clear();
-        self.again(0, ctx);
+        self.retry_waiting_reads(0, ctx);
     }
 
     /// Accepts a client's write at the head and assigns its sequence number.
@@ -182,36 +184,42 @@ impl Server {
         let answer = match self.apply(&Update { number: state.last + 1, request: *request }, ctx) {
             Applied::Fresh(_) => return,
             // The tail will answer.
-            Applied::Known(_) if self.sent.iter().any(|sent| same(&sent.update.request, request)) => return,
+            Applied::Known(_)
+                if self.sent.iter().any(|sent| is_same_operation(&sent.update.request, request)) =>
+            {
+                return;
+            }
             // The write predates this server's restart, so it is unknown whether the tail has it.
             Applied::Known(_) if !self.ready => Answer::Redirect(None),
-            done => done.answer(),
+            applied => applied.answer(),
         };
         Self::reply(request, answer, ctx);
     }
 
     fn apply(&mut self, update: &Update, ctx: &mut Ctx<'_, Member>) -> Applied {
         let Some(state) = &mut self.state else { return Applied::Expired };
-        let before = state.store.get(update.request.operation.key);
-        let done = state.apply(update);
-        if let Applied::Fresh(_) = done {
-            self.sent.push_back(Sent { update: *update, before, history: state.history });
+        let previous_value = state.store.get(update.request.operation.key);
+        let applied = state.apply(update);
+        if let Applied::Fresh(_) = applied {
+            self.sent.push_back(PendingWrite { update: *update, previous_value, history: state.history });
             self.disk.write(Write::Update(*update), ctx);
-            self.keep(update.number, ctx);
+            self.advance_when_durable(update.number, ctx);
         }
-        done
+        applied
     }
 
     fn handle(&mut self, from: NodeId, message: Chain, ctx: &mut Ctx<'_, Member>) {
-        let (now, before) = (self.plan.epoch, self.before() == Some(from));
+        let (current_epoch, is_from_predecessor) = (self.plan.epoch, self.predecessor() == Some(from));
         match message {
-            Chain::Plan(plan, sent) => self.learn(plan, sent, ctx),
-            Chain::Resume(resume) => self.resume(from, resume, ctx),
-            Chain::Copy(epoch, state) if epoch == now && before => self.restore(&state, ctx),
-            Chain::Update(epoch, update) if epoch == now && before => {
+            Chain::Plan(plan, sent) => self.handle_plan(plan, sent, ctx),
+            Chain::Resume(resume) => self.handle_resume(from, resume, ctx),
+            Chain::Copy(epoch, state) if epoch == current_epoch && is_from_predecessor => {
+                self.install_snapshot(&state, ctx)
+            }
+            Chain::Update(epoch, update) if epoch == current_epoch && is_from_predecessor => {
                 let Some(last) = self.state.as_ref().map(|state| state.last) else { return };
                 if update.number == last + 1
-                    || update.number > last && self.config.broken == Mistake::NoResend
+                    || update.number > last && self.config.broken == PlantedBug::NoResend
                 {
                     if update.number > last + 1 {
                         self.skipped.0 = Some((last, update.number - 1));
@@ -219,45 +227,50 @@ impl Server {
                     self.apply(&update, ctx);
                 } else if update.number > last {
                     // An update was lost. Report the position again with the next heartbeat.
-                    self.link.introduced = false;
+                    self.link.has_reported_position = false;
                 }
             }
-            Chain::Ack(epoch, number) if epoch == now && self.behind() == Some(from) => {
+            Chain::Ack(epoch, number) if epoch == current_epoch && self.successor() == Some(from) => {
                 self.acked = self.acked.max(number);
                 self.advance(ctx);
             }
             Chain::Ack(epoch, number) => {
-                let early =
-                    self.link.early.as_mut().filter(|(who, early)| *who == from && early.epoch == epoch);
+                let early = self
+                    .link
+                    .early_report
+                    .as_mut()
+                    .filter(|(sender, early)| *sender == from && early.epoch == epoch);
                 if let Some((_, resume)) = early {
                     resume.clean = resume.clean.max(number);
                 }
             }
-            Chain::Ask(epoch, client, operation) if epoch == now => self.tell(from, client, operation, ctx),
-            Chain::Version(epoch, client, operation, version) if epoch == now => {
-                self.hear(client, operation, version, ctx);
+            Chain::Ask(epoch, client, operation) if epoch == current_epoch => {
+                self.answer_version_query(from, client, operation, ctx)
             }
-            Chain::Pass(request) => self.request(&request, true, ctx),
+            Chain::Version(epoch, client, operation, version) if epoch == current_epoch => {
+                self.handle_version(client, operation, version, ctx);
+            }
+            Chain::Pass(request) => self.handle_request(&request, true, ctx),
             _ => {}
         }
     }
 }
 
 /// Whether two requests are attempts at the same operation.
-fn same(a: &Request, b: &Request) -> bool {
+fn is_same_operation(a: &Request, b: &Request) -> bool {
     (a.client, a.operation.number) == (b.client, b.operation.number)
 }
 
 impl Role<Member> for Server {
     fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Member>) {
         self.load(disk);
-        self.life = ctx.incarnation();
+        self.incarnation = ctx.incarnation();
         // After a restart, the server knows neither the chain nor which of its writes were committed.
-        self.ready = self.life == 0;
+        self.ready = self.incarnation == 0;
         if !self.ready {
-            (self.plan, self.link, self.right) = (Arc::default(), Link::default(), 0);
+            (self.plan, self.link, self.lease_expiry) = (Arc::default(), Link::default(), 0);
         }
-        self.beat(ctx);
+        self.send_heartbeat(ctx);
     }
 
     fn recall(&mut self, disk: &Disk) -> bool {
@@ -269,7 +282,7 @@ impl Role<Member> for Server {
     fn receive(&mut self, from: NodeId, message: Envelope<Chain>, ctx: &mut Ctx<'_, Member>) {
         self.disk.retry(ctx);
         match message {
-            Envelope::Client(ClientMessage::Request(request)) => self.request(&request, false, ctx),
+            Envelope::Client(ClientMessage::Request(request)) => self.handle_request(&request, false, ctx),
             Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
             Envelope::Server(message) => self.handle(from, message, ctx),
         }
@@ -277,18 +290,18 @@ impl Role<Member> for Server {
 
     fn timer(&mut self, (): (), ctx: &mut Ctx<'_, Member>) {
         self.disk.retry(ctx);
-        self.beat(ctx);
+        self.send_heartbeat(ctx);
     }
 
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Member>) {
-        for kept in self.disk.synced(ticket) {
-            self.kept(kept);
+        for synced in self.disk.synced(ticket) {
+            self.mark_durable(synced);
         }
         self.advance(ctx);
     }
 
     fn connection_lost(&mut self, peer: NodeId, _: &mut Ctx<'_, Member>) {
-        self.link.introduced &= self.before() != Some(peer);
+        self.link.has_reported_position &= self.predecessor() != Some(peer);
     }
 
     /// The master's messages cost no service time.
@@ -299,15 +312,15 @@ impl Role<Member> for Server {
     fn digest(&self) -> u64 {
         let (last, history) = self.state.as_ref().map_or((0, 0), |state| (state.last + 1, state.history));
         let counts =
-            [self.clean, self.durable, self.acked, self.sent.len() as u64, self.waiting.len() as u64];
+            [self.clean, self.durable, self.acked, self.sent.len() as u64, self.waiting_reads.len() as u64];
         let flags = u64::from(self.whole) << 1 | u64::from(self.ready);
         let digest = Digest::new().add(self.plan.epoch).add(last).add(history).all(counts);
-        digest.add(flags).add(self.asked).add(self.right).add(self.link.next.unwrap_or(0)).end()
+        digest.add(flags).add(self.asked).add(self.lease_expiry).add(self.link.next.unwrap_or(0)).end()
     }
 
     fn heap(&self) -> usize {
         let state = self.state.as_ref().map_or(0, |state| state.store.heap());
-        2_048 + state + self.sent.len() * size_of::<Sent>()
+        2_048 + state + self.sent.len() * size_of::<PendingWrite>()
     }
 
     fn observe(&self, _: &NodeStatus, detail: Detail) -> NodeView {

@@ -33,13 +33,13 @@ impl State {
     /// Applies a write, unless it is a duplicate.
     pub fn apply(&mut self, update: &Update) -> Applied {
         let (client, operation) = (update.request.client.0, &update.request.operation);
-        let done = self.store.apply(client, operation);
-        if let Applied::Fresh(_) = done {
+        let applied = self.store.apply(client, operation);
+        if let Applied::Fresh(_) = applied {
             self.last = update.number;
             let words = [self.history, u64::from(client), operation.number, operation.key, operation.value];
             self.history = digest::of(&words);
         }
-        done
+        applied
     }
 }
 

@@ -15,17 +15,17 @@ use super::state::Update;
 use super::*;
 
 /// The one-way network delay.
-const TRIP: Nanos = 7 * MILLISECOND;
+const LATENCY: Nanos = 7 * MILLISECOND;
 /// How long a sync takes.
 const SYNC: Nanos = 2 * MILLISECOND;
 
 /// A cluster with constant delays and no service time, so that latencies can be predicted exactly.
 fn baseline() -> SetupBuilder {
-    SetupBuilder::new(&CHAIN).no_service_time().sync_time(SYNC).constant_latency(TRIP)
+    SetupBuilder::new(&CHAIN).no_service_time().sync_time(SYNC).constant_latency(LATENCY)
 }
 
 /// A single client that waits one second between operations.
-fn calm(read_share: f64) -> Workload {
+fn single_client(read_share: f64) -> Workload {
     let think = Distribution::Constant(SECOND);
     Workload { clients: 1, arrivals: Arrivals::Closed, think, read_share, ..Workload::default() }
 }
@@ -35,9 +35,9 @@ fn costs(setup: &Setup) -> Vec<(Nanos, usize)> {
     let mut sim = cluster(setup);
     sim.listen(true);
     sim.run(10 * SECOND + SECOND / 2, u64::MAX);
-    let (mut seen, mut began, mut spans) = (Vec::new(), 0, Vec::new());
-    sim.drain(&mut seen);
-    for Observation { time, what, .. } in seen {
+    let (mut observations, mut began, mut spans) = (Vec::new(), 0, Vec::new());
+    sim.drain(&mut observations);
+    for Observation { time, what, .. } in observations {
         match what {
             ObservationKind::Invoke(..) => began = time,
             ObservationKind::Complete(_, outcome, _) => {
@@ -48,39 +48,41 @@ fn costs(setup: &Setup) -> Vec<(Nanos, usize)> {
         }
     }
     assert!(spans.len() >= 9, "{spans:?}");
-    let beats = [REQUESTS.len() as u8, REQUESTS.len() as u8 + 1];
+    let heartbeat_kinds = [REQUESTS.len() as u8, REQUESTS.len() as u8 + 1];
     let messages = |from: Nanos| {
-        let for_it = |record: &&netsplit_sim::trace::Record| {
+        let belongs_to_operation = |record: &&netsplit_sim::trace::Record| {
             record.kind == Kind::Arrive
-                && !beats.contains(&record.label)
+                && !heartbeat_kinds.contains(&record.label)
                 && (from..from + SECOND).contains(&record.sent)
         };
-        sim.core().trace.iter().filter(for_it).count()
+        sim.core().trace.iter().filter(belongs_to_operation).count()
     };
-    spans.into_iter().map(|(began, took)| (took, messages(began))).collect()
+    spans.into_iter().map(|(began, latency)| (latency, messages(began))).collect()
 }
 
 #[test]
-fn a_write_takes_as_long_as_its_way_down_the_chain() {
+fn write_latency_grows_with_the_chain_length() {
     for nodes in 1..=7 {
         // Client to head, down the chain, and tail to client. Every server syncs before it forwards the
         // write.
-        let way = Nanos::from(nodes + 1) * TRIP + Nanos::from(nodes) * SYNC;
+        let expected_latency = Nanos::from(nodes + 1) * LATENCY + Nanos::from(nodes) * SYNC;
         // The acknowledgments add one message per link, from the tail back to the head.
         let messages = 2 * nodes as usize;
-        for cost in costs(&baseline().nodes(nodes).choice("reads", "tail").workload(calm(0.0)).build()) {
-            assert_eq!(cost, (way, messages), "{nodes} servers");
+        for cost in
+            costs(&baseline().nodes(nodes).choice("reads", "tail").workload(single_client(0.0)).build())
+        {
+            assert_eq!(cost, (expected_latency, messages), "{nodes} servers");
         }
     }
 }
 
 #[test]
-fn a_read_is_passed_on_to_the_tail_or_answered_at_once() {
-    for cost in costs(&baseline().nodes(4).choice("reads", "tail").workload(calm(1.0)).build()) {
-        assert_eq!(cost, (3 * TRIP, 3));
+fn a_read_is_forwarded_to_the_tail_or_answered_locally() {
+    for cost in costs(&baseline().nodes(4).choice("reads", "tail").workload(single_client(1.0)).build()) {
+        assert_eq!(cost, (3 * LATENCY, 3));
     }
-    for cost in costs(&baseline().nodes(4).choice("reads", "any").workload(calm(1.0)).build()) {
-        assert_eq!(cost, (2 * TRIP, 2));
+    for cost in costs(&baseline().nodes(4).choice("reads", "any").workload(single_client(1.0)).build()) {
+        assert_eq!(cost, (2 * LATENCY, 2));
     }
 }
 
@@ -104,45 +106,45 @@ fn second_of_four(settings: &Settings) -> Bench<Member> {
     Bench::new(&Member::Replica(Box::new(server)), NodeId(1), 6).0
 }
 
-fn says(message: Chain) -> Envelope<Chain> {
+fn from_server(message: Chain) -> Envelope<Chain> {
     Envelope::Server(message)
 }
 
 #[test]
-fn what_a_lost_server_had_not_passed_on_is_sent_again() {
+fn writes_that_a_removed_server_had_not_forwarded_are_resent() {
     let mut bench = second_of_four(&Settings::default());
     for number in 1..=3 {
         assert!(
-            bench.receive(NodeId(0), says(Chain::Update(1, update(number)))).sent.is_empty(),
+            bench.receive(NodeId(0), from_server(Chain::Update(1, update(number)))).sent.is_empty(),
             "not on disk yet"
         );
-        let passed = bench.sync().expect("a sync is under way");
-        assert_eq!(passed.sent, [(NodeId(2), says(Chain::Update(1, update(number))))]);
+        let forwarded = bench.sync().expect("a sync is under way");
+        assert_eq!(forwarded.sent, [(NodeId(2), from_server(Chain::Update(1, update(number))))]);
     }
     // The tail has the first write, so n2 drops it from `sent` and acknowledges it to the head.
-    let acked = bench.receive(NodeId(2), says(Chain::Ack(1, 1)));
-    assert_eq!(acked.sent, [(NodeId(0), says(Chain::Ack(1, 1)))]);
+    let acked = bench.receive(NodeId(2), from_server(Chain::Ack(1, 1)));
+    assert_eq!(acked.sent, [(NodeId(0), from_server(Chain::Ack(1, 1)))]);
     // n3 is removed, and n4 has only the first write.
     let mut plan = Plan::first(&[NodeId(0), NodeId(1), NodeId(3)]);
     plan.epoch = 2;
-    let told = bench.receive(MASTER_NODE, says(Chain::Plan(Arc::new(plan), None)));
-    let here = Resume { epoch: 2, last: Some(3), clean: 1 };
-    assert_eq!(told.sent, [(NodeId(0), says(Chain::Resume(here)))]);
-    let there = Resume { epoch: 2, last: Some(1), clean: 1 };
-    let again = bench.receive(NodeId(3), says(Chain::Resume(there)));
-    assert_eq!(again.sent, [2, 3].map(|number| (NodeId(3), says(Chain::Update(2, update(number))))));
+    let reconfigured = bench.receive(MASTER_NODE, from_server(Chain::Plan(Arc::new(plan), None)));
+    let own_position = Resume { epoch: 2, last: Some(3), clean: 1 };
+    assert_eq!(reconfigured.sent, [(NodeId(0), from_server(Chain::Resume(own_position)))]);
+    let successor_position = Resume { epoch: 2, last: Some(1), clean: 1 };
+    let resent = bench.receive(NodeId(3), from_server(Chain::Resume(successor_position)));
+    assert_eq!(resent.sent, [2, 3].map(|number| (NodeId(3), from_server(Chain::Update(2, update(number))))));
     // Messages from n3 are now ignored.
-    assert!(bench.receive(NodeId(2), says(Chain::Ack(1, 3))).sent.is_empty());
+    assert!(bench.receive(NodeId(2), from_server(Chain::Ack(1, 3))).sent.is_empty());
 }
 
 #[test]
-fn a_server_asks_the_tail_where_its_newest_version_may_not_be_committed() {
+fn a_read_of_a_dirty_key_queries_the_tail() {
     let mut settings = Settings::defaults(Config::TABLE);
     settings.set("reads", Value::Choice("any")).expect("declared");
     let mut bench = second_of_four(&settings);
     let read =
         || Envelope::Client(netsplit_parts::client::ClientMessage::Request(request(9, Function::Read)));
-    let answers = |done: netsplit_sim::cluster::StepOutput<Envelope<Chain>, ()>| -> Vec<Option<u64>> {
+    let answers = |output: netsplit_sim::cluster::StepOutput<Envelope<Chain>, ()>| -> Vec<Option<u64>> {
         let answer = |(to, message): &(NodeId, Envelope<Chain>)| match message {
             Envelope::Client(netsplit_parts::client::ClientMessage::Reply(reply)) if *to == CLIENT => {
                 match reply.answer {
@@ -152,20 +154,20 @@ fn a_server_asks_the_tail_where_its_newest_version_may_not_be_committed() {
             }
             _ => None,
         };
-        done.sent.iter().filter_map(answer).collect()
+        output.sent.iter().filter_map(answer).collect()
     };
     assert_eq!(answers(bench.receive(CLIENT, read())), [None], "nothing was written");
-    bench.receive(NodeId(0), says(Chain::Update(1, update(1))));
-    bench.receive(NodeId(0), says(Chain::Update(1, update(2))));
-    let asks = bench.receive(CLIENT, read());
-    assert_eq!(asks.sent, [(NodeId(3), says(Chain::Ask(1, CLIENT, 9)))]);
+    bench.receive(NodeId(0), from_server(Chain::Update(1, update(1))));
+    bench.receive(NodeId(0), from_server(Chain::Update(1, update(2))));
+    let query = bench.receive(CLIENT, read());
+    assert_eq!(query.sent, [(NodeId(3), from_server(Chain::Ask(1, CLIENT, 9)))]);
     // The tail has only the first write, so the read returns that value although n2 has a newer one.
-    assert_eq!(answers(bench.receive(NodeId(3), says(Chain::Version(1, CLIENT, 9, 1)))), [Some(101)]);
+    assert_eq!(answers(bench.receive(NodeId(3), from_server(Chain::Version(1, CLIENT, 9, 1)))), [Some(101)]);
 }
 
 /// Injects crashes, partitions and pauses for ten seconds, on the master too, and checks the invariants and
 /// recovery. Returns the number of removed servers and the number of successful operations afterward.
-fn storm(seed: u64) -> Result<(usize, usize), String> {
+fn run_with_faults(seed: u64) -> Result<(usize, usize), String> {
     let workload = Workload { rate: 60.0, retries: 2, keys: 3, ..Workload::default() };
     let mut setup = baseline()
         .nodes(2 + (seed % 4) as u32)
@@ -182,12 +184,12 @@ fn storm(seed: u64) -> Result<(usize, usize), String> {
         sim.schedule_fault(fault);
     }
     sim.run(18 * SECOND, u64::MAX);
-    let (mut seen, mut notes, mut answered) = (Vec::new(), Vec::new(), 0);
-    sim.drain(&mut seen);
-    for Observation { time, node, what, .. } in seen {
+    let (mut observations, mut notes, mut answered) = (Vec::new(), Vec::new(), 0);
+    sim.drain(&mut observations);
+    for Observation { time, node, what, .. } in observations {
         match what {
-            ObservationKind::Breach(breach) => {
-                return Err(format!("seed {seed}: {notes:#?}, at {time} ns {breach:?}"));
+            ObservationKind::Breach(violation) => {
+                return Err(format!("seed {seed}: {notes:#?}, at {time} ns {violation:?}"));
             }
             ObservationKind::Complete(_, Outcome::Ok(_), _) => answered += usize::from(time > 15 * SECOND),
             ObservationKind::Note(text, true) => notes.push((time / MILLISECOND, node.0, text.id)),
@@ -202,10 +204,10 @@ fn storm(seed: u64) -> Result<(usize, usize), String> {
 
 #[test]
 fn the_chain_survives_schedules_of_crashes_and_cuts() {
-    let runs: Vec<Result<(usize, usize), String>> = seeds(80, 300).range().map(storm).collect();
-    let wrong: Vec<&String> = runs.iter().filter_map(|run| run.as_ref().err()).collect();
-    assert!(wrong.is_empty(), "{} of {}, first {}", wrong.len(), runs.len(), wrong[0]);
-    let (out, answered) = runs.iter().flatten().fold((0, 0), |sum, run| (sum.0 + run.0, sum.1 + run.1));
-    println!("{} schedules: {out} servers taken out, {answered} answers afterwards", runs.len());
-    assert!(out > runs.len(), "{out}");
+    let runs: Vec<Result<(usize, usize), String>> = seeds(80, 300).range().map(run_with_faults).collect();
+    let failures: Vec<&String> = runs.iter().filter_map(|run| run.as_ref().err()).collect();
+    assert!(failures.is_empty(), "{} of {}, first {}", failures.len(), runs.len(), failures[0]);
+    let (removed, answered) = runs.iter().flatten().fold((0, 0), |sum, run| (sum.0 + run.0, sum.1 + run.1));
+    println!("{} schedules: {removed} servers taken out, {answered} answers afterwards", runs.len());
+    assert!(removed > runs.len(), "{removed}");
 }

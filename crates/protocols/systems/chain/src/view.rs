@@ -28,13 +28,13 @@ fn name(node: NodeId) -> String {
 }
 
 pub(super) fn server(server: &Server, detail: Detail) -> NodeView {
-    let (head, tail) = (server.place() == Some(0), server.is_tail());
+    let (is_head, is_tail) = (server.place() == Some(0), server.is_tail());
     let role = match server.place() {
         None => "role-out",
         Some(_) if !server.whole => "role-joining",
-        Some(_) if head && tail => "role-only",
-        Some(_) if head => "role-head",
-        Some(_) if tail => "role-tail",
+        Some(_) if is_head && is_tail => "role-only",
+        Some(_) if is_head => "role-head",
+        Some(_) if is_tail => "role-tail",
         Some(_) => "role-middle",
     };
     let mut view = NodeView::new(Body::Ring, role);
@@ -76,19 +76,19 @@ impl Overview for Member {
     fn overview(nodes: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         let mut view = ClusterView::default();
         let mut measured = Measured::default();
-        for (at, node) in nodes {
+        for (index, node) in nodes {
             if let Some(master) = node.master() {
                 measured.length = master.plan.seats.len() as f64;
             }
-            let Some(server) = node.replica().filter(|_| up[*at]) else { continue };
+            let Some(server) = node.replica().filter(|_| up[*index]) else { continue };
             measured.pending = measured.pending.max(server.sent.len() as f64);
             measured.asked += server.asked as f64;
-            let label = || name(NodeId(*at as u32));
+            let label = || name(NodeId(*index as u32));
             if server.place() == Some(0) {
-                view.bands.push(("heads", label(), *at as u32 + 1));
+                view.bands.push(("heads", label(), *index as u32 + 1));
             }
             if server.is_tail() {
-                view.bands.push(("tails", label(), *at as u32 + 1));
+                view.bands.push(("tails", label(), *index as u32 + 1));
             }
         }
         view.values = measured.values();
@@ -101,11 +101,14 @@ impl Overview for Member {
 
     /// The committed data, as each server in the chain sees it.
     fn data(nodes: &[(usize, &Self)], up: &[bool]) -> StoredData {
-        let servers = nodes.iter().filter(|(at, _)| up[*at]).filter_map(|(_, node)| node.replica());
-        let held = |server: &Server| {
+        let servers = nodes.iter().filter(|(index, _)| up[*index]).filter_map(|(_, node)| node.replica());
+        let committed_values = |server: &Server| {
             let keys = server.state.iter().flat_map(|state| state.store.iter());
             keys.filter_map(|(key, _)| Some((key, server.value(key, server.clean)?))).collect()
         };
-        StoredData { versions: None, replicas: servers.filter(|server| server.whole).map(held).collect() }
+        StoredData {
+            versions: None,
+            replicas: servers.filter(|server| server.whole).map(committed_values).collect(),
+        }
     }
 }

@@ -24,7 +24,8 @@ struct Chain<'a> {
 
 pub(super) fn build(nodes: &[(usize, &Member)], context: &SceneContext<'_>) -> Scene {
     let mut scene = Scene::default();
-    let Some((master_node, master)) = nodes.iter().find_map(|(at, node)| Some((*at as u32, node.master()?)))
+    let Some((master_node, master)) =
+        nodes.iter().find_map(|(index, node)| Some((*index as u32, node.master()?)))
     else {
         return scene;
     };

@@ -57,7 +57,7 @@ fn versions(server: &Server, key: u64) -> Vec<Chip> {
 }
 
 fn is_asking(server: &Server) -> bool {
-    server.ready && !server.is_tail() && !server.waiting.is_empty()
+    server.ready && !server.is_tail() && !server.waiting_reads.is_empty()
 }
 
 fn reads(server: &Server) -> Note {
