@@ -4,7 +4,7 @@ use netsplit_sim::digest::Digest;
 use netsplit_sim::node::{NodeId, Storage};
 use netsplit_sim::small::{Map, Set};
 
-use super::message::{Held, Update};
+use super::message::{TaggedValue, Update};
 use netsplit_parts::chunked::Chunked;
 
 /// A disk write.
@@ -20,11 +20,11 @@ pub enum Change {
 #[derive(Clone, Debug, Default)]
 pub struct Copies {
     /// The newest version of each key.
-    pub held: Map<u64, Held>,
+    pub held: Map<u64, TaggedValue>,
     /// The keys that await handoff, with their intended servers.
     pub hints: Set<(u64, NodeId)>,
     /// Every version ever stored, for the checkers.
-    pub told: Chunked<(u64, Held)>,
+    pub told: Chunked<(u64, TaggedValue)>,
 }
 
 impl Storage for Copies {
@@ -33,10 +33,10 @@ impl Storage for Copies {
 
     fn apply(&mut self, write: Change) {
         match write {
-            Change::Kept(Update { key, held, home }) => {
-                let newest = self.held.get_or_insert_with(key, || held);
-                *newest = held.max(*newest);
-                self.told.push((key, held));
+            Change::Kept(Update { key, held: tagged, home }) => {
+                let newest = self.held.get_or_insert_with(key, || tagged);
+                *newest = tagged.max(*newest);
+                self.told.push((key, tagged));
                 if let Some(home) = home {
                     self.hints.add((key, home));
                 }
@@ -56,16 +56,16 @@ impl Copies {
     #[must_use]
     pub fn digest(&self) -> u64 {
         let hints = self.hints.keys().flat_map(|(key, home)| [*key, u64::from(home.0)]);
-        let held = self.held.iter().flat_map(|(key, held)| {
-            [*key, held.tag.time, u64::from(held.tag.writer), held.tag.operation, held.value]
+        let tagged = self.held.iter().flat_map(|(key, tagged)| {
+            [*key, tagged.tag.time, u64::from(tagged.tag.writer), tagged.tag.operation, tagged.value]
         });
-        Digest::new().all(held).all(hints).add(self.told.len() as u64).end()
+        Digest::new().all(tagged).all(hints).add(self.told.len() as u64).end()
     }
 
     /// The approximate size of a clone, in bytes.
     #[must_use]
     pub fn heap(&self) -> usize {
-        self.held.len() * size_of::<(u64, Held)>()
+        self.held.len() * size_of::<(u64, TaggedValue)>()
             + self.hints.len() * size_of::<(u64, NodeId)>()
             + self.told.heap()
     }

@@ -13,6 +13,7 @@
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
 mod capabilities;
+mod compat;
 mod coordinator;
 mod copies;
 mod message;
@@ -32,9 +33,10 @@ use netsplit_sim::view::{Arg, Text};
 use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::CAPABILITIES;
-pub use coordinator::Open;
+pub use compat::*;
+pub use coordinator::PendingOperation;
 pub use copies::Copies;
-pub use message::{Held, Quorum, Tag, Update};
+pub use message::{Quorum, Tag, TaggedValue, Update};
 pub use server::Server;
 pub use watch::Watch;
 
@@ -86,13 +88,13 @@ parameters! {
         w: u32 = count(0, 0, 15),
         write_back: bool = switch(true),
         tags: Tags = Tags::OPTION,
-        coordinator: Place = Place::OPTION,
-        ask: Ask = Ask::OPTION,
+        coordinator: CoordinatorPlacement = CoordinatorPlacement::OPTION,
+        ask: ContactPolicy = ContactPolicy::OPTION,
         sloppy: bool = switch(false),
         patience: Nanos = duration(100 * MILLISECOND, MILLISECOND, 3600 * SECOND),
         service: Nanos = duration(0, 0, SECOND).in_group("machine"),
         sync: Distribution = distribution(DefaultDistribution::Constant(0), 10 * SECOND).in_group("machine"),
-        broken: Mistake = Mistake::OPTION.in_group("broken"),
+        broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
     }
 }
 
@@ -108,7 +110,7 @@ choices! {
 
 choices! {
     /// Which node coordinates a client's operations.
-    pub enum Place {
+    pub enum CoordinatorPlacement {
         /// The client itself.
         Client = "client",
         /// Whichever server the client contacts, which varies by request.
@@ -120,7 +122,7 @@ choices! {
 
 choices! {
     /// Which servers the coordinator contacts.
-    pub enum Ask {
+    pub enum ContactPolicy {
         /// All replicas.
         All = "all",
         /// A random quorum, drawn again for each step.
@@ -130,7 +132,7 @@ choices! {
 
 choices! {
     /// A planted bug.
-    pub enum Mistake {
+    pub enum PlantedBug {
         /// No bug.
         Nothing = "none",
         /// A writer skips the query, and increments the highest tag that it has seen itself.
@@ -143,7 +145,7 @@ impl Config {
     #[must_use]
     pub fn quorums(&self, servers: u32) -> (u32, u32) {
         let copies = self.copies.min(servers);
-        let size = |said: u32| if said == 0 { copies / 2 + 1 } else { said.min(copies) };
+        let size = |configured: u32| if configured == 0 { copies / 2 + 1 } else { configured.min(copies) };
         (size(self.r), size(self.w))
     }
 }
@@ -156,31 +158,31 @@ const fn promise(id: &'static str, aspect: Aspect, assuming: &'static [Condition
 fn spare_replicas(settings: &Settings, servers: u32) -> u32 {
     let config = Config::of(settings);
     let (r, w) = config.quorums(servers);
-    let can_avoid_any = config.ask == Ask::All && config.coordinator != Place::First;
+    let can_avoid_any = config.ask == ContactPolicy::All && config.coordinator != CoordinatorPlacement::First;
     if can_avoid_any { config.copies.min(servers) - r.max(w) } else { 0 }
 }
 
 fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);
     let (r, w) = config.quorums(config.copies);
-    let meet = r + w > config.copies && !config.sloppy;
+    let quorums_overlap = r + w > config.copies && !config.sloppy;
     let majority = config.copies / 2 + 1;
     let clocks = &[Condition::NoDiskLost, Condition::ClocksLeftAlone, Condition::SameRate];
-    let (fresh, asks) = match config.tags {
+    let (fresh, queries_tags) = match config.tags {
         Tags::Query => (&[Condition::NoDiskLost][..], true),
         Tags::Clock => (&clocks[..], false),
     };
-    let live: &[Condition] = if r.max(w) <= majority && config.ask == Ask::All {
+    let live: &[Condition] = if r.max(w) <= majority && config.ask == ContactPolicy::All {
         &[Condition::MajorityConnected]
     } else {
         &[Condition::AllReachable]
     };
     vec![
         Promise {
-            promised: meet && config.write_back && asks,
+            promised: quorums_overlap && config.write_back && queries_tags,
             ..promise("linearizable", Aspect::Consistency, &[Condition::NoDiskLost])
         },
-        Promise { promised: meet, ..promise("fresh_reads", Aspect::Consistency, fresh) },
+        Promise { promised: quorums_overlap, ..promise("fresh_reads", Aspect::Consistency, fresh) },
         Promise {
             promised: w >= majority && !config.sloppy,
             ..promise("durable", Aspect::Durability, &[Condition::FewDisksLost])
@@ -194,14 +196,14 @@ fn warnings(setup: &Setup) -> Vec<Text> {
     let (config, workload) = (Config::of(&setup.settings), &setup.workload);
     let copies = f64::from(config.copies.min(setup.nodes));
     let (r, w) = config.quorums(setup.nodes);
-    let asked = if config.ask == Ask::All { copies } else { f64::from(r.max(w)) };
+    let contacted = if config.ask == ContactPolicy::All { copies } else { f64::from(r.max(w)) };
     let rounds = if config.write_back || config.tags == Tags::Query { 2.0 } else { 1.0 };
     let coordinated_share = match config.coordinator {
-        Place::Client => 0.0,
-        Place::Asked => 1.0 / f64::from(setup.nodes),
-        Place::First => 1.0,
+        CoordinatorPlacement::Client => 0.0,
+        CoordinatorPlacement::Asked => 1.0 / f64::from(setup.nodes),
+        CoordinatorPlacement::First => 1.0,
     };
-    let messages = rounds * asked / copies + coordinated_share * (1.0 + rounds * asked);
+    let messages = rounds * contacted / copies + coordinated_share * (1.0 + rounds * contacted);
     let work = messages * config.service as f64;
     let overloaded = match workload.arrivals {
         Arrivals::Open => work * workload.rate >= SECOND as f64,
@@ -218,17 +220,17 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let config = Arc::new(Config::of(&setup.settings));
     let nodes = servers.iter().map(|me| {
         let name = format!("n{}", me.0 + 1);
-        let own = Arc::new(Config::of(setup.settings_of(&name)));
+        let node_config = Arc::new(Config::of(setup.settings_of(&name)));
         let mut meta = setup.meta(name, 0);
-        (meta.workers, meta.sync) = (1, own.sync.clone());
-        let keeps = me.0 < own.copies;
-        (meta, Server::new(own, Arc::clone(&servers), keeps))
+        (meta.workers, meta.sync) = (1, node_config.sync.clone());
+        let is_replica = me.0 < node_config.copies;
+        (meta, Server::new(node_config, Arc::clone(&servers), is_replica))
     });
     let nodes = nodes.collect();
     let (targets, route) = match config.coordinator {
-        Place::Client => (servers.to_vec(), Route::Own),
-        Place::Asked => (servers.to_vec(), Route::Any),
-        Place::First => (vec![NodeId(0)], Route::Sticky),
+        CoordinatorPlacement::Client => (servers.to_vec(), Route::Own),
+        CoordinatorPlacement::Asked => (servers.to_vec(), Route::Any),
+        CoordinatorPlacement::First => (vec![NodeId(0)], Route::Sticky),
     };
     let mut clients =
         ClientConfig::new(setup.workload.clone(), targets, route).with_objects(QUORUM_REGISTERS.operations);
@@ -236,7 +238,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     clients.careful = true;
     clients.tells_patience = true;
     clients.opaque = true;
-    if config.coordinator == Place::Client {
+    if config.coordinator == CoordinatorPlacement::Client {
         return library_cluster(setup, nodes, clients, 1, || {
             Server::new(Arc::clone(&config), Arc::clone(&servers), false)
         });

@@ -17,7 +17,7 @@ pub struct Tag {
 
 /// A version of a key.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Held {
+pub struct TaggedValue {
     /// Its tag.
     pub tag: Tag,
     /// Its value.
@@ -30,7 +30,7 @@ pub struct Update {
     /// The key.
     pub key: u64,
     /// The version.
-    pub held: Held,
+    pub held: TaggedValue,
     /// The silent server for which the receiver stands in.
     pub home: Option<NodeId>,
 }
@@ -41,7 +41,7 @@ messages! {
         /// Requests a server's version of a key.
         Read(u64, u64): VoteRequest Diamond,
         /// The server's version, if it has one.
-        Response(u64, Option<Held>): Vote Triangle,
+        Response(u64, Option<TaggedValue>): Vote Triangle,
         /// Asks a server to store a version, unless it has a newer one.
         Write(u64, Update): Append Square,
         /// Confirms that this version or a newer one is on disk.

@@ -11,7 +11,7 @@ use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
-use super::coordinator::{Done, Open};
+use super::coordinator::{CompletedOperation, PendingOperation, RequestId};
 use super::copies::{Change, Copies};
 use super::message::{Quorum, Update};
 use super::scene::RecordLog;
@@ -44,46 +44,46 @@ pub struct Server {
     pub copies: Copies,
     disk: Durable<(NodeId, u64), Change>,
     /// The handoffs in flight and their targets, by step id.
-    returns: Map<u64, (Update, NodeId)>,
-    returning: bool,
+    handoffs: Map<u64, (Update, NodeId)>,
+    is_handoff_timer_set: bool,
     /// The operations that it coordinates, by current step id.
-    pub open: Map<u64, Open>,
+    pub open: Map<u64, PendingOperation>,
     /// The number of steps begun since the last start.
-    pub(super) steps: u64,
+    pub(super) step_count: u64,
     /// The highest tag that it has seen as a coordinator.
-    pub(super) highest: u64,
+    pub(super) highest_tag: u64,
     /// The number of responses and acknowledgments sent since the last start.
     pub answers: u64,
     /// Recent client requests, because the network may duplicate datagrams.
-    pub(super) recent: VecDeque<(NodeId, u64, u32)>,
+    pub(super) recent_requests: VecDeque<RequestId>,
     /// The id and key of the operation that the latest event began.
-    pub(super) begun: Option<(u64, u64)>,
+    pub(super) just_begun: Option<(u64, u64)>,
     /// The operation that the latest event ended.
-    pub(super) done: Option<Done>,
+    pub(super) just_completed: Option<CompletedOperation>,
     /// The number of first reads after a client's own write, and how many of them missed that write.
     pub checked: (u64, u64),
     pub(super) completed: DisplayOnly<RecordLog>,
 }
 
 impl Server {
-    /// Creates a server, which is a replica if `keeps` is set.
-    pub(super) fn new(config: Arc<Config>, servers: Arc<[NodeId]>, keeps: bool) -> Self {
+    /// Creates a server, which is a replica if `is_replica` is set.
+    pub(super) fn new(config: Arc<Config>, servers: Arc<[NodeId]>, is_replica: bool) -> Self {
         Self {
-            keeps,
+            keeps: is_replica,
             quorums: config.quorums(servers.len() as u32),
             config,
             servers,
             copies: Copies::default(),
             disk: Durable::default(),
-            returns: Map::new(),
-            returning: false,
+            handoffs: Map::new(),
+            is_handoff_timer_set: false,
             open: Map::new(),
-            steps: 0,
-            highest: 0,
+            step_count: 0,
+            highest_tag: 0,
             answers: 0,
-            recent: VecDeque::new(),
-            begun: None,
-            done: None,
+            recent_requests: VecDeque::new(),
+            just_begun: None,
+            just_completed: None,
             checked: (0, 0),
             completed: DisplayOnly::default(),
         }
@@ -96,17 +96,17 @@ impl Server {
     }
 
     /// Returns a step id that is unique on this server, even across restarts.
-    pub(super) fn step(&mut self, ctx: &Ctx<'_, Self>) -> u64 {
-        self.steps += 1;
-        u64::from(ctx.incarnation()) << 32 | self.steps
+    pub(super) fn next_step_id(&mut self, ctx: &Ctx<'_, Self>) -> u64 {
+        self.step_count += 1;
+        u64::from(ctx.incarnation()) << 32 | self.step_count
     }
 
-    fn change(&mut self, change: Change, ctx: &mut Ctx<'_, Self>) {
+    fn apply_change(&mut self, change: Change, ctx: &mut Ctx<'_, Self>) {
         self.copies.apply(change);
         self.disk.write(change, ctx);
     }
 
-    fn keep(&mut self, from: NodeId, step: u64, update: Update, ctx: &mut Ctx<'_, Self>) {
+    fn handle_write(&mut self, from: NodeId, step: u64, update: Update, ctx: &mut Ctx<'_, Self>) {
         let newest = self.copies.held.get(&update.key).copied();
         if newest.is_some_and(|newest| newest.tag > update.held.tag) {
             let newest = newest.unwrap_or_default();
@@ -117,51 +117,53 @@ impl Server {
             });
         }
         if newest != Some(update.held) || update.home.is_some() {
-            self.change(Change::Kept(update), ctx);
+            self.apply_change(Change::Kept(update), ctx);
         }
         if update.home.is_some() {
-            self.await_return(ctx);
+            self.schedule_handoff(ctx);
         }
         if let Some((to, step)) = self.disk.when_durable((from, step), ctx) {
-            self.say(to, Quorum::Ack(step), ctx);
+            self.respond(to, Quorum::Ack(step), ctx);
         }
     }
 
-    fn say(&mut self, to: NodeId, answer: Quorum, ctx: &mut Ctx<'_, Self>) {
+    fn respond(&mut self, to: NodeId, answer: Quorum, ctx: &mut Ctx<'_, Self>) {
         self.answers += 1;
         ctx.send(to, Envelope::Server(answer));
     }
 
     /// Ensures that the handoff timer is running.
-    fn await_return(&mut self, ctx: &mut Ctx<'_, Self>) {
-        if !self.returning {
-            self.returning = true;
+    fn schedule_handoff(&mut self, ctx: &mut Ctx<'_, Self>) {
+        if !self.is_handoff_timer_set {
+            self.is_handoff_timer_set = true;
             ctx.set_timer(self.config.patience, Timer::Return);
         }
     }
 
-    fn hand_over(&mut self, ctx: &mut Ctx<'_, Self>) {
-        self.returning = false;
-        self.returns = Map::new();
+    fn hand_off_hints(&mut self, ctx: &mut Ctx<'_, Self>) {
+        self.is_handoff_timer_set = false;
+        self.handoffs = Map::new();
         let hints: Vec<(u64, NodeId)> = self.copies.hints.keys().copied().collect();
         for (key, home) in hints {
-            let Some(held) = self.copies.held.get(&key).copied() else { continue };
-            let (step, update) = (self.step(ctx), Update { key, held, home: None });
-            self.returns.insert(step, (update, home));
+            let Some(tagged) = self.copies.held.get(&key).copied() else { continue };
+            let (step, update) = (self.next_step_id(ctx), Update { key, held: tagged, home: None });
+            self.handoffs.insert(step, (update, home));
             ctx.send(home, Envelope::Server(Quorum::Write(step, update)));
-            self.await_return(ctx);
+            self.schedule_handoff(ctx);
         }
     }
 
-    fn acknowledged(&mut self, from: NodeId, step: u64, ctx: &mut Ctx<'_, Self>) {
-        let Some((update, home)) = self.returns.remove(&step) else { return self.ack(from, step, ctx) };
+    fn handle_ack(&mut self, from: NodeId, step: u64, ctx: &mut Ctx<'_, Self>) {
+        let Some((update, home)) = self.handoffs.remove(&step) else {
+            return self.handle_write_ack(from, step, ctx);
+        };
         // If a newer version has arrived since, keep the hint so that it is handed off next.
         if self.copies.held.get(&update.key) == Some(&update.held) {
             ctx.notable(|| {
                 let text = Text::new("quorum-returned").with("key", names::format_key(update.key));
                 text.with("home", home)
             });
-            self.change(Change::Returned(update.key, home), ctx);
+            self.apply_change(Change::Returned(update.key, home), ctx);
         }
     }
 }
@@ -175,7 +177,7 @@ impl Node for Server {
     fn start(&mut self, disk: &Copies, ctx: &mut Ctx<'_, Self>) {
         self.recall(disk);
         if !self.copies.hints.is_empty() {
-            self.await_return(ctx);
+            self.schedule_handoff(ctx);
         }
     }
 
@@ -185,33 +187,33 @@ impl Node for Server {
     }
 
     fn receive(&mut self, from: NodeId, message: Envelope<Quorum>, ctx: &mut Ctx<'_, Self>) {
-        (self.begun, self.done) = (None, None);
+        (self.just_begun, self.just_completed) = (None, None);
         self.disk.retry(ctx);
         match message {
             Envelope::Client(ClientMessage::Request(request)) => self.begin(request, ctx),
             Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
             Envelope::Server(Quorum::Read(step, key)) => {
-                let held = self.copies.held.get(&key).copied();
-                self.say(from, Quorum::Response(step, held), ctx);
+                let tagged = self.copies.held.get(&key).copied();
+                self.respond(from, Quorum::Response(step, tagged), ctx);
             }
-            Envelope::Server(Quorum::Response(step, held)) => self.response(from, step, held, ctx),
-            Envelope::Server(Quorum::Write(step, update)) => self.keep(from, step, update, ctx),
-            Envelope::Server(Quorum::Ack(step)) => self.acknowledged(from, step, ctx),
+            Envelope::Server(Quorum::Response(step, tagged)) => self.handle_response(from, step, tagged, ctx),
+            Envelope::Server(Quorum::Write(step, update)) => self.handle_write(from, step, update, ctx),
+            Envelope::Server(Quorum::Ack(step)) => self.handle_ack(from, step, ctx),
         }
     }
 
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Self>) {
-        (self.begun, self.done) = (None, None);
+        (self.just_begun, self.just_completed) = (None, None);
         self.disk.retry(ctx);
         match timer {
-            Timer::Silent(step) => self.replace_silent(step, ctx),
-            Timer::Return => self.hand_over(ctx),
+            Timer::Silent(step) => self.contact_fallbacks(step, ctx),
+            Timer::Return => self.hand_off_hints(ctx),
         }
     }
 
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Self>) {
         for (to, step) in self.disk.synced(ticket) {
-            self.say(to, Quorum::Ack(step), ctx);
+            self.respond(to, Quorum::Ack(step), ctx);
         }
     }
 
@@ -222,22 +224,22 @@ impl Node for Server {
     fn digest(&self) -> u64 {
         let open = self.open.iter().map(|(step, open)| digest::of(&[*step, open.digest()]));
         let counts = [
-            self.steps,
-            self.highest,
+            self.step_count,
+            self.highest_tag,
             self.checked.0,
             self.checked.1,
-            self.returns.len() as u64,
+            self.handoffs.len() as u64,
             self.answers,
         ];
         Digest::new().add(self.copies.digest()).all(open).all(counts).end()
     }
 
     fn heap(&self) -> usize {
-        let open: usize = self.open.values().map(Open::heap).sum();
-        self.copies.heap() + open + self.recent.len() * size_of::<(NodeId, u64, u32)>() + 1_024
+        let open: usize = self.open.values().map(PendingOperation::heap).sum();
+        self.copies.heap() + open + self.recent_requests.len() * size_of::<RequestId>() + 1_024
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::server(self, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        view::server(self, status, detail)
     }
 }

@@ -23,7 +23,7 @@ fn settings(params: &[(&str, Value)]) -> Settings {
 }
 
 /// A single client that pauses for a second between operations.
-fn calm(read_share: f64) -> Workload {
+fn single_client(read_share: f64) -> Workload {
     let think = Distribution::Constant(SECOND);
     // Stop early, so that all operations have finished when messages are counted.
     let stop = 9 * SECOND;
@@ -42,58 +42,60 @@ fn calm(read_share: f64) -> Workload {
 const KINDS: [u8; 4] = [2, 3, 4, 5];
 
 /// A one-way delay that is different for each message kind and replica (ns).
-fn trip(kind: usize, copy: u32) -> Nanos {
-    const EACH: [[u64; 7]; 4] = [
+fn one_way_delay(kind: usize, copy: u32) -> Nanos {
+    const DELAYS_MS: [[u64; 7]; 4] = [
         [9, 3, 17, 5, 40, 2, 23],
         [4, 31, 6, 12, 1, 8, 2],
         [14, 5, 2, 33, 7, 21, 3],
         [1, 11, 19, 2, 26, 3, 13],
     ];
-    EACH[kind][copy as usize] * MILLISECOND + Nanos::from(copy) + 1
+    DELAYS_MS[kind][copy as usize] * MILLISECOND + Nanos::from(copy) + 1
 }
 
 /// The latency of each operation, and the mean number of messages per operation.
 fn costs(setup: &mut Setup) -> (Vec<Nanos>, f64) {
     let client = setup.nodes;
     for copy in 0..setup.nodes {
-        for (ways, (from, to)) in [([0, 2], (client, copy)), ([1, 3], (copy, client))] {
-            let own = |kind: usize| LatencyOverride {
+        for (kinds, (from, to)) in [([0, 2], (client, copy)), ([1, 3], (copy, client))] {
+            let latency_override = |kind: usize| LatencyOverride {
                 kind: KINDS[kind],
-                latency: Distribution::Constant(trip(kind, copy)),
+                latency: Distribution::Constant(one_way_delay(kind, copy)),
                 adds: false,
             };
             let profile = Profile::new(Distribution::Constant(0), Transport::Datagram);
-            setup.network.profiles.push(Profile { own: ways.map(own).to_vec(), ..profile });
+            setup.network.profiles.push(Profile { own: kinds.map(latency_override).to_vec(), ..profile });
             setup.network.by_link.insert((from, to), setup.network.profiles.len() as u16 - 1);
         }
     }
     let mut sim = cluster(setup);
     sim.listen(true);
     sim.run(9 * SECOND + SECOND / 2, u64::MAX);
-    let (mut seen, mut began, mut took) = (Vec::new(), 0, Vec::new());
-    sim.drain(&mut seen);
-    for Observation { time, what, .. } in seen {
+    let (mut observations, mut began, mut latencies) = (Vec::new(), 0, Vec::new());
+    sim.drain(&mut observations);
+    for Observation { time, what, .. } in observations {
         match what {
             ObservationKind::Invoke(..) => began = time,
-            ObservationKind::Complete(_, Outcome::Ok(_), _) => took.push(time - began),
+            ObservationKind::Complete(_, Outcome::Ok(_), _) => latencies.push(time - began),
             _ => {}
         }
     }
     let messages = sim.core().trace.iter().filter(|record| record.kind == Kind::Arrive).count();
-    assert!(took.len() >= 8, "{took:?}");
-    let each = messages as f64 / took.len() as f64;
-    (took, each)
+    assert!(latencies.len() >= 8, "{latencies:?}");
+    let messages_per_operation = messages as f64 / latencies.len() as f64;
+    (latencies, messages_per_operation)
 }
 
 /// The round-trip time of the n-th fastest replica.
-fn nth(copies: u32, [there, back]: [usize; 2], needed: u32, disk: Nanos) -> Nanos {
-    let mut trips: Vec<Nanos> = (0..copies).map(|copy| trip(there, copy) + disk + trip(back, copy)).collect();
+fn nth_round_trip(copies: u32, [request_kind, response_kind]: [usize; 2], needed: u32, disk: Nanos) -> Nanos {
+    let mut trips: Vec<Nanos> = (0..copies)
+        .map(|copy| one_way_delay(request_kind, copy) + disk + one_way_delay(response_kind, copy))
+        .collect();
     trips.sort_unstable();
     trips[needed as usize - 1]
 }
 
 #[test]
-fn reads_and_writes_take_as_long_as_the_answers_that_they_need() {
+fn latency_is_that_of_the_slowest_response_in_the_quorum() {
     let disk = 2 * MILLISECOND;
     for copies in 1..=7 {
         for (r, w) in [(1, 1), (1, copies), (copies, 1), (copies / 2 + 1, copies / 2 + 1)] {
@@ -107,7 +109,8 @@ fn reads_and_writes_take_as_long_as_the_answers_that_they_need() {
                     ("sync", Value::Law(Distribution::Constant(disk))),
                 ]
             };
-            let (read, write) = (nth(copies, [0, 1], r, 0), nth(copies, [2, 3], w, disk));
+            let (read, write) =
+                (nth_round_trip(copies, [0, 1], r, 0), nth_round_trip(copies, [2, 3], w, disk));
             let cost = |params: &[(&str, Value)], share| {
                 costs(
                     &mut SetupBuilder::new(&QUORUM_REGISTERS)
@@ -115,28 +118,31 @@ fn reads_and_writes_take_as_long_as_the_answers_that_they_need() {
                         .params(params)
                         .latency(Distribution::Constant(0))
                         .datagrams()
-                        .workload(calm(share))
+                        .workload(single_client(share))
                         .build(),
                 )
             };
             // The two extra messages are the request and reply inside the client.
-            let each = f64::from(copies) * 2.0;
-            for (params, share, took, messages) in [
-                (params(false, "clock"), 0.0, write, 2.0 + each),
-                (params(true, "query"), 0.0, read + write, 2.0 + 2.0 * each),
-                (params(false, "query"), 1.0, read, 2.0 + each),
+            let messages_per_step = f64::from(copies) * 2.0;
+            for (params, share, latency, messages) in [
+                (params(false, "clock"), 0.0, write, 2.0 + messages_per_step),
+                (params(true, "query"), 0.0, read + write, 2.0 + 2.0 * messages_per_step),
+                (params(false, "query"), 1.0, read, 2.0 + messages_per_step),
             ] {
-                let (all, count) = cost(&params, share);
-                assert!(all.iter().all(|one| *one == took), "N {copies}, R {r}, W {w}: {all:?}, not {took}");
+                let (latencies, count) = cost(&params, share);
+                assert!(
+                    latencies.iter().all(|measured| *measured == latency),
+                    "N {copies}, R {r}, W {w}: {latencies:?}, not {latency}"
+                );
                 assert!((count - messages).abs() < 1e-9, "N {copies}, R {r}, W {w}: {count} messages");
             }
             // A read with write-back takes both steps once a version exists. Rewriting a stored version needs
             // no sync.
-            let back = read + nth(copies, [2, 3], w, 0);
-            let (all, _) = cost(&params(true, "query"), 0.5);
-            let known = |one: &Nanos| [read, read + write, back].contains(one);
-            assert!(all.iter().all(known), "{all:?}");
-            assert!(all.contains(&back), "{all:?}");
+            let with_write_back = read + nth_round_trip(copies, [2, 3], w, 0);
+            let (latencies, _) = cost(&params(true, "query"), 0.5);
+            let is_expected = |measured: &Nanos| [read, read + write, with_write_back].contains(measured);
+            assert!(latencies.iter().all(is_expected), "{latencies:?}");
+            assert!(latencies.contains(&with_write_back), "{latencies:?}");
         }
     }
 }
@@ -144,7 +150,7 @@ fn reads_and_writes_take_as_long_as_the_answers_that_they_need() {
 /// Bailis et al. 2012, section 3.1: with random quorums, a read misses the last k versions with probability
 /// (C(N-W, R) / C(N, R))^k.
 #[test]
-fn drawn_quorums_miss_versions_as_often_as_the_formula_says() {
+fn staleness_of_random_quorums_matches_the_formula() {
     for (copies, r, w, misses) in [(3, 1, 1, 2.0 / 3.0), (3, 2, 1, 1.0 / 3.0), (5, 2, 2, 0.3), (3, 2, 2, 0.0)]
     {
         let params = [
@@ -156,7 +162,7 @@ fn drawn_quorums_miss_versions_as_often_as_the_formula_says() {
             ("ask", Value::Choice("quorum")),
         ];
         let think = Distribution::Constant(MILLISECOND);
-        let workload = Workload { think, ..calm(0.5) };
+        let workload = Workload { think, ..single_client(0.5) };
         let mut sim = cluster(
             &SetupBuilder::new(&QUORUM_REGISTERS)
                 .nodes(copies as u32)
@@ -168,9 +174,9 @@ fn drawn_quorums_miss_versions_as_often_as_the_formula_says() {
         );
         sim.listen(true);
         sim.run(150 * SECOND, u64::MAX);
-        let seen = engine::observations(&mut sim);
+        let observations = engine::observations(&mut sim);
         let (mut written, mut reads, mut missed) = (Vec::new(), 0_u32, [0_u32; 4]);
-        for Observation { what, .. } in seen {
+        for Observation { what, .. } in observations {
             match what {
                 ObservationKind::Invoke(operation, _) if operation.function == Function::Write => {
                     written.push(operation.value)
@@ -202,7 +208,7 @@ fn a_server_acknowledges_what_is_on_its_disk_and_keeps_the_newest() {
     let config = Arc::new(Config::of(&settings(&[])));
     let (mut bench, _) = Bench::new(&Server::new(config, servers, true), NodeId(0), 5);
     let client = NodeId(3);
-    let held = |time, value| Held { tag: Tag { time, writer: 3, operation: value }, value };
+    let held = |time, value| TaggedValue { tag: Tag { time, writer: 3, operation: value }, value };
     let mut write = |step, held| {
         let update = Update { key: 1, held, home: None };
         let sent = bench.receive(client, Envelope::Server(Quorum::Write(step, update))).sent;
@@ -213,15 +219,15 @@ fn a_server_acknowledges_what_is_on_its_disk_and_keeps_the_newest() {
     assert_eq!(write(1, held(5, 50)), acks(1));
     assert_eq!(write(2, held(4, 40)), acks(2));
     let read = || Envelope::Server(Quorum::Read(3, 1));
-    let says = [(client, Envelope::Server(Quorum::Response(3, Some(held(5, 50)))))];
-    assert_eq!(bench.receive(client, read()).sent, says);
+    let expected = [(client, Envelope::Server(Quorum::Response(3, Some(held(5, 50)))))];
+    assert_eq!(bench.receive(client, read()).sent, expected);
     bench.restart();
-    assert_eq!(bench.receive(client, read()).sent, says);
+    assert_eq!(bench.receive(client, read()).sent, expected);
 }
 
 /// Runs under random faults. Returns whether `tags_rise` was violated, and the numbers of lost writes and
 /// successful operations.
-fn storm(seed: u64, params: &[(&str, Value)], kinds: &[&str]) -> (bool, usize, usize) {
+fn run_with_faults(seed: u64, params: &[(&str, Value)], kinds: &[&str]) -> (bool, usize, usize) {
     let workload = Workload { clients: 4, rate: 120.0, keys: 2, stop: 5 * SECOND, ..Workload::default() };
     let latency = Distribution::Uniform { min: MILLISECOND, max: 40 * MILLISECOND };
     let mut setup = SetupBuilder::new(&QUORUM_REGISTERS)
@@ -242,19 +248,20 @@ fn storm(seed: u64, params: &[(&str, Value)], kinds: &[&str]) -> (bool, usize, u
     let from = vec![Selector::Node(NodeId((seed % 3) as u32))];
     sim.schedule_fault(faults::on(20 * SECOND, None, kind, from));
     sim.run(21 * SECOND, u64::MAX);
-    let (mut seen, mut open, mut falls, mut answered, mut done) =
+    let (mut observations, mut open, mut tags_fell, mut answered, mut acked_writes) =
         (Vec::new(), Vec::new(), false, 0, Vec::new());
-    sim.drain(&mut seen);
-    for Observation { node, what, .. } in seen {
+    sim.drain(&mut observations);
+    for Observation { node, what, .. } in observations {
         match what {
-            ObservationKind::Breach(breach) => falls |= breach.invariant == "tags_rise",
+            ObservationKind::Breach(violation) => tags_fell |= violation.invariant == "tags_rise",
             ObservationKind::Invoke(operation, _) => open.push((node, operation)),
             ObservationKind::Complete(number, Outcome::Ok(_), _) => {
                 answered += 1;
-                let of =
+                let invoked =
                     open.iter().find(|(client, operation)| (*client, operation.number) == (node, number));
-                done.extend(
-                    of.filter(|(_, operation)| operation.function == Function::Write)
+                acked_writes.extend(
+                    invoked
+                        .filter(|(_, operation)| operation.function == Function::Write)
                         .map(|(_, operation)| (operation.key, operation.value)),
                 );
             }
@@ -262,16 +269,16 @@ fn storm(seed: u64, params: &[(&str, Value)], kinds: &[&str]) -> (bool, usize, u
         }
     }
     let versions = sim.data().versions.unwrap_or_default();
-    let there = |(key, value): &&(u64, u64)| {
-        versions.iter().any(|(known, values)| known == key && values.contains(value))
+    let is_stored = |(key, value): &&(u64, u64)| {
+        versions.iter().any(|(stored_key, values)| stored_key == key && values.contains(value))
     };
-    (falls, done.iter().filter(|write| !there(write)).count(), answered)
+    (tags_fell, acked_writes.iter().filter(|write| !is_stored(write)).count(), answered)
 }
 
 /// ABD keeps tags in order under all faults. Within 200 seeds, each weaker setting violates that order, and W
 /// = 1 loses a write with a single disk.
 #[test]
-fn what_is_promised_holds_and_what_is_not_breaks() {
+fn abd_is_safe_under_random_faults_and_weaker_settings_are_not() {
     let seeds = seeds(40, 150);
     let runs = seeds.count;
     let (all, choice) = (chaos::KINDS, Value::Choice);
@@ -282,8 +289,8 @@ fn what_is_promised_holds_and_what_is_not_breaks() {
                 ("coordinator", choice(coordinator)),
                 ("sync", Value::Law(Distribution::Constant(MILLISECOND))),
             ];
-            let (falls, gone, answered) = storm(seed, &params, all);
-            assert!(!falls && gone == 0, "seed {seed}, {coordinator}: {gone} lost");
+            let (tags_fell, lost, answered) = run_with_faults(seed, &params, all);
+            assert!(!tags_fell && lost == 0, "seed {seed}, {coordinator}: {lost} lost");
             answers += answered;
         }
     }
@@ -299,12 +306,12 @@ fn what_is_promised_holds_and_what_is_not_breaks() {
         ("no tag query", &[("broken", choice("no_query"))], &["latency"]),
     ];
     for (name, params, kinds) in weaker {
-        let first = (0..200).find(|seed| storm(*seed, params, kinds).0);
+        let first = (0..200).find(|seed| run_with_faults(*seed, params, kinds).0);
         println!("{name}: broken by seed {first:?}");
         assert!(first.is_some(), "{name}");
     }
-    let first =
-        (0..200).find(|seed| storm(*seed, &[("w", Value::Int(1))], &["loss", "partition", "cut"]).1 > 0);
+    let first = (0..200)
+        .find(|seed| run_with_faults(*seed, &[("w", Value::Int(1))], &["loss", "partition", "cut"]).1 > 0);
     println!("W = 1 and one lost disk: a write is gone with seed {first:?}");
     assert!(first.is_some());
 }

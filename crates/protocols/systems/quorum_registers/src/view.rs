@@ -5,8 +5,8 @@ use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::Map;
 use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, NodeView, StoredData, localized};
 
-use super::coordinator::Open;
-use super::message::{Held, Tag};
+use super::coordinator::PendingOperation;
+use super::message::{Tag, TaggedValue};
 use super::server::Server;
 use netsplit_parts::client::Client;
 use netsplit_parts::declare::gauge;
@@ -27,62 +27,65 @@ measures! {
 }
 
 /// A color that is the same for equal values on all servers.
-pub(crate) fn hue(held: &Held) -> u32 {
-    (held.value % 89) as u32 + 1
+pub(crate) fn hue(tagged: &TaggedValue) -> u32 {
+    (tagged.value % 89) as u32 + 1
 }
 
-fn under_way(open: &Open, (r, w): (u32, u32)) -> (String, String, u32) {
+fn operation_row(open: &PendingOperation, (r, w): (u32, u32)) -> (String, String, u32) {
     let key = names::format_key(open.request.operation.key);
     match open.tells {
-        Some(held) => (
-            format!("{key} = {}", names::format_value(held.value)),
+        Some(tagged) => (
+            format!("{key} = {}", names::format_value(tagged.value)),
             localized("phrase-write-acks", &[("received", &open.heard.len()), ("needed", &w)]),
-            hue(&held),
+            hue(&tagged),
         ),
         None => (key, localized("phrase-answers", &[("received", &open.heard.len()), ("needed", &r)]), 0),
     }
 }
 
 /// Builds a server's view.
-pub(super) fn server(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
-    let held = &me.copies.held;
-    let mut view = NodeView::new(Body::Ring, if me.keeps { "role-copy" } else { "role-no-copy" });
-    let newest = held.values().max_by_key(|held| held.tag);
+pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> NodeView {
+    let stored = &server.copies.held;
+    let mut view = NodeView::new(Body::Ring, if server.keeps { "role-copy" } else { "role-no-copy" });
+    let newest = stored.values().max_by_key(|stored| stored.tag);
     view.hue = newest.map_or(0, hue);
     if detail == Detail::Dot {
         return view;
     }
-    view.caption = match (held.len(), newest) {
+    view.caption = match (stored.len(), newest) {
         (1, Some(newest)) => names::format_value(newest.value),
         (0, _) => String::new(),
         (keys, _) => localized("phrase-keys", &[("number", &keys)]),
     };
-    let cells =
-        held.iter().map(|(key, held)| Cell { label: names::format_key(*key), hue: hue(held), solid: true });
-    if !held.is_empty() {
+    let cells = stored.iter().map(|(key, stored)| Cell {
+        label: names::format_key(*key),
+        hue: hue(stored),
+        solid: true,
+    });
+    if !stored.is_empty() {
         view.items.push(Item::Cells("quorum-copies", cells.collect()));
     }
-    if !me.copies.hints.is_empty() {
-        view.items.push(Item::Fact("quorum-hints", me.copies.hints.len().to_string()));
+    if !server.copies.hints.is_empty() {
+        view.items.push(Item::Fact("quorum-hints", server.copies.hints.len().to_string()));
     }
-    if look.up && !me.open.is_empty() {
-        let rows = me.open.values().take(8).map(|open| under_way(open, me.quorums));
+    if status.up && !server.open.is_empty() {
+        let rows = server.open.values().take(8).map(|open| operation_row(open, server.quorums));
         view.items.push(Item::Table("quorum-open", rows.collect()));
     }
-    if detail == Detail::Full && me.keeps && look.up {
-        view.items.push(Item::Fact("quorum-answers", me.answers.to_string()));
+    if detail == Detail::Full && server.keeps && status.up {
+        view.items.push(Item::Fact("quorum-answers", server.answers.to_string()));
     }
-    if detail == Detail::Full && !held.is_empty() {
-        let rows = held.iter().map(|(key, held)| {
+    if detail == Detail::Full && !stored.is_empty() {
+        let rows = stored.iter().map(|(key, stored)| {
             let version = localized(
                 "phrase-tagged-value",
                 &[
-                    ("value", &names::format_value(held.value)),
-                    ("tag", &held.tag.time),
-                    ("client", &format_args!("c{}", client(me, held.tag))),
+                    ("value", &names::format_value(stored.value)),
+                    ("tag", &stored.tag.time),
+                    ("client", &format_args!("c{}", client(server, stored.tag))),
                 ],
             );
-            (names::format_key(*key), version, hue(held))
+            (names::format_key(*key), version, hue(stored))
         });
         view.items.push(Item::Table("values", rows.collect()));
     }
@@ -90,16 +93,16 @@ pub(super) fn server(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView
 }
 
 /// The number of the client that wrote a tag. Client ids come after server ids.
-fn client(me: &Server, tag: Tag) -> usize {
-    (tag.writer as usize + 1).saturating_sub(me.servers.len())
+fn client(server: &Server, tag: Tag) -> usize {
+    (tag.writer as usize + 1).saturating_sub(server.servers.len())
 }
 
 /// The replicas that are up.
-fn homes<'a>(
+fn live_replicas<'a>(
     nodes: &'a [(usize, &'a Server)],
     up: &'a [bool],
 ) -> impl Iterator<Item = &'a (usize, &'a Server)> {
-    nodes.iter().filter(|(at, node)| up[*at] && node.keeps)
+    nodes.iter().filter(|(index, node)| up[*index] && node.keeps)
 }
 
 impl Overview for Server {
@@ -113,15 +116,15 @@ impl Overview for Server {
         for (_, node) in nodes {
             (checked, missed) = (checked + node.checked.0, missed + node.checked.1);
             hints += node.copies.hints.len();
-            for (key, held) in node.copies.held.iter() {
-                let tag = newest.get_or_insert_with(*key, || held.tag);
-                *tag = held.tag.max(*tag);
+            for (key, tagged) in node.copies.held.iter() {
+                let tag = newest.get_or_insert_with(*key, || tagged.tag);
+                *tag = tagged.tag.max(*tag);
             }
         }
-        let lacks = |node: &Self| {
+        let stale_key_count = |node: &Self| {
             newest
                 .iter()
-                .filter(|(key, tag)| node.copies.held.get(*key).is_none_or(|held| held.tag < **tag))
+                .filter(|(key, tag)| node.copies.held.get(*key).is_none_or(|tagged| tagged.tag < **tag))
                 .count()
         };
         let measured = Measured {
@@ -130,7 +133,7 @@ impl Overview for Server {
             } else {
                 100.0 * (checked - missed) as f64 / checked as f64
             },
-            behind: homes(nodes, up).map(|(_, node)| lacks(node)).sum::<usize>() as f64,
+            behind: live_replicas(nodes, up).map(|(_, node)| stale_key_count(node)).sum::<usize>() as f64,
             hints: hints as f64,
         };
         ClusterView { values: measured.values(), ..ClusterView::default() }
@@ -138,17 +141,19 @@ impl Overview for Server {
 
     /// Orders versions by tag.
     fn data(nodes: &[(usize, &Self)], up: &[bool]) -> StoredData {
-        let told = nodes.iter().flat_map(|(_, node)| node.copies.told.iter());
-        let mut versions: Vec<(u64, Held)> = told.copied().collect();
+        let all_versions = nodes.iter().flat_map(|(_, node)| node.copies.told.iter());
+        let mut versions: Vec<(u64, TaggedValue)> = all_versions.copied().collect();
         // Each server's list is nearly sorted, which the standard library's stable sort exploits.
-        versions.sort_by_key(|(_, Held { tag, .. })| (tag.time, u64::from(tag.writer) << 32 | tag.operation));
+        versions.sort_by_key(|(_, TaggedValue { tag, .. })| {
+            (tag.time, u64::from(tag.writer) << 32 | tag.operation)
+        });
         versions.dedup();
-        let holds = |(_, node): &(usize, &Self)| {
-            node.copies.held.iter().map(|(key, held)| (*key, held.value)).collect()
+        let stored_values = |(_, node): &(usize, &Self)| {
+            node.copies.held.iter().map(|(key, tagged)| (*key, tagged.value)).collect()
         };
         StoredData {
-            replicas: homes(nodes, up).map(holds).collect(),
-            ..StoredData::from_writes(versions.into_iter().map(|(key, held)| (key, held.value)).collect())
+            replicas: live_replicas(nodes, up).map(stored_values).collect(),
+            ..StoredData::from_writes(versions.into_iter().map(|(key, tagged)| (key, tagged.value)).collect())
         }
     }
 }

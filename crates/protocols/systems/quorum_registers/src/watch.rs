@@ -15,44 +15,45 @@ use netsplit_parts::names;
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
     /// The highest tag of any completed operation, by key.
-    ended: Map<u64, Tag>,
+    highest_completed: Map<u64, Tag>,
     /// A snapshot of that tag at the start of each operation, by coordinator and operation id.
-    before: Map<(usize, u64), Tag>,
-    told: bool,
+    tag_at_start: Map<(usize, u64), Tag>,
+    reported: bool,
 }
 
 impl<N: AsServer<Server>> watch::Watch<N> for Watch {
     /// `tags_rise`: an operation's tag is at least that of every operation that completed before it began,
     /// and strictly higher for a write.
-    fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Violation> {
-        let me = who.index();
+    fn after(&mut self, nodes: &[N], node_id: NodeId, _: &[bool]) -> Option<Violation> {
+        let me = node_id.index();
         let server = nodes[me].server()?;
-        if let Some((operation, key)) = server.begun {
-            let ended = self.ended.get(&key).copied().unwrap_or_default();
-            self.before.get_or_insert_with((me, operation), || ended);
-            if self.before.len() > 256 {
+        if let Some((operation, key)) = server.just_begun {
+            let highest = self.highest_completed.get(&key).copied().unwrap_or_default();
+            self.tag_at_start.get_or_insert_with((me, operation), || highest);
+            if self.tag_at_start.len() > 256 {
                 // Drop the snapshots of operations that never completed.
-                let old = |operation: u64| (operation & 0xffff_ffff) + 1_024 < server.steps;
-                self.before.retain(|(node, operation), _| *node != me || !old(*operation));
+                let is_abandoned = |operation: u64| (operation & 0xffff_ffff) + 1_024 < server.step_count;
+                self.tag_at_start.retain(|(node, operation), _| *node != me || !is_abandoned(*operation));
             }
         }
-        let done = server.done?;
-        let before = self.before.remove(&(me, done.operation))?;
-        let ended = self.ended.get_or_insert_with(done.key, Tag::default);
-        *ended = done.tag.max(*ended);
-        let rises = done.tag > before || done.tag == before && !done.wrote;
-        if rises || std::mem::replace(&mut self.told, true) {
+        let completed = server.just_completed?;
+        let tag_at_start = self.tag_at_start.remove(&(me, completed.operation))?;
+        let highest = self.highest_completed.get_or_insert_with(completed.key, Tag::default);
+        *highest = completed.tag.max(*highest);
+        let is_ordered = completed.tag > tag_at_start || completed.tag == tag_at_start && !completed.is_write;
+        if is_ordered || std::mem::replace(&mut self.reported, true) {
             return None;
         }
-        let id = if done.wrote { "breach-quorum-write" } else { "breach-quorum-read" };
+        let id = if completed.is_write { "breach-quorum-write" } else { "breach-quorum-read" };
         Some(Violation::new(
             "tags_rise",
             &[me],
-            Text::new(id).with("node", who).with("key", names::format_key(done.key)),
+            Text::new(id).with("node", node_id).with("key", names::format_key(completed.key)),
         ))
     }
 
     fn heap(&self) -> usize {
-        self.ended.len() * size_of::<(u64, Tag)>() + self.before.len() * size_of::<((usize, u64), Tag)>()
+        self.highest_completed.len() * size_of::<(u64, Tag)>()
+            + self.tag_at_start.len() * size_of::<((usize, u64), Tag)>()
     }
 }

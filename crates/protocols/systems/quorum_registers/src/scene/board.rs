@@ -7,7 +7,7 @@ use netsplit_sim::text;
 
 use super::{Record, Register};
 use crate::Tags;
-use crate::message::Held;
+use crate::message::TaggedValue;
 use crate::view::hue;
 
 /// The number of operations on the board.
@@ -24,7 +24,7 @@ pub(super) fn table(register: &Register<'_>) -> Table {
     for (node, _) in (0..).zip(&register.servers).filter(|(_, server)| server.keeps || server.config.sloppy) {
         let mut cells: Vec<Vec<Chip>> =
             records.iter().map(|record| response(register, record, node).into_iter().collect()).collect();
-        let stored = version(register, register.held(node), Fill::Solid);
+        let stored = version(register, register.stored_version(node), Fill::Solid);
         cells.push(vec![stored.id(format!("held-{}", register.context.name(node)))]);
         table.rows.push(Row::new(Header::node(node), cells).note(register.remark(node).unwrap_or_default()));
     }
@@ -45,7 +45,9 @@ fn column(register: &Register<'_>, record: &Record) -> Column {
         _ if record.is_write() => {
             text!("scene-quorum-writes", client = client, value = format_value(record.operation.value))
         }
-        Some(held) => text!("scene-quorum-reads-value", client = client, value = format_value(held.value)),
+        Some(tagged) => {
+            text!("scene-quorum-reads-value", client = client, value = format_value(tagged.value))
+        }
         None => text!("scene-quorum-reads", client = client),
     };
     let outcome = if record.has_timed_out {
@@ -65,16 +67,16 @@ fn column(register: &Register<'_>, record: &Record) -> Column {
 /// Returns a server's part in an operation, unless the operation completed without it.
 fn response(register: &Register<'_>, record: &Record, node: u32) -> Option<Chip> {
     let chip = match record.responses.iter().find(|(responder, _)| *responder == node) {
-        Some((_, held)) if register.recent.is_lost_write(record) => version(register, *held, Fill::Lost),
-        Some((_, held)) => version(register, *held, Fill::Tinted),
-        None if record.ended.is_none() && record.asked.contains(&node) => {
+        Some((_, tagged)) if register.recent.is_lost_write(record) => version(register, *tagged, Fill::Lost),
+        Some((_, tagged)) => version(register, *tagged, Fill::Tinted),
+        None if record.ended.is_none() && record.contacted.contains(&node) => {
             Chip::new(text!("scene-quorum-no-response")).fill(Fill::Pending)
         }
         None => return None,
     };
     let latest =
         if record.is_write() { register.recent.latest_write() } else { register.recent.latest_read() };
-    let is_latest = latest.is_some_and(|it| std::ptr::eq(it, record));
+    let is_latest = latest.is_some_and(|latest| std::ptr::eq(latest, record));
     Some(match (is_latest, record.is_write()) {
         (true, true) => chip.id("write"),
         (true, false) => chip.id("read"),
@@ -82,14 +84,14 @@ fn response(register: &Register<'_>, record: &Record, node: u32) -> Option<Chip>
     })
 }
 
-fn version(register: &Register<'_>, held: Option<Held>, fill: Fill) -> Chip {
-    let Some(held) = held else { return Chip::new(text!("scene-quorum-no-value")).fill(Fill::Missing) };
+fn version(register: &Register<'_>, tagged: Option<TaggedValue>, fill: Fill) -> Chip {
+    let Some(tagged) = tagged else { return Chip::new(text!("scene-quorum-no-value")).fill(Fill::Missing) };
     let tag = match register.servers[0].config.tags {
-        Tags::Query => held.tag.time.to_string(),
-        Tags::Clock => time(held.tag.time),
+        Tags::Query => tagged.tag.time.to_string(),
+        Tags::Clock => time(tagged.tag.time),
     };
-    Chip::new(format!("{} = {}", format_key(register.recent.key), format_value(held.value)))
+    Chip::new(format!("{} = {}", format_key(register.recent.key), format_value(tagged.value)))
         .detail(text!("scene-quorum-tag", tag = tag))
-        .hue(hue(&held))
+        .hue(hue(&tagged))
         .fill(fill)
 }

@@ -16,7 +16,7 @@ use netsplit_sim::text;
 
 pub(crate) use operations::{Progress, Record, RecordLog};
 
-use crate::message::Held;
+use crate::message::TaggedValue;
 use crate::server::Server;
 use crate::view::hue;
 use operations::Recent;
@@ -69,12 +69,12 @@ impl Register<'_> {
         Group::default().groups([replicas, fallbacks].map(as_row)).column()
     }
 
-    fn held(&self, node: u32) -> Option<Held> {
+    fn stored_version(&self, node: u32) -> Option<TaggedValue> {
         self.servers[node as usize].copies.held.get(&self.recent.key).copied()
     }
 
     fn is_stale(&self, node: u32) -> bool {
-        (0..self.servers.len() as u32).any(|other| self.held(other) > self.held(node))
+        (0..self.servers.len() as u32).any(|other| self.stored_version(other) > self.stored_version(node))
     }
 
     /// Describes what is unusual about a server's version: it is stale, or it awaits handoff.
@@ -92,26 +92,30 @@ impl Register<'_> {
     fn label(&self, node: u32) -> NodeLabel {
         let is_replica = self.servers[node as usize].keeps;
         let kind = if is_replica { text!("scene-kind-replica") } else { text!("scene-quorum-fallback") };
-        let held = self.held(node);
-        let text = match held {
-            Some(held) => format!("{} = {}", format_key(self.recent.key), format_value(held.value)),
+        let tagged = self.stored_version(node);
+        let text = match tagged {
+            Some(tagged) => format!("{} = {}", format_key(self.recent.key), format_value(tagged.value)),
             None => text!("scene-quorum-no-value"),
         };
         let state = Note::new(text, self.remark(node).unwrap_or_default().tone);
-        NodeLabel::new(node, kind).state(state).hue(held.as_ref().map_or(0, hue))
+        NodeLabel::new(node, kind).state(state).hue(tagged.as_ref().map_or(0, hue))
     }
 
     /// Labels a client whose latest operation is a stale read.
     fn client_label(&self, node: u32, client: &Client) -> Option<NodeLabel> {
         let (operation, _) = client.latest_result().filter(|_| client.in_flight() == 0)?;
-        let is_it = |record: &&Record| (record.client, record.operation) == (node, operation);
-        let read =
-            self.recent.records.iter().find(is_it).filter(|record| self.recent.is_stale_read(record))?;
+        let is_latest_operation = |record: &&Record| (record.client, record.operation) == (node, operation);
+        let read = self
+            .recent
+            .records
+            .iter()
+            .find(is_latest_operation)
+            .filter(|record| self.recent.is_stale_read(record))?;
         let text = match read.version {
-            Some(held) => text!(
+            Some(tagged) => text!(
                 "scene-quorum-client-stale",
                 key = format_key(operation.key),
-                value = format_value(held.value)
+                value = format_value(tagged.value)
             ),
             None => text!("scene-quorum-stale-read"),
         };
@@ -156,8 +160,9 @@ impl Register<'_> {
     fn counters(&self, nodes: &[(usize, &Server)]) -> Vec<Counter> {
         let copies = self.servers[0].homes().len() as u32;
         let current = (0..copies).filter(|node| !self.is_stale(*node)).count();
-        let (reads, missed) =
-            nodes.iter().fold((0, 0), |sum, (_, it)| (sum.0 + it.checked.0, sum.1 + it.checked.1));
+        let (reads, missed) = nodes
+            .iter()
+            .fold((0, 0), |sum, (_, server)| (sum.0 + server.checked.0, sum.1 + server.checked.1));
         let freshness = if reads >= MIN_READS_FOR_SHARE {
             let share = decimal(100.0 * missed as f64 / reads as f64, 1);
             let tone = if missed == 0 { Tone::Good } else { Tone::Bad };

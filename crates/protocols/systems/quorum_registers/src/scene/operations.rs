@@ -8,7 +8,7 @@ use netsplit_sim::scene::SceneContext;
 use netsplit_sim::small;
 use netsplit_sim::time::Nanos;
 
-use crate::message::Held;
+use crate::message::TaggedValue;
 use crate::server::Server;
 
 /// The number of operations that each coordinator remembers, and that the scene compares.
@@ -20,7 +20,7 @@ pub(crate) struct Progress {
     /// The coordinator's elapsed time when the operation began.
     pub began: Nanos,
     /// The servers that have responded to its query, with their versions.
-    pub responses: Vec<(u32, Option<Held>)>,
+    pub responses: Vec<(u32, Option<TaggedValue>)>,
 }
 
 /// A read or a write. A coordinator records its elapsed time, which the scene converts to true time.
@@ -34,11 +34,11 @@ pub(crate) struct Record {
     /// Whether it has missed the client's deadline.
     pub has_timed_out: bool,
     /// The version that it writes or returns.
-    pub version: Option<Held>,
+    pub version: Option<TaggedValue>,
     /// The servers that have responded to a read or acknowledged a write, with the version in question.
-    pub responses: Vec<(u32, Option<Held>)>,
+    pub responses: Vec<(u32, Option<TaggedValue>)>,
     /// The servers that were contacted in its latest step.
-    pub asked: Vec<u32>,
+    pub contacted: Vec<u32>,
 }
 
 impl Record {

@@ -21,7 +21,7 @@ fn measured(mut scenario: Scenario, seconds: u64, params: &[(&str, u32)]) -> Rep
 /// Reproduces the 99.9th percentile latencies (ms) for LNKD-SSD in and around Table 4, for quorums of 1 to 3.
 #[test]
 fn latencies_are_those_of_the_paper() {
-    let mut wrong = Vec::new();
+    let mut mismatches = Vec::new();
     for (read_share, param, published) in [(1.0, "r", [0.66, 1.63, 4.14]), (0.0, "w", [0.66, 1.63, 4.09])] {
         for (needed, published) in (1..).zip(published) {
             let mut scenario = story("pbs-lnkd-ssd");
@@ -36,17 +36,17 @@ fn latencies_are_those_of_the_paper() {
                 latency.p999, latency.count
             );
             if (latency.p999 / published - 1.0).abs() > 0.03 {
-                wrong.push((param, needed, latency.p999, published));
+                mismatches.push((param, needed, latency.p999, published));
             }
         }
     }
-    assert!(wrong.is_empty(), "{wrong:?}");
+    assert!(mismatches.is_empty(), "{mismatches:?}");
 }
 
 /// Section 5: the share of reads right after a write that see it, in percent.
 #[test]
 fn reads_after_writes_are_as_stale_as_in_the_paper() {
-    let mut wrong = Vec::new();
+    let mut mismatches = Vec::new();
     for (id, seconds, after, published) in [
         ("pbs-lnkd-ssd", 60, 0, 97.4),
         ("pbs-lnkd-ssd", 400, 5, 99.999),
@@ -65,10 +65,10 @@ fn reads_after_writes_are_as_stale_as_in_the_paper() {
         // The paper gives the WAN figure without decimals.
         let rounded = if id == "pbs-wan" { 0.5 } else { 0.0 };
         if (share - published).abs() > 0.7 + rounded {
-            wrong.push((id, after, share, published));
+            mismatches.push((id, after, share, published));
         }
     }
-    assert!(wrong.is_empty(), "{wrong:?}");
+    assert!(mismatches.is_empty(), "{mismatches:?}");
     for id in ["pbs-lnkd-ssd", "pbs-lnkd-disk", "pbs-ymmr", "pbs-wan"] {
         for quorums in [[("r", 2), ("w", 2)], [("r", 3), ("w", 1)], [("r", 1), ("w", 3)]] {
             let share = measured(story(id), 10, &quorums).metrics.own["sees_own_write"];
@@ -84,7 +84,7 @@ fn answers_and_grade(scenario: &Scenario, promise: &str) -> (String, String) {
 }
 
 #[test]
-fn the_stories_come_out_as_they_say() {
+fn story_outcomes_match_their_text() {
     for (id, promise, wrong, right) in [
         (
             "quorum-new-then-old",
@@ -105,9 +105,9 @@ fn the_stories_come_out_as_they_say() {
             "c2 tried to write x, but the outcome is unknown: the request timed out; c1 read x = 1",
         ),
     ] {
-        let (said, verdict) = answers_and_grade(&story(id), promise);
-        assert!(said.contains(wrong) && verdict == "never_promised", "{id}: {said}, {verdict}");
-        let (said, verdict) = answers_and_grade(&alternative(id), promise);
-        assert!(said.contains(right) && verdict == "kept", "{id}, cured: {said}, {verdict}");
+        let (answers, verdict) = answers_and_grade(&story(id), promise);
+        assert!(answers.contains(wrong) && verdict == "never_promised", "{id}: {answers}, {verdict}");
+        let (answers, verdict) = answers_and_grade(&alternative(id), promise);
+        assert!(answers.contains(right) && verdict == "kept", "{id}, cured: {answers}, {verdict}");
     }
 }
