@@ -44,29 +44,31 @@ pub fn index(documents: u32, shards: u32) -> Vec<Shard> {
         counts
     };
     let counted: Vec<Map<u8, u32>> = texts.iter().map(|text| counts(text)).collect();
-    let mut with = [0.0; WORDS.len()];
-    counted.iter().flat_map(Map::keys).for_each(|word| with[usize::from(*word)] += 1.0);
+    let mut document_frequencies = [0.0; WORDS.len()];
+    counted.iter().flat_map(Map::keys).for_each(|word| document_frequencies[usize::from(*word)] += 1.0);
     let empty = Shard { postings: vec![Vec::new(); WORDS.len()], documents: 0 };
-    let mut all = vec![empty; shards as usize];
+    let mut index_shards = vec![empty; shards as usize];
     for ((document, text), counts) in (0..documents).zip(&texts).zip(&counted) {
-        let shard = &mut all[place(document, shards) as usize];
+        let shard = &mut index_shards[place(document, shards) as usize];
         shard.documents += 1;
         for (word, count) in counts.iter() {
-            let (has, count) = (with[usize::from(*word)], f64::from(*count));
-            let rare = math::ln(1.0 + (f64::from(documents) - has + 0.5) / (has + 0.5));
-            let often = count / (count + K1 * (1.0 - B + B * text.len() as f64 / mean));
-            let worth = (rare * often * 1000.0) as u32;
-            shard.postings[usize::from(*word)].push(Hit { worth, document });
+            let (document_frequency, count) = (document_frequencies[usize::from(*word)], f64::from(*count));
+            let idf = math::ln(
+                1.0 + (f64::from(documents) - document_frequency + 0.5) / (document_frequency + 0.5),
+            );
+            let tf = count / (count + K1 * (1.0 - B + B * text.len() as f64 / mean));
+            let score = (idf * tf * 1000.0) as u32;
+            shard.postings[usize::from(*word)].push(Hit { worth: score, document });
         }
     }
-    all
+    index_shards
 }
 
 impl Shard {
     /// Returns the shard's `top` best documents for these words.
     #[must_use]
-    pub fn search(&self, wanted: &[u8], top: u32) -> Vec<Hit> {
-        let postings = wanted.iter().map(|word| &self.postings[usize::from(*word)]);
+    pub fn search(&self, terms: &[u8], top: u32) -> Vec<Hit> {
+        let postings = terms.iter().map(|word| &self.postings[usize::from(*word)]);
         best(&postings.fold(Vec::new(), |found, hits| merge(&found, hits)), top)
     }
 }
@@ -110,21 +112,22 @@ mod tests {
 
     /// Merging the shards' top hits gives the global top hits, for any number of shards.
     #[test]
-    fn shards_together_find_what_one_finds() {
+    fn sharding_does_not_change_the_top_hits() {
         let whole = &index(1500, 1)[0];
         for shards in [2, 7, 100] {
-            let all = index(1500, shards);
-            assert_eq!(all.iter().map(|shard| shard.documents).sum::<u32>(), whole.documents);
+            let shards_of_index = index(1500, shards);
+            assert_eq!(shards_of_index.iter().map(|shard| shard.documents).sum::<u32>(), whole.documents);
             for query in (0..60).map(corpus::query) {
-                let wanted = corpus::query_words(query);
-                let found: Vec<Hit> = all.iter().flat_map(|shard| shard.search(&wanted, 10)).collect();
-                assert_eq!(best(&found, 10), whole.search(&wanted, 10));
+                let terms = corpus::query_words(query);
+                let found: Vec<Hit> =
+                    shards_of_index.iter().flat_map(|shard| shard.search(&terms, 10)).collect();
+                assert_eq!(best(&found, 10), whole.search(&terms, 10));
             }
         }
     }
 
     #[test]
-    fn a_hit_has_a_word_that_was_looked_for_and_rare_words_count_for_more() {
+    fn hits_contain_a_query_term_and_rare_terms_score_higher() {
         let whole = &index(500, 1)[0];
         let (frequent, rare) = (0, 31);
         let found = whole.search(&[frequent, rare], 500);
@@ -132,11 +135,11 @@ mod tests {
             let text = corpus::document_words(hit.document);
             assert!(text.contains(&frequent) || text.contains(&rare), "{hit:?}");
         }
-        let with = (0..500).filter(|document| {
+        let matching = (0..500).filter(|document| {
             let text = corpus::document_words(*document);
             text.contains(&frequent) || text.contains(&rare)
         });
-        assert_eq!(with.count(), found.len());
+        assert_eq!(matching.count(), found.len());
         assert!(corpus::document_words(found[0].document).contains(&rare), "{:?}", found[0]);
     }
 }

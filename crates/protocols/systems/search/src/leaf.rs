@@ -18,12 +18,12 @@ use netsplit_parts::host::Envelope;
 
 const WORK: Purpose = Purpose::named("search.work");
 /// The number of cancellations to remember for tied queries that have not arrived yet.
-const EARLY: usize = 64;
+const MAX_EARLY_CANCELS: usize = 64;
 
 /// A running query.
 #[derive(Clone, Copy, Debug)]
-struct Working {
-    ask: Ask,
+struct RunningQuery {
+    query: Ask,
     from: NodeId,
     began: Nanos,
     work: WorkId,
@@ -35,17 +35,18 @@ pub struct Leaf {
     plan: Arc<Plan>,
     pub(super) shard: u32,
     queue: VecDeque<(NodeId, Ask)>,
-    working: Vec<Working>,
-    early: VecDeque<u64>,
-    /// The number of queries served. `stopped` counts those that were canceled.
+    running: Vec<RunningQuery>,
+    early_cancels: VecDeque<u64>,
+    /// The number of queries served.
     pub(super) served: u64,
-    pub(super) stopped: u64,
+    /// The number of queries canceled.
+    pub(super) canceled: u64,
 }
 
 impl Leaf {
     pub(super) fn new(plan: Arc<Plan>, shard: u32) -> Self {
-        let (queue, early) = (VecDeque::new(), VecDeque::new());
-        Self { plan, shard, queue, working: Vec::new(), early, served: 0, stopped: 0 }
+        let (queue, early_cancels) = (VecDeque::new(), VecDeque::new());
+        Self { plan, shard, queue, running: Vec::new(), early_cancels, served: 0, canceled: 0 }
     }
 
     /// The leaf's shard of the index.
@@ -53,50 +54,50 @@ impl Leaf {
         &self.plan.shards[self.shard as usize]
     }
 
-    fn arrive(&mut self, from: NodeId, ask: Ask, ctx: &mut Ctx<'_, Member>) {
-        if let Some(at) = self.early.iter().position(|early| *early == ask.search) {
-            self.early.remove(at);
-            self.stopped += 1;
-            return ctx.send(from, Envelope::Server(Scatter::Dropped(ask.search)));
+    fn enqueue(&mut self, from: NodeId, query: Ask, ctx: &mut Ctx<'_, Member>) {
+        if let Some(index) = self.early_cancels.iter().position(|canceled| *canceled == query.search) {
+            self.early_cancels.remove(index);
+            self.canceled += 1;
+            return ctx.send(from, Envelope::Server(Scatter::Dropped(query.search)));
         }
-        self.queue.push_back((from, ask));
-        self.next(ctx);
+        self.queue.push_back((from, query));
+        self.start_queued(ctx);
     }
 
     /// Starts queued queries while workers are free.
-    fn next(&mut self, ctx: &mut Ctx<'_, Member>) {
-        while self.working.len() < self.plan.config.workers as usize {
-            let Some((from, ask)) = self.queue.pop_front() else { break };
-            if let Some(twin) = ask.twin {
-                ctx.send(twin, Envelope::Server(Scatter::Begun(ask.search)));
+    fn start_queued(&mut self, ctx: &mut Ctx<'_, Member>) {
+        while self.running.len() < self.plan.config.workers as usize {
+            let Some((from, query)) = self.queue.pop_front() else { break };
+            if let Some(twin) = query.twin {
+                ctx.send(twin, Envelope::Server(Scatter::Begun(query.search)));
             }
-            let takes = self.plan.config.service.sample(ctx.draw(WORK, ask.work));
-            let work = ctx.start_work(takes.max(1), Timer::Done(ask.search));
-            self.working.push(Working { ask, from, began: ctx.elapsed(), work });
+            let service_time = self.plan.config.service.sample(ctx.draw(WORK, query.work));
+            let work = ctx.start_work(service_time.max(1), Timer::Done(query.search));
+            self.running.push(RunningQuery { query, from, began: ctx.elapsed(), work });
         }
     }
 
-    fn done(&mut self, search: u64, ctx: &mut Ctx<'_, Member>) {
-        let Some(at) = self.working.iter().position(|of| of.ask.search == search) else { return };
-        let Working { ask, from, began, .. } = self.working.remove(at);
+    fn finish(&mut self, search: u64, ctx: &mut Ctx<'_, Member>) {
+        let Some(index) = self.running.iter().position(|job| job.query.search == search) else { return };
+        let RunningQuery { query, from, began, .. } = self.running.remove(index);
         self.served += 1;
         let found = Found {
             search,
-            sent: ask.sent,
-            hits: self.index().search(&corpus::query_words(ask.query), self.plan.config.top),
+            sent: query.sent,
+            hits: self.index().search(&corpus::query_words(query.query), self.plan.config.top),
             worked: ctx.elapsed().saturating_sub(began),
             waiting: self.queue.len() as u32,
         };
         ctx.send(from, Envelope::Server(Scatter::Hits(found)));
-        self.next(ctx);
+        self.start_queued(ctx);
     }
 
     /// Removes a query from the queue, and returns whether it was there.
     fn unqueue(&mut self, search: u64) -> bool {
         let before = self.queue.len();
-        self.queue.retain(|(_, ask)| ask.search != search);
+        self.queue.retain(|(_, query)| query.search != search);
         let dropped = before - self.queue.len();
-        self.stopped += dropped as u64;
+        self.canceled += dropped as u64;
         dropped > 0
     }
 
@@ -104,22 +105,22 @@ impl Leaf {
         if self.unqueue(search) {
             return;
         }
-        if let Some(at) = self.working.iter().position(|of| of.ask.search == search) {
-            ctx.stop_work(self.working.remove(at).work);
-            self.stopped += 1;
-            self.next(ctx);
+        if let Some(index) = self.running.iter().position(|job| job.query.search == search) {
+            ctx.stop_work(self.running.remove(index).work);
+            self.canceled += 1;
+            self.start_queued(ctx);
         }
     }
 
     /// Drops a tied query that the other leaf has started, unless it is already running here.
-    fn begun(&mut self, search: u64, ctx: &mut Ctx<'_, Member>) {
+    fn handle_twin_started(&mut self, search: u64, ctx: &mut Ctx<'_, Member>) {
         if self.unqueue(search) {
             ctx.send(Plan::ROOT, Envelope::Server(Scatter::Dropped(search)));
-        } else if self.working.iter().all(|of| of.ask.search != search) {
-            if self.early.len() == EARLY {
-                self.early.pop_front();
+        } else if self.running.iter().all(|job| job.query.search != search) {
+            if self.early_cancels.len() == MAX_EARLY_CANCELS {
+                self.early_cancels.pop_front();
             }
-            self.early.push_back(search);
+            self.early_cancels.push_back(search);
         }
     }
 }
@@ -127,45 +128,46 @@ impl Leaf {
 impl Role<Member> for Leaf {
     fn receive(&mut self, from: NodeId, message: Envelope<Scatter>, ctx: &mut Ctx<'_, Member>) {
         match message {
-            Envelope::Server(Scatter::Query(ask) | Scatter::Again(ask)) => self.arrive(from, ask, ctx),
+            Envelope::Server(Scatter::Query(query) | Scatter::Again(query)) => self.enqueue(from, query, ctx),
             Envelope::Server(Scatter::Cancel(search)) => self.cancel(search, ctx),
-            Envelope::Server(Scatter::Begun(search)) => self.begun(search, ctx),
+            Envelope::Server(Scatter::Begun(search)) => self.handle_twin_started(search, ctx),
             _ => {}
         }
-        ctx.report_load(self.working.len() as u32, self.queue.len() as u32);
+        ctx.report_load(self.running.len() as u32, self.queue.len() as u32);
     }
 
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Member>) {
         if let Timer::Done(search) = timer {
-            self.done(search, ctx);
+            self.finish(search, ctx);
         }
-        ctx.report_load(self.working.len() as u32, self.queue.len() as u32);
+        ctx.report_load(self.running.len() as u32, self.queue.len() as u32);
     }
 
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
         if peer == Plan::ROOT {
             // The connection to the root is gone, so abandon all of its queries.
-            self.stopped += (self.queue.len() + self.working.len()) as u64;
+            self.canceled += (self.queue.len() + self.running.len()) as u64;
             self.queue.clear();
-            for of in std::mem::take(&mut self.working) {
-                ctx.stop_work(of.work);
+            for job in std::mem::take(&mut self.running) {
+                ctx.stop_work(job.work);
             }
             ctx.report_load(0, 0);
         }
     }
 
     fn digest(&self) -> u64 {
-        let queued = self.queue.iter().map(|(_, ask)| ask.search);
-        let working = self.working.iter().map(|of| of.ask.search);
-        Digest::new().all(queued).all(working).all([self.served, self.stopped]).end()
+        let queued = self.queue.iter().map(|(_, query)| query.search);
+        let running = self.running.iter().map(|job| job.query.search);
+        Digest::new().all(queued).all(running).all([self.served, self.canceled]).end()
     }
 
     fn heap(&self) -> usize {
-        let lists = self.queue.len() * size_of::<(NodeId, Ask)>() + self.working.len() * size_of::<Working>();
-        lists + self.early.len() * size_of::<u64>()
+        let lists =
+            self.queue.len() * size_of::<(NodeId, Ask)>() + self.running.len() * size_of::<RunningQuery>();
+        lists + self.early_cancels.len() * size_of::<u64>()
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::leaf(self, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        view::leaf(self, status, detail)
     }
 }

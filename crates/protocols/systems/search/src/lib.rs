@@ -19,6 +19,7 @@
 
 mod capabilities;
 mod choice;
+mod compat;
 mod index;
 mod leaf;
 mod message;
@@ -38,6 +39,7 @@ use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::CAPABILITIES;
 pub use choice::{Quantile, Rule};
+pub use compat::*;
 pub use index::{Hit, Shard};
 pub use leaf::Leaf;
 pub use message::Scatter;
@@ -105,7 +107,7 @@ parameters! {
         enough: u32 = count(1, 1, 100).in_group("answers"),
         service: Distribution = distribution(DefaultDistribution::LogNormal(10 * MILLISECOND, 0.5), 3600 * SECOND).in_group("machine"),
         workers: u32 = count(4, 1, 1000).in_group("machine"),
-        broken: Mistake = Mistake::OPTION.in_group("broken"),
+        broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
     }
 }
 
@@ -123,7 +125,7 @@ choices! {
 
 choices! {
     /// A planted bug.
-    pub enum Mistake {
+    pub enum PlantedBug {
         /// No bug.
         Nothing = "none",
         /// The root counts responses instead of shards, so two from one shard hide a missing shard.
@@ -169,10 +171,10 @@ impl Plan {
     }
 
     /// The top hits across the shards that `of` selects.
-    fn best(&self, query: u64, of: impl Fn(u32) -> bool) -> Vec<Hit> {
-        let (wanted, top) = (corpus::query_words(query), self.config.top);
-        let shards = (0..).zip(&self.shards).filter(|(shard, _)| of(*shard));
-        let hits: Vec<Hit> = shards.flat_map(|(_, shard)| shard.search(&wanted, top)).collect();
+    fn best(&self, query: u64, includes: impl Fn(u32) -> bool) -> Vec<Hit> {
+        let (terms, top) = (corpus::query_words(query), self.config.top);
+        let shards = (0..).zip(&self.shards).filter(|(shard, _)| includes(*shard));
+        let hits: Vec<Hit> = shards.flat_map(|(_, shard)| shard.search(&terms, top)).collect();
         index::best(&hits, top)
     }
 }
@@ -199,12 +201,15 @@ roles! {
 }
 
 fn promises(settings: &Settings) -> Vec<Promise> {
-    let whole = Config::of(settings).enough == 100;
+    let needs_all_shards = Config::of(settings).enough == 100;
     let row =
         |id, promised| Promise { id, aspect: Aspect::Consistency, promised, assuming: &[], sentence: "" };
     vec![
         row("exact", true),
-        Promise { sentence: if whole { "" } else { "complete-unless" }, ..row("complete", whole) },
+        Promise {
+            sentence: if needs_all_shards { "" } else { "complete-unless" },
+            ..row("complete", needs_all_shards)
+        },
         Promise {
             aspect: Aspect::Liveness,
             assuming: &[Condition::LoadCarried, Condition::AllReachable],
@@ -217,9 +222,9 @@ fn promises(settings: &Settings) -> Vec<Promise> {
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let config = Config::of(&setup.settings);
-    let trip = setup.network.profile(0, 1, 0, 0).latency.sample(1 << 63);
+    let message_delay = setup.network.profile(0, 1, 0, 0).latency.sample(1 << 63);
     let shards = index::index(config.documents, setup.nodes.div_ceil(config.replicas));
-    let plan = Arc::new(Plan { leaves: setup.nodes, shards, tied: 2 * trip, config });
+    let plan = Arc::new(Plan { leaves: setup.nodes, shards, tied: 2 * message_delay, config });
     let root = Member::Root(Box::new(Root::new(Arc::clone(&plan))));
     let mut servers = vec![(setup.meta("root1".to_owned(), 0), root)];
     servers.extend((0..setup.nodes).map(|leaf| {

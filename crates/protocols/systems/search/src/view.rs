@@ -17,11 +17,11 @@ use netsplit_parts::measures;
 use netsplit_parts::names;
 
 /// The maximum number of shards that can be drawn as a row of cells.
-const CELLS: usize = 16;
+const MAX_SHARD_CELLS: usize = 16;
 /// The maximum number of shards for which leaves are drawn in groups.
-const GROUPS: usize = 200;
+const MAX_SHARD_GROUPS: usize = 200;
 /// The maximum number of shards listed in a sentence.
-const NAMED: usize = 4;
+const MAX_LISTED_SHARDS: usize = 4;
 
 measures! {
     /// The cluster-wide metrics.
@@ -39,50 +39,51 @@ measures! {
 
 /// Formats shards as a list of one-based numbers, such as "3, 7".
 pub(super) fn names(shards: &[u32]) -> String {
-    let mut names: Vec<String> = shards.iter().take(NAMED).map(|shard| (shard + 1).to_string()).collect();
-    if shards.len() > NAMED {
+    let mut names: Vec<String> =
+        shards.iter().take(MAX_LISTED_SHARDS).map(|shard| (shard + 1).to_string()).collect();
+    if shards.len() > MAX_LISTED_SHARDS {
         names.push("…".to_owned());
     }
     names.join(", ")
 }
 
 /// The oldest active search and its missing shards, once at least half have responded.
-fn waits(root: &Root) -> Option<(&Search, Vec<u32>)> {
-    let (_, search) = root.open.iter().next()?;
+fn straggling_search(root: &Root) -> Option<(&Search, Vec<u32>)> {
+    let (_, search) = root.searches.iter().next()?;
     let missing: Vec<u32> = search.missing().collect();
-    (missing.len() * 2 <= search.parts.len()).then_some((search, missing))
+    (missing.len() * 2 <= search.shards.len()).then_some((search, missing))
 }
 
-fn waiting(root: &Root) -> Option<Text> {
-    let (search, missing) = waits(root)?;
+fn straggler_text(root: &Root) -> Option<Text> {
+    let (search, missing) = straggling_search(root)?;
     let text = Text::new("search-waits").with("query", names::format_key(search.query()));
     Some(text.with("count", missing.len() as u64).with("shards", names(&missing)))
 }
 
-pub(super) fn root(me: &Root, _: &NodeStatus, detail: Detail) -> NodeView {
+pub(super) fn root(root: &Root, _: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Balancer, "role-search-root");
     if detail == Detail::Dot {
         return view;
     }
-    view.items.push(Item::Fact("search-open", me.open.len().to_string()));
-    view.items.push(Item::Fact("search-partial-answers", me.counts.partial.to_string()));
-    let oldest = me.open.iter().next().filter(|(_, search)| search.parts.len() <= CELLS);
+    view.items.push(Item::Fact("search-open", root.searches.len().to_string()));
+    view.items.push(Item::Fact("search-partial-answers", root.counts.partial.to_string()));
+    let oldest = root.searches.iter().next().filter(|(_, search)| search.shards.len() <= MAX_SHARD_CELLS);
     if let Some((_, search)) = oldest {
         let cell = |(shard, answered): (u32, bool)| Cell {
             label: (shard + 1).to_string(),
             hue: shard + 1,
             solid: answered,
         };
-        let parts = (0..).zip(search.parts.iter().map(|part| part.answered));
+        let parts = (0..).zip(search.shards.iter().map(|part| part.answered));
         view.items.push(Item::Cells("search-shards", parts.map(cell).collect()));
     }
-    view.items.extend(waiting(me).map(Item::Line));
+    view.items.extend(straggler_text(root).map(Item::Line));
     if detail == Detail::Full {
         for (label, count) in [
-            ("search-whole-answers", me.counts.whole),
-            ("search-errors", me.counts.refused),
-            ("search-questions", me.counts.asked),
-            ("search-copies", me.counts.copies),
+            ("search-whole-answers", root.counts.complete),
+            ("search-errors", root.counts.refused),
+            ("search-questions", root.counts.queries),
+            ("search-copies", root.counts.copies),
         ] {
             view.items.push(Item::Fact(label, count.to_string()));
         }
@@ -90,18 +91,18 @@ pub(super) fn root(me: &Root, _: &NodeStatus, detail: Detail) -> NodeView {
     view
 }
 
-pub(super) fn leaf(me: &Leaf, look: &NodeStatus, detail: Detail) -> NodeView {
+pub(super) fn leaf(leaf: &Leaf, status: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Backend, "role-search-leaf");
-    view.hue = me.shard + 1;
-    if detail == Detail::Dot || !look.up {
+    view.hue = leaf.shard + 1;
+    if detail == Detail::Dot || !status.up {
         return view;
     }
-    view.caption = localized("phrase-shard", &[("shard", &(me.shard + 1))]);
-    view.items.push(Item::Queue(look.busy, look.waiting, 0));
-    view.items.push(Item::Fact("search-documents", me.index().documents.to_string()));
-    view.items.push(Item::Fact("search-served", me.served.to_string()));
+    view.caption = localized("phrase-shard", &[("shard", &(leaf.shard + 1))]);
+    view.items.push(Item::Queue(status.busy, status.waiting, 0));
+    view.items.push(Item::Fact("search-documents", leaf.index().documents.to_string()));
+    view.items.push(Item::Fact("search-served", leaf.served.to_string()));
     if detail == Detail::Full {
-        view.items.push(Item::Fact("search-stopped", me.stopped.to_string()));
+        view.items.push(Item::Fact("search-stopped", leaf.canceled.to_string()));
     }
     view
 }
@@ -115,14 +116,15 @@ impl Overview for Member {
         let Some(root) = nodes.iter().find_map(|(_, node)| node.root()) else {
             return ClusterView::default();
         };
-        let leaves = || nodes.iter().filter_map(|(at, node)| Some((*at as u32, node.leaf()?)));
+        let leaves = || nodes.iter().filter_map(|(index, node)| Some((*index as u32, node.leaf()?)));
         let measured = Measured {
-            questions: root.counts.asked as f64,
+            questions: root.counts.queries as f64,
             copies: root.counts.copies as f64,
             partial: root.counts.partial as f64,
-            slow_after: root.slow.get().map_or(f64::NAN, |slow| slow as f64 / 1e6),
+            slow_after: root.hedge_delay.get().map_or(f64::NAN, |slow| slow as f64 / 1e6),
         };
-        let out = || leaves().filter(|(at, _)| root.choice.known[*at as usize - 1].out);
+        let on_probation =
+            || leaves().filter(|(index, _)| root.selector.stats[*index as usize - 1].on_probation);
         let share = |(node, leaf): (u32, &Leaf)| ServerShare {
             node,
             keys: u64::from(leaf.index().documents),
@@ -134,7 +136,7 @@ impl Overview for Member {
             hue: shard + 1,
             solid: true,
         };
-        let missing = waits(root).map(|(_, missing)| missing).unwrap_or_default();
+        let missing = straggling_search(root).map(|(_, missing)| missing).unwrap_or_default();
         let group = |shard: u32| Group {
             label: localized("phrase-shard", &[("shard", &(shard + 1))]),
             hue: shard + 1,
@@ -142,19 +144,21 @@ impl Overview for Member {
             awaited: missing.contains(&shard),
         };
         ClusterView {
-            bands: out().map(|(at, leaf)| ("probation", format!("n{at}"), leaf.shard + 1)).collect(),
+            bands: on_probation()
+                .map(|(index, leaf)| ("probation", format!("n{index}"), leaf.shard + 1))
+                .collect(),
             values: measured.values(),
             split: Partitioning {
-                shares: leaves().filter(|(at, _)| up[*at as usize]).map(share).collect(),
+                shares: leaves().filter(|(index, _)| up[*index as usize]).map(share).collect(),
                 map: (0..).zip(&root.plan.shards).map(range).collect(),
                 ..Partitioning::default()
             },
             groups: (0..root.plan.shards.len() as u32)
-                .filter(|_| root.plan.shards.len() <= GROUPS)
+                .filter(|_| root.plan.shards.len() <= MAX_SHARD_GROUPS)
                 .map(group)
                 .collect(),
-            held: out().map(|(at, _)| (at, "left_out")).collect(),
-            line: waiting(root),
+            held: on_probation().map(|(index, _)| (index, "left_out")).collect(),
+            line: straggler_text(root),
             ..ClusterView::default()
         }
     }
@@ -163,7 +167,7 @@ impl Overview for Member {
     fn find(nodes: &[(usize, &Self)], _: &[bool], key: &str) -> Option<KeyLocation> {
         let plan = &nodes.iter().find_map(|(_, node)| node.root())?.plan;
         let document =
-            u32::try_from(names::parse_key(key)).ok().filter(|known| *known < plan.config.documents)?;
+            u32::try_from(names::parse_key(key)).ok().filter(|document| *document < plan.config.documents)?;
         let shard = place(document, plan.shards.len() as u32);
         let mut leaves = plan.replicas(shard).map(|leaf| Plan::node(leaf).0);
         let text = netsplit_parts::corpus::document_words(document);

@@ -7,7 +7,7 @@ use netsplit_sim::watch;
 use netsplit_sim::watch::Violation;
 
 use super::index::Hit;
-use super::root::{Ended, Root};
+use super::root::{Root, SearchResult};
 use super::{Member, view};
 use netsplit_parts::host::AsServer;
 use netsplit_parts::names;
@@ -20,20 +20,23 @@ pub struct Watch {
 }
 
 impl Watch {
-    fn look(&mut self, root: &Root, ended: &Ended) -> Option<Violation> {
-        let all = self.best.get_or_insert_with(ended.query, || root.plan.best(ended.query, |_| true));
-        let text = |id| Text::new(id).with("query", names::format_key(ended.query));
-        let right = match ended.missing.is_empty() {
-            true => ended.hits == *all,
-            false => ended.hits == root.plan.best(ended.query, |shard| !ended.missing.contains(&shard)),
+    fn check(&mut self, root: &Root, result: &SearchResult) -> Option<Violation> {
+        let expected = self.best.get_or_insert_with(result.query, || root.plan.best(result.query, |_| true));
+        let text = |id| Text::new(id).with("query", names::format_key(result.query));
+        let is_correct = match result.missing.is_empty() {
+            true => result.hits == *expected,
+            false => result.hits == root.plan.best(result.query, |shard| !result.missing.contains(&shard)),
         };
-        if !right {
+        if !is_correct {
             return Some(Violation::new("best_hits", &[0], text("search-breach-odd")));
         }
-        let lacks = all.iter().filter(|hit| !ended.hits.contains(hit)).count() as u64;
-        let text =
-            || text("search-breach-lacks").with("count", lacks).with("shards", view::names(&ended.missing));
-        (lacks > 0).then(|| Violation::new("all_hits", &[0], text()))
+        let missing_hits = expected.iter().filter(|hit| !result.hits.contains(hit)).count() as u64;
+        let text = || {
+            text("search-breach-lacks")
+                .with("count", missing_hits)
+                .with("shards", view::names(&result.missing))
+        };
+        (missing_hits > 0).then(|| Violation::new("all_hits", &[0], text()))
     }
 }
 
@@ -44,8 +47,8 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
 
     /// - `best_hits`: a result has the top hits of the shards that it reports as successful.
     /// - `all_hits`: a result has all the top hits of the whole index.
-    fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Violation> {
-        let root = nodes.get(who.index())?.server()?.root()?;
-        root.ended.iter().find_map(|ended| self.look(root, ended))
+    fn after(&mut self, nodes: &[N], node_id: NodeId, _: &[bool]) -> Option<Violation> {
+        let root = nodes.get(node_id.index())?.server()?.root()?;
+        root.results.iter().find_map(|result| self.check(root, result))
     }
 }

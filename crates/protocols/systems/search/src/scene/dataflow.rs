@@ -7,7 +7,7 @@ use netsplit_sim::scene::{
 use netsplit_sim::time::{MILLISECOND, Nanos};
 use netsplit_sim::{small, text};
 
-use crate::root::{Finished, Part};
+use crate::root::{Finished, ShardProgress};
 use crate::{Hedge, Plan, Root};
 
 /// With more shards than this, the fastest ones are summarized in one task.
@@ -27,7 +27,7 @@ enum Outcome {
 /// The search on the board: the oldest one in progress, or the one that ended last.
 pub(super) struct Progress<'a> {
     query: u64,
-    parts: &'a [Part],
+    shards: &'a [ShardProgress],
     /// The time that it has taken so far, or in total.
     age: Nanos,
     outcome: Outcome,
@@ -36,14 +36,14 @@ pub(super) struct Progress<'a> {
 impl<'a> Progress<'a> {
     pub fn of(root: &'a Root, context: &SceneContext<'_>) -> Option<Self> {
         let now = context.status(Plan::ROOT.0).elapsed;
-        let running = root.open.values().next().map(|search| Self {
+        let running = root.searches.values().next().map(|search| Self {
             query: search.query(),
-            parts: &search.parts,
+            shards: &search.shards,
             age: now.saturating_sub(search.began),
             outcome: Outcome::Running,
         });
         let Some(latest) = &root.latest.0 else { return running };
-        let is_incomplete = latest.parts.iter().any(|part| !part.answered);
+        let is_incomplete = latest.shards.iter().any(|part| !part.answered);
         let lingers = now < latest.ended_at + LINGER;
         match running {
             Some(running) if !lingers || running.is_half_done() && !is_incomplete => Some(running),
@@ -57,15 +57,15 @@ impl<'a> Progress<'a> {
             Some(false) => Outcome::Refused,
             None => Outcome::Abandoned,
         };
-        Self { query: latest.query, parts: &latest.parts, age: latest.latency, outcome }
+        Self { query: latest.query, shards: &latest.shards, age: latest.latency, outcome }
     }
 
     fn is_half_done(&self) -> bool {
-        self.answered_shards() * 2 >= self.parts.len()
+        self.answered_shards() * 2 >= self.shards.len()
     }
 
     fn answered_shards(&self) -> usize {
-        self.parts.iter().filter(|part| part.answered).count()
+        self.shards.iter().filter(|part| part.answered).count()
     }
 
     /// Returns the leaves that hold up the search, once at least half of the shards have responded.
@@ -75,7 +75,7 @@ impl<'a> Progress<'a> {
         }
         let is_awaited = |leaf: &u32| {
             let (shard, bit) = plan.place(*leaf);
-            self.parts[shard as usize].open & bit != 0
+            self.shards[shard as usize].outstanding & bit != 0
         };
         (0..plan.leaves).filter(is_awaited).collect()
     }
@@ -92,10 +92,13 @@ pub(super) fn add_board(
     let mut shards = Header::new(text!("scene-search-phase-shards"));
     if let Some(progress) = progress {
         title = text!("scene-search-title", query = format_key(progress.query));
-        shards =
-            shards.note(text!("scene-part", part = progress.answered_shards(), total = progress.parts.len()));
+        shards = shards.note(text!(
+            "scene-part",
+            part = progress.answered_shards(),
+            total = progress.shards.len()
+        ));
         scatter
-            .push(Chip::new(text!("scene-search-shards", count = progress.parts.len())).fill(Fill::Tinted));
+            .push(Chip::new(text!("scene-search-shards", count = progress.shards.len())).fill(Fill::Tinted));
         tasks = shard_tasks(root, progress, context);
         gather.push(result_chip(progress).id("result"));
     }
@@ -122,8 +125,8 @@ pub(super) fn add_board(
 
 /// Returns one task per query to the slowest shards, and one that summarizes the other shards.
 fn shard_tasks(root: &Root, progress: &Progress<'_>, context: &SceneContext<'_>) -> Vec<Chip> {
-    let response_time = |shard: &u32| progress.parts[*shard as usize].response.0.map(|(_, time)| time);
-    let mut shards: Vec<u32> = (0..progress.parts.len() as u32).collect();
+    let response_time = |shard: &u32| progress.shards[*shard as usize].response.0.map(|(_, time)| time);
+    let mut shards: Vec<u32> = (0..progress.shards.len() as u32).collect();
     let mut others = Vec::new();
     if shards.len() > MAX_SHARD_TASKS {
         small::sort_by_key(&mut shards, |shard| response_time(shard).map_or(0, |time| Nanos::MAX - time));
@@ -132,8 +135,8 @@ fn shard_tasks(root: &Root, progress: &Progress<'_>, context: &SceneContext<'_>)
     }
     let mut tasks = Vec::new();
     for shard in shards {
-        let part = &progress.parts[shard as usize];
-        let is_backup = |leaf: &u32| *leaf != part.first && part.asked & root.plan.place(*leaf).1 != 0;
+        let part = &progress.shards[shard as usize];
+        let is_backup = |leaf: &u32| *leaf != part.first && part.queried & root.plan.place(*leaf).1 != 0;
         let leaves = [part.first].into_iter().chain(root.plan.replicas(shard).filter(is_backup));
         tasks.extend(leaves.map(|leaf| query_task(root, progress, leaf, context)));
     }
@@ -156,18 +159,18 @@ fn shard_tasks(root: &Root, progress: &Progress<'_>, context: &SceneContext<'_>)
 
 fn query_task(root: &Root, progress: &Progress<'_>, leaf: u32, context: &SceneContext<'_>) -> Chip {
     let (shard, bit) = root.plan.place(leaf);
-    let (part, node) = (&progress.parts[shard as usize], Plan::node(leaf).0);
+    let (part, node) = (&progress.shards[shard as usize], Plan::node(leaf).0);
     let is_backup = leaf != part.first;
     let role = match root.plan.config.hedge {
         _ if !is_backup => "first",
-        _ if root.choice.known[leaf as usize].out => "shadow",
+        _ if root.selector.stats[leaf as usize].on_probation => "shadow",
         Hedge::Off => "failover",
         Hedge::Hedged | Hedge::Tied => "hedged",
     };
     let (state, time, fill, tone) = match part.response.0 {
         Some((winner, time)) if winner == leaf => ("answered", time, Fill::Solid, Tone::Normal),
         _ if !context.is_up(node) => ("down", 0, Fill::Lost, Tone::Normal),
-        _ if part.open & bit == 0 => ("dropped", 0, Fill::Missing, Tone::Normal),
+        _ if part.outstanding & bit == 0 => ("dropped", 0, Fill::Missing, Tone::Normal),
         _ if progress.outcome == Outcome::Running => ("waiting", progress.age, Fill::Pending, Tone::Waiting),
         _ => ("late", 0, Fill::Lost, Tone::Normal),
     };
@@ -183,7 +186,7 @@ fn query_task(root: &Root, progress: &Progress<'_>, leaf: u32, context: &SceneCo
 }
 
 fn result_chip(progress: &Progress<'_>) -> Chip {
-    let (time, missing) = (duration(progress.age), progress.parts.len() - progress.answered_shards());
+    let (time, missing) = (duration(progress.age), progress.shards.len() - progress.answered_shards());
     let (label, tone) = match progress.outcome {
         Outcome::Running => (text!("scene-search-result-waiting"), Tone::Waiting),
         Outcome::Answered if missing == 0 => (text!("scene-search-result-complete"), Tone::Good),

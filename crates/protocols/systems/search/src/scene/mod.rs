@@ -27,7 +27,7 @@ pub(crate) fn build(nodes: &[(usize, &Member)], context: &SceneContext<'_>) -> O
     let progress = Progress::of(root, context);
     let mut scene = Scene::default();
     scene.columns = vec![Group::default().nodes([Plan::ROOT.0]), shard_boxes(&root.plan)];
-    let state = text!("scene-search-open", count = root.open.len());
+    let state = text!("scene-search-open", count = root.searches.len());
     scene.labels.push(NodeLabel::new(Plan::ROOT.0, text!("scene-search-root")).state(state));
     let stragglers = progress.as_ref().map(|progress| progress.stragglers(&root.plan)).unwrap_or_default();
     for leaf in 0..root.plan.leaves {
@@ -64,7 +64,7 @@ fn shard_boxes(plan: &Plan) -> Group {
 
 fn leaf_state(root: &Root, leaf: u32, is_straggler: bool, context: &SceneContext<'_>) -> Note {
     let status = context.status(Plan::node(leaf).0);
-    if root.choice.known[leaf as usize].out {
+    if root.selector.stats[leaf as usize].on_probation {
         return Note::new(text!("scene-search-probation"), Tone::Warning);
     }
     match status.busy + status.waiting {
@@ -87,7 +87,7 @@ fn counters(root: &Root, context: &SceneContext<'_>) -> Vec<Counter> {
     let outcome = if failed == 0 && root.plan.config.timeout > 0 {
         Counter::problem(text!("scene-search-partial-results"), counts.partial, Tone::Warning)
     } else if failed == 0 && root.plan.config.hedge != Hedge::Off {
-        let share = 100.0 * counts.copies as f64 / (counts.asked - counts.copies).max(1) as f64;
+        let share = 100.0 * counts.copies as f64 / (counts.queries - counts.copies).max(1) as f64;
         Counter::new(
             text!("scene-search-extra-queries"),
             text!("scene-search-percent", percent = decimal(share, 0)),

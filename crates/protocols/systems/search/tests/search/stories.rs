@@ -13,42 +13,45 @@ fn late(x: &Experiment, ms: u64) -> f64 {
 }
 
 /// The percentage of results that lacked a top hit.
-fn lacking(x: &Experiment) -> f64 {
-    let lacks =
-        x.checks().invariant_violations().iter().filter(|breach| breach.invariant == "all_hits").count()
-            as f64;
-    100.0 * lacks / x.report().metrics.operations.ok as f64
+fn incomplete_percent(x: &Experiment) -> f64 {
+    let missing_hits = x
+        .checks()
+        .invariant_violations()
+        .iter()
+        .filter(|violation| violation.invariant == "all_hits")
+        .count() as f64;
+    100.0 * missing_hits / x.report().metrics.operations.ok as f64
 }
 
 #[test]
 fn a_search_of_a_hundred_shards_is_as_slow_as_its_story_says() {
     let id = "search-slowest-shard";
     let (all, some) = (run_to_end(&story(id)), run_to_end(&alternative(id)));
-    let (slow, lacks) = (late(&all, 1000), lacking(&some));
-    println!("{slow:.1} % take a second; after 60 ms {lacks:.1} % lack a hit");
+    let (slow, missing_hits) = (late(&all, 1000), incomplete_percent(&some));
+    println!("{slow:.1} % take a second; after 60 ms {missing_hits:.1} % lack a hit");
     // With 600 searches, the result is within 4 percentage points of the expected value.
     assert_story_mentions(id, "63% of the searches take a second");
     assert!((slow - 63.4).abs() < 4.0);
     assert_story_mentions(id, "only one result in ten is missing a top hit");
-    assert!((lacks - 10.0).abs() < 1.0);
-    assert!(late(&some, 70) < 0.1 && lacking(&all) == 0.0);
+    assert!((missing_hits - 10.0).abs() < 1.0);
+    assert!(late(&some, 70) < 0.1 && incomplete_percent(&all) == 0.0);
 }
 
 #[test]
-fn second_copies_cut_the_tail_as_much_as_the_story_says() {
+fn hedging_cuts_the_tail_as_much_as_the_story_says() {
     let id = "search-second-copy";
     let (hedged, plain) = (run_to_end(&story(id)), run_to_end(&alternative(id)));
     let p99 = |x: &Experiment| x.report().metrics.latency_ms.expect("somebody searches").p99;
-    let more = 100.0 * results::metric(&hedged, "copies")
+    let extra_share = 100.0 * results::metric(&hedged, "copies")
         / (results::metric(&hedged, "questions") - results::metric(&hedged, "copies"));
     println!(
-        "p99 {:.1} ms, with second copies {:.1} ms, for {more:.1} % more questions",
+        "p99 {:.1} ms, with second copies {:.1} ms, for {extra_share:.1} % more questions",
         p99(&plain),
         p99(&hedged)
     );
     assert_story_mentions(id, &format!("falls from {:.0} ms to less than 50 ms", p99(&plain)));
     assert_story_mentions(id, "5% more work");
-    assert!(p99(&hedged) < 50.0 && (more - 5.0).abs() < 0.5);
+    assert!(p99(&hedged) < 50.0 && (extra_share - 5.0).abs() < 0.5);
 }
 
 #[test]
@@ -59,7 +62,7 @@ fn a_dead_shard_makes_searches_late_partial_or_an_error() {
     error.system.params.insert("enough".into(), 100.into());
     let ok = [&late, &partial, &error].map(|scenario| successes_during(scenario, 7..19));
     let x = run_to_end(&partial);
-    println!("answers while a shard is dead: {ok:?}; {:.0} % lack a hit", lacking(&x));
+    println!("answers while a shard is dead: {ok:?}; {:.0} % lack a hit", incomplete_percent(&x));
     assert!(ok[0] == 0 && ok[1] > 200 && ok[2] == 0);
     assert_eq!(results::errors(&x), 0);
     let causes = run_to_end(&error).report().metrics.operations.by_cause;
