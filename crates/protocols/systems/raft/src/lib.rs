@@ -5,6 +5,7 @@
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
 mod capabilities;
+mod compat;
 mod params;
 mod scene;
 mod server;
@@ -20,9 +21,10 @@ use netsplit_sim::time::SECOND;
 use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::CAPABILITIES;
+pub use compat::*;
 pub use netsplit_parts::store::{Applied, Store};
 pub use params::{Config, Reads};
-pub use server::{Deed, Server};
+pub use server::{ClientStep, Server};
 pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
@@ -74,24 +76,24 @@ pub static RAFT: Algorithm = Algorithm {
 /// Builds the cluster with its concrete node type, so that tests can inspect the servers.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
-    let first: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
-    let initial = Members::of(first.iter().copied());
-    let all = (0..setup.nodes + setup.spares).map(|at| {
-        let name = format!("n{}", at + 1);
+    let initial_nodes: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
+    let initial = Members::of(initial_nodes.iter().copied());
+    let servers = (0..setup.nodes + setup.spares).map(|index| {
+        let name = format!("n{}", index + 1);
         let config = Config::of(setup.settings_of(&name));
-        (NodeId(at), name, config)
+        (NodeId(index), name, config)
     });
-    let all: Vec<(NodeId, String, Config)> = all.collect();
+    let servers: Vec<(NodeId, String, Config)> = servers.collect();
     // A leader's lease must not outlast the shortest election timeout of any server.
-    let quickest = all.iter().map(|(.., config)| config.election_min).min().unwrap_or(0);
-    let nodes = all.into_iter().map(|(me, name, config)| {
+    let shortest_timeout = servers.iter().map(|(.., config)| config.election_min).min().unwrap_or(0);
+    let nodes = servers.into_iter().map(|(me, name, config)| {
         let mut meta = setup.meta(name, 0);
         meta.workers = 1;
         meta.absent = me.0 >= setup.nodes;
         meta.sync = config.sync.clone();
-        let rules = Arc::new(config.rules(quickest));
+        let rules = Arc::new(config.rules(shortest_timeout));
         (meta, Server::new(me, Arc::new(config), rules, initial))
     });
-    let clients = ClientConfig::new(setup.workload.clone(), first.clone(), Route::Leader);
+    let clients = ClientConfig::new(setup.workload.clone(), initial_nodes.clone(), Route::Leader);
     hosted_cluster(setup, nodes.collect(), clients, 1)
 }

@@ -61,10 +61,10 @@ choices! {
 }
 
 impl Config {
-    /// Builds the consensus module's configuration. `quickest` is the shortest election timeout of any server
-    /// (ns).
-    pub(super) fn rules(&self, quickest: Nanos) -> RaftConfig {
-        let lease = (quickest as f64 / (1.0 + self.drift / 1e6)) as u64;
+    /// Builds the consensus module's configuration. `shortest_timeout` is the shortest election timeout of
+    /// any server (ns).
+    pub(super) fn rules(&self, shortest_timeout: Nanos) -> RaftConfig {
+        let lease = (shortest_timeout as f64 / (1.0 + self.drift / 1e6)) as u64;
         RaftConfig {
             election_min: self.election_min,
             election_max: self.election_max.max(self.election_min),

@@ -20,9 +20,10 @@ use netsplit_parts::raft::{
 };
 use netsplit_parts::store::{Applied, Store};
 
-/// Something that a server did during the current event, recorded for the invariant checker.
+/// A step in a client operation that a server took during the current event, recorded for the invariant
+/// checker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Deed {
+pub enum ClientStep {
     /// A client's operation arrived at a leader: (client, number, key).
     Asked(NodeId, u64, u64),
     /// A command took effect: (index, client, number).
@@ -44,22 +45,23 @@ pub struct Server {
     /// The index of the last entry applied to the state machine (`lastApplied`).
     pub applied: u64,
     /// Client requests that are waiting for their entry to be applied, by log index.
-    replies: Map<u64, Request>,
-    reads: Map<u64, Request>,
-    read: u64,
+    pending_commands: Map<u64, Request>,
+    /// Reads that are waiting for the leader to confirm its leadership, by read id.
+    pending_reads: Map<u64, Request>,
+    last_read_id: u64,
     pub(super) accesses: RecentAccesses,
-    /// The round-robin counter for [`Self::insider`].
-    turn: u32,
+    /// The round-robin counter for [`Self::redirect_target`].
+    redirect_counter: u32,
     /// The number of events handled.
     pub events: u64,
     /// The server's actions during the current event.
-    pub deeds: Vec<Deed>,
+    pub deeds: Vec<ClientStep>,
 }
 
 type ServerCtx<'a> = Ctx<'a, Server>;
 
 /// Runs `run` in a context that wraps the consensus module's messages.
-fn within<R>(ctx: &mut ServerCtx<'_>, run: impl FnOnce(&mut RaftCtx<'_>) -> R) -> R {
+fn with_raft_ctx<R>(ctx: &mut ServerCtx<'_>, run: impl FnOnce(&mut RaftCtx<'_>) -> R) -> R {
     ctx.scoped(0, &Envelope::Server, &|timer| timer, &|write| write, run)
 }
 
@@ -72,11 +74,11 @@ impl Server {
             config,
             store: Store::default(),
             applied: 0,
-            replies: Map::new(),
-            reads: Map::new(),
-            read: 0,
+            pending_commands: Map::new(),
+            pending_reads: Map::new(),
+            last_read_id: 0,
             accesses: RecentAccesses::default(),
-            turn: 0,
+            redirect_counter: 0,
             events: 0,
             deeds: Vec::new(),
         }
@@ -86,14 +88,14 @@ impl Server {
         self.config.election_max.max(self.config.election_min)
     }
 
-    fn begin(&mut self) {
+    fn begin_event(&mut self) {
         self.events += 1;
         self.deeds.clear();
         self.replica.begin_event();
     }
 
     /// Applies committed entries, answers the clients waiting for them, and takes a snapshot if one is due.
-    fn settle(&mut self, ctx: &mut ServerCtx<'_>) {
+    fn apply_committed(&mut self, ctx: &mut ServerCtx<'_>) {
         if let Some(snapshot) = self.replica.restored.take()
             && let Some(store) = snapshot.state.downcast_ref::<Store>()
         {
@@ -104,15 +106,15 @@ impl Server {
         // compacted.
         if self.replica.wants_snapshot(self.applied) {
             let mut state = self.store.clone();
-            if self.broken() == PlantedBug::SnapshotWithoutSessions {
+            if self.planted_bug() == PlantedBug::SnapshotWithoutSessions {
                 state.clear_sessions();
             }
             let (index, digest, bytes) = (self.applied, state.digest(), state.bytes());
-            within(ctx, |ctx| self.replica.compact(index, digest, bytes, Arc::new(state), ctx));
+            with_raft_ctx(ctx, |ctx| self.replica.compact(index, digest, bytes, Arc::new(state), ctx));
         }
         if self.replica.role != Role::Leader {
-            self.replies.clear();
-            self.reads.clear();
+            self.pending_commands.clear();
+            self.pending_reads.clear();
         }
         while self.applied < self.replica.commit
             && let Some(entry) = self.replica.log.get(self.applied + 1).copied()
@@ -123,7 +125,7 @@ impl Server {
             }
         }
         for read in std::mem::take(&mut self.replica.ready) {
-            if let Some(request) = self.reads.remove(&read) {
+            if let Some(request) = self.pending_reads.remove(&read) {
                 self.answer_read(&request, ctx);
             }
         }
@@ -131,84 +133,88 @@ impl Server {
 
     fn apply(&mut self, term: u64, command: &Command, ctx: &mut ServerCtx<'_>) {
         let operation = command.operation;
-        if self.broken() == PlantedBug::NoSessions {
+        if self.planted_bug() == PlantedBug::NoSessions {
             self.store.clear_sessions();
         }
         let applied = self.store.apply(command.client.0, &operation);
         if let Applied::Fresh(_) = applied {
-            self.deeds.push(Deed::Applied(self.applied, command.client, operation.number));
+            self.deeds.push(ClientStep::Applied(self.applied, command.client, operation.number));
             if operation.function != Function::Read && applied != Applied::Fresh(Some(0)) {
                 self.accesses.record_write(operation.key, self.applied, ctx.clock());
             }
         }
-        let Some(request) = self.replies.remove(&self.applied) else { return };
+        let Some(request) = self.pending_commands.remove(&self.applied) else { return };
         if operation.function == Function::Read {
             let number = operation.number;
-            self.deeds.push(Deed::Answered(self.applied, command.client, number, operation.key));
+            self.deeds.push(ClientStep::Answered(self.applied, command.client, number, operation.key));
         } else if applied != Applied::Expired {
-            self.deeds.push(Deed::Acknowledged(self.applied, term, operation.key));
+            self.deeds.push(ClientStep::Acknowledged(self.applied, term, operation.key));
         }
         reply(&request, applied.answer(), ctx);
     }
 
     fn answer_read(&mut self, request: &Request, ctx: &mut ServerCtx<'_>) {
         let operation = request.operation;
-        self.deeds.push(Deed::Answered(self.applied, request.client, operation.number, operation.key));
+        self.deeds.push(ClientStep::Answered(self.applied, request.client, operation.number, operation.key));
         self.accesses.record_read(request, self.applied, ctx.clock());
         reply(request, Answer::Ok(self.store.get(operation.key)), ctx);
     }
 
     /// Picks a member to redirect a client to, if this server is outside the configuration. It rotates
     /// through the members that it knows, because clients know only the initial servers.
-    fn insider(&mut self) -> Option<NodeId> {
+    fn redirect_target(&mut self) -> Option<NodeId> {
         if !self.replica.is_excluded() {
             return None;
         }
         let others = self.replica.peers();
-        self.turn += 1;
-        others.get(self.turn as usize % others.len().max(1)).copied()
+        self.redirect_counter += 1;
+        others.get(self.redirect_counter as usize % others.len().max(1)).copied()
     }
 
-    fn broken(&self) -> PlantedBug {
+    fn planted_bug(&self) -> PlantedBug {
         self.config.broken
     }
 
-    fn request(&mut self, request: Request, ctx: &mut ServerCtx<'_>) {
+    fn handle_request(&mut self, request: Request, ctx: &mut ServerCtx<'_>) {
         let operation = request.operation;
-        let read = operation.function == Function::Read;
-        let leads = self.replica.role == Role::Leader;
+        let is_read = operation.function == Function::Read;
+        let is_leader = self.replica.role == Role::Leader;
         // A leader appends no new entries during a leadership transfer.
-        let logged = !read || self.config.reads == Reads::Log;
-        let elsewhere =
-            if leads { self.replica.transfer_target().filter(|_| logged) } else { self.replica.leader };
-        if !leads || elsewhere.is_some() {
-            let elsewhere = elsewhere.filter(|leader| *leader != ctx.me()).or_else(|| self.insider());
+        let needs_log_entry = !is_read || self.config.reads == Reads::Log;
+        let redirect_to = if is_leader {
+            self.replica.transfer_target().filter(|_| needs_log_entry)
+        } else {
+            self.replica.leader
+        };
+        if !is_leader || redirect_to.is_some() {
+            let redirect_to =
+                redirect_to.filter(|leader| *leader != ctx.me()).or_else(|| self.redirect_target());
             let answer =
-                elsewhere.map_or(Answer::Refused(Cause::Unavailable), |to| Answer::Redirect(Some(to)));
+                redirect_to.map_or(Answer::Refused(Cause::Unavailable), |to| Answer::Redirect(Some(to)));
             reply(&request, answer, ctx);
             return;
         }
         // An applied command is already committed, so a retry gets the cached answer at once (dissertation,
         // 6.3).
-        let known = self.store.cached_answer(request.client.0, operation.number);
-        if let Some(answer) = known.filter(|_| self.broken() != PlantedBug::NoSessions) {
+        let cached = self.store.cached_answer(request.client.0, operation.number);
+        if let Some(answer) = cached.filter(|_| self.planted_bug() != PlantedBug::NoSessions) {
             reply(&request, Answer::Ok(answer), ctx);
             return;
         }
-        self.deeds.push(Deed::Asked(request.client, operation.number, operation.key));
+        self.deeds.push(ClientStep::Asked(request.client, operation.number, operation.key));
         match self.config.reads {
-            Reads::LeaderLocal if read => self.answer_read(&request, ctx),
-            Reads::ReadIndex | Reads::Lease if read => {
-                self.read += 1;
-                self.reads.insert(self.read, request);
-                within(ctx, |ctx| self.replica.read(self.read, ctx));
+            Reads::LeaderLocal if is_read => self.answer_read(&request, ctx),
+            Reads::ReadIndex | Reads::Lease if is_read => {
+                self.last_read_id += 1;
+                self.pending_reads.insert(self.last_read_id, request);
+                with_raft_ctx(ctx, |ctx| self.replica.read(self.last_read_id, ctx));
             }
             _ => {
                 // Register the request first, because the leader of a single-server cluster may commit
                 // immediately.
-                self.replies.insert(self.replica.log.last_index() + 1, request);
+                self.pending_commands.insert(self.replica.log.last_index() + 1, request);
                 let command = Command { client: request.client, operation, tag: 0 };
-                within(ctx, |ctx| self.replica.propose(Payload::Command(command), ctx));
+                with_raft_ctx(ctx, |ctx| self.replica.propose(Payload::Command(command), ctx));
             }
         }
     }
@@ -226,9 +232,9 @@ impl Node for Server {
     type Watch = super::watch::Watch;
 
     fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Self>) {
-        self.begin();
-        within(ctx, |ctx| self.replica.start(disk, ctx));
-        self.settle(ctx);
+        self.begin_event();
+        with_raft_ctx(ctx, |ctx| self.replica.start(disk, ctx));
+        self.apply_committed(ctx);
     }
 
     fn recall(&mut self, disk: &Disk) -> bool {
@@ -237,25 +243,25 @@ impl Node for Server {
     }
 
     fn receive(&mut self, from: NodeId, message: Envelope<Raft>, ctx: &mut Ctx<'_, Self>) {
-        self.begin();
+        self.begin_event();
         match message {
-            Envelope::Client(ClientMessage::Request(request)) => self.request(request, ctx),
+            Envelope::Client(ClientMessage::Request(request)) => self.handle_request(request, ctx),
             Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
-            Envelope::Server(message) => within(ctx, |ctx| self.replica.receive(from, message, ctx)),
+            Envelope::Server(message) => with_raft_ctx(ctx, |ctx| self.replica.receive(from, message, ctx)),
         }
-        self.settle(ctx);
+        self.apply_committed(ctx);
     }
 
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Self>) {
-        self.begin();
-        within(ctx, |ctx| self.replica.timer(timer, ctx));
-        self.settle(ctx);
+        self.begin_event();
+        with_raft_ctx(ctx, |ctx| self.replica.timer(timer, ctx));
+        self.apply_committed(ctx);
     }
 
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Self>) {
-        self.begin();
-        within(ctx, |ctx| self.replica.synced(ticket, ctx));
-        self.settle(ctx);
+        self.begin_event();
+        with_raft_ctx(ctx, |ctx| self.replica.synced(ticket, ctx));
+        self.apply_committed(ctx);
     }
 
     fn demand(&self, _: NodeId, _: &Envelope<Raft>) -> Nanos {
@@ -263,15 +269,15 @@ impl Node for Server {
     }
 
     fn act(&mut self, action: &Action, ctx: &mut Ctx<'_, Self>) -> bool {
-        self.begin();
-        let done = within(ctx, |ctx| match action.id.as_str() {
+        self.begin_event();
+        let accepted = with_raft_ctx(ctx, |ctx| match action.id.as_str() {
             "transfer_leadership" => self.replica.transfer_leadership(ctx),
             "remove_node" => self.replica.leave(ctx),
             "remove_silent" => self.replica.remove_silent(ctx),
             _ => false,
         });
-        self.settle(ctx);
-        done
+        self.apply_committed(ctx);
+        accepted
     }
 
     fn heap(&self) -> usize {
@@ -283,8 +289,8 @@ impl Node for Server {
         Digest::new().add(self.replica.digest()).add(self.store.digest()).end()
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::node(self, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        view::node(self, status, detail)
     }
 }
 

@@ -32,7 +32,7 @@ measures! {
 fn content(entry: &Entry) -> String {
     match entry.payload {
         Payload::Noop => "no-op".to_owned(),
-        Payload::Members(of) => views::members_label(&of),
+        Payload::Members(members) => views::members_label(&members),
         Payload::Command(command) => {
             let op = command.operation;
             match op.function {
@@ -43,11 +43,11 @@ fn content(entry: &Entry) -> String {
     }
 }
 
-pub(super) fn node(server: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
+pub(super) fn node(server: &Server, status: &NodeStatus, detail: Detail) -> NodeView {
     let replica = &server.replica;
-    let mut view = views::node_view(replica, look, detail);
+    let mut view = views::node_view(replica, status, detail);
     if detail == Detail::Full {
-        if look.up {
+        if status.up {
             view.items.push(Item::Fact("sessions", server.store.session_count().to_string()));
             views::add_follower_table(replica, &mut view);
             let rows = server
@@ -64,20 +64,21 @@ pub(super) fn node(server: &Server, look: &NodeStatus, detail: Detail) -> NodeVi
 }
 
 pub(super) fn cluster(servers: &[(usize, &Server)], up: &[bool]) -> ClusterView {
-    let replicas: Vec<(usize, &Replica)> = servers.iter().map(|(at, s)| (*at, &s.replica)).collect();
+    let replicas: Vec<(usize, &Replica)> =
+        servers.iter().map(|(index, server)| (*index, &server.replica)).collect();
     let (mut view, log) = views::cluster_view(&replicas, up);
     // The election metrics come from the running server that was elected last, which collected them from its
     // voters.
-    let running = replicas.iter().filter(|(at, _)| up[*at]).map(|(_, replica)| *replica);
-    let last = running.max_by_key(|replica| replica.elected);
-    let of = |value: fn(&Replica) -> u64| last.map_or(0, value) as f64;
+    let running = replicas.iter().filter(|(index, _)| up[*index]).map(|(_, replica)| *replica);
+    let last_elected = running.max_by_key(|replica| replica.elected);
+    let metric = |value: fn(&Replica) -> u64| last_elected.map_or(0, value) as f64;
     let measured = Measured {
         leaders: log.leaders,
         term: log.term,
         committed: log.committed,
         snapshots: log.snapshots,
-        without_leader: of(|replica| replica.without_leader) / 1e6,
-        split_terms: of(|replica| replica.split_terms),
+        without_leader: metric(|replica| replica.without_leader) / 1e6,
+        split_terms: metric(|replica| replica.split_terms),
     };
     view.values = measured.values();
     view
@@ -87,15 +88,15 @@ pub(super) fn cluster(servers: &[(usize, &Server)], up: &[bool]) -> ClusterView 
 /// every committed entry. A duplicated command counts once. The result is empty if there is no majority or if
 /// that log has been compacted.
 pub(super) fn data(servers: &[(usize, &Server)], up: &[bool]) -> StoredData {
-    let live = || servers.iter().filter(|(at, _)| up[*at]).map(|(_, server)| *server);
+    let live = || servers.iter().filter(|(index, _)| up[*index]).map(|(_, server)| *server);
     // Spare and removed servers do not count toward a majority.
-    let knows = live().max_by_key(|server| server.replica.commit);
-    let members = knows.map_or_else(Members::default, |server| server.replica.committed_members());
+    let most_committed = live().max_by_key(|server| server.replica.commit);
+    let members = most_committed.map_or_else(Members::default, |server| server.replica.committed_members());
     let voters = || live().filter(|server| members.contains(server.replica.me()));
-    let quorum = members.is_quorum(Members::of(voters().map(|server| server.replica.me())).new);
-    let last = |server: &&Server| (server.replica.log.last_term(), server.replica.log.last_index());
-    let most = voters().max_by_key(last).filter(|_| quorum);
-    let Some(server) = most.filter(|server| server.replica.log.base_index() == 0) else {
+    let has_quorum = members.is_quorum(Members::of(voters().map(|server| server.replica.me())).new);
+    let log_position = |server: &&Server| (server.replica.log.last_term(), server.replica.log.last_index());
+    let most_up_to_date = voters().max_by_key(log_position).filter(|_| has_quorum);
+    let Some(server) = most_up_to_date.filter(|server| server.replica.log.base_index() == 0) else {
         return StoredData::default();
     };
     let mut commands: Set<(u32, u64)> = Set::new();
@@ -104,9 +105,9 @@ pub(super) fn data(servers: &[(usize, &Server)], up: &[bool]) -> StoredData {
         let Payload::Command(command) = entry.payload else { continue };
         let op = command.operation;
         let values = versions.get_or_insert_with(op.key, Vec::new);
-        let holds = op.function == Function::Write
+        let takes_effect = op.function == Function::Write
             || op.function == Function::Cas && values.last().copied().unwrap_or(0) == op.expected;
-        if holds && commands.add((command.client.0, op.number)) {
+        if takes_effect && commands.add((command.client.0, op.number)) {
             values.push(op.value);
         }
     }

@@ -13,27 +13,27 @@ use netsplit_sim::view::Text;
 use netsplit_sim::watch;
 use netsplit_sim::watch::Violation;
 
-use super::server::{Deed, Server};
+use super::server::{ClientStep, Server};
 use netsplit_parts::chunked::Chunked;
 use netsplit_parts::host::AsServer;
 use netsplit_parts::raft::{Members, Payload, Replica, Role};
 
 /// How many recent operations are remembered per client.
-const KEPT: usize = 1024;
+const RECENT_OPERATIONS: usize = 1024;
 
 /// How many recent log indices are remembered for the log matching check.
-const ENTRIES: usize = 1024;
+const RECENT_ENTRIES: usize = 1024;
 
 /// A server's state after its last event.
 #[derive(Clone, Debug, Default)]
-struct Seen {
+struct ServerState {
     events: u64,
-    known: bool,
+    is_observed: bool,
     term: u64,
-    leads: bool,
-    last: u64,
-    last_word: u64,
-    base: u64,
+    is_leader: bool,
+    last_index: u64,
+    last_digest: u64,
+    base_index: u64,
     commit: u64,
     truncated: u64,
     installed: u64,
@@ -44,16 +44,16 @@ struct Seen {
     terms: Vec<(u64, u64)>,
 }
 
-impl Seen {
+impl ServerState {
     /// Returns the term of the entry at `index`, or 0 if there is none.
     fn term_at(&self, index: u64) -> u64 {
-        if index > self.last {
+        if index > self.last_index {
             return 0;
         }
         self.terms.iter().rev().find(|(_, first)| *first <= index).map_or(0, |(term, _)| *term)
     }
 
-    fn note_terms(&mut self, replica: &Replica) {
+    fn record_terms(&mut self, replica: &Replica) {
         let from = replica.edited.max(1);
         while self.terms.last().is_some_and(|(_, first)| *first >= from) {
             self.terms.pop();
@@ -67,10 +67,19 @@ impl Seen {
     }
 }
 
+/// A log entry that a leader has acknowledged to a client.
+#[derive(Clone, Copy, Debug, Default)]
+struct AckedEntry {
+    index: u64,
+    term: u64,
+    /// The leader's configuration at the time.
+    members: Members,
+}
+
 /// The invariant checker for a Raft cluster.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    seen: Vec<Seen>,
+    servers: Vec<ServerState>,
     leaders: Map<u64, u32>,
     /// Digests of the committed entries, from index 1 on.
     committed: Chunked<u64>,
@@ -79,16 +88,18 @@ pub struct Watch {
     /// The entries seen at each index, by term: (digest, term of the previous entry).
     entries: Window<Map<u64, (u64, u64)>>,
     /// The index at which each command took effect, by client and operation number.
-    effects: Map<u32, Window<u64>>,
+    applied_at: Map<u32, Window<u64>>,
     /// The highest acknowledged index for each key.
     acknowledged: Map<u64, u64>,
-    /// The highest acknowledged index overall, its term, and the leader's configuration at the time.
-    top: (u64, u64, Members),
+    /// The acknowledged entry with the highest index.
+    last_acked: AckedEntry,
     /// The lowest index that an operation may read from: its key's highest acknowledged index when it
     /// arrived.
-    floors: Map<u32, Window<u64>>,
-    /// The latest configuration known to be committed, and its index.
-    members: (Members, u64),
+    min_read_indexes: Map<u32, Window<u64>>,
+    /// The latest configuration known to be committed.
+    committed_members: Members,
+    /// The log index of that configuration.
+    committed_members_index: u64,
     /// The number of leaders elected.
     pub elections: u64,
     /// The number of writes acknowledged.
@@ -107,124 +118,125 @@ impl Watch {
     /// Checks the invariants after `server` has handled an event, and returns the first violation.
     pub fn look(&mut self, server: &Server) -> Option<Violation> {
         let replica = &server.replica;
-        let at = replica.me().index();
-        if self.seen.len() <= at {
-            self.seen.resize_with(at + 1, Seen::default);
+        let node = replica.me().index();
+        if self.servers.len() <= node {
+            self.servers.resize_with(node + 1, ServerState::default);
         }
         // Skip a server that is unchanged or down. Its last known state still describes its disk.
-        if server.events == 0 || self.seen[at].known && self.seen[at].events == server.events {
+        if server.events == 0 || self.servers[node].is_observed && self.servers[node].events == server.events
+        {
             return None;
         }
-        if self.members.0 == Members::default() {
-            self.members = (replica.members, 0);
+        if self.committed_members == Members::default() {
+            (self.committed_members, self.committed_members_index) = (replica.members, 0);
         }
-        let before = self.seen[at].clone_small();
-        self.note(at, server, &before);
+        let before = self.servers[node].clone_small();
+        self.record_state(node, server, &before);
         // Run every check, because each updates its own state, but report only the first violation.
         [
-            self.leadership(replica, &before),
-            self.log_matching(replica),
-            self.commitment(replica, &before),
-            self.deeds(server),
-            self.durability(replica, &before),
-            self.configurations(replica, &before),
+            self.check_leadership(replica, &before),
+            self.check_log_matching(replica),
+            self.check_state_machine_safety(replica, &before),
+            self.check_client_operations(server),
+            self.check_durability(replica, &before),
+            self.check_configurations(replica, &before),
         ]
         .into_iter()
         .flatten()
         .next()
     }
 
-    fn note(&mut self, at: usize, server: &Server, before: &Seen) {
+    fn record_state(&mut self, node: usize, server: &Server, before: &ServerState) {
         let replica = &server.replica;
-        let seen = &mut self.seen[at];
+        let state = &mut self.servers[node];
         self.truncated += replica.truncated.saturating_sub(before.truncated);
         self.installed += replica.installed.saturating_sub(before.installed);
-        seen.note_terms(replica);
-        seen.events = server.events;
-        seen.known = true;
-        seen.term = replica.term;
-        seen.leads = replica.role == Role::Leader;
-        seen.last = replica.log.last_index();
-        seen.base = replica.log.base_index();
-        seen.last_word = replica.log.get(seen.last).map_or(0, |entry| entry.digest());
-        seen.truncated = replica.truncated;
-        seen.installed = replica.installed;
-        seen.stable = replica.stable;
-        seen.members = replica.members;
-        seen.members_index = replica.members_index;
-        seen.commit = replica.commit;
+        state.record_terms(replica);
+        state.events = server.events;
+        state.is_observed = true;
+        state.term = replica.term;
+        state.is_leader = replica.role == Role::Leader;
+        state.last_index = replica.log.last_index();
+        state.base_index = replica.log.base_index();
+        state.last_digest = replica.log.get(state.last_index).map_or(0, |entry| entry.digest());
+        state.truncated = replica.truncated;
+        state.installed = replica.installed;
+        state.stable = replica.stable;
+        state.members = replica.members;
+        state.members_index = replica.members_index;
+        state.commit = replica.commit;
     }
 
     /// Log matching: two logs with an entry of the same index and term are identical up to that entry. By
     /// induction, it is enough to compare each entry and the term of its predecessor.
-    fn log_matching(&mut self, replica: &Replica) -> Option<Violation> {
+    fn check_log_matching(&mut self, replica: &Replica) -> Option<Violation> {
         let log = &replica.log;
         for index in replica.edited.max(log.base_index() + 1)..=log.last_index() {
             let Some(entry) = log.get(index) else { continue };
-            let mine = (entry.digest(), log.term_at(index - 1));
+            let fingerprint = (entry.digest(), log.term_at(index - 1));
             self.entries.add(index, Map::new());
-            let known = self.entries.get_mut(index)?;
-            let first = *known.get_or_insert_with(entry.term, || mine);
-            if first != mine {
+            let by_term = self.entries.get_mut(index)?;
+            let first = *by_term.get_or_insert_with(entry.term, || fingerprint);
+            if first != fingerprint {
                 let text = Text::new("breach-log-matching").with("index", index).with("term", entry.term);
-                return Some(breach("log_matching", &[replica.me()], text));
+                return Some(violation("log_matching", &[replica.me()], text));
             }
         }
-        while self.entries.len() > ENTRIES {
+        while self.entries.len() > RECENT_ENTRIES {
             self.entries.pop_first();
         }
         None
     }
 
     /// Election safety, leader append-only and leader completeness.
-    fn leadership(&mut self, replica: &Replica, before: &Seen) -> Option<Violation> {
+    fn check_leadership(&mut self, replica: &Replica, before: &ServerState) -> Option<Violation> {
         let (me, term, log) = (replica.me(), replica.term, &replica.log);
         if replica.role != Role::Leader {
             return None;
         }
-        if before.leads && before.term == term {
-            let same = log.last_index() >= before.last
+        if before.is_leader && before.term == term {
+            let is_append_only = log.last_index() >= before.last_index
                 && replica.truncated == before.truncated
-                && log.get(before.last).is_none_or(|entry| entry.digest() == before.last_word);
+                && log.get(before.last_index).is_none_or(|entry| entry.digest() == before.last_digest);
             let text = || Text::new("breach-append-only").with("leader", me).with("term", term);
-            return (!same).then(|| breach("leader_append_only", &[me], text()));
+            return (!is_append_only).then(|| violation("leader_append_only", &[me], text()));
         }
         let first = *self.leaders.get_or_insert_with(term, || me.0);
         if first != me.0 {
             let text = Text::new("breach-election-safety").with("a", NodeId(first)).with("b", me);
-            return Some(breach("election_safety", &[NodeId(first), me], text.with("term", term)));
+            return Some(violation("election_safety", &[NodeId(first), me], text.with("term", term)));
         }
         self.elections += 1;
         // Only entries committed in earlier terms are required, because a stale leader may receive its votes
         // late.
         let later = self.committed_in.iter().find(|(in_term, _)| *in_term >= term);
         let until = later.map_or(self.committed.len() as u64, |(_, first)| first - 1);
-        let lacks = (log.base_index() + 1..=until).find(|index| {
-            let known = self.committed.get(*index as usize - 1);
-            log.get(*index).map(|entry| entry.digest()) != known.copied()
+        let missing_index = (log.base_index() + 1..=until).find(|index| {
+            let committed_digest = self.committed.get(*index as usize - 1);
+            log.get(*index).map(|entry| entry.digest()) != committed_digest.copied()
         })?;
         let text = Text::new("breach-leader-completeness").with("leader", me).with("term", term);
-        Some(breach("leader_completeness", &[me], text.with("index", lacks)))
+        Some(violation("leader_completeness", &[me], text.with("index", missing_index)))
     }
 
     /// State machine safety: all servers commit the same entry at each index.
-    fn commitment(&mut self, replica: &Replica, before: &Seen) -> Option<Violation> {
+    fn check_state_machine_safety(&mut self, replica: &Replica, before: &ServerState) -> Option<Violation> {
         let log = &replica.log;
         // A restart resets the commit index, so entries are checked again as they are recommitted.
         let from = before.commit.min(replica.commit).max(log.base_index()) + 1;
         for index in from..=replica.commit {
             let Some(entry) = log.get(index) else { continue };
             if let Payload::Members(members) = entry.payload
-                && index > self.members.1
+                && index > self.committed_members_index
             {
-                self.members = (members, index);
+                (self.committed_members, self.committed_members_index) = (members, index);
                 self.changes += 1;
             }
             match self.committed.get(index as usize - 1) {
-                Some(word) if *word != entry.digest() => {
+                Some(digest) if *digest != entry.digest() => {
                     let text = Text::new("breach-state-machine").with("server", replica.me());
                     let text = text.with("index", index);
-                    return Some(breach("state_machine_safety", &[replica.me()], text));
+                    return Some(violation("state_machine_safety", &[replica.me()], text));
                 }
                 Some(_) => {}
                 None if index as usize == self.committed.len() + 1 => {
@@ -239,44 +251,55 @@ impl Watch {
         None
     }
 
-    fn deeds(&mut self, server: &Server) -> Option<Violation> {
+    fn check_client_operations(&mut self, server: &Server) -> Option<Violation> {
         let me = server.replica.me();
-        for deed in &server.deeds {
-            match *deed {
-                Deed::Asked(client, number, key) => {
-                    let floor = self.acknowledged.get(&key).copied().unwrap_or(0);
-                    remember(self.floors.get_or_insert_with(client.0, Window::default), number, floor);
+        for step in &server.deeds {
+            match *step {
+                ClientStep::Asked(client, number, key) => {
+                    let min_index = self.acknowledged.get(&key).copied().unwrap_or(0);
+                    record_first(
+                        self.min_read_indexes.get_or_insert_with(client.0, Window::default),
+                        number,
+                        min_index,
+                    );
                 }
-                Deed::Applied(index, client, number) => {
-                    let first =
-                        remember(self.effects.get_or_insert_with(client.0, Window::default), number, index);
+                ClientStep::Applied(index, client, number) => {
+                    let first = record_first(
+                        self.applied_at.get_or_insert_with(client.0, Window::default),
+                        number,
+                        index,
+                    );
                     if first != index {
                         let text = Text::new("breach-applied-twice").with("client", client);
                         let text = text.with("number", number + 1).with("first", first).with("second", index);
-                        return Some(breach("applied_once", &[me], text));
+                        return Some(violation("applied_once", &[me], text));
                     }
                 }
-                Deed::Acknowledged(index, term, key) => {
+                ClientStep::Acknowledged(index, term, key) => {
                     self.writes += 1;
                     let highest = self.acknowledged.get_or_insert_with(key, || 0);
                     *highest = index.max(*highest);
-                    if index > self.top.0 {
-                        self.top = (index, term, server.replica.members);
+                    if index > self.last_acked.index {
+                        self.last_acked = AckedEntry { index, term, members: server.replica.members };
                         let text = |copies: u32| {
                             Text::new("breach-durability").with("index", index).with("copies", copies)
                         };
                         if let Some(copies) = self.too_few_copies() {
-                            return Some(breach("durability", &[me], text(copies)));
+                            return Some(violation("durability", &[me], text(copies)));
                         }
                     }
                 }
-                Deed::Answered(index, client, number, key) => {
+                ClientStep::Answered(index, client, number, key) => {
                     self.reads += 1;
-                    let floor = self.floors.get(&client.0).and_then(|floors| floors.get(number)).copied();
-                    if floor.is_some_and(|floor| index < floor) {
+                    let min_index = self
+                        .min_read_indexes
+                        .get(&client.0)
+                        .and_then(|min_indexes| min_indexes.get(number))
+                        .copied();
+                    if min_index.is_some_and(|min_index| index < min_index) {
                         let text = Text::new("breach-stale-read").with("server", me).with("key", key);
-                        let text = text.with("index", index).with("missed", floor.unwrap_or(0));
-                        return Some(breach("fresh_reads", &[me], text));
+                        let text = text.with("index", index).with("missed", min_index.unwrap_or(0));
+                        return Some(violation("fresh_reads", &[me], text));
                     }
                 }
             }
@@ -287,53 +310,57 @@ impl Watch {
     /// Returns how many disks hold the last acknowledged entry, if they form a quorum in neither the
     /// configuration that committed it nor the latest committed configuration.
     fn too_few_copies(&self) -> Option<u32> {
-        let (index, term, _) = self.top;
-        let holds = |seen: &Seen| seen.stable >= index && (index <= seen.base || seen.term_at(index) == term);
-        let copies = self.seen.iter().enumerate().filter(|(_, seen)| holds(seen));
-        let copies = copies.fold(0u128, |set, (at, _)| set | 1 << at);
-        let kept = self.top.2.is_quorum(copies) || self.members.0.is_quorum(copies);
-        (!kept).then(|| copies.count_ones())
+        let AckedEntry { index, term, .. } = self.last_acked;
+        let has_entry = |state: &ServerState| {
+            state.stable >= index && (index <= state.base_index || state.term_at(index) == term)
+        };
+        let copies = self.servers.iter().enumerate().filter(|(_, state)| has_entry(state));
+        let copies = copies.fold(0u128, |set, (node, _)| set | 1 << node);
+        let is_durable =
+            self.last_acked.members.is_quorum(copies) || self.committed_members.is_quorum(copies);
+        (!is_durable).then(|| copies.count_ones())
     }
 
     /// Durability: an acknowledged entry stays on the disks of a majority.
-    fn durability(&self, replica: &Replica, before: &Seen) -> Option<Violation> {
+    fn check_durability(&self, replica: &Replica, before: &ServerState) -> Option<Violation> {
         let shrank = replica.stable < before.stable || replica.truncated != before.truncated;
-        if !shrank || self.top.0 == 0 {
+        if !shrank || self.last_acked.index == 0 {
             return None;
         }
         let copies = self.too_few_copies()?;
-        let text = Text::new("breach-durability").with("index", self.top.0).with("copies", copies);
-        Some(breach("durability", &[replica.me()], text))
+        let text = Text::new("breach-durability").with("index", self.last_acked.index).with("copies", copies);
+        Some(violation("durability", &[replica.me()], text))
     }
 
     /// Whether a server's configuration can still make decisions: the server could be elected, or it is a
     /// leader that has not been deposed.
-    fn decides(&self, at: usize) -> bool {
-        let mine = &self.seen[at];
-        if !mine.known || !mine.members.contains(NodeId(at as u32)) && !mine.leads {
+    fn can_decide(&self, node: usize) -> bool {
+        let server = &self.servers[node];
+        if !server.is_observed || !server.members.contains(NodeId(node as u32)) && !server.is_leader {
             return false;
         }
-        let end = |seen: &Seen| (seen.term_at(seen.last), seen.last);
-        let of = |follows: &dyn Fn(&Seen) -> bool| {
-            let all = self.seen.iter().enumerate().filter(|(_, seen)| follows(seen));
-            mine.members.is_quorum(all.fold(0u128, |set, (at, _)| set | 1 << at))
+        let log_position = |state: &ServerState| (state.term_at(state.last_index), state.last_index);
+        let has_quorum = |follows: &dyn Fn(&ServerState) -> bool| {
+            let followers = self.servers.iter().enumerate().filter(|(_, state)| follows(state));
+            server.members.is_quorum(followers.fold(0u128, |set, (node, _)| set | 1 << node))
         };
-        of(&|seen| end(seen) <= end(mine)) || (mine.leads && of(&|seen| seen.term <= mine.term))
+        has_quorum(&|state| log_position(state) <= log_position(server))
+            || (server.is_leader && has_quorum(&|state| state.term <= server.term))
     }
 
     /// Checks that the quorums of any two configurations that can still make decisions intersect.
-    fn configurations(&self, replica: &Replica, before: &Seen) -> Option<Violation> {
+    fn check_configurations(&self, replica: &Replica, before: &ServerState) -> Option<Violation> {
         let changed = replica.members != before.members || replica.members_index != before.members_index;
-        if !changed && (before.leads || replica.role != Role::Leader) {
+        if !changed && (before.is_leader || replica.role != Role::Leader) {
             return None;
         }
-        let deciding: Vec<usize> = (0..self.seen.len()).filter(|at| self.decides(*at)).collect();
-        for (place, a) in deciding.iter().enumerate() {
-            for b in &deciding[place + 1..] {
-                if !self.seen[*a].members.quorums_intersect(&self.seen[*b].members) {
+        let deciding: Vec<usize> = (0..self.servers.len()).filter(|node| self.can_decide(*node)).collect();
+        for (position, a) in deciding.iter().enumerate() {
+            for b in &deciding[position + 1..] {
+                if !self.servers[*a].members.quorums_intersect(&self.servers[*b].members) {
                     let (a, b) = (NodeId(*a as u32), NodeId(*b as u32));
                     let text = Text::new("breach-configurations").with("a", a).with("b", b);
-                    return Some(breach("configurations_intersect", &[a, b], text));
+                    return Some(violation("configurations_intersect", &[a, b], text));
                 }
             }
         }
@@ -342,34 +369,39 @@ impl Watch {
 }
 
 impl<N: AsServer<Server>> watch::Watch<N> for Watch {
-    fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Violation> {
-        self.look(nodes.get(who.index())?.server()?)
+    fn after(&mut self, nodes: &[N], node_id: NodeId, _: &[bool]) -> Option<Violation> {
+        self.look(nodes.get(node_id.index())?.server()?)
     }
 
     fn heap(&self) -> usize {
-        let numbers = |of: &Map<u32, Window<u64>>| -> usize { of.values().map(|kept| 24 * kept.len()).sum() };
+        let window_bytes = |windows: &Map<u32, Window<u64>>| -> usize {
+            windows.values().map(|window| 24 * window.len()).sum()
+        };
         // Each index has a map of its own.
-        144 * self.entries.len() + self.committed.heap() + numbers(&self.effects) + numbers(&self.floors)
+        144 * self.entries.len()
+            + self.committed.heap()
+            + window_bytes(&self.applied_at)
+            + window_bytes(&self.min_read_indexes)
     }
 }
 
-impl Seen {
+impl ServerState {
     /// Clones everything except `terms`, for comparison with the state after the next event.
     fn clone_small(&self) -> Self {
         Self { terms: Vec::new(), ..*self }
     }
 }
 
-fn breach(invariant: &'static str, nodes: &[NodeId], text: Text) -> Violation {
+fn violation(invariant: &'static str, nodes: &[NodeId], text: Text) -> Violation {
     Violation { invariant, nodes: nodes.to_vec(), text }
 }
 
 /// Returns the first value recorded for `number`, recording `value` if there is none. Evicts old numbers.
-fn remember(of: &mut Window<u64>, number: u64, value: u64) -> u64 {
-    of.add(number, value);
-    let first = of.get(number).copied().unwrap_or(value);
-    if of.len() > KEPT {
-        of.pop_first();
+fn record_first(window: &mut Window<u64>, number: u64, value: u64) -> u64 {
+    window.add(number, value);
+    let first = window.get(number).copied().unwrap_or(value);
+    if window.len() > RECENT_OPERATIONS {
+        window.pop_first();
     }
     first
 }

@@ -21,22 +21,24 @@ use crate::raft::harness::{Raft, Setting, baseline, replicas, set};
 const CRASH: Nanos = 2 * SECOND;
 
 /// The times from which n1 no longer hears n2, n3 and n4. This gives the followers logs of different lengths.
-const DEAF: [Nanos; 3] = [1000 * MILLISECOND, 1200 * MILLISECOND, 1400 * MILLISECOND];
+const CUT_OFF_AT: [Nanos; 3] = [1000 * MILLISECOND, 1200 * MILLISECOND, 1400 * MILLISECOND];
 
 struct Row {
     /// The minimum election timeout of n1.
     first: Nanos,
     min: Nanos,
     max: Nanos,
-    /// The one-way latency. The next field is the disk sync time.
+    /// The one-way latency.
     latency: Nanos,
+    /// The disk sync time.
     sync: Nanos,
 }
 
 /// Builds five servers whose leader, n1, crashes at 2 s. Its election timeout, and so the phase of its
 /// heartbeats, is uniform over one heartbeat interval.
-fn world(row: &Row, seed: u64, lengths: bool) -> Raft {
-    let mut setup: Setup = baseline().seed(seed).nodes(5).rate(if lengths { 40.0 } else { 0.001 }).build();
+fn crashing_cluster(row: &Row, seed: u64, has_uneven_logs: bool) -> Raft {
+    let mut setup: Setup =
+        baseline().seed(seed).nodes(5).rate(if has_uneven_logs { 40.0 } else { 0.001 }).build();
     setup.workload.stop = CRASH - row.min.max(50 * MILLISECOND);
     setup.workload.read_share = 0.0;
     let latency = Distribution::Constant(row.latency);
@@ -55,10 +57,10 @@ fn world(row: &Row, seed: u64, lengths: bool) -> Raft {
         set(&mut setup.settings, id, value);
     }
     setup.settings.set("sync", Value::Law(Distribution::Constant(row.sync))).expect("declared");
-    let mut own = setup.settings.clone();
-    set(&mut own, "election_min", Duration(row.first));
-    set(&mut own, "election_max", Duration(row.first + heartbeat));
-    setup.overrides.push(("n1".to_owned(), own));
+    let mut overrides = setup.settings.clone();
+    set(&mut overrides, "election_min", Duration(row.first));
+    set(&mut overrides, "election_max", Duration(row.first + heartbeat));
+    setup.overrides.push(("n1".to_owned(), overrides));
     let mut sim = raft::cluster(&setup);
     let node = |n: u32| Selector::Node(NodeId(n));
     let mut fault = |at, duration, kind, from, to: Option<u32>| {
@@ -69,8 +71,8 @@ fn world(row: &Row, seed: u64, lengths: bool) -> Raft {
     for (a, b) in [(1, 2), (1, 3), (1, 4), (2, 3), (2, 4), (3, 4)] {
         fault(0, Some(900 * MILLISECOND), FaultKind::Cut, a, Some(b));
     }
-    if lengths {
-        (1..).zip(DEAF).for_each(|(n, at)| fault(at, None, FaultKind::OneWay, n, Some(0)));
+    if has_uneven_logs {
+        (1..).zip(CUT_OFF_AT).for_each(|(n, at)| fault(at, None, FaultKind::OneWay, n, Some(0)));
     }
     fault(CRASH, None, FaultKind::Crash { host: true }, 0, None);
     sim
@@ -87,16 +89,16 @@ struct Trials {
 }
 
 /// Runs one trial per seed.
-fn trials(row: &Row, count: u64, lengths: bool) -> Trials {
+fn trials(row: &Row, count: u64, has_uneven_logs: bool) -> Trials {
     let (mut split, mut first) = (0, 0);
     let mut times: Vec<f64> = (0..count)
         .map(|seed| {
-            let mut sim = world(row, seed, lengths);
+            let mut sim = crashing_cluster(row, seed, has_uneven_logs);
             sim.run(CRASH - 1, u64::MAX);
             let n1 = replicas(&sim).next().expect("n1");
             assert!(n1.role == Role::Leader, "n1 does not lead");
             let ends: Vec<u64> = replicas(&sim).take(5).map(|r| r.log.last_index()).collect();
-            if lengths {
+            if has_uneven_logs {
                 assert!(ends[1] < ends[2] && ends[2] < ends[3] && ends[3] < ends[4], "{ends:?}");
             }
             // Run until there is a new leader and the others know it.
@@ -104,15 +106,15 @@ fn trials(row: &Row, count: u64, lengths: bool) -> Trials {
                 sim.overview().values.iter().find(|(name, _)| *name == id).expect("declared").1
             };
             sim.run(CRASH, u64::MAX);
-            let mut stood = BTreeSet::new();
+            let mut candidate_terms = BTreeSet::new();
             while value(&sim, "leaders") < 1.0 {
                 let next = sim.now() + 100 * MILLISECOND;
                 sim.run(next, 1);
                 // With logs of different lengths, only n4 and n5 can get two other votes.
-                let electable = replicas(&sim).take(5).skip(if lengths { 3 } else { 1 });
-                stood.extend(electable.filter(|r| r.role == Role::Candidate).map(|r| r.term));
+                let electable = replicas(&sim).take(5).skip(if has_uneven_logs { 3 } else { 1 });
+                candidate_terms.extend(electable.filter(|r| r.role == Role::Candidate).map(|r| r.term));
             }
-            first += u64::from(stood.len() == 1);
+            first += u64::from(candidate_terms.len() == 1);
             let settled = sim.now() + 50 * MILLISECOND;
             sim.run(settled, u64::MAX);
             split += u64::from(value(&sim, "split_terms") > 0.0);

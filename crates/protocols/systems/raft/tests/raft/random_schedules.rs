@@ -15,22 +15,22 @@ use crate::raft::harness::{
     run_random_schedule, run_targeted_schedule, variant,
 };
 
-fn reproduce(variant: &Variant, bug: &str, seed: u64, why: &str) -> String {
+fn reproduce(variant: &Variant, bug: &str, seed: u64, error: &str) -> String {
     format!(
-        "{}: {why}\n  reproduce: NETSPLIT_SEED={seed} NETSPLIT_VARIANT='{}' NETSPLIT_BROKEN={bug} \
+        "{}: {error}\n  reproduce: NETSPLIT_SEED={seed} NETSPLIT_VARIANT='{}' NETSPLIT_BROKEN={bug} \
          cargo test -p netsplit-protocols raft::random_schedules::one_schedule",
         variant.name, variant.name
     )
 }
 
 /// Runs one schedule per seed, cycling through the variants.
-fn row(seeds: std::ops::Range<u64>) -> Stats {
+fn run_seeds(seeds: std::ops::Range<u64>) -> Stats {
     let mut total = Stats::default();
     for seed in seeds {
         let variant = &VARIANTS[(seed % VARIANTS.len() as u64) as usize];
         match run_random_schedule(seed, variant, "none") {
             Ok(stats) => total.add(&stats),
-            Err(why) => panic!("{}", reproduce(variant, "none", seed, &why)),
+            Err(error) => panic!("{}", reproduce(variant, "none", seed, &error)),
         }
     }
     total
@@ -41,7 +41,7 @@ fn safety_under_random_schedules() {
     let seeds = seeds(270, 1000);
     // With 9000, each variant gets a thousand.
     let requested = std::env::var("NETSPLIT_SCHEDULES").ok().and_then(|count| count.parse().ok());
-    let total = row(0..requested.unwrap_or(seeds.count));
+    let total = run_seeds(0..requested.unwrap_or(seeds.count));
     println!("{total:?}");
     // A protocol that does nothing is trivially safe, so check that it also made progress.
     assert!(total.writes > seeds.scale(50_000) && total.reads > seeds.scale(50_000), "{total:?}");
@@ -56,13 +56,13 @@ fn safety_under_random_schedules() {
 
 #[test]
 fn one_schedule() {
-    let asked = |name: &str| std::env::var(format!("NETSPLIT_{name}")).ok();
-    if let Some(seed) = asked("SEED").and_then(|seed| seed.parse::<u64>().ok()) {
-        let variant = asked("VARIANT").map_or(&VARIANTS[0], |name| variant(&name));
-        let wanted = asked("BROKEN").unwrap_or_default();
+    let env_var = |name: &str| std::env::var(format!("NETSPLIT_{name}")).ok();
+    if let Some(seed) = env_var("SEED").and_then(|seed| seed.parse::<u64>().ok()) {
+        let variant = env_var("VARIANT").map_or(&VARIANTS[0], |name| variant(&name));
+        let wanted = env_var("BROKEN").unwrap_or_default();
         let bug = planted_bugs().iter().find(|(id, _)| *id == wanted).map_or("none", |(id, _)| id);
-        if let Err(why) = run_random_schedule(seed, variant, bug) {
-            panic!("{why}");
+        if let Err(error) = run_random_schedule(seed, variant, bug) {
+            panic!("{error}");
         }
     }
 }
@@ -103,14 +103,15 @@ fn run(seed: u64, name: &str, bug: &'static str) -> Result<Stats, String> {
 }
 
 #[test]
-fn scenes_that_show_a_mistake_show_none_without_it() {
+fn targeted_schedules_pass_without_their_bug() {
     let seeds = seeds(150, 1000);
     for name in
         EXPOSED_BY.iter().map(|(_, name)| *name).filter(|name| VARIANTS.iter().all(|v| v.name != *name))
     {
         let mut total = Stats::default();
         for seed in seeds {
-            total.add(&run(seed, name, "none").unwrap_or_else(|why| panic!("{name}, seed {seed}: {why}")));
+            total
+                .add(&run(seed, name, "none").unwrap_or_else(|error| panic!("{name}, seed {seed}: {error}")));
         }
         println!("{name}: {total:?}");
         assert!(
@@ -121,13 +122,13 @@ fn scenes_that_show_a_mistake_show_none_without_it() {
 }
 
 #[test]
-fn each_mistake_is_caught_within_200_schedules() {
+fn each_planted_bug_is_caught_within_200_schedules() {
     assert_eq!(EXPOSED_BY.len() + 1, planted_bugs().len());
     let mut missed = Vec::new();
     for (bug, name) in EXPOSED_BY {
         let found = (0..200).find_map(|seed| Some((seed, run(seed, name, bug).err()?)));
         match found {
-            Some((seed, why)) => println!("{bug} ({name}): schedule {seed}, {why}"),
+            Some((seed, error)) => println!("{bug} ({name}): schedule {seed}, {error}"),
             None => missed.push(bug),
         }
     }
@@ -137,8 +138,8 @@ fn each_mistake_is_caught_within_200_schedules() {
 /// The checker reports a leader that truncates its log, replaces its last entry, or truncates and refills it.
 /// No planted bug does this, so the test edits the log directly.
 #[test]
-fn a_leader_that_touches_its_own_log_is_told() {
-    for how in 0..3 {
+fn a_leader_that_rewrites_its_log_is_reported() {
+    for tampering in 0..3 {
         let mut sim = build_cluster(1, &VARIANTS[0], "none");
         let mut observer = Observer::default();
         let busy = |sim: &Raft| {
@@ -155,7 +156,7 @@ fn a_leader_that_touches_its_own_log_is_told() {
         let mut other = *replica.log.get(last).expect("it is there");
         let Payload::Command(command) = &mut other.payload else { panic!("a command") };
         command.operation.value += 1;
-        match how {
+        match tampering {
             0 => replica.log.replace(last - 1, &[]),
             1 => replica.log.replace(last - 1, &[other]),
             _ => {
@@ -164,15 +165,15 @@ fn a_leader_that_touches_its_own_log_is_told() {
             }
         }
         observer.run(&mut sim, 6 * SECOND, |_| false);
-        let told = observer.violation.expect("it is told");
-        assert!(told.starts_with("leader_append_only"), "{how}: {told}");
+        let violation = observer.violation.expect("it is told");
+        assert!(violation.starts_with("leader_append_only"), "{tampering}: {violation}");
     }
 }
 
 /// Combines full disks, including the leader's, with crashes that lose unsynced writes. Nothing that depends
 /// on a refused write may happen until the disk has space again, and then all of it must.
 #[test]
-fn full_disks_break_nothing_and_what_they_refused_is_written_later() {
+fn full_disks_are_safe_and_refused_writes_are_retried() {
     let seeds = seeds(90, 300);
     let mut total = Stats::default();
     let mut full = 0;
@@ -186,19 +187,19 @@ fn full_disks_break_nothing_and_what_they_refused_is_written_later() {
             let servers: Vec<NodeId> = servers.map(Replica::me).collect();
             let leader = replicas(&sim).find(|replica| replica.role == Role::Leader).map(|r| r.me());
             let any = servers[rng.below(servers.len() as u32) as usize];
-            let who = leader.filter(|_| rng.below(2) == 0).unwrap_or(any);
+            let node_id = leader.filter(|_| rng.below(2) == 0).unwrap_or(any);
             let kind = match rng.below(5) {
                 0..=2 => FaultKind::FillDisk,
                 3 => FaultKind::LoseUnsynced,
                 _ => FaultKind::Crash { host: true },
             };
             full += u64::from(kind == FaultKind::FillDisk);
-            let lasts = Some(MILLISECOND + rng.duration_below_ms(400));
-            inject(&mut sim, lasts, kind, vec![Selector::Node(who)], Vec::new());
+            let duration = Some(MILLISECOND + rng.duration_below_ms(400));
+            inject(&mut sim, duration, kind, vec![Selector::Node(node_id)], Vec::new());
             let until = sim.now() + rng.duration_below_ms(150);
             observer.run(&mut sim, until, |_| false);
         }
-        observer.check().unwrap_or_else(|why| panic!("{}, seed {seed}: {why}", variant.name));
+        observer.check().unwrap_or_else(|error| panic!("{}, seed {seed}: {error}", variant.name));
         total.add(&observer.stats(&sim));
     }
     println!("{full} full disks: {total:?}");
@@ -212,8 +213,8 @@ fn full_disks_break_nothing_and_what_they_refused_is_written_later() {
     // In a single-server cluster, no message prompts the leader to retry its write.
     let mut sim = build_cluster(1, &Variant { nodes: [1, 1], ..VARIANTS[0] }, "none");
     sim.run(SECOND, u64::MAX);
-    let lasts = Some(50 * MILLISECOND);
-    inject(&mut sim, lasts, FaultKind::FillDisk, vec![Selector::Node(NodeId(0))], Vec::new());
+    let duration = Some(50 * MILLISECOND);
+    inject(&mut sim, duration, FaultKind::FillDisk, vec![Selector::Node(NodeId(0))], Vec::new());
     sim.run(SECOND + 49 * MILLISECOND, u64::MAX);
     let refused =
         replicas(&sim).next().map(|replica| (replica.commit, replica.log.last_index())).expect("it is there");
@@ -256,7 +257,7 @@ fn recovery(seed: u64) -> u64 {
 }
 
 #[test]
-fn a_leader_stands_soon_after_the_faults() {
+fn a_leader_is_elected_soon_after_the_faults() {
     let mut rounds: Vec<u64> = seeds(250, 1000).range().map(recovery).collect();
     rounds.sort_unstable();
     let last = rounds.len() - 1;

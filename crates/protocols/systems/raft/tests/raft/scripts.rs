@@ -27,17 +27,17 @@ use netsplit_sim::{Cluster, NodeId, Simulation};
 use netsplit_system_raft::{Config, Reads, Server};
 use netsplit_testkit::faults;
 
-type Letter = Envelope<Raft>;
+type WireMessage = Envelope<Raft>;
 
 /// n1 is a real server. Every other node sends what the script says and records what it receives.
 #[derive(Clone)]
 enum Actor {
     Server(Box<Server>),
-    Puppet(Vec<Letter>, Vec<(Nanos, Letter)>),
+    Scripted(Vec<WireMessage>, Vec<(Nanos, WireMessage)>),
 }
 
 impl Node for Actor {
-    type Message = Letter;
+    type Message = WireMessage;
     type Timer = Timer;
     type Disk = Disk;
     type Watch = ();
@@ -47,10 +47,10 @@ impl Node for Actor {
             server.start(disk, ctx);
         }
     }
-    fn receive(&mut self, from: NodeId, message: Letter, ctx: &mut Ctx<'_, Self>) {
+    fn receive(&mut self, from: NodeId, message: WireMessage, ctx: &mut Ctx<'_, Self>) {
         match self {
             Self::Server(server) => server.receive(from, message, ctx),
-            Self::Puppet(_, heard) => heard.push((ctx.clock(), message)),
+            Self::Scripted(_, received) => received.push((ctx.clock(), message)),
         }
     }
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Self>) {
@@ -66,7 +66,7 @@ impl Node for Actor {
     fn act(&mut self, action: &Action, ctx: &mut Ctx<'_, Self>) -> bool {
         match self {
             Self::Server(server) => server.act(action, ctx),
-            Self::Puppet(lines, _) => {
+            Self::Scripted(lines, _) => {
                 let line = lines[action.args[0] as usize].clone();
                 ctx.send(NodeId(0), line);
                 true
@@ -86,16 +86,16 @@ struct Words<'a>(Vec<&'a str>);
 
 impl<'a> Words<'a> {
     fn value(&self, name: &str) -> Option<&'a str> {
-        self.0.iter().find_map(|word| word.strip_prefix(name)?.strip_prefix('='))
+        self.0.iter().find_map(|random| random.strip_prefix(name)?.strip_prefix('='))
     }
     fn number(&self, name: &str) -> u64 {
         self.value(name).map_or(0, |text| text.parse().unwrap_or_else(|_| panic!("{name}={text}")))
     }
-    fn has(&self, word: &str) -> bool {
-        self.0.contains(&word)
+    fn has(&self, random: &str) -> bool {
+        self.0.contains(&random)
     }
     /// Parses an index and a term, written as 7/3.
-    fn place(&self, name: &str) -> (u64, u64) {
+    fn index_and_term(&self, name: &str) -> (u64, u64) {
         let Some(text) = self.value(name) else { return (0, 0) };
         let (index, term) = text.split_once('/').unwrap_or_else(|| panic!("{name}={text}: index/term"));
         (index.parse().expect("index"), term.parse().expect("term"))
@@ -122,15 +122,18 @@ fn operation(number: u64, read: bool, key: u64, value: u64) -> Operation {
 /// Parses entries written as their terms, with a configuration in brackets: `1,1,2[n1+n2]`. An entry's
 /// command number is its position in the list.
 fn entries(text: &str, client: NodeId) -> Arc<[Entry]> {
-    let one = |(at, text): (usize, &str)| {
-        let (term, of) =
-            text.split_once('[').map_or((text, None), |(term, of)| (term, Some(of.trim_end_matches(']'))));
-        let number = 1000 + at as u64;
-        let command = Command { client, operation: operation(number, false, at as u64 % 3, number), tag: 0 };
-        let payload = of.map_or(Payload::Command(command), |of| Payload::Members(members(of)));
+    let parse_entry = |(index, text): (usize, &str)| {
+        let (term, config_text) = text
+            .split_once('[')
+            .map_or((text, None), |(term, config_text)| (term, Some(config_text.trim_end_matches(']'))));
+        let number = 1000 + index as u64;
+        let command =
+            Command { client, operation: operation(number, false, index as u64 % 3, number), tag: 0 };
+        let payload = config_text
+            .map_or(Payload::Command(command), |config_text| Payload::Members(members(config_text)));
         Entry { term: term.parse().expect("a term"), payload }
     };
-    text.split(',').filter(|text| !text.is_empty()).enumerate().map(one).collect()
+    text.split(',').filter(|text| !text.is_empty()).enumerate().map(parse_entry).collect()
 }
 
 struct Case {
@@ -182,8 +185,8 @@ impl Case {
         let server = Server::new(NodeId(0), Arc::new(config), Arc::new(rules), initial);
         // The extra node is the client.
         let mut nodes = vec![(NodeMeta::new("n1".into(), 0), Actor::Server(Box::new(server)))];
-        let puppet = |n| (NodeMeta::new(format!("n{n}"), 0), Actor::Puppet(Vec::new(), Vec::new()));
-        nodes.extend((2..=servers + 1).map(puppet));
+        let scripted = |n| (NodeMeta::new(format!("n{n}"), 0), Actor::Scripted(Vec::new(), Vec::new()));
+        nodes.extend((2..=servers + 1).map(scripted));
         let latency = Distribution::Constant(MILLISECOND);
         let network = Network::uniform(Profile::new(latency, Transport::Datagram));
         let mut sim = Cluster::new(1, network, nodes);
@@ -195,17 +198,17 @@ impl Case {
         NodeId(self.servers)
     }
 
-    fn say(&mut self, from: NodeId, letter: Letter) {
-        let Actor::Puppet(lines, _) = self.sim.node_mut(from) else { panic!("n1 speaks for itself") };
-        lines.push(letter);
+    fn send_from(&mut self, from: NodeId, wire_message: WireMessage) {
+        let Actor::Scripted(lines, _) = self.sim.node_mut(from) else { panic!("n1 speaks for itself") };
+        lines.push(wire_message);
         let args = vec![lines.len() as u64 - 1];
         let at = self.sim.now() + 1;
         self.sim.schedule_action(at, Action { id: "say".into(), node: Some(from), args });
     }
 
-    fn fault(&mut self, kind: FaultKind, lasts: Option<Nanos>) {
+    fn fault(&mut self, kind: FaultKind, duration: Option<Nanos>) {
         let (at, from) = (self.sim.now() + 1, vec![Selector::Node(NodeId(0))]);
-        self.sim.schedule_fault(faults::on(at, lasts, kind, from));
+        self.sim.schedule_fault(faults::on(at, duration, kind, from));
     }
 
     /// Runs one line of the script, then advances time by 4 ms unless the line gives a duration.
@@ -231,12 +234,12 @@ impl Case {
                     operation(number, words.has("read"), words.number("key"), words.number("value"));
                 let (client, attempt) = (self.client(), words.number("attempt") as u32);
                 let request = Request { client, operation, attempt, work: 0, session: 0, patience: 0 };
-                self.say(client, Envelope::Client(ClientMessage::Request(request)));
+                self.send_from(client, Envelope::Client(ClientMessage::Request(request)));
             }
             name => {
                 let from = node(name);
-                let (previous, previous_term) = words.place("after");
-                let (last, last_term) = words.place("last");
+                let (previous, previous_term) = words.index_and_term("after");
+                let (last, last_term) = words.index_and_term("last");
                 let round = words.number("round");
                 let message = match words.0[1] {
                     "append" => Raft::Append(Append {
@@ -259,7 +262,7 @@ impl Case {
                         success: false,
                         index: words.number("index"),
                         round,
-                        previous: words.place("after").0,
+                        previous: words.index_and_term("after").0,
                     },
                     "ask" => Raft::RequestVote {
                         term,
@@ -280,10 +283,11 @@ impl Case {
                             .value("members")
                             .map_or_else(|| Members::of((0..self.servers).map(NodeId)), members);
                         let state = Arc::new(netsplit_system_raft::Store::default());
-                        let (index, of) = words.place("of");
+                        let (index, snapshot_term) = words.index_and_term("of");
                         let (bytes, offset) = (words.number("bytes") as u32, words.number("offset") as u32);
                         let length = words.value("length").map_or(bytes, |text| text.parse().expect("bytes"));
-                        let snapshot = Snapshot { index, term: of, members, digest: 0, bytes, state };
+                        let snapshot =
+                            Snapshot { index, term: snapshot_term, members, digest: 0, bytes, state };
                         Raft::Install { term, snapshot: Arc::new(snapshot), offset, length, round }
                     }
                     "received" => Raft::Received {
@@ -297,29 +301,31 @@ impl Case {
                     "removed" => Raft::Removed { index: words.number("index") },
                     other => panic!("no such message: {other}"),
                 };
-                self.say(from, Envelope::Server(message));
+                self.send_from(from, Envelope::Server(message));
             }
         }
         let until = self.sim.now() + wait;
         self.sim.run(until, u64::MAX);
         let _ = writeln!(self.out, "> {line}");
-        self.tell();
+        self.record_output();
     }
 
     /// Records the messages that n1 sent and its current state.
-    fn tell(&mut self) {
-        let mut heard: Vec<(Nanos, String)> = Vec::new();
+    fn record_output(&mut self) {
+        let mut output: Vec<(Nanos, String)> = Vec::new();
         for at in 1..=self.servers {
             let name = if at == self.servers { "client".into() } else { format!("n{}", at + 1) };
-            if let Actor::Puppet(_, letters) = self.sim.node_mut(NodeId(at)) {
-                heard.extend(
-                    letters.drain(..).map(|(time, letter)| (time, format!("{name} {}", text(&letter)))),
+            if let Actor::Scripted(_, received) = self.sim.node_mut(NodeId(at)) {
+                output.extend(
+                    received
+                        .drain(..)
+                        .map(|(time, wire_message)| (time, format!("{name} {}", text(&wire_message)))),
                 );
             }
         }
-        heard.sort_by_key(|(time, _)| *time);
-        for (_, letter) in heard {
-            let _ = writeln!(self.out, "    to {letter}");
+        output.sort_by_key(|(time, _)| *time);
+        for (_, wire_message) in output {
+            let _ = writeln!(self.out, "    to {wire_message}");
         }
         let Actor::Server(server) = &self.sim.nodes()[0] else { return };
         let r = &server.replica;
@@ -355,12 +361,12 @@ fn config(members: &Members) -> String {
 }
 
 /// Formats a message from n1.
-fn text(letter: &Letter) -> String {
+fn text(wire_message: &WireMessage) -> String {
     let entry = |entry: &Entry| match &entry.payload {
         Payload::Members(members) => format!("{}[{}]", entry.term, config(members)),
         _ => entry.term.to_string(),
     };
-    match letter {
+    match wire_message {
         Envelope::Server(Raft::Append(a)) => {
             let entries: Vec<String> = a.entries.iter().map(entry).collect();
             let what = if entries.is_empty() {
@@ -397,8 +403,8 @@ fn text(letter: &Letter) -> String {
                 all if all == *length => String::new(),
                 all => format!(", {length} of its {all} bytes from {offset} on"),
             };
-            let (index, of) = (snapshot.index, snapshot.term);
-            format!("snapshot up to {index}/{of} of term {term}, members {members}{part}")
+            let (index, snapshot_term) = (snapshot.index, snapshot.term);
+            format!("snapshot up to {index}/{snapshot_term} of term {term}, members {members}{part}")
         }
         Envelope::Server(Raft::Received { term, index, offset, .. }) => {
             format!("has {offset} bytes of snapshot {index}, term {term}")
@@ -438,7 +444,7 @@ fn play(source: &str) -> String {
 }
 
 #[test]
-fn cases_come_out_as_written() {
+fn scripts_match_their_recorded_output() {
     let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("systems/raft/tests/scripts");
     let mut files: Vec<PathBuf> = std::fs::read_dir(&folder)
         .expect("the folder of cases")
@@ -447,7 +453,7 @@ fn cases_come_out_as_written() {
         .collect();
     files.sort();
     assert!(files.len() >= 40, "{} cases", files.len());
-    let mut differ = Vec::new();
+    let mut mismatches = Vec::new();
     for path in files {
         let source = std::fs::read_to_string(&path).expect("text");
         let played = play(&source);
@@ -457,8 +463,8 @@ fn cases_come_out_as_written() {
         if std::env::var_os("NETSPLIT_BLESS").is_some() {
             std::fs::write(&path, played).expect("the folder is writable");
         } else {
-            differ.push(format!("{}:\n{played}", path.display()));
+            mismatches.push(format!("{}:\n{played}", path.display()));
         }
     }
-    assert!(differ.is_empty(), "these come out otherwise:\n{}", differ.join("\n"));
+    assert!(mismatches.is_empty(), "these come out otherwise:\n{}", mismatches.join("\n"));
 }

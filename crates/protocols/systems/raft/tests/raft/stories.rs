@@ -5,13 +5,13 @@ use netsplit_lab::{Report, gallery};
 use netsplit_testkit::sample;
 use netsplit_testkit::stories::{alternative, run_to_end, run_until, story};
 
-fn reads(report: &Report) -> &str {
+fn linearizability(report: &Report) -> &str {
     let verdict = report.verdicts.iter().find(|verdict| verdict.promise == "linearizable");
     &verdict.expect("Raft speaks of it").verdict
 }
 
 /// Counts the operations that no linearization explains.
-fn unexplained(report: &Report) -> u64 {
+fn unexplained_operations(report: &Report) -> u64 {
     let verdict = report.verdicts.iter().find(|verdict| verdict.promise == "linearizable");
     verdict.expect("Raft speaks of it").number
 }
@@ -21,54 +21,55 @@ fn ok(report: &Report) -> u64 {
 }
 
 #[test]
-fn clients_see_what_is_broken_on_purpose_and_nothing_otherwise() {
-    let mistakes: Vec<&str> = gallery()
+fn planted_bug_stories_violate_linearizability_and_their_fixes_do_not() {
+    let planted_bugs: Vec<&str> = gallery()
         .iter()
         .filter(|entry| entry.algorithm == "raft")
         .map(|entry| entry.id)
         .filter(|id| id.starts_with("broken-"))
         .collect();
-    assert_eq!(mistakes.len(), 16);
-    for id in mistakes {
+    assert_eq!(planted_bugs.len(), 16);
+    for id in planted_bugs {
         let (broken, published) = (run_to_end(&story(id)).report(), run_to_end(&alternative(id)).report());
-        println!("{id}: {}, as published {}", reads(&broken), reads(&published));
-        assert_eq!(reads(&published), "kept", "{id}");
-        assert_eq!(reads(&broken), "broken", "{id}");
+        println!("{id}: {}, as published {}", linearizability(&broken), linearizability(&published));
+        assert_eq!(linearizability(&published), "kept", "{id}");
+        assert_eq!(linearizability(&broken), "broken", "{id}");
     }
 }
 
 #[test]
-fn what_is_not_promised_or_not_assumed_is_said_to_be_so() {
+fn verdicts_distinguish_missing_promises_from_violated_assumptions() {
     let deposed = run_to_end(&story("deposed-leader-reads")).report();
-    assert_eq!(reads(&deposed), "never_promised");
-    assert!(unexplained(&deposed) > 0, "no client saw an old value");
-    assert_eq!(reads(&run_to_end(&alternative("deposed-leader-reads")).report()), "kept");
-    assert_eq!(reads(&run_to_end(&story("disk-loss")).report()), "assumption_broken");
-    assert_eq!(reads(&run_to_end(&story("committed-survives")).report()), "kept");
-    assert_eq!(reads(&run_to_end(&story("figure-8")).report()), "kept");
-    assert_eq!(reads(&run_to_end(&alternative("figure-8")).report()), "broken");
+    assert_eq!(linearizability(&deposed), "never_promised");
+    assert!(unexplained_operations(&deposed) > 0, "no client saw an old value");
+    assert_eq!(linearizability(&run_to_end(&alternative("deposed-leader-reads")).report()), "kept");
+    assert_eq!(linearizability(&run_to_end(&story("disk-loss")).report()), "assumption_broken");
+    assert_eq!(linearizability(&run_to_end(&story("committed-survives")).report()), "kept");
+    assert_eq!(linearizability(&run_to_end(&story("figure-8")).report()), "kept");
+    assert_eq!(linearizability(&run_to_end(&alternative("figure-8")).report()), "broken");
 }
 
 #[test]
-fn cures_cure() {
+fn each_storys_fix_works() {
     // With the fix, the term rises only as much as one leader change requires.
     for id in ["cut-off-returns", "two-cut-apart"] {
-        let (ill, cured) = (
+        let (before, after) = (
             run_to_end(&story(id)).report().metrics.own["term"],
             run_to_end(&alternative(id)).report().metrics.own["term"],
         );
-        println!("{id}: term {ill}, with the cure {cured}");
-        assert!(ill > 10.0 && cured < 5.0, "{id}: {ill} {cured}");
+        println!("{id}: term {before}, with the cure {after}");
+        assert!(before > 10.0 && after < 5.0, "{id}: {before} {after}");
     }
     for id in ["cannot-hear", "split-vote", "four-servers"] {
-        let (ill, cured) = (ok(&run_to_end(&story(id)).report()), ok(&run_to_end(&alternative(id)).report()));
-        println!("{id}: {ill} answered, with the cure {cured}");
-        assert!(cured as f64 > 1.15 * ill as f64, "{id}: {ill} {cured}");
+        let (before, after) =
+            (ok(&run_to_end(&story(id)).report()), ok(&run_to_end(&alternative(id)).report()));
+        println!("{id}: {before} answered, with the cure {after}");
+        assert!(after as f64 > 1.15 * before as f64, "{id}: {before} {after}");
     }
 }
 
 #[test]
-fn whoever_hands_over_is_not_missed_and_whoever_crashes_is() {
+fn a_leadership_transfer_is_faster_than_a_failover() {
     let x = run_until(&story("transfer"), u64::MAX);
     let bands = x.time_series().bands();
     let leads: Vec<&str> = bands.iter().map(|band| band.label.as_str()).collect();
@@ -101,7 +102,7 @@ fn figure_16_can_be_swept() {
 /// A follower that hears nothing keeps starting elections while others lead. Only the time during which none
 /// of the new leader's voters heard from a leader counts as leaderless.
 #[test]
-fn time_without_a_leader_is_time_in_which_nobody_led() {
+fn an_isolated_follower_does_not_count_as_time_without_a_leader() {
     let deaf = r#"[
         {"at": "5s", "for": "15s", "kind": "one_way", "link": "n1>n3"},
         {"at": "5s", "for": "15s", "kind": "one_way", "link": "n2>n3"},
@@ -120,8 +121,8 @@ fn time_without_a_leader_is_time_in_which_nobody_led() {
         let scenario =
             netsplit_lab::scenario::read(&json, &netsplit_lab::catalog::declarations::owned_catalog())
                 .expect("valid");
-        let own = run_to_end(&scenario).report().metrics.own;
-        println!("{what}: {} ms, {} terms", own["without_leader"], own["split_terms"]);
-        assert!(own["without_leader"] < 1000.0, "{what}");
+        let overrides = run_to_end(&scenario).report().metrics.own;
+        println!("{what}: {} ms, {} terms", overrides["without_leader"], overrides["split_terms"]);
+        assert!(overrides["without_leader"] < 1000.0, "{what}");
     }
 }

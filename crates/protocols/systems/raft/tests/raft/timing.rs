@@ -17,9 +17,9 @@ use netsplit_testkit::{engine, faults};
 
 use crate::raft::harness::{Raft, Setting, baseline, replicas, set};
 
-/// Builds a cluster that n1 leads from about 100 ms on. Follower k syncs in `syncs[k]` ms and is `ways[k -
-/// 1]` ms from n1. The only client is 5 ms from every server.
-fn lab(syncs: &[u64], ways: &[u64], settings: &[(&str, Setting)]) -> Raft {
+/// Builds a cluster that n1 leads from about 100 ms on. Follower k syncs in `syncs[k]` ms and is
+/// `latencies[k - 1]` ms from n1. The only client is 5 ms from every server.
+fn cluster_with_delays(syncs: &[u64], latencies: &[u64], settings: &[(&str, Setting)]) -> Raft {
     let nodes = syncs.len() as u32;
     let mut setup: Setup = baseline().nodes(nodes).rate(0.01).build();
     setup.workload.clients = 1;
@@ -31,20 +31,20 @@ fn lab(syncs: &[u64], ways: &[u64], settings: &[(&str, Setting)]) -> Raft {
     }
     setup.overrides = (1..=nodes)
         .map(|n| {
-            let mut own = setup.settings.clone();
+            let mut overrides = setup.settings.clone();
             // n1 times out first.
             let (min, max) = if n == 1 { (100, 100) } else { (3_000, 4_000) };
-            set(&mut own, "election_min", Duration(min * MILLISECOND));
-            set(&mut own, "election_max", Duration(max * MILLISECOND));
+            set(&mut overrides, "election_min", Duration(min * MILLISECOND));
+            set(&mut overrides, "election_max", Duration(max * MILLISECOND));
             let sync = Distribution::Constant(syncs[n as usize - 1] * MILLISECOND);
-            own.set("sync", Value::Law(sync)).expect("declared");
-            (format!("n{n}"), own)
+            overrides.set("sync", Value::Law(sync)).expect("declared");
+            (format!("n{n}"), overrides)
         })
         .collect();
     let constant = |ms: u64| Profile::new(Distribution::Constant(ms * MILLISECOND), Transport::Datagram);
     setup.network = Network::uniform(constant(5));
-    for (follower, way) in (1u32..).zip(ways) {
-        setup.network.profiles.push(constant(*way));
+    for (follower, latency) in (1u32..).zip(latencies) {
+        setup.network.profiles.push(constant(*latency));
         let index = setup.network.profiles.len() as u16 - 1;
         setup.network.by_link.insert((0, follower), index);
         setup.network.by_link.insert((follower, 0), index);
@@ -61,7 +61,7 @@ fn client(sim: &Raft) -> NodeId {
 
 /// Issues an operation just after 2 s (function 0 is a read, 1 a write). Returns its latency and the number
 /// of messages it caused between servers.
-fn ask(sim: &mut Raft, function: u64) -> (Nanos, usize) {
+fn measure_operation(sim: &mut Raft, function: u64) -> (Nanos, usize) {
     let client = client(sim);
     let start = sim.now() + 10 * MILLISECOND;
     // A control run without the operation gives the number of heartbeats to subtract.
@@ -77,16 +77,19 @@ fn ask(sim: &mut Raft, function: u64) -> (Nanos, usize) {
     };
     let count = |sim: &dyn Simulation| sim.core().trace.iter().filter(between).count();
     let messages = count(sim) - count(quiet.as_ref());
-    let seen = engine::observations(sim);
+    let observations = engine::observations(sim);
     let done = |what: &ObservationKind| matches!(what, ObservationKind::Complete(_, Outcome::Ok(_), _));
-    let end = seen.iter().find(|o| done(&o.what) && o.time >= start).expect("answered");
+    let end = observations
+        .iter()
+        .find(|observation| done(&observation.what) && observation.time >= start)
+        .expect("answered");
     (end.time - start, messages)
 }
 
 /// A write takes the client's two hops plus the commit. The leader's sync runs in parallel with the round
 /// trip and sync of the follower that completes the majority.
 #[test]
-fn a_write_takes_exactly_as_long_as_the_law_says() {
+fn write_latency_matches_the_formula() {
     let cases: [(&[u64], &[u64]); 5] = [
         (&[1, 2, 3], &[3, 7]),
         (&[30, 2, 3], &[3, 7]),
@@ -94,14 +97,15 @@ fn a_write_takes_exactly_as_long_as_the_law_says() {
         (&[1, 9, 3, 1, 5], &[3, 7, 4, 20]),
         (&[1, 2, 3, 4, 5, 6, 7], &[3, 7, 12, 20, 5, 6]),
     ];
-    for (syncs, ways) in cases {
+    for (syncs, latencies) in cases {
         // The majority need not include the leader if its disk is the slowest (dissertation, 10.2.1).
-        let mut rounds: Vec<u64> = ways.iter().zip(&syncs[1..]).map(|(way, sync)| 2 * way + sync).collect();
+        let mut rounds: Vec<u64> =
+            latencies.iter().zip(&syncs[1..]).map(|(latency, sync)| 2 * latency + sync).collect();
         rounds.push(syncs[0]);
         rounds.sort_unstable();
         let expected = (5 + rounds[syncs.len() / 2] + 5) * MILLISECOND;
-        let (took, messages) = ask(&mut lab(syncs, ways, &[]), 1);
-        assert_eq!(took, expected, "{syncs:?} {ways:?}");
+        let (latency, messages) = measure_operation(&mut cluster_with_delays(syncs, latencies, &[]), 1);
+        assert_eq!(latency, expected, "{syncs:?} {latencies:?}");
         // AppendEntries to each follower and its answer.
         assert_eq!(messages, 2 * (syncs.len() - 1), "{syncs:?}");
     }
@@ -109,19 +113,21 @@ fn a_write_takes_exactly_as_long_as_the_law_says() {
 
 #[test]
 fn a_slower_minority_changes_nothing() {
-    let fast = ask(&mut lab(&[1, 2, 3, 4, 5], &[3, 7, 12, 13], &[]), 1).0;
-    let slow = ask(&mut lab(&[1, 2, 3, 40, 30], &[3, 7, 40, 50], &[]), 1).0;
+    let fast = measure_operation(&mut cluster_with_delays(&[1, 2, 3, 4, 5], &[3, 7, 12, 13], &[]), 1).0;
+    let slow = measure_operation(&mut cluster_with_delays(&[1, 2, 3, 40, 30], &[3, 7, 40, 50], &[]), 1).0;
     assert_eq!(fast, slow);
-    let slower_majority = ask(&mut lab(&[1, 2, 3, 40, 30], &[3, 8, 40, 50], &[]), 1).0;
+    let slower_majority =
+        measure_operation(&mut cluster_with_delays(&[1, 2, 3, 40, 30], &[3, 8, 40, 50], &[]), 1).0;
     assert_eq!(slower_majority, fast + 2 * MILLISECOND);
 }
 
 /// On top of the client's hops, ReadIndex costs one round trip to a majority, a lease costs nothing, and a
 /// read through the log costs as much as a write.
 #[test]
-fn reads_take_exactly_as_long_as_the_law_says() {
-    let (syncs, ways): (&[u64], &[u64]) = (&[1, 2, 3, 4, 5], &[3, 7, 12, 20]);
-    let by = |reads| ask(&mut lab(syncs, ways, &[("reads", Choice(reads))]), 0);
+fn read_latency_matches_the_formula() {
+    let (syncs, latencies): (&[u64], &[u64]) = (&[1, 2, 3, 4, 5], &[3, 7, 12, 20]);
+    let by =
+        |reads| measure_operation(&mut cluster_with_delays(syncs, latencies, &[("reads", Choice(reads))]), 0);
     assert_eq!(by("read_index"), ((5 + 14 + 5) * MILLISECOND, 8));
     assert_eq!(by("lease"), (10 * MILLISECOND, 0));
     assert_eq!(by("leader_local"), (10 * MILLISECOND, 0));
@@ -132,9 +138,9 @@ fn reads_take_exactly_as_long_as_the_law_says() {
 #[test]
 fn a_batch_is_one_message() {
     let batch = [("batch", Duration(20 * MILLISECOND)), ("heartbeat", Duration(250 * MILLISECOND))];
-    let (took, messages) = ask(&mut lab(&[1, 2, 3], &[3, 7], &batch), 1);
-    assert_eq!((took, messages), ((5 + 20 + 8 + 5) * MILLISECOND, 4));
-    let mut sim = lab(&[1, 2, 3], &[3, 7], &batch);
+    let (latency, messages) = measure_operation(&mut cluster_with_delays(&[1, 2, 3], &[3, 7], &batch), 1);
+    assert_eq!((latency, messages), ((5 + 20 + 8 + 5) * MILLISECOND, 4));
+    let mut sim = cluster_with_delays(&[1, 2, 3], &[3, 7], &batch);
     let start = sim.now() + 10 * MILLISECOND;
     for n in 0..10 {
         let action =
@@ -142,7 +148,7 @@ fn a_batch_is_one_message() {
         sim.schedule_action(start + n * MILLISECOND, action);
     }
     // A command that joins a pending batch costs no extra message.
-    assert_eq!(ask(&mut sim, 1), ((5 + 20 + 8 + 5) * MILLISECOND, 0));
+    assert_eq!(measure_operation(&mut sim, 1), ((5 + 20 + 8 + 5) * MILLISECOND, 0));
 }
 
 #[test]
@@ -164,7 +170,7 @@ fn progress_if_and_only_if_a_majority_is_up() {
 #[test]
 fn a_snapshot_takes_a_round_trip_a_chunk() {
     let settings = [("snapshot_every", Int(10)), ("snapshot_chunk", Int(64))];
-    let mut sim = lab(&[1, 1, 1], &[3, 3], &settings);
+    let mut sim = cluster_with_delays(&[1, 1, 1], &[3, 3], &settings);
     let client = client(&sim);
     let node = |n: u32| Selector::Node(NodeId(n));
     let (cut, healed) = (sim.now() + MILLISECOND, sim.now() + SECOND);
