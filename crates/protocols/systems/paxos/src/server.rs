@@ -23,7 +23,7 @@ use netsplit_parts::paxos::{Ballot, Command, PlantedBug, Value, ballot, ballot_n
 use netsplit_parts::store::Store;
 
 /// The maximum number of decided values in one catch-up message.
-const BATCH: usize = 64;
+const CATCH_UP_BATCH: usize = 64;
 const BACKOFF: Purpose = Purpose::named("paxos.backoff");
 
 /// The backoff or proposal timer. The number identifies the attempt.
@@ -39,8 +39,9 @@ pub(super) struct Attempt {
     pub value: Value,
     /// The ballot of the value that it adopted.
     pub adopted: Ballot,
-    pub accepting: bool,
-    pub heard: u32,
+    pub is_phase_two: bool,
+    /// A bit mask of the acceptors that have responded in this phase.
+    pub responders: u32,
 }
 
 /// A server: proposer, acceptor and learner.
@@ -60,13 +61,13 @@ pub struct Server {
     /// The decided values, without a gap.
     pub decided: Chunked<Value>,
     /// Decided values after a gap.
-    pub(super) later: Map<u64, Value>,
+    pub(super) decided_after_gap: Map<u64, Value>,
     /// The state machine, which applies decided commands.
     pub store: Store,
     pub(super) attempt: Option<Attempt>,
     attempts: u64,
     refusals: u32,
-    highest: Ballot,
+    highest_rejecting_ballot: Ballot,
     /// Pending client requests, each with its deadline (ns of elapsed time).
     pub(super) queue: VecDeque<(Nanos, Request)>,
     /// The latest client request, recorded for the invariant checks.
@@ -90,12 +91,12 @@ impl Server {
             voted: Map::new(),
             last_closed: DisplayOnly::default(),
             decided: Chunked::default(),
-            later: Map::new(),
+            decided_after_gap: Map::new(),
             store: Store::default(),
             attempt: None,
             attempts: 0,
             refusals: 0,
-            highest: 0,
+            highest_rejecting_ballot: 0,
             queue: VecDeque::new(),
             asked: None,
             timer: None,
@@ -105,20 +106,20 @@ impl Server {
         }
     }
 
-    pub(super) fn next(&self) -> u64 {
+    pub(super) fn next_decree(&self) -> u64 {
         self.decided.len() as u64 + 1
     }
 
     /// Returns its acceptor state for an open decree or the last decided one, for display.
     pub(super) fn acceptor_for(&self, decree: u64) -> Acceptor {
-        if decree + 1 == self.next() {
+        if decree + 1 == self.next_decree() {
             self.last_closed.0
         } else {
             self.open.get(&decree).copied().unwrap_or_default()
         }
     }
 
-    fn arm(&mut self, delay: Nanos, ctx: &mut Ctx<'_, Self>) {
+    fn restart_timer(&mut self, delay: Nanos, ctx: &mut Ctx<'_, Self>) {
         if let Some(timer) = self.timer.take() {
             ctx.cancel(timer);
         }
@@ -134,7 +135,7 @@ impl Server {
 
     fn deliver(&mut self, to: NodeId, message: Decree, ctx: &mut Ctx<'_, Self>) {
         if let Decree::Promise(decree, ballot, _) | Decree::Accepted(decree, ballot) = message
-            && decree >= self.next()
+            && decree >= self.next_decree()
         {
             let answered = self.answered.get_or_insert_with(decree, || 0);
             *answered = ballot.max(*answered);
@@ -149,7 +150,7 @@ impl Server {
         }
     }
 
-    fn stand(&mut self, decree: u64, acceptor: Acceptor, ctx: &mut Ctx<'_, Self>) {
+    fn save_acceptor(&mut self, decree: u64, acceptor: Acceptor, ctx: &mut Ctx<'_, Self>) {
         self.open.insert(decree, acceptor);
         if self.config.broken != PlantedBug::AcceptorForgets {
             self.durable.write(Write::Open(decree, acceptor), ctx);
@@ -162,27 +163,28 @@ impl Server {
     fn propose(&mut self, ctx: &mut Ctx<'_, Self>) {
         let now = ctx.elapsed();
         // Drop requests whose clients have timed out, because they would only delay the others.
-        self.queue.retain(|(until, _)| *until > now);
+        self.queue.retain(|(deadline, _)| *deadline > now);
         let Some((_, request)) = self.queue.front() else { return };
-        let decree = self.next();
-        let known = self.open.get(&decree).map_or(0, |acceptor| acceptor.promised);
-        let ballot = ballot((self.highest.max(known) >> 8) + 1, self.me);
+        let decree = self.next_decree();
+        let promised = self.open.get(&decree).map_or(0, |acceptor| acceptor.promised);
+        let ballot = ballot((self.highest_rejecting_ballot.max(promised) >> 8) + 1, self.me);
         let command = Command::Client(request.client, request.operation);
         let value = Value { origin: ballot, serial: 0, command };
         self.attempts += 1;
-        self.attempt = Some(Attempt { decree, ballot, value, adopted: 0, accepting: false, heard: 0 });
+        self.attempt =
+            Some(Attempt { decree, ballot, value, adopted: 0, is_phase_two: false, responders: 0 });
         ctx.note(|| Text::new("decree-prepares").with("decree", decree).with("ballot", ballot_name(ballot)));
-        self.arm(self.config.timeout, ctx);
+        self.restart_timer(self.config.timeout, ctx);
         // Promise the ballot locally first. Otherwise a crash could lead to reusing it with a different
         // value.
-        self.acceptor(self.me, Decree::Prepare(decree, ballot), ctx);
+        self.handle_as_acceptor(self.me, Decree::Prepare(decree, ballot), ctx);
         for peer in Arc::clone(&self.peers).iter() {
             self.send(*peer, Decree::Prepare(decree, ballot), ctx);
         }
     }
 
     /// Backs off after a rejection or a timeout.
-    fn pause(&mut self, ctx: &mut Ctx<'_, Self>) {
+    fn back_off(&mut self, ctx: &mut Ctx<'_, Self>) {
         self.attempt = None;
         self.attempts += 1;
         let pause = match self.config.backoff {
@@ -194,21 +196,28 @@ impl Server {
             Backoff::Nothing => 0,
         };
         self.refusals += 1;
-        if pause == 0 { self.propose(ctx) } else { self.arm(pause, ctx) }
+        if pause == 0 { self.propose(ctx) } else { self.restart_timer(pause, ctx) }
     }
 
-    fn heard(&mut self, from: NodeId, decree: u64, ballot: Ballot, accepting: bool, ctx: &mut Ctx<'_, Self>) {
+    fn count_response(
+        &mut self,
+        from: NodeId,
+        decree: u64,
+        ballot: Ballot,
+        is_phase_two: bool,
+        ctx: &mut Ctx<'_, Self>,
+    ) {
         let nodes = self.peers.len() + 1;
         let Some(attempt) = self.attempt.as_mut() else { return };
-        if (attempt.decree, attempt.ballot, attempt.accepting) != (decree, ballot, accepting) {
+        if (attempt.decree, attempt.ballot, attempt.is_phase_two) != (decree, ballot, is_phase_two) {
             return;
         }
-        attempt.heard |= 1 << (from.0 & 31);
-        if (attempt.heard.count_ones() as usize) * 2 <= nodes {
+        attempt.responders |= 1 << (from.0 & 31);
+        if (attempt.responders.count_ones() as usize) * 2 <= nodes {
             return;
         }
         let value = attempt.value;
-        if accepting {
+        if is_phase_two {
             ctx.note(|| {
                 Text::new("decree-decided").with("decree", decree).with("ballot", ballot_name(ballot))
             });
@@ -217,22 +226,22 @@ impl Server {
             }
             return self.learn(decree, &[value], ctx);
         }
-        (attempt.accepting, attempt.heard) = (true, 0);
+        (attempt.is_phase_two, attempt.responders) = (true, 0);
         for peer in self.peers.iter() {
             ctx.send(*peer, Envelope::Server(Decree::Accept(decree, ballot, value)));
         }
-        self.acceptor(self.me, Decree::Accept(decree, ballot, value), ctx);
+        self.handle_as_acceptor(self.me, Decree::Accept(decree, ballot, value), ctx);
     }
 
     // ---- the acceptor ----
 
-    fn acceptor(&mut self, from: NodeId, message: Decree, ctx: &mut Ctx<'_, Self>) {
+    fn handle_as_acceptor(&mut self, from: NodeId, message: Decree, ctx: &mut Ctx<'_, Self>) {
         let (Decree::Prepare(decree, ballot) | Decree::Accept(decree, ballot, _)) = message else { return };
-        let at = decree as usize - 1;
-        let mut known = self.decided.slice(at, at + BATCH);
-        known.extend(self.later.get(&decree).filter(|_| known.is_empty()));
-        if !known.is_empty() {
-            return ctx.send(from, Envelope::Server(Decree::Decided(decree, known.into())));
+        let index = decree as usize - 1;
+        let mut decided = self.decided.slice(index, index + CATCH_UP_BATCH);
+        decided.extend(self.decided_after_gap.get(&decree).filter(|_| decided.is_empty()));
+        if !decided.is_empty() {
+            return ctx.send(from, Envelope::Server(Decree::Decided(decree, decided.into())));
         }
         let mut acceptor = self.open.get(&decree).copied().unwrap_or_default();
         if ballot < acceptor.promised {
@@ -247,7 +256,7 @@ impl Server {
             Decree::Promise(decree, ballot, acceptor.accepted)
         };
         if acceptor != before {
-            self.stand(decree, acceptor, ctx);
+            self.save_acceptor(decree, acceptor, ctx);
         }
         self.send(from, answer, ctx);
     }
@@ -255,29 +264,31 @@ impl Server {
     // ---- the learner ----
 
     fn learn(&mut self, first: u64, values: &[Value], ctx: &mut Ctx<'_, Self>) {
-        let next = self.next();
-        self.later.extend((first..).zip(values.iter().copied()).filter(|(decree, _)| *decree >= next));
-        while let Some(value) = self.later.remove(&self.next()) {
-            let decree = self.next();
+        let next = self.next_decree();
+        self.decided_after_gap
+            .extend((first..).zip(values.iter().copied()).filter(|(decree, _)| *decree >= next));
+        while let Some(value) = self.decided_after_gap.remove(&self.next_decree()) {
+            let decree = self.next_decree();
             self.last_closed.0 = self.open.remove(&decree).unwrap_or_default();
             self.answered.remove(&decree);
             self.voted.remove(&decree);
             self.decided.push(value);
-            (self.highest, self.refusals) = (0, 0);
+            (self.highest_rejecting_ballot, self.refusals) = (0, 0);
             if self.config.broken != PlantedBug::AcceptorForgets {
                 self.durable.write(Write::Decided(value), ctx);
             }
             let Command::Client(client, operation) = value.command else { continue };
             let answer = self.store.apply(client.0, &operation).answer();
-            let same =
-                |(_, r): &(Nanos, Request)| r.client == client && r.operation.number == operation.number;
-            while let Some(at) = self.queue.iter().position(same) {
-                if let Some((_, request)) = self.queue.remove(at) {
+            let is_same_operation = |(_, request): &(Nanos, Request)| {
+                request.client == client && request.operation.number == operation.number
+            };
+            while let Some(index) = self.queue.iter().position(is_same_operation) {
+                if let Some((_, request)) = self.queue.remove(index) {
                     reply(&request, answer, ctx);
                 }
             }
         }
-        if self.attempt.is_none_or(|attempt| attempt.decree < self.next()) {
+        if self.attempt.is_none_or(|attempt| attempt.decree < self.next_decree()) {
             // That decree is decided, whichever proposer won, so move on to the next.
             if self.attempt.take().is_some() {
                 self.propose(ctx);
@@ -287,26 +298,26 @@ impl Server {
 
     fn handle(&mut self, from: NodeId, message: Decree, ctx: &mut Ctx<'_, Self>) {
         match message {
-            Decree::Prepare(..) | Decree::Accept(..) => self.acceptor(from, message, ctx),
+            Decree::Prepare(..) | Decree::Accept(..) => self.handle_as_acceptor(from, message, ctx),
             Decree::Promise(decree, ballot, accepted) => {
-                let any = self.config.broken == PlantedBug::AdoptsAny;
-                if let (Some(attempt), Some((theirs, value))) = (&mut self.attempt, accepted)
-                    && (attempt.decree, attempt.ballot, attempt.accepting) == (decree, ballot, false)
-                    && if any { attempt.adopted == 0 } else { theirs > attempt.adopted }
+                let adopts_any = self.config.broken == PlantedBug::AdoptsAny;
+                if let (Some(attempt), Some((accepted_ballot, value))) = (&mut self.attempt, accepted)
+                    && (attempt.decree, attempt.ballot, attempt.is_phase_two) == (decree, ballot, false)
+                    && if adopts_any { attempt.adopted == 0 } else { accepted_ballot > attempt.adopted }
                 {
                     // P2c: adopt the value with the highest ballot that any acceptor in the majority has
                     // accepted.
-                    (attempt.adopted, attempt.value) = (theirs, value);
+                    (attempt.adopted, attempt.value) = (accepted_ballot, value);
                 }
-                self.heard(from, decree, ballot, false, ctx);
+                self.count_response(from, decree, ballot, false, ctx);
             }
-            Decree::Accepted(decree, ballot) => self.heard(from, decree, ballot, true, ctx),
+            Decree::Accepted(decree, ballot) => self.count_response(from, decree, ballot, true, ctx),
             Decree::Refused(decree, promised) => {
                 if let Some(attempt) = self.attempt
                     && attempt.decree == decree
                     && attempt.ballot < promised
                 {
-                    self.highest = self.highest.max(promised);
+                    self.highest_rejecting_ballot = self.highest_rejecting_ballot.max(promised);
                     self.preempted += 1;
                     self.rejected.0.rotate_right(1);
                     self.rejected.0[0] = Some((attempt, promised));
@@ -314,7 +325,7 @@ impl Server {
                         let text = Text::new("decree-refused").with("decree", decree);
                         text.with("ballot", ballot_name(attempt.ballot)).with("higher", ballot_name(promised))
                     });
-                    self.pause(ctx);
+                    self.back_off(ctx);
                 }
             }
             Decree::Decided(first, values) => self.learn(first, &values, ctx),
@@ -353,8 +364,8 @@ impl Node for Server {
         match message {
             Envelope::Client(ClientMessage::Request(request)) => {
                 self.asked = Some((request.client, request.operation));
-                let patience = if request.patience == 0 { Nanos::MAX } else { request.patience };
-                self.queue.push_back((ctx.elapsed().saturating_add(patience), request));
+                let timeout = if request.patience == 0 { Nanos::MAX } else { request.patience };
+                self.queue.push_back((ctx.elapsed().saturating_add(timeout), request));
                 if self.attempt.is_none() && self.timer.is_none() {
                     self.propose(ctx);
                 }
@@ -362,23 +373,23 @@ impl Node for Server {
             Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
             Envelope::Server(message) => self.handle(from, message, ctx),
         }
-        self.rest(ctx);
+        self.stop_if_idle(ctx);
     }
 
     fn timer(&mut self, timer: Again, ctx: &mut Ctx<'_, Self>) {
         self.durable.retry(ctx);
         self.timer = None;
         if timer.0 == self.attempts {
-            if self.attempt.is_some() { self.pause(ctx) } else { self.propose(ctx) }
+            if self.attempt.is_some() { self.back_off(ctx) } else { self.propose(ctx) }
         }
-        self.rest(ctx);
+        self.stop_if_idle(ctx);
     }
 
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Self>) {
         for (to, message) in self.durable.synced(ticket) {
             self.deliver(to, message, ctx);
         }
-        self.rest(ctx);
+        self.stop_if_idle(ctx);
     }
 
     fn demand(&self, _: NodeId, _: &Envelope<Decree>) -> Nanos {
@@ -391,8 +402,9 @@ impl Node for Server {
 
     fn digest(&self) -> u64 {
         let open = self.open.iter().flat_map(|(decree, acceptor)| {
-            let (ballot, word) = acceptor.accepted.map_or((0, 0), |(ballot, value)| (ballot, value.digest()));
-            [*decree, acceptor.promised, ballot, word]
+            let (ballot, value_digest) =
+                acceptor.accepted.map_or((0, 0), |(ballot, value)| (ballot, value.digest()));
+            [*decree, acceptor.promised, ballot, value_digest]
         });
         Digest::new()
             .add(self.decided.len() as u64)
@@ -403,14 +415,14 @@ impl Node for Server {
             .end()
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::node(self, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        view::node(self, status, detail)
     }
 }
 
 impl Server {
     /// Cancels the attempt and its timer if there is nothing left to propose.
-    fn rest(&mut self, ctx: &mut Ctx<'_, Self>) {
+    fn stop_if_idle(&mut self, ctx: &mut Ctx<'_, Self>) {
         if self.queue.is_empty() {
             self.attempt = None;
             if let Some(timer) = self.timer.take() {

@@ -21,18 +21,18 @@ measures! {
     }
 }
 
-pub(super) fn node(server: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
+pub(super) fn node(server: &Server, status: &NodeStatus, detail: Detail) -> NodeView {
     let role = if server.attempt.is_some() { "role-proposer" } else { "role-acceptor" };
     let mut view = NodeView::new(Body::Ring, role);
     view.mark = if server.attempt.is_some() { Mark::Candidate } else { Mark::None };
-    let acceptor = server.open.get(&server.next()).copied().unwrap_or_default();
+    let acceptor = server.open.get(&server.next_decree()).copied().unwrap_or_default();
     view.hue = (acceptor.promised >> 8) as u32;
     if detail == Detail::Dot {
         return view;
     }
-    view.caption = localized("phrase-decree", &[("decree", &server.next())]);
-    let cells = (server.decided.len().saturating_sub(6)..server.decided.len()).filter_map(|at| {
-        let round = (server.decided.get(at)?.origin >> 8) as u32;
+    view.caption = localized("phrase-decree", &[("decree", &server.next_decree())]);
+    let cells = (server.decided.len().saturating_sub(6)..server.decided.len()).filter_map(|index| {
+        let round = (server.decided.get(index)?.origin >> 8) as u32;
         Some(Cell { label: round.to_string(), hue: round, solid: true })
     });
     let open = acceptor.accepted.map(|(ballot, _)| Cell {
@@ -45,7 +45,7 @@ pub(super) fn node(server: &Server, look: &NodeStatus, detail: Detail) -> NodeVi
     let accepted = acceptor.accepted.map_or(0, |(ballot, _)| ballot);
     view.items.push(Item::Fact("decree-accepted", ballot_label(accepted)));
     if detail == Detail::Full {
-        if look.up {
+        if status.up {
             view.items.push(Item::Fact("decree-preempted", server.preempted.to_string()));
             view.items.push(Item::Fact("decree-waiting", server.queue.len().to_string()));
             view.items.extend(refused_writes_fact(server.durable.refused_writes()));
@@ -60,20 +60,20 @@ pub(super) fn node(server: &Server, look: &NodeStatus, detail: Detail) -> NodeVi
 pub(super) fn cluster(servers: &[(usize, &Server)], up: &[bool]) -> ClusterView {
     let mut view = ClusterView::default();
     let (mut decided, mut preempted, mut round) = (0, 0, 0);
-    for (at, server) in servers {
+    for (index, server) in servers {
         decided = decided.max(server.decided.len());
         preempted += server.preempted;
         round = server.open.values().map(|acceptor| acceptor.promised >> 8).max().unwrap_or(0).max(round);
-        if let Some(attempt) = server.attempt.filter(|_| up[*at]) {
+        if let Some(attempt) = server.attempt.filter(|_| up[*index]) {
             let label = localized(
                 "phrase-node-decree-round",
                 &[
-                    ("node", &format_args!("n{}", at + 1)),
+                    ("node", &format_args!("n{}", index + 1)),
                     ("decree", &attempt.decree),
                     ("round", &(attempt.ballot >> 8)),
                 ],
             );
-            view.bands.push(("proposers", label, *at as u32 + 1));
+            view.bands.push(("proposers", label, *index as u32 + 1));
         }
     }
     let measured = Measured { decided: decided as f64, preempted: preempted as f64, round: round as f64 };
@@ -84,14 +84,15 @@ pub(super) fn cluster(servers: &[(usize, &Server)], up: &[bool]) -> ClusterView 
 /// The writes that the running servers would recover, if they are a majority: for each decree, the decided value or else the one
 /// accepted in the highest ballot.
 pub(super) fn data(servers: &[(usize, &Server)], up: &[bool]) -> StoredData {
-    let running: Vec<&Server> = servers.iter().filter(|(at, _)| up[*at]).map(|(_, server)| *server).collect();
+    let running: Vec<&Server> =
+        servers.iter().filter(|(index, _)| up[*index]).map(|(_, server)| *server).collect();
     if running.len() * 2 <= servers.len() {
         return StoredData::default();
     }
     let value = |decree: u64| {
-        let decided = running
-            .iter()
-            .find_map(|server| server.decided.get(decree as usize - 1).or(server.later.get(&decree)));
+        let decided = running.iter().find_map(|server| {
+            server.decided.get(decree as usize - 1).or(server.decided_after_gap.get(&decree))
+        });
         let accepted = running.iter().filter_map(|server| server.open.get(&decree)?.accepted);
         decided.copied().or_else(|| accepted.max_by_key(|(ballot, _)| *ballot).map(|(_, value)| value))
     };

@@ -64,8 +64,9 @@ fn acceptance(server: &Server, decree: u64) -> Vec<Chip> {
 
 /// Shows the value that a server has learned, in red if another server has learned a different one.
 fn decision(server: &Server, decree: u64, id: &str, servers: &[(usize, &Server)]) -> Vec<Chip> {
-    let learned =
-        |server: &Server| server.decided.get(decree as usize - 1).or(server.later.get(&decree)).copied();
+    let learned = |server: &Server| {
+        server.decided.get(decree as usize - 1).or(server.decided_after_gap.get(&decree)).copied()
+    };
     Vec::from_iter(learned(server).map(|value| {
         let is_disputed = servers.iter().filter_map(|(_, other)| learned(other)).any(|other| other != value);
         let chip = Chip::new(describe(&value)).id(id).hue(hue(value.origin));
@@ -83,14 +84,14 @@ fn progress(server: &Server, total: usize) -> Note {
             Note::default()
         };
     };
-    let (count, needed) = (attempt.heard.count_ones(), total / 2 + 1);
+    let (count, needed) = (attempt.responders.count_ones(), total / 2 + 1);
     let ballot = ballot_name(attempt.ballot);
     let own_command =
         server.queue.front().map(|(_, request)| Command::Client(request.client, request.operation));
     let is_own = own_command == Some(attempt.value.command);
     if server.acceptor_for(attempt.decree).promised > attempt.ballot {
         Note::new(text!("scene-paxos-preempted", ballot = ballot), Tone::Bad)
-    } else if !attempt.accepting {
+    } else if !attempt.is_phase_two {
         text!("scene-paxos-promises", count = count, needed = needed).into()
     } else if is_own {
         text!("scene-paxos-accepts", count = count, needed = needed).into()

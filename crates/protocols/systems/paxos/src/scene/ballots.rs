@@ -48,7 +48,7 @@ fn row(proposer: &str, attempt: &Attempt, rival: Option<Ballot>) -> Row {
         }
         None => Chip::new(text!("scene-paxos-waiting")).hue(hue).fill(Fill::Pending),
     };
-    let cells = if attempt.accepting {
+    let cells = if attempt.is_phase_two {
         vec![vec![Chip::new(text!("scene-paxos-got-majority")).hue(hue).fill(Fill::Tinted)], vec![last_phase]]
     } else {
         vec![vec![last_phase], Vec::new()]

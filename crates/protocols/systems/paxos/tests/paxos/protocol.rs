@@ -25,17 +25,22 @@ struct Run {
 }
 
 impl Observer<Hosted<Server>> for Run {
-    fn after_event(&mut self, sim: &Cluster<Hosted<Server>>, who: NodeId, up: &[bool]) -> Result<(), String> {
-        if let Some(breach) = self.watch.after(sim.nodes(), who, up) {
-            return Err(format!("{breach:?}"));
+    fn after_event(
+        &mut self,
+        sim: &Cluster<Hosted<Server>>,
+        node_id: NodeId,
+        up: &[bool],
+    ) -> Result<(), String> {
+        if let Some(violation) = self.watch.after(sim.nodes(), node_id, up) {
+            return Err(format!("{violation:?}"));
         }
         Ok(())
     }
-    fn observe(&mut self, seen: &[Observation]) -> Result<(), String> {
-        self.clients.record(seen);
-        self.refused += seen
+    fn observe(&mut self, observations: &[Observation]) -> Result<(), String> {
+        self.clients.record(observations);
+        self.refused += observations
             .iter()
-            .filter(|o| matches!(&o.what, ObservationKind::Note(text, _) if text.id == "decree-refused"))
+            .filter(|observation| matches!(&observation.what, ObservationKind::Note(text, _) if text.id == "decree-refused"))
             .count() as u64;
         Ok(())
     }
@@ -51,19 +56,20 @@ fn run_schedule(seed: u64, bug: &'static str) -> Result<Run, String> {
     sim.listen(true);
     let mut run = Run::default();
     // Target the server that has promised the highest ballot for an open decree.
-    let aim = |nodes: &[Hosted<Server>]| {
-        let open = |node: &Hosted<Server>| node.server().and_then(|s| s.open.values().last().copied());
-        (0..3).max_by_key(|at| open(&nodes[*at]).map_or(0, |acceptor| acceptor.promised))
+    let pick_target = |nodes: &[Hosted<Server>]| {
+        let open =
+            |node: &Hosted<Server>| node.server().and_then(|server| server.open.values().last().copied());
+        (0..3).max_by_key(|index| open(&nodes[*index]).map_or(0, |acceptor| acceptor.promised))
     };
     let schedule = Schedule { seed, servers: nodes, duration: 5 * SECOND, max_gap: 300 * MILLISECOND };
-    schedule.run(&mut sim, |_| true, aim, &mut run)?;
+    schedule.run(&mut sim, |_| true, pick_target, &mut run)?;
     run.clients.check_linearizable()?;
     Ok(run)
 }
 
-fn reproduce(seed: u64, why: &str) -> String {
+fn reproduce(seed: u64, error: &str) -> String {
     format!(
-        "{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-protocols paxos::protocol::one_schedule"
+        "{error}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-protocols paxos::protocol::one_schedule"
     )
 }
 
@@ -72,7 +78,7 @@ fn safety_under_random_schedules() {
     let seeds = seeds(256, 1000);
     let (mut decided, mut compared, mut refused, mut writes, mut reads) = (0, 0, 0, 0, 0);
     for seed in seeds {
-        let run = run_schedule(seed, "none").unwrap_or_else(|why| panic!("{}", reproduce(seed, &why)));
+        let run = run_schedule(seed, "none").unwrap_or_else(|error| panic!("{}", reproduce(seed, &error)));
         decided += run.watch.decided.len();
         compared += run.watch.compared;
         refused += run.refused;
@@ -94,25 +100,25 @@ fn safety_under_random_schedules() {
 #[test]
 fn one_schedule() {
     if let Some(seed) = requested_seed()
-        && let Err(why) = run_schedule(seed, "none")
+        && let Err(error) = run_schedule(seed, "none")
     {
-        panic!("{why}");
+        panic!("{error}");
     }
 }
 
 #[test]
-fn planted_mistakes_are_caught() {
+fn planted_bugs_are_caught() {
     for bug in ["acceptor_forgets", "adopts_any"] {
         let caught: Vec<String> =
             (0..200).filter_map(|seed| run_schedule(seed, bug).err()).take(20).collect();
-        let by = |what: &str| caught.iter().filter(|why| why.contains(what)).count();
+        let count_of = |what: &str| caught.iter().filter(|error| error.contains(what)).count();
         println!(
             "single decree, {bug}: stopped after {} hits: promise {}, chosen {}, agreement {}, clients {}",
             caught.len(),
-            by("paxos_promise"),
-            by("paxos_chosen"),
-            by("paxos_agreement"),
-            by("linearizable")
+            count_of("paxos_promise"),
+            count_of("paxos_chosen"),
+            count_of("paxos_agreement"),
+            count_of("linearizable")
         );
         assert!(caught.len() >= 20, "{bug}: {}", caught.len());
     }
@@ -120,13 +126,13 @@ fn planted_mistakes_are_caught() {
 
 /// Corrupts a server's state to check that the monitor detects each violation.
 #[test]
-fn what_nobody_asked_for_is_told_once() {
+fn an_unrequested_decision_is_reported_once() {
     let mut sim = paxos::cluster(&mixed::baseline(&PAXOS).seed(1).nodes(3).rate(15.0).build());
     let mut watch = Watch::default();
-    let mut told = Vec::new();
+    let mut violations = Vec::new();
     for events in 0..20_000 {
         sim.run(20 * SECOND, 1);
-        let at = sim.core().trace.last().map_or(0, |record| record.node);
+        let index = sim.core().trace.last().map_or(0, |record| record.node);
         if events == 2_000 {
             // n2 learns a decree that was never decided, and the others learn it from n2.
             let Hosted::Server(server) = sim.node_mut(NodeId(1)) else { panic!("a server") };
@@ -135,10 +141,11 @@ fn what_nobody_asked_for_is_told_once() {
             operation.value += 1;
             server.decided.push(value);
         }
-        told.extend(watch.after(sim.nodes(), NodeId(at), &[true; 5]).map(|breach| breach.invariant));
+        violations
+            .extend(watch.after(sim.nodes(), NodeId(index), &[true; 5]).map(|violation| violation.invariant));
     }
-    assert!(told.contains(&"paxos_validity"), "{told:?}");
-    assert_eq!(told.iter().filter(|it| **it == "paxos_validity").count(), 1, "{told:?}");
+    assert!(violations.contains(&"paxos_validity"), "{violations:?}");
+    assert_eq!(violations.iter().filter(|it| **it == "paxos_validity").count(), 1, "{violations:?}");
 }
 
 fn most_decided(sim: &Cluster<Hosted<Server>>) -> usize {
@@ -148,7 +155,7 @@ fn most_decided(sim: &Cluster<Hosted<Server>>) -> usize {
 /// All disks, or a majority of them, are full for 200 ms. No request from that period is decided, and the
 /// cluster recovers afterward.
 #[test]
-fn a_full_disk_holds_things_up_only_while_it_is_full() {
+fn a_full_disk_blocks_progress_only_while_it_is_full() {
     let seeds = seeds(32, 100);
     let mut after = 0;
     for seed in seeds {
@@ -183,11 +190,12 @@ fn a_server_that_was_cut_off_soon_serves_again() {
         sim.schedule_fault(faults::between(5 * SECOND, duration, kind, from, to));
         let mut answers = |until: Nanos| {
             sim.run(until, u64::MAX);
-            let seen = engine::observations(&mut sim);
-            let ok = |o: &&Observation| {
-                o.node == NodeId(3) && matches!(o.what, ObservationKind::Complete(_, Outcome::Ok(_), _))
+            let observations = engine::observations(&mut sim);
+            let ok = |observation: &&Observation| {
+                observation.node == NodeId(3)
+                    && matches!(observation.what, ObservationKind::Complete(_, Outcome::Ok(_), _))
             };
-            seen.iter().filter(ok).count()
+            observations.iter().filter(ok).count()
         };
         answers(7 * SECOND);
         assert_eq!(answers(65 * SECOND), 0);
@@ -203,24 +211,25 @@ fn recovery(seed: u64) -> u64 {
     let nodes = [1, 2, 3, 5, 7][seed as usize % 5];
     let mut sim = paxos::cluster(&mixed::baseline(&PAXOS).seed(seed).nodes(nodes).rate(15.0).build());
     let schedule = Schedule { seed, servers: nodes, duration: 2 * SECOND, max_gap: 150 * MILLISECOND };
-    schedule.run(&mut sim, |_| true, |_| None, &mut Run::default()).unwrap_or_else(|why| panic!("{why}"));
+    schedule.run(&mut sim, |_| true, |_| None, &mut Run::default()).unwrap_or_else(|error| panic!("{error}"));
     let stop = sim.now() + 1;
     for index in 0..sim.core().entries.len() {
         sim.end_fault(index, stop);
     }
     sim.run(stop, u64::MAX);
-    let mut seen = engine::observations(&mut sim);
+    let mut observations = engine::observations(&mut sim);
     let mut waiting = vec![NodeId(nodes), NodeId(nodes + 1)];
     (1..=1000)
         .find(|round| {
-            seen.clear();
+            observations.clear();
             sim.run(stop + round * 100 * MILLISECOND, u64::MAX);
-            sim.drain(&mut seen);
+            sim.drain(&mut observations);
             let ok = |client: &NodeId| {
-                let is = |o: &Observation| {
-                    o.node == *client && matches!(o.what, ObservationKind::Complete(_, Outcome::Ok(_), _))
+                let is_success = |observation: &Observation| {
+                    observation.node == *client
+                        && matches!(observation.what, ObservationKind::Complete(_, Outcome::Ok(_), _))
                 };
-                seen.iter().any(is)
+                observations.iter().any(is_success)
             };
             waiting.retain(|client| !ok(client));
             waiting.is_empty()
@@ -231,27 +240,33 @@ fn recovery(seed: u64) -> u64 {
 /// After the faults, only the backoff remains, which is at most 64 times 50 ms.
 #[test]
 fn every_client_is_answered_soon_after_the_faults() {
-    let mut took: Vec<u64> = seeds(250, 1000).range().map(recovery).collect();
-    took.sort_unstable();
-    let last = took.len() - 1;
+    let mut recovery_times: Vec<u64> = seeds(250, 1000).range().map(recovery).collect();
+    recovery_times.sort_unstable();
+    let last = recovery_times.len() - 1;
     println!(
         "single decree: until all are answered: median {} ms, second most {}, most {}",
-        took[last / 2],
-        took[last - 1],
-        took[last]
+        recovery_times[last / 2],
+        recovery_times[last - 1],
+        recovery_times[last]
     );
-    assert!(took[last - 1] <= 10_000 && took[last] < 100_000, "{:?}", &took[last - 9..]);
+    assert!(
+        recovery_times[last - 1] <= 10_000 && recovery_times[last] < 100_000,
+        "{:?}",
+        &recovery_times[last - 9..]
+    );
 }
 
-fn ask(sim: &mut Cluster<Hosted<Server>>, at: Nanos, client: u32, value: u64) {
+fn schedule_write(sim: &mut Cluster<Hosted<Server>>, at: Nanos, client: u32, value: u64) {
     let action = Action { id: "operation".to_owned(), node: Some(NodeId(client)), args: vec![1, 3, value] };
     sim.schedule_action(at, action);
 }
 
 fn answered(sim: &mut Cluster<Hosted<Server>>) -> Vec<Nanos> {
-    let seen = engine::observations(sim);
-    let ok = seen.iter().filter(|o| matches!(o.what, ObservationKind::Complete(_, Outcome::Ok(_), _)));
-    ok.map(|o| o.time).collect()
+    let observations = engine::observations(sim);
+    let ok = observations
+        .iter()
+        .filter(|observation| matches!(observation.what, ObservationKind::Complete(_, Outcome::Ok(_), _)));
+    ok.map(|observation| observation.time).collect()
 }
 
 #[test]
@@ -274,7 +289,7 @@ fn progress_if_and_only_if_a_majority_is_up() {
 /// Without contention, a decree takes the client's round trip, the proposer's sync of its ballot, and twice
 /// the second fastest peer's round trip and sync. It needs 4(n-1) messages to decide and n-1 to announce.
 #[test]
-fn a_decree_takes_exactly_as_long_and_as_many_messages_as_the_law_says() {
+fn decree_latency_and_message_count_match_the_formula() {
     for slowest in [40, 400] {
         let mut setup = mixed::baseline(&PAXOS).seed(1).nodes(5).rate(0.001).build();
         (setup.workload.clients, setup.workload.timeout) = (1, 10 * SECOND);
@@ -296,7 +311,7 @@ fn a_decree_takes_exactly_as_long_and_as_many_messages_as_the_law_says() {
             setup.network.by_link.insert((follower, 0), index);
         }
         let mut sim = paxos::cluster(&setup);
-        ask(&mut sim, SECOND, 5, 9);
+        schedule_write(&mut sim, SECOND, 5, 9);
         sim.run(4 * SECOND, u64::MAX);
         let end = answered(&mut sim);
         assert_eq!(end, [SECOND + (5 + 1 + 17 + 17 + 5) * MILLISECOND]);
@@ -324,10 +339,10 @@ fn a_duel_ends_with_a_random_pause_and_never_without_one() {
         setup.network =
             Network::uniform(Profile::new(Distribution::Constant(10 * MILLISECOND), Transport::Datagram));
         let mut sim = paxos::cluster(&setup);
-        ask(&mut sim, SECOND, 5, 1);
-        ask(&mut sim, SECOND + 5 * MILLISECOND, 6, 2);
+        schedule_write(&mut sim, SECOND, 5, 1);
+        schedule_write(&mut sim, SECOND + 5 * MILLISECOND, 6, 2);
         sim.run(30 * SECOND, u64::MAX);
-        let refused: u64 = sim.nodes().iter().filter_map(Hosted::server).map(|s| s.preempted).sum();
+        let refused: u64 = sim.nodes().iter().filter_map(Hosted::server).map(|server| server.preempted).sum();
         (answered(&mut sim), refused)
     };
     for seed in 0..20 {

@@ -4,7 +4,7 @@ use netsplit_testkit::results;
 use netsplit_testkit::stories::{run_and_check, story};
 
 #[test]
-fn proposers_duel_until_one_of_them_is_gone_or_waits() {
+fn proposers_duel_until_one_crashes_or_backs_off() {
     let x = run_and_check(&story("duelling-proposers"), 10);
     println!(
         "without a pause: {} decided, {} refused",
