@@ -119,11 +119,11 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
         let name = format!("n{}", me.0 + 1);
         let config = Config::of(setup.settings_of(&name));
         let peers = servers.iter().copied().filter(|peer| peer != me).collect();
-        let core = Replica::new(Arc::new(config.log()), *me, peers);
+        let replica = Replica::new(Arc::new(config.log()), *me, peers);
         let mut meta = setup.meta(name, 0);
         meta.workers = 1;
         meta.sync = config.sync;
-        (meta, Server::new(core, config.service))
+        (meta, Server::new(replica, config.service))
     });
     let clients = ClientConfig::new(setup.workload.clone(), servers.clone(), Route::Leader);
     hosted_cluster(setup, nodes.collect(), clients, 1)

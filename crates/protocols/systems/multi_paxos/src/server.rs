@@ -40,37 +40,37 @@ pub struct Server {
     pub store: Store,
     service: Nanos,
     /// Pending requests, by client and operation number.
-    waiting: Map<(u32, u64), Request>,
+    pending_requests: Map<(u32, u64), Request>,
 }
 
 impl Server {
-    pub(super) fn new(core: Replica, service: Nanos) -> Self {
-        Self { core, store: Store::default(), service, waiting: Map::new() }
+    pub(super) fn new(replica: Replica, service: Nanos) -> Self {
+        Self { core: replica, store: Store::default(), service, pending_requests: Map::new() }
     }
 
     /// Runs `act` on the log, then applies the decided commands.
-    fn with(&mut self, ctx: &mut Ctx<'_, Self>, act: impl FnOnce(&mut Replica, &mut PaxosCtx<'_>)) {
-        let core = &mut self.core;
-        ctx.scoped(0, &Envelope::Server, &|timer| timer, &|write| write, |ctx| act(core, ctx));
+    fn with_replica(&mut self, ctx: &mut Ctx<'_, Self>, act: impl FnOnce(&mut Replica, &mut PaxosCtx<'_>)) {
+        let replica = &mut self.core;
+        ctx.scoped(0, &Envelope::Server, &|timer| timer, &|write| write, |ctx| act(replica, ctx));
         while let Some(value) = self.core.next_decided() {
             let Command::Client(client, operation) = value.command else { continue };
             let applied = self.store.apply(client.0, &operation);
-            if let Some(request) = self.waiting.remove(&(client.0, operation.number)) {
+            if let Some(request) = self.pending_requests.remove(&(client.0, operation.number)) {
                 reply(&request, applied.answer(), ctx);
             }
         }
         if self.core.role != Role::Leading {
-            self.waiting.clear();
+            self.pending_requests.clear();
         }
     }
 
-    fn request(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
+    fn handle_request(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
         if self.core.role == Role::Leading {
             // Record the request first, because a single-node cluster may decide at once.
-            self.waiting.insert((request.client.0, request.operation.number), request);
+            self.pending_requests.insert((request.client.0, request.operation.number), request);
             let command = Command::Client(request.client, request.operation);
-            self.with(ctx, |core, ctx| {
-                core.propose(command, ctx);
+            self.with_replica(ctx, |replica, ctx| {
+                replica.propose(command, ctx);
             });
             return;
         }
@@ -93,7 +93,7 @@ impl Node for Server {
     type Watch = super::watch::Watch;
 
     fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Self>) {
-        self.with(ctx, |core, ctx| core.start(disk, ctx));
+        self.with_replica(ctx, |replica, ctx| replica.start(disk, ctx));
     }
 
     fn recall(&mut self, disk: &Disk) -> bool {
@@ -103,18 +103,20 @@ impl Node for Server {
 
     fn receive(&mut self, from: NodeId, message: Envelope<Paxos>, ctx: &mut Ctx<'_, Self>) {
         match message {
-            Envelope::Client(ClientMessage::Request(request)) => self.request(request, ctx),
+            Envelope::Client(ClientMessage::Request(request)) => self.handle_request(request, ctx),
             Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
-            Envelope::Server(message) => self.with(ctx, |core, ctx| core.receive(from, message, ctx)),
+            Envelope::Server(message) => {
+                self.with_replica(ctx, |replica, ctx| replica.receive(from, message, ctx))
+            }
         }
     }
 
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Self>) {
-        self.with(ctx, |core, ctx| core.timer(timer, ctx));
+        self.with_replica(ctx, |replica, ctx| replica.timer(timer, ctx));
     }
 
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Self>) {
-        self.with(ctx, |core, ctx| core.synced(ticket, ctx));
+        self.with_replica(ctx, |replica, ctx| replica.synced(ticket, ctx));
     }
 
     fn demand(&self, _: NodeId, _: &Envelope<Paxos>) -> Nanos {
@@ -129,9 +131,9 @@ impl Node for Server {
         Digest::new().add(self.core.digest()).add(self.store.digest()).end()
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        let mut view = log_view(&self.core, look, detail);
-        if detail == Detail::Full && look.up {
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        let mut view = log_view(&self.core, status, detail);
+        if detail == Detail::Full && status.up {
             let rows =
                 self.store.iter().map(|(key, value)| (names::format_key(key), names::format_value(value), 0));
             view.items.push(Item::Table("values", rows.collect()));
@@ -144,17 +146,17 @@ impl Overview for Server {
     fn overview(servers: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         let mut view = ClusterView::default();
         let (mut decided, mut lost, mut round) = (0, 0, 0);
-        for (at, server) in servers {
-            let core = &server.core;
-            decided = decided.max(core.decided());
-            lost = lost.max(core.order_lost);
-            round = round.max(core.promised >> 8);
-            if core.role == Role::Leading && up[*at] {
+        for (index, server) in servers {
+            let replica = &server.core;
+            decided = decided.max(replica.decided());
+            lost = lost.max(replica.order_lost);
+            round = round.max(replica.promised >> 8);
+            if replica.role == Role::Leading && up[*index] {
                 let label = localized(
                     "phrase-node-round",
-                    &[("node", &format_args!("n{}", at + 1)), ("round", &(core.ballot >> 8))],
+                    &[("node", &format_args!("n{}", index + 1)), ("round", &(replica.ballot >> 8))],
                 );
-                view.bands.push(("leaders", label, (core.ballot >> 8) as u32));
+                view.bands.push(("leaders", label, (replica.ballot >> 8) as u32));
             }
         }
         let measured = Measured {
@@ -175,15 +177,16 @@ impl Overview for Server {
     /// one, if one was chosen.
     fn data(servers: &[(usize, &Self)], up: &[bool]) -> StoredData {
         let live: Vec<&Replica> =
-            servers.iter().filter(|(at, _)| up[*at]).map(|(_, server)| &server.core).collect();
+            servers.iter().filter(|(index, _)| up[*index]).map(|(_, server)| &server.core).collect();
         if live.len() * 2 <= servers.len() {
             return StoredData::default();
         }
-        let last = |core: &&Replica| core.accepted.keys().last().copied().unwrap_or(0).max(core.decided());
-        let slots = 1..=live.iter().map(last).max().unwrap_or(0);
+        let last_slot =
+            |replica: &&Replica| replica.accepted.keys().last().copied().unwrap_or(0).max(replica.decided());
+        let slots = 1..=live.iter().map(last_slot).max().unwrap_or(0);
         let value = |slot: u64| {
-            let all = live.iter().filter_map(|core| slot_value(core, slot));
-            all.max_by_key(|(ballot, _)| *ballot).map(|(_, value)| value)
+            let accepted = live.iter().filter_map(|replica| slot_value(replica, slot));
+            accepted.max_by_key(|(ballot, _)| *ballot).map(|(_, value)| value)
         };
         written_data(slots.filter_map(value))
     }

@@ -17,11 +17,11 @@ pub struct Watch {
 
 impl<N: AsServer<Server>> watch::Watch<N> for Watch {
     /// Runs [`paxos::Watch::check`] and [`paxos::Watch::check_primary_order`].
-    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
-        let core = |at: usize| nodes[at].server().filter(|_| up[at]).map(|server| &server.core);
-        let found = self.log.check(nodes.len(), core, who);
-        let order = self.log.check_primary_order(who);
-        found.or(order)
+    fn after(&mut self, nodes: &[N], node_id: NodeId, up: &[bool]) -> Option<Violation> {
+        let replica = |index: usize| nodes[index].server().filter(|_| up[index]).map(|server| &server.core);
+        let violation = self.log.check(nodes.len(), replica, node_id);
+        let order_violation = self.log.check_primary_order(node_id);
+        violation.or(order_violation)
     }
 
     fn heap(&self) -> usize {

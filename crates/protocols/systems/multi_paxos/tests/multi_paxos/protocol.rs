@@ -24,16 +24,23 @@ struct Run {
     /// Whether several proposals may be outstanding, in which case primary order is not guaranteed.
     outstanding: bool,
     /// The number of primary order violations.
-    disordered: u64,
+    order_violations: u64,
     checked: usize,
 }
 
 impl Observer<Hosted<Server>> for Run {
-    fn after_event(&mut self, sim: &Cluster<Hosted<Server>>, who: NodeId, up: &[bool]) -> Result<(), String> {
+    fn after_event(
+        &mut self,
+        sim: &Cluster<Hosted<Server>>,
+        node_id: NodeId,
+        up: &[bool],
+    ) -> Result<(), String> {
         let nodes = sim.nodes();
-        match self.watch.after(nodes, who, up) {
-            Some(breach) if breach.invariant == "primary_order" && self.outstanding => self.disordered += 1,
-            Some(breach) => return Err(format!("{breach:?}")),
+        match self.watch.after(nodes, node_id, up) {
+            Some(violation) if violation.invariant == "primary_order" && self.outstanding => {
+                self.order_violations += 1
+            }
+            Some(violation) => return Err(format!("{violation:?}")),
             None => {}
         }
         // Only a command that a client requested may be decided.
@@ -47,37 +54,41 @@ impl Observer<Hosted<Server>> for Run {
         self.checked = self.watch.log.decided.len();
         Ok(())
     }
-    fn observe(&mut self, seen: &[Observation]) -> Result<(), String> {
-        self.clients.record(seen);
+    fn observe(&mut self, observations: &[Observation]) -> Result<(), String> {
+        self.clients.record(observations);
         Ok(())
     }
 }
 
 fn run_schedule(seed: u64, bug: &'static str) -> Result<Run, String> {
-    windowed(seed, bug, 16)
+    run_with_window(seed, bug, 16)
 }
 
 /// Runs with at most `window` outstanding proposals.
-fn windowed(seed: u64, bug: &'static str, window: i64) -> Result<Run, String> {
+fn run_with_window(seed: u64, bug: &'static str, window: i64) -> Result<Run, String> {
     let nodes = 3 + 2 * (seed % 2) as u32;
     let setup = mixed::baseline(&MULTI_PAXOS).seed(seed).nodes(nodes).rate(40.0).planted_bug(bug).build();
     let mut sim = multi_paxos::cluster(&with_param(setup, "window", Value::Int(window)));
     let mut run = Run { outstanding: window > 1, ..Run::default() };
     // Target the leader with the highest ballot.
-    let aim = |nodes: &[Hosted<Server>]| {
-        let leads =
-            |at: &usize| nodes[*at].server().filter(|s| s.core.role == Role::Leading).map(|s| s.core.ballot);
-        (0..nodes.len()).filter(|at| leads(at).is_some()).max_by_key(leads)
+    let pick_target = |nodes: &[Hosted<Server>]| {
+        let leads = |index: &usize| {
+            nodes[*index]
+                .server()
+                .filter(|server| server.core.role == Role::Leading)
+                .map(|server| server.core.ballot)
+        };
+        (0..nodes.len()).filter(|index| leads(index).is_some()).max_by_key(leads)
     };
     let schedule = Schedule { seed, servers: nodes, duration: 10 * SECOND, max_gap: 300 * MILLISECOND };
-    schedule.run(&mut sim, |_| true, aim, &mut run)?;
+    schedule.run(&mut sim, |_| true, pick_target, &mut run)?;
     run.clients.check_linearizable()?;
     // Acknowledged writes are accepted on a majority's disks.
     for (key, value) in &run.clients.acked_writes {
-        let is = |v: &paxos::Value| matches!(v.command, Command::Client(_, op) if (op.key, op.value) == (*key, *value));
+        let is_write = |v: &paxos::Value| matches!(v.command, Command::Client(_, op) if (op.key, op.value) == (*key, *value));
         let holds = |node: &u32| {
             let disk = sim.disk(NodeId(*node));
-            disk.chosen.iter().any(is) || disk.accepted.values().any(|(_, v)| is(v))
+            disk.chosen.iter().any(is_write) || disk.accepted.values().any(|(_, v)| is_write(v))
         };
         let copies = (0..nodes).filter(holds).count() as u32;
         if copies * 2 <= nodes {
@@ -85,13 +96,13 @@ fn windowed(seed: u64, bug: &'static str, window: i64) -> Result<Run, String> {
         }
     }
     run.order_lost =
-        sim.nodes().iter().filter_map(Hosted::server).map(|s| s.core.order_lost).max().unwrap_or(0);
+        sim.nodes().iter().filter_map(Hosted::server).map(|server| server.core.order_lost).max().unwrap_or(0);
     Ok(run)
 }
 
-fn reproduce(seed: u64, why: &str) -> String {
+fn reproduce(seed: u64, error: &str) -> String {
     format!(
-        "{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-protocols multi_paxos::protocol::one_schedule"
+        "{error}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-protocols multi_paxos::protocol::one_schedule"
     )
 }
 
@@ -100,14 +111,14 @@ fn safety_under_random_schedules() {
     let seeds = seeds(250, 1000);
     let (mut decided, mut compared, mut ballots, mut writes, mut reads, mut lost) = (0, 0, 0, 0, 0, 0);
     for seed in seeds {
-        let run = run_schedule(seed, "none").unwrap_or_else(|why| panic!("{}", reproduce(seed, &why)));
+        let run = run_schedule(seed, "none").unwrap_or_else(|error| panic!("{}", reproduce(seed, &error)));
         decided += run.watch.log.decided.len();
         compared += run.watch.log.compared;
         ballots += run.watch.log.ballots;
         writes += run.clients.acked_writes.len();
         reads += run.clients.reads;
         // The converse does not hold, because the server that saw the loss may be down at the end.
-        assert!(run.disordered > 0 || run.order_lost == 0, "seed {seed}");
+        assert!(run.order_violations > 0 || run.order_lost == 0, "seed {seed}");
         lost += run.order_lost;
     }
     println!(
@@ -120,12 +131,12 @@ fn safety_under_random_schedules() {
 }
 
 #[test]
-fn one_proposal_at_a_time_keeps_the_order_of_its_primary() {
+fn one_outstanding_proposal_preserves_primary_order() {
     let seeds = seeds(80, 300);
     let mut decided = 0;
     for seed in seeds {
-        let run =
-            windowed(seed, "none", 1).unwrap_or_else(|why| panic!("seed {seed}, one outstanding: {why}"));
+        let run = run_with_window(seed, "none", 1)
+            .unwrap_or_else(|error| panic!("seed {seed}, one outstanding: {error}"));
         assert_eq!(run.order_lost, 0, "seed {seed}");
         decided += run.watch.log.decided.len();
     }
@@ -136,27 +147,27 @@ fn one_proposal_at_a_time_keeps_the_order_of_its_primary() {
 #[test]
 fn one_schedule() {
     if let Some(seed) = requested_seed()
-        && let Err(why) = run_schedule(seed, "none")
+        && let Err(error) = run_schedule(seed, "none")
     {
-        panic!("{why}");
+        panic!("{error}");
     }
 }
 
 #[test]
-fn planted_mistakes_are_caught() {
+fn planted_bugs_are_caught() {
     for bug in ["acceptor_forgets", "adopts_any"] {
         let caught: Vec<String> =
             (0..200).filter_map(|seed| run_schedule(seed, bug).err()).take(20).collect();
-        let by = |what: &str| caught.iter().filter(|why| why.contains(what)).count();
+        let count_of = |what: &str| caught.iter().filter(|error| error.contains(what)).count();
         println!(
             "paxos, {bug}: stopped after {} hits: promise {}, chosen {}, agreement {}, validity {}, clients {}, durability {}",
             caught.len(),
-            by("paxos_promise"),
-            by("paxos_chosen"),
-            by("paxos_agreement"),
-            by("paxos_validity"),
-            by("linearizable"),
-            by("durability")
+            count_of("paxos_promise"),
+            count_of("paxos_chosen"),
+            count_of("paxos_agreement"),
+            count_of("paxos_validity"),
+            count_of("linearizable"),
+            count_of("durability")
         );
         assert!(caught.len() >= 20, "{bug}: {}", caught.len());
     }
@@ -164,38 +175,39 @@ fn planted_mistakes_are_caught() {
 
 /// Makes a node learn a decision that was never made.
 #[test]
-fn what_nobody_proposed_is_told_once() {
+fn an_unproposed_decision_is_reported_once() {
     let mut sim = multi_paxos::cluster(&mixed::baseline(&MULTI_PAXOS).seed(1).nodes(3).rate(40.0).build());
-    let (mut watch, mut told) = (Watch::default(), Vec::new());
+    let (mut watch, mut violations) = (Watch::default(), Vec::new());
     for events in 0..10_000 {
         sim.run(20 * SECOND, 1);
-        let mut at = sim.core().trace.last().map_or(0, |record| record.node);
+        let mut index = sim.core().trace.last().map_or(0, |record| record.node);
         if events == 5_000 {
-            assert!(told.is_empty(), "{told:?}");
-            let knows = |at: &u32| {
-                let server = sim.nodes()[*at as usize].server();
-                server.is_some_and(|s| s.core.decided() == watch.log.decided.len() as u64)
+            assert!(violations.is_empty(), "{violations:?}");
+            let knows = |index: &u32| {
+                let server = sim.nodes()[*index as usize].server();
+                server.is_some_and(|server| server.core.decided() == watch.log.decided.len() as u64)
             };
             let first = (0..3).find(knows).expect("whoever knew the last one first");
             let Hosted::Server(server) = sim.node_mut(NodeId(first)) else { panic!("a server") };
             let mut value = *watch.log.decided.last().expect("something is decided");
             value.serial += 1_000_000;
             server.core.chosen.push(value);
-            at = first;
+            index = first;
         }
-        told.extend(watch.after(sim.nodes(), NodeId(at), &[true; 5]).map(|breach| breach.invariant));
+        violations
+            .extend(watch.after(sim.nodes(), NodeId(index), &[true; 5]).map(|violation| violation.invariant));
     }
-    assert_eq!(told.iter().filter(|it| **it == "paxos_validity").count(), 1, "{told:?}");
+    assert_eq!(violations.iter().filter(|it| **it == "paxos_validity").count(), 1, "{violations:?}");
 }
 
 fn most_decided(sim: &Cluster<Hosted<Server>>) -> u64 {
-    sim.nodes().iter().filter_map(Hosted::server).map(|s| s.core.decided()).max().unwrap_or(0)
+    sim.nodes().iter().filter_map(Hosted::server).map(|server| server.core.decided()).max().unwrap_or(0)
 }
 
 /// All disks, or a majority of them, are full for 200 ms. No request from that period is decided, and the
 /// cluster recovers afterward.
 #[test]
-fn a_full_disk_holds_things_up_only_while_it_is_full() {
+fn a_full_disk_blocks_progress_only_while_it_is_full() {
     let seeds = seeds(32, 100);
     let (mut during, mut after) = (0, 0);
     for seed in seeds {
@@ -216,7 +228,7 @@ fn a_full_disk_holds_things_up_only_while_it_is_full() {
         sim.run(at + 2_200 * MILLISECOND, u64::MAX);
         assert!(most_decided(&sim) > full + 40, "seed {seed}: {full}, then {}", most_decided(&sim));
         assert!(
-            sim.nodes().iter().filter_map(Hosted::server).all(|s| s.core.refused_writes() == 0),
+            sim.nodes().iter().filter_map(Hosted::server).all(|server| server.core.refused_writes() == 0),
             "seed {seed}"
         );
         after += most_decided(&sim) - full;
@@ -226,19 +238,19 @@ fn a_full_disk_holds_things_up_only_while_it_is_full() {
 }
 
 /// n1 leads, and its followers have different latencies and sync times.
-fn quiet(slowest: u64) -> Cluster<Hosted<Server>> {
+fn idle_cluster(slowest: u64) -> Cluster<Hosted<Server>> {
     let mut setup = mixed::baseline(&MULTI_PAXOS).seed(1).nodes(5).rate(0.01).build();
     setup.workload.clients = 1;
     setup.workload.timeout = 10 * SECOND;
     setup.settings.set("service", Value::Duration(0)).unwrap();
     setup.overrides = (1..=5)
         .map(|n| {
-            let mut own = setup.settings.clone();
+            let mut overrides = setup.settings.clone();
             let (min, max) = if n == 1 { (100, 100) } else { (3_000, 4_000) };
-            own.set("election_min", Value::Duration(min * MILLISECOND)).unwrap();
-            own.set("election_max", Value::Duration(max * MILLISECOND)).unwrap();
-            own.set("sync", Value::Law(Distribution::Constant(n * MILLISECOND))).unwrap();
-            (format!("n{n}"), own)
+            overrides.set("election_min", Value::Duration(min * MILLISECOND)).unwrap();
+            overrides.set("election_max", Value::Duration(max * MILLISECOND)).unwrap();
+            overrides.set("sync", Value::Law(Distribution::Constant(n * MILLISECOND))).unwrap();
+            (format!("n{n}"), overrides)
         })
         .collect();
     let constant = |ms| Profile::new(Distribution::Constant(ms * MILLISECOND), Transport::Datagram);
@@ -258,19 +270,20 @@ fn quiet(slowest: u64) -> Cluster<Hosted<Server>> {
 /// A commit takes the client's round trip, plus the longer of the leader's sync and the second fastest
 /// follower's round trip and sync. Without batching it needs 2(n-1) messages between servers.
 #[test]
-fn a_write_takes_exactly_as_long_and_as_many_messages_as_the_law_says() {
+fn write_latency_and_message_count_match_the_formula() {
     for slowest in [40, 45] {
-        let mut sim = quiet(slowest);
+        let mut sim = idle_cluster(slowest);
         let start = sim.now();
         let action = Action { id: "operation".to_owned(), node: Some(NodeId(5)), args: vec![1, 3, 9] };
         sim.schedule_action(start + 1, action);
         let events = sim.events();
         sim.run(start + SECOND, u64::MAX);
-        let seen = engine::observations(&mut sim);
-        let end = seen
-            .iter()
-            .find(|o| matches!(o.what, ObservationKind::Complete(_, Outcome::Ok(_), _)) && o.time > start);
-        assert_eq!(end.map(|o| o.time - start - 1), Some((5 + 17 + 5) * MILLISECOND));
+        let observations = engine::observations(&mut sim);
+        let end = observations.iter().find(|observation| {
+            matches!(observation.what, ObservationKind::Complete(_, Outcome::Ok(_), _))
+                && observation.time > start
+        });
+        assert_eq!(end.map(|observation| observation.time - start - 1), Some((5 + 17 + 5) * MILLISECOND));
         let arrived = |label: u8| {
             let trace = sim.core().trace.iter();
             let messages = trace.filter(|r| {
@@ -292,7 +305,8 @@ fn progress_if_and_only_if_a_majority_is_up() {
             let kind = FaultKind::Crash { host: true };
             sim.schedule_fault(faults::on(0, None, kind, from));
             sim.run(5 * SECOND, u64::MAX);
-            let decided = sim.nodes().iter().filter_map(Hosted::server).any(|s| s.core.decided() > 1);
+            let decided =
+                sim.nodes().iter().filter_map(Hosted::server).any(|server| server.core.decided() > 1);
             assert_eq!(decided, up.count_ones() * 2 > nodes, "up: {up:b} of {nodes}");
         }
     }
@@ -306,11 +320,11 @@ fn first_lost(window: i64) -> (u64, Vec<u64>) {
     setup.workload.timeout = 20 * SECOND;
     setup.overrides = (1..=3)
         .map(|n| {
-            let mut own = setup.settings.clone();
+            let mut overrides = setup.settings.clone();
             for id in ["election_min", "election_max"] {
-                own.set(id, Value::Duration(n * 500 * MILLISECOND)).unwrap();
+                overrides.set(id, Value::Duration(n * 500 * MILLISECOND)).unwrap();
             }
-            (format!("n{n}"), own)
+            (format!("n{n}"), overrides)
         })
         .collect();
     setup.network =
@@ -322,9 +336,9 @@ fn first_lost(window: i64) -> (u64, Vec<u64>) {
             Action { id: "operation".to_owned(), node: Some(NodeId(3)), args: vec![1, value, value] };
         sim.schedule_action(start + after * MILLISECOND, action);
     }
-    let mut fault = |at, lasts, kind| {
+    let mut fault = |at, length, kind| {
         let (from, to) = (vec![Selector::Node(NodeId(0))], Vec::new());
-        sim.schedule_fault(faults::between(at, lasts, kind, from, to));
+        sim.schedule_fault(faults::between(at, length, kind, from, to));
     };
     // The first proposal's messages are lost, its answers as well; then the leader crashes for three seconds.
     let cut = FaultKind::Partition(vec![vec![Selector::Node(NodeId(0)), Selector::Node(NodeId(3))]]);
@@ -340,7 +354,7 @@ fn first_lost(window: i64) -> (u64, Vec<u64>) {
 }
 
 #[test]
-fn the_first_is_lost_and_the_second_decided_unless_they_go_one_by_one() {
+fn pipelining_can_lose_a_proposal_and_decide_a_later_one() {
     let (lost, keys) = first_lost(16);
     assert_eq!((lost, keys.first()), (1, Some(&2)), "{keys:?}");
     let (lost, keys) = first_lost(1);
@@ -349,23 +363,23 @@ fn the_first_is_lost_and_the_second_decided_unless_they_go_one_by_one() {
 
 /// A retried command is not applied twice, even after its reply has left the deduplication cache.
 #[test]
-fn what_is_sent_again_late_is_applied_once() {
+fn a_late_retry_is_applied_once() {
     for seed in 0..12 {
         let mut setup = mixed::baseline(&MULTI_PAXOS).seed(seed).nodes(3).rate(20.0).build();
         (setup.workload.timeout, setup.workload.retries) = (300 * MILLISECOND, 5);
         let mut sim = multi_paxos::cluster(&setup);
-        let mut fault = |at, lasts, kind, from| {
-            let (at, duration, to) = (at * SECOND, Some(lasts * SECOND), Vec::new());
+        let mut fault = |at, length, kind, from| {
+            let (at, duration, to) = (at * SECOND, Some(length * SECOND), Vec::new());
             sim.schedule_fault(faults::between(at, duration, kind, from, to));
         };
         fault(1, 20, FaultKind::TrafficSpike(3.0), Vec::new());
         fault(15, 10, FaultKind::Loss(0.1), vec![Selector::All]);
-        let (mut clients, mut seen) = (ClientHistory::default(), Vec::new());
+        let (mut clients, mut observations) = (ClientHistory::default(), Vec::new());
         sim.run(30 * SECOND, u64::MAX);
-        sim.drain(&mut seen);
-        clients.record(&seen);
+        sim.drain(&mut observations);
+        clients.record(&observations);
         assert!(clients.acked_writes.len() > 500, "{}", clients.acked_writes.len());
-        clients.check_linearizable().unwrap_or_else(|why| panic!("seed {seed}: {why}"));
+        clients.check_linearizable().unwrap_or_else(|error| panic!("seed {seed}: {error}"));
     }
 }
 
@@ -375,25 +389,26 @@ fn recovery(seed: u64) -> u64 {
     let nodes = [1, 2, 3, 5, 7, 15][seed as usize % 6];
     let mut sim =
         multi_paxos::cluster(&mixed::baseline(&MULTI_PAXOS).seed(seed).nodes(nodes).rate(40.0).build());
-    let aim = |nodes: &[Hosted<Server>]| {
-        nodes.iter().position(|node| node.server().is_some_and(|s| s.core.role == Role::Leading))
+    let pick_target = |nodes: &[Hosted<Server>]| {
+        nodes.iter().position(|node| node.server().is_some_and(|server| server.core.role == Role::Leading))
     };
     let schedule = Schedule { seed, servers: nodes, duration: 2 * SECOND, max_gap: 150 * MILLISECOND };
     schedule
-        .run(&mut sim, |_| true, aim, &mut Run { outstanding: true, ..Run::default() })
-        .unwrap_or_else(|why| panic!("{why}"));
+        .run(&mut sim, |_| true, pick_target, &mut Run { outstanding: true, ..Run::default() })
+        .unwrap_or_else(|error| panic!("{error}"));
     let stop = sim.now() + 1;
     for index in 0..sim.core().entries.len() {
         sim.end_fault(index, stop);
     }
     sim.run(stop, u64::MAX);
-    let most = most_ballot(&sim);
+    let highest = highest_leader_ballot(&sim);
     (1..=200)
         .find(|round| {
             sim.run(stop + round * 600 * MILLISECOND, u64::MAX);
             let leads = |core: &paxos::Replica| {
-                let own = core.chosen.iter().next_back().is_some_and(|value| value.origin == core.ballot);
-                core.role == Role::Leading && core.ballot >= most && own
+                let has_decided =
+                    core.chosen.iter().next_back().is_some_and(|value| value.origin == core.ballot);
+                core.role == Role::Leading && core.ballot >= highest && has_decided
             };
             sim.nodes().iter().filter_map(Hosted::server).any(|server| leads(&server.core))
         })
@@ -401,7 +416,7 @@ fn recovery(seed: u64) -> u64 {
 }
 
 /// The highest ballot of any leader.
-fn most_ballot(sim: &Cluster<Hosted<Server>>) -> u64 {
+fn highest_leader_ballot(sim: &Cluster<Hosted<Server>>) -> u64 {
     let servers = sim.nodes().iter().filter_map(Hosted::server);
     servers
         .map(|server| if server.core.role == Role::Leading { server.core.ballot } else { 0 })
@@ -410,7 +425,7 @@ fn most_ballot(sim: &Cluster<Hosted<Server>>) -> u64 {
 }
 
 #[test]
-fn a_leader_stands_soon_after_the_faults() {
+fn a_leader_is_elected_soon_after_the_faults() {
     let mut rounds: Vec<u64> = seeds(250, 1000).range().map(recovery).collect();
     rounds.sort_unstable();
     let last = rounds.len() - 1;

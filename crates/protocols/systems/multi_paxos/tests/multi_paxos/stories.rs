@@ -6,13 +6,13 @@ use netsplit_testkit::results;
 use netsplit_testkit::stories::{alternative, run_and_check, story};
 
 #[test]
-fn the_first_is_lost_and_the_second_decided() {
+fn the_pipelining_story_loses_primary_order() {
     assert_eq!(results::counter(&run_and_check(&story("first-lost-second-decided"), 100), "order_lost"), 1);
     assert_eq!(
         results::counter(&run_and_check(&alternative("first-lost-second-decided"), 100), "order_lost"),
         0
     );
-    let judged = |x: &Experiment| {
+    let verdict = |x: &Experiment| {
         let rows = promises::check_declared(x, promises::DEFAULT_STEP_BUDGET);
         let of =
             |aspect: &str| rows.iter().find(|row| row.id == "primary_order" && row.aspect == aspect).cloned();
@@ -20,9 +20,9 @@ fn the_first_is_lost_and_the_second_decided() {
         (row.grade, row.number, row.promised, of("invariant").map(|row| row.grade))
     };
     let never = Grade::NeverPromised;
-    assert_eq!(judged(&run_and_check(&story("first-lost-second-decided"), 100)), (never, 1, false, None));
+    assert_eq!(verdict(&run_and_check(&story("first-lost-second-decided"), 100)), (never, 1, false, None));
     assert_eq!(
-        judged(&run_and_check(&alternative("first-lost-second-decided"), 100)),
+        verdict(&run_and_check(&alternative("first-lost-second-decided"), 100)),
         (Grade::Kept, 0, true, None)
     );
 }
