@@ -25,15 +25,15 @@ pub struct Cache {
     pub(super) items: Map<u64, Row>,
     /// The outstanding lease of each key that a client is fetching.
     leases: Map<u64, u64>,
-    next: u64,
+    last_lease: u64,
     /// The number of the latest write that invalidated each key.
     pub(super) deleted: Map<u64, u64>,
     /// The key that the latest event stored, for the invariant check.
-    pub(super) set: Option<u64>,
+    pub(super) just_stored: Option<u64>,
     pub(super) hits: u64,
     pub(super) misses: u64,
     /// Whether the server has been removed from the server list.
-    pub(super) left: bool,
+    pub(super) is_removed: bool,
     pub(super) read_rate: DisplayOnly<Rate>,
     pub(super) hit_rate: DisplayOnly<Rate>,
 }
@@ -45,20 +45,20 @@ impl Cache {
             me,
             items: Map::new(),
             leases: Map::new(),
-            next: 0,
+            last_lease: 0,
             deleted: Map::new(),
-            set: None,
+            just_stored: None,
             hits: 0,
             misses: 0,
-            left: false,
+            is_removed: false,
             read_rate: DisplayOnly::default(),
             hit_rate: DisplayOnly::default(),
         }
     }
 
-    fn tell(&self, ctx: &mut Ctx<'_, Member>) {
+    fn announce_membership(&self, ctx: &mut Ctx<'_, Member>) {
         let clients = self.plan.clients.iter().copied();
-        ctx.send_all(clients, &Envelope::Server(Cached::Serves(!self.left)));
+        ctx.send_all(clients, &Envelope::Server(Cached::Serves(!self.is_removed)));
     }
 
     fn get(&mut self, operation: u64, key: u64, now: Nanos) -> Cached {
@@ -69,15 +69,15 @@ impl Cache {
             return Cached::Hit(operation, *row);
         }
         self.misses += 1;
-        let next = &mut self.next;
+        let last_lease = &mut self.last_lease;
         let lease = *self.leases.get_or_insert_with(key, || {
-            *next += 1;
-            *next
+            *last_lease += 1;
+            *last_lease
         });
         Cached::Miss(operation, lease)
     }
 
-    fn keep(&mut self, key: u64, row: Row, lease: u64, ctx: &mut Ctx<'_, Member>) {
+    fn fill(&mut self, key: u64, row: Row, lease: u64, ctx: &mut Ctx<'_, Member>) {
         if self.plan.config.leases && self.leases.get(&key) != Some(&lease) {
             // Another client with the same lease may have filled the key first, so log only a set that is
             // stale.
@@ -88,30 +88,30 @@ impl Cache {
         }
         self.leases.remove(&key);
         self.items.insert(key, row);
-        self.set = Some(key);
+        self.just_stored = Some(key);
     }
 }
 
 impl Role<Member> for Cache {
     fn start(&mut self, _: &Disk, ctx: &mut Ctx<'_, Member>) {
         // Leases from before a restart must not match new ones.
-        self.next = u64::from(ctx.incarnation()) << 32;
-        if self.plan.there().all(|cache| cache != self.me.0) {
+        self.last_lease = u64::from(ctx.incarnation()) << 32;
+        if self.plan.initial_caches().all(|cache| cache != self.me.0) {
             ctx.notable(|| Text::new("cache-joins"));
-            self.tell(ctx);
+            self.announce_membership(ctx);
         } else if ctx.incarnation() == 0 {
             let copies = self.plan.config.copies as usize;
-            let mine = |key: &u64| self.plan.placing.servers(hash(*key), copies).contains(&self.me.0);
-            self.items = (0..self.plan.keys).filter(mine).map(|key| (key, (None, 0))).collect();
+            let is_local = |key: &u64| self.plan.placing.servers(hash(*key), copies).contains(&self.me.0);
+            self.items = (0..self.plan.keys).filter(is_local).map(|key| (key, (None, 0))).collect();
         }
     }
 
     fn receive(&mut self, from: NodeId, message: Envelope<Cached>, ctx: &mut Ctx<'_, Member>) {
-        self.set = None;
+        self.just_stored = None;
         let Envelope::Server(message) = message else { return };
         let answer = match message {
             Cached::Get(operation, key) => self.get(operation, key, ctx.elapsed()),
-            Cached::Set(key, row, lease) => return self.keep(key, row, lease, ctx),
+            Cached::Set(key, row, lease) => return self.fill(key, row, lease, ctx),
             Cached::Delete(operation, key, write) => {
                 self.items.remove(&key);
                 self.leases.remove(&key);
@@ -119,7 +119,7 @@ impl Role<Member> for Cache {
                 *latest = write.max(*latest);
                 Cached::Deleted(operation)
             }
-            Cached::Hello => Cached::Serves(!self.left),
+            Cached::Hello => Cached::Serves(!self.is_removed),
             _ => return,
         };
         ctx.send(from, Envelope::Server(answer));
@@ -128,12 +128,12 @@ impl Role<Member> for Cache {
     fn timer(&mut self, _: Timer, _: &mut Ctx<'_, Member>) {}
 
     fn act(&mut self, action: &Action, ctx: &mut Ctx<'_, Member>) -> bool {
-        if action.id != "decommission" || action.node != Some(self.me) || self.left {
+        if action.id != "decommission" || action.node != Some(self.me) || self.is_removed {
             return false;
         }
-        self.left = true;
+        self.is_removed = true;
         ctx.notable(|| Text::new("cache-leaves"));
-        self.tell(ctx);
+        self.announce_membership(ctx);
         true
     }
 
@@ -142,7 +142,8 @@ impl Role<Member> for Cache {
     }
 
     fn digest(&self) -> u64 {
-        let counts = [self.items.len() as u64, self.hits, self.misses, self.next, u64::from(self.left)];
+        let counts =
+            [self.items.len() as u64, self.hits, self.misses, self.last_lease, u64::from(self.is_removed)];
         Digest::new().all(counts).end()
     }
 
@@ -150,7 +151,7 @@ impl Role<Member> for Cache {
         1_024 + 32 * self.items.len() + 16 * (self.deleted.len() + self.leases.len())
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::cache(self, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        view::cache(self, status, detail)
     }
 }

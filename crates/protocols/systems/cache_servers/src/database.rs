@@ -32,7 +32,7 @@ impl Storage for Disk {
 
 /// A write that is waiting for its sync.
 #[derive(Clone, Copy, Debug)]
-struct Waiting {
+struct UnsyncedWrite {
     ticket: u64,
     from: NodeId,
     operation: u64,
@@ -46,10 +46,10 @@ pub struct Database {
     rows: Map<u64, (u64, u64)>,
     /// Writes that are on disk, in order.
     pub(super) log: Vec<(u64, u64)>,
-    waiting: Vec<Waiting>,
+    unsynced: Vec<UnsyncedWrite>,
     ticket: u64,
     /// The number of queries and updates received.
-    pub(super) asked: u64,
+    pub(super) query_count: u64,
     pub(super) query_rate: DisplayOnly<Rate>,
 }
 
@@ -59,9 +59,9 @@ impl Database {
             plan,
             rows: Map::new(),
             log: Vec::new(),
-            waiting: Vec::new(),
+            unsynced: Vec::new(),
             ticket: 0,
-            asked: 0,
+            query_count: 0,
             query_rate: DisplayOnly::default(),
         }
     }
@@ -72,7 +72,7 @@ impl Database {
     }
 
     /// Commits a write and returns its number.
-    fn count(&mut self, Written(key, value): Written) -> u64 {
+    fn commit(&mut self, Written(key, value): Written) -> u64 {
         self.log.push((key, value));
         let number = self.log.len() as u64;
         self.rows.insert(key, (value, number));
@@ -87,7 +87,7 @@ impl Role<Member> for Database {
 
     fn recall(&mut self, disk: &Disk) -> bool {
         for (key, value) in &disk.0 {
-            self.count(Written(*key, *value));
+            self.commit(Written(*key, *value));
         }
         true
     }
@@ -95,19 +95,19 @@ impl Role<Member> for Database {
     fn receive(&mut self, from: NodeId, message: Envelope<Cached>, ctx: &mut Ctx<'_, Member>) {
         match message {
             Envelope::Server(Cached::Query(operation, key)) => {
-                self.asked += 1;
+                self.query_count += 1;
                 self.query_rate.0.record(ctx.elapsed());
                 ctx.send(from, Envelope::Server(Cached::Answer(operation, self.row(key))));
             }
             Envelope::Server(Cached::Update(operation, key, value)) => {
-                self.asked += 1;
+                self.query_count += 1;
                 self.query_rate.0.record(ctx.elapsed());
                 let written = Written(key, value);
                 if ctx.write(written).is_err() {
                     return ctx.send(from, Envelope::Server(Cached::Refused(operation)));
                 }
                 self.ticket += 1;
-                self.waiting.push(Waiting { ticket: self.ticket, from, operation, written });
+                self.unsynced.push(UnsyncedWrite { ticket: self.ticket, from, operation, written });
                 ctx.sync(self.ticket);
             }
             _ => {}
@@ -115,9 +115,9 @@ impl Role<Member> for Database {
     }
 
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Member>) {
-        let done = self.waiting.partition_point(|write| write.ticket <= ticket);
-        for write in self.waiting.drain(..done).collect::<Vec<_>>() {
-            let number = self.count(write.written);
+        let synced_count = self.unsynced.partition_point(|write| write.ticket <= ticket);
+        for write in self.unsynced.drain(..synced_count).collect::<Vec<_>>() {
+            let number = self.commit(write.written);
             ctx.send(write.from, Envelope::Server(Cached::Updated(write.operation, number)));
         }
     }
@@ -132,7 +132,7 @@ impl Role<Member> for Database {
     }
 
     fn digest(&self) -> u64 {
-        Digest::new().all([self.log.len() as u64, self.asked, self.waiting.len() as u64]).end()
+        Digest::new().all([self.log.len() as u64, self.query_count, self.unsynced.len() as u64]).end()
     }
 
     fn heap(&self) -> usize {

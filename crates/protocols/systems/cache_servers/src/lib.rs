@@ -127,7 +127,7 @@ impl Plan {
     }
 
     /// The node ids of the initial cache servers.
-    fn there(&self) -> impl Iterator<Item = u32> {
+    fn initial_caches(&self) -> impl Iterator<Item = u32> {
         self.caches.iter().take(self.first).map(|cache| cache.0)
     }
 }
@@ -165,9 +165,9 @@ roles! {
 
 fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);
-    let never = |id, aspect| Promise { id, aspect, promised: false, assuming: &[], sentence: "" };
+    let not_promised = |id, aspect| Promise { id, aspect, promised: false, assuming: &[], sentence: "" };
     vec![
-        never("linearizable", Aspect::Consistency),
+        not_promised("linearizable", Aspect::Consistency),
         Promise {
             promised: config.leases && !config.warm_up,
             // A miss is filled from the database, which is the authoritative copy ("Scaling Memcache at Facebook", section 2).
@@ -177,14 +177,14 @@ fn promises(settings: &Settings) -> Vec<Promise> {
                 (_, true) => "fresh-with-copies",
                 _ => "",
             },
-            ..never("fresh", Aspect::Consistency)
+            ..not_promised("fresh", Aspect::Consistency)
         },
         Promise {
             promised: true,
             assuming: &[Condition::NoDiskLost],
-            ..never("durable", Aspect::Durability)
+            ..not_promised("durable", Aspect::Durability)
         },
-        never("live", Aspect::Liveness),
+        not_promised("live", Aspect::Liveness),
     ]
 }
 
@@ -194,9 +194,9 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let config = Config::of(&setup.settings);
     let caches: Vec<NodeId> = (1..=setup.nodes + setup.spares).map(NodeId).collect();
     let clients = (0..setup.workload.clients).map(|client| NodeId(1 + caches.len() as u32 + client));
-    let there: Vec<u32> = (1..=setup.nodes).collect();
+    let initial_caches: Vec<u32> = (1..=setup.nodes).collect();
     let plan = Arc::new(Plan {
-        placing: Arc::new(placing(&config, &there)),
+        placing: Arc::new(placing(&config, &initial_caches)),
         database: NodeId(0),
         first: setup.nodes as usize,
         clients: clients.collect(),
@@ -212,9 +212,9 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let mut database = meta("d1".to_owned(), 1);
     database.workers = plan.config.connections;
     let mut nodes = vec![(database, Member::Database(Database::new(Arc::clone(&plan))))];
-    for (at, cache) in plan.caches.iter().enumerate() {
+    for (index, cache) in plan.caches.iter().enumerate() {
         let mut meta = meta(format!("n{}", cache.0), 0);
-        meta.absent = at >= plan.first;
+        meta.absent = index >= plan.first;
         nodes.push((meta, Member::Cache(Cache::new(Arc::clone(&plan), *cache))));
     }
     let mut clients = ClientConfig::new(setup.workload.clone(), plan.caches.clone(), Route::Own);

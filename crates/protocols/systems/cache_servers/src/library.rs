@@ -21,10 +21,10 @@ use netsplit_parts::placement::{Placement, modulo_moved_fraction};
 
 const COPY: Purpose = Purpose::named("cache.copy");
 /// `server_failure_limit` and `server_retry_timeout` of twemproxy.
-const FAILURES: u32 = 2;
-const RETRY: Nanos = 30 * SECOND;
+const FAILURE_LIMIT: u32 = 2;
+const RETRY_TIMEOUT: Nanos = 30 * SECOND;
 /// The number of keys sampled to estimate how many a membership change moves.
-const SAMPLE: u64 = 2_000;
+const SAMPLED_KEYS: u64 = 2_000;
 
 /// The response that an operation is waiting for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,7 +32,7 @@ enum Stage {
     /// The key's current cache server.
     Cache,
     /// The key's cache server from before the list changed.
-    Before,
+    PreviousCache,
     /// The database.
     Database,
     /// The cache servers that must invalidate the key.
@@ -41,14 +41,14 @@ enum Stage {
 
 /// An operation in progress.
 #[derive(Clone, Debug)]
-struct Op {
+struct PendingOperation {
     request: Request,
-    until: Nanos,
+    deadline: Nanos,
     stage: Stage,
     /// A step counter that identifies stale timers.
     step: u64,
     /// The cache servers that have yet to respond.
-    asked: Vec<u32>,
+    awaited: Vec<u32>,
     /// The server to fill with the value, and the lease that it granted.
     lease: Option<(u32, u64)>,
 }
@@ -60,33 +60,33 @@ pub struct Library {
     /// This client's view of the server list.
     servers: Set<u32>,
     /// The servers that this client has ejected.
-    out: Set<u32>,
+    ejected: Set<u32>,
     pub(super) placing: Arc<Placement>,
     /// The placement before the last change of the list.
-    before: Arc<Placement>,
+    previous_placement: Arc<Placement>,
     failures: Map<u32, u32>,
     pub(super) moved: KeyMovement,
-    open: Map<u64, Op>,
-    next: u64,
+    pending: Map<u64, PendingOperation>,
+    last_id: u64,
 }
 
 impl Library {
     pub(super) fn new(plan: Arc<Plan>) -> Self {
         Self {
-            servers: plan.there().map(|server| (server, ())).collect(),
-            out: Set::new(),
+            servers: plan.initial_caches().map(|server| (server, ())).collect(),
+            ejected: Set::new(),
             placing: Arc::clone(&plan.placing),
-            before: Arc::clone(&plan.placing),
+            previous_placement: Arc::clone(&plan.placing),
             failures: Map::new(),
             moved: KeyMovement { share: 0.0, theory: 0.0, modulo: 0.0 },
-            open: Map::new(),
-            next: 0,
+            pending: Map::new(),
+            last_id: 0,
             plan,
         }
     }
 
     /// Applies a change to the server list, and rehashes if the active servers differ.
-    fn change(&mut self, change: impl FnOnce(&mut Self), ctx: &mut Ctx<'_, Member>) {
+    fn update_servers(&mut self, change: impl FnOnce(&mut Self), ctx: &mut Ctx<'_, Member>) {
         let old = self.active_servers();
         change(self);
         let new = self.active_servers();
@@ -95,113 +95,125 @@ impl Library {
         }
         let placing = Arc::new(self.plan.placing(&new));
         if !old.is_empty() && !new.is_empty() {
-            let share = self.placing.moved_fraction(&placing, (0..self.plan.keys.min(SAMPLE)).map(hash));
-            let (few, many) = (old.len().min(new.len()) as f64, old.len().max(new.len()) as f64);
+            let share =
+                self.placing.moved_fraction(&placing, (0..self.plan.keys.min(SAMPLED_KEYS)).map(hash));
+            let (fewer, more) = (old.len().min(new.len()) as f64, old.len().max(new.len()) as f64);
             self.moved.share += share;
-            self.moved.theory += 1.0 - few / many;
+            self.moved.theory += 1.0 - fewer / more;
             self.moved.modulo += modulo_moved_fraction(old.len(), new.len());
             let percent = (share * 100.0).round() as u64;
             ctx.note(|| Text::new("cache-places").with("servers", new.len() as u64).with("share", percent));
         }
-        self.before = std::mem::replace(&mut self.placing, placing);
+        self.previous_placement = std::mem::replace(&mut self.placing, placing);
     }
 
     /// The servers to which this client hashes keys.
     pub(super) fn active_servers(&self) -> Vec<u32> {
-        self.servers.keys().filter(|server| !self.out.contains(server)).copied().collect()
+        self.servers.keys().filter(|server| !self.ejected.contains(server)).copied().collect()
     }
 
     /// The number of replicas of each key.
-    pub(super) fn copies_kept(&self) -> usize {
+    pub(super) fn replica_count(&self) -> usize {
         self.plan.config.copies as usize
     }
 
     fn copies(&self, key: u64) -> Vec<u32> {
-        self.placing.servers(hash(key), self.copies_kept())
+        self.placing.servers(hash(key), self.replica_count())
     }
 
     fn begin(&mut self, request: Request, ctx: &mut Ctx<'_, Member>) {
         let now = ctx.elapsed();
-        self.open.retain(|_, op| op.until > now);
-        let until = if request.patience == 0 { Nanos::MAX } else { now.saturating_add(request.patience) };
-        self.next += 1;
-        let id = self.next;
-        let op = Op { request, until, stage: Stage::Database, step: 0, asked: Vec::new(), lease: None };
-        self.open.insert(id, op);
-        let asked = request.operation;
-        if asked.function != Function::Read {
+        self.pending.retain(|_, op| op.deadline > now);
+        let deadline = if request.patience == 0 { Nanos::MAX } else { now.saturating_add(request.patience) };
+        self.last_id += 1;
+        let id = self.last_id;
+        let op = PendingOperation {
+            request,
+            deadline,
+            stage: Stage::Database,
+            step: 0,
+            awaited: Vec::new(),
+            lease: None,
+        };
+        self.pending.insert(id, op);
+        let operation = request.operation;
+        if operation.function != Function::Read {
             let database = self.plan.database;
-            return ctx.send(database, Envelope::Server(Cached::Update(id, asked.key, asked.value)));
+            return ctx.send(database, Envelope::Server(Cached::Update(id, operation.key, operation.value)));
         }
-        let copies = self.copies(asked.key);
-        let word = ctx.draw(COPY, asked.number << 8 | u64::from(request.attempt & 0xff));
-        match copies.get(draw::below(word, copies.len().max(1) as u32) as usize) {
+        let copies = self.copies(operation.key);
+        let random = ctx.draw(COPY, operation.number << 8 | u64::from(request.attempt & 0xff));
+        match copies.get(draw::below(random, copies.len().max(1) as u32) as usize) {
             Some(server) => self.get(id, *server, Stage::Cache, ctx),
             None => self.query(id, ctx),
         }
     }
 
     fn get(&mut self, id: u64, server: u32, stage: Stage, ctx: &mut Ctx<'_, Member>) {
-        let Some(op) = self.open.get(&id) else { return };
+        let Some(op) = self.pending.get(&id) else { return };
         ctx.send(NodeId(server), Envelope::Server(Cached::Get(id, op.request.operation.key)));
         self.wait(id, stage, vec![server], ctx);
     }
 
     /// Waits for these servers, with a timeout.
-    fn wait(&mut self, id: u64, stage: Stage, asked: Vec<u32>, ctx: &mut Ctx<'_, Member>) {
-        let Some(op) = self.open.get_mut(&id) else { return };
-        (op.stage, op.asked, op.step) = (stage, asked, op.step + 1);
+    fn wait(&mut self, id: u64, stage: Stage, awaited: Vec<u32>, ctx: &mut Ctx<'_, Member>) {
+        let Some(op) = self.pending.get_mut(&id) else { return };
+        (op.stage, op.awaited, op.step) = (stage, awaited, op.step + 1);
         ctx.set_timer(self.plan.config.silence, Timer::Silent(id, op.step));
     }
 
     fn query(&mut self, id: u64, ctx: &mut Ctx<'_, Member>) {
-        let Some(op) = self.open.get_mut(&id) else { return };
+        let Some(op) = self.pending.get_mut(&id) else { return };
         (op.stage, op.step) = (Stage::Database, op.step + 1);
-        op.asked.clear();
+        op.awaited.clear();
         let key = op.request.operation.key;
         ctx.send(self.plan.database, Envelope::Server(Cached::Query(id, key)));
     }
 
-    fn end(&mut self, id: u64, answer: Answer, ctx: &mut Ctx<'_, Member>) {
-        let Some(op) = self.open.remove(&id) else { return };
+    fn finish(&mut self, id: u64, answer: Answer, ctx: &mut Ctx<'_, Member>) {
+        let Some(op) = self.pending.remove(&id) else { return };
         let (number, attempt) = (op.request.operation.number, op.request.attempt);
         let reply = Reply { number, attempt, answer, session: 0 };
         ctx.send(op.request.client, ClientMessage::Reply(reply).into());
     }
 
     /// Returns a value to the client, and fills the cache server that missed.
-    fn found(&mut self, id: u64, row: Row, ctx: &mut Ctx<'_, Member>) {
-        let Some(op) = self.open.get(&id) else { return };
+    fn handle_value(&mut self, id: u64, row: Row, ctx: &mut Ctx<'_, Member>) {
+        let Some(op) = self.pending.get(&id) else { return };
         if let Some((server, lease)) = op.lease {
             let set = Cached::Set(op.request.operation.key, row, lease);
             ctx.send(NodeId(server), Envelope::Server(set));
         }
-        self.end(id, Answer::Ok(row.0), ctx);
+        self.finish(id, Answer::Ok(row.0), ctx);
     }
 
-    fn missed(&mut self, id: u64, from: u32, lease: u64, ctx: &mut Ctx<'_, Member>) {
-        let Some(op) = self.open.get_mut(&id).filter(|op| op.asked.contains(&from)) else { return };
-        let (key, first) = (op.request.operation.key, op.stage == Stage::Cache);
-        if first {
+    fn handle_miss(&mut self, id: u64, from: u32, lease: u64, ctx: &mut Ctx<'_, Member>) {
+        let Some(op) = self.pending.get_mut(&id).filter(|op| op.awaited.contains(&from)) else { return };
+        let (key, is_first_miss) = (op.request.operation.key, op.stage == Stage::Cache);
+        if is_first_miss {
             op.lease = Some((from, lease));
         }
-        let had = self.before.servers(hash(key), 1).first().copied();
-        match had.filter(|had| self.plan.config.warm_up && first && *had != from) {
-            Some(had) => self.get(id, had, Stage::Before, ctx),
+        let previous_server = self.previous_placement.servers(hash(key), 1).first().copied();
+        match previous_server
+            .filter(|previous_server| self.plan.config.warm_up && is_first_miss && *previous_server != from)
+        {
+            Some(previous_server) => self.get(id, previous_server, Stage::PreviousCache, ctx),
             None => self.query(id, ctx),
         }
     }
 
     /// Invalidates every cached copy after the database has committed a write.
-    fn updated(&mut self, id: u64, write: u64, ctx: &mut Ctx<'_, Member>) {
-        let Some(key) = self.open.get(&id).map(|op| op.request.operation.key) else { return };
+    fn invalidate(&mut self, id: u64, write: u64, ctx: &mut Ctx<'_, Member>) {
+        let Some(key) = self.pending.get(&id).map(|op| op.request.operation.key) else { return };
         let mut copies = self.copies(key);
         if self.plan.config.warm_up {
-            let before = self.before.servers(hash(key), self.copies_kept());
-            copies.extend(before.into_iter().filter(|server| !copies.contains(server)).collect::<Vec<_>>());
+            let previous_copies = self.previous_placement.servers(hash(key), self.replica_count());
+            copies.extend(
+                previous_copies.into_iter().filter(|server| !copies.contains(server)).collect::<Vec<_>>(),
+            );
         }
         if copies.is_empty() {
-            return self.end(id, Answer::Ok(None), ctx);
+            return self.finish(id, Answer::Ok(None), ctx);
         }
         let delete = Envelope::Server(Cached::Delete(id, key, write));
         ctx.send_all(copies.iter().copied().map(NodeId), &delete);
@@ -209,28 +221,28 @@ impl Library {
     }
 
     /// Continues an operation without servers that timed out or whose connection was reset.
-    fn without(&mut self, id: u64, silent: &[u32], ctx: &mut Ctx<'_, Member>) {
+    fn skip_servers(&mut self, id: u64, silent: &[u32], ctx: &mut Ctx<'_, Member>) {
         for server in silent {
-            self.fails(*server, ctx);
+            self.record_failure(*server, ctx);
         }
-        let Some(op) = self.open.get_mut(&id) else { return };
-        op.asked.retain(|server| !silent.contains(server));
+        let Some(op) = self.pending.get_mut(&id) else { return };
+        op.awaited.retain(|server| !silent.contains(server));
         match op.stage {
-            Stage::Cache | Stage::Before => self.query(id, ctx),
-            Stage::Deletes if op.asked.is_empty() => self.end(id, Answer::Ok(None), ctx),
+            Stage::Cache | Stage::PreviousCache => self.query(id, ctx),
+            Stage::Deletes if op.awaited.is_empty() => self.finish(id, Answer::Ok(None), ctx),
             Stage::Deletes | Stage::Database => {}
         }
     }
 
-    fn fails(&mut self, server: u32, ctx: &mut Ctx<'_, Member>) {
+    fn record_failure(&mut self, server: u32, ctx: &mut Ctx<'_, Member>) {
         let failures = self.failures.get_or_insert_with(server, || 0);
         *failures += 1;
-        if self.plan.config.eject && *failures == FAILURES {
+        if self.plan.config.eject && *failures == FAILURE_LIMIT {
             ctx.notable(|| Text::new("cache-ejects").with("server", NodeId(server)));
-            ctx.set_timer(RETRY, Timer::Back(server));
-            self.change(
-                |own| {
-                    own.out.add(server);
+            ctx.set_timer(RETRY_TIMEOUT, Timer::Back(server));
+            self.update_servers(
+                |library| {
+                    library.ejected.add(server);
                 },
                 ctx,
             );
@@ -241,7 +253,7 @@ impl Library {
 impl Role<Member> for Library {
     fn start(&mut self, _: &Disk, ctx: &mut Ctx<'_, Member>) {
         // A late reply to the previous process must not match an operation of this one.
-        self.next = u64::from(ctx.incarnation()) << 32;
+        self.last_id = u64::from(ctx.incarnation()) << 32;
         if ctx.incarnation() > 0 {
             // It starts with the original list, so that a server that is down now stays in it, and asks what has changed.
             ctx.send_all(self.plan.caches.iter().copied(), &Envelope::Server(Cached::Hello));
@@ -258,27 +270,27 @@ impl Role<Member> for Library {
             self.failures.remove(&from.0);
         }
         match message {
-            Cached::Hit(id, row) => self.found(id, row, ctx),
-            Cached::Miss(id, lease) => self.missed(id, from.0, lease, ctx),
-            Cached::Answer(id, row) => self.found(id, row, ctx),
-            Cached::Updated(id, write) => self.updated(id, write, ctx),
-            Cached::Refused(id) => self.end(id, Answer::Refused(Cause::Error), ctx),
+            Cached::Hit(id, row) => self.handle_value(id, row, ctx),
+            Cached::Miss(id, lease) => self.handle_miss(id, from.0, lease, ctx),
+            Cached::Answer(id, row) => self.handle_value(id, row, ctx),
+            Cached::Updated(id, write) => self.invalidate(id, write, ctx),
+            Cached::Refused(id) => self.finish(id, Answer::Refused(Cause::Error), ctx),
             Cached::Deleted(id) => {
-                let Some(op) = self.open.get_mut(&id) else { return };
-                op.asked.retain(|server| *server != from.0);
-                if op.asked.is_empty() {
-                    self.end(id, Answer::Ok(None), ctx);
+                let Some(op) = self.pending.get_mut(&id) else { return };
+                op.awaited.retain(|server| *server != from.0);
+                if op.awaited.is_empty() {
+                    self.finish(id, Answer::Ok(None), ctx);
                 }
             }
-            Cached::Serves(true) => self.change(
-                |own| {
-                    own.servers.add(from.0);
+            Cached::Serves(true) => self.update_servers(
+                |library| {
+                    library.servers.add(from.0);
                 },
                 ctx,
             ),
-            Cached::Serves(false) => self.change(
-                |own| {
-                    own.servers.remove(&from.0);
+            Cached::Serves(false) => self.update_servers(
+                |library| {
+                    library.servers.remove(&from.0);
                 },
                 ctx,
             ),
@@ -289,15 +301,15 @@ impl Role<Member> for Library {
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Member>) {
         match timer {
             Timer::Silent(id, step) => {
-                let Some(op) = self.open.get(&id).filter(|op| op.step == step) else { return };
-                let silent = op.asked.clone();
-                self.without(id, &silent, ctx);
+                let Some(op) = self.pending.get(&id).filter(|op| op.step == step) else { return };
+                let silent = op.awaited.clone();
+                self.skip_servers(id, &silent, ctx);
             }
             Timer::Back(server) => {
                 self.failures.remove(&server);
-                self.change(
-                    |own| {
-                        own.out.remove(&server);
+                self.update_servers(
+                    |library| {
+                        library.ejected.remove(&server);
                     },
                     ctx,
                 );
@@ -306,31 +318,32 @@ impl Role<Member> for Library {
     }
 
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
-        let database = peer == self.plan.database;
-        let waits = |op: &Op| match database {
+        let is_database = peer == self.plan.database;
+        let is_waiting = |op: &PendingOperation| match is_database {
             true => op.stage == Stage::Database,
-            false => op.asked.contains(&peer.0),
+            false => op.awaited.contains(&peer.0),
         };
-        let lost: Vec<u64> = self.open.iter().filter(|(_, op)| waits(op)).map(|(id, _)| *id).collect();
+        let lost: Vec<u64> =
+            self.pending.iter().filter(|(_, op)| is_waiting(op)).map(|(id, _)| *id).collect();
         for id in lost {
-            if database {
-                self.end(id, Answer::Unsure(Cause::Refused), ctx);
+            if is_database {
+                self.finish(id, Answer::Unsure(Cause::Refused), ctx);
             } else {
-                self.without(id, &[peer.0], ctx);
+                self.skip_servers(id, &[peer.0], ctx);
             }
         }
     }
 
     fn digest(&self) -> u64 {
-        let open = self.open.iter().flat_map(|(id, op)| [*id, op.step, op.asked.len() as u64]);
-        let servers = self.servers.keys().chain(self.out.keys()).map(|server| u64::from(*server));
-        Digest::new().all(open).all(servers).add(self.next).end()
+        let open = self.pending.iter().flat_map(|(id, op)| [*id, op.step, op.awaited.len() as u64]);
+        let servers = self.servers.keys().chain(self.ejected.keys()).map(|server| u64::from(*server));
+        Digest::new().all(open).all(servers).add(self.last_id).end()
     }
 
     fn observe(&self, _: &NodeStatus, detail: Detail) -> NodeView {
         let mut view = NodeView::new(Body::Client, "role-client");
         if detail == Detail::Full {
-            let names = self.servers.keys().filter(|server| !self.out.contains(server));
+            let names = self.servers.keys().filter(|server| !self.ejected.contains(server));
             let names: Vec<String> = names.map(|server| format!("n{server}")).collect();
             view.items.push(Item::Fact("cache-list", names.join(" ")));
         }

@@ -12,7 +12,7 @@ use netsplit_testkit::{SetupBuilder, engine, seeds};
 
 use super::*;
 
-const TRIP: Nanos = 10 * MILLISECOND;
+const LATENCY: Nanos = 10 * MILLISECOND;
 const QUERY: Nanos = 4 * MILLISECOND;
 const SYNC: Nanos = 2 * MILLISECOND;
 
@@ -30,38 +30,38 @@ fn a_hit_takes_one_round_trip_a_miss_two_and_a_query_and_a_write_deletes_all_cop
     let think = Distribution::Constant(SECOND);
     let workload = Workload { clients: 1, arrivals: Arrivals::Closed, think, keys: 1, ..Workload::default() };
     for copies in [1, 3] {
-        let said = [("service", Value::Duration(0)), ("copies", Value::Int(copies))];
+        let params = [("service", Value::Duration(0)), ("copies", Value::Int(copies))];
         let mut sim = cluster(
             &baseline()
                 .seed(3)
-                .latency(Distribution::Constant(TRIP))
-                .params(&said)
+                .latency(Distribution::Constant(LATENCY))
+                .params(&params)
                 .workload(workload.clone())
                 .build(),
         );
         sim.run(60 * SECOND + 500 * MILLISECOND, u64::MAX);
         let (mut open, mut cold, mut messages, mut kinds) = (None, copies > 1, 0, [0u64; 3]);
-        for o in engine::observations(&mut sim) {
-            match o.what {
-                ObservationKind::Invoke(operation, _) => open = Some((operation.function, o.time)),
+        for observation in engine::observations(&mut sim) {
+            match observation.what {
+                ObservationKind::Invoke(operation, _) => open = Some((operation.function, observation.time)),
                 ObservationKind::Complete(_, outcome, _) => {
                     assert!(matches!(outcome, Outcome::Ok(_)));
                     let (function, began) = open.take().expect("begun");
-                    let took = o.time - began;
-                    let (hit, miss, write) = (2 * TRIP, 4 * TRIP + QUERY, 4 * TRIP + QUERY + SYNC);
+                    let latency = observation.time - began;
+                    let (hit, miss, write) = (2 * LATENCY, 4 * LATENCY + QUERY, 4 * LATENCY + QUERY + SYNC);
                     match function {
                         Function::Write => {
-                            assert_eq!(took, write);
+                            assert_eq!(latency, write);
                             (cold, kinds[2]) = (true, kinds[2] + 1);
                             messages += 2 + 2 * copies as u64;
                         }
                         // With several replicas, each of them misses once.
-                        _ if took == miss && cold => {
+                        _ if latency == miss && cold => {
                             (cold, kinds[1]) = (copies > 1, kinds[1] + 1);
                             messages += 5;
                         }
                         _ => {
-                            assert!(took == hit && (copies > 1 || !cold), "{took} {cold}");
+                            assert!(latency == hit && (copies > 1 || !cold), "{latency} {cold}");
                             kinds[0] += 1;
                             messages += 2;
                         }
@@ -79,10 +79,10 @@ fn a_hit_takes_one_round_trip_a_miss_two_and_a_query_and_a_write_deletes_all_cop
 }
 
 /// Finds the first of `seeds` seeds with which a stale value is cached.
-fn old_value(leases: bool, seeds: u64) -> Option<u64> {
+fn first_stale_seed(leases: bool, seeds: u64) -> Option<u64> {
     let workload = Workload { clients: 4, rate: 120.0, keys: 2, ..Workload::default() };
     (0..seeds).find(|seed| {
-        let latency = Distribution::Exponential { mean: TRIP };
+        let latency = Distribution::Exponential { mean: LATENCY };
         let mut sim = cluster(
             &baseline()
                 .seed(*seed)
@@ -93,61 +93,66 @@ fn old_value(leases: bool, seeds: u64) -> Option<u64> {
         );
         sim.watch(true);
         sim.run(4 * SECOND, u64::MAX);
-        engine::observations(&mut sim).iter().any(|o| matches!(o.what, ObservationKind::Breach(_)))
+        engine::observations(&mut sim)
+            .iter()
+            .any(|observation| matches!(observation.what, ObservationKind::Breach(_)))
     })
 }
 
 #[test]
-fn only_leases_keep_old_values_out() {
-    let found = old_value(false, 200);
+fn only_leases_prevent_stale_values() {
+    let found = first_stale_seed(false, 200);
     println!("without leases an old value stays with seed {found:?}");
     assert!(found.is_some());
-    assert_eq!(old_value(true, seeds(80, 300).count), None);
+    assert_eq!(first_stale_seed(true, seeds(80, 300).count), None);
 }
 
 #[test]
-fn nothing_is_lost_when_servers_come_and_go_and_crash() {
+fn no_write_is_lost_when_servers_join_leave_and_crash() {
     let seeds = seeds(24, 60);
     let (mut acknowledged, mut after) = (0, 0);
     for seed in seeds {
-        let word = |what: u64| draw::keyed(draw::mix(seed), what);
-        let way = ["ring", "modulo", "rendezvous", "jump"][(word(0) % 4) as usize];
-        let said = [
-            ("placement", Value::Choice(way)),
-            ("copies", Value::Int(1 + (word(1) % 3) as i64)),
-            ("warm_up", Value::Bool(word(2) & 1 == 0)),
-            ("eject", Value::Bool(word(3) & 1 == 0)),
+        let random = |what: u64| draw::keyed(draw::mix(seed), what);
+        let placement = ["ring", "modulo", "rendezvous", "jump"][(random(0) % 4) as usize];
+        let params = [
+            ("placement", Value::Choice(placement)),
+            ("copies", Value::Int(1 + (random(1) % 3) as i64)),
+            ("warm_up", Value::Bool(random(2) & 1 == 0)),
+            ("eject", Value::Bool(random(3) & 1 == 0)),
         ];
         let workload = Workload { clients: 3, rate: 40.0, keys: 30, ..Workload::default() };
         let latency = Distribution::Uniform { min: MILLISECOND, max: 9 * MILLISECOND };
         let mut sim =
-            cluster(&baseline().seed(seed).latency(latency).params(&said).workload(workload).build());
+            cluster(&baseline().seed(seed).latency(latency).params(&params).workload(workload).build());
         sim.watch(true);
         sim.schedule_action(2 * SECOND, add(5));
         sim.schedule_action(4 * SECOND, add(6));
-        let leaves = Action { id: "decommission".to_owned(), ..add(1 + (word(4) % 4) as u32) };
-        sim.schedule_action(6 * SECOND, leaves);
+        let decommission = Action { id: "decommission".to_owned(), ..add(1 + (random(4) % 4) as u32) };
+        sim.schedule_action(6 * SECOND, decommission);
         let kinds = chaos::KINDS;
-        let storm = RandomFaults { kinds, rate: 1.0, max_at_once: 2, period: SECOND..9 * SECOND };
-        for fault in storm.generate_bounded(seed, 0..5) {
+        let chaos = RandomFaults { kinds, rate: 1.0, max_at_once: 2, period: SECOND..9 * SECOND };
+        for fault in chaos.generate_bounded(seed, 0..5) {
             sim.schedule_fault(fault);
         }
         sim.run(14 * SECOND, u64::MAX);
         let written = &sim.nodes()[0].server().and_then(Member::database).expect("the first").log;
         let mut open = Vec::new();
-        for o in engine::observations(&mut sim.clone()) {
-            match o.what {
-                ObservationKind::Invoke(operation, _) => open.push((o.node, operation)),
+        for observation in engine::observations(&mut sim.clone()) {
+            match observation.what {
+                ObservationKind::Invoke(operation, _) => open.push((observation.node, operation)),
                 ObservationKind::Complete(number, Outcome::Ok(_), _) => {
-                    let of = open.iter().find(|(client, it)| *client == o.node && it.number == number);
-                    let (_, asked) = of.expect("begun");
-                    let there = written.contains(&(asked.key, asked.value));
-                    assert!(asked.function != Function::Write || there, "seed {seed}: {asked:?}");
-                    acknowledged += u64::from(asked.function == Function::Write);
-                    after += u64::from(o.time > 11 * SECOND);
+                    let invoked =
+                        open.iter().find(|(client, it)| *client == observation.node && it.number == number);
+                    let (_, operation) = invoked.expect("begun");
+                    let is_stored = written.contains(&(operation.key, operation.value));
+                    assert!(operation.function != Function::Write || is_stored, "seed {seed}: {operation:?}");
+                    acknowledged += u64::from(operation.function == Function::Write);
+                    after += u64::from(observation.time > 11 * SECOND);
                 }
                 // Warm-up can copy a stale value from the previous server.
-                ObservationKind::Breach(breach) if word(2) & 1 == 1 => panic!("seed {seed}: {breach:?}"),
+                ObservationKind::Breach(violation) if random(2) & 1 == 1 => {
+                    panic!("seed {seed}: {violation:?}")
+                }
                 _ => {}
             }
         }

@@ -15,7 +15,7 @@ use netsplit_parts::measures;
 use netsplit_parts::names;
 
 /// The maximum number of ring points that can be drawn legibly.
-const POINTS: usize = 512;
+const MAX_RING_POINTS: usize = 512;
 
 measures! {
     /// The cluster-wide metrics.
@@ -31,32 +31,32 @@ measures! {
     }
 }
 
-pub(super) fn cache(me: &Cache, look: &NodeStatus, detail: Detail) -> NodeView {
+pub(super) fn cache(cache: &Cache, status: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Ring, "role-cache");
-    view.hue = me.me.0;
-    if detail == Detail::Dot || !look.up {
+    view.hue = cache.me.0;
+    if detail == Detail::Dot || !status.up {
         return view;
     }
-    view.caption = localized("phrase-keys", &[("number", &me.items.len())]);
-    if me.left {
+    view.caption = localized("phrase-keys", &[("number", &cache.items.len())]);
+    if cache.is_removed {
         view.items.push(Item::Line(Text::new("cache-has-left")));
     }
-    view.items.push(Item::Fact("cache-hits", me.hits.to_string()));
-    view.items.push(Item::Fact("cache-misses", me.misses.to_string()));
+    view.items.push(Item::Fact("cache-hits", cache.hits.to_string()));
+    view.items.push(Item::Fact("cache-misses", cache.misses.to_string()));
     if detail == Detail::Full {
-        let written = me.items.iter().filter_map(|(key, (value, _))| Some((key, value.as_ref()?)));
+        let written = cache.items.iter().filter_map(|(key, (value, _))| Some((key, value.as_ref()?)));
         let rows = written.map(|(key, value)| (names::format_key(*key), names::format_value(*value), 0));
         view.items.push(Item::Table("values", rows.collect()));
     }
     view
 }
 
-pub(super) fn database(me: &Database, detail: Detail) -> NodeView {
+pub(super) fn database(database: &Database, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Backend, "role-cache-source");
     if detail > Detail::Dot {
-        view.caption = localized("phrase-writes", &[("number", &me.log.len())]);
-        view.items.push(Item::Fact("cache-queries", me.asked.to_string()));
-        view.items.push(Item::Fact("cache-writes", me.log.len().to_string()));
+        view.caption = localized("phrase-writes", &[("number", &database.log.len())]);
+        view.items.push(Item::Fact("cache-queries", database.query_count.to_string()));
+        view.items.push(Item::Fact("cache-writes", database.log.len().to_string()));
     }
     view
 }
@@ -68,12 +68,12 @@ fn library<'a>(nodes: &[(usize, &'a Member)]) -> Option<&'a Library> {
 
 fn ring(library: &Library) -> Vec<RingArc> {
     let points = library.placing.ring().points();
-    if points.len() > POINTS {
+    if points.len() > MAX_RING_POINTS {
         return Vec::new();
     }
-    let arc = |(at, (point, owner)): (usize, &(u64, u32))| {
-        let before = points[(at + points.len() - 1) % points.len()].0;
-        RingArc { from: (before >> 32) as u32, to: (point >> 32) as u32, owner: *owner, moving_from: None }
+    let arc = |(index, (point, owner)): (usize, &(u64, u32))| {
+        let previous = points[(index + points.len() - 1) % points.len()].0;
+        RingArc { from: (previous >> 32) as u32, to: (point >> 32) as u32, owner: *owner, moving_from: None }
     };
     points.iter().enumerate().map(arc).collect()
 }
@@ -84,21 +84,22 @@ impl Overview for Member {
     }
 
     fn overview(nodes: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
-        let caches = || nodes.iter().filter_map(|(at, node)| Some((*at, node.cache()?)));
-        let sum = |of: fn(&Cache) -> u64| caches().map(|(_, cache)| of(cache)).sum::<u64>() as f64;
-        let asked = nodes.iter().find_map(|(_, node)| node.database()).map_or(0, |database| database.asked);
+        let caches = || nodes.iter().filter_map(|(index, node)| Some((*index, node.cache()?)));
+        let sum = |counter: fn(&Cache) -> u64| caches().map(|(_, cache)| counter(cache)).sum::<u64>() as f64;
+        let queries =
+            nodes.iter().find_map(|(_, node)| node.database()).map_or(0, |database| database.query_count);
         let mut view = ClusterView::default();
         let mut measured = Measured {
             hits: sum(|cache| cache.hits),
             misses: sum(|cache| cache.misses),
-            queries: asked as f64,
+            queries: queries as f64,
             moved_share: 0.0,
         };
-        let serving = caches().filter(|(at, cache)| up[*at] && !cache.left);
+        let serving = caches().filter(|(index, cache)| up[*index] && !cache.is_removed);
         view.split = Partitioning {
             shares: serving
-                .map(|(at, cache)| ServerShare {
-                    node: at as u32,
+                .map(|(index, cache)| ServerShare {
+                    node: index as u32,
                     keys: cache.items.len() as u64,
                     requests: cache.hits + cache.misses,
                 })
@@ -116,14 +117,14 @@ impl Overview for Member {
 
     fn find(nodes: &[(usize, &Self)], _: &[bool], key: &str) -> Option<KeyLocation> {
         let library = library(nodes)?;
-        let place = hash(names::parse_key(key));
-        let mut copies = library.placing.servers(place, library.copies_kept()).into_iter();
+        let position = hash(names::parse_key(key));
+        let mut copies = library.placing.servers(position, library.replica_count()).into_iter();
         let owner = copies.next();
         let mut way = vec![Text::new("cache-way-computes")];
         way.extend(owner.map(|owner| Text::new("cache-way-asks").with("server", NodeId(owner))));
         Some(KeyLocation {
-            hash: vec![("cache-hash", format!("{place:016x}"))],
-            at: Some((place >> 32) as u32),
+            hash: vec![("cache-hash", format!("{position:016x}"))],
+            at: Some((position >> 32) as u32),
             owner,
             replicas: copies.collect(),
             way,
@@ -132,7 +133,9 @@ impl Overview for Member {
     }
 
     fn data(nodes: &[(usize, &Self)], up: &[bool]) -> StoredData {
-        let there = nodes.iter().filter(|(at, _)| up[*at]).find_map(|(_, node)| node.database());
-        there.map_or_else(StoredData::default, |database| StoredData::from_writes(database.log.clone()))
+        let live_database =
+            nodes.iter().filter(|(index, _)| up[*index]).find_map(|(_, node)| node.database());
+        live_database
+            .map_or_else(StoredData::default, |database| StoredData::from_writes(database.log.clone()))
     }
 }

@@ -15,13 +15,14 @@ pub struct Watch;
 
 impl<N: AsServer<Member>> watch::Watch<N> for Watch {
     /// Checks `no_old_value`.
-    fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Violation> {
-        let cache = nodes.get(who.index())?.server()?.cache()?;
-        let key = cache.set?;
-        let (_, made) = cache.items.get(&key)?;
-        let told = cache.deleted.get(&key).filter(|told| *told > made)?;
-        let text = Text::new("cache-breach-old").with("server", who).with("key", names::format_key(key));
-        let text = text.with("made", *made).with("told", *told);
-        Some(Violation::new("no_old_value", &[who.index()], text))
+    fn after(&mut self, nodes: &[N], node_id: NodeId, _: &[bool]) -> Option<Violation> {
+        let cache = nodes.get(node_id.index())?.server()?.cache()?;
+        let key = cache.just_stored?;
+        let (_, cached_write) = cache.items.get(&key)?;
+        let invalidating_write =
+            cache.deleted.get(&key).filter(|invalidating_write| *invalidating_write > cached_write)?;
+        let text = Text::new("cache-breach-old").with("server", node_id).with("key", names::format_key(key));
+        let text = text.with("made", *cached_write).with("told", *invalidating_write);
+        Some(Violation::new("no_old_value", &[node_id.index()], text))
     }
 }

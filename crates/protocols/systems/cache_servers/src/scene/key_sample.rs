@@ -44,7 +44,7 @@ pub(super) fn add_board(
     ));
     tracks.ticks = (0..keys).map(|key| (middle(key), format_key(key))).collect();
     let lists = distinct_lists(nodes);
-    let initial: Vec<u32> = plan.there().collect();
+    let initial: Vec<u32> = plan.initial_caches().collect();
     if lists.iter().all(|(_, library)| library.active_servers() != initial) {
         let header = Header::new(text!("scene-cache-before", count = initial.len()));
         tracks.rows.push(placement_row(header, &plan.placing, plan, context));

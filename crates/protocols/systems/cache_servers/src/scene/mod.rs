@@ -80,12 +80,12 @@ fn percent(part: u64, total: u64) -> String {
 }
 
 fn cache_state(cache: &Cache, plan: &Plan, is_hot: bool, context: &SceneContext<'_>) -> Note {
-    if cache.left {
+    if cache.is_removed {
         return text!("scene-cache-removed").into();
     }
     let tone = if is_hot { Tone::Warning } else { Tone::Normal };
     let rate = count(reads(cache, context));
-    let text = if plan.there().any(|node| node == cache.me.0) {
+    let text = if plan.initial_caches().any(|node| node == cache.me.0) {
         text!("scene-cache-reads", rate = rate)
     } else {
         text!("scene-cache-new", rate = rate)
