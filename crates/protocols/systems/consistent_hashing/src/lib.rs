@@ -20,9 +20,10 @@
 //! `fidelity.json` lists the sources, assumptions and omissions.
 
 mod capabilities;
-mod chart;
+mod compat;
 mod message;
 mod moves;
+mod ownership;
 mod scene;
 mod server;
 mod view;
@@ -37,10 +38,10 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::CAPABILITIES;
+pub use compat::*;
 pub use message::Move;
 pub use server::Shard;
 
-use chart::Rings;
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, count, duration};
@@ -48,6 +49,7 @@ use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::record::{Algorithm, Hues, Invariant, SHARDING, Setup};
 use netsplit_parts::{choices, parameters};
+use ownership::Rings;
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&CONSISTENT_HASHING];
@@ -118,13 +120,13 @@ parameters! {
         pace: Nanos = duration(100 * MILLISECOND, MILLISECOND, 60 * SECOND),
         sync: Distribution = SYNC_TIME,
         service: Nanos = SERVICE_TIME,
-        broken: Mistake = Mistake::OPTION.in_group("broken"),
+        broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
     }
 }
 
 choices! {
     /// A planted bug.
-    pub enum Mistake {
+    pub enum PlantedBug {
         /// No bug.
         Nothing = "none",
         /// The joiner serves keys as soon as it has copied them, before the old owner has stopped.
@@ -143,17 +145,17 @@ fn build(setup: &Setup) -> Box<dyn Simulation> {
 /// Builds the cluster with its concrete type, so that tests can inspect nodes.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Shard>> {
-    let all = Config::of(&setup.settings);
+    let shared = Config::of(&setup.settings);
     let name = |node: u32| format!("n{}", node + 1);
-    let rings = Arc::new(Rings::new(setup.nodes, all.virtual_nodes as u32, all.stock));
+    let rings = Arc::new(Rings::new(setup.nodes, shared.virtual_nodes as u32, shared.stock));
     let servers = (0..setup.nodes + setup.spares.min(1)).map(|me| {
-        let own = Config::of(setup.settings_of(&name(me)));
+        let overrides = Config::of(setup.settings_of(&name(me)));
         let mut meta = setup.meta(name(me), 0);
         meta.workers = 1;
         meta.absent = me >= setup.nodes;
-        meta.sync = own.sync.clone();
+        meta.sync = overrides.sync.clone();
         // All servers must agree on the ring and the preloaded keys.
-        let config = Config { virtual_nodes: all.virtual_nodes, stock: all.stock, ..own };
+        let config = Config { virtual_nodes: shared.virtual_nodes, stock: shared.stock, ..overrides };
         (meta, Shard::new(Arc::clone(&rings), me, config))
     });
     let targets = (0..setup.nodes).map(NodeId).collect();

@@ -6,14 +6,14 @@ use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::node::{Message, Storage};
 use netsplit_sim::small::{Map, Set};
 
-use super::chart::Title;
+use super::ownership::OwnershipRecord;
 use netsplit_parts::client::{ClientMessage, Request};
 use netsplit_parts::messages;
 
 /// Keys and their values.
 pub(super) type Items = Arc<[(u64, u64)]>;
 /// Ownership records of arcs that have moved.
-pub(super) type Titles = Arc<[Title]>;
+pub(super) type OwnershipRecords = Arc<[OwnershipRecord]>;
 
 messages! {
     /// A message between servers.
@@ -26,12 +26,14 @@ messages! {
         Copy(u64, Items, bool): Data Pill "Range copy",
         /// Asks the old owner to stop serving the copied keys.
         HandOver: Gossip Diamond "Handover request",
-        /// Confirms the handover, with the writes made since the copy and all titles that the sender knows.
-        Handed(Items, Titles): Data Pill "Handover",
+        /// Confirms the handover, with the writes made since the copy and all ownership records that the
+        /// sender knows.
+        Handed(Items, OwnershipRecords): Data Pill "Handover",
         /// The joiner's broadcast of the servers that have handed over to it.
         Map(Arc<[u32]>): Gossip Hexagon "Ring update",
-        /// A broadcast of the servers that are leaving or have left, and of all titles that the sender knows.
-        News(Arc<[u32]>, Titles): Gossip Hexagon "Leave notice",
+        /// A broadcast of the servers that are leaving or have left, and of all ownership records that the
+        /// sender knows.
+        News(Arc<[u32]>, OwnershipRecords): Gossip Hexagon "Leave notice",
     } by hand
 }
 
@@ -49,22 +51,22 @@ impl Message for Move {
             Self::Pull(after) => digest::of(&[2, *after]),
             Self::Copy(after, list, last) => digest::of(&[3, *after, items(list), u64::from(*last)]),
             Self::HandOver => 4,
-            Self::Handed(list, titles) => {
+            Self::Handed(list, records) => {
                 let digest = Digest::new().add(5).add(items(list));
-                titles.iter().flat_map(Title::words).fold(digest, Digest::add).end()
+                records.iter().flat_map(OwnershipRecord::words).fold(digest, Digest::add).end()
             }
             Self::Map(nodes) => Digest::new().all(nodes.iter().map(|n| u64::from(*n))).end(),
-            Self::News(out, titles) => {
-                let digest = Digest::new().add(7).all(out.iter().map(|n| u64::from(*n)));
-                digest.all(titles.iter().flat_map(Title::words)).end()
+            Self::News(leaving, records) => {
+                let digest = Digest::new().add(7).all(leaving.iter().map(|n| u64::from(*n)));
+                digest.all(records.iter().flat_map(OwnershipRecord::words)).end()
             }
         }
     }
     fn bytes(&self) -> u32 {
         match self {
             Self::Copy(_, items, _) => 64 + 128 * items.len() as u32,
-            Self::Handed(items, titles) => 64 + 128 * items.len() as u32 + 16 * titles.len() as u32,
-            Self::News(_, titles) => 64 + 16 * titles.len() as u32,
+            Self::Handed(items, records) => 64 + 128 * items.len() as u32 + 16 * records.len() as u32,
+            Self::News(_, records) => 64 + 16 * records.len() as u32,
             _ => 64,
         }
     }
@@ -74,11 +76,11 @@ impl Message for Move {
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
     pub(super) items: Map<u64, u64>,
-    pub(super) given: bool,
-    pub(super) taken: Set<u32>,
-    pub(super) titles: Map<u32, Title>,
+    pub(super) handed_to_joiner: bool,
+    pub(super) taken_from: Set<u32>,
+    pub(super) records: Map<u32, OwnershipRecord>,
     pub(super) leaves: bool,
-    pub(super) seen: bool,
+    pub(super) has_writes: bool,
 }
 
 /// A disk write.
@@ -91,7 +93,7 @@ pub enum Write {
     /// Records that the joiner has taken over from this server.
     Taken(u32),
     /// Records new owners of arcs.
-    Titles(Titles),
+    Titles(OwnershipRecords),
     /// Records that this server is leaving.
     Leaves,
 }
@@ -99,14 +101,14 @@ pub enum Write {
 impl Storage for Disk {
     type Write = Write;
     fn apply(&mut self, write: Write) {
-        self.seen = true;
+        self.has_writes = true;
         match write {
             Write::Items(items) => self.items.extend(items.iter().copied()),
-            Write::Given => self.given = true,
+            Write::Given => self.handed_to_joiner = true,
             Write::Taken(owner) => {
-                self.taken.add(owner);
+                self.taken_from.add(owner);
             }
-            Write::Titles(titles) => self.titles.extend(titles.iter().map(|title| (title.arc, *title))),
+            Write::Titles(records) => self.records.extend(records.iter().map(|record| (record.arc, *record))),
             Write::Leaves => self.leaves = true,
         }
     }

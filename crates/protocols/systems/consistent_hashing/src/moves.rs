@@ -4,119 +4,133 @@ use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::small::Set;
 use netsplit_sim::view::Text;
 
-use super::Mistake;
-use super::chart::Title;
-use super::message::{Items, Move, Titles, Write};
-use super::server::{Phase, Shard, Then, Tick};
+use super::PlantedBug;
+use super::message::{Items, Move, OwnershipRecords, Write};
+use super::ownership::OwnershipRecord;
+use super::server::{AfterSync, Shard, Tick, TransferPhase};
 use netsplit_parts::host::Envelope;
 
 impl Shard {
     /// Stops serving the new owner's keys. Once that is on disk, sends it the writes that it may have missed.
     pub(super) fn hand_over(&mut self, to: NodeId, ctx: &mut Ctx<'_, Self>) {
-        let joiner = to.0 == self.chart.joiner();
-        self.chart.joined |= joiner;
-        let titles: Titles = self.chart.grant(to.0).into();
-        let by_rule = joiner && !self.chart.given;
-        if by_rule || !titles.is_empty() {
-            if !titles.is_empty() && ctx.write(Write::Titles(titles.clone())).is_err()
-                || by_rule && ctx.write(Write::Given).is_err()
+        let is_joiner = to.0 == self.ownership.joiner();
+        self.ownership.joined |= is_joiner;
+        let records: OwnershipRecords = self.ownership.grant(to.0).into();
+        let is_first_join_handover = is_joiner && !self.ownership.handed_to_joiner;
+        if is_first_join_handover || !records.is_empty() {
+            if !records.is_empty() && ctx.write(Write::Titles(records.clone())).is_err()
+                || is_first_join_handover && ctx.write(Write::Given).is_err()
             {
                 return;
             }
-            self.chart.note(&titles);
-            if by_rule {
-                self.give();
+            self.ownership.add_records(&records);
+            if is_first_join_handover {
+                self.release_to_joiner();
             }
             self.count_orphans();
-            if !titles.is_empty() || !self.chart.leaves() {
-                let count = self.unsent(to.0).len() as u64;
+            if !records.is_empty() || !self.ownership.is_leaving() {
+                let count = self.dirty_items(to.0).len() as u64;
                 ctx.notable(|| Text::new("ring-hands-over").with("joiner", to).with("count", count));
             }
-            if !titles.is_empty() && self.left() {
+            if !records.is_empty() && self.has_left() {
                 ctx.notable(|| Text::new("ring-left"));
             }
         }
-        self.then(Then::Hand(to), ctx);
+        self.after_sync(AfterSync::SendHandover(to), ctx);
     }
 
     /// Whether a handover is waiting for a disk sync.
-    pub(super) fn hands_over(&self) -> bool {
-        self.waiting.iter().any(|(_, then)| matches!(then, Then::Hand(_)))
+    pub(super) fn has_unsynced_handover(&self) -> bool {
+        self.awaiting_sync.iter().any(|(_, action)| matches!(action, AfterSync::SendHandover(_)))
     }
 
     /// The items that may have changed since the new owner copied them.
-    pub(super) fn unsent(&self, to: u32) -> Vec<(u64, u64)> {
-        if self.config.broken == Mistake::NoLatest {
+    pub(super) fn dirty_items(&self, to: u32) -> Vec<(u64, u64)> {
+        if self.config.broken == PlantedBug::NoLatest {
             return Vec::new();
         }
-        let its = self.dirty.keys().filter(|key| self.chart.owner(self.chart.rings.arc(**key)) == to);
-        its.map(|key| (*key, self.items.get(key).copied().unwrap_or(0))).collect()
+        let keys =
+            self.dirty.keys().filter(|key| self.ownership.owner(self.ownership.rings.arc(**key)) == to);
+        keys.map(|key| (*key, self.items.get(key).copied().unwrap_or(0))).collect()
     }
 
-    pub(super) fn handed(&mut self, from: NodeId, items: &Items, titles: &Titles, ctx: &mut Ctx<'_, Self>) {
-        let news = self.chart.news(from.0, titles, true);
-        if !self.keep(items, ctx)
-            || !news.is_empty() && ctx.write(Write::Titles(news.clone().into())).is_err()
-            || self.chart.me == self.chart.joiner() && ctx.write(Write::Taken(from.0)).is_err()
+    pub(super) fn handle_handover(
+        &mut self,
+        from: NodeId,
+        items: &Items,
+        records: &OwnershipRecords,
+        ctx: &mut Ctx<'_, Self>,
+    ) {
+        let new_records = self.ownership.new_records(from.0, records, true);
+        if !self.store_copied(items, ctx)
+            || !new_records.is_empty() && ctx.write(Write::Titles(new_records.clone().into())).is_err()
+            || self.ownership.me == self.ownership.joiner() && ctx.write(Write::Taken(from.0)).is_err()
         {
             return;
         }
-        self.then(Then::Own(from.0, news), ctx);
+        self.after_sync(AfterSync::TakeOver(from.0, new_records), ctx);
     }
 
     /// Stores copied items, ignoring late copies of keys that it already serves. Returns false if the disk is
     /// full.
-    fn keep(&mut self, items: &Items, ctx: &mut Ctx<'_, Self>) -> bool {
-        let new: Items = items.iter().filter(|(key, _)| !self.authority(*key)).copied().collect();
-        let kept = ctx.write(Write::Items(new.clone())).is_ok();
-        if kept {
+    fn store_copied(&mut self, items: &Items, ctx: &mut Ctx<'_, Self>) -> bool {
+        let new: Items = items.iter().filter(|(key, _)| !self.owns_key(*key)).copied().collect();
+        let is_stored = ctx.write(Write::Items(new.clone())).is_ok();
+        if is_stored {
             self.items.extend(new.iter().copied());
         }
-        kept
+        is_stored
     }
 
     /// Handles news of leaving servers, and starts to copy any arcs that this server inherits from the
     /// sender.
-    pub(super) fn hear(&mut self, from: NodeId, out: &[u32], titles: &[Title], ctx: &mut Ctx<'_, Self>) {
-        let news = self.chart.news(from.0, titles, false);
-        self.chart.note(&news);
-        let known = self.chart.out.len();
-        self.chart.out.extend(out.iter().map(|node| (*node, ())));
-        self.chart.joined |= from.0 == self.chart.joiner();
-        if self.chart.out.len() > known && self.chart.leaves() && self.copying {
+    pub(super) fn handle_leave_notice(
+        &mut self,
+        from: NodeId,
+        leaving: &[u32],
+        records: &[OwnershipRecord],
+        ctx: &mut Ctx<'_, Self>,
+    ) {
+        let new_records = self.ownership.new_records(from.0, records, false);
+        self.ownership.add_records(&new_records);
+        let leaving_before = self.ownership.leaving.len();
+        self.ownership.leaving.extend(leaving.iter().map(|node| (*node, ())));
+        self.ownership.joined |= from.0 == self.ownership.joiner();
+        if self.ownership.leaving.len() > leaving_before && self.ownership.is_leaving() && self.copying {
             // Its arcs may now go to other servers, whose copy may already have passed some of the keys.
-            self.doubt();
+            self.mark_all_dirty();
         }
         // Stop waiting for a server that has left and handed all of its arcs to others.
-        let chart = &self.chart;
-        let has = |owner: u32| chart.arcs().any(|arc| chart.owner(arc) == owner);
-        self.phases.retain(|owner, _| !chart.out.contains(owner) || has(*owner));
-        let gives = chart.out.contains(&from.0) || chart.me == chart.joiner();
-        if gives && !self.phases.contains_key(&from.0) && chart.inherits(chart.me, from.0) {
-            self.phases.insert(from.0, Phase::Copying(0));
-            self.tick(ctx);
+        let ownership = &self.ownership;
+        let owns_arcs = |owner: u32| ownership.arcs().any(|arc| ownership.owner(arc) == owner);
+        self.transfers.retain(|owner, _| !ownership.leaving.contains(owner) || owns_arcs(*owner));
+        let hands_over = ownership.leaving.contains(&from.0) || ownership.me == ownership.joiner();
+        if hands_over && !self.transfers.contains_key(&from.0) && ownership.inherits(ownership.me, from.0) {
+            self.transfers.insert(from.0, TransferPhase::Copying(0));
+            self.schedule_tick(ctx);
         }
     }
 
     /// Starts to serve an old owner's arcs, now that the handover is on disk.
-    pub(super) fn take(&mut self, owner: u32, titles: &[Title], ctx: &mut Ctx<'_, Self>) {
-        self.phases.remove(&owner);
-        self.chart.note(titles);
-        let me = self.chart.me;
-        let taken: Set<u32> = titles.iter().filter(|title| title.owner == me).map(|t| (t.arc, ())).collect();
-        if self.copying && !taken.is_empty() {
+    pub(super) fn take_over(&mut self, owner: u32, records: &[OwnershipRecord], ctx: &mut Ctx<'_, Self>) {
+        self.transfers.remove(&owner);
+        self.ownership.add_records(records);
+        let me = self.ownership.me;
+        let taken_arcs: Set<u32> =
+            records.iter().filter(|record| record.owner == me).map(|record| (record.arc, ())).collect();
+        if self.copying && !taken_arcs.is_empty() {
             // A server that is copying from this one may already have passed these keys.
-            let new = self.items.keys().filter(|key| taken.contains(&self.chart.rings.arc(**key)));
+            let new = self.items.keys().filter(|key| taken_arcs.contains(&self.ownership.rings.arc(**key)));
             let new: Vec<u64> = new.copied().collect();
             self.dirty.extend(new.into_iter().map(|key| (key, ())));
         }
-        if me == self.chart.joiner() && (self.config.broken != Mistake::Unclaimed || owner > 0) {
-            self.chart.moved.add(owner);
+        if me == self.ownership.joiner() && (self.config.broken != PlantedBug::Unclaimed || owner > 0) {
+            self.ownership.moved.add(owner);
         }
-        if !taken.is_empty() || !self.chart.out.contains(&owner) {
+        if !taken_arcs.is_empty() || !self.ownership.leaving.contains(&owner) {
             ctx.notable(|| Text::new("ring-takes-over").with("owner", NodeId(owner)));
         }
-        for request in std::mem::take(&mut self.held) {
+        for request in std::mem::take(&mut self.held_requests) {
             self.request(request, 1, ctx);
         }
     }
@@ -125,37 +139,37 @@ impl Shard {
     /// last server, or if it is receiving keys itself, as Cassandra does ("data is currently moving to this
     /// node").
     pub(super) fn leave(&mut self, ctx: &mut Ctx<'_, Self>) -> bool {
-        let me = self.chart.me;
-        if self.chart.leaves() || !self.phases.is_empty() {
+        let me = self.ownership.me;
+        if self.ownership.is_leaving() || !self.transfers.is_empty() {
             return false;
         }
-        self.chart.out.add(me);
-        if self.chart.heir(0).is_none() || ctx.write(Write::Leaves).is_err() {
-            self.chart.out.remove(&me);
+        self.ownership.leaving.add(me);
+        if self.ownership.successor(0).is_none() || ctx.write(Write::Leaves).is_err() {
+            self.ownership.leaving.remove(&me);
             return false;
         }
         if self.copying {
-            self.doubt();
+            self.mark_all_dirty();
         }
         ctx.notable(|| Text::new("ring-leaves"));
-        self.then(Then::Leave, ctx);
+        self.after_sync(AfterSync::Leave, ctx);
         true
     }
 
     /// Marks every key as dirty, so that the handover resends it.
-    pub(super) fn doubt(&mut self) {
+    pub(super) fn mark_all_dirty(&mut self) {
         self.copying = true;
         self.dirty = self.items.keys().map(|key| (*key, ())).collect();
     }
 
-    pub(super) fn tick(&mut self, ctx: &mut Ctx<'_, Self>) {
-        if !self.ticks {
-            self.ticks = true;
+    pub(super) fn schedule_tick(&mut self, ctx: &mut Ctx<'_, Self>) {
+        if !self.is_tick_set {
+            self.is_tick_set = true;
             ctx.set_timer(self.config.pace, Tick);
         }
     }
 
-    pub(super) fn copied(
+    pub(super) fn handle_batch(
         &mut self,
         from: NodeId,
         after: u64,
@@ -163,36 +177,36 @@ impl Shard {
         last: bool,
         ctx: &mut Ctx<'_, Self>,
     ) {
-        if self.phases.get(&from.0) != Some(&Phase::Copying(after)) {
+        if self.transfers.get(&from.0) != Some(&TransferPhase::Copying(after)) {
             return;
         }
-        if !self.keep(items, ctx) {
+        if !self.store_copied(items, ctx) {
             return;
         }
         self.received += items.len() as u64;
         let next = items.last().map_or(after, |(key, _)| key + 1);
         if last {
-            if self.config.broken == Mistake::Early && self.chart.me == self.chart.joiner() {
-                self.chart.moved.add(from.0);
+            if self.config.broken == PlantedBug::Early && self.ownership.me == self.ownership.joiner() {
+                self.ownership.moved.add(from.0);
             }
-            self.phases.insert(from.0, Phase::Asking);
+            self.transfers.insert(from.0, TransferPhase::AwaitingHandover);
             ctx.send(from, Envelope::Server(Move::HandOver));
         } else {
-            self.phases.insert(from.0, Phase::Copying(next));
+            self.transfers.insert(from.0, TransferPhase::Copying(next));
         }
     }
 
     /// Gives up the arcs that the join assigns to the joiner.
-    pub(super) fn give(&mut self) {
-        self.chart.given = true;
-        self.chart.moved.add(self.chart.me);
+    pub(super) fn release_to_joiner(&mut self) {
+        self.ownership.handed_to_joiner = true;
+        self.ownership.moved.add(self.ownership.me);
     }
 
     pub(super) fn count_orphans(&mut self) {
-        let others = |key: &&u64| {
-            let arc = self.chart.rings.arc(**key);
-            !self.chart.owns(arc) && !self.phases.contains_key(&self.chart.owner(arc))
+        let is_orphaned = |key: &&u64| {
+            let arc = self.ownership.rings.arc(**key);
+            !self.ownership.owns(arc) && !self.transfers.contains_key(&self.ownership.owner(arc))
         };
-        self.gone = self.items.keys().filter(others).count();
+        self.orphaned_keys = self.items.keys().filter(is_orphaned).count();
     }
 }

@@ -11,17 +11,17 @@ use netsplit_sim::small::{Map, Set};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
-use super::chart::{Chart, Rings, STOCK, Title};
 use super::message::{Disk, Move, Write};
+use super::ownership::{FIRST_PRELOADED_KEY, Ownership, OwnershipRecord, Rings};
 use super::{Config, view};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::host::Envelope;
 
 /// The phase of a new owner's transfer from one old owner.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Phase {
+pub(super) enum TransferPhase {
     Copying(u64),
-    Asking,
+    AwaitingHandover,
 }
 
 /// The timer that repeats transfer requests and ownership broadcasts.
@@ -30,10 +30,10 @@ pub struct Tick;
 
 /// An action that waits for a disk sync.
 #[derive(Clone, Debug)]
-pub(super) enum Then {
+pub(super) enum AfterSync {
     Reply(Request, Answer),
-    Hand(NodeId),
-    Own(u32, Vec<Title>),
+    SendHandover(NodeId),
+    TakeOver(u32, Vec<OwnershipRecord>),
     Leave,
 }
 
@@ -41,20 +41,20 @@ pub(super) enum Then {
 #[derive(Clone, Debug)]
 pub struct Shard {
     pub(super) config: Arc<Config>,
-    pub(super) chart: Chart,
+    pub(super) ownership: Ownership,
     pub(super) items: Map<u64, u64>,
     /// The number of keys that it still stores but no longer owns.
-    pub(super) gone: usize,
+    pub(super) orphaned_keys: usize,
     /// The keys that a new owner may have copied before their last write, or not at all.
     pub(super) dirty: Set<u64>,
     pub(super) copying: bool,
     /// The phase of each incoming transfer, by old owner.
-    pub(super) phases: Map<u32, Phase>,
+    pub(super) transfers: Map<u32, TransferPhase>,
     /// Whether the `Tick` timer is running.
-    pub(super) ticks: bool,
-    pub(super) held: Vec<Request>,
+    pub(super) is_tick_set: bool,
+    pub(super) held_requests: Vec<Request>,
     pub(super) ticket: u64,
-    pub(super) waiting: Vec<(u64, Then)>,
+    pub(super) awaiting_sync: Vec<(u64, AfterSync)>,
     pub(super) requests: u64,
     /// The number of client requests that it forwarded.
     pub(super) forwarded: u64,
@@ -68,16 +68,16 @@ impl Shard {
     pub(super) fn new(rings: Arc<Rings>, me: u32, config: Config) -> Self {
         Self {
             config: Arc::new(config),
-            chart: Chart::new(rings, me),
+            ownership: Ownership::new(rings, me),
             items: Map::new(),
-            gone: 0,
+            orphaned_keys: 0,
             dirty: Set::new(),
             copying: false,
-            phases: Map::new(),
-            ticks: false,
-            held: Vec::new(),
+            transfers: Map::new(),
+            is_tick_set: false,
+            held_requests: Vec::new(),
             ticket: 0,
-            waiting: Vec::new(),
+            awaiting_sync: Vec::new(),
             requests: 0,
             forwarded: 0,
             received: 0,
@@ -86,41 +86,42 @@ impl Shard {
     }
 
     /// Whether this server may serve the key.
-    pub(super) fn authority(&self, key: u64) -> bool {
-        self.chart.owns(self.chart.rings.arc(key))
+    pub(super) fn owns_key(&self, key: u64) -> bool {
+        self.ownership.owns(self.ownership.rings.arc(key))
     }
 
     /// Whether it has finished leaving, and owns no arcs.
-    pub(super) fn left(&self) -> bool {
-        self.chart.leaves() && !self.chart.arcs().any(|arc| self.chart.owns(arc))
+    pub(super) fn has_left(&self) -> bool {
+        self.ownership.is_leaving() && !self.ownership.arcs().any(|arc| self.ownership.owns(arc))
     }
 
-    pub(super) fn then(&mut self, then: Then, ctx: &mut Ctx<'_, Self>) {
+    pub(super) fn after_sync(&mut self, action: AfterSync, ctx: &mut Ctx<'_, Self>) {
         self.ticket += 1;
-        self.waiting.push((self.ticket, then));
+        self.awaiting_sync.push((self.ticket, action));
         ctx.sync(self.ticket);
     }
 
-    /// The position in `waiting` of the latest write to a key.
+    /// The position in `awaiting_sync` of the latest write to a key.
     fn unsynced_write(&self, key: u64) -> Option<usize> {
-        self.waiting.iter().rposition(|(_, then)| {
-            matches!(then, Then::Reply(Request { operation, .. }, _)
+        self.awaiting_sync.iter().rposition(|(_, action)| {
+            matches!(action, AfterSync::Reply(Request { operation, .. }, _)
                 if operation.key == key && operation.function == Function::Write)
         })
     }
 
     pub(super) fn request(&mut self, request: Request, hops: u8, ctx: &mut Ctx<'_, Self>) {
         let op = request.operation;
-        let arc = self.chart.rings.arc(op.key);
-        if !self.chart.owns(arc) {
-            let (me, owner) = (self.chart.me, self.chart.owner(arc));
-            let mine_soon = self.phases.contains_key(&owner) && self.chart.heir(arc) == Some(me);
-            if mine_soon && hops > 0 {
+        let arc = self.ownership.rings.arc(op.key);
+        if !self.ownership.owns(arc) {
+            let (me, owner) = (self.ownership.me, self.ownership.owner(arc));
+            let is_incoming =
+                self.transfers.contains_key(&owner) && self.ownership.successor(arc) == Some(me);
+            if is_incoming && hops > 0 {
                 // The old owner has stopped and its last writes are in flight, so hold the request.
-                self.held.push(request);
+                self.held_requests.push(request);
             } else if owner == me || hops > 4 {
                 reply(&request, Answer::Refused(Cause::Unavailable), ctx);
-            } else if hops == 0 && self.left() {
+            } else if hops == 0 && self.has_left() {
                 // A server that has left redirects clients to the owner.
                 reply(&request, Answer::Redirect(Some(NodeId(owner))), ctx);
             } else {
@@ -136,9 +137,9 @@ impl Shard {
                 let answer = Answer::Ok(self.items.get(&op.key).copied());
                 // A power failure could still undo an unsynced write, so a read of it waits for the same sync.
                 match self.unsynced_write(op.key) {
-                    Some(at) => {
-                        self.waiting.insert(at + 1, (self.waiting[at].0, Then::Reply(request, answer)))
-                    }
+                    Some(index) => self
+                        .awaiting_sync
+                        .insert(index + 1, (self.awaiting_sync[index].0, AfterSync::Reply(request, answer))),
                     None => reply(&request, answer, ctx),
                 }
             }
@@ -150,7 +151,7 @@ impl Shard {
                 if self.copying {
                     self.dirty.add(op.key);
                 }
-                self.then(Then::Reply(request, Answer::Ok(None)), ctx);
+                self.after_sync(AfterSync::Reply(request, Answer::Ok(None)), ctx);
             }
             _ => reply(&request, Answer::Refused(Cause::Unavailable), ctx),
         }
@@ -162,10 +163,10 @@ impl Shard {
             Move::Pull(after) => {
                 let batch = self.config.batch as usize;
                 self.copying = true;
-                self.chart.joined |= from.0 == self.chart.joiner();
+                self.ownership.joined |= from.0 == self.ownership.joiner();
                 let mut items: Vec<(u64, u64)> = Vec::new();
                 for (key, value) in self.items.range_from(&after) {
-                    if self.chart.due(self.chart.rings.arc(*key), from.0) {
+                    if self.ownership.should_copy(self.ownership.rings.arc(*key), from.0) {
                         items.push((*key, *value));
                         if items.len() > batch {
                             break;
@@ -176,25 +177,25 @@ impl Shard {
                 items.truncate(batch);
                 ctx.send(from, Envelope::Server(Move::Copy(after, items.into(), last)));
             }
-            Move::Copy(after, items, last) => self.copied(from, after, &items, last, ctx),
+            Move::Copy(after, items, last) => self.handle_batch(from, after, &items, last, ctx),
             Move::HandOver => self.hand_over(from, ctx),
-            Move::Handed(items, titles) => {
-                if self.phases.get(&from.0) == Some(&Phase::Asking) {
-                    self.handed(from, &items, &titles, ctx);
+            Move::Handed(items, records) => {
+                if self.transfers.get(&from.0) == Some(&TransferPhase::AwaitingHandover) {
+                    self.handle_handover(from, &items, &records, ctx);
                 }
             }
             Move::Map(owners) => {
-                self.chart.joined = true;
-                self.chart.moved.extend(owners.iter().map(|owner| (*owner, ())));
+                self.ownership.joined = true;
+                self.ownership.moved.extend(owners.iter().map(|owner| (*owner, ())));
             }
-            Move::News(out, titles) => self.hear(from, &out, &titles, ctx),
+            Move::News(leaving, records) => self.handle_leave_notice(from, &leaving, &records, ctx),
         }
     }
 
     /// The share of old owners that have handed over, in thousandths.
     pub(super) fn progress(&self) -> u16 {
-        let total = u64::from(self.chart.joiner()).max(1);
-        (self.chart.moved.len() as u64 * 1000 / total) as u16
+        let total = u64::from(self.ownership.joiner()).max(1);
+        (self.ownership.moved.len() as u64 * 1000 / total) as u16
     }
 }
 
@@ -211,42 +212,44 @@ impl Node for Shard {
 
     fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Self>) {
         self.recall(disk);
-        let joiner = self.chart.joiner();
-        if self.chart.me == joiner && !self.chart.leaves() {
-            let owners = (0..joiner).filter(|owner| !self.chart.moved.contains(owner));
-            self.phases = owners.map(|owner| (owner, Phase::Copying(0))).collect();
+        let joiner = self.ownership.joiner();
+        if self.ownership.me == joiner && !self.ownership.is_leaving() {
+            let owners = (0..joiner).filter(|owner| !self.ownership.moved.contains(owner));
+            self.transfers = owners.map(|owner| (owner, TransferPhase::Copying(0))).collect();
             ctx.notable(|| Text::new("ring-joins"));
-            self.ticks = true;
+            self.is_tick_set = true;
             self.timer(Tick, ctx);
-        } else if self.chart.leaves() {
-            self.doubt();
-            self.tick(ctx);
-        } else if disk.seen {
+        } else if self.ownership.is_leaving() {
+            self.mark_all_dirty();
+            self.schedule_tick(ctx);
+        } else if disk.has_writes {
             // The dirty set was lost in the restart, so any key may have changed since it was copied.
             self.copying = true;
             self.dirty.extend(disk.items.keys().map(|key| (*key, ())));
-            if !self.chart.titles.is_empty() {
-                self.tick(ctx);
+            if !self.ownership.records.is_empty() {
+                self.schedule_tick(ctx);
             }
         }
     }
 
     fn recall(&mut self, disk: &Disk) -> bool {
-        let chart = &mut self.chart;
-        chart.moved = disk.taken.clone();
-        chart.titles = disk.titles.clone();
-        chart.joined |= disk.given;
+        let ownership = &mut self.ownership;
+        ownership.moved = disk.taken_from.clone();
+        ownership.records = disk.records.clone();
+        ownership.joined |= disk.handed_to_joiner;
         if disk.leaves {
-            chart.out.add(chart.me);
+            ownership.leaving.add(ownership.me);
         }
-        let first = |key: &u64| chart.rings.first(chart.rings.arc(*key)) == chart.me;
-        let own = (STOCK..STOCK + self.config.stock).filter(|key| chart.me != chart.joiner() && first(key));
-        self.items = own.map(|key| (key, 0)).collect();
+        let is_initial_owner =
+            |key: &u64| ownership.rings.initial_owner(ownership.rings.arc(*key)) == ownership.me;
+        let preloaded = (FIRST_PRELOADED_KEY..FIRST_PRELOADED_KEY + self.config.stock)
+            .filter(|key| ownership.me != ownership.joiner() && is_initial_owner(key));
+        self.items = preloaded.map(|key| (key, 0)).collect();
         self.items.extend(disk.items.iter().map(|(k, v)| (*k, *v)));
-        if disk.given {
-            self.give();
+        if disk.handed_to_joiner {
+            self.release_to_joiner();
         }
-        if disk.given || !disk.titles.is_empty() {
+        if disk.handed_to_joiner || !disk.records.is_empty() {
             self.count_orphans();
         }
         true
@@ -261,25 +264,25 @@ impl Node for Shard {
     }
 
     fn timer(&mut self, _: Tick, ctx: &mut Ctx<'_, Self>) {
-        for (owner, phase) in self.phases.clone() {
+        for (owner, phase) in self.transfers.clone() {
             let message = match phase {
-                Phase::Copying(after) => Move::Pull(after),
-                Phase::Asking => Move::HandOver,
+                TransferPhase::Copying(after) => Move::Pull(after),
+                TransferPhase::AwaitingHandover => Move::HandOver,
             };
             ctx.send(NodeId(owner), Envelope::Server(message));
         }
-        let (me, joiner) = (self.chart.me, self.chart.joiner());
-        if me == joiner && !self.chart.moved.is_empty() {
-            let map: Arc<[u32]> = self.chart.moved.keys().copied().collect();
+        let (me, joiner) = (self.ownership.me, self.ownership.joiner());
+        if me == joiner && !self.ownership.moved.is_empty() {
+            let map: Arc<[u32]> = self.ownership.moved.keys().copied().collect();
             let peers = (0..joiner).map(NodeId);
             ctx.send_all(peers, &Envelope::Server(Move::Map(map)));
         }
-        let busy = !self.phases.is_empty() || self.chart.leaves() && !self.left();
-        if !self.chart.out.is_empty() || !self.chart.titles.is_empty() {
-            let out = self.chart.out.keys().copied().collect();
-            let titles = self.chart.titles.values().copied().collect();
-            let peers = (0..joiner + u32::from(self.chart.joined)).filter(|peer| *peer != me).map(NodeId);
-            ctx.send_all(peers, &Envelope::Server(Move::News(out, titles)));
+        let busy = !self.transfers.is_empty() || self.ownership.is_leaving() && !self.has_left();
+        if !self.ownership.leaving.is_empty() || !self.ownership.records.is_empty() {
+            let leaving = self.ownership.leaving.keys().copied().collect();
+            let records = self.ownership.records.values().copied().collect();
+            let peers = (0..joiner + u32::from(self.ownership.joined)).filter(|peer| *peer != me).map(NodeId);
+            ctx.send_all(peers, &Envelope::Server(Move::News(leaving, records)));
         }
         // Keep broadcasting slowly after the move, for nodes that were unreachable.
         let pause = if busy { self.config.pace } else { self.config.pace.saturating_mul(20) };
@@ -287,21 +290,22 @@ impl Node for Shard {
     }
 
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Self>) {
-        let at = self.waiting.partition_point(|(number, _)| *number <= ticket);
-        let done: Vec<Then> = self.waiting.drain(..at).map(|(_, then)| then).collect();
-        for then in done {
-            match then {
-                Then::Reply(request, answer) => reply(&request, answer, ctx),
-                // A later handover's titles are not on disk yet, so stay silent. The new owner will ask
-                // again.
-                Then::Hand(_) if !self.chart.titles.is_empty() && self.hands_over() => {}
-                Then::Hand(to) => {
-                    let titles = self.chart.titles.values().copied().collect();
-                    let message = Move::Handed(self.unsent(to.0).into(), titles);
+        let index = self.awaiting_sync.partition_point(|(number, _)| *number <= ticket);
+        let actions: Vec<AfterSync> = self.awaiting_sync.drain(..index).map(|(_, action)| action).collect();
+        for action in actions {
+            match action {
+                AfterSync::Reply(request, answer) => reply(&request, answer, ctx),
+                // A later handover's ownership records are not on disk yet, so stay silent. The new owner
+                // will ask again.
+                AfterSync::SendHandover(_)
+                    if !self.ownership.records.is_empty() && self.has_unsynced_handover() => {}
+                AfterSync::SendHandover(to) => {
+                    let records = self.ownership.records.values().copied().collect();
+                    let message = Move::Handed(self.dirty_items(to.0).into(), records);
                     ctx.send(to, Envelope::Server(message));
                 }
-                Then::Own(owner, titles) => self.take(owner, &titles, ctx),
-                Then::Leave => self.tick(ctx),
+                AfterSync::TakeOver(owner, records) => self.take_over(owner, &records, ctx),
+                AfterSync::Leave => self.schedule_tick(ctx),
             }
         }
     }
@@ -315,7 +319,7 @@ impl Node for Shard {
     }
 
     fn keeps(&self, key: u64) -> bool {
-        self.authority(key)
+        self.owns_key(key)
     }
 
     fn digest(&self) -> u64 {
@@ -323,14 +327,22 @@ impl Node for Shard {
             .add(self.items.len() as u64)
             .add(self.requests)
             .add(self.received)
-            .add(u64::from(self.chart.given))
-            .all(self.chart.moved.keys().map(|n| u64::from(*n)))
-            .all(self.items.iter().take_while(|(key, _)| **key < STOCK).flat_map(|(k, v)| [*k, *v]));
-        let out = self.chart.out.keys().map(|node| u64::from(*node));
-        out.chain(self.chart.titles.values().flat_map(Title::words)).fold(digest, Digest::add).end()
+            .add(u64::from(self.ownership.handed_to_joiner))
+            .all(self.ownership.moved.keys().map(|n| u64::from(*n)))
+            .all(
+                self.items
+                    .iter()
+                    .take_while(|(key, _)| **key < FIRST_PRELOADED_KEY)
+                    .flat_map(|(k, v)| [*k, *v]),
+            );
+        let leaving = self.ownership.leaving.keys().map(|node| u64::from(*node));
+        leaving
+            .chain(self.ownership.records.values().flat_map(OwnershipRecord::words))
+            .fold(digest, Digest::add)
+            .end()
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::shard(self, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        view::shard(self, status, detail)
     }
 }

@@ -12,36 +12,39 @@ use netsplit_parts::host::AsServer;
 /// The invariant checker. It reports a violation once per old owner.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    told: Set<u32>,
+    reported: Set<u32>,
 }
 
 /// Whether both servers may serve the same moved arc.
-fn share(a: &Shard, b: &Shard) -> bool {
-    let (a, b) = (&a.chart, &b.chart);
-    let arcs = a.titles.keys().chain(b.titles.keys());
+fn serve_same_arc(a: &Shard, b: &Shard) -> bool {
+    let (a, b) = (&a.ownership, &b.ownership);
+    let arcs = a.records.keys().chain(b.records.keys());
     a.me != b.me && arcs.into_iter().any(|arc| a.owns(*arc) && b.owns(*arc))
 }
 
 impl<N: AsServer<Shard>> watch::Watch<N> for Watch {
     /// `one_owner`: no two servers serve the same arc.
-    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
-        let at = |node: u32| {
-            let place = node as usize;
-            nodes.get(place)?.server().filter(|_| up.get(place) == Some(&true))
+    fn after(&mut self, nodes: &[N], node_id: NodeId, up: &[bool]) -> Option<Violation> {
+        let live_shard = |node: u32| {
+            let position = node as usize;
+            nodes.get(position)?.server().filter(|_| up.get(position) == Some(&true))
         };
-        let shard = at(who.0)?;
+        let shard = live_shard(node_id.0)?;
         let by_join = || {
-            let joiner = at(shard.chart.joiner())?;
-            let both = |old: &u32| at(*old).is_some_and(|o| !o.chart.given) && !self.told.contains(old);
-            Some((*joiner.chart.moved.keys().find(|old| both(old))?, joiner.chart.me))
+            let joiner = live_shard(shard.ownership.joiner())?;
+            let still_serves = |old: &u32| {
+                live_shard(*old).is_some_and(|old_owner| !old_owner.ownership.handed_to_joiner)
+                    && !self.reported.contains(old)
+            };
+            Some((*joiner.ownership.moved.keys().find(|old| still_serves(old))?, joiner.ownership.me))
         };
         let by_leave = || {
-            let others = (0..=shard.chart.joiner()).filter(|other| !self.told.contains(other));
-            let other = others.filter_map(at).find(|other| share(shard, other))?;
-            Some((other.chart.me, who.0))
+            let others = (0..=shard.ownership.joiner()).filter(|other| !self.reported.contains(other));
+            let other = others.filter_map(live_shard).find(|other| serve_same_arc(shard, other))?;
+            Some((other.ownership.me, node_id.0))
         };
         let (old, new) = by_join().or_else(by_leave)?;
-        self.told.add(old);
+        self.reported.add(old);
         let text = Text::new("ring-breach-owners").with("old", NodeId(old)).with("new", NodeId(new));
         Some(Violation::new("one_owner", &[old as usize, new as usize], text))
     }

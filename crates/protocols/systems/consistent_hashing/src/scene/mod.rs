@@ -20,7 +20,7 @@ use netsplit_sim::text;
 use netsplit_sim::view::KeyMovement;
 
 use crate::Shard;
-use crate::chart::Rings;
+use crate::ownership::Rings;
 
 /// With fewer requests per second, the nodes' shares are mostly noise.
 const MIN_REQUESTS_FOR_SHARES: u64 = 50;
@@ -30,13 +30,13 @@ pub(crate) fn build(
     clients: &[(usize, &Client)],
     context: &SceneContext<'_>,
 ) -> Option<Scene> {
-    let rings = &nodes.first()?.1.chart.rings;
+    let rings = &nodes.first()?.1.ownership.rings;
     let up: Vec<bool> = context.core.nodes.iter().map(|node| node.up).collect();
     let overview = Shard::overview(nodes, &up, ClientTotals::default());
     let servers: Vec<&Shard> = nodes
         .iter()
         .map(|(_, server)| *server)
-        .filter(|server| context.is_present(server.chart.me))
+        .filter(|server| context.is_present(server.ownership.me))
         .collect();
     let total_requests: u64 = servers.iter().map(|server| requests(server, context)).sum();
 
@@ -44,11 +44,11 @@ pub(crate) fn build(
     let order = ring_order(rings, nodes.len());
     scene.columns.push(Group::boxed("cluster", text!("scene-cluster")).nodes(order).circle());
     for server in &servers {
-        let node = server.chart.me;
+        let node = server.ownership.me;
         let label = NodeLabel::new(node, text!("scene-kind-node"));
         scene.labels.push(label.state(server_state(server, &servers, total_requests, context)));
         let pipe = |source: &u32| Flow::new(*source, node).id("transfer").kind(FlowKind::Pipe).hue(node + 1);
-        scene.flows.extend(server.phases.keys().map(pipe));
+        scene.flows.extend(server.transfers.keys().map(pipe));
     }
     ring::add_board(&mut scene, &overview.ring, &servers, clients, context);
     scene.counters = counters(&servers, overview.split.moved, total_requests, context);
@@ -68,22 +68,25 @@ fn ring_order(rings: &Rings, node_count: usize) -> Vec<u32> {
 
 /// Returns the number of requests that a server has served in the last second.
 fn requests(server: &Shard, context: &SceneContext<'_>) -> u64 {
-    server.request_rate.0.per_second(context.status(server.chart.me).elapsed)
+    server.request_rate.0.per_second(context.status(server.ownership.me).elapsed)
 }
 
 fn key_count(server: &Shard) -> String {
-    text!("scene-hash-ring-keys", keys = count(server.items.len().saturating_sub(server.gone) as u64))
+    text!(
+        "scene-hash-ring-keys",
+        keys = count(server.items.len().saturating_sub(server.orphaned_keys) as u64)
+    )
 }
 
 fn server_state(server: &Shard, servers: &[&Shard], total_requests: u64, context: &SceneContext<'_>) -> Note {
     let rate = requests(server, context);
-    if server.left() {
+    if server.has_left() {
         text!("scene-hash-ring-left").into()
-    } else if server.chart.leaves() {
+    } else if server.ownership.is_leaving() {
         Note::new(text!("scene-hash-ring-leaving"), Tone::Waiting)
-    } else if !server.phases.is_empty() {
+    } else if !server.transfers.is_empty() {
         Note::new(text!("scene-hash-ring-copying"), Tone::Waiting)
-    } else if servers.iter().any(|other| other.phases.contains_key(&server.chart.me)) {
+    } else if servers.iter().any(|other| other.transfers.contains_key(&server.ownership.me)) {
         text!("scene-hash-ring-sending").into()
     } else if context.core.traffic.hot_permille > 0 {
         let is_hot = total_requests >= MIN_REQUESTS_FOR_SHARES && rate * 2 > total_requests;
@@ -108,14 +111,14 @@ fn counters(
         (Some(server), _) => {
             let share = requests(server, context) as f64 / total_requests.max(1) as f64;
             Counter::new(
-                text!("scene-hash-ring-load-on", node = context.name(server.chart.me)),
+                text!("scene-hash-ring-load-on", node = context.name(server.ownership.me)),
                 percent(share),
             )
             .tone(if share > 0.5 { Tone::Warning } else { Tone::Normal })
         }
         (None, Some(moved)) => Counter::new(text!("scene-hash-ring-modulo"), percent(moved.modulo)),
         (None, None) => {
-            let up = servers.iter().filter(|server| context.is_up(server.chart.me)).count();
+            let up = servers.iter().filter(|server| context.is_up(server.ownership.me)).count();
             Counter::part(text!("scene-hash-ring-nodes-up"), up as u64, servers.len() as u64)
         }
     };

@@ -9,7 +9,7 @@ use netsplit_sim::text;
 use netsplit_sim::view::RingArc;
 
 use crate::Shard;
-use crate::chart::Rings;
+use crate::ownership::Rings;
 
 /// The length of the axis, which holds the upper 32 bits of a hash.
 const RING_LENGTH: u64 = 1 << 32;
@@ -44,10 +44,10 @@ pub(super) fn add_board(
         .subtitle(text!("scene-hash-ring-points", count = first.config.virtual_nodes));
     tracks.rows.push(Track::new(Header::new(text!("scene-hash-ring-owner")).id("ring")));
     let listed = if servers.len() <= MAX_NODE_ROWS { servers } else { &[] };
-    tracks.rows.extend(listed.iter().map(|server| Track::new(Header::node(server.chart.me))));
+    tracks.rows.extend(listed.iter().map(|server| Track::new(Header::node(server.ownership.me))));
     for (from, to, arc) in ranges(arcs) {
         let server = arc.moving_from.unwrap_or(arc.owner);
-        let original = first.chart.rings.before.owner((u64::from(arc.to) << 32).saturating_sub(1));
+        let original = first.ownership.rings.before.owner((u64::from(arc.to) << 32).saturating_sub(1));
         let mut span = Span::bar(from, to).hue(server + 1);
         if !context.is_up(server) {
             span = span.fill(Fill::Lost).id("unavailable");
@@ -80,7 +80,7 @@ pub(super) fn add_board(
 }
 
 fn key_markers(clients: &[(usize, &Client)], context: &SceneContext<'_>) -> Vec<Marker> {
-    let (traffic, position) = (&context.core.traffic, |key: u64| Rings::place(key) >> 32);
+    let (traffic, position) = (&context.core.traffic, |key: u64| Rings::position(key) >> 32);
     if traffic.hot_permille > 0 {
         let label = text!(
             "scene-hash-ring-hot-key",

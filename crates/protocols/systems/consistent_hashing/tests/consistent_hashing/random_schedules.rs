@@ -20,43 +20,48 @@ use netsplit_testkit::{ClientHistory, engine, faults, requested_seed, seeds, wit
 const KEYS: u64 = 60;
 
 /// A write, with the times of its invocation and of its acknowledgment, if any.
-struct Written {
+struct WriteRecord {
     key: u64,
     value: u64,
-    asked: Nanos,
-    done: Option<Nanos>,
+    invoked_at: Nanos,
+    acked_at: Option<Nanos>,
 }
 
 #[derive(Default)]
 struct Run {
     clients: ClientHistory,
-    writes: BTreeMap<(u32, u64), Written>,
+    writes: BTreeMap<(u32, u64), WriteRecord>,
     /// The number of servers that finished leaving.
     left: usize,
     /// The number of handovers.
-    handed: usize,
+    handovers: usize,
 }
 
 impl Observer<Hosted<Shard>> for Run {
     fn after_event(&mut self, _: &Cluster<Hosted<Shard>>, _: NodeId, _: &[bool]) -> Result<(), String> {
         Ok(())
     }
-    fn observe(&mut self, seen: &[Observation]) -> Result<(), String> {
-        self.clients.record(seen);
-        for o in seen {
-            match &o.what {
-                ObservationKind::Breach(breach) => return Err(format!("{breach:?}")),
+    fn observe(&mut self, observations: &[Observation]) -> Result<(), String> {
+        self.clients.record(observations);
+        for observation in observations {
+            match &observation.what {
+                ObservationKind::Breach(violation) => return Err(format!("{violation:?}")),
                 ObservationKind::Note(text, _) => {
                     self.left += usize::from(text.id == "ring-left");
-                    self.handed += usize::from(text.id == "ring-takes-over");
+                    self.handovers += usize::from(text.id == "ring-takes-over");
                 }
                 ObservationKind::Invoke(op, _) if op.function == Function::Write => {
-                    let written = Written { key: op.key, value: op.value, asked: o.time, done: None };
-                    self.writes.insert((o.node.0, op.number), written);
+                    let written = WriteRecord {
+                        key: op.key,
+                        value: op.value,
+                        invoked_at: observation.time,
+                        acked_at: None,
+                    };
+                    self.writes.insert((observation.node.0, op.number), written);
                 }
                 ObservationKind::Complete(number, Outcome::Ok(_), _) => {
-                    if let Some(written) = self.writes.get_mut(&(o.node.0, *number)) {
-                        written.done = Some(o.time);
+                    if let Some(written) = self.writes.get_mut(&(observation.node.0, *number)) {
+                        written.acked_at = Some(observation.time);
                     }
                 }
                 _ => {}
@@ -75,7 +80,7 @@ fn values(sim: &Cluster<Hosted<Shard>>, node: u32) -> BTreeMap<String, String> {
     tables.flatten().map(|(key, value, _)| (key, value)).collect()
 }
 
-fn says(sim: &Cluster<Hosted<Shard>>, node: u32, what: &str) -> bool {
+fn shows_line(sim: &Cluster<Hosted<Shard>>, node: u32, what: &str) -> bool {
     let line = |item: &Item| matches!(item, Item::Line(text) if text.id == what);
     sim.observe(NodeId(node), Detail::Full).items.iter().any(line)
 }
@@ -83,100 +88,104 @@ fn says(sim: &Cluster<Hosted<Shard>>, node: u32, what: &str) -> bool {
 /// Runs one random schedule. A server joins in two of three runs, and several may leave, in sequence or at
 /// once.
 fn run_schedule(seed: u64, crashes: bool) -> Result<Run, String> {
-    let word = |what: u64| draw::keyed(draw::mix(seed), 1000 + what);
-    let nodes = 2 + (word(0) % 5) as u32;
+    let random = |what: u64| draw::keyed(draw::mix(seed), 1000 + what);
+    let nodes = 2 + (random(0) % 5) as u32;
     let algorithm = &consistent_hashing::CONSISTENT_HASHING;
     let mut setup =
         mixed::baseline(algorithm).seed(seed).nodes(nodes).rate(40.0).param("stock", Value::Int(300)).build();
-    setup = with_param(setup, "virtual_nodes", Value::Int(1 + (word(1) % 8) as i64));
+    setup = with_param(setup, "virtual_nodes", Value::Int(1 + (random(1) % 8) as i64));
     // Small batches make moves slow enough to overlap.
-    setup = with_param(setup, "batch", Value::Int(1 + (word(5) % 12) as i64));
+    setup = with_param(setup, "batch", Value::Int(1 + (random(5) % 12) as i64));
     setup.spares = 1;
     // Disable retries, because a repeated write would count as a new one.
     (setup.workload.retries, setup.workload.keys, setup.workload.clients) = (0, KEYS, 3);
     if crashes {
         // Stop writing early, so that later writes don't hide a lost one.
-        setup.workload.stop = 2 * SECOND + word(6) % (9 * SECOND);
+        setup.workload.stop = 2 * SECOND + random(6) % (9 * SECOND);
     }
     let mut sim = consistent_hashing::cluster(&setup);
     sim.watch(true);
     sim.listen(true);
     let act =
         |id: &str, node: Option<u32>| Action { id: id.to_owned(), node: node.map(NodeId), args: Vec::new() };
-    if !word(2).is_multiple_of(3) {
-        sim.schedule_action(word(3) % (8 * SECOND), act("add_node", None));
+    if !random(2).is_multiple_of(3) {
+        sim.schedule_action(random(3) % (8 * SECOND), act("add_node", None));
     }
-    for leave in 0..1 + word(4) % u64::from(nodes) {
-        let who = draw::below(word(10 + leave), nodes + 1);
-        sim.schedule_action(SECOND + word(20 + leave) % (9 * SECOND), act("decommission", Some(who)));
+    for leave in 0..1 + random(4) % u64::from(nodes) {
+        let node_id = draw::below(random(10 + leave), nodes + 1);
+        sim.schedule_action(SECOND + random(20 + leave) % (9 * SECOND), act("decommission", Some(node_id)));
     }
-    if word(7).is_multiple_of(4) {
-        sim.schedule_fault(faults::full_disks(word(8) % (9 * SECOND), SECOND, 0..=nodes));
+    if random(7).is_multiple_of(4) {
+        sim.schedule_fault(faults::full_disks(random(8) % (9 * SECOND), SECOND, 0..=nodes));
     }
-    let may = |kind: &FaultKind| match kind {
+    let is_allowed = |kind: &FaultKind| match kind {
         FaultKind::Crash { .. } | FaultKind::LoseUnsynced => crashes,
         FaultKind::Duplicate(_) => false,
         _ => true,
     };
     let mut run = Run::default();
     let schedule = Schedule { seed, servers: nodes, duration: 12 * SECOND, max_gap: 600 * MILLISECOND };
-    schedule.run(&mut sim, may, |_| None, &mut run)?;
+    schedule.run(&mut sim, is_allowed, |_| None, &mut run)?;
     // The faults have ended. Let the delayed moves finish.
     sim.run(35 * SECOND, u64::MAX);
-    let seen = engine::observations(&mut sim);
-    run.observe(&seen)?;
+    let observations = engine::observations(&mut sim);
+    run.observe(&observations)?;
     let servers = || (0..=nodes).filter(|node| sim.core().nodes[*node as usize].up);
-    let stay = servers().any(|node| !says(&sim, node, "ring-is-leaving") && !says(&sim, node, "ring-is-out"));
-    if let Some(node) = servers().find(|node| stay && says(&sim, *node, "ring-is-leaving")) {
+    let stay = servers()
+        .any(|node| !shows_line(&sim, node, "ring-is-leaving") && !shows_line(&sim, node, "ring-is-out"));
+    if let Some(node) = servers().find(|node| stay && shows_line(&sim, *node, "ring-is-leaving")) {
         return Err(format!("n{} never gets away", node + 1));
     }
     for key in 0..KEYS {
         let owners: Vec<u32> = servers().filter(|node| sim.nodes()[*node as usize].keeps(key)).collect();
         let [owner] = owners[..] else { return Err(format!("owners of {key}: {owners:?}")) };
-        let kept = values(&sim, owner).get(&names::format_key(key)).cloned();
+        let stored = values(&sim, owner).get(&names::format_key(key)).cloned();
         let writes = || run.writes.values().filter(|written| written.key == key);
-        let of = writes().find(|written| Some(names::format_value(written.value)) == kept);
-        let until = of.map_or(0, |written| written.done.unwrap_or(Nanos::MAX));
-        if let Some(lost) = writes().find(|written| written.done.is_some() && written.asked > until) {
-            return Err(format!("{key} = {} is gone, n{} has {kept:?}", lost.value, owner + 1));
+        let last_write = writes().find(|written| Some(names::format_value(written.value)) == stored);
+        let until = last_write.map_or(0, |written| written.acked_at.unwrap_or(Nanos::MAX));
+        if let Some(lost) = writes().find(|written| written.acked_at.is_some() && written.invoked_at > until)
+        {
+            return Err(format!("{key} = {} is gone, n{} has {stored:?}", lost.value, owner + 1));
         }
     }
     run.clients.check_linearizable()?;
     Ok(run)
 }
 
-fn many(crashes: bool, seeds: u64) {
-    let (mut left, mut handed, mut acknowledged) = (0, 0, 0);
+fn run_schedules(crashes: bool, seeds: u64) {
+    let (mut left, mut handovers, mut acknowledged) = (0, 0, 0);
     for seed in 0..seeds {
-        let run = run_schedule(seed, crashes).unwrap_or_else(|why| {
+        let run = run_schedule(seed, crashes).unwrap_or_else(|error| {
             panic!(
-                "{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-protocols consistent_hashing::random_schedules::one_schedule"
+                "{error}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-protocols consistent_hashing::random_schedules::one_schedule"
             )
         });
         left += run.left;
-        handed += run.handed;
+        handovers += run.handovers;
         acknowledged += run.clients.acked_writes.len();
     }
-    println!("{left} servers left in {seeds} runs, {handed} hand-overs, {acknowledged} writes acknowledged");
+    println!(
+        "{left} servers left in {seeds} runs, {handovers} hand-overs, {acknowledged} writes acknowledged"
+    );
     assert!(left as u64 > seeds && acknowledged as u64 > 60 * seeds, "{left} {acknowledged}");
 }
 
 #[test]
-fn who_leaves_takes_nothing_along() {
-    many(false, seeds(100, 300).count);
+fn decommissioning_loses_no_write() {
+    run_schedules(false, seeds(100, 300).count);
 }
 
 #[test]
-fn who_leaves_takes_nothing_along_though_servers_crash() {
-    many(true, seeds(100, 300).count);
+fn decommissioning_loses_no_write_despite_crashes() {
+    run_schedules(true, seeds(100, 300).count);
 }
 
 #[test]
 fn one_schedule() {
     if let Some(seed) = requested_seed() {
         for crashes in [false, true] {
-            if let Err(why) = run_schedule(seed, crashes) {
-                panic!("with crashes {crashes}: {why}");
+            if let Err(error) = run_schedule(seed, crashes) {
+                panic!("with crashes {crashes}: {error}");
             }
         }
     }

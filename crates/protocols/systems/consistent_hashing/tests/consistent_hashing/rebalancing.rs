@@ -14,7 +14,7 @@ use netsplit_testkit::schedules::mixed;
 use netsplit_testkit::{engine, faults, seeds};
 
 #[test]
-fn tokens_are_cassandras() {
+fn tokens_match_cassandras_test_vectors() {
     // Three of Cassandra's own test vectors; the second one has negative bytes in its tail.
     let vectors: [(&[u8], i64); 3] = [
         (b"123", -7_468_325_962_851_647_638),
@@ -28,7 +28,7 @@ fn tokens_are_cassandras() {
 
 /// Standard deviation of the share of a bucket over its mean: sqrt((N-1)/(N V + 1)).
 #[test]
-fn rings_are_as_uneven_as_the_formula_says() {
+fn ring_imbalance_matches_the_formula() {
     for (points, rings, tolerance) in [(1u32, 400, 0.06), (10, 100, 0.03), (100, 40, 0.03)] {
         let nodes = 100u32;
         let mut squares = 0.0;
@@ -36,10 +36,10 @@ fn rings_are_as_uneven_as_the_formula_says() {
             let ring = Ring::new(0..nodes, points, |node| format!("ring{salt} node{node}"));
             let mut shares = vec![0.0; nodes as usize];
             let all = ring.points();
-            for (at, (place, node)) in all.iter().enumerate() {
+            for (at, (position, node)) in all.iter().enumerate() {
                 let before = all[(at + all.len() - 1) % all.len()].0;
                 shares[*node as usize] +=
-                    place.wrapping_sub(before) as f64 / netsplit_sim::math::pow(2.0, 64.0);
+                    position.wrapping_sub(before) as f64 / netsplit_sim::math::pow(2.0, 64.0);
             }
             let mean = 1.0 / f64::from(nodes);
             squares +=
@@ -84,8 +84,8 @@ fn a_join_moves_its_share_and_loses_no_acknowledged_write() {
             ));
         }
         sim.run(14 * SECOND, u64::MAX);
-        let seen = engine::observations(&mut *sim);
-        let kept: BTreeMap<String, String> = (0..6)
+        let observations = engine::observations(&mut *sim);
+        let stored: BTreeMap<String, String> = (0..6)
             .flat_map(|node| {
                 // Count only the keys that the node serves. A row's hue identifies its owner.
                 let view = sim.observe(NodeId(node), Detail::Full);
@@ -97,10 +97,10 @@ fn a_join_moves_its_share_and_loses_no_acknowledged_write() {
             .map(|(key, value, _)| (key, value))
             .collect();
         // Concurrent writes may end in either order: the kept value is one that nothing acknowledged later replaced.
-        let writes = engine::acked_writes(&seen);
+        let writes = engine::acked_writes(&observations);
         assert!(writes.len() > 300, "{}", writes.len());
         for (key, _) in &writes {
-            assert!(kept.contains_key(&format!("k{key}")), "seed {seed}: key {key} is gone");
+            assert!(stored.contains_key(&format!("k{key}")), "seed {seed}: key {key} is gone");
         }
         let moved = engine::metric(&*sim, "moved_share");
         let copied = engine::metric(&*sim, "keys_moved");
