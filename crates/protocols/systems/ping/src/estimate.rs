@@ -62,13 +62,13 @@ impl Exchange {
         (2 * span * u128::from(ppm) / 1_000_000) as Nanos + 2
     }
 
-    /// Cristian's estimate when the reply arrives, given a minimum one-way delay `least` and a maximum drift
-    /// `ppm`.
+    /// Cristian's estimate when the reply arrives, given a minimum one-way delay `min_delay` and a maximum
+    /// drift `ppm`.
     #[must_use]
-    pub fn cristian(&self, least: Nanos, ppm: u64) -> Estimate {
+    pub fn cristian(&self, min_delay: Nanos, ppm: u64) -> Estimate {
         let half = self.round_trip() / 2;
         let offset = self.t3 as i64 + half as i64 - self.t4 as i64;
-        Estimate { offset, error: half.saturating_sub(least) + self.dispersion(ppm) }
+        Estimate { offset, error: half.saturating_sub(min_delay) + self.dispersion(ppm) }
     }
 
     /// NTP's estimate, given a maximum drift `ppm`.
@@ -85,7 +85,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_exchange_of_the_books() {
+    fn estimates_match_a_worked_example() {
         // The peer's clock is 100 ahead. The request takes 30, processing 10, and the reply 50.
         let exchange = Exchange { t1: 1_000, t2: 1_130, t3: 1_140, t4: 1_090 };
         assert_eq!((exchange.round_trip(), exchange.delay()), (90, 80));

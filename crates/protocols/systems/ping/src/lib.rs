@@ -6,6 +6,7 @@
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
 mod capabilities;
+mod compat;
 pub mod estimate;
 mod protocol;
 mod scene;
@@ -21,7 +22,8 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Arg, Text};
 
 pub use capabilities::CAPABILITIES;
-pub use protocol::{Machine, Peer, Say, Wait};
+pub use compat::*;
+pub use protocol::{Machine, Peer, PingMessage, Timer};
 
 use netsplit_parts::declare::{count, duration};
 use netsplit_parts::fault_model::FaultModel;
@@ -43,7 +45,7 @@ pub static PING: Algorithm = Algorithm {
     params: Config::TABLE,
     roles: &[NodeRole { id: "machine", prefix: "n", tier: 1, client: false }],
     operations: &[Object::WORK],
-    messages: Say::KINDS,
+    messages: PingMessage::KINDS,
     series: view::Measured::SERIES,
     transport: Transport::Datagram,
     uses: |_| Uses { clients: false, keys: false, work: false, disk: false, clock: true },
@@ -63,13 +65,13 @@ parameters! {
         /// The assumed maximum clock drift (ppm).
         drift: u64 = count(200, 0, 100_000),
         timeout: Nanos = duration(2 * SECOND, MILLISECOND, 3600 * SECOND),
-        broken: Mistake = Mistake::OPTION.in_group("broken"),
+        broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
     }
 }
 
 choices! {
     /// A planted bug.
-    pub enum Mistake {
+    pub enum PlantedBug {
         /// None.
         Nothing = "none",
         /// Skips NTP's origin timestamp check (RFC 5905, section 8), so every reply is matched to the latest
@@ -112,9 +114,9 @@ fn warnings(setup: &Setup) -> Vec<Text> {
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Machine> {
     let config = Arc::new(Config::of(&setup.settings));
-    let machine = |at: u32| {
+    let machine = |index: u32| {
         let machine = Machine::new(Arc::clone(&config), setup.nodes);
-        (setup.meta(format!("n{}", at + 1), 0), machine)
+        (setup.meta(format!("n{}", index + 1), 0), machine)
     };
     Cluster::new(setup.seed, setup.network.clone(), (0..setup.nodes).map(machine).collect())
 }

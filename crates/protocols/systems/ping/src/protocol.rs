@@ -11,16 +11,16 @@ use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, ClusterView, Detail, NodeView, Text};
 
 use super::estimate::{Estimate, Exchange};
-use super::view::{self, own, signed};
-use super::{Config, Mistake};
+use super::view::{self, clock_arg, signed};
+use super::{Config, PlantedBug};
 use netsplit_parts::messages;
 
 /// The number of exchanges in the clock filter.
-const FILTER: usize = 8;
+const FILTER_SIZE: usize = 8;
 
 messages! {
     /// Messages between machines.
-    pub enum Say {
+    pub enum PingMessage {
         /// A ping's number, and its send time by the sender's clock.
         Ping(u64, Nanos): Client Circle,
         /// The ping's number and send time, then its receive time and the reply's send time by the
@@ -29,7 +29,7 @@ messages! {
     } by hand
 }
 
-impl Message for Say {
+impl Message for PingMessage {
     fn kind(&self) -> u8 {
         self.place()
     }
@@ -44,7 +44,7 @@ impl Message for Say {
 
 /// A machine's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Wait {
+pub enum Timer {
     /// Time for the next ping.
     Next,
     /// Time to reply to a ping, as (sender, number, send time, receive time).
@@ -62,17 +62,17 @@ pub struct Peer {
 
 /// A machine's clocks at its latest event.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Now {
-    pub(super) life: u32,
+pub(super) struct ClockReading {
+    pub(super) incarnation: u32,
     /// The monotonic time since this incarnation started (ns).
     pub(super) elapsed: Nanos,
     /// The wall clock (ns).
     pub(super) clock: Nanos,
 }
 
-impl Now {
+impl ClockReading {
     fn of(ctx: &Ctx<'_, Machine>) -> Self {
-        Self { life: ctx.incarnation(), elapsed: ctx.elapsed(), clock: ctx.clock() }
+        Self { incarnation: ctx.incarnation(), elapsed: ctx.elapsed(), clock: ctx.clock() }
     }
 }
 
@@ -81,12 +81,12 @@ impl Now {
 pub struct Machine {
     pub(super) config: Arc<Config>,
     machines: u32,
-    pub(super) now: Now,
+    pub(super) now: ClockReading,
     sent: u64,
     /// When it sent the last pings, by its own clock.
-    latest: Nanos,
+    last_ping_time: Nanos,
     /// Unanswered pings by number, with their destinations.
-    pub(super) open: Map<u64, NodeId>,
+    pub(super) unanswered: Map<u64, NodeId>,
     pub(super) peers: Map<u32, Peer>,
     /// The number of pings whose receive time precedes their send time.
     pub(super) impossible: u64,
@@ -98,15 +98,15 @@ pub struct Machine {
 
 impl Machine {
     pub(super) fn new(config: Arc<Config>, machines: u32) -> Self {
-        let (open, peers, warned) = (Map::new(), Map::new(), Map::new());
+        let (unanswered, peers, warned) = (Map::new(), Map::new(), Map::new());
         let last_pings = DisplayOnly(Map::new());
         Self {
             config,
             machines,
-            now: Now::default(),
+            now: ClockReading::default(),
             sent: 0,
-            latest: 0,
-            open,
+            last_ping_time: 0,
+            unanswered,
             peers,
             impossible: 0,
             warned,
@@ -140,35 +140,38 @@ impl Machine {
         let best = self.peer(node)?.exchanges.iter().min_by_key(|exchange| exchange.delay())?;
         let estimate = best.ntp(self.config.drift);
         let age = u128::from(now.saturating_sub(best.t4));
-        let aged = (2 * age * u128::from(self.config.drift)).div_ceil(1_000_000) as Nanos;
-        Some(Estimate { error: estimate.error.saturating_add(aged), ..estimate })
+        let drift_error = (2 * age * u128::from(self.config.drift)).div_ceil(1_000_000) as Nanos;
+        Some(Estimate { error: estimate.error.saturating_add(drift_error), ..estimate })
     }
 
     fn ping_all(&mut self, ctx: &mut Ctx<'_, Self>) {
         let me = ctx.me();
-        self.latest = ctx.clock();
+        self.last_ping_time = ctx.clock();
         for peer in (0..self.machines).map(NodeId).filter(|peer| *peer != me) {
             // Unique across incarnations, and distinct from the numbers of manual operations.
             let number = (u64::from(ctx.incarnation() & 0x3ff) << 20) | (self.sent & 0xf_ffff);
             self.sent += 1;
-            self.open.insert(number, peer);
+            self.unanswered.insert(number, peer);
             let operation = Operation { number, function: Function::Call, key: 0, value: 0, expected: 0 };
             ctx.invoke(operation, ctx.elapsed());
             let clock = ctx.clock();
             ctx.note(|| {
-                Text::new("ping-sent").with("peer", peer).with("number", number).with("clock", own(clock))
+                Text::new("ping-sent")
+                    .with("peer", peer)
+                    .with("number", number)
+                    .with("clock", clock_arg(clock))
             });
-            ctx.send(peer, Say::Ping(number, clock));
-            ctx.set_timer(self.config.timeout, Wait::Lost(number));
+            ctx.send(peer, PingMessage::Ping(number, clock));
+            ctx.set_timer(self.config.timeout, Timer::Lost(number));
         }
-        ctx.set_timer(self.config.interval, Wait::Next);
+        ctx.set_timer(self.config.interval, Timer::Next);
     }
 
-    fn pinged(&mut self, from: NodeId, number: u64, t1: Nanos, ctx: &mut Ctx<'_, Self>) {
+    fn handle_ping(&mut self, from: NodeId, number: u64, t1: Nanos, ctx: &mut Ctx<'_, Self>) {
         let t2 = ctx.clock();
         self.last_pings.0.insert(from.0, (t1, t2));
         let text = |id| {
-            let text = Text::new(id).with("peer", from).with("number", number).with("clock", own(t2));
+            let text = Text::new(id).with("peer", from).with("number", number).with("clock", clock_arg(t2));
             text.with("early", Arg::Time(t1.saturating_sub(t2)))
         };
         if t2 < t1 {
@@ -183,30 +186,30 @@ impl Machine {
             ctx.note(|| text("ping-received"));
         }
         if self.config.turnaround == 0 {
-            ctx.send(from, Say::Pong(number, t1, t2, t2));
+            ctx.send(from, PingMessage::Pong(number, t1, t2, t2));
         } else {
-            ctx.set_timer(self.config.turnaround, Wait::Answer(from, number, t1, t2));
+            ctx.set_timer(self.config.turnaround, Timer::Answer(from, number, t1, t2));
         }
     }
 
-    fn answered(&mut self, from: NodeId, number: u64, mut times: Exchange, ctx: &mut Ctx<'_, Self>) {
+    fn handle_pong(&mut self, from: NodeId, number: u64, mut times: Exchange, ctx: &mut Ctx<'_, Self>) {
         // Ignore late and duplicate replies.
-        if self.open.get(&number) != Some(&from) {
+        if self.unanswered.get(&number) != Some(&from) {
             return;
         }
-        self.open.remove(&number);
-        if self.config.broken == Mistake::AnyAnswer {
-            times.t1 = self.latest;
+        self.unanswered.remove(&number);
+        if self.config.broken == PlantedBug::AnyAnswer {
+            times.t1 = self.last_ping_time;
         }
         let peer = self.peers.get_or_insert_with(from.0, Peer::default);
-        if peer.exchanges.len() == FILTER {
+        if peer.exchanges.len() == FILTER_SIZE {
             peer.exchanges.remove(0);
         }
         peer.exchanges.push(times);
         let ntp = times.ntp(self.config.drift);
         ctx.note(|| {
             let text = Text::new("ping-answered").with("peer", from).with("number", number);
-            let text = text.with("clock", own(times.t4)).with("offset", signed(ntp.offset));
+            let text = text.with("clock", clock_arg(times.t4)).with("offset", signed(ntp.offset));
             text.with("error", Arg::Time(ntp.error))
         });
         ctx.complete(number, Outcome::Ok(None), 1);
@@ -214,35 +217,35 @@ impl Machine {
 }
 
 impl Node for Machine {
-    type Message = Say;
-    type Timer = Wait;
+    type Message = PingMessage;
+    type Timer = Timer;
     type Disk = ();
     type Watch = super::watch::Watch;
 
     fn start(&mut self, (): &(), ctx: &mut Ctx<'_, Self>) {
-        self.now = Now::of(ctx);
+        self.now = ClockReading::of(ctx);
         // Stagger the machines' pings across the interval.
         let machines = u64::from(self.machines.max(1));
-        ctx.set_timer(self.config.interval / machines * u64::from(ctx.me().0), Wait::Next);
+        ctx.set_timer(self.config.interval / machines * u64::from(ctx.me().0), Timer::Next);
     }
 
-    fn receive(&mut self, from: NodeId, message: Say, ctx: &mut Ctx<'_, Self>) {
-        self.now = Now::of(ctx);
+    fn receive(&mut self, from: NodeId, message: PingMessage, ctx: &mut Ctx<'_, Self>) {
+        self.now = ClockReading::of(ctx);
         match message {
-            Say::Ping(number, t1) => self.pinged(from, number, t1, ctx),
-            Say::Pong(number, t1, t2, t3) => {
-                self.answered(from, number, Exchange { t1, t2, t3, t4: ctx.clock() }, ctx);
+            PingMessage::Ping(number, t1) => self.handle_ping(from, number, t1, ctx),
+            PingMessage::Pong(number, t1, t2, t3) => {
+                self.handle_pong(from, number, Exchange { t1, t2, t3, t4: ctx.clock() }, ctx);
             }
         }
     }
 
-    fn timer(&mut self, timer: Wait, ctx: &mut Ctx<'_, Self>) {
-        self.now = Now::of(ctx);
+    fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Self>) {
+        self.now = ClockReading::of(ctx);
         match timer {
-            Wait::Next => self.ping_all(ctx),
-            Wait::Answer(to, number, t1, t2) => ctx.send(to, Say::Pong(number, t1, t2, ctx.clock())),
-            Wait::Lost(number) => {
-                if let Some(peer) = self.open.remove(&number) {
+            Timer::Next => self.ping_all(ctx),
+            Timer::Answer(to, number, t1, t2) => ctx.send(to, PingMessage::Pong(number, t1, t2, ctx.clock())),
+            Timer::Lost(number) => {
+                if let Some(peer) = self.unanswered.remove(&number) {
                     ctx.note(|| Text::new("ping-lost").with("peer", peer).with("number", number));
                     ctx.complete(number, Outcome::Unknown(Cause::Timeout), 1);
                 }
@@ -252,19 +255,22 @@ impl Node for Machine {
 
     fn digest(&self) -> u64 {
         let peers = self.peers.iter().flat_map(|(node, peer)| {
-            let times = peer.exchanges.iter().flat_map(|e| [e.t1, e.t2, e.t3, e.t4]);
+            let times = peer
+                .exchanges
+                .iter()
+                .flat_map(|exchange| [exchange.t1, exchange.t2, exchange.t3, exchange.t4]);
             std::iter::once(u64::from(*node)).chain(times)
         });
-        let open = self.open.iter().map(|(number, _)| *number);
-        Digest::new().all([self.sent, self.impossible]).all(open).all(peers).end()
+        let unanswered = self.unanswered.iter().map(|(number, _)| *number);
+        Digest::new().all([self.sent, self.impossible]).all(unanswered).all(peers).end()
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::machine(self, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        view::machine(self, status, detail)
     }
 
     fn overview(nodes: &[Self], up: &[bool]) -> ClusterView {
-        view::all(nodes, up)
+        view::cluster(nodes, up)
     }
 
     fn scene(nodes: &[Self], context: &SceneContext<'_>) -> Scene {

@@ -22,36 +22,36 @@ measures! {
 }
 
 /// A machine's view.
-pub(super) fn machine(me: &Machine, look: &NodeStatus, detail: Detail) -> NodeView {
+pub(super) fn machine(machine: &Machine, status: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Ring, "role-machine");
     if detail == Detail::Dot {
         return view;
     }
-    view.caption = reading(look.clock);
-    let rows = |of: &dyn Fn(NodeId) -> Option<Estimate>| -> Vec<(u32, String, u32)> {
+    view.caption = format_clock(status.clock);
+    let rows = |estimate_for: &dyn Fn(NodeId) -> Option<Estimate>| -> Vec<(u32, String, u32)> {
         let row = |node: &u32| {
-            let Estimate { offset, error } = of(NodeId(*node))?;
+            let Estimate { offset, error } = estimate_for(NodeId(*node))?;
             Some((*node, format!("{} ± {}", signed(offset), millis(error)), 0))
         };
-        me.peers.keys().filter_map(row).collect()
+        machine.peers.keys().filter_map(row).collect()
     };
-    view.items.push(Item::Matrix("ping-filtered", rows(&|node| me.filtered(node, look.clock))));
+    view.items.push(Item::Matrix("ping-filtered", rows(&|node| machine.filtered(node, status.clock))));
     if detail == Detail::Full {
-        view.items.push(Item::Matrix("ping-ntp", rows(&|node| me.ntp(node))));
-        view.items.push(Item::Matrix("ping-cristian", rows(&|node| me.cristian(node))));
-        view.items.push(Item::Fact("ping-open", me.open.len().to_string()));
-        view.items.push(Item::Fact("ping-early", me.impossible.to_string()));
+        view.items.push(Item::Matrix("ping-ntp", rows(&|node| machine.ntp(node))));
+        view.items.push(Item::Matrix("ping-cristian", rows(&|node| machine.cristian(node))));
+        view.items.push(Item::Fact("ping-open", machine.unanswered.len().to_string()));
+        view.items.push(Item::Fact("ping-early", machine.impossible.to_string()));
     }
     view
 }
 
 /// The cluster's metrics.
-pub(super) fn all(nodes: &[Machine], up: &[bool]) -> ClusterView {
-    let known = nodes.iter().zip(up).filter(|(_, up)| **up).flat_map(|(machine, _)| {
+pub(super) fn cluster(nodes: &[Machine], up: &[bool]) -> ClusterView {
+    let estimates = nodes.iter().zip(up).filter(|(_, up)| **up).flat_map(|(machine, _)| {
         let peers = machine.peers.keys();
         peers.filter_map(|peer| machine.ntp(NodeId(*peer)))
     });
-    let farthest = known.max_by_key(|estimate| estimate.offset.unsigned_abs());
+    let farthest = estimates.max_by_key(|estimate| estimate.offset.unsigned_abs());
     let impossible: u64 = nodes.iter().map(|machine| machine.impossible).sum();
     // There is no estimate before the first exchange.
     let millis = |span: Option<u64>| span.map_or(f64::NAN, |span| span as f64 / 1e6);
@@ -64,12 +64,12 @@ pub(super) fn all(nodes: &[Machine], up: &[bool]) -> ClusterView {
 }
 
 /// A clock's reading: "12.480 s".
-fn reading(clock: Nanos) -> String {
+fn format_clock(clock: Nanos) -> String {
     format!("{}.{:03} s", clock / SECOND, clock / MILLISECOND % 1000)
 }
 
-pub(super) fn own(clock: Nanos) -> Arg {
-    Arg::Word(reading(clock))
+pub(super) fn clock_arg(clock: Nanos) -> Arg {
+    Arg::Word(format_clock(clock))
 }
 
 /// Formats a duration in milliseconds: "5.125 ms".

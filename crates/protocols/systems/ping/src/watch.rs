@@ -11,34 +11,37 @@ use super::protocol::Machine;
 /// Checks each new estimate against the true offset.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    told: bool,
+    reported: bool,
 }
 
 /// The true offset of the other clock, and a tolerance (ns). That clock has advanced since its last event, by
 /// an amount that is known only if neither machine has restarted.
-fn truth(me: &Machine, other: &Machine) -> Option<(i64, Nanos)> {
-    let (here, there) = (me.now, other.now);
-    let since = here.elapsed as i64 - there.elapsed as i64;
-    let offset = there.clock as i64 + since - here.clock as i64;
-    let drifted = 3 * u128::from(here.elapsed) * u128::from(me.config.drift) / 1_000_000;
-    (here.life == 0 && there.life == 0).then_some((offset, drifted as Nanos + 3))
+fn true_offset(machine: &Machine, other: &Machine) -> Option<(i64, Nanos)> {
+    let (local, remote) = (machine.now, other.now);
+    let since = local.elapsed as i64 - remote.elapsed as i64;
+    let offset = remote.clock as i64 + since - local.clock as i64;
+    let drift_error = 3 * u128::from(local.elapsed) * u128::from(machine.config.drift) / 1_000_000;
+    (local.incarnation == 0 && remote.incarnation == 0).then_some((offset, drift_error as Nanos + 3))
 }
 
 impl watch::Watch<Machine> for Watch {
     /// `ping_bound`: when an answer arrives, the true offset is within the bound of NTP's estimate.
-    fn after(&mut self, nodes: &[Machine], who: NodeId, _: &[bool]) -> Option<Violation> {
-        let me = nodes.get(who.index()).filter(|_| !self.told)?;
-        let off = |peer: &u32| {
-            let new = me.peer(NodeId(*peer))?.exchanges.last()?.t4 == me.now.clock;
-            let (truth, drifted) = truth(me, nodes.get(*peer as usize).filter(|_| new)?)?;
-            let estimate = me.ntp(NodeId(*peer))?;
-            let by = truth.abs_diff(estimate.offset).checked_sub(estimate.error.saturating_add(drifted))?;
-            (by > 0).then_some((NodeId(*peer), by))
+    fn after(&mut self, nodes: &[Machine], node_id: NodeId, _: &[bool]) -> Option<Violation> {
+        let machine = nodes.get(node_id.index()).filter(|_| !self.reported)?;
+        let excess_error = |peer: &u32| {
+            let is_new = machine.peer(NodeId(*peer))?.exchanges.last()?.t4 == machine.now.clock;
+            let (offset, drift_error) = true_offset(machine, nodes.get(*peer as usize).filter(|_| is_new)?)?;
+            let estimate = machine.ntp(NodeId(*peer))?;
+            let excess =
+                offset.abs_diff(estimate.offset).checked_sub(estimate.error.saturating_add(drift_error))?;
+            (excess > 0).then_some((NodeId(*peer), excess))
         };
-        let (peer, by) = me.peers.keys().find_map(off)?;
-        self.told = true;
-        let text =
-            Text::new("breach-ping-bound").with("node", who).with("peer", peer).with("by", Arg::Time(by));
-        Some(Violation::new("ping_bound", &[who.index(), peer.index()], text))
+        let (peer, excess) = machine.peers.keys().find_map(excess_error)?;
+        self.reported = true;
+        let text = Text::new("breach-ping-bound")
+            .with("node", node_id)
+            .with("peer", peer)
+            .with("by", Arg::Time(excess));
+        Some(Violation::new("ping_bound", &[node_id.index(), peer.index()], text))
     }
 }

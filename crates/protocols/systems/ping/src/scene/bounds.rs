@@ -34,8 +34,9 @@ pub(super) fn add_to(scene: &mut Scene, cluster: &Cluster<'_>) {
         .subtitle(text!("scene-ping-bounds-subtitle"))
         .axis(text!("scene-ping-offset-axis"));
     let ticks = (-TICKS..=TICKS).map(|tick| tick * zero as i64 / TICKS);
-    board.ticks =
-        ticks.map(|it| (zero.saturating_add_signed(it), format!("{} ms", signed_milliseconds(it)))).collect();
+    board.ticks = ticks
+        .map(|offset| (zero.saturating_add_signed(offset), format!("{} ms", signed_milliseconds(offset))))
+        .collect();
     let truth = |node: u32| cluster.true_offset(node, target);
     board.rows =
         observers.iter().map(|&(node, estimate)| row(cluster, node, estimate, truth(node), zero)).collect();

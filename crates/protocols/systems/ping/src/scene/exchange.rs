@@ -69,12 +69,14 @@ fn last_ping(cluster: &Cluster<'_>, sender: u32, receiver: u32) -> Option<Ping> 
     let machine = &cluster.machines[sender as usize];
     let complete = machine.peer(NodeId(receiver)).and_then(|peer| peer.exchanges.last().copied());
     // If pings overlap, the last one is never complete, so an earlier one is shown.
-    let overlaps = machine.open.values().filter(|peer| peer.0 == receiver).count() > 1;
+    let overlaps = machine.unanswered.values().filter(|peer| peer.0 == receiver).count() > 1;
     match (cluster.machines[receiver as usize].last_pings.0.get(&sender), complete) {
-        (Some(&(sent, received)), _) if complete.is_none_or(|it| it.t2 != received && !overlaps) => {
+        (Some(&(sent, received)), _)
+            if complete.is_none_or(|exchange| exchange.t2 != received && !overlaps) =>
+        {
             Some(Ping { sent, received, exchange: None })
         }
-        (_, exchange) => exchange.map(|it| Ping { sent: it.t1, received: it.t2, exchange }),
+        (_, exchange) => exchange.map(|times| Ping { sent: times.t1, received: times.t2, exchange }),
     }
 }
 
@@ -107,8 +109,8 @@ fn add_ping(board: &mut Tracks, ping: &Ping, (sender_hue, receiver_hue): (u32, u
 /// States how long a ping really took, if the logs say that it arrived before it was sent.
 fn true_travel_time(ping: &Ping, offset: i64) -> Note {
     match ping.received.saturating_add_signed(-offset).checked_sub(ping.sent) {
-        Some(took) if ping.received < ping.sent => {
-            text!("scene-ping-really-took", time = duration(took)).into()
+        Some(travel_time) if ping.received < ping.sent => {
+            text!("scene-ping-really-took", time = duration(travel_time)).into()
         }
         _ => Note::default(),
     }
