@@ -13,6 +13,7 @@
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
 mod capabilities;
+mod compat;
 mod lock;
 mod message;
 mod node;
@@ -34,6 +35,7 @@ use netsplit_sim::view::{Arg, Text};
 use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::CAPABILITIES;
+pub use compat::*;
 pub use message::{Document, Lease};
 pub use node::Node;
 pub use watch::Watch;
@@ -114,7 +116,7 @@ parameters! {
         first_token: u64 = count(1, 1, 1_000_000),
         sync: Distribution = SYNC_TIME,
         service: Nanos = SERVICE_TIME,
-        broken: Mistake = Mistake::OPTION.in_group("broken"),
+        broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
     }
 }
 
@@ -143,7 +145,7 @@ choices! {
 
 choices! {
     /// A planted bug.
-    pub enum Mistake {
+    pub enum PlantedBug {
         /// None.
         Nothing = "none",
         /// The store keeps no token on disk.
@@ -215,30 +217,30 @@ const LOG: paxos::Config = paxos::Config {
 /// the store, clients.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Node>> {
-    let all = Arc::new(Config::of(&setup.settings));
+    let shared = Arc::new(Config::of(&setup.settings));
     let workers: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
-    let count = all.locks as u32;
+    let count = shared.locks as u32;
     let locks: Arc<[NodeId]> = (setup.nodes..setup.nodes + count).map(NodeId).collect();
     let store = NodeId(setup.nodes + count);
     let mut nodes = Vec::new();
     for me in &workers {
         let name = format!("n{}", me.0 + 1);
         // All workers share the same guard and lease duration.
-        let config = Config { guard: all.guard, ttl: all.ttl, ..Config::of(setup.settings_of(&name)) };
+        let config = Config { guard: shared.guard, ttl: shared.ttl, ..Config::of(setup.settings_of(&name)) };
         let mut meta = setup.meta(name, 0);
         meta.workers = 1;
         nodes.push((meta, Node::Worker(Worker::new(Arc::new(config), Arc::clone(&locks), store))));
     }
     for (index, me) in locks.iter().enumerate() {
         let mut meta = setup.meta(format!("l{}", index + 1), 2);
-        meta.sync = all.sync.clone();
+        meta.sync = shared.sync.clone();
         let peers = locks.iter().copied().filter(|peer| peer != me).collect();
-        let core = paxos::Replica::new(Arc::new(LOG), *me, peers);
-        nodes.push((meta, Node::Lock(Box::new(Lock::new(core, Arc::clone(&all))))));
+        let replica = paxos::Replica::new(Arc::new(LOG), *me, peers);
+        nodes.push((meta, Node::Lock(Box::new(Lock::new(replica, Arc::clone(&shared))))));
     }
     let mut meta = setup.meta("s1".to_owned(), 3);
-    meta.sync = all.sync.clone();
-    nodes.push((meta, Node::Store(Store::new(Arc::clone(&all)))));
+    meta.sync = shared.sync.clone();
+    nodes.push((meta, Node::Store(Store::new(Arc::clone(&shared)))));
     let clients = ClientConfig::new(setup.workload.clone(), workers, Route::Leader);
     hosted_cluster(setup, nodes, clients, 1)
 }

@@ -9,14 +9,14 @@ use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::Map;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
-use super::message::{Disk, Lease, Order, Token, Write};
+use super::message::{Disk, Lease, RequestId, Token, Write};
 use super::node::{Node, Timer};
 use super::recent::Grants;
-use super::{Config, Mistake, view};
+use super::{Config, PlantedBug, view};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 use netsplit_parts::paxos::PaxosCtx;
-use netsplit_parts::paxos::{Command, Replica, Role as Standing};
+use netsplit_parts::paxos::{Command, Replica, Role as PaxosRole};
 
 /// A lock server.
 #[derive(Clone, Debug)]
@@ -24,92 +24,95 @@ pub struct Lock {
     /// Its Paxos replica.
     pub core: Replica,
     config: Arc<Config>,
-    counted: Token,
+    volatile_token: Token,
     /// The lease holder, and the id of its request.
-    pub holder: Option<(NodeId, Order)>,
+    pub holder: Option<(NodeId, RequestId)>,
     /// The last token handed out.
     pub token: Token,
     renewals: u64,
-    led: bool,
+    was_leader: bool,
     /// Requests that this server has proposed, and answers once they are decided.
-    asked: Map<(u32, Order), ()>,
+    proposed: Map<(u32, RequestId), ()>,
     pub(super) grants: DisplayOnly<Grants>,
 }
 
 /// Builds a log command. `Cas` acquires the lease, `Write` renews it, and `Call` expires it.
-fn command(who: NodeId, number: Order, function: Function, token: Token) -> Command {
-    Command::Client(who, Operation { number, function, key: 0, value: token, expected: 0 })
+fn command(worker: NodeId, number: RequestId, function: Function, token: Token) -> Command {
+    Command::Client(worker, Operation { number, function, key: 0, value: token, expected: 0 })
 }
 
 impl Lock {
-    pub(super) fn new(core: Replica, config: Arc<Config>) -> Self {
-        let before = config.first_token - 1;
+    pub(super) fn new(replica: Replica, config: Arc<Config>) -> Self {
+        let initial_token = config.first_token - 1;
         Self {
-            core,
+            core: replica,
             config,
-            counted: before,
+            volatile_token: initial_token,
             holder: None,
-            token: before,
+            token: initial_token,
             renewals: 0,
-            led: false,
-            asked: Map::new(),
+            was_leader: false,
+            proposed: Map::new(),
             grants: DisplayOnly::default(),
         }
     }
 
     /// Runs `act` on the log, then applies the decided commands.
-    fn with(&mut self, ctx: &mut Ctx<'_, Node>, act: impl FnOnce(&mut Replica, &mut PaxosCtx<'_>)) {
-        let core = &mut self.core;
-        ctx.scoped(0, &|m| Envelope::Server(Lease::Log(m)), &Timer::Log, &Write::Log, |ctx| act(core, ctx));
+    fn with_replica(&mut self, ctx: &mut Ctx<'_, Node>, act: impl FnOnce(&mut Replica, &mut PaxosCtx<'_>)) {
+        let replica = &mut self.core;
+        ctx.scoped(0, &|m| Envelope::Server(Lease::Log(m)), &Timer::Log, &Write::Log, |ctx| {
+            act(replica, ctx)
+        });
         while let Some(value) = self.core.next_decided() {
-            if let Command::Client(who, operation) = value.command {
-                self.apply(who, &operation, ctx);
+            if let Command::Client(worker, operation) = value.command {
+                self.apply(worker, &operation, ctx);
             }
         }
-        let leads = self.core.role == Standing::Leading;
-        if leads && !self.led {
+        let is_leader = self.core.role == PaxosRole::Leading;
+        if is_leader && !self.was_leader {
             // A new leader does not know how much of the lease is left, so it allows the full duration.
-            self.counted = self.config.first_token - 1;
-            self.arm(ctx);
+            self.volatile_token = self.config.first_token - 1;
+            self.set_expiry_timer(ctx);
         }
-        if !leads {
-            self.asked.clear();
+        if !is_leader {
+            self.proposed.clear();
         }
-        self.led = leads;
+        self.was_leader = is_leader;
     }
 
-    fn arm(&mut self, ctx: &mut Ctx<'_, Node>) {
+    fn set_expiry_timer(&mut self, ctx: &mut Ctx<'_, Node>) {
         if self.holder.is_some() {
             ctx.set_timer(self.config.ttl, Timer::Expire(self.token, self.renewals));
         }
     }
 
-    fn apply(&mut self, who: NodeId, operation: &Operation, ctx: &mut Ctx<'_, Node>) {
-        let order = operation.number;
+    fn apply(&mut self, worker: NodeId, operation: &Operation, ctx: &mut Ctx<'_, Node>) {
+        let request_id = operation.number;
         let granted = match operation.function {
             Function::Cas => {
                 if self.holder.is_none() {
-                    let reuses = self.config.broken == Mistake::TokensReused;
-                    self.token = if reuses { operation.value } else { self.token + 1 };
-                    self.holder = Some((who, order));
+                    let reuses_tokens = self.config.broken == PlantedBug::TokensReused;
+                    self.token = if reuses_tokens { operation.value } else { self.token + 1 };
+                    self.holder = Some((worker, request_id));
                     self.renewals = 0;
                     let token = self.token;
-                    if self.core.role == Standing::Leading {
-                        ctx.note(|| Text::new("lease-granted").with("holder", who).with("token", token));
+                    if self.core.role == PaxosRole::Leading {
+                        ctx.note(|| Text::new("lease-granted").with("holder", worker).with("token", token));
                     }
                 }
-                self.holder == Some((who, order))
+                self.holder == Some((worker, request_id))
             }
             Function::Write => {
-                let holds = self.token == operation.value && self.holder.is_some_and(|(node, _)| node == who);
-                self.renewals += u64::from(holds);
-                holds
+                let is_holder =
+                    self.token == operation.value && self.holder.is_some_and(|(node, _)| node == worker);
+                self.renewals += u64::from(is_holder);
+                is_holder
             }
             _ => {
                 // A lease that was renewed in the meantime does not expire.
-                if self.token == operation.value && self.renewals == order {
+                if self.token == operation.value && self.renewals == request_id {
                     let token = self.token;
-                    if self.core.role == Standing::Leading {
+                    if self.core.role == PaxosRole::Leading {
                         ctx.note(|| Text::new("lease-expired").with("token", token));
                     }
                     self.holder = None;
@@ -119,18 +122,18 @@ impl Lock {
             }
         };
         if granted {
-            self.grants.0.granted(who, self.token, ctx.elapsed(), self.config.ttl);
+            self.grants.0.granted(worker, self.token, ctx.elapsed(), self.config.ttl);
         }
-        if granted && self.core.role == Standing::Leading {
-            self.arm(ctx);
+        if granted && self.core.role == PaxosRole::Leading {
+            self.set_expiry_timer(ctx);
         }
-        if self.asked.remove(&(who.0, order)).is_some() {
+        if self.proposed.remove(&(worker.0, request_id)).is_some() {
             let answer = if granted {
-                Lease::Granted(order, self.token)
+                Lease::Granted(request_id, self.token)
             } else {
-                Lease::Refused(order, self.holder.map(|(node, _)| node))
+                Lease::Refused(request_id, self.holder.map(|(node, _)| node))
             };
-            ctx.send(who, Envelope::Server(answer));
+            ctx.send(worker, Envelope::Server(answer));
         }
     }
 
@@ -138,33 +141,36 @@ impl Lock {
     fn expire(&mut self, token: Token, renewals: u64, ctx: &mut Ctx<'_, Node>) {
         if self.token == token && self.renewals == renewals && self.holder.is_some() {
             let command = command(ctx.me(), renewals, Function::Call, token);
-            self.with(ctx, |core, ctx| {
-                core.propose(command, ctx);
+            self.with_replica(ctx, |replica, ctx| {
+                replica.propose(command, ctx);
             });
         }
     }
 
-    fn hear(&mut self, from: NodeId, message: Lease, ctx: &mut Ctx<'_, Node>) {
-        let (order, function, token) = match message {
-            Lease::Log(message) => return self.with(ctx, |core, ctx| core.receive(from, message, ctx)),
-            Lease::Acquire(order) => (order, Function::Cas, 0),
-            Lease::Renew(order, token) => (order, Function::Write, token),
+    fn handle_message(&mut self, from: NodeId, message: Lease, ctx: &mut Ctx<'_, Node>) {
+        let (request_id, function, token) = match message {
+            Lease::Log(message) => {
+                return self.with_replica(ctx, |replica, ctx| replica.receive(from, message, ctx));
+            }
+            Lease::Acquire(request_id) => (request_id, Function::Cas, 0),
+            Lease::Renew(request_id, token) => (request_id, Function::Write, token),
             _ => return,
         };
-        if self.core.role != Standing::Leading {
-            return ctx.send(from, Envelope::Server(Lease::Elsewhere(order, self.core.leader)));
+        if self.core.role != PaxosRole::Leading {
+            return ctx.send(from, Envelope::Server(Lease::Elsewhere(request_id, self.core.leader)));
         }
-        let held = self.holder.filter(|holder| function == Function::Cas && *holder != (from, order));
-        if let Some((holder, _)) = held {
+        let other_holder =
+            self.holder.filter(|holder| function == Function::Cas && *holder != (from, request_id));
+        if let Some((holder, _)) = other_holder {
             // The lease is taken, so refuse without going through the log.
-            return ctx.send(from, Envelope::Server(Lease::Refused(order, Some(holder))));
+            return ctx.send(from, Envelope::Server(Lease::Refused(request_id, Some(holder))));
         }
-        if self.asked.insert((from.0, order), ()).is_none() {
-            self.counted += u64::from(function == Function::Cas);
-            let token = if function == Function::Cas { self.counted } else { token };
-            let command = command(from, order, function, token);
-            self.with(ctx, |core, ctx| {
-                core.propose(command, ctx);
+        if self.proposed.insert((from.0, request_id), ()).is_none() {
+            self.volatile_token += u64::from(function == Function::Cas);
+            let token = if function == Function::Cas { self.volatile_token } else { token };
+            let command = command(from, request_id, function, token);
+            self.with_replica(ctx, |replica, ctx| {
+                replica.propose(command, ctx);
             });
         }
     }
@@ -172,7 +178,7 @@ impl Lock {
 
 impl Role<Node> for Lock {
     fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Node>) {
-        self.with(ctx, |core, ctx| core.start(&disk.log, ctx));
+        self.with_replica(ctx, |replica, ctx| replica.start(&disk.log, ctx));
     }
 
     fn recall(&mut self, disk: &Disk) -> bool {
@@ -182,28 +188,35 @@ impl Role<Node> for Lock {
 
     fn receive(&mut self, from: NodeId, message: Envelope<Lease>, ctx: &mut Ctx<'_, Node>) {
         if let Envelope::Server(message) = message {
-            self.hear(from, message, ctx);
+            self.handle_message(from, message, ctx);
         }
     }
 
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Node>) {
         match timer {
-            Timer::Log(timer) => self.with(ctx, |core, ctx| core.timer(timer, ctx)),
+            Timer::Log(timer) => self.with_replica(ctx, |replica, ctx| replica.timer(timer, ctx)),
             Timer::Expire(token, renewals) => self.expire(token, renewals, ctx),
             _ => {}
         }
     }
 
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Node>) {
-        self.with(ctx, |core, ctx| core.synced(ticket, ctx));
+        self.with_replica(ctx, |replica, ctx| replica.synced(ticket, ctx));
     }
 
     fn digest(&self) -> u64 {
-        let (node, order) = self.holder.map_or((0, 0), |(node, order)| (u64::from(node.0) + 1, order));
-        Digest::new().add(self.core.digest()).add(node).add(order).add(self.token).add(self.renewals).end()
+        let (node, request_id) =
+            self.holder.map_or((0, 0), |(node, request_id)| (u64::from(node.0) + 1, request_id));
+        Digest::new()
+            .add(self.core.digest())
+            .add(node)
+            .add(request_id)
+            .add(self.token)
+            .add(self.renewals)
+            .end()
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::lock(self, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        view::lock(self, status, detail)
     }
 }

@@ -10,7 +10,7 @@ use netsplit_parts::messages;
 use netsplit_parts::paxos::{self, Paxos};
 
 /// The id of a request to the lock service or the store. A sender never reuses one.
-pub type Order = u64;
+pub type RequestId = u64;
 /// A fencing token.
 pub type Token = u64;
 
@@ -27,7 +27,7 @@ pub struct Document {
 }
 
 /// Writes remembered in a document.
-const DONE: usize = 256;
+const MAX_REMEMBERED_WRITES: usize = 256;
 
 impl Document {
     /// Applies a client's write unless it is a duplicate. Returns false if it is too old to tell.
@@ -39,7 +39,7 @@ impl Document {
         if self.floors.get(&(id >> 24)).is_some_and(|floor| id <= *floor) {
             return false;
         }
-        if self.done.len() == DONE {
+        if self.done.len() == MAX_REMEMBERED_WRITES {
             let oldest = self.done.remove(0);
             let floor = self.floors.get_or_insert_with(oldest >> 24, || oldest);
             *floor = oldest.max(*floor);
@@ -64,29 +64,29 @@ messages! {
         /// A Paxos message between lock servers.
         Log(Paxos): [Paxos],
         /// To the lock service: acquire the lease.
-        Acquire(Order): VoteRequest Diamond,
+        Acquire(RequestId): VoteRequest Diamond,
         /// To the lock service: renew the lease.
-        Renew(Order, Token): VoteRequest HollowSquare,
+        Renew(RequestId, Token): VoteRequest HollowSquare,
         /// The lease is granted with this token. It runs from the time of the request.
-        Granted(Order, Token): Vote Triangle,
+        Granted(RequestId, Token): Vote Triangle,
         /// The lease is refused. Names the current holder, if any.
-        Refused(Order, Option<NodeId>): Vote HollowTriangle,
+        Refused(RequestId, Option<NodeId>): Vote HollowTriangle,
         /// This lock server is not the leader. Names the leader, if known.
-        Elsewhere(Order, Option<NodeId>): Vote HollowTriangle "Not the leader",
+        Elsewhere(RequestId, Option<NodeId>): Vote HollowTriangle "Not the leader",
         /// To the store: read the document.
-        Load(Order, Token): Data Hexagon,
+        Load(RequestId, Token): Data Hexagon,
         /// The document.
-        Loaded(Order, Arc<Document>): Data Pill "Document",
+        Loaded(RequestId, Arc<Document>): Data Pill "Document",
         /// To the store: read one key.
-        Get(Order, Token, u64): Data Hexagon,
+        Get(RequestId, Token, u64): Data Hexagon,
         /// The key's value.
-        Value(Order, Option<u64>): Data HollowCircle,
+        Value(RequestId, Option<u64>): Data HollowCircle,
         /// To the store: replace the document. The number counts the writes under this token.
-        Put(Order, Token, u64, Arc<Document>): Append Square,
+        Put(RequestId, Token, u64, Arc<Document>): Append Square,
         /// The write is durable.
-        Stored(Order): Append TickSquare,
+        Stored(RequestId): Append TickSquare,
         /// The request is rejected, because the store has seen this newer token.
-        Fenced(Order, Token): Vote HollowTriangle,
+        Fenced(RequestId, Token): Vote HollowTriangle,
     } by hand
 }
 
@@ -99,19 +99,21 @@ impl Message for Lease {
         let node = |node: &Option<NodeId>| node.map_or(0, |node| u64::from(node.0) + 1);
         match self {
             Self::Log(message) => digest.add(message.digest()),
-            Self::Acquire(order) | Self::Stored(order) => digest.add(*order),
-            Self::Renew(order, token)
-            | Self::Granted(order, token)
-            | Self::Load(order, token)
-            | Self::Fenced(order, token) => digest.add(*order).add(*token),
-            Self::Refused(order, by) | Self::Elsewhere(order, by) => digest.add(*order).add(node(by)),
-            Self::Loaded(order, document) => digest.add(*order).add(document.word()),
-            Self::Get(order, token, key) => digest.add(*order).add(*token).add(*key),
-            Self::Value(order, value) => {
-                digest.add(*order).add(u64::from(value.is_some())).add(value.unwrap_or(0))
+            Self::Acquire(request_id) | Self::Stored(request_id) => digest.add(*request_id),
+            Self::Renew(request_id, token)
+            | Self::Granted(request_id, token)
+            | Self::Load(request_id, token)
+            | Self::Fenced(request_id, token) => digest.add(*request_id).add(*token),
+            Self::Refused(request_id, other) | Self::Elsewhere(request_id, other) => {
+                digest.add(*request_id).add(node(other))
             }
-            Self::Put(order, token, count, document) => {
-                digest.add(*order).add(*token).add(*count).add(document.word())
+            Self::Loaded(request_id, document) => digest.add(*request_id).add(document.word()),
+            Self::Get(request_id, token, key) => digest.add(*request_id).add(*token).add(*key),
+            Self::Value(request_id, value) => {
+                digest.add(*request_id).add(u64::from(value.is_some())).add(value.unwrap_or(0))
+            }
+            Self::Put(request_id, token, count, document) => {
+                digest.add(*request_id).add(*token).add(*count).add(document.word())
             }
         }
         .end()
@@ -130,7 +132,7 @@ impl Message for Lease {
 
 /// The store's durable state.
 #[derive(Clone, Debug, Default)]
-pub struct Kept {
+pub struct StoreState {
     /// The document.
     pub document: Arc<Document>,
     /// The highest token that it has seen.
@@ -145,7 +147,7 @@ pub struct Disk {
     /// A lock server's log.
     pub log: paxos::Disk,
     /// The store's state.
-    pub kept: Kept,
+    pub kept: StoreState,
 }
 
 /// One write to disk.
@@ -154,7 +156,7 @@ pub enum Write {
     /// A write to a lock server's log.
     Log(paxos::Write),
     /// The store's whole state.
-    Keep(Kept),
+    Keep(StoreState),
 }
 
 impl Storage for Disk {

@@ -1,7 +1,7 @@
 //! The node roles and their timers.
 
 use super::lock::Lock;
-use super::message::{Disk, Lease, Order, Token};
+use super::message::{Disk, Lease, RequestId, Token};
 use super::store::Store;
 use super::watch::Watch;
 use super::worker::Worker;
@@ -25,7 +25,7 @@ pub enum Timer {
     /// Worker: its lease may have expired.
     Lease,
     /// Worker: the write with this request id is ready to send.
-    Write(Order),
+    Write(RequestId),
 }
 
 roles! {

@@ -10,7 +10,7 @@ use netsplit_sim::time::Nanos;
 use super::message::{Document, Token};
 
 /// The number of leases, and of versions of the document, that are remembered.
-const KEPT: usize = 8;
+const CAPACITY: usize = 8;
 
 /// A lease, including its renewals.
 #[derive(Clone, Copy, Debug)]
@@ -31,7 +31,7 @@ impl Grants {
         match self.0.last_mut() {
             Some(last) if (last.holder, last.token) == (holder, token) => last.until = now + ttl,
             _ => {
-                self.0.drain(..self.0.len().saturating_sub(KEPT - 1));
+                self.0.drain(..self.0.len().saturating_sub(CAPACITY - 1));
                 self.0.push(Grant { holder, token, from: now, until: now + ttl });
             }
         }
@@ -88,7 +88,7 @@ impl StoreEvents {
         match self.versions.last_mut() {
             Some(last) if (last.token, last.is_stale) == (token, is_stale) => last.document = document,
             _ => {
-                self.versions.drain(..self.versions.len().saturating_sub(KEPT - 1));
+                self.versions.drain(..self.versions.len().saturating_sub(CAPACITY - 1));
                 self.versions.push(Version { from: now, token, is_stale, document });
             }
         }

@@ -7,10 +7,10 @@ use netsplit_sim::node::{Ctx, NodeId, NodeStatus};
 use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
-use super::message::{Disk, Kept, Lease, Token, Write};
+use super::message::{Disk, Lease, StoreState, Token, Write};
 use super::node::{Node, Timer};
 use super::recent::{LateRequest, StoreEvents};
-use super::{Config, Guard, Mistake, view};
+use super::{Config, Guard, PlantedBug, view};
 use netsplit_parts::declare::Role;
 use netsplit_parts::durable::Durable;
 use netsplit_parts::host::Envelope;
@@ -20,7 +20,7 @@ use netsplit_parts::host::Envelope;
 pub struct Store {
     config: Arc<Config>,
     /// Its durable state.
-    pub kept: Kept,
+    pub kept: StoreState,
     /// The number of writes accepted since it started, and the last one's token.
     pub accepted: (u64, Token),
     /// The number of requests rejected for an old token since it started.
@@ -36,7 +36,7 @@ impl Store {
     pub(super) fn new(config: Arc<Config>) -> Self {
         Self {
             config,
-            kept: Kept::default(),
+            kept: StoreState::default(),
             accepted: (0, 0),
             fenced: 0,
             stale: 0,
@@ -50,21 +50,21 @@ impl Store {
     fn answer(&mut self, to: NodeId, answer: Lease, ctx: &mut Ctx<'_, Node>) {
         if self.dirty {
             self.dirty = false;
-            let forgets = self.config.broken == Mistake::StoreForgets;
+            let forgets = self.config.broken == PlantedBug::StoreForgets;
             let token = if forgets { 0 } else { self.kept.token };
-            self.durable.write(Write::Keep(Kept { token, ..self.kept.clone() }), ctx);
+            self.durable.write(Write::Keep(StoreState { token, ..self.kept.clone() }), ctx);
         }
         if let Some((to, answer)) = self.durable.when_durable((to, answer), ctx) {
             ctx.send(to, Envelope::Server(answer));
         }
     }
 
-    fn hear(&mut self, from: NodeId, message: Lease, ctx: &mut Ctx<'_, Node>) {
+    fn handle_message(&mut self, from: NodeId, message: Lease, ctx: &mut Ctx<'_, Node>) {
         self.durable.retry(ctx);
-        let (order, token) = match &message {
-            Lease::Load(order, token) | Lease::Get(order, token, _) | Lease::Put(order, token, ..) => {
-                (*order, *token)
-            }
+        let (request_id, token) = match &message {
+            Lease::Load(request_id, token)
+            | Lease::Get(request_id, token, _)
+            | Lease::Put(request_id, token, ..) => (*request_id, *token),
             _ => return,
         };
         let newest = self.kept.token;
@@ -75,7 +75,7 @@ impl Store {
             ctx.notable(|| {
                 Text::new("lease-fenced").with("holder", from).with("token", token).with("newest", newest)
             });
-            return self.answer(from, Lease::Fenced(order, newest), ctx);
+            return self.answer(from, Lease::Fenced(request_id, newest), ctx);
         }
         // Any request, even a read, fences off older tokens.
         if token > newest {
@@ -83,7 +83,7 @@ impl Store {
             self.dirty = true;
         }
         let answer = match message {
-            Lease::Get(_, _, key) => Lease::Value(order, self.kept.document.values.get(&key).copied()),
+            Lease::Get(_, _, key) => Lease::Value(request_id, self.kept.document.values.get(&key).copied()),
             Lease::Put(_, _, count, document) => {
                 let last = self.kept.last.get_or_insert_with(from.0, || (0, 0));
                 // Skip a write that a later one from the same worker has overtaken, because that one includes
@@ -103,9 +103,9 @@ impl Store {
                     self.accepted = (self.accepted.0 + 1, token);
                     self.dirty = true;
                 }
-                Lease::Stored(order)
+                Lease::Stored(request_id)
             }
-            _ => Lease::Loaded(order, Arc::clone(&self.kept.document)),
+            _ => Lease::Loaded(request_id, Arc::clone(&self.kept.document)),
         };
         self.answer(from, answer, ctx);
     }
@@ -128,7 +128,7 @@ impl Role<Node> for Store {
 
     fn receive(&mut self, from: NodeId, message: Envelope<Lease>, ctx: &mut Ctx<'_, Node>) {
         if let Envelope::Server(message) = message {
-            self.hear(from, message, ctx);
+            self.handle_message(from, message, ctx);
         }
     }
 
@@ -146,7 +146,7 @@ impl Role<Node> for Store {
         Digest::new().add(self.kept.token).add(self.kept.document.word()).all(last).add(self.fenced).end()
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::store(self, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        view::store(self, status, detail)
     }
 }

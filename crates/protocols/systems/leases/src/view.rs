@@ -33,7 +33,7 @@ fn name(node: Option<NodeId>, none_id: &'static str) -> String {
     node.map_or_else(|| localized(none_id, &[]), |node| format!("n{}", node.0 + 1))
 }
 
-pub(super) fn worker(worker: &Worker, look: &NodeStatus, detail: Detail) -> NodeView {
+pub(super) fn worker(worker: &Worker, status: &NodeStatus, detail: Detail) -> NodeView {
     let role = if worker.token.is_some() { "role-holder" } else { "role-waiter" };
     let mut view = NodeView::new(Body::Ring, role);
     let Some(token) = worker.token else {
@@ -43,13 +43,17 @@ pub(super) fn worker(worker: &Worker, look: &NodeStatus, detail: Detail) -> Node
         }
         return view;
     };
-    let now = if worker.config.clock == Clock::Wall { look.clock } else { look.elapsed };
+    let now = if worker.config.clock == Clock::Wall { status.clock } else { status.elapsed };
     // Mark it as in doubt if its own clock says that the lease has expired.
-    view.mark = if now < worker.until { Mark::Leader } else { Mark::LeaderInDoubt };
+    view.mark = if now < worker.lease_expiry { Mark::Leader } else { Mark::LeaderInDoubt };
     view.hue = token as u32;
     if detail >= Detail::Card {
         view.caption = localized("phrase-token", &[("token", &token)]);
-        view.items.push(Item::Timer("lease-left", worker.until.saturating_sub(now), worker.config.ttl));
+        view.items.push(Item::Timer(
+            "lease-left",
+            worker.lease_expiry.saturating_sub(now),
+            worker.config.ttl,
+        ));
         view.items.push(Item::Fact("lease-token", token.to_string()));
         view.items.push(Item::Fact("lease-jobs", worker.jobs.len().to_string()));
         view.items.push(Item::Lasting(TimelineInterval {
@@ -57,20 +61,20 @@ pub(super) fn worker(worker: &Worker, look: &NodeStatus, detail: Detail) -> Node
             text: Text::new("lease-with-token").with("token", token),
             hue: token as u32,
             // Convert to wall clock time, even if the worker uses the monotonic clock.
-            until: Some((look.clock + worker.until).saturating_sub(now)),
+            until: Some((status.clock + worker.lease_expiry).saturating_sub(now)),
         }));
     }
     if detail == Detail::Full {
-        view.items.push(Item::Interval("lease", worker.began, worker.until));
+        view.items.push(Item::Interval("lease", worker.lease_start, worker.lease_expiry));
         view.items.push(Item::Fact("lease-rejected", worker.rejected.to_string()));
     }
     view
 }
 
-pub(super) fn lock(lock: &Lock, look: &NodeStatus, detail: Detail) -> NodeView {
-    let mut view = log_view(&lock.core, look, detail);
+pub(super) fn lock(lock: &Lock, status: &NodeStatus, detail: Detail) -> NodeView {
+    let mut view = log_view(&lock.core, status, detail);
     // The holder comes from replaying the decided log, so only a running server knows it.
-    if detail >= Detail::Card && look.up {
+    if detail >= Detail::Card && status.up {
         let holder = name(lock.holder.map(|(node, _)| node), "phrase-nobody");
         view.items.insert(0, Item::Fact("lease-holder", holder));
         view.items.insert(1, Item::Fact("lease-token", lock.token.to_string()));
@@ -78,19 +82,19 @@ pub(super) fn lock(lock: &Lock, look: &NodeStatus, detail: Detail) -> NodeView {
     view
 }
 
-pub(super) fn store(store: &Store, look: &NodeStatus, detail: Detail) -> NodeView {
+pub(super) fn store(store: &Store, status: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Backend, "role-store");
     view.hue = store.kept.token as u32;
     if detail == Detail::Dot {
         return view;
     }
     view.caption = localized("phrase-token", &[("token", &store.kept.token)]);
-    if look.up {
+    if status.up {
         view.items.push(Item::Fact("lease-fenced-count", store.fenced.to_string()));
         view.items.push(Item::Fact("lease-stale-count", store.stale.to_string()));
     }
     if detail == Detail::Full {
-        if look.up {
+        if status.up {
             view.items.push(Item::Fact("lease-writes", store.accepted.0.to_string()));
             view.items.extend(refused_writes_fact(store.refused()));
         }
@@ -103,28 +107,28 @@ pub(super) fn store(store: &Store, look: &NodeStatus, detail: Detail) -> NodeVie
 
 pub(super) fn cluster(nodes: &[(usize, &Node)], up: &[bool]) -> ClusterView {
     let mut view = ClusterView::default();
-    let (mut last, mut fenced, mut stale) = (0, 0, 0);
-    for (at, node) in nodes {
+    let (mut last_token, mut fenced, mut stale) = (0, 0, 0);
+    for (index, node) in nodes {
         match node {
             Node::Worker(worker) => {
-                if let Some(token) = worker.token.filter(|_| up[*at]) {
+                if let Some(token) = worker.token.filter(|_| up[*index]) {
                     view.bands.push((
                         "holders",
                         localized(
                             "phrase-node-token",
-                            &[("node", &format_args!("n{}", at + 1)), ("token", &token)],
+                            &[("node", &format_args!("n{}", index + 1)), ("token", &token)],
                         ),
                         token as u32,
                     ));
                 }
             }
-            Node::Lock(lock) => last = last.max(lock.token),
+            Node::Lock(lock) => last_token = last_token.max(lock.token),
             Node::Store(store) => (fenced, stale) = (store.fenced, store.stale),
         }
     }
     let measured = Measured {
         holders: view.bands.len() as f64,
-        token: last as f64,
+        token: last_token as f64,
         fenced: fenced as f64,
         stale: stale as f64,
     };

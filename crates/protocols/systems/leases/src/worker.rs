@@ -10,7 +10,7 @@ use netsplit_sim::small::Map;
 use netsplit_sim::time::{MICROSECOND, Nanos};
 use netsplit_sim::view::{Detail, NodeView, Text};
 
-use super::message::{Disk, Document, Lease, Order, Token};
+use super::message::{Disk, Document, Lease, RequestId, Token};
 use super::node::{Node, Timer};
 use super::{Clock, Config, Guard, view};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
@@ -19,10 +19,10 @@ use netsplit_parts::host::Envelope;
 
 /// An outstanding request to the lock service.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Asking {
-    order: Order,
+struct LeaseRequest {
+    request_id: RequestId,
     /// Its clock when it first sent the request. The lease runs from then.
-    since: Nanos,
+    sent_at: Nanos,
 }
 
 /// A worker.
@@ -31,25 +31,25 @@ pub struct Worker {
     pub(super) config: Arc<Config>,
     locks: Arc<[NodeId]>,
     store: NodeId,
-    orders: Order,
-    lock: usize,
-    asking: Option<Asking>,
+    last_request_id: RequestId,
+    lock_index: usize,
+    lease_request: Option<LeaseRequest>,
     /// Its token, while it believes that it holds the lease.
     pub token: Option<Token>,
     /// When the lease expires, by its own clock.
-    pub(super) until: Nanos,
-    pub(super) began: Nanos,
+    pub(super) lease_expiry: Nanos,
+    pub(super) lease_start: Nanos,
     timer: Option<TimerId>,
-    loading: Option<Order>,
+    load_request: Option<RequestId>,
     document: Option<Document>,
     /// Writes sent under this token.
-    count: u64,
+    write_count: u64,
     /// The last known lease holder.
     pub(super) holder: Option<NodeId>,
     /// Client requests that wait for the store, by request id.
-    open: Map<Order, Request>,
+    awaiting_store: Map<RequestId, Request>,
     /// Writes in progress, each with the token under which it began.
-    pub(super) jobs: Map<Order, (Request, Token)>,
+    pub(super) jobs: Map<RequestId, (Request, Token)>,
     /// The number of its requests that the store rejected since it started.
     pub rejected: u64,
     /// The token that it last gave up, and when (ns of elapsed time).
@@ -62,18 +62,18 @@ impl Worker {
             config,
             locks,
             store,
-            orders: 0,
-            lock: 0,
-            asking: None,
+            last_request_id: 0,
+            lock_index: 0,
+            lease_request: None,
             token: None,
-            until: 0,
-            began: 0,
+            lease_expiry: 0,
+            lease_start: 0,
             timer: None,
-            loading: None,
+            load_request: None,
             document: None,
-            count: 0,
+            write_count: 0,
             holder: None,
-            open: Map::new(),
+            awaiting_store: Map::new(),
             jobs: Map::new(),
             rejected: 0,
             given_up: DisplayOnly(None),
@@ -85,67 +85,71 @@ impl Worker {
         if self.config.clock == Clock::Wall { ctx.clock() } else { ctx.elapsed() }
     }
 
-    fn order(&mut self) -> Order {
-        self.orders += 1;
-        self.orders
+    fn next_request_id(&mut self) -> RequestId {
+        self.last_request_id += 1;
+        self.last_request_id
     }
 
     // ---- the lease ----
 
     /// Asks the lock service to grant or renew the lease. A retry reuses the request id.
-    fn ask(&mut self, ctx: &mut Ctx<'_, Node>) {
-        let asking = match self.asking {
-            Some(asking) => asking,
-            None => Asking { order: self.order(), since: self.now(ctx) },
+    fn request_lease(&mut self, ctx: &mut Ctx<'_, Node>) {
+        let lease_request = match self.lease_request {
+            Some(lease_request) => lease_request,
+            None => LeaseRequest { request_id: self.next_request_id(), sent_at: self.now(ctx) },
         };
-        self.asking = Some(asking);
+        self.lease_request = Some(lease_request);
         let message = match self.token {
-            Some(token) => Lease::Renew(asking.order, token),
-            None => Lease::Acquire(asking.order),
+            Some(token) => Lease::Renew(lease_request.request_id, token),
+            None => Lease::Acquire(lease_request.request_id),
         };
-        ctx.send(self.locks[self.lock], Envelope::Server(message));
+        ctx.send(self.locks[self.lock_index], Envelope::Server(message));
     }
 
     /// Handles the poll timer.
     fn poll(&mut self, ctx: &mut Ctx<'_, Node>) {
-        if self.asking.is_some() {
+        if self.lease_request.is_some() {
             // The last request got no reply, so try the next lock server.
-            self.lock = (self.lock + 1) % self.locks.len();
+            self.lock_index = (self.lock_index + 1) % self.locks.len();
         }
         // The holder renews after a third of the lease.
-        let rests = self.token.is_some() && self.now(ctx) < self.began + self.config.ttl / 3;
-        if !rests || self.asking.is_some() {
-            self.ask(ctx);
+        let is_lease_fresh = self.token.is_some() && self.now(ctx) < self.lease_start + self.config.ttl / 3;
+        if !is_lease_fresh || self.lease_request.is_some() {
+            self.request_lease(ctx);
         }
         if let (Some(token), None) = (self.token, &self.document) {
-            let order = self.order();
-            self.loading = Some(order);
-            ctx.send(self.store, Envelope::Server(Lease::Load(order, token)));
+            let request_id = self.next_request_id();
+            self.load_request = Some(request_id);
+            ctx.send(self.store, Envelope::Server(Lease::Load(request_id, token)));
         }
         ctx.set_timer(self.config.poll, Timer::Poll);
     }
 
-    fn granted(&mut self, order: Order, token: Token, ctx: &mut Ctx<'_, Node>) {
-        let Some(asking) = self.asking.filter(|asking| asking.order == order) else { return };
-        self.asking = None;
-        self.began = asking.since;
-        self.until = asking.since.saturating_add(self.config.ttl);
-        if self.now(ctx) >= self.until {
-            return self.lose(ctx);
+    fn handle_grant(&mut self, request_id: RequestId, token: Token, ctx: &mut Ctx<'_, Node>) {
+        let Some(lease_request) =
+            self.lease_request.filter(|lease_request| lease_request.request_id == request_id)
+        else {
+            return;
+        };
+        self.lease_request = None;
+        self.lease_start = lease_request.sent_at;
+        self.lease_expiry = lease_request.sent_at.saturating_add(self.config.ttl);
+        if self.now(ctx) >= self.lease_expiry {
+            return self.give_up_lease(ctx);
         }
         if self.token != Some(token) {
             ctx.notable(|| Text::new("lease-holds").with("token", token));
             self.token = Some(token);
             self.holder = Some(ctx.me());
-            (self.count, self.document) = (0, None);
-            let order = self.order();
-            self.loading = Some(order);
-            ctx.send(self.store, Envelope::Server(Lease::Load(order, token)));
+            (self.write_count, self.document) = (0, None);
+            let request_id = self.next_request_id();
+            self.load_request = Some(request_id);
+            ctx.send(self.store, Envelope::Server(Lease::Load(request_id, token)));
         }
-        self.watch(ctx);
+        self.set_expiry_timer(ctx);
     }
 
-    fn watch(&mut self, ctx: &mut Ctx<'_, Node>) {
+    fn set_expiry_timer(&mut self, ctx: &mut Ctx<'_, Node>) {
         if let Some(timer) = self.timer.take() {
             ctx.cancel(timer);
         }
@@ -153,35 +157,35 @@ impl Worker {
             return;
         }
         // Always wait a little, because a timer on a fast clock may fire a nanosecond early.
-        let left = self.until.saturating_sub(self.now(ctx)).max(MICROSECOND);
-        self.timer = Some(ctx.set_timer(left, Timer::Lease));
+        let remaining = self.lease_expiry.saturating_sub(self.now(ctx)).max(MICROSECOND);
+        self.timer = Some(ctx.set_timer(remaining, Timer::Lease));
     }
 
     /// Handles the lease timer. It checks the clock again, because the clock may have jumped.
-    fn run_out(&mut self, ctx: &mut Ctx<'_, Node>) {
+    fn check_expiry(&mut self, ctx: &mut Ctx<'_, Node>) {
         self.timer = None;
-        if self.token.is_some() && self.now(ctx) >= self.until {
-            self.lose(ctx);
+        if self.token.is_some() && self.now(ctx) >= self.lease_expiry {
+            self.give_up_lease(ctx);
         } else if self.token.is_some() {
-            self.watch(ctx);
+            self.set_expiry_timer(ctx);
         }
     }
 
-    fn lose(&mut self, ctx: &mut Ctx<'_, Node>) {
+    fn give_up_lease(&mut self, ctx: &mut Ctx<'_, Node>) {
         if let Some(token) = self.token.take() {
             self.given_up.0 = Some((token, ctx.elapsed()));
             ctx.notable(|| Text::new("lease-lost").with("token", token));
         }
-        self.asking = None;
-        self.loading = None;
+        self.lease_request = None;
+        self.load_request = None;
         self.holder = None;
     }
 
     // ---- clients ----
 
-    fn request(&mut self, request: Request, ctx: &mut Ctx<'_, Node>) {
-        if self.config.guard == Guard::Check && self.token.is_some() && self.now(ctx) >= self.until {
-            self.lose(ctx);
+    fn handle_request(&mut self, request: Request, ctx: &mut Ctx<'_, Node>) {
+        if self.config.guard == Guard::Check && self.token.is_some() && self.now(ctx) >= self.lease_expiry {
+            self.give_up_lease(ctx);
         }
         let Some(token) = self.token.filter(|_| self.document.is_some()) else {
             let holder = self.holder.filter(|holder| *holder != ctx.me());
@@ -189,33 +193,33 @@ impl Worker {
                 holder.map_or(Answer::Refused(Cause::Unavailable), |holder| Answer::Redirect(Some(holder)));
             return reply(&request, answer, ctx);
         };
-        let order = self.order();
+        let request_id = self.next_request_id();
         let operation = request.operation;
         match operation.function {
             Function::Write if self.config.gap > 0 => {
                 // The lease was checked above, but the write goes out later. A pause in this gap defeats the
                 // check.
-                self.jobs.insert(order, (request, token));
-                ctx.set_timer(self.config.gap, Timer::Write(order));
+                self.jobs.insert(request_id, (request, token));
+                ctx.set_timer(self.config.gap, Timer::Write(request_id));
             }
-            Function::Write => self.write(order, request, token, ctx),
+            Function::Write => self.write(request_id, request, token, ctx),
             Function::Read => {
-                self.open.insert(order, request);
-                ctx.send(self.store, Envelope::Server(Lease::Get(order, token, operation.key)));
+                self.awaiting_store.insert(request_id, request);
+                ctx.send(self.store, Envelope::Server(Lease::Get(request_id, token, operation.key)));
             }
             _ => reply(&request, Answer::Refused(Cause::Unavailable), ctx),
         }
     }
 
-    fn worked(&mut self, order: Order, ctx: &mut Ctx<'_, Node>) {
-        if let Some((request, token)) = self.jobs.remove(&order) {
-            self.write(order, request, token, ctx);
+    fn finish_job(&mut self, request_id: RequestId, ctx: &mut Ctx<'_, Node>) {
+        if let Some((request, token)) = self.jobs.remove(&request_id) {
+            self.write(request_id, request, token, ctx);
         }
     }
 
-    fn write(&mut self, order: Order, request: Request, token: Token, ctx: &mut Ctx<'_, Node>) {
+    fn write(&mut self, request_id: RequestId, request: Request, token: Token, ctx: &mut Ctx<'_, Node>) {
         let Some(document) = &mut self.document else { return };
-        if self.token.is_some_and(|now| now != token) {
+        if self.token.is_some_and(|current| current != token) {
             // The write began under an earlier lease than the one that loaded this document.
             return reply(&request, Answer::Refused(Cause::Unavailable), ctx);
         }
@@ -223,47 +227,54 @@ impl Worker {
         if !document.write(request.client, operation.number, operation.key, operation.value) {
             return reply(&request, Answer::Refused(Cause::Error), ctx);
         }
-        self.count += 1;
+        self.write_count += 1;
         let document = Arc::new(document.clone());
-        self.open.insert(order, request);
-        ctx.send(self.store, Envelope::Server(Lease::Put(order, token, self.count, document)));
+        self.awaiting_store.insert(request_id, request);
+        ctx.send(self.store, Envelope::Server(Lease::Put(request_id, token, self.write_count, document)));
     }
 
-    fn hear(&mut self, from: NodeId, message: Lease, ctx: &mut Ctx<'_, Node>) {
+    fn handle_message(&mut self, from: NodeId, message: Lease, ctx: &mut Ctx<'_, Node>) {
         match message {
-            Lease::Granted(order, token) => self.granted(order, token, ctx),
-            Lease::Refused(order, holder) if self.asking.is_some_and(|asking| asking.order == order) => {
-                self.lose(ctx);
+            Lease::Granted(request_id, token) => self.handle_grant(request_id, token, ctx),
+            Lease::Refused(request_id, holder)
+                if self.lease_request.is_some_and(|lease_request| lease_request.request_id == request_id) =>
+            {
+                self.give_up_lease(ctx);
                 self.holder = holder;
             }
-            Lease::Elsewhere(order, leader) => {
-                let known = leader.and_then(|leader| self.locks.iter().position(|lock| *lock == leader));
-                let new = known.filter(|at| *at != self.lock && self.locks[self.lock] == from);
-                if let (Some(at), true) = (new, self.asking.is_some_and(|asking| asking.order == order)) {
-                    self.lock = at;
-                    self.ask(ctx);
+            Lease::Elsewhere(request_id, leader) => {
+                let leader_index =
+                    leader.and_then(|leader| self.locks.iter().position(|lock| *lock == leader));
+                let new = leader_index
+                    .filter(|index| *index != self.lock_index && self.locks[self.lock_index] == from);
+                if let (Some(index), true) = (
+                    new,
+                    self.lease_request.is_some_and(|lease_request| lease_request.request_id == request_id),
+                ) {
+                    self.lock_index = index;
+                    self.request_lease(ctx);
                 }
             }
-            Lease::Loaded(order, document) if self.loading == Some(order) => {
-                self.loading = None;
+            Lease::Loaded(request_id, document) if self.load_request == Some(request_id) => {
+                self.load_request = None;
                 self.document = Some(Document::clone(&document));
             }
-            Lease::Value(order, value) => {
-                if let Some(request) = self.open.remove(&order) {
+            Lease::Value(request_id, value) => {
+                if let Some(request) = self.awaiting_store.remove(&request_id) {
                     reply(&request, Answer::Ok(value), ctx);
                 }
             }
-            Lease::Stored(order) => {
-                if let Some(request) = self.open.remove(&order) {
+            Lease::Stored(request_id) => {
+                if let Some(request) = self.awaiting_store.remove(&request_id) {
                     reply(&request, Answer::Ok(None), ctx);
                 }
             }
-            Lease::Fenced(order, newest) => {
+            Lease::Fenced(request_id, newest) => {
                 self.rejected += 1;
                 if self.token.is_some_and(|token| token < newest) {
-                    self.lose(ctx);
+                    self.give_up_lease(ctx);
                 }
-                if let Some(request) = self.open.remove(&order) {
+                if let Some(request) = self.awaiting_store.remove(&request_id) {
                     reply(&request, Answer::Refused(Cause::Unavailable), ctx);
                 }
             }
@@ -275,23 +286,23 @@ impl Worker {
 impl Role<Node> for Worker {
     fn start(&mut self, _: &Disk, ctx: &mut Ctx<'_, Node>) {
         // Request ids are unique across incarnations.
-        self.orders = u64::from(ctx.incarnation()) << 32;
+        self.last_request_id = u64::from(ctx.incarnation()) << 32;
         ctx.set_timer(if ctx.incarnation() == 0 { self.config.join } else { 0 }, Timer::Poll);
     }
 
     fn receive(&mut self, from: NodeId, message: Envelope<Lease>, ctx: &mut Ctx<'_, Node>) {
         match message {
-            Envelope::Client(ClientMessage::Request(request)) => self.request(request, ctx),
+            Envelope::Client(ClientMessage::Request(request)) => self.handle_request(request, ctx),
             Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
-            Envelope::Server(message) => self.hear(from, message, ctx),
+            Envelope::Server(message) => self.handle_message(from, message, ctx),
         }
     }
 
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Node>) {
         match timer {
             Timer::Poll => self.poll(ctx),
-            Timer::Lease => self.run_out(ctx),
-            Timer::Write(order) => self.worked(order, ctx),
+            Timer::Lease => self.check_expiry(ctx),
+            Timer::Write(request_id) => self.finish_job(request_id, ctx),
             Timer::Log(_) | Timer::Expire(..) => {}
         }
     }
@@ -304,17 +315,17 @@ impl Role<Node> for Worker {
         let document = self.document.as_ref().map_or(0, Document::word);
         Digest::new()
             .add(self.token.map_or(0, |token| token + 1))
-            .add(self.until)
-            .add(self.orders)
-            .add(self.count)
+            .add(self.lease_expiry)
+            .add(self.last_request_id)
+            .add(self.write_count)
             .add(document)
-            .all(self.open.keys().copied())
+            .all(self.awaiting_store.keys().copied())
             .all(self.jobs.keys().copied())
             .end()
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::worker(self, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        view::worker(self, status, detail)
     }
 }
 

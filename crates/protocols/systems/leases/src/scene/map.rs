@@ -29,7 +29,7 @@ pub(super) fn add_to(
         text!("scene-leases-ignores-tokens")
     };
     scene.control =
-        nodes.iter().filter(|(_, it)| it.lock().is_some()).map(|(node, _)| *node as u32).collect();
+        nodes.iter().filter(|(_, member)| member.lock().is_some()).map(|(node, _)| *node as u32).collect();
     scene.columns = vec![
         Group::boxed("workers", text!("scene-leases-workers"))
             .nodes(cluster.workers.iter().map(|(node, _)| *node))

@@ -35,8 +35,9 @@ pub(crate) fn scene(
     context: &SceneContext<'_>,
 ) -> Scene {
     let mut scene = Scene::default();
-    let workers: Vec<_> = nodes.iter().filter_map(|(node, it)| Some((*node as u32, it.worker()?))).collect();
-    let store = nodes.iter().find_map(|(node, it)| Some((*node as u32, it.store()?)));
+    let workers: Vec<_> =
+        nodes.iter().filter_map(|(node, member)| Some((*node as u32, member.worker()?))).collect();
+    let store = nodes.iter().find_map(|(node, member)| Some((*node as u32, member.store()?)));
     let (Some(&(_, first)), Some(store)) = (workers.first(), store) else { return scene };
     let cluster = Cluster { workers, store, grants: grants(nodes, context), config: &first.config, context };
     map::add_to(&mut scene, &cluster, nodes, clients);
@@ -52,7 +53,7 @@ pub(crate) fn scene(
 
 /// The leases as seen by the lock server that has applied the most of the log and has run for the longest.
 fn grants(nodes: &[(usize, &Node)], context: &SceneContext<'_>) -> Vec<Grant> {
-    let locks = nodes.iter().filter_map(|(node, it)| Some((*node as u32, it.lock()?)));
+    let locks = nodes.iter().filter_map(|(node, member)| Some((*node as u32, member.lock()?)));
     let running = locks.filter(|(node, _)| context.is_up(*node));
     let best = running.max_by_key(|(node, lock)| (lock.core.decided(), context.status(*node).elapsed));
     let Some((node, lock)) = best else { return Vec::new() };
@@ -87,8 +88,11 @@ fn hue(token: Token) -> u32 {
 /// Formats a document's first values, such as "x = 2". Keys that a user has named come first.
 fn summary(document: &Document, keys: usize) -> String {
     let is_named = |(key, _): &(&u64, &u64)| is_name(**key);
-    let values =
-        document.values.iter().filter(is_named).chain(document.values.iter().filter(|it| !is_named(it)));
+    let values = document
+        .values
+        .iter()
+        .filter(is_named)
+        .chain(document.values.iter().filter(|entry| !is_named(entry)));
     let values =
         values.take(keys).map(|(key, value)| format!("{} = {}", format_key(*key), format_value(*value)));
     values.collect::<Vec<_>>().join(", ")

@@ -5,7 +5,7 @@ use netsplit_testkit::results;
 use netsplit_testkit::stories::{run_and_check, story};
 
 #[test]
-fn the_client_who_woke_up_late() {
+fn only_fencing_stops_a_paused_holder() {
     for (id, stale, expected) in [
         ("late-client-none", 2, Grade::NeverPromised),
         ("late-client-check", 1, Grade::NeverPromised),
@@ -18,7 +18,7 @@ fn the_client_who_woke_up_late() {
             "{id}"
         );
         let log = x.event_log().page(None, 100_000, 0).rows;
-        let said = log.iter().any(|row| row.sentence.contains("token 33 is older than token 34"));
-        assert_eq!(said, stale == 0, "{id}");
+        let is_logged = log.iter().any(|row| row.sentence.contains("token 33 is older than token 34"));
+        assert_eq!(is_logged, stale == 0, "{id}");
     }
 }
