@@ -8,6 +8,7 @@
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
 mod capabilities;
+mod compat;
 mod message;
 mod scene;
 mod server;
@@ -22,6 +23,7 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::CAPABILITIES;
+pub use compat::*;
 pub use message::Bully;
 pub use server::{Phase, Server};
 pub use watch::Watch;
@@ -71,13 +73,13 @@ parameters! {
         patience: Nanos = duration(SECOND, MILLISECOND, 3600 * SECOND),
         timeout: Nanos = duration(200 * MILLISECOND, MILLISECOND, 60 * SECOND),
         service: Nanos = SERVICE_TIME,
-        broken: Mistake = Mistake::OPTION.in_group("broken"),
+        broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
     }
 }
 
 choices! {
     /// A planted bug.
-    pub enum Mistake {
+    pub enum PlantedBug {
         /// The correct algorithm.
         Nothing = "none",
         /// A node that starts an election announces itself without waiting for answers.

@@ -28,7 +28,7 @@ impl Message for Bully {
     }
     /// Written out instead of derived, so that existing trace hashes stay the same.
     fn digest(&self) -> u64 {
-        let whom = if let Self::Follows(Some(node)) = self { u64::from(node.0) + 1 } else { 0 };
-        digest::of(&[u64::from(self.kind()), whom])
+        let coordinator_id = if let Self::Follows(Some(node)) = self { u64::from(node.0) + 1 } else { 0 };
+        digest::of(&[u64::from(self.kind()), coordinator_id])
     }
 }

@@ -10,8 +10,8 @@ use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Body, ClusterView, Detail, Item, Mark, NodeView, Text, localized};
 
 use super::message::Bully;
-use super::watch::names;
-use super::{Config, Mistake, scene};
+use super::watch::node_name;
+use super::{Config, PlantedBug, scene};
 use netsplit_parts::client::{Answer, Client, ClientMessage, Reply, Request};
 use netsplit_parts::declare::gauge;
 use netsplit_parts::host::{ClientTotals, Envelope, Overview};
@@ -45,7 +45,7 @@ pub enum Phase {
 pub struct Server {
     config: Arc<Config>,
     pub(super) me: NodeId,
-    count: u32,
+    node_count: u32,
     /// The node that this one regards as coordinator, which may be itself.
     pub coordinator: Option<NodeId>,
     /// The current phase.
@@ -61,15 +61,17 @@ pub struct Server {
     pub now: Nanos,
     jobs: u64,
     timer: Option<TimerId>,
-    armed: (Nanos, Nanos),
+    /// When the timer was set (local elapsed time, ns).
+    timer_set_at: Nanos,
+    timer_delay: Nanos,
 }
 
 impl Server {
-    pub(super) fn new(config: Arc<Config>, me: NodeId, count: u32) -> Self {
+    pub(super) fn new(config: Arc<Config>, me: NodeId, node_count: u32) -> Self {
         Self {
             config,
             me,
-            count,
+            node_count,
             coordinator: None,
             phase: Phase::Normal,
             elections: 0,
@@ -78,7 +80,8 @@ impl Server {
             now: 0,
             jobs: 0,
             timer: None,
-            armed: (0, 0),
+            timer_set_at: 0,
+            timer_delay: 0,
         }
     }
 
@@ -90,20 +93,20 @@ impl Server {
 
     /// An upper bound on the time from the last crash or restart until all nodes agree. It covers detecting
     /// the failure, repeating interrupted elections, and the check that finds nodes with another coordinator.
-    pub(super) fn settles(&self) -> Nanos {
+    pub(super) fn convergence_time(&self) -> Nanos {
         2 * (self.config.patience + self.config.check) + 8 * self.config.timeout
     }
 
     /// Resets the node's only timer, whose meaning depends on the phase.
-    fn arm(&mut self, delay: Nanos, ctx: &mut Ctx<'_, Self>) {
+    fn restart_timer(&mut self, delay: Nanos, ctx: &mut Ctx<'_, Self>) {
         if let Some(timer) = self.timer.take() {
             ctx.cancel(timer);
         }
-        self.armed = (ctx.elapsed(), delay);
+        (self.timer_set_at, self.timer_delay) = (ctx.elapsed(), delay);
         self.timer = Some(ctx.set_timer(delay, ()));
     }
 
-    fn tell(&mut self, to: NodeId, message: Bully, ctx: &mut Ctx<'_, Self>) {
+    fn send_to(&mut self, to: NodeId, message: Bully, ctx: &mut Ctx<'_, Self>) {
         match message {
             Bully::Election => self.sent[0] += 1,
             Bully::Answer => self.sent[1] += 1,
@@ -113,19 +116,19 @@ impl Server {
         ctx.send(to, Envelope::Server(message));
     }
 
-    fn elect(&mut self, ctx: &mut Ctx<'_, Self>) {
+    fn start_election(&mut self, ctx: &mut Ctx<'_, Self>) {
         self.elections += 1;
         self.evidence = ctx.elapsed();
         self.coordinator = None;
         self.phase = Phase::Asking;
-        if self.me.0 + 1 == self.count || self.config.broken == Mistake::NoWait {
+        if self.me.0 + 1 == self.node_count || self.config.broken == PlantedBug::NoWait {
             return self.announce(ctx);
         }
         ctx.note(|| Text::new("bully-elects"));
-        for higher in self.me.0 + 1..self.count {
-            self.tell(NodeId(higher), Bully::Election, ctx);
+        for higher in self.me.0 + 1..self.node_count {
+            self.send_to(NodeId(higher), Bully::Election, ctx);
         }
-        self.arm(self.config.timeout, ctx);
+        self.restart_timer(self.config.timeout, ctx);
     }
 
     fn announce(&mut self, ctx: &mut Ctx<'_, Self>) {
@@ -133,9 +136,9 @@ impl Server {
         self.phase = Phase::Normal;
         ctx.notable(|| Text::new("bully-coordinates"));
         for lower in 0..self.me.0 {
-            self.tell(NodeId(lower), Bully::Coordinator, ctx);
+            self.send_to(NodeId(lower), Bully::Coordinator, ctx);
         }
-        self.arm(self.config.check, ctx);
+        self.restart_timer(self.config.check, ctx);
     }
 
     fn follow(&mut self, coordinator: NodeId, ctx: &mut Ctx<'_, Self>) {
@@ -145,15 +148,15 @@ impl Server {
         self.coordinator = Some(coordinator);
         self.phase = Phase::Normal;
         self.evidence = ctx.elapsed();
-        self.arm(self.config.patience, ctx);
+        self.restart_timer(self.config.patience, ctx);
     }
 
     fn handle(&mut self, from: NodeId, message: Bully, ctx: &mut Ctx<'_, Self>) {
         match message {
             Bully::Election => {
-                self.tell(from, Bully::Answer, ctx);
+                self.send_to(from, Bully::Answer, ctx);
                 if self.phase == Phase::Normal {
-                    self.elect(ctx);
+                    self.start_election(ctx);
                 }
             }
             Bully::Answer => {
@@ -161,27 +164,27 @@ impl Server {
                     self.phase = Phase::Awaiting;
                     // The higher node may have to wait for answers itself, and its announcement takes time to
                     // arrive.
-                    self.arm(self.config.timeout.saturating_mul(2), ctx);
+                    self.restart_timer(self.config.timeout.saturating_mul(2), ctx);
                 }
             }
             Bully::Coordinator => self.follow(from, ctx),
             Bully::Check => {
                 if self.coordinator == Some(from) {
                     self.evidence = ctx.elapsed();
-                    self.arm(self.config.patience, ctx);
+                    self.restart_timer(self.config.patience, ctx);
                 }
-                self.tell(from, Bully::Follows(self.coordinator), ctx);
+                self.send_to(from, Bully::Follows(self.coordinator), ctx);
             }
-            Bully::Follows(whom) => {
-                if self.coordinates() && whom.is_some_and(|whom| whom != self.me) {
+            Bully::Follows(followed) => {
+                if self.coordinates() && followed.is_some_and(|followed| followed != self.me) {
                     ctx.note(|| Text::new("bully-not-followed").with("node", from));
-                    self.elect(ctx);
+                    self.start_election(ctx);
                 }
             }
         }
     }
 
-    fn request(&mut self, request: &Request, ctx: &mut Ctx<'_, Self>) {
+    fn handle_request(&mut self, request: &Request, ctx: &mut Ctx<'_, Self>) {
         let answer = match self.coordinator {
             Some(coordinator) if coordinator == self.me => {
                 self.jobs += 1;
@@ -203,13 +206,13 @@ impl Node for Server {
 
     fn start(&mut self, (): &(), ctx: &mut Ctx<'_, Self>) {
         self.now = ctx.elapsed();
-        self.elect(ctx);
+        self.start_election(ctx);
     }
 
     fn receive(&mut self, from: NodeId, message: Envelope<Bully>, ctx: &mut Ctx<'_, Self>) {
         self.now = ctx.elapsed();
         match message {
-            Envelope::Client(ClientMessage::Request(request)) => self.request(&request, ctx),
+            Envelope::Client(ClientMessage::Request(request)) => self.handle_request(&request, ctx),
             Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
             Envelope::Server(message) => self.handle(from, message, ctx),
         }
@@ -220,22 +223,22 @@ impl Node for Server {
         self.now = ctx.elapsed();
         match self.phase {
             Phase::Asking => self.announce(ctx),
-            Phase::Awaiting => self.elect(ctx),
+            Phase::Awaiting => self.start_election(ctx),
             Phase::Normal if self.coordinates() => {
                 let me = self.me.0;
-                for other in (0..self.count).filter(|other| *other != me) {
-                    self.tell(NodeId(other), Bully::Check, ctx);
+                for other in (0..self.node_count).filter(|other| *other != me) {
+                    self.send_to(NodeId(other), Bully::Check, ctx);
                 }
-                self.arm(self.config.check, ctx);
+                self.restart_timer(self.config.check, ctx);
             }
             Phase::Normal => {
                 let missed = self.coordinator.unwrap_or_default();
                 ctx.note(|| Text::new("bully-misses").with("coordinator", missed));
                 // The failed coordinator is the only higher node, so no election messages are needed.
-                if missed.0 + 1 == self.count && self.me.0 + 1 == missed.0 {
+                if missed.0 + 1 == self.node_count && self.me.0 + 1 == missed.0 {
                     self.announce(ctx);
                 } else {
-                    self.elect(ctx);
+                    self.start_election(ctx);
                 }
             }
         }
@@ -246,11 +249,17 @@ impl Node for Server {
     }
 
     fn digest(&self) -> u64 {
-        let whom = self.coordinator.map_or(0, |node| u64::from(node.0) + 1);
-        Digest::new().add(whom).add(self.phase as u64).add(self.elections).all(self.sent).add(self.jobs).end()
+        let coordinator_id = self.coordinator.map_or(0, |node| u64::from(node.0) + 1);
+        Digest::new()
+            .add(coordinator_id)
+            .add(self.phase as u64)
+            .add(self.elections)
+            .all(self.sent)
+            .add(self.jobs)
+            .end()
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
         let (role, mark) = match self.phase {
             Phase::Normal if self.coordinates() => ("role-coordinator", Mark::Leader),
             Phase::Normal => ("role-member", Mark::None),
@@ -262,7 +271,7 @@ impl Node for Server {
         if detail == Detail::Dot {
             return view;
         }
-        let follows = self.coordinator.map_or_else(|| localized("phrase-nobody", &[]), names);
+        let follows = self.coordinator.map_or_else(|| localized("phrase-nobody", &[]), node_name);
         view.caption = match self.phase {
             // The crown already marks the coordinator, so it needs no caption.
             Phase::Normal if self.coordinates() => String::new(),
@@ -271,9 +280,9 @@ impl Node for Server {
             Phase::Asking => localized("phrase-asks", &[]),
             Phase::Awaiting => localized("phrase-was-answered", &[]),
         };
-        if !self.coordinates() && self.armed.1 > 0 {
-            let left = self.armed.1.saturating_sub(look.elapsed.saturating_sub(self.armed.0));
-            view.items.push(Item::Timer("bully-timer", left, self.armed.1));
+        if !self.coordinates() && self.timer_delay > 0 {
+            let remaining = self.timer_delay.saturating_sub(status.elapsed.saturating_sub(self.timer_set_at));
+            view.items.push(Item::Timer("bully-timer", remaining, self.timer_delay));
         }
         view.items.push(Item::Fact("bully-follows", follows));
         view.items.push(Item::Fact("bully-jobs", self.jobs.to_string()));
@@ -297,11 +306,11 @@ impl Overview for Server {
 
     fn overview(servers: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         let mut view = ClusterView::default();
-        let live = servers.iter().filter(|(at, _)| up[*at]);
+        let live = servers.iter().filter(|(index, _)| up[*index]);
         let mut electing = 0;
-        for (at, server) in live {
+        for (index, server) in live {
             if server.coordinates() {
-                view.bands.push(("coordinators", names(NodeId(*at as u32)), *at as u32 + 1));
+                view.bands.push(("coordinators", node_name(NodeId(*index as u32)), *index as u32 + 1));
             }
             electing += u32::from(server.phase != Phase::Normal);
         }

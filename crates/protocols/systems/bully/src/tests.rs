@@ -12,27 +12,27 @@ fn third_of_five() -> Server {
 }
 
 #[test]
-fn it_asks_the_higher_ones_and_coordinates_if_nobody_answers() {
-    let (mut bench, began) = Bench::new(&third_of_five(), NodeId(2), 5);
+fn a_node_becomes_coordinator_if_no_higher_node_answers() {
+    let (mut bench, started) = Bench::new(&third_of_five(), NodeId(2), 5);
     let election = Envelope::Server(Bully::Election);
-    assert_eq!(began.sent, [(NodeId(3), election.clone()), (NodeId(4), election)]);
-    assert_eq!(began.set, [(200 * MILLISECOND, ())]);
+    assert_eq!(started.sent, [(NodeId(3), election.clone()), (NodeId(4), election)]);
+    assert_eq!(started.set, [(200 * MILLISECOND, ())]);
 
-    let told = bench.fire(200 * MILLISECOND, ());
+    let announced = bench.fire(200 * MILLISECOND, ());
     let coordinator = Envelope::Server(Bully::Coordinator);
-    assert_eq!(told.sent, [(NodeId(0), coordinator.clone()), (NodeId(1), coordinator)]);
+    assert_eq!(announced.sent, [(NodeId(0), coordinator.clone()), (NodeId(1), coordinator)]);
     assert!(bench.node().coordinates());
 }
 
 #[test]
-fn whom_a_higher_one_answers_waits_for_its_word_and_follows() {
+fn an_answered_node_waits_for_the_announcement_and_follows() {
     let (mut bench, _) = Bench::new(&third_of_five(), NodeId(2), 5);
-    let waits = bench.receive(NodeId(4), Envelope::Server(Bully::Answer));
-    assert!(waits.sent.is_empty());
-    assert_eq!(waits.set, [(400 * MILLISECOND, ())]);
+    let answered = bench.receive(NodeId(4), Envelope::Server(Bully::Answer));
+    assert!(answered.sent.is_empty());
+    assert_eq!(answered.set, [(400 * MILLISECOND, ())]);
     bench.receive(NodeId(4), Envelope::Server(Bully::Coordinator));
     assert_eq!(bench.node().coordinator, Some(NodeId(4)));
     // The coordinator goes silent, so a new election starts.
-    let misses = bench.fire(SECOND, ());
-    assert_eq!(misses.sent.len(), 2);
+    let timed_out = bench.fire(SECOND, ());
+    assert_eq!(timed_out.sent.len(), 2);
 }

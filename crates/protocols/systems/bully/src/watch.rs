@@ -12,14 +12,15 @@ use netsplit_parts::stability::StabilityTracker;
 
 /// A node's state after its last event.
 #[derive(Clone, Copy, Debug, Default)]
-struct Seen {
+struct NodeState {
     up: bool,
     /// The number of the event that started this incarnation.
-    since: u64,
-    /// The node's [`Server::evidence`]. The next field is the number of the event that last changed it.
+    started_at: u64,
+    /// The node's [`Server::evidence`].
     evidence: Nanos,
-    asked: u64,
-    coordinates: bool,
+    /// The number of the event that last changed `evidence`.
+    evidence_event: u64,
+    is_coordinator: bool,
     /// The time of the node's last event, on its own clock.
     now: Nanos,
 }
@@ -28,56 +29,64 @@ struct Seen {
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
     event: u64,
-    seen: Vec<Seen>,
-    calm: StabilityTracker,
+    states: Vec<NodeState>,
+    stability: StabilityTracker,
     /// How many times a node has become the coordinator.
     pub announced: u64,
 }
 
 impl<N: AsServer<Server>> watch::Watch<N> for Watch {
-    /// Checks the invariants after `who` has handled an event. `up[i]` says whether node i is running.
+    /// Checks the invariants after `node_id` has handled an event. `up[i]` says whether node i is running.
     ///
     /// - `bully_highest`: no node becomes the coordinator if a higher node was running throughout its
     ///   election.
     /// - `all_follow`: once crashes and restarts have stopped for long enough, all nodes follow the highest
     ///   running node.
-    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
+    fn after(&mut self, nodes: &[N], node_id: NodeId, up: &[bool]) -> Option<Violation> {
         self.event += 1;
-        self.seen.resize(nodes.len(), Seen::default());
-        for (seen, up) in self.seen.iter_mut().zip(up) {
-            if *up && !seen.up {
-                *seen = Seen { since: self.event, asked: self.event, ..Seen::default() };
+        self.states.resize(nodes.len(), NodeState::default());
+        for (state, up) in self.states.iter_mut().zip(up) {
+            if *up && !state.up {
+                *state =
+                    NodeState { started_at: self.event, evidence_event: self.event, ..NodeState::default() };
             }
-            seen.up = *up;
+            state.up = *up;
         }
-        let me = who.index();
-        let server = nodes.get(me).filter(|_| self.seen[me].up).and_then(AsServer::server)?;
+        let me = node_id.index();
+        let server = nodes.get(me).filter(|_| self.states[me].up).and_then(AsServer::server)?;
         let count = nodes.iter().filter_map(AsServer::server).count();
-        let calm = self.calm.check_stable(count, up, (me, server.now), server.settles());
-        let seen = &mut self.seen[me];
+        let is_stable = self.stability.check_stable(count, up, (me, server.now), server.convergence_time());
+        let state = &mut self.states[me];
         // The node's clock went back, so it restarted without any event occurring while it was down.
-        if server.now < seen.now {
-            *seen = Seen { up: true, since: self.event, asked: self.event, ..Seen::default() };
+        if server.now < state.now {
+            *state = NodeState {
+                up: true,
+                started_at: self.event,
+                evidence_event: self.event,
+                ..NodeState::default()
+            };
         }
-        seen.now = server.now;
-        let began = server.coordinates() && !seen.coordinates;
-        seen.coordinates = server.coordinates();
-        if server.evidence != seen.evidence {
-            (seen.evidence, seen.asked) = (server.evidence, self.event);
+        state.now = server.now;
+        let became_coordinator = server.coordinates() && !state.is_coordinator;
+        state.is_coordinator = server.coordinates();
+        if server.evidence != state.evidence {
+            (state.evidence, state.evidence_event) = (server.evidence, self.event);
         }
-        let asked = seen.asked;
-        if began {
+        let evidence_event = state.evidence_event;
+        if became_coordinator {
             self.announced += 1;
-            let standing = |other: &usize| nodes[*other].server().is_some() && self.seen[*other].up;
-            let higher = (me + 1..nodes.len()).filter(standing).find(|other| self.seen[*other].since < asked);
+            let is_running = |other: &usize| nodes[*other].server().is_some() && self.states[*other].up;
+            let higher = (me + 1..nodes.len())
+                .filter(is_running)
+                .find(|other| self.states[*other].started_at < evidence_event);
             if let Some(higher) = higher {
-                let text = Text::new("breach-bully-highest").with("node", who).with("higher", id(higher));
+                let text = Text::new("breach-bully-highest").with("node", node_id).with("higher", id(higher));
                 return Some(Violation::new("bully_highest", &[me, higher], text));
             }
         }
-        let highest = (0..count).rev().find(|at| up[*at])?;
-        if calm && server.coordinator != Some(id(highest)) {
-            return self.calm.all_follow_violation("breach-bully-apart", me, highest);
+        let highest = (0..count).rev().find(|index| up[*index])?;
+        if is_stable && server.coordinator != Some(id(highest)) {
+            return self.stability.all_follow_violation("breach-bully-apart", me, highest);
         }
         None
     }
@@ -88,6 +97,6 @@ fn id(node: usize) -> NodeId {
 }
 
 /// Returns a node's display name.
-pub(super) fn names(node: NodeId) -> String {
+pub(super) fn node_name(node: NodeId) -> String {
     format!("n{}", node.0 + 1)
 }

@@ -27,22 +27,22 @@ struct Run {
 }
 
 impl Observer<Hosted<Server>> for Run {
-    fn after_event(&mut self, nodes: &[Hosted<Server>], who: NodeId, up: &[bool]) -> Result<(), String> {
-        self.watch.after(nodes, who, up).map_or(Ok(()), |breach| Err(format!("{breach:?}")))
+    fn after_event(&mut self, nodes: &[Hosted<Server>], node_id: NodeId, up: &[bool]) -> Result<(), String> {
+        self.watch.after(nodes, node_id, up).map_or(Ok(()), |violation| Err(format!("{violation:?}")))
     }
     fn settled(&mut self, nodes: &[Hosted<Server>], up: &[bool]) -> Result<(), String> {
         self.settled += 1;
         let live: Vec<(usize, &Server)> = nodes
             .iter()
             .enumerate()
-            .filter(|(at, _)| up[*at])
-            .filter_map(|(at, n)| Some((at, n.server()?)))
+            .filter(|(index, _)| up[*index])
+            .filter_map(|(index, n)| Some((index, n.server()?)))
             .collect();
-        let highest = live.iter().map(|(at, _)| NodeId(*at as u32)).max();
+        let highest = live.iter().map(|(index, _)| NodeId(*index as u32)).max();
         match live.iter().find(|(_, server)| server.coordinator != highest) {
-            Some((at, server)) => Err(format!(
+            Some((index, server)) => Err(format!(
                 "one coordinator: n{} follows {:?}, the highest is {highest:?}",
-                at + 1,
+                index + 1,
                 server.coordinator
             )),
             None => Ok(()),
@@ -55,30 +55,31 @@ fn run_schedule(seed: u64, bug: &'static str) -> Result<Run, String> {
     let mut sim =
         bully::cluster(&crashes::baseline(&BULLY).seed(seed).nodes(nodes).rate(4.0).planted_bug(bug).build());
     let mut run = Run::default();
-    let aim = |nodes: &[Hosted<Server>]| {
+    let pick_target = |nodes: &[Hosted<Server>]| {
         nodes.iter().position(|node| node.server().is_some_and(Server::coordinates))
     };
     let schedule = Schedule { seed, servers: nodes, duration: 30 * SECOND, settle_time: SETTLE };
-    schedule.run(&mut sim, aim, &mut run)?;
-    let seen = engine::observations(&mut sim);
-    run.jobs =
-        seen.iter().filter(|o| matches!(o.what, ObservationKind::Complete(_, Outcome::Ok(_), _))).count()
-            as u64;
+    schedule.run(&mut sim, pick_target, &mut run)?;
+    let observations = engine::observations(&mut sim);
+    run.jobs = observations
+        .iter()
+        .filter(|observation| matches!(observation.what, ObservationKind::Complete(_, Outcome::Ok(_), _)))
+        .count() as u64;
     Ok(run)
 }
 
-fn reproduce(seed: u64, why: &str) -> String {
+fn reproduce(seed: u64, error: &str) -> String {
     format!(
-        "{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-protocols bully::protocol::one_schedule"
+        "{error}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-protocols bully::protocol::one_schedule"
     )
 }
 
 #[test]
-fn the_highest_coordinates_under_schedules_of_crashes() {
+fn the_highest_node_wins_under_random_crashes() {
     let seeds = seeds(250, 1000);
     let (mut announced, mut settled, mut jobs) = (0, 0, 0);
     for seed in seeds {
-        let run = run_schedule(seed, "none").unwrap_or_else(|why| panic!("{}", reproduce(seed, &why)));
+        let run = run_schedule(seed, "none").unwrap_or_else(|error| panic!("{}", reproduce(seed, &error)));
         announced += run.watch.announced;
         settled += run.settled;
         jobs += run.jobs;
@@ -93,14 +94,14 @@ fn the_highest_coordinates_under_schedules_of_crashes() {
 #[test]
 fn one_schedule() {
     if let Some(seed) = requested_seed()
-        && let Err(why) = run_schedule(seed, "none")
+        && let Err(error) = run_schedule(seed, "none")
     {
-        panic!("{why}");
+        panic!("{error}");
     }
 }
 
 #[test]
-fn a_planted_mistake_is_caught() {
+fn the_planted_bug_is_caught() {
     let caught: Vec<String> =
         (0..200).filter_map(|seed| run_schedule(seed, "no_wait").err()).take(20).collect();
     println!("bully, no_wait: stopped after {} hits, first: {:?}", caught.len(), caught.first());
@@ -112,7 +113,7 @@ fn a_planted_mistake_is_caught() {
 fn all_agree_after_many_crashes_at_once() {
     let mut agreed = 0;
     for seed in seeds(72, 300) {
-        let word = |what: u64, k: u64| draw::keyed(draw::join(draw::mix(seed), what), k);
+        let random = |what: u64, k: u64| draw::keyed(draw::join(draw::mix(seed), what), k);
         let nodes = 2 + (seed % 9) as u32;
         let mut setup = crashes::baseline(&BULLY).seed(seed).nodes(nodes).rate(0.5).build();
         let latency = Distribution::Uniform { min: MILLISECOND, max: 97 * MILLISECOND };
@@ -120,23 +121,24 @@ fn all_agree_after_many_crashes_at_once() {
         let mut sim = bully::cluster(&setup);
         sim.watch(true);
         for k in 0..12 {
-            for crash in 0..=word(1, k) % u64::from(nodes) {
-                let at = sim.now() + 1 + word(2 + crash, k) % (700 * MILLISECOND);
-                let from = vec![Selector::Node(NodeId(draw::below(word(20 + crash, k), nodes)))];
-                let kind = FaultKind::Crash { host: word(40 + crash, k) & 1 == 0 };
-                let duration = Some(1 + word(60 + crash, k) % (900 * MILLISECOND));
+            for crash in 0..=random(1, k) % u64::from(nodes) {
+                let at = sim.now() + 1 + random(2 + crash, k) % (700 * MILLISECOND);
+                let from = vec![Selector::Node(NodeId(draw::below(random(20 + crash, k), nodes)))];
+                let kind = FaultKind::Crash { host: random(40 + crash, k) & 1 == 0 };
+                let duration = Some(1 + random(60 + crash, k) % (900 * MILLISECOND));
                 sim.schedule_fault(faults::on(at, duration, kind, from));
             }
             sim.run(sim.now() + 8 * SECOND, u64::MAX);
             let live: Vec<(usize, &Server)> =
-                sim.nodes().iter().enumerate().filter_map(|(at, n)| Some((at, n.server()?))).collect();
-            let highest = live.iter().map(|(at, _)| NodeId(*at as u32)).max();
+                sim.nodes().iter().enumerate().filter_map(|(index, n)| Some((index, n.server()?))).collect();
+            let highest = live.iter().map(|(index, _)| NodeId(*index as u32)).max();
             assert!(live.iter().all(|(_, server)| server.coordinator == highest), "seed {seed}, {k}");
             agreed += live.len();
         }
-        let seen = engine::observations(&mut sim);
-        let breach = seen.iter().find(|o| matches!(o.what, ObservationKind::Breach(_)));
-        assert!(breach.is_none(), "seed {seed}: {breach:?}");
+        let observations = engine::observations(&mut sim);
+        let violation =
+            observations.iter().find(|observation| matches!(observation.what, ObservationKind::Breach(_)));
+        assert!(violation.is_none(), "seed {seed}: {violation:?}");
     }
     println!("bully: {agreed} times a node followed the highest");
 }
@@ -144,27 +146,31 @@ fn all_agree_after_many_crashes_at_once() {
 /// The checker reports a node with the wrong coordinator exactly once. No planted bug causes this, so the
 /// test edits the node directly.
 #[test]
-fn who_follows_another_one_is_told_once() {
+fn a_wrong_coordinator_is_reported_once() {
     let mut sim = bully::cluster(&crashes::baseline(&BULLY).seed(5).nodes(5).rate(4.0).build());
     sim.watch(true);
-    let told = |sim: &mut netsplit_sim::Cluster<Hosted<Server>>| -> Vec<&'static str> {
-        let seen = engine::observations(sim);
-        let breach = |o: Observation| {
-            if let ObservationKind::Breach(breach) = o.what { Some(breach.invariant) } else { None }
+    let violations = |sim: &mut netsplit_sim::Cluster<Hosted<Server>>| -> Vec<&'static str> {
+        let observations = engine::observations(sim);
+        let violation = |observation: Observation| {
+            if let ObservationKind::Breach(violation) = observation.what {
+                Some(violation.invariant)
+            } else {
+                None
+            }
         };
-        seen.into_iter().filter_map(breach).collect()
+        observations.into_iter().filter_map(violation).collect()
     };
     sim.run(20 * SECOND, u64::MAX);
-    assert!(told(&mut sim).is_empty());
+    assert!(violations(&mut sim).is_empty());
     let Hosted::Server(server) = sim.node_mut(NodeId(1)) else { panic!("a server") };
     server.coordinator = Some(NodeId(0));
     sim.run(sim.now() + 400 * MILLISECOND, u64::MAX);
-    assert_eq!(told(&mut sim), ["all_follow"]);
+    assert_eq!(violations(&mut sim), ["all_follow"]);
 }
 
 /// Counts messages among `count` nodes with constant, unequal delays. Node `first` times out on the
 /// coordinator long before the others.
-fn counted(count: u32, first: u32) -> [u64; 3] {
+fn count_messages(count: u32, first: u32) -> [u64; 3] {
     let mut setup: Setup = crashes::baseline(&BULLY).seed(2).nodes(count).rate(0.01).build();
     setup.workload.clients = 1;
     setup.network = Network::uniform(Profile::new(Distribution::Constant(MILLISECOND), Transport::Datagram));
@@ -177,10 +183,10 @@ fn counted(count: u32, first: u32) -> [u64; 3] {
     }
     setup.overrides = (0..count)
         .map(|node| {
-            let mut own = setup.settings.clone();
-            let patience = if node == first { SECOND } else { 60 * SECOND };
-            own.set("patience", Value::Duration(patience)).expect("declared");
-            (format!("n{}", node + 1), own)
+            let mut overrides = setup.settings.clone();
+            let timeout = if node == first { SECOND } else { 60 * SECOND };
+            overrides.set("patience", Value::Duration(timeout)).expect("declared");
+            (format!("n{}", node + 1), overrides)
         })
         .collect();
     let mut sim = bully::cluster(&setup);
@@ -209,9 +215,9 @@ fn counted(count: u32, first: u32) -> [u64; 3] {
 #[test]
 fn the_numbers_of_messages_are_exact() {
     for n in 3..=12u64 {
-        let lowest = counted(n as u32, 0);
+        let lowest = count_messages(n as u32, 0);
         assert_eq!(lowest, [n * (n - 1) / 2, (n - 1) * (n - 2) / 2, n - 2], "the lowest of {n} notices");
-        let next = counted(n as u32, n as u32 - 2);
+        let next = count_messages(n as u32, n as u32 - 2);
         assert_eq!(next, [0, 0, n - 2], "the next-highest of {n} notices, and knows that it is");
     }
 }
