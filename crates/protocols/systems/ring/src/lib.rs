@@ -10,6 +10,7 @@
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
 mod capabilities;
+mod compat;
 mod message;
 mod scene;
 mod server;
@@ -28,6 +29,7 @@ use netsplit_sim::view::{Arg, Text};
 use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::CAPABILITIES;
+pub use compat::*;
 pub use message::Ring;
 pub use server::Server;
 pub use watch::Watch;
@@ -84,7 +86,7 @@ parameters! {
         timeout: Nanos = duration(200 * MILLISECOND, MILLISECOND, 60 * SECOND),
         retry: Nanos = duration(2 * SECOND, MILLISECOND, 3600 * SECOND),
         service: Nanos = SERVICE_TIME,
-        broken: Mistake = Mistake::OPTION.in_group("broken"),
+        broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
     }
 }
 
@@ -102,7 +104,7 @@ choices! {
 
 choices! {
     /// A planted bug.
-    pub enum Mistake {
+    pub enum PlantedBug {
         /// The correct algorithm.
         Nothing = "none",
         /// Nodes forward IDs that are lower than their own.
@@ -129,9 +131,9 @@ fn numbers(setup: &Setup) -> Vec<u32> {
         Order::Falling => (1..=count).rev().collect(),
         Order::Shuffled => {
             let key = draw::join(draw::mix(setup.seed), ORDER.0);
-            let mut all: Vec<u32> = (1..=count).collect();
-            small::sort_by_key(&mut all, |number| draw::keyed(key, u64::from(*number)));
-            all
+            let mut ids: Vec<u32> = (1..=count).collect();
+            small::sort_by_key(&mut ids, |number| draw::keyed(key, u64::from(*number)));
+            ids
         }
     }
 }

@@ -38,7 +38,9 @@ impl Message for Ring {
     fn digest(&self) -> u64 {
         let kind = u64::from(self.kind());
         match self {
-            Self::Election(t) | Self::Elected(t) => digest::of(&[kind, u64::from(t.number), t.start]),
+            Self::Election(token) | Self::Elected(token) => {
+                digest::of(&[kind, u64::from(token.number), token.start])
+            }
             Self::Check(number) | Self::Here(number) => digest::of(&[kind, *number]),
         }
     }

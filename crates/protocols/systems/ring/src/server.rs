@@ -11,7 +11,7 @@ use netsplit_sim::view::{ClusterView, Detail, NodeView, Text};
 
 use super::message::{Ring, Token};
 use super::scene::{self, SentIds};
-use super::{Config, Mistake, view};
+use super::{Config, PlantedBug, view};
 use netsplit_parts::client::{Answer, Client, ClientMessage, Reply, Request};
 use netsplit_parts::host::{ClientTotals, Envelope, Overview};
 
@@ -35,9 +35,9 @@ pub struct Server {
     /// The distance to the next node that seems to be running: 1 for the direct neighbor, n if there is none.
     pub ahead: u32,
     /// Whether that successor has responded since it was chosen.
-    confirmed: bool,
+    is_successor_confirmed: bool,
     /// Whether an election should start as soon as the successor is confirmed.
-    due: bool,
+    is_election_due: bool,
     /// Whether the node has sent or forwarded an ID and is waiting for the result.
     pub participant: bool,
     /// The node that this one regards as coordinator, which may be itself.
@@ -50,12 +50,13 @@ pub struct Server {
     pub sent: [u64; 2],
     /// The time of the node's last event (local elapsed time, ns).
     pub now: Nanos,
-    checks: u64,
-    answered: u32,
+    check_sequence: u64,
+    /// The distance to the nearest node that has answered the current check, or n if none has.
+    nearest_responder: u32,
     pub(super) jobs: u64,
-    retry: Option<TimerId>,
+    retry_timer: Option<TimerId>,
     /// When the node started waiting for a result (local elapsed time, ns).
-    pub(super) armed: Nanos,
+    pub(super) waiting_since: Nanos,
     pub(super) sent_ids: DisplayOnly<SentIds>,
 }
 
@@ -66,28 +67,28 @@ impl Server {
             numbers,
             me,
             ahead: 1,
-            confirmed: false,
-            due: false,
+            is_successor_confirmed: false,
+            is_election_due: false,
             participant: false,
             coordinator: None,
             start: 0,
             passed: None,
             sent: [0; 2],
             now: 0,
-            checks: 0,
-            answered: 0,
+            check_sequence: 0,
+            nearest_responder: 0,
             jobs: 0,
-            retry: None,
-            armed: 0,
+            retry_timer: None,
+            waiting_since: 0,
             sent_ids: DisplayOnly::default(),
         }
     }
 
     /// An upper bound on the time from the last crash or restart until all nodes agree. It covers repairing
     /// the ring and resending a lost ID, which may then run into an outdated result.
-    pub(super) fn settles(&self) -> Nanos {
-        let closes = 2 * (self.config.check + Nanos::from(self.count()) * self.config.timeout);
-        closes + 3 * self.config.retry
+    pub(super) fn convergence_time(&self) -> Nanos {
+        let ring_repair_time = 2 * (self.config.check + Nanos::from(self.count()) * self.config.timeout);
+        ring_repair_time + 3 * self.config.retry
     }
 
     fn count(&self) -> u32 {
@@ -105,8 +106,8 @@ impl Server {
     }
 
     /// Whether the planted bug that forwards lower IDs is on.
-    fn passes_all(&self) -> bool {
-        self.config.broken == Mistake::PassesAll
+    fn forwards_lower_ids(&self) -> bool {
+        self.config.broken == PlantedBug::PassesAll
     }
 
     /// Whether the node believes that it is the coordinator.
@@ -122,13 +123,13 @@ impl Server {
     }
 
     /// Forwards a token, unless its owner is being skipped, in which case it would circulate forever.
-    fn pass(&mut self, message: Ring, ctx: &mut Ctx<'_, Self>) {
+    fn forward(&mut self, message: Ring, ctx: &mut Ctx<'_, Self>) {
         let (kind, token) = match message {
             Ring::Election(token) => (0, token),
             Ring::Elected(token) => (1, token),
             Ring::Check(_) | Ring::Here(_) => return,
         };
-        if self.leaves_out(token.owner) {
+        if self.is_skipped(token.owner) {
             return ctx.note(|| Text::new("ring-drops").with("node", token.owner));
         }
         self.sent[kind] += 1;
@@ -139,32 +140,32 @@ impl Server {
     }
 
     /// Whether `node` is being skipped because it seemed to be down.
-    fn leaves_out(&self, node: NodeId) -> bool {
+    fn is_skipped(&self, node: NodeId) -> bool {
         (1..self.ahead).contains(&((node.0 + self.count() - self.me.0) % self.count()))
     }
 
-    fn wait(&mut self, ctx: &mut Ctx<'_, Self>) {
-        if let Some(timer) = self.retry.take() {
+    fn restart_retry_timer(&mut self, ctx: &mut Ctx<'_, Self>) {
+        if let Some(timer) = self.retry_timer.take() {
             ctx.cancel(timer);
         }
-        self.armed = ctx.elapsed();
+        self.waiting_since = ctx.elapsed();
         self.sent_ids = DisplayOnly::default();
-        self.retry = Some(ctx.set_timer(self.config.retry, Timer::Retry));
+        self.retry_timer = Some(ctx.set_timer(self.config.retry, Timer::Retry));
     }
 
-    fn elect(&mut self, ctx: &mut Ctx<'_, Self>) {
-        self.due = false;
+    fn start_election(&mut self, ctx: &mut Ctx<'_, Self>) {
+        self.is_election_due = false;
         self.participant = true;
         self.coordinator = None;
         self.start += 1;
         let number = self.number();
         ctx.note(|| Text::new("ring-elects").with("number", number));
         let token = Token { number, owner: self.me, start: self.start };
-        self.wait(ctx);
-        self.pass(Ring::Election(token), ctx);
+        self.restart_retry_timer(ctx);
+        self.forward(Ring::Election(token), ctx);
     }
 
-    fn election(&mut self, token: Token, ctx: &mut Ctx<'_, Self>) {
+    fn handle_election(&mut self, token: Token, ctx: &mut Ctx<'_, Self>) {
         let number = self.number();
         if token.owner == self.me {
             // Ignore tokens from this node's earlier attempts.
@@ -172,38 +173,38 @@ impl Server {
                 self.participant = false;
                 self.coordinator = Some(self.me);
                 ctx.notable(|| Text::new("ring-elected").with("number", number));
-                self.pass(Ring::Elected(token), ctx);
+                self.forward(Ring::Elected(token), ctx);
             }
-        } else if token.number > number || self.passes_all() {
+        } else if token.number > number || self.forwards_lower_ids() {
             self.passed = Some(token);
             if !self.participant {
                 self.participant = true;
-                self.wait(ctx);
+                self.restart_retry_timer(ctx);
             }
-            self.pass(Ring::Election(token), ctx);
+            self.forward(Ring::Election(token), ctx);
         } else if self.participant {
             ctx.note(|| Text::new("ring-swallows").with("other", token.number).with("number", number));
         } else {
-            self.elect(ctx);
+            self.start_election(ctx);
         }
     }
 
-    fn elected(&mut self, token: Token, ctx: &mut Ctx<'_, Self>) {
+    fn handle_elected(&mut self, token: Token, ctx: &mut Ctx<'_, Self>) {
         if token.owner == self.me {
             return;
         }
         // The winner has a lower ID, so its election must have skipped this node.
-        if token.number < self.number() && !self.passes_all() {
+        if token.number < self.number() && !self.forwards_lower_ids() {
             if !self.participant {
-                self.elect(ctx);
+                self.start_election(ctx);
             }
             return;
         }
-        if self.leaves_out(token.owner) {
+        if self.is_skipped(token.owner) {
             // The winner crashed just after its election and is no longer checked, so later nodes would
             // follow it forever.
             ctx.note(|| Text::new("ring-drops").with("node", token.owner));
-            (self.participant, self.coordinator, self.due) = (false, None, true);
+            (self.participant, self.coordinator, self.is_election_due) = (false, None, true);
             return;
         }
         if self.coordinates() {
@@ -214,62 +215,63 @@ impl Server {
         }
         self.participant = false;
         self.coordinator = Some(token.owner);
-        self.pass(Ring::Elected(token), ctx);
+        self.forward(Ring::Elected(token), ctx);
     }
 
     /// Sends a liveness check to the successor and to every skipped node before it.
-    fn check(&mut self, ctx: &mut Ctx<'_, Self>) {
-        self.checks += 1;
-        self.answered = self.count();
+    fn send_checks(&mut self, ctx: &mut Ctx<'_, Self>) {
+        self.check_sequence += 1;
+        self.nearest_responder = self.count();
         for steps in 1..=self.ahead.min(self.count() - 1) {
-            ctx.send(self.along(steps), Envelope::Server(Ring::Check(self.checks)));
+            ctx.send(self.along(steps), Envelope::Server(Ring::Check(self.check_sequence)));
         }
-        ctx.set_timer(self.config.timeout, Timer::Answers(self.checks));
+        ctx.set_timer(self.config.timeout, Timer::Answers(self.check_sequence));
     }
 
-    fn here(&mut self, from: NodeId, check: u64, ctx: &mut Ctx<'_, Self>) {
-        if check != self.checks {
+    fn handle_check_reply(&mut self, from: NodeId, check: u64, ctx: &mut Ctx<'_, Self>) {
+        if check != self.check_sequence {
             return;
         }
         let steps = (from.0 + self.count() - self.me.0) % self.count();
-        self.answered = self.answered.min(steps);
-        self.confirmed |= steps == self.ahead;
-        if self.due && self.confirmed {
-            self.elect(ctx);
+        self.nearest_responder = self.nearest_responder.min(steps);
+        self.is_successor_confirmed |= steps == self.ahead;
+        if self.is_election_due && self.is_successor_confirmed {
+            self.start_election(ctx);
         }
     }
 
     /// Takes a skipped node back into the ring, because its message proves that it is running.
-    fn hear(&mut self, from: NodeId, ctx: &mut Ctx<'_, Self>) {
-        if self.leaves_out(from) {
+    fn readmit(&mut self, from: NodeId, ctx: &mut Ctx<'_, Self>) {
+        if self.is_skipped(from) {
             self.ahead = (from.0 + self.count() - self.me.0) % self.count();
-            self.confirmed = true;
+            self.is_successor_confirmed = true;
             ctx.note(|| Text::new("ring-back").with("node", from));
             // That node has missed elections, or was part of a separate ring.
-            self.due |= !self.participant;
+            self.is_election_due |= !self.participant;
         }
     }
 
-    fn answers(&mut self, ctx: &mut Ctx<'_, Self>) {
-        let gone = self.along(self.ahead);
-        if self.answered <= self.ahead || gone == self.me {
-            if gone == self.me && self.due {
-                self.elect(ctx);
+    fn handle_check_timeout(&mut self, ctx: &mut Ctx<'_, Self>) {
+        let successor = self.along(self.ahead);
+        if self.nearest_responder <= self.ahead || successor == self.me {
+            if successor == self.me && self.is_election_due {
+                self.start_election(ctx);
             }
             ctx.set_timer(self.config.check, Timer::Check);
             return;
         }
-        ctx.note(|| Text::new("ring-skips").with("node", gone));
+        ctx.note(|| Text::new("ring-skips").with("node", successor));
         self.ahead += 1;
-        self.confirmed = false;
-        self.due |= self.coordinator == Some(gone) || self.coordinator.is_none() && !self.participant;
-        if self.coordinator == Some(gone) {
+        self.is_successor_confirmed = false;
+        self.is_election_due |=
+            self.coordinator == Some(successor) || self.coordinator.is_none() && !self.participant;
+        if self.coordinator == Some(successor) {
             self.coordinator = None;
         }
-        self.check(ctx);
+        self.send_checks(ctx);
     }
 
-    fn request(&mut self, request: &Request, ctx: &mut Ctx<'_, Self>) {
+    fn handle_request(&mut self, request: &Request, ctx: &mut Ctx<'_, Self>) {
         let answer = match self.coordinator {
             Some(coordinator) if coordinator == self.me => {
                 self.jobs += 1;
@@ -294,39 +296,39 @@ impl Node for Server {
         self.start = u64::from(ctx.incarnation()) << 32;
         if ctx.incarnation() == 0 {
             // At the start of a run all nodes are up, and each starts an election.
-            self.elect(ctx);
+            self.start_election(ctx);
         } else {
-            self.due = true;
+            self.is_election_due = true;
         }
-        self.check(ctx);
+        self.send_checks(ctx);
     }
 
     fn receive(&mut self, from: NodeId, message: Envelope<Ring>, ctx: &mut Ctx<'_, Self>) {
         self.now = ctx.elapsed();
         if let Envelope::Server(_) = message {
-            self.hear(from, ctx);
+            self.readmit(from, ctx);
         }
         match message {
-            Envelope::Client(ClientMessage::Request(request)) => self.request(&request, ctx),
+            Envelope::Client(ClientMessage::Request(request)) => self.handle_request(&request, ctx),
             Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
-            Envelope::Server(Ring::Election(token)) => self.election(token, ctx),
-            Envelope::Server(Ring::Elected(token)) => self.elected(token, ctx),
+            Envelope::Server(Ring::Election(token)) => self.handle_election(token, ctx),
+            Envelope::Server(Ring::Elected(token)) => self.handle_elected(token, ctx),
             Envelope::Server(Ring::Check(number)) => ctx.send(from, Envelope::Server(Ring::Here(number))),
-            Envelope::Server(Ring::Here(number)) => self.here(from, number, ctx),
+            Envelope::Server(Ring::Here(number)) => self.handle_check_reply(from, number, ctx),
         }
     }
 
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Self>) {
         self.now = ctx.elapsed();
         match timer {
-            Timer::Check => self.check(ctx),
-            Timer::Answers(check) if check == self.checks => self.answers(ctx),
+            Timer::Check => self.send_checks(ctx),
+            Timer::Answers(check) if check == self.check_sequence => self.handle_check_timeout(ctx),
             Timer::Answers(_) => {}
             Timer::Retry => {
-                self.retry = None;
+                self.retry_timer = None;
                 if self.participant {
                     ctx.note(|| Text::new("ring-stuck"));
-                    self.elect(ctx);
+                    self.start_election(ctx);
                 }
             }
         }
@@ -337,10 +339,12 @@ impl Node for Server {
     }
 
     fn digest(&self) -> u64 {
-        let whom = self.coordinator.map_or(0, |node| u64::from(node.0) + 1);
-        let flags = u64::from(self.participant) | u64::from(self.due) << 1 | u64::from(self.confirmed) << 2;
+        let coordinator_id = self.coordinator.map_or(0, |node| u64::from(node.0) + 1);
+        let flags = u64::from(self.participant)
+            | u64::from(self.is_election_due) << 1
+            | u64::from(self.is_successor_confirmed) << 2;
         Digest::new()
-            .add(whom)
+            .add(coordinator_id)
             .add(flags)
             .add(self.start)
             .add(u64::from(self.ahead))
@@ -349,8 +353,8 @@ impl Node for Server {
             .end()
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::node(self, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        view::node(self, status, detail)
     }
 }
 

@@ -19,7 +19,7 @@ measures! {
     }
 }
 
-pub(super) fn node(server: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
+pub(super) fn node(server: &Server, status: &NodeStatus, detail: Detail) -> NodeView {
     let (role, mark) = if server.participant {
         ("role-electing", Mark::Candidate)
     } else if server.coordinates() {
@@ -37,8 +37,8 @@ pub(super) fn node(server: &Server, look: &NodeStatus, detail: Detail) -> NodeVi
     view.caption = localized("phrase-number", &[("number", &server.number())]);
     if server.participant {
         let retry = server.config.retry;
-        let left = retry.saturating_sub(look.elapsed.saturating_sub(server.armed));
-        view.items.push(Item::Timer("ring-timer", left, retry));
+        let remaining = retry.saturating_sub(status.elapsed.saturating_sub(server.waiting_since));
+        view.items.push(Item::Timer("ring-timer", remaining, retry));
     }
     view.items.push(Item::Fact("ring-number", server.number().to_string()));
     let follows = server.coordinator.map_or_else(|| localized("phrase-nobody", &[]), name);
@@ -54,11 +54,11 @@ pub(super) fn node(server: &Server, look: &NodeStatus, detail: Detail) -> NodeVi
 
 pub(super) fn cluster(servers: &[(usize, &Server)], up: &[bool]) -> ClusterView {
     let mut view = ClusterView::default();
-    for (at, server) in servers {
-        if up[*at] && server.coordinates() {
+    for (index, server) in servers {
+        if up[*index] && server.coordinates() {
             let label = localized(
                 "phrase-node-number",
-                &[("node", &format_args!("n{}", at + 1)), ("number", &server.number())],
+                &[("node", &format_args!("n{}", index + 1)), ("number", &server.number())],
             );
             view.bands.push(("coordinators", label, server.number()));
         }
