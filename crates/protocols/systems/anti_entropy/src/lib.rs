@@ -8,6 +8,7 @@
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
 mod capabilities;
+mod compat;
 mod protocol;
 mod scene;
 mod view;
@@ -23,7 +24,8 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
 pub use capabilities::CAPABILITIES;
-pub use protocol::{Gossip, Held, Replica, Version};
+pub use compat::*;
+pub use protocol::{Gossip, Replica, Version, VersionedValue};
 
 use netsplit_parts::client::{REQUESTS, Route};
 use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
@@ -64,13 +66,13 @@ parameters! {
         interval: Nanos = duration(500 * MILLISECOND, MILLISECOND, 3600 * SECOND),
         sync: Distribution = SYNC_TIME,
         service: Nanos = SERVICE_TIME,
-        broken: Mistake = Mistake::OPTION.in_group("broken"),
+        broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
     }
 }
 
 choices! {
     /// A planted bug.
-    pub enum Mistake {
+    pub enum PlantedBug {
         /// No bug.
         Nothing = "none",
         /// The last version to arrive wins, regardless of its timestamp.

@@ -11,8 +11,8 @@ use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, Detail, NodeView, Text};
 
-use super::scene::Trail;
-use super::{Config, Mistake, view};
+use super::scene::{LastRepair, Trail};
+use super::{Config, PlantedBug, view};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::host::Envelope;
 use netsplit_parts::messages;
@@ -30,7 +30,7 @@ pub struct Version {
 
 /// A stored value with its version.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Held {
+pub struct VersionedValue {
     /// The version of the write.
     pub version: Version,
     /// The written value.
@@ -44,7 +44,7 @@ messages! {
         Digest(Arc<[(u64, Version)]>): Gossip Hexagon,
         /// Items that are newer than the receiver's, and keys for which the sender requests the receiver's
         /// newer items.
-        Repair(Arc<[(u64, Held)]>, Arc<[u64]>): Data Pill,
+        Repair(Arc<[(u64, VersionedValue)]>, Arc<[u64]>): Data Pill,
     } by hand
 }
 
@@ -55,30 +55,34 @@ impl Message for Gossip {
     /// Written by hand to keep the trace hashes from before digests were derived.
     fn digest(&self) -> u64 {
         match self {
-            Self::Digest(keys) => {
-                Digest::new().all(keys.iter().flat_map(|(k, v)| [*k, v.time, u64::from(v.node)])).end()
-            }
-            Self::Repair(items, wishes) => Digest::new()
-                .all(items.iter().flat_map(|(k, i)| [*k, i.version.time, u64::from(i.version.node), i.value]))
-                .all(wishes.iter().copied())
+            Self::Digest(keys) => Digest::new()
+                .all(keys.iter().flat_map(|(key, version)| [*key, version.time, u64::from(version.node)]))
+                .end(),
+            Self::Repair(items, requested_keys) => Digest::new()
+                .all(items.iter().flat_map(|(key, item)| {
+                    [*key, item.version.time, u64::from(item.version.node), item.value]
+                }))
+                .all(requested_keys.iter().copied())
                 .end(),
         }
     }
     fn bytes(&self) -> u32 {
         match self {
             Self::Digest(keys) => 32 + 20 * keys.len() as u32,
-            Self::Repair(items, wishes) => 32 + 64 * items.len() as u32 + 8 * wishes.len() as u32,
+            Self::Repair(items, requested_keys) => {
+                32 + 64 * items.len() as u32 + 8 * requested_keys.len() as u32
+            }
         }
     }
 }
 
 /// The items on a replica's disk.
 #[derive(Clone, Debug, Default)]
-pub struct Disk(Map<u64, Held>);
+pub struct Disk(Map<u64, VersionedValue>);
 
 impl Storage for Disk {
-    type Write = (u64, Held);
-    fn apply(&mut self, (key, item): (u64, Held)) {
+    type Write = (u64, VersionedValue);
+    fn apply(&mut self, (key, item): (u64, VersionedValue)) {
         self.0.insert(key, item);
     }
 }
@@ -92,10 +96,10 @@ pub struct Reconcile;
 pub struct Replica {
     config: Arc<Config>,
     peers: Arc<[NodeId]>,
-    pub(super) items: Map<u64, Held>,
+    pub(super) items: Map<u64, VersionedValue>,
     pub(super) rounds: u64,
     ticket: u64,
-    waiting: Map<u64, Request>,
+    awaiting_sync: Map<u64, Request>,
     pub(super) discarded: u64,
     /// The keys that the latest message overwrote, with their previous versions.
     pub(super) replaced: Vec<(u64, Version)>,
@@ -110,7 +114,7 @@ impl Replica {
             items: Map::new(),
             rounds: 0,
             ticket: 0,
-            waiting: Map::new(),
+            awaiting_sync: Map::new(),
             discarded: 0,
             replaced: Vec::new(),
             trail: DisplayOnly::default(),
@@ -119,14 +123,16 @@ impl Replica {
 
     /// The stored items, by key.
     #[must_use]
-    pub fn items(&self) -> &Map<u64, Held> {
+    pub fn items(&self) -> &Map<u64, VersionedValue> {
         &self.items
     }
 
     /// Stores an item if its version is higher and the disk has room, and returns whether it did.
-    fn merge(&mut self, key: u64, item: Held, ctx: &mut Ctx<'_, Self>) -> bool {
-        let kept = self.items.get(&key).map(|kept| kept.version);
-        if kept.is_some_and(|kept| kept == item.version || self.stays(kept, item.version)) {
+    fn merge(&mut self, key: u64, item: VersionedValue, ctx: &mut Ctx<'_, Self>) -> bool {
+        let stored = self.items.get(&key).map(|stored| stored.version);
+        if stored
+            .is_some_and(|stored| stored == item.version || self.stored_version_wins(stored, item.version))
+        {
             return false;
         }
         // A later round offers the item again if the disk is full now.
@@ -134,16 +140,16 @@ impl Replica {
             return false;
         }
         self.items.insert(key, item);
-        self.replaced.extend(kept.map(|kept| (key, kept)));
+        self.replaced.extend(stored.map(|stored| (key, stored)));
         true
     }
 
     /// Whether the stored version wins against an incoming one.
-    fn stays(&self, kept: Version, other: Version) -> bool {
-        kept > other && self.config.broken != Mistake::LastArrival
+    fn stored_version_wins(&self, stored: Version, other: Version) -> bool {
+        stored > other && self.config.broken != PlantedBug::LastArrival
     }
 
-    fn request(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
+    fn handle_request(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
         let op = request.operation;
         match op.function {
             Function::Read | Function::Call => {
@@ -153,56 +159,66 @@ impl Replica {
             Function::Write if ctx.disk_is_full() => reply(&request, Answer::Refused(Cause::Error), ctx),
             Function::Write => {
                 let version = Version { time: ctx.clock(), node: ctx.me().0 };
-                let item = Held { version, value: op.value };
-                let previous = self.items.get(&op.key).map(|kept| kept.version);
+                let item = VersionedValue { version, value: op.value };
+                let previous = self.items.get(&op.key).map(|stored| stored.version);
                 self.trail.0.writes.insert(op.key, (item, previous));
                 self.trail.0.written_at.insert(op.key, ctx.elapsed());
                 if !self.merge(op.key, item, ctx) {
                     self.discarded += 1;
-                    let kept = self.items.get(&op.key).map_or(0, |kept| kept.version.time);
+                    let stored = self.items.get(&op.key).map_or(0, |stored| stored.version.time);
                     ctx.notable(|| {
                         Text::new("lww-discards")
                             .with("client", request.client)
                             .with("key", op.key)
                             .with("clock", Arg::Time(version.time))
-                            .with("kept", Arg::Time(kept))
+                            .with("kept", Arg::Time(stored))
                     });
                 }
                 self.ticket += 1;
-                self.waiting.insert(self.ticket, request);
+                self.awaiting_sync.insert(self.ticket, request);
                 ctx.sync(self.ticket);
             }
             _ => reply(&request, Answer::Refused(Cause::Unavailable), ctx),
         }
     }
 
-    fn gossip(&mut self, from: NodeId, message: &Gossip, ctx: &mut Ctx<'_, Self>) {
+    fn handle_gossip(&mut self, from: NodeId, message: &Gossip, ctx: &mut Ctx<'_, Self>) {
         match message {
-            Gossip::Digest(theirs) => {
+            Gossip::Digest(peer_versions) => {
                 // A digest is sorted by key.
-                let has =
-                    |key: &u64| theirs.binary_search_by_key(key, |(key, _)| *key).map(|at| theirs[at].1);
-                let newer =
-                    self.items.iter().filter(|(key, item)| !has(key).is_ok_and(|v| v >= item.version));
-                let newer: Vec<(u64, Held)> = newer.map(|(key, item)| (*key, *item)).collect();
-                let wishes = theirs
+                let peer_version = |key: &u64| {
+                    peer_versions
+                        .binary_search_by_key(key, |(key, _)| *key)
+                        .map(|index| peer_versions[index].1)
+                };
+                let newer = self
+                    .items
+                    .iter()
+                    .filter(|(key, item)| !peer_version(key).is_ok_and(|version| version >= item.version));
+                let newer: Vec<(u64, VersionedValue)> = newer.map(|(key, item)| (*key, *item)).collect();
+                let requested_keys = peer_versions
                     .iter()
                     .filter(|(key, version)| self.items.get(key).is_none_or(|item| item.version < *version));
-                let wishes: Vec<u64> = wishes.map(|(key, _)| *key).collect();
-                if !newer.is_empty() || !wishes.is_empty() {
-                    ctx.send(from, Envelope::Server(Gossip::Repair(newer.into(), wishes.into())));
+                let requested_keys: Vec<u64> = requested_keys.map(|(key, _)| *key).collect();
+                if !newer.is_empty() || !requested_keys.is_empty() {
+                    ctx.send(from, Envelope::Server(Gossip::Repair(newer.into(), requested_keys.into())));
                 }
             }
-            Gossip::Repair(items, wishes) => {
-                let taken = items.iter().filter(|(key, item)| self.merge(*key, *item, ctx)).count() as u64;
-                if taken > 0 {
-                    self.trail.0.repair = Some((from.0, taken, ctx.elapsed()));
+            Gossip::Repair(items, requested_keys) => {
+                let repaired = items.iter().filter(|(key, item)| self.merge(*key, *item, ctx)).count() as u64;
+                if repaired > 0 {
+                    self.trail.0.repair =
+                        Some(LastRepair { peer: from.0, count: repaired, at: ctx.elapsed() });
                     self.ticket += 1;
                     ctx.sync(self.ticket);
-                    ctx.note(|| Text::new("anti-entropy-repaired").with("count", taken).with("peer", from));
+                    ctx.note(|| {
+                        Text::new("anti-entropy-repaired").with("count", repaired).with("peer", from)
+                    });
                 }
-                let wanted: Vec<(u64, Held)> =
-                    wishes.iter().filter_map(|key| self.items.get(key).map(|item| (*key, *item))).collect();
+                let wanted: Vec<(u64, VersionedValue)> = requested_keys
+                    .iter()
+                    .filter_map(|key| self.items.get(key).map(|item| (*key, *item)))
+                    .collect();
                 if !wanted.is_empty() {
                     ctx.send(from, Envelope::Server(Gossip::Repair(wanted.into(), Arc::new([]))));
                 }
@@ -237,25 +253,26 @@ impl Node for Replica {
     fn receive(&mut self, from: NodeId, message: Envelope<Gossip>, ctx: &mut Ctx<'_, Self>) {
         self.replaced.clear();
         match message {
-            Envelope::Client(ClientMessage::Request(request)) => self.request(request, ctx),
+            Envelope::Client(ClientMessage::Request(request)) => self.handle_request(request, ctx),
             Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
-            Envelope::Server(message) => self.gossip(from, &message, ctx),
+            Envelope::Server(message) => self.handle_gossip(from, &message, ctx),
         }
     }
 
     fn timer(&mut self, _: Reconcile, ctx: &mut Ctx<'_, Self>) {
         self.rounds += 1;
         if !self.peers.is_empty() {
-            let at = draw::below(ctx.draw(PARTNER, self.rounds), self.peers.len() as u32);
-            let versions: Vec<(u64, Version)> = self.items.iter().map(|(k, i)| (*k, i.version)).collect();
-            ctx.send(self.peers[at as usize], Envelope::Server(Gossip::Digest(versions.into())));
+            let index = draw::below(ctx.draw(PARTNER, self.rounds), self.peers.len() as u32);
+            let versions: Vec<(u64, Version)> =
+                self.items.iter().map(|(key, item)| (*key, item.version)).collect();
+            ctx.send(self.peers[index as usize], Envelope::Server(Gossip::Digest(versions.into())));
         }
         ctx.set_timer(self.config.interval, Reconcile);
     }
 
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Self>) {
-        let later = self.waiting.split_off(&(ticket + 1));
-        for (_, request) in std::mem::replace(&mut self.waiting, later) {
+        let later = self.awaiting_sync.split_off(&(ticket + 1));
+        for (_, request) in std::mem::replace(&mut self.awaiting_sync, later) {
             reply(&request, Answer::Ok(None), ctx);
         }
     }
@@ -265,11 +282,11 @@ impl Node for Replica {
     }
 
     fn digest(&self) -> u64 {
-        let words = self.items.iter().flat_map(|(k, i)| [*k, i.version.time, i.value]);
-        digest::of(&[Digest::new().all(words).end(), self.rounds, self.waiting.len() as u64])
+        let words = self.items.iter().flat_map(|(key, item)| [*key, item.version.time, item.value]);
+        digest::of(&[Digest::new().all(words).end(), self.rounds, self.awaiting_sync.len() as u64])
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::replica(self, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        view::replica(self, status, detail)
     }
 }

@@ -13,7 +13,7 @@ use netsplit_sim::small::Map;
 use netsplit_sim::text;
 use netsplit_sim::time::{Nanos, SECOND};
 
-use crate::protocol::{Held, Replica, Version};
+use crate::protocol::{Replica, Version, VersionedValue};
 
 /// The maximum number of keys on the board.
 const MAX_KEYS: usize = 20;
@@ -29,15 +29,24 @@ const CURRENT_HUE: u32 = 2;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Trail {
     /// The latest client write to each key, with the version that the replica stored before it.
-    pub writes: Map<u64, (Held, Option<Version>)>,
+    pub writes: Map<u64, (VersionedValue, Option<Version>)>,
     /// The elapsed time of each of those writes.
     pub written_at: Map<u64, Nanos>,
-    /// The peer that last repaired this replica, the number of keys, and the elapsed time.
-    pub repair: Option<(u32, u64, Nanos)>,
+    pub repair: Option<LastRepair>,
+}
+
+/// The latest repair that a replica received.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct LastRepair {
+    pub peer: u32,
+    /// The number of keys repaired.
+    pub count: u64,
+    /// The replica's elapsed time.
+    pub at: Nanos,
 }
 
 struct Replicas<'a> {
-    all: Vec<&'a Replica>,
+    replicas: Vec<&'a Replica>,
     /// The highest version of each key at any replica.
     highest: Map<u64, Version>,
     context: &'a SceneContext<'a>,
@@ -51,7 +60,7 @@ pub(crate) fn scene(
     let replicas = Replicas::new(servers, context);
     let mut scene = Scene::default();
     scene.columns.push(boxes(servers.len(), clients));
-    for (node, replica) in (0..).zip(&replicas.all) {
+    for (node, replica) in (0..).zip(&replicas.replicas) {
         // The stage reports a faulty clock in red, which "up to date" should not share.
         let is_clock_faulty = context.status(node).clock.abs_diff(context.now()) > CLOCK_TOLERANCE;
         let state = Some(replicas.state(replica))
@@ -85,15 +94,15 @@ fn boxes(count: usize, clients: &[(usize, &Client)]) -> Group {
 impl<'a> Replicas<'a> {
     fn new(servers: &[(usize, &'a Replica)], context: &'a SceneContext<'a>) -> Self {
         let mut highest: Map<u64, Version> = Map::new();
-        for (key, held) in servers.iter().flat_map(|(_, replica)| replica.items.iter()) {
-            let version = highest.get_or_insert_with(*key, || held.version);
-            *version = held.version.max(*version);
+        for (key, item) in servers.iter().flat_map(|(_, replica)| replica.items.iter()) {
+            let version = highest.get_or_insert_with(*key, || item.version);
+            *version = item.version.max(*version);
         }
-        Self { all: servers.iter().map(|(_, replica)| *replica).collect(), highest, context }
+        Self { replicas: servers.iter().map(|(_, replica)| *replica).collect(), highest, context }
     }
 
     fn is_current(&self, replica: &Replica, key: u64) -> bool {
-        replica.items.get(&key).map(|held| &held.version) == self.highest.get(&key)
+        replica.items.get(&key).map(|item| &item.version) == self.highest.get(&key)
     }
 
     fn stale_keys(&self, replica: &Replica) -> usize {
@@ -108,8 +117,8 @@ impl<'a> Replicas<'a> {
     }
 
     fn latest_repair(&self) -> Option<Flow> {
-        let repairs = (0..).zip(&self.all).filter_map(|(node, replica)| {
-            let (peer, count, at) = replica.trail.0.repair?;
+        let repairs = (0..).zip(&self.replicas).filter_map(|(node, replica)| {
+            let LastRepair { peer, count, at } = replica.trail.0.repair?;
             Some((self.context.status(node).elapsed.saturating_sub(at), peer, node, count))
         });
         let (_, peer, node, count) = repairs.min().filter(|(age, ..)| *age < REPAIR_VISIBLE_FOR)?;
@@ -118,20 +127,21 @@ impl<'a> Replicas<'a> {
     }
 
     /// Returns a replica's latest write to a key, if it lost to an earlier write or to one that had not seen it.
-    fn lost_write(&self, replica: &Replica, key: u64) -> Option<Held> {
+    fn lost_write(&self, replica: &Replica, key: u64) -> Option<VersionedValue> {
         let (write, previous) = *replica.trail.0.writes.get(&key)?;
         let version = Some(write.version);
         let is_concurrent_winner = |other: &&Replica| {
             let theirs = other.trail.0.writes.get(&key);
-            theirs.is_some_and(|(held, previous)| held.version > write.version && *previous < version)
+            theirs.is_some_and(|(item, previous)| item.version > write.version && *previous < version)
         };
         let is_replaced = replica.items.get(&key)?.version > write.version;
-        (is_replaced && (previous > version || self.all.iter().any(is_concurrent_winner))).then_some(write)
+        (is_replaced && (previous > version || self.replicas.iter().any(is_concurrent_winner)))
+            .then_some(write)
     }
 
     /// Says when a replica's latest write to a key really arrived, if it was lost or made another write lose.
     fn conflict(&self, node: u32, key: u64) -> Option<Note> {
-        let replica = self.all[node as usize];
+        let replica = self.replicas[node as usize];
         let (write, _) = replica.trail.0.writes.get(&key)?;
         let age = self.context.status(node).elapsed.saturating_sub(*replica.trail.0.written_at.get(&key)?);
         let (value, at) = (format_value(write.value), time(self.context.now().saturating_sub(age)));
@@ -139,7 +149,7 @@ impl<'a> Replicas<'a> {
             return Some(Note::new(text!("scene-anti-entropy-lost", value = value, time = at), Tone::Bad));
         }
         let has_won = self.highest.get(&key) == Some(&write.version)
-            && self.all.iter().any(|other| self.lost_write(other, key).is_some());
+            && self.replicas.iter().any(|other| self.lost_write(other, key).is_some());
         has_won.then(|| text!("scene-anti-entropy-won", value = value, time = at).into())
     }
 
@@ -150,7 +160,7 @@ impl<'a> Replicas<'a> {
         let column = |key: &u64| Column::new(Header::new(format_key(*key)).id(format_key(*key)));
         let mut table = Table::new(text!("scene-anti-entropy-title"), keys.iter().map(column).collect())
             .subtitle(text!("scene-anti-entropy-subtitle"));
-        for (node, replica) in (0..).zip(&self.all) {
+        for (node, replica) in (0..).zip(&self.replicas) {
             let cells = keys.iter().map(|key| self.cell(node, *key, is_detailed));
             let conflict = keys.iter().filter(|_| is_detailed).find_map(|key| self.conflict(node, *key));
             let note = conflict.unwrap_or_else(|| self.state(replica));
@@ -160,37 +170,37 @@ impl<'a> Replicas<'a> {
     }
 
     fn cell(&self, node: u32, key: u64, is_detailed: bool) -> Vec<Chip> {
-        let replica = self.all[node as usize];
-        let chip = |held: &Held| {
+        let replica = self.replicas[node as usize];
+        let chip = |item: &VersionedValue| {
             let detail =
-                is_detailed.then(|| text!("scene-anti-entropy-timestamp", time = time(held.version.time)));
-            Chip::new(format_value(held.value)).detail(detail.unwrap_or_default())
+                is_detailed.then(|| text!("scene-anti-entropy-timestamp", time = time(item.version.time)));
+            Chip::new(format_value(item.value)).detail(detail.unwrap_or_default())
         };
         let stored = match replica.items.get(&key) {
-            Some(held) if self.is_current(replica, key) => {
-                chip(held).hue(CURRENT_HUE).id(format!("held-{}", self.context.name(node)))
+            Some(item) if self.is_current(replica, key) => {
+                chip(item).hue(CURRENT_HUE).id(format!("held-{}", self.context.name(node)))
             }
-            Some(held) => chip(held).fill(Fill::Tinted).tone(Tone::Warning).id("stale"),
+            Some(item) => chip(item).fill(Fill::Tinted).tone(Tone::Warning).id("stale"),
             None if is_detailed => {
                 Chip::new(text!("scene-anti-entropy-no-value")).fill(Fill::Missing).id("stale")
             }
             None => Chip::new("").fill(Fill::Missing).id("stale"),
         };
         let lost = is_detailed.then(|| self.lost_write(replica, key)).flatten();
-        std::iter::once(stored).chain(lost.map(|held| chip(&held).fill(Fill::Lost).id("lost"))).collect()
+        std::iter::once(stored).chain(lost.map(|item| chip(&item).fill(Fill::Lost).id("lost"))).collect()
     }
 
     fn counters(&self) -> Vec<Counter> {
-        let current = self.all.iter().filter(|replica| self.stale_keys(replica) == 0).count();
-        let differs = |key: &&u64| self.all.iter().any(|replica| !self.is_current(replica, **key));
+        let current = self.replicas.iter().filter(|replica| self.stale_keys(replica) == 0).count();
+        let differs = |key: &&u64| self.replicas.iter().any(|replica| !self.is_current(replica, **key));
         let divergent = self.highest.keys().filter(differs).count();
         let mut counters = vec![
-            Counter::part(text!("scene-anti-entropy-current"), current as u64, self.all.len() as u64),
+            Counter::part(text!("scene-anti-entropy-current"), current as u64, self.replicas.len() as u64),
             Counter::problem(text!("scene-anti-entropy-divergent"), divergent as u64, Tone::Warning),
         ];
         if self.highest.len() <= MAX_DETAILED_KEYS {
             let losers =
-                |key: &u64| self.all.iter().filter_map(|replica| self.lost_write(replica, *key)).count();
+                |key: &u64| self.replicas.iter().filter_map(|replica| self.lost_write(replica, *key)).count();
             let lost: usize = self.highest.keys().map(losers).sum();
             counters.push(Counter::problem(
                 text!("scene-anti-entropy-recently-lost"),

@@ -24,17 +24,24 @@ measures! {
 }
 
 /// The maximum number of keys passed to the stage, which is more than it can draw.
-const DRAWN: usize = 9;
+const MAX_DRAWN_KEYS: usize = 9;
+
+/// A comparison of the replicas' copies of one key.
+struct KeyCopies {
+    first_version: Version,
+    all_equal: bool,
+    count: usize,
+}
 
 /// Builds a replica's node view.
-pub(super) fn replica(me: &Replica, look: &NodeStatus, detail: Detail) -> NodeView {
+pub(super) fn replica(replica: &Replica, status: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Ring, "role-replica");
-    let newest = me.items.values().map(|item| item.version).max().unwrap_or_default();
+    let newest = replica.items.values().map(|item| item.version).max().unwrap_or_default();
     view.hue = newest.node + 1;
     if detail == Detail::Dot {
         return view;
     }
-    let keys = me.items.len();
+    let keys = replica.items.len();
     view.caption = localized(if keys == 1 { "phrase-one-key" } else { "phrase-keys" }, &[("number", &keys)]);
     if detail == Detail::Card && keys > 0 {
         // Draw the last keys, and include the value if there is only one key.
@@ -42,7 +49,7 @@ pub(super) fn replica(me: &Replica, look: &NodeStatus, detail: Detail) -> NodeVi
             1 => format!("{}={}", names::format_key(key), names::format_value(value)),
             _ => names::format_key(key),
         };
-        let copies = me.items.iter().skip(keys.saturating_sub(DRAWN)).map(|(key, item)| Cell {
+        let copies = replica.items.iter().skip(keys.saturating_sub(MAX_DRAWN_KEYS)).map(|(key, item)| Cell {
             label: label(*key, item.value),
             // Mix both halves of the value, so that two values from one writer get different hues.
             hue: 1 + ((item.value ^ (item.value >> 32)) % 60) as u32,
@@ -50,12 +57,12 @@ pub(super) fn replica(me: &Replica, look: &NodeStatus, detail: Detail) -> NodeVi
         });
         view.items.push(Item::Cells("values", copies.collect()));
     }
-    if look.up {
-        view.items.push(Item::Fact("lww-rounds", me.rounds.to_string()));
-        view.items.push(Item::Fact("lww-lost-here", me.discarded.to_string()));
+    if status.up {
+        view.items.push(Item::Fact("lww-rounds", replica.rounds.to_string()));
+        view.items.push(Item::Fact("lww-lost-here", replica.discarded.to_string()));
     }
     if detail == Detail::Full {
-        let rows = me.items.iter().map(|(key, item)| {
+        let rows = replica.items.iter().map(|(key, item)| {
             let ms = item.version.time / MILLISECOND;
             let value = names::format_value(item.value);
             (
@@ -82,32 +89,40 @@ impl Overview for Replica {
     }
 
     fn overview(servers: &[(usize, &Self)], _: &[bool], _: ClientTotals) -> ClusterView {
-        let mut keys: Map<u64, (Version, bool, usize)> = Map::new();
+        let mut keys: Map<u64, KeyCopies> = Map::new();
         for (_, server) in servers {
             for (key, item) in server.items.iter() {
-                let entry = keys.get_or_insert_with(*key, || (item.version, true, 0));
-                entry.1 &= entry.0 == item.version;
-                entry.2 += 1;
+                let entry = keys.get_or_insert_with(*key, || KeyCopies {
+                    first_version: item.version,
+                    all_equal: true,
+                    count: 0,
+                });
+                entry.all_equal &= entry.first_version == item.version;
+                entry.count += 1;
             }
         }
-        let differ = keys.values().filter(|(_, same, count)| !same || *count < servers.len()).count();
+        let divergent_keys =
+            keys.values().filter(|copies| !copies.all_equal || copies.count < servers.len()).count();
         let discarded: u64 = servers.iter().map(|(_, server)| server.discarded).sum();
-        let label = if differ == 0 {
+        let label = if divergent_keys == 0 {
             localized("phrase-all-agree", &[])
         } else {
             localized("phrase-replicas-differ", &[])
         };
         ClusterView {
-            bands: vec![("agreement", label, if differ == 0 { 3 } else { 2 })],
-            values: Measured { divergent_keys: differ as f64, discarded: discarded as f64 }.values(),
+            bands: vec![("agreement", label, if divergent_keys == 0 { 3 } else { 2 })],
+            values: Measured { divergent_keys: divergent_keys as f64, discarded: discarded as f64 }.values(),
             ..ClusterView::default()
         }
     }
 
     fn data(servers: &[(usize, &Self)], up: &[bool]) -> StoredData {
-        let holds = |(_, server): &(usize, &Self)| {
+        let stored_values = |(_, server): &(usize, &Self)| {
             server.items.iter().map(|(key, item)| (*key, item.value)).collect()
         };
-        StoredData { versions: None, replicas: servers.iter().filter(|(at, _)| up[*at]).map(holds).collect() }
+        StoredData {
+            versions: None,
+            replicas: servers.iter().filter(|(index, _)| up[*index]).map(stored_values).collect(),
+        }
     }
 }

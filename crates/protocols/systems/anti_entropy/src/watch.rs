@@ -11,17 +11,18 @@ use netsplit_parts::host::AsServer;
 /// Checks every version that a replica overwrites.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    told: bool,
+    reported: bool,
 }
 
 impl<N: AsServer<Replica>> watch::Watch<N> for Watch {
     /// `newer_stays`: no version is overwritten by one with a lower timestamp.
-    fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Violation> {
-        let replica = nodes.get(who.index()).filter(|_| !self.told)?.server()?;
-        let older = |(key, had): &&(u64, _)| replica.items.get(key).is_some_and(|item| item.version < *had);
-        let (key, _) = replica.replaced.iter().find(older)?;
-        self.told = true;
-        let text = Text::new("breach-lww-newer").with("node", who).with("key", *key);
-        Some(Violation::new("newer_stays", &[who.index()], text))
+    fn after(&mut self, nodes: &[N], node_id: NodeId, _: &[bool]) -> Option<Violation> {
+        let replica = nodes.get(node_id.index()).filter(|_| !self.reported)?.server()?;
+        let went_backward =
+            |(key, previous): &&(u64, _)| replica.items.get(key).is_some_and(|item| item.version < *previous);
+        let (key, _) = replica.replaced.iter().find(went_backward)?;
+        self.reported = true;
+        let text = Text::new("breach-lww-newer").with("node", node_id).with("key", *key);
+        Some(Violation::new("newer_stays", &[node_id.index()], text))
     }
 }

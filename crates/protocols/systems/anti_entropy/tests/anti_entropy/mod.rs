@@ -28,7 +28,7 @@ fn stored_values(sim: &dyn Simulation, node: u32) -> BTreeMap<String, String> {
 fn replicas_converge_once_faults_and_writes_stop() {
     let algorithm = &ANTI_ENTROPY;
     for seed in seeds(30, 100) {
-        let word = |what: u64| draw::keyed(draw::mix(seed), what);
+        let random = |what: u64| draw::keyed(draw::mix(seed), what);
         let mut setup = mixed::baseline(algorithm)
             .spares(algorithm.spares)
             .workload(Workload { clients: 3, arrivals: Arrivals::Open, rate: 60.0, ..Workload::default() })
@@ -38,17 +38,17 @@ fn replicas_converge_once_faults_and_writes_stop() {
         setup.workload.stop = 8 * SECOND;
         let mut sim = (algorithm.build)(&setup);
         for k in 0..6 {
-            let node = draw::below(word(k), 5);
-            let kind = match word(k + 10) % 5 {
+            let node = draw::below(random(k), 5);
+            let kind = match random(k + 10) % 5 {
                 0 => FaultKind::Crash { host: true },
                 1 => FaultKind::Partition(vec![vec![Selector::Node(NodeId(node))]]),
                 2 => FaultKind::Loss(0.5),
                 3 => FaultKind::Pause,
-                _ => FaultKind::ClockOffset((word(k + 20) % (20 * SECOND)) as i64 - 10 * SECOND as i64),
+                _ => FaultKind::ClockOffset((random(k + 20) % (20 * SECOND)) as i64 - 10 * SECOND as i64),
             };
             sim.schedule_fault(faults::on_nodes(
-                word(k + 30) % (7 * SECOND),
-                word(k + 40) % (3 * SECOND) + 1,
+                random(k + 30) % (7 * SECOND),
+                random(k + 40) % (3 * SECOND) + 1,
                 kind,
                 &[node],
             ));
@@ -84,8 +84,8 @@ fn a_fast_clock_makes_a_later_write_lose() {
         sim.schedule_action(at, operation);
     }
     sim.run(6 * SECOND, u64::MAX);
-    let seen = engine::observations(&mut *sim);
-    assert_eq!(engine::acked_writes(&seen).len(), 2, "both writes were acknowledged");
+    let observations = engine::observations(&mut *sim);
+    assert_eq!(engine::acked_writes(&observations).len(), 2, "both writes were acknowledged");
     for node in 0..3 {
         let values = stored_values(&*sim, node);
         let version = Localized::parse(&values["k7"]).expect("a stored version is a message");
