@@ -4,10 +4,10 @@ use netsplit_sim::digest::Digest;
 use netsplit_sim::node::{Action, NodeId};
 use netsplit_sim::time::Nanos;
 
-use super::lessor::Keep;
+use super::lessor::KeepAliveRequest;
 use super::message::{Etcd, Talk};
-use super::serve::Asking;
-use super::server::{EtcdCtx, Server, TICK, Timer, say, within};
+use super::serve::Confirmation;
+use super::server::{EtcdCtx, Server, TICK, Timer, say, with_raft_ctx};
 use super::store::Kind;
 use super::turns::Input;
 use crate::client::ClientMessage;
@@ -17,16 +17,16 @@ use crate::raft::Disk;
 impl Server {
     /// Starts or restarts the member.
     pub fn start(&mut self, disk: &Disk, ctx: &mut EtcdCtx<'_>) {
-        self.begin();
+        self.begin_event();
         self.life = ctx.incarnation();
         // Start a new number range, so that a ReadIndex reply from before the restart cannot match a new
         // request.
         self.reads.number_from(u64::from(self.life) << 32);
-        within(ctx, |ctx| self.replica.start(disk, ctx));
+        with_raft_ctx(ctx, |ctx| self.replica.start(disk, ctx));
         if self.life > 0 {
             self.dial_peers(ctx);
         }
-        self.settle(ctx);
+        self.apply_committed(ctx);
         ctx.set_timer(TICK, Timer::Tick);
     }
 
@@ -38,12 +38,12 @@ impl Server {
 
     /// Handles a message.
     pub fn receive(&mut self, from: NodeId, message: Envelope<Etcd>, ctx: &mut EtcdCtx<'_>) {
-        self.begin();
+        self.begin_event();
         match message {
             Envelope::Client(ClientMessage::Request(request)) => self.request(request, ctx),
             Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
             Envelope::Server(Etcd::Raft(message)) => {
-                self.hand(Input::Message(from, message), ctx);
+                self.submit(Input::Message(from, message), ctx);
             }
             Envelope::Server(Etcd::Propose(command)) => {
                 // Drop the proposal if there is no leader to pass it to, as etcd's Raft does.
@@ -52,66 +52,66 @@ impl Server {
                 }
             }
             Envelope::Server(Etcd::ReadIndex(number)) => {
-                if self.leads() {
-                    self.confirm(Asking::Index(from, number), ctx);
+                if self.is_leader() {
+                    self.confirm(Confirmation::ReadIndex(from, number), ctx);
                 }
             }
             Envelope::Server(Etcd::ReadIndexed(number, index)) => self.reads.indexed(number, index),
             Envelope::Server(Etcd::Renew(client, lease, None)) => {
-                self.keep_alive(Keep { client, via: from, lease }, ctx);
+                self.keep_alive(KeepAliveRequest { client, via: from, lease }, ctx);
             }
             Envelope::Server(Etcd::Renew(client, lease, Some(ttl))) => {
                 say(client, Etcd::Talk(Talk::Alive(lease, ttl)), ctx);
             }
-            Envelope::Server(Etcd::Talk(talk)) => self.talk(from, talk, ctx),
+            Envelope::Server(Etcd::Talk(talk)) => self.handle_talk(from, talk, ctx),
             Envelope::Server(Etcd::Dial(is_reply)) => self.peer_connected(from, is_reply, ctx),
         }
-        self.settle(ctx);
+        self.apply_committed(ctx);
     }
 
     /// Handles a timer.
     pub fn timer(&mut self, timer: Timer, ctx: &mut EtcdCtx<'_>) {
-        self.begin();
+        self.begin_event();
         match timer {
-            Timer::Raft(timer) => self.log_timer(timer, ctx),
+            Timer::Raft(timer) => self.handle_raft_timer(timer, ctx),
             Timer::Tick => {
-                self.look_at_leases(ctx);
-                self.look_at_history(ctx);
-                self.read_again(ctx);
-                self.give_up(ctx);
+                self.revoke_expired_leases(ctx);
+                self.compact_history(ctx);
+                self.retry_read_index(ctx);
+                self.time_out_writes(ctx);
                 self.schedule_timeouts(ctx);
                 ctx.set_timer(TICK, Timer::Tick);
             }
             Timer::RequestTimeout => {
                 self.time_out_reads(ctx);
-                self.give_up(ctx);
+                self.time_out_writes(ctx);
             }
             Timer::CheckPeers => self.check_peers(ctx),
             Timer::Session(_) => {}
         }
-        self.settle(ctx);
+        self.apply_committed(ctx);
     }
 
     /// Handles a completed disk sync.
     pub fn synced(&mut self, ticket: u64, ctx: &mut EtcdCtx<'_>) {
-        self.begin();
-        self.saved(ticket, ctx);
-        self.settle(ctx);
+        self.begin_event();
+        self.handle_synced(ticket, ctx);
+        self.apply_committed(ctx);
     }
 
     /// Handles an action by the user, and returns whether it applied.
     pub fn act(&mut self, action: &Action, ctx: &mut EtcdCtx<'_>) -> bool {
-        self.begin();
-        let done = match action.id.as_str() {
-            "transfer_leadership" if self.leads() => self.hand_over(ctx),
-            "compact" if self.leads() && self.store.revision > self.store.compacted => {
-                self.propose(self.own(Kind::Compact, self.store.revision), ctx);
+        self.begin_event();
+        let accepted = match action.id.as_str() {
+            "transfer_leadership" if self.is_leader() => self.request_transfer(ctx),
+            "compact" if self.is_leader() && self.store.revision > self.store.compacted => {
+                self.propose(self.internal_command(Kind::Compact, self.store.revision), ctx);
                 true
             }
             _ => false,
         };
-        self.settle(ctx);
-        done
+        self.apply_committed(ctx);
+        accepted
     }
 
     /// Returns the CPU time that a message needs.

@@ -19,19 +19,19 @@ use netsplit_sim::view::Text;
 
 use super::message::{Etcd, Talk};
 use super::params::Broken;
-use super::serve::Asking;
+use super::serve::Confirmation;
 use super::server::{Deed, EtcdCtx, Server, say};
 use super::store::Kind;
 
 /// The interval after which a revocation is proposed again (`defaultExpiredleaseRetryInterval`).
-const AGAIN: Nanos = 3 * SECOND;
+const REVOKE_RETRY_INTERVAL: Nanos = 3 * SECOND;
 
 /// A leader counts as active if it has sent heartbeats within this many heartbeat intervals (`isActive`).
-const ACTIVE: Nanos = 3;
+const ACTIVE_HEARTBEATS: Nanos = 3;
 
 /// A keep-alive request.
 #[derive(Clone, Copy, Debug)]
-pub struct Keep {
+pub struct KeepAliveRequest {
     /// The client that sent it.
     pub client: NodeId,
     /// The member that received it from the client.
@@ -77,7 +77,7 @@ impl Server {
         self.lessor.revoking.clear();
     }
 
-    pub(super) fn granted(&mut self, lease: u64, ctx: &EtcdCtx<'_>) {
+    pub(super) fn track_lease(&mut self, lease: u64, ctx: &EtcdCtx<'_>) {
         if self.lessor.term.is_some() || self.config.broken == Broken::LocalExpiry {
             let ttl = self.store.leases.get(&lease).copied().unwrap_or(0);
             self.lessor.expiry.insert(lease, ctx.elapsed() + ttl);
@@ -85,7 +85,7 @@ impl Server {
     }
 
     /// Clears the timers of a revoked lease.
-    pub(super) fn ended(&mut self, lease: u64, kind: Kind, ctx: &mut EtcdCtx<'_>) {
+    pub(super) fn untrack_lease(&mut self, lease: u64, kind: Kind, ctx: &mut EtcdCtx<'_>) {
         let until = self.lessor.expiry.remove(&lease).unwrap_or(0);
         self.lessor.revoking.remove(&lease);
         if self.lessor.term.is_some() && kind == Kind::Expire {
@@ -97,26 +97,26 @@ impl Server {
     }
 
     /// Handles a keep-alive. A leader that has not sent heartbeats recently confirms its leadership first.
-    pub(super) fn keep_alive(&mut self, keep: Keep, ctx: &mut EtcdCtx<'_>) {
-        if self.lessor.term.is_some() && !self.active(ctx) {
-            self.confirm(Asking::Keep(keep), ctx);
+    pub(super) fn keep_alive(&mut self, keep_alive: KeepAliveRequest, ctx: &mut EtcdCtx<'_>) {
+        if self.lessor.term.is_some() && !self.is_active(ctx) {
+            self.confirm(Confirmation::KeepAlive(keep_alive), ctx);
         } else {
-            self.renew_for(keep, ctx);
+            self.renew_for(keep_alive, ctx);
         }
     }
 
     /// Whether the leader has sent heartbeats recently enough to assume that it is still the leader.
-    fn active(&self, ctx: &EtcdCtx<'_>) -> bool {
-        ctx.elapsed().saturating_sub(self.replica.beat_at) <= ACTIVE * self.config.heartbeat
+    fn is_active(&self, ctx: &EtcdCtx<'_>) -> bool {
+        ctx.elapsed().saturating_sub(self.replica.beat_at) <= ACTIVE_HEARTBEATS * self.config.heartbeat
     }
 
     /// Renews a lease and sends the reply.
-    pub(super) fn renew_for(&mut self, keep: Keep, ctx: &mut EtcdCtx<'_>) {
-        let Some(ttl) = self.renew(keep.lease, ctx) else { return };
-        if keep.via == self.replica.me() {
-            say(keep.client, Etcd::Talk(Talk::Alive(keep.lease, ttl)), ctx);
+    pub(super) fn renew_for(&mut self, keep_alive: KeepAliveRequest, ctx: &mut EtcdCtx<'_>) {
+        let Some(ttl) = self.renew(keep_alive.lease, ctx) else { return };
+        if keep_alive.via == self.replica.me() {
+            say(keep_alive.client, Etcd::Talk(Talk::Alive(keep_alive.lease, ttl)), ctx);
         } else {
-            say(keep.via, Etcd::Renew(keep.client, keep.lease, Some(ttl)), ctx);
+            say(keep_alive.via, Etcd::Renew(keep_alive.client, keep_alive.lease, Some(ttl)), ctx);
         }
     }
 
@@ -133,47 +133,54 @@ impl Server {
     }
 
     /// Revokes expired leases.
-    pub(super) fn look_at_leases(&mut self, ctx: &mut EtcdCtx<'_>) {
+    pub(super) fn revoke_expired_leases(&mut self, ctx: &mut EtcdCtx<'_>) {
         let now = ctx.elapsed();
         let local = self.config.broken == Broken::LocalExpiry;
-        let over = self.lessor.expiry.iter().filter(|(_, until)| **until <= now);
-        let over: Vec<u64> = over.map(|(lease, _)| *lease).collect();
+        let expired = self.lessor.expiry.iter().filter(|(_, until)| **until <= now);
+        let expired: Vec<u64> = expired.map(|(lease, _)| *lease).collect();
         if self.lessor.term.is_none() && !local {
             // A former leader still has expiry times only if a bug is planted.
             if let Some(leader) = self.leader() {
-                over.iter().for_each(|lease| say(leader, Etcd::Propose(self.own(Kind::Expire, *lease)), ctx));
+                expired.iter().for_each(|lease| {
+                    say(leader, Etcd::Propose(self.internal_command(Kind::Expire, *lease)), ctx)
+                });
                 self.lessor.expiry.clear();
             }
             return;
         }
         // During a leadership transfer or after a stall, a revocation could reach a successor that has reset
         // the lease (`revokeExpiredLeases` in `server.go`).
-        let held_up = !self.active(ctx) && self.config.broken != Broken::RevokesForwarded;
-        if (self.leader() != Some(self.replica.me()) || held_up) && !local {
+        let is_stalled = !self.is_active(ctx) && self.config.broken != Broken::RevokesForwarded;
+        if (self.leader() != Some(self.replica.me()) || is_stalled) && !local {
             return;
         }
-        for lease in over {
+        for lease in expired {
             if local {
                 let before = self.store.revision;
                 self.store.revoke(lease);
                 self.lessor.expiry.remove(&lease);
                 self.fresh.extend(self.store.since(before + 1));
-            } else if self.lessor.revoking.get(&lease).is_none_or(|since| now - since >= AGAIN) {
+            } else if self
+                .lessor
+                .revoking
+                .get(&lease)
+                .is_none_or(|since| now - since >= REVOKE_RETRY_INTERVAL)
+            {
                 self.lessor.revoking.insert(lease, now);
-                self.propose(self.own(Kind::Expire, lease), ctx);
+                self.propose(self.internal_command(Kind::Expire, lease), ctx);
             }
         }
     }
 
     /// Proposes to compact the history that is older than the retention period.
-    pub(super) fn look_at_history(&mut self, ctx: &mut EtcdCtx<'_>) {
+    pub(super) fn compact_history(&mut self, ctx: &mut EtcdCtx<'_>) {
         let (due, revision) = self.lessor.compaction;
         if self.lessor.term.is_none() || self.config.retention == 0 || ctx.elapsed() < due {
             return;
         }
         self.lessor.compaction = (due + self.config.retention, self.store.revision);
         if revision > self.store.compacted {
-            self.propose(self.own(Kind::Compact, revision), ctx);
+            self.propose(self.internal_command(Kind::Compact, revision), ctx);
         }
     }
 }

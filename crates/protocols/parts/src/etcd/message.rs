@@ -34,7 +34,7 @@ pub enum Talk {
 
 messages! {
     /// The display categories of [`Talk`] messages.
-    enum Look {
+    enum TalkKind {
         Ask: Client Square "Lease or transaction",
         Answer: Client HollowSquare,
         KeepAlive: Gossip HollowCircle "Lease keep-alive",
@@ -45,19 +45,19 @@ messages! {
 
 impl Talk {
     /// The display style of each message kind.
-    pub const KINDS: &'static [MessageKind] = Look::KINDS;
+    pub const KINDS: &'static [MessageKind] = TalkKind::KINDS;
 
     /// Returns the message's index in [`Self::KINDS`].
     #[must_use]
     pub fn place(&self) -> u8 {
-        let look = match self {
-            Self::Ask(..) => Look::Ask,
-            Self::Answer(..) => Look::Answer,
-            Self::KeepAlive(_) | Self::Alive(..) => Look::KeepAlive,
-            Self::Watch(..) | Self::Progress(_) => Look::Watch,
-            Self::Events(..) | Self::Compacted(..) => Look::Events,
+        let kind = match self {
+            Self::Ask(..) => TalkKind::Ask,
+            Self::Answer(..) => TalkKind::Answer,
+            Self::KeepAlive(_) | Self::Alive(..) => TalkKind::KeepAlive,
+            Self::Watch(..) | Self::Progress(_) => TalkKind::Watch,
+            Self::Events(..) | Self::Compacted(..) => TalkKind::Events,
         };
-        look.place()
+        kind.place()
     }
 
     fn word(&self) -> u64 {
@@ -66,15 +66,15 @@ impl Talk {
             Self::Answer(number, done, revision) => digest::of(&[2, *number, done.word(), *revision]),
             Self::KeepAlive(lease) => digest::of(&[3, *lease]),
             Self::Alive(lease, ttl) => digest::of(&[4, *lease, *ttl]),
-            Self::Watch(turn, key, from) => {
-                digest::of(&[5, u64::from(*turn), key.map_or(0, |key| key + 1), *from])
+            Self::Watch(watch_id, key, from) => {
+                digest::of(&[5, u64::from(*watch_id), key.map_or(0, |key| key + 1), *from])
             }
-            Self::Progress(turn) => digest::of(&[6, u64::from(*turn)]),
-            Self::Events(turn, after, until, events) => Digest::new()
-                .all([7, u64::from(*turn), *after, *until])
+            Self::Progress(watch_id) => digest::of(&[6, u64::from(*watch_id)]),
+            Self::Events(watch_id, after, until, events) => Digest::new()
+                .all([7, u64::from(*watch_id), *after, *until])
                 .all(events.iter().map(Event::word))
                 .end(),
-            Self::Compacted(turn, revision) => digest::of(&[8, u64::from(*turn), *revision]),
+            Self::Compacted(watch_id, revision) => digest::of(&[8, u64::from(*watch_id), *revision]),
         }
     }
 }

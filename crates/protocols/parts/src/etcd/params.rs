@@ -11,7 +11,7 @@ use crate::{choices, parameters};
 
 /// The number of applied entries between log compactions (`memorySnapshotCount` in
 /// `server/etcdserver/server.go`).
-const EVERY: u64 = 100;
+const COMPACTION_INTERVAL: u64 = 100;
 
 parameters! {
     /// Settings of a member, and of the clients that watch and lock.
@@ -78,7 +78,7 @@ impl Config {
             // `stepLeader` broadcasts the commit index as soon as `maybeCommit` advances it.
             announce: true,
             in_turn: true,
-            compact: self.snapshot_count.min(EVERY),
+            compact: self.snapshot_count.min(COMPACTION_INTERVAL),
             keep: self.snapshot_count / 2,
             // etcd sends a snapshot as one stream (`snap.Message`).
             chunk: u32::MAX,
@@ -88,12 +88,12 @@ impl Config {
     }
 
     /// etcd's request timeout.
-    pub(super) fn patience(&self) -> Nanos {
+    pub(super) fn request_timeout(&self) -> Nanos {
         5 * SECOND + 2 * self.election
     }
 
     /// The minimum lease TTL: 1.5 election timeouts, rounded up to whole seconds.
-    pub(super) fn least_ttl(&self) -> Nanos {
+    pub(super) fn min_ttl(&self) -> Nanos {
         (self.election * 3 / 2).next_multiple_of(SECOND)
     }
 }

@@ -17,21 +17,21 @@ use netsplit_sim::history::Cause;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 
-use super::lessor::Keep;
+use super::lessor::KeepAliveRequest;
 use super::message::{Etcd, Talk};
 use super::params::{Broken, Consistency};
-use super::server::{Deed, EtcdCtx, Server, TICK, reply, say, within};
+use super::server::{Deed, EtcdCtx, Server, TICK, reply, say, with_raft_ctx};
 use super::store::Event;
 use super::turns::Input;
 use crate::client::{Answer, Request};
 
 /// A request that is waiting for the leader to confirm its leadership.
 #[derive(Clone, Copy, Debug)]
-pub enum Asking {
+pub enum Confirmation {
     /// A ReadIndex request: (member, request number).
-    Index(NodeId, u64),
+    ReadIndex(NodeId, u64),
     /// A lease keep-alive.
-    Keep(Keep),
+    KeepAlive(KeepAliveRequest),
 }
 
 /// Pending linearizable reads.
@@ -40,14 +40,14 @@ pub struct Reads {
     /// Reads that will share the next ReadIndex request, with their arrival times.
     queued: Vec<(Nanos, Request)>,
     /// Reads covered by the outstanding ReadIndex request.
-    asked: Vec<(Nanos, Request)>,
+    in_flight: Vec<(Nanos, Request)>,
     /// The outstanding request's number, and its read index once that is known.
     current: Option<(u64, Option<u64>)>,
     sent: Nanos,
     count: u64,
     /// On the leader, the request behind each pending leadership confirmation.
-    whose: Map<u64, Asking>,
-    numbers: u64,
+    confirmations: Map<u64, Confirmation>,
+    last_confirmation_id: u64,
 }
 
 impl Reads {
@@ -58,8 +58,8 @@ impl Reads {
 
     /// Records the leader's reply to a ReadIndex request.
     pub(super) fn indexed(&mut self, number: u64, index: u64) {
-        if let Some((asked, answer @ None)) = &mut self.current
-            && *asked == number
+        if let Some((outstanding, answer @ None)) = &mut self.current
+            && *outstanding == number
         {
             *answer = Some(index);
         }
@@ -67,12 +67,12 @@ impl Reads {
 
     /// When each waiting read arrived.
     pub(super) fn arrivals(&self) -> impl Iterator<Item = Nanos> {
-        self.queued.iter().chain(&self.asked).map(|(since, _)| *since)
+        self.queued.iter().chain(&self.in_flight).map(|(since, _)| *since)
     }
 
     /// Returns the number of pending reads.
     pub(super) fn len(&self) -> usize {
-        self.queued.len() + self.asked.len()
+        self.queued.len() + self.in_flight.len()
     }
 }
 
@@ -80,12 +80,12 @@ impl Reads {
 #[derive(Clone, Debug)]
 pub struct Watcher {
     client: NodeId,
-    turn: u32,
+    watch_id: u32,
     key: Option<u64>,
     /// The next revision to scan for this watch.
     next: u64,
     /// The revision up to which the client has been sent every event.
-    told: u64,
+    sent_up_to: u64,
 }
 
 impl Server {
@@ -101,7 +101,7 @@ impl Server {
             return;
         }
         self.reads.queued.push((ctx.elapsed(), request));
-        self.next_question(ctx);
+        self.start_read_batch(ctx);
     }
 
     fn answer(&mut self, request: &Request, ctx: &mut EtcdCtx<'_>) {
@@ -113,61 +113,61 @@ impl Server {
         reply(request, Answer::Ok(self.store.get(request.operation.key)), ctx);
     }
 
-    fn next_question(&mut self, ctx: &mut EtcdCtx<'_>) {
+    fn start_read_batch(&mut self, ctx: &mut EtcdCtx<'_>) {
         if self.reads.current.is_none() && !self.reads.queued.is_empty() {
-            self.reads.asked = std::mem::take(&mut self.reads.queued);
+            self.reads.in_flight = std::mem::take(&mut self.reads.queued);
             self.reads.count += 1;
             self.reads.current = Some((self.reads.count, None));
-            self.question(ctx);
+            self.submit_read_index(ctx);
         }
     }
 
-    fn question(&mut self, ctx: &mut EtcdCtx<'_>) {
+    fn submit_read_index(&mut self, ctx: &mut EtcdCtx<'_>) {
         self.reads.sent = ctx.elapsed();
-        self.hand(Input::Question, ctx);
+        self.submit(Input::ReadIndex, ctx);
     }
 
     /// Requests a read index from the leader, if one is known.
-    pub(super) fn ask_index(&mut self, ctx: &mut EtcdCtx<'_>) {
+    pub(super) fn request_read_index(&mut self, ctx: &mut EtcdCtx<'_>) {
         let number = self.reads.count;
-        if self.leads() {
-            self.confirm(Asking::Index(self.replica.me(), number), ctx);
+        if self.is_leader() {
+            self.confirm(Confirmation::ReadIndex(self.replica.me(), number), ctx);
         } else if let Some(leader) = self.replica.leader {
             say(leader, Etcd::ReadIndex(number), ctx);
         }
     }
 
     /// Queues a leadership confirmation for the Raft loop.
-    pub(super) fn confirm(&mut self, asking: Asking, ctx: &mut EtcdCtx<'_>) {
-        self.hand(Input::Confirm(asking), ctx);
+    pub(super) fn confirm(&mut self, confirmation: Confirmation, ctx: &mut EtcdCtx<'_>) {
+        self.submit(Input::Confirm(confirmation), ctx);
     }
 
     /// Starts the round of heartbeats that confirms leadership. A former leader drops the request, and its
     /// sender retries.
-    pub(super) fn ask_round(&mut self, asking: Asking, ctx: &mut EtcdCtx<'_>) {
-        if !self.leads() {
+    pub(super) fn start_confirmation_round(&mut self, confirmation: Confirmation, ctx: &mut EtcdCtx<'_>) {
+        if !self.is_leader() {
             return;
         }
-        self.reads.numbers += 1;
-        let read = self.reads.numbers;
-        self.reads.whose.insert(read, asking);
-        within(ctx, |ctx| self.replica.read(read, ctx));
+        self.reads.last_confirmation_id += 1;
+        let read = self.reads.last_confirmation_id;
+        self.reads.confirmations.insert(read, confirmation);
+        with_raft_ctx(ctx, |ctx| self.replica.read(read, ctx));
     }
 
     /// Handles completed leadership confirmations, and answers the reads whose read index has been applied.
-    pub(super) fn settle_reads(&mut self, ctx: &mut EtcdCtx<'_>) {
-        if !self.leads() {
-            self.reads.whose.clear();
+    pub(super) fn answer_ready_reads(&mut self, ctx: &mut EtcdCtx<'_>) {
+        if !self.is_leader() {
+            self.reads.confirmations.clear();
         }
         for read in std::mem::take(&mut self.replica.ready) {
-            match self.reads.whose.remove(&read) {
-                Some(Asking::Index(member, number)) if member == self.replica.me() => {
+            match self.reads.confirmations.remove(&read) {
+                Some(Confirmation::ReadIndex(member, number)) if member == self.replica.me() => {
                     self.reads.indexed(number, self.replica.commit);
                 }
-                Some(Asking::Index(member, number)) => {
+                Some(Confirmation::ReadIndex(member, number)) => {
                     say(member, Etcd::ReadIndexed(number, self.replica.commit), ctx);
                 }
-                Some(Asking::Keep(keep)) => self.renew_for(keep, ctx),
+                Some(Confirmation::KeepAlive(keep_alive)) => self.renew_for(keep_alive, ctx),
                 None => {}
             }
         }
@@ -175,35 +175,35 @@ impl Server {
             && index <= self.applied
         {
             self.reads.current = None;
-            for (_, request) in std::mem::take(&mut self.reads.asked) {
+            for (_, request) in std::mem::take(&mut self.reads.in_flight) {
                 self.answer(&request, ctx);
             }
-            self.next_question(ctx);
+            self.start_read_batch(ctx);
         }
     }
 
     /// Fails the reads that have reached the request timeout.
     pub(super) fn time_out_reads(&mut self, ctx: &mut EtcdCtx<'_>) {
-        let (now, patience) = (ctx.elapsed(), self.config.patience());
-        let late = |since: Nanos| now.saturating_sub(since) >= patience;
-        for list in [&mut self.reads.queued, &mut self.reads.asked] {
-            for (_, request) in list.iter().filter(|(since, _)| late(*since)) {
+        let (now, timeout) = (ctx.elapsed(), self.config.request_timeout());
+        let has_timed_out = |since: Nanos| now.saturating_sub(since) >= timeout;
+        for list in [&mut self.reads.queued, &mut self.reads.in_flight] {
+            for (_, request) in list.iter().filter(|(since, _)| has_timed_out(*since)) {
                 reply(request, Answer::Refused(Cause::Unavailable), ctx);
             }
-            list.retain(|(since, _)| !late(*since));
+            list.retain(|(since, _)| !has_timed_out(*since));
         }
     }
 
     /// Repeats a ReadIndex request that the leader has not answered.
-    pub(super) fn read_again(&mut self, ctx: &mut EtcdCtx<'_>) {
+    pub(super) fn retry_read_index(&mut self, ctx: &mut EtcdCtx<'_>) {
         let now = ctx.elapsed();
         self.time_out_reads(ctx);
         if let Some((_, None)) = self.reads.current {
-            if self.reads.asked.is_empty() {
+            if self.reads.in_flight.is_empty() {
                 self.reads.current = None;
-                self.next_question(ctx);
+                self.start_read_batch(ctx);
             } else if now.saturating_sub(self.reads.sent) >= TICK {
-                self.question(ctx);
+                self.submit_read_index(ctx);
             }
         }
     }
@@ -212,7 +212,7 @@ impl Server {
     pub(super) fn watch(
         &mut self,
         client: NodeId,
-        turn: u32,
+        watch_id: u32,
         key: Option<u64>,
         start: u64,
         ctx: &mut EtcdCtx<'_>,
@@ -221,16 +221,16 @@ impl Server {
         let now = self.store.revision;
         let forgets = self.config.broken == Broken::WatchForgets;
         let next = if start == 0 || forgets { now + 1 } else { start };
-        let told = if start == 0 { now } else { start - 1 };
-        self.watchers.push(Watcher { client, turn, key, next, told });
-        self.tell(self.watchers.len() - 1, true, ctx);
+        let sent_up_to = if start == 0 { now } else { start - 1 };
+        self.watchers.push(Watcher { client, watch_id, key, next, sent_up_to });
+        self.send_events(self.watchers.len() - 1, true, ctx);
     }
 
     /// Sends a progress notification, unless this member knows no leader.
-    pub(super) fn progress(&mut self, client: NodeId, turn: u32, ctx: &mut EtcdCtx<'_>) {
-        let of = |watcher: &Watcher| watcher.client == client && watcher.turn == turn;
-        if let (Some(at), Some(_)) = (self.watchers.iter().position(of), self.replica.leader) {
-            self.tell(at, true, ctx);
+    pub(super) fn progress(&mut self, client: NodeId, watch_id: u32, ctx: &mut EtcdCtx<'_>) {
+        let is_target = |watcher: &Watcher| watcher.client == client && watcher.watch_id == watch_id;
+        if let (Some(index), Some(_)) = (self.watchers.iter().position(is_target), self.replica.leader) {
+            self.send_events(index, true, ctx);
         }
     }
 
@@ -240,26 +240,26 @@ impl Server {
             return;
         }
         self.notified = self.store.revision;
-        for at in (0..self.watchers.len()).rev() {
-            self.tell(at, false, ctx);
+        for index in (0..self.watchers.len()).rev() {
+            self.send_events(index, false, ctx);
         }
     }
 
-    fn tell(&mut self, at: usize, always: bool, ctx: &mut EtcdCtx<'_>) {
-        let watcher = &mut self.watchers[at];
+    fn send_events(&mut self, index: usize, always: bool, ctx: &mut EtcdCtx<'_>) {
+        let watcher = &mut self.watchers[index];
         if watcher.next < self.store.compacted {
-            let gone = Talk::Compacted(watcher.turn, self.store.compacted);
-            say(watcher.client, Etcd::Talk(gone), ctx);
-            self.watchers.remove(at);
+            let canceled = Talk::Compacted(watcher.watch_id, self.store.compacted);
+            say(watcher.client, Etcd::Talk(canceled), ctx);
+            self.watchers.remove(index);
             return;
         }
         let wanted = |event: &&Event| watcher.key.is_none_or(|key| key == event.key);
         let events: Arc<[Event]> = self.store.since(watcher.next).filter(wanted).copied().collect();
         watcher.next = watcher.next.max(self.store.revision + 1);
         if always || !events.is_empty() {
-            let until = self.store.revision.max(watcher.told);
-            let after = std::mem::replace(&mut watcher.told, until);
-            say(watcher.client, Etcd::Talk(Talk::Events(watcher.turn, after, until, events)), ctx);
+            let until = self.store.revision.max(watcher.sent_up_to);
+            let after = std::mem::replace(&mut watcher.sent_up_to, until);
+            say(watcher.client, Etcd::Talk(Talk::Events(watcher.watch_id, after, until, events)), ctx);
         }
     }
 }

@@ -20,13 +20,13 @@ use netsplit_sim::small::Map;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::Text;
 
-use super::lessor::{Keep, Lessor};
+use super::lessor::{KeepAliveRequest, Lessor};
 use super::message::{Etcd, Talk};
 use super::params::{Broken, Config};
 use super::serve::{Reads, Watcher};
 use super::startup::ActivePeers;
 use super::store::{Event, Kind, LOCK, Store};
-use super::turns::{Input, Turns};
+use super::turns::{Input, RaftLoop};
 use crate::client::{Answer, ClientMessage, Reply, Request};
 use crate::host::Envelope;
 use crate::raft::scene::RecentAccesses;
@@ -83,7 +83,7 @@ pub enum Deed {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Asker {
+pub(super) enum Requester {
     Client(Request),
     Session(NodeId, u64),
 }
@@ -102,11 +102,11 @@ pub struct Server {
     /// The index of the last entry applied to the store.
     pub applied: u64,
     /// Pending requests by id, with their arrival time and sender.
-    pub(super) waiting: Map<u64, (Nanos, Asker)>,
-    held: Vec<Command>,
+    pub(super) waiting: Map<u64, (Nanos, Requester)>,
+    held_proposals: Vec<Command>,
     requests: u64,
     pub(super) active_peers: ActivePeers,
-    pub(super) turns: Turns,
+    pub(super) raft_loop: RaftLoop,
     pub(super) reads: Reads,
     /// Recent reads and writes, for display.
     pub accesses: RecentAccesses,
@@ -126,7 +126,7 @@ pub struct Server {
 }
 
 /// Runs `run` in a context that wraps the consensus module's messages and timers.
-pub(super) fn within<R>(ctx: &mut EtcdCtx<'_>, run: impl FnOnce(&mut RaftCtx<'_>) -> R) -> R {
+pub(super) fn with_raft_ctx<R>(ctx: &mut EtcdCtx<'_>, run: impl FnOnce(&mut RaftCtx<'_>) -> R) -> R {
     ctx.scoped(0, &|message| Envelope::Server(Etcd::Raft(message)), &Timer::Raft, &|write| write, run)
 }
 
@@ -150,10 +150,10 @@ impl Server {
             store: Store::default(),
             applied: 0,
             waiting: Map::new(),
-            held: Vec::new(),
+            held_proposals: Vec::new(),
             requests: 0,
             active_peers: ActivePeers::new(),
-            turns: Turns::default(),
+            raft_loop: RaftLoop::default(),
             reads: Reads::default(),
             accesses: RecentAccesses::default(),
             watchers: Vec::new(),
@@ -191,28 +191,28 @@ impl Server {
         self.replica.leader.filter(|_| self.replica.transfer_target().is_none())
     }
 
-    pub(super) fn leads(&self) -> bool {
+    pub(super) fn is_leader(&self) -> bool {
         self.replica.role == Role::Leader
     }
 
     /// Builds an internal command that no client is waiting for.
-    pub(super) fn own(&self, kind: Kind, key: u64) -> Command {
+    pub(super) fn internal_command(&self, kind: Kind, key: u64) -> Command {
         let operation = Operation { number: 0, function: Function::Write, key, value: 0, expected: 0 };
         Command { client: self.replica.me(), operation, tag: kind as u64 }
     }
 
     pub(super) fn propose(&mut self, command: Command, ctx: &mut EtcdCtx<'_>) {
-        self.hand(Input::Propose(command), ctx);
+        self.submit(Input::Propose(command), ctx);
     }
 
     /// Proposes a command, forwards it to the leader, or holds it until there is a leader.
     pub(super) fn step(&mut self, command: Command, ctx: &mut EtcdCtx<'_>) {
         match self.leader() {
             Some(leader) if leader == self.replica.me() => {
-                within(ctx, |ctx| self.replica.propose(Payload::Command(command), ctx));
+                with_raft_ctx(ctx, |ctx| self.replica.propose(Payload::Command(command), ctx));
             }
             Some(leader) => say(leader, Etcd::Propose(command), ctx),
-            None => self.held.push(command),
+            None => self.held_proposals.push(command),
         }
     }
 
@@ -221,14 +221,14 @@ impl Server {
         kind: Kind,
         client: NodeId,
         operation: Operation,
-        asker: Asker,
+        requester: Requester,
         ctx: &mut EtcdCtx<'_>,
     ) {
         self.requests += 1;
         // A restarted member replays its old commands, so their ids must differ from those of new requests.
-        let place = u64::from(self.replica.me().0) << 20 | u64::from(ctx.incarnation() & 0xf_ffff);
-        let id = place << 32 | self.requests;
-        self.waiting.insert(id, (ctx.elapsed(), asker));
+        let prefix = u64::from(self.replica.me().0) << 20 | u64::from(ctx.incarnation() & 0xf_ffff);
+        let id = prefix << 32 | self.requests;
+        self.waiting.insert(id, (ctx.elapsed(), requester));
         self.propose(Command { client, operation, tag: id << 8 | kind as u64 }, ctx);
     }
 
@@ -237,41 +237,50 @@ impl Server {
         match operation.function {
             Function::Read => self.get(request, ctx),
             Function::Write | Function::Cas => {
-                self.begin_request(Kind::Client, request.client, operation, Asker::Client(request), ctx);
+                self.begin_request(Kind::Client, request.client, operation, Requester::Client(request), ctx);
             }
             _ => reply(&request, Answer::Refused(Cause::Error), ctx),
         }
     }
 
-    fn ask(&mut self, client: NodeId, number: u64, kind: Kind, about: u64, ctx: &mut EtcdCtx<'_>) {
+    fn handle_session_request(
+        &mut self,
+        client: NodeId,
+        number: u64,
+        kind: Kind,
+        argument: u64,
+        ctx: &mut EtcdCtx<'_>,
+    ) {
         let (key, value, expected) = match kind {
-            Kind::Grant => (0, about.max(self.config.least_ttl()), 0),
-            Kind::Acquire => (LOCK | about, u64::from(client.0), about),
-            Kind::Release => (LOCK | about, 0, about),
-            _ => (about, 0, 0),
+            Kind::Grant => (0, argument.max(self.config.min_ttl()), 0),
+            Kind::Acquire => (LOCK | argument, u64::from(client.0), argument),
+            Kind::Release => (LOCK | argument, 0, argument),
+            _ => (argument, 0, 0),
         };
         let operation = Operation { number, function: Function::Write, key, value, expected };
-        self.begin_request(kind, client, operation, Asker::Session(client, number), ctx);
+        self.begin_request(kind, client, operation, Requester::Session(client, number), ctx);
     }
 
-    pub(super) fn talk(&mut self, from: NodeId, talk: Talk, ctx: &mut EtcdCtx<'_>) {
+    pub(super) fn handle_talk(&mut self, from: NodeId, talk: Talk, ctx: &mut EtcdCtx<'_>) {
         match talk {
-            Talk::Ask(number, kind, about) => self.ask(from, number, kind, about, ctx),
+            Talk::Ask(number, kind, argument) => {
+                self.handle_session_request(from, number, kind, argument, ctx)
+            }
             Talk::KeepAlive(lease) => {
-                let leader = self.replica.leader.filter(|_| !self.leads());
+                let leader = self.replica.leader.filter(|_| !self.is_leader());
                 if let Some(leader) = leader {
                     say(leader, Etcd::Renew(from, lease, None), ctx);
                 } else {
-                    self.keep_alive(Keep { client: from, via: self.replica.me(), lease }, ctx);
+                    self.keep_alive(KeepAliveRequest { client: from, via: self.replica.me(), lease }, ctx);
                 }
             }
-            Talk::Watch(turn, key, start) => self.watch(from, turn, key, start, ctx),
-            Talk::Progress(turn) => self.progress(from, turn, ctx),
+            Talk::Watch(watch_id, key, start) => self.watch(from, watch_id, key, start, ctx),
+            Talk::Progress(watch_id) => self.progress(from, watch_id, ctx),
             Talk::Answer(..) | Talk::Alive(..) | Talk::Events(..) | Talk::Compacted(..) => {}
         }
     }
 
-    pub(super) fn begin(&mut self) {
+    pub(super) fn begin_event(&mut self) {
         self.events += 1;
         self.deeds.clear();
         self.fresh.clear();
@@ -279,9 +288,9 @@ impl Server {
     }
 
     /// Applies committed entries and answers the clients waiting for them.
-    pub(super) fn settle(&mut self, ctx: &mut EtcdCtx<'_>) {
-        let leads = self.leads().then_some(self.replica.term);
-        if self.lessor.term.is_some() && self.lessor.term != leads {
+    pub(super) fn apply_committed(&mut self, ctx: &mut EtcdCtx<'_>) {
+        let leader_term = self.is_leader().then_some(self.replica.term);
+        if self.lessor.term.is_some() && self.lessor.term != leader_term {
             self.demote();
         }
         if let Some(snapshot) = self.replica.restored.take()
@@ -293,22 +302,22 @@ impl Server {
         if self.replica.wants_snapshot(self.applied) {
             let (index, state) = (self.applied, self.store.clone());
             let (digest, bytes) = (state.digest(), state.bytes());
-            within(ctx, |ctx| self.replica.compact(index, digest, bytes, Arc::new(state), ctx));
+            with_raft_ctx(ctx, |ctx| self.replica.compact(index, digest, bytes, Arc::new(state), ctx));
         }
         while self.applied < self.replica.commit
             && let Some(entry) = self.replica.log.get(self.applied + 1).copied()
         {
             self.applied += 1;
             match entry.payload {
-                Payload::Noop if leads == Some(entry.term) => self.promote(ctx),
+                Payload::Noop if leader_term == Some(entry.term) => self.promote(ctx),
                 Payload::Command(command) => self.apply(&command, ctx),
                 Payload::Noop | Payload::Members(_) => {}
             }
         }
-        self.settle_reads(ctx);
+        self.answer_ready_reads(ctx);
         self.notify(ctx);
         if self.leader().is_some() {
-            for command in std::mem::take(&mut self.held) {
+            for command in std::mem::take(&mut self.held_proposals) {
                 self.propose(command, ctx);
             }
         }
@@ -321,7 +330,7 @@ impl Server {
 
     fn apply(&mut self, command: &Command, ctx: &mut EtcdCtx<'_>) {
         let before = self.store.revision;
-        let unchecked = self.config.broken == Broken::Unchecked && !self.leads();
+        let unchecked = self.config.broken == Broken::Unchecked && !self.is_leader();
         let done = self.store.apply(self.applied, command, unchecked);
         self.fresh.extend(self.store.since(before + 1));
         let kind = Kind::of(command);
@@ -329,22 +338,22 @@ impl Server {
             self.accesses.record_write(command.operation.key, self.applied, ctx.clock());
         }
         match kind {
-            Kind::Grant => self.granted(self.applied, ctx),
-            Kind::Revoke | Kind::Expire if done.ok => self.ended(command.operation.key, kind, ctx),
-            Kind::Compact if done.ok && self.leads() => {
+            Kind::Grant => self.track_lease(self.applied, ctx),
+            Kind::Revoke | Kind::Expire if done.ok => self.untrack_lease(command.operation.key, kind, ctx),
+            Kind::Compact if done.ok && self.is_leader() => {
                 let revision = self.store.compacted;
                 ctx.note(|| Text::new("etcd-compacts").with("revision", revision));
             }
             _ => {}
         }
-        let Some((_, asker)) = self.waiting.remove(&(command.tag >> 8)) else { return };
-        match asker {
-            Asker::Client(request) => {
+        let Some((_, requester)) = self.waiting.remove(&(command.tag >> 8)) else { return };
+        match requester {
+            Requester::Client(request) => {
                 self.deeds.push(Deed::Acknowledged(self.store.revision));
                 let compared = request.operation.function == Function::Cas;
                 reply(&request, Answer::Ok(compared.then_some(u64::from(done.ok))), ctx);
             }
-            Asker::Session(client, number) => {
+            Requester::Session(client, number) => {
                 let answer = Talk::Answer(number, done, self.store.revision);
                 say(client, Etcd::Talk(answer), ctx);
             }
@@ -353,30 +362,33 @@ impl Server {
 
     /// Sets a timer for each request that times out before the next tick.
     pub(super) fn schedule_timeouts(&self, ctx: &mut EtcdCtx<'_>) {
-        let (now, timeout) = (ctx.elapsed(), self.config.patience());
+        let (now, timeout) = (ctx.elapsed(), self.config.request_timeout());
         let arrivals = self.waiting.values().map(|(since, _)| *since).chain(self.reads.arrivals());
-        for left in arrivals.map(|since| (since + timeout).saturating_sub(now)).filter(|left| *left < TICK) {
-            ctx.set_timer(left, Timer::RequestTimeout);
+        for remaining in
+            arrivals.map(|since| (since + timeout).saturating_sub(now)).filter(|remaining| *remaining < TICK)
+        {
+            ctx.set_timer(remaining, Timer::RequestTimeout);
         }
     }
 
     /// Fails the writes that have reached the request timeout. One that was never proposed has no effect; any other may still commit.
-    pub(super) fn give_up(&mut self, ctx: &mut EtcdCtx<'_>) {
-        let (now, patience) = (ctx.elapsed(), self.config.patience());
-        let late = |since: Nanos| now.saturating_sub(since) >= patience;
-        let old: Vec<(u64, Asker)> = self
+    pub(super) fn time_out_writes(&mut self, ctx: &mut EtcdCtx<'_>) {
+        let (now, timeout) = (ctx.elapsed(), self.config.request_timeout());
+        let has_timed_out = |since: Nanos| now.saturating_sub(since) >= timeout;
+        let timed_out: Vec<(u64, Requester)> = self
             .waiting
             .iter()
-            .filter(|(_, (since, _))| late(*since))
-            .map(|(id, (_, who))| (*id, *who))
+            .filter(|(_, (since, _))| has_timed_out(*since))
+            .map(|(id, (_, requester))| (*id, *requester))
             .collect();
-        for (id, asker) in old {
+        for (id, requester) in timed_out {
             self.waiting.remove(&id);
-            let held = self.held.len();
-            self.held.retain(|command| command.tag >> 8 != id);
-            let Asker::Client(request) = asker else { continue };
+            let held_before = self.held_proposals.len();
+            self.held_proposals.retain(|command| command.tag >> 8 != id);
+            let Requester::Client(request) = requester else { continue };
             ctx.note(|| Text::new("etcd-request-timed-out").with("client", request.client));
-            let answer = if self.held.len() < held { Answer::Refused } else { Answer::Unsure };
+            let answer =
+                if self.held_proposals.len() < held_before { Answer::Refused } else { Answer::Unsure };
             reply(&request, answer(Cause::Unavailable), ctx);
         }
     }

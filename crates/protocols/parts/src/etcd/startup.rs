@@ -9,7 +9,7 @@ use netsplit_sim::small::Set;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
 use super::message::Etcd;
-use super::server::{EtcdCtx, Server, Timer, say, within};
+use super::server::{EtcdCtx, Server, Timer, say, with_raft_ctx};
 
 const CHECK_INTERVAL: Nanos = 50 * MILLISECOND;
 /// `rafthttp.ConnReadTimeout`.
@@ -47,6 +47,6 @@ impl Server {
 
     fn advance_ticks(&mut self, ticks_left: u64, ctx: &mut EtcdCtx<'_>) {
         let by = self.config.election.saturating_sub(ticks_left * self.config.heartbeat);
-        within(ctx, |ctx| self.replica.advance_election(by, ctx));
+        with_raft_ctx(ctx, |ctx| self.replica.advance_election(by, ctx));
     }
 }

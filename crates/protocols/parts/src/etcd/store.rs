@@ -59,8 +59,8 @@ impl Event {
     /// Returns the event's digest.
     #[must_use]
     pub fn word(&self) -> u64 {
-        let what = u64::from(self.sub) << 1 | u64::from(self.put);
-        digest::of(&[self.revision, what, self.key, self.value, self.lease])
+        let position_and_kind = u64::from(self.sub) << 1 | u64::from(self.put);
+        digest::of(&[self.revision, position_and_kind, self.key, self.value, self.lease])
     }
 }
 
@@ -153,11 +153,11 @@ impl Store {
     fn put(&mut self, key: u64, value: u64, lease: u64) {
         self.revision += 1;
         let revision = self.revision;
-        let held = self
+        let entry = self
             .keys
             .get_or_insert_with(key, || KeyValue { create_revision: revision, ..KeyValue::default() });
-        (held.value, held.mod_revision, held.lease) = (value, revision, lease);
-        held.version += 1;
+        (entry.value, entry.mod_revision, entry.lease) = (value, revision, lease);
+        entry.version += 1;
         self.event(Event { revision, sub: 0, put: true, key, value, lease });
     }
 
@@ -173,42 +173,46 @@ impl Store {
 
     /// Revokes a lease and deletes its keys in key order. Returns whether the lease existed.
     pub fn revoke(&mut self, lease: u64) -> bool {
-        let known = self.leases.remove(&lease).is_some();
-        let with = self.keys.iter().filter(|(_, held)| known && held.lease == lease);
-        let keys: Vec<u64> = with.map(|(key, _)| *key).collect();
+        let existed = self.leases.remove(&lease).is_some();
+        let attached = self.keys.iter().filter(|(_, entry)| existed && entry.lease == lease);
+        let keys: Vec<u64> = attached.map(|(key, _)| *key).collect();
         self.delete(&keys);
-        known
+        existed
     }
 
     /// Applies the command at log index `index`. With `unchecked`, a Txn skips its comparison.
     pub fn apply(&mut self, index: u64, command: &Command, unchecked: bool) -> Done {
         let (operation, kind) = (command.operation, Kind::of(command));
         let (key, value, expected) = (operation.key, operation.value, operation.expected);
-        let held = self.keys.get(&key).copied().unwrap_or_default();
+        let entry = self.keys.get(&key).copied().unwrap_or_default();
         let ok = match kind {
             Kind::Client if operation.function == Function::Cas => {
-                let same = unchecked || held.value == expected;
-                if same {
+                let matches = unchecked || entry.value == expected;
+                if matches {
                     self.put(key, value, 0);
                 }
-                same
+                matches
             }
             Kind::Client => {
                 self.put(key, value, 0);
                 true
             }
             Kind::Acquire => {
-                if (unchecked || held.create_revision == 0) && self.leases.contains_key(&expected) {
+                if (unchecked || entry.create_revision == 0) && self.leases.contains_key(&expected) {
                     self.put(key, value, expected);
                 }
-                return Done { ok: self.keys.contains_key(&key), found: self.before(key), ttl: 0 };
+                return Done {
+                    ok: self.keys.contains_key(&key),
+                    found: self.preceding_lock_key(key),
+                    ttl: 0,
+                };
             }
             Kind::Release => {
-                let own = held.create_revision > 0 && held.lease == expected;
-                if own {
+                let is_owner = entry.create_revision > 0 && entry.lease == expected;
+                if is_owner {
                     self.delete(&[key]);
                 }
-                own
+                is_owner
             }
             Kind::Grant => {
                 self.leases.insert(index, value);
@@ -236,20 +240,20 @@ impl Store {
 
     /// Returns the retained events from `revision` on.
     pub fn since(&self, revision: u64) -> impl Iterator<Item = &Event> {
-        (self.place(revision)..self.history.len()).filter_map(|at| self.history.get(at))
+        (self.place(revision)..self.history.len()).filter_map(|index| self.history.get(index))
     }
 
     /// Returns the lock key that was created immediately before `key`.
-    fn before(&self, key: u64) -> Option<u64> {
+    fn preceding_lock_key(&self, key: u64) -> Option<u64> {
         let created = self.keys.get(&key)?.create_revision;
-        let earlier = self.keys.iter().filter(|(key, held)| locks(**key) && held.create_revision < created);
-        earlier.max_by_key(|(_, held)| held.create_revision).map(|(key, _)| *key)
+        let earlier = self.keys.iter().filter(|(key, entry)| locks(**key) && entry.create_revision < created);
+        earlier.max_by_key(|(_, entry)| entry.create_revision).map(|(key, _)| *key)
     }
 
     /// Returns a key's value.
     #[must_use]
     pub fn get(&self, key: u64) -> Option<u64> {
-        self.keys.get(&key).map(|held| held.value)
+        self.keys.get(&key).map(|entry| entry.value)
     }
 
     /// Size of a snapshot.
@@ -272,12 +276,12 @@ impl Store {
     }
 }
 
-/// Returns the length of the prefix of `list` that satisfies `such`, by binary search.
-pub fn place(list: &Chunked<Event>, such: impl Fn(&Event) -> bool) -> usize {
+/// Returns the length of the prefix of `list` that satisfies `predicate`, by binary search.
+pub fn place(list: &Chunked<Event>, predicate: impl Fn(&Event) -> bool) -> usize {
     let (mut from, mut until) = (0, list.len());
     while from < until {
         let middle = usize::midpoint(from, until);
-        if list.get(middle).is_some_and(&such) {
+        if list.get(middle).is_some_and(&predicate) {
             from = middle + 1;
         } else {
             until = middle;

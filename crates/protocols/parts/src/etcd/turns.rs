@@ -10,8 +10,8 @@ use netsplit_sim::NodeId;
 use netsplit_sim::time::Nanos;
 
 use super::params::Broken;
-use super::serve::Asking;
-use super::server::{EtcdCtx, Server, within};
+use super::serve::Confirmation;
+use super::server::{EtcdCtx, Server, with_raft_ctx};
 use super::store::Kind;
 use crate::raft::{self, Command, Raft};
 
@@ -23,95 +23,98 @@ pub(super) enum Input {
     /// A local or forwarded proposal.
     Propose(Command),
     /// A request to confirm leadership.
-    Confirm(Asking),
+    Confirm(Confirmation),
     /// A request for a read index for this member's reads.
-    Question,
+    ReadIndex,
     /// A request to transfer leadership.
     Transfer,
 }
 
 /// The input that queues up while the loop is saving.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Turns {
-    waiting: Vec<Input>,
+pub(super) struct RaftLoop {
+    queued_input: Vec<Input>,
     /// When the current save began (local elapsed time, ns).
-    since: Option<Nanos>,
+    save_started: Option<Nanos>,
     /// Whether a Raft timer fired during the save.
-    fired: bool,
+    timer_fired: bool,
 }
 
 impl Server {
     /// Processes an input now, or queues it until the current save finishes.
-    pub(super) fn hand(&mut self, input: Input, ctx: &mut EtcdCtx<'_>) {
+    pub(super) fn submit(&mut self, input: Input, ctx: &mut EtcdCtx<'_>) {
         if self.replica.is_syncing() {
-            self.turns.waiting.push(input);
+            self.raft_loop.queued_input.push(input);
         } else {
-            self.take(input, ctx);
+            self.process(input, ctx);
         }
     }
 
-    fn take(&mut self, input: Input, ctx: &mut EtcdCtx<'_>) {
+    fn process(&mut self, input: Input, ctx: &mut EtcdCtx<'_>) {
         match input {
-            Input::Message(from, message) => within(ctx, |ctx| self.replica.receive(from, message, ctx)),
+            Input::Message(from, message) => {
+                with_raft_ctx(ctx, |ctx| self.replica.receive(from, message, ctx))
+            }
             // Drop a former leader's revocation, because only the new leader can tell whether the lease has
             // expired.
             Input::Propose(command)
                 if Kind::of(&command) == Kind::Expire
-                    && !self.leads()
+                    && !self.is_leader()
                     && self.config.broken != Broken::RevokesForwarded => {}
             Input::Propose(command) => self.step(command, ctx),
-            Input::Confirm(asking) => self.ask_round(asking, ctx),
-            Input::Question => self.ask_index(ctx),
+            Input::Confirm(confirmation) => self.start_confirmation_round(confirmation, ctx),
+            Input::ReadIndex => self.request_read_index(ctx),
             Input::Transfer => {
-                within(ctx, |ctx| self.replica.transfer_leadership(ctx));
+                with_raft_ctx(ctx, |ctx| self.replica.transfer_leadership(ctx));
             }
         }
     }
 
     /// Requests a leadership transfer, and returns false if there is no other member. Like any other input,
     /// it waits while the loop is saving (`EtcdServer.MoveLeader`).
-    pub(super) fn hand_over(&mut self, ctx: &mut EtcdCtx<'_>) -> bool {
-        let others = !self.replica.peers().is_empty();
-        if others {
-            self.hand(Input::Transfer, ctx);
+    pub(super) fn request_transfer(&mut self, ctx: &mut EtcdCtx<'_>) -> bool {
+        let has_peers = !self.replica.peers().is_empty();
+        if has_peers {
+            self.submit(Input::Transfer, ctx);
         }
-        others
+        has_peers
     }
 
-    pub(super) fn log_timer(&mut self, timer: raft::Timer, ctx: &mut EtcdCtx<'_>) {
+    pub(super) fn handle_raft_timer(&mut self, timer: raft::Timer, ctx: &mut EtcdCtx<'_>) {
         if self.replica.is_syncing() {
-            self.turns.fired = true;
+            self.raft_loop.timer_fired = true;
         } else {
-            within(ctx, |ctx| self.replica.timer(timer, ctx));
+            with_raft_ctx(ctx, |ctx| self.replica.timer(timer, ctx));
         }
     }
 
     /// Notes when a save begins.
     pub(super) fn note_save(&mut self, ctx: &EtcdCtx<'_>) {
         if !self.replica.is_syncing() {
-            self.turns.since = None;
-        } else if self.turns.since.is_none() {
-            self.turns.since = Some(ctx.elapsed());
+            self.raft_loop.save_started = None;
+        } else if self.raft_loop.save_started.is_none() {
+            self.raft_loop.save_started = Some(ctx.elapsed());
         }
     }
 
     /// Handles a completed sync. The loop resumes after the latest one.
-    pub(super) fn saved(&mut self, ticket: u64, ctx: &mut EtcdCtx<'_>) {
+    pub(super) fn handle_synced(&mut self, ticket: u64, ctx: &mut EtcdCtx<'_>) {
         if !self.replica.is_latest_sync(ticket) {
             return;
         }
-        let took = self.turns.since.take().map_or(0, |since| ctx.elapsed().saturating_sub(since));
+        let save_duration =
+            self.raft_loop.save_started.take().map_or(0, |since| ctx.elapsed().saturating_sub(since));
         // The ticker buffers one tick and drops the rest.
-        let lost = took.saturating_sub(self.config.heartbeat);
-        let fired = std::mem::take(&mut self.turns.fired);
-        within(ctx, |ctx| {
+        let lost = save_duration.saturating_sub(self.config.heartbeat);
+        let fired = std::mem::take(&mut self.raft_loop.timer_fired);
+        with_raft_ctx(ctx, |ctx| {
             self.replica.resume(lost, fired, ctx);
             self.replica.synced(ticket, ctx);
             self.replica.begin_batch();
         });
-        for input in std::mem::take(&mut self.turns.waiting) {
-            self.take(input, ctx);
+        for input in std::mem::take(&mut self.raft_loop.queued_input) {
+            self.process(input, ctx);
         }
-        within(ctx, |ctx| self.replica.finish_batch(ctx));
+        with_raft_ctx(ctx, |ctx| self.replica.finish_batch(ctx));
     }
 }

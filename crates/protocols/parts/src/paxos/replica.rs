@@ -349,10 +349,10 @@ impl Replica {
     }
 
     /// Records another proposer's ballot, and stops proposing if it is higher than this node's.
-    fn step_down_if_outbid(&mut self, seen: Ballot, ctx: &mut PaxosCtx<'_>) {
-        self.highest_seen = self.highest_seen.max(seen);
-        if seen > self.ballot && self.role != Role::Follower {
-            ctx.notable(|| Text::new("paxos-gives-way").with("ballot", ballot_name(seen)));
+    fn step_down_if_outbid(&mut self, other_ballot: Ballot, ctx: &mut PaxosCtx<'_>) {
+        self.highest_seen = self.highest_seen.max(other_ballot);
+        if other_ballot > self.ballot && self.role != Role::Follower {
+            ctx.notable(|| Text::new("paxos-gives-way").with("ballot", ballot_name(other_ballot)));
             self.step_down(ctx);
         }
     }

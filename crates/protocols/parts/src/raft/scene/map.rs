@@ -97,10 +97,10 @@ impl RaftScene<'_> {
     fn rejected_candidate(&self, voter: &Replica) -> Option<&Replica> {
         let is_behind =
             |candidate: &&Replica| candidate.term == voter.term && log_end(candidate) < log_end(voter);
-        let mut heard = self
+        let mut reachable = self
             .in_role(Role::Candidate)
             .filter(|candidate| self.context.can_reach(candidate.me.0, voter.me.0));
-        heard.find(is_behind).filter(|_| voter.vote.is_none())
+        reachable.find(is_behind).filter(|_| voter.vote.is_none())
     }
 
     /// Returns the arrow from a replica's leader, or the one that carries its vote.
