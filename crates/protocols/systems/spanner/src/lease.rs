@@ -9,7 +9,7 @@ use netsplit_sim::time::Nanos;
 use netsplit_parts::truetime::Interval;
 
 /// The number of recent slots for which a leader remembers the proposal time.
-const KEPT: usize = 64;
+const MAX_PROPOSAL_TIMES: usize = 64;
 
 /// A replica's vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -26,13 +26,13 @@ pub struct Lease {
     /// Its own vote.
     pub vote: Option<Vote>,
     /// When each vote for this replica expires, including its own (ns).
-    votes: Map<NodeId, Nanos>,
+    vote_expiry: Map<NodeId, Nanos>,
     /// When it started asking for votes (ns).
-    asked: Option<Nanos>,
+    requested_at: Option<Nanos>,
     /// When it won a majority (ns), or `None` without a lease.
     pub start: Option<Nanos>,
     /// The proposal time of each recent slot (ns).
-    proposed: Map<u64, Nanos>,
+    proposal_times: Map<u64, Nanos>,
 }
 
 impl Lease {
@@ -45,9 +45,9 @@ impl Lease {
     /// When the lease expires: the time until which a majority of `nodes` has voted for it (ns).
     #[must_use]
     pub fn end(&self, nodes: u32) -> Nanos {
-        let mut ends: Vec<Nanos> = self.votes.values().copied().collect();
+        let mut ends: Vec<Nanos> = self.vote_expiry.values().copied().collect();
         small::sort(&mut ends);
-        ends.len().checked_sub(nodes as usize / 2 + 1).map_or(0, |at| ends[at])
+        ends.len().checked_sub(nodes as usize / 2 + 1).map_or(0, |index| ends[index])
     }
 
     /// Whether it has a lease that has definitely not expired.
@@ -58,46 +58,48 @@ impl Lease {
 
     /// Whether it is a candidate that has not won a lease yet.
     #[must_use]
-    pub fn wants(&self) -> bool {
-        self.asked.is_some() && self.start.is_none()
+    pub fn is_candidate(&self) -> bool {
+        self.requested_at.is_some() && self.start.is_none()
     }
 
     /// The nodes whose vote is missing or expires before `since`.
     pub fn missing(&self, nodes: u32, since: Nanos) -> impl Iterator<Item = NodeId> {
-        (0..nodes).map(NodeId).filter(move |node| self.votes.get(node).is_none_or(|until| *until < since))
+        (0..nodes)
+            .map(NodeId)
+            .filter(move |node| self.vote_expiry.get(node).is_none_or(|until| *until < since))
     }
 
     /// Starts or renews a lease request by voting for itself.
-    pub fn ask(&mut self, me: NodeId, now: Interval, length: Nanos) {
-        self.asked.get_or_insert(now.earliest);
-        self.vote = Some(Vote { to: me, end: now.latest + length });
-        self.count(me, now.earliest, length);
+    pub fn ask(&mut self, me: NodeId, now: Interval, lease_duration: Nanos) {
+        self.requested_at.get_or_insert(now.earliest);
+        self.vote = Some(Vote { to: me, end: now.latest + lease_duration });
+        self.count(me, now.earliest, lease_duration);
     }
 
-    /// Counts a vote. It runs from `asked`, the time at which the request was sent.
-    pub fn count(&mut self, from: NodeId, asked: Nanos, length: Nanos) {
-        if self.asked.is_some_and(|since| asked >= since) {
-            let until = self.votes.get_or_insert_with(from, || 0);
-            *until = (*until).max(asked + length);
+    /// Counts a vote. It runs from `requested_at`, the time at which the request was sent.
+    pub fn count(&mut self, from: NodeId, requested_at: Nanos, lease_duration: Nanos) {
+        if self.requested_at.is_some_and(|since| requested_at >= since) {
+            let until = self.vote_expiry.get_or_insert_with(from, || 0);
+            *until = (*until).max(requested_at + lease_duration);
         }
     }
 
     /// Records the proposal time of all slots up to `slot`. Returns whether any of them is new.
-    pub fn has_proposed(&mut self, slot: u64, now: Interval) -> bool {
-        let last = self.proposed.keys().next_back().copied().unwrap_or(0);
-        for slot in last.max(slot.saturating_sub(KEPT as u64)) + 1..=slot {
-            self.proposed.insert(slot, now.earliest);
-            if self.proposed.len() > KEPT {
-                self.proposed.pop_first();
+    pub fn record_proposals(&mut self, slot: u64, now: Interval) -> bool {
+        let last = self.proposal_times.keys().next_back().copied().unwrap_or(0);
+        for slot in last.max(slot.saturating_sub(MAX_PROPOSAL_TIMES as u64)) + 1..=slot {
+            self.proposal_times.insert(slot, now.earliest);
+            if self.proposal_times.len() > MAX_PROPOSAL_TIMES {
+                self.proposal_times.pop_first();
             }
         }
         slot > last
     }
 
     /// Counts an accepted proposal as an implicit extension of the sender's vote.
-    pub fn accepted(&mut self, from: NodeId, slot: u64, length: Nanos) {
-        if let Some(proposed) = self.proposed.get(&slot).copied() {
-            self.count(from, proposed, length);
+    pub fn accepted(&mut self, from: NodeId, slot: u64, lease_duration: Nanos) {
+        if let Some(proposed_at) = self.proposal_times.get(&slot).copied() {
+            self.count(from, proposed_at, lease_duration);
         }
     }
 

@@ -1,27 +1,28 @@
 //! Spanner: transactions over several groups, each a log that a majority keeps, in an order that clocks decide.
 //!
 //! - Leases (`lease`, `replica`): a majority's timed votes make one replica the leader of its group, for 10 s by default.
-//! - Read-write transactions (`library`, `reign`, `locks`, `waits`): the client takes locks at the leaders under wound-wait, then
+//! - Read-write transactions (`library`, `leader`, `locks`, `wound_wait`): the client takes locks at the leaders under wound-wait, then
 //!   starts two-phase commit. The coordinator picks the timestamp and waits until it is in the past on every clock.
 //! - Read-only transactions (`reads`) take no locks. Any replica answers once its safe time has reached their timestamp.
 //!
 //! Sources, assumptions and omissions are in `fidelity.json`. Section numbers refer to the TOCS paper listed there.
 
 mod capabilities;
+mod compat;
+mod leader;
 mod lease;
 mod library;
 mod locks;
 mod message;
 mod reads;
 mod recent;
-mod reign;
 mod replica;
 mod scene;
 mod server;
 mod store;
 mod view;
-mod waits;
 mod watch;
+mod wound_wait;
 
 use std::sync::Arc;
 
@@ -32,8 +33,9 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::CAPABILITIES;
+pub use compat::*;
 pub use library::Library;
-pub use message::{Spanner, Talk, Txn};
+pub use message::{Rpc, Spanner, Txn};
 pub use replica::Replica;
 pub use server::{Member, Server};
 pub use watch::Watch;
@@ -106,13 +108,13 @@ parameters! {
         master: Nanos = duration(MILLISECOND, 0, SECOND).in_group("truetime"),
         service: Nanos = SERVICE_TIME.in_group("machine"),
         sync: Distribution = SYNC_TIME.in_group("machine"),
-        broken: Mistake = Mistake::OPTION.in_group("broken"),
+        broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
     }
 }
 
 choices! {
     /// A planted bug.
-    pub enum Mistake {
+    pub enum PlantedBug {
         /// None.
         Nothing = "none",
         /// Leaders skip commit wait.
@@ -125,19 +127,19 @@ choices! {
 impl Config {
     /// A node's TrueTime settings. The `Halved` bug affects only n1.
     fn time(&self, node: NodeId) -> TrueTime {
-        let halved = self.broken == Mistake::Halved && node == NodeId(0);
+        let halved = self.broken == PlantedBug::Halved && node == NodeId(0);
         TrueTime { poll: self.poll, drift: self.drift, master: self.master, halved }
     }
 }
 
 fn promises(settings: &Settings) -> Vec<Promise> {
-    let present = Config::of(settings).staleness == 0;
+    let reads_latest = Config::of(settings).staleness == 0;
     let promise = |id, aspect, promised, assuming| Promise { id, aspect, promised, assuming, sentence: "" };
     vec![
         promise(
             "strict_serializable",
             Aspect::Consistency,
-            present,
+            reads_latest,
             &[Condition::ClocksHonest, Condition::NoDiskLost],
         ),
         promise("durable", Aspect::Durability, true, &[Condition::NoDiskLost]),
@@ -151,19 +153,21 @@ fn promises(settings: &Settings) -> Vec<Promise> {
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let servers: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
-    let nodes = servers.iter().map(|me| {
-        let name = format!("n{}", me.0 + 1);
+    let nodes = servers.iter().map(|server| {
+        let name = format!("n{}", server.0 + 1);
         let config = Arc::new(Config::of(setup.settings_of(&name)));
         let mut meta = setup.meta(name, 0);
         (meta.workers, meta.sync) = (1, config.sync.clone());
-        (meta, Member::Server(Server::new(config, *me, setup.nodes)))
+        (meta, Member::Server(Server::new(config, *server, setup.nodes)))
     });
     // A client reads from a server in its own zone, if there is one.
     let zone = |name: String| setup.zones.iter().find(|(node, _)| *node == name).map(|(_, zone)| *zone);
     let home = |client: u32| {
-        let own = zone(format!("c{}", client + 1));
-        let near = servers.iter().find(|node| own.is_some() && zone(format!("n{}", node.0 + 1)) == own);
-        near.copied().unwrap_or(NodeId(client % setup.nodes))
+        let client_zone = zone(format!("c{}", client + 1));
+        let local_server = servers
+            .iter()
+            .find(|node| client_zone.is_some() && zone(format!("n{}", node.0 + 1)) == client_zone);
+        local_server.copied().unwrap_or(NodeId(client % setup.nodes))
     };
     let homes: Arc<[NodeId]> = (0..setup.workload.clients).map(home).collect();
     let clients = ClientConfig::new(setup.workload.clone(), servers.clone(), Route::Own);

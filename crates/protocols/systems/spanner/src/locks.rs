@@ -29,7 +29,7 @@ impl Lock {
 
 /// A conflict in which an older transaction needs a younger one's lock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Clash {
+pub struct Conflict {
     /// The younger transaction, which holds the lock.
     pub holder: Txn,
     /// The older transaction, which requests it.
@@ -43,23 +43,23 @@ pub struct Clash {
 pub struct Locks(
     /// The locks, in the order in which they were requested.
     pub Vec<Lock>,
-    Queue,
+    WaitQueue,
 );
 
 /// An index of the requests that have not been granted.
 #[derive(Clone, Debug, Default)]
-struct Queue {
+struct WaitQueue {
     /// Each waiting transaction's requests, in the order in which it made them.
     requests: Map<Txn, Vec<Lock>>,
-    /// The keys on which a lock was requested or released since [`Locks::settle`] last examined them.
+    /// The keys on which a lock was requested or released since [`Locks::grant_waiting`] last examined them.
     changed_keys: Set<u64>,
 }
 
 impl Locks {
     /// Requests a lock, unless the transaction already holds or has requested one that is at least as strong.
-    pub fn want(&mut self, txn: Txn, key: u64, exclusive: bool) {
-        let as_good = |lock: &Lock| lock.key == key && lock.txn == txn && lock.exclusive >= exclusive;
-        if !self.0.iter().any(as_good) {
+    pub fn request(&mut self, txn: Txn, key: u64, exclusive: bool) {
+        let covers = |lock: &Lock| lock.key == key && lock.txn == txn && lock.exclusive >= exclusive;
+        if !self.0.iter().any(covers) {
             let lock = Lock { key, txn, exclusive, held: false };
             self.0.push(lock);
             self.1.requests.get_or_insert_with(txn, Vec::new).push(lock);
@@ -87,54 +87,59 @@ impl Locks {
     }
 
     /// Grants locks to waiting transactions, oldest first. Returns two lists of younger holders: those that
-    /// were wounded and lost their locks, and those that kept them because they are `firm`.
+    /// were wounded and lost their locks, and those that kept them because they `cannot_be_wounded`.
     ///
-    /// Only keys whose locks have changed are examined, so a transaction must stay firm until it is freed.
-    pub fn settle(&mut self, firm: impl Fn(Txn) -> bool) -> (Vec<Clash>, Vec<Clash>) {
-        let (mut wounded, mut pressed): (Vec<Clash>, Vec<Clash>) = (Vec::new(), Vec::new());
+    /// Only keys whose locks have changed are examined, so `cannot_be_wounded` must stay true for a
+    /// transaction until it is freed.
+    pub fn grant_waiting(
+        &mut self,
+        cannot_be_wounded: impl Fn(Txn) -> bool,
+    ) -> (Vec<Conflict>, Vec<Conflict>) {
+        let (mut wounded, mut spared): (Vec<Conflict>, Vec<Conflict>) = (Vec::new(), Vec::new());
         let changed_keys = std::mem::take(&mut self.1.changed_keys);
         if changed_keys.is_empty() {
-            return (wounded, pressed);
+            return (wounded, spared);
         }
         let requests: Vec<Lock> = self.1.requests.values().flatten().copied().collect();
         // A lock that is granted below cannot be taken by a later request, because that one is younger.
         let mut held: Vec<Lock> = self.0.iter().filter(|lock| lock.held).copied().collect();
-        for wanted in requests {
+        for requested in requests {
             // Wounding a transaction releases its locks on other keys too.
-            if !changed_keys.contains(&wanted.key) && !self.1.changed_keys.contains(&wanted.key) {
+            if !changed_keys.contains(&requested.key) && !self.1.changed_keys.contains(&requested.key) {
                 continue;
             }
-            let mut waits = self.0.iter().any(|lock| lock.conflicts(&wanted) && lock.txn < wanted.txn);
+            let mut must_wait =
+                self.0.iter().any(|lock| lock.conflicts(&requested) && lock.txn < requested.txn);
             let already_wounded = wounded.len();
-            for lock in held.iter().filter(|lock| lock.conflicts(&wanted) && lock.txn > wanted.txn) {
-                let clash = Clash { holder: lock.txn, older: wanted.txn, key: wanted.key };
-                if firm(lock.txn) {
-                    waits = true;
-                    pressed.push(clash);
+            for lock in held.iter().filter(|lock| lock.conflicts(&requested) && lock.txn > requested.txn) {
+                let conflict = Conflict { holder: lock.txn, older: requested.txn, key: requested.key };
+                if cannot_be_wounded(lock.txn) {
+                    must_wait = true;
+                    spared.push(conflict);
                 } else {
-                    wounded.push(clash);
+                    wounded.push(conflict);
                 }
             }
-            for clash in &wounded[already_wounded..] {
-                self.free(clash.holder);
-                held.retain(|lock| lock.txn != clash.holder);
+            for conflict in &wounded[already_wounded..] {
+                self.free(conflict.holder);
+                held.retain(|lock| lock.txn != conflict.holder);
             }
-            if !waits {
-                self.grant(wanted);
+            if !must_wait {
+                self.grant(requested);
             }
         }
-        (wounded, pressed)
+        (wounded, spared)
     }
 
     /// Grants a request, unless its transaction has been wounded.
-    fn grant(&mut self, wanted: Lock) {
+    fn grant(&mut self, requested: Lock) {
         let Self(locks, queue) = self;
-        let Some(requests) = queue.requests.get_mut(&wanted.txn) else { return };
-        requests.retain(|request| *request != wanted);
+        let Some(requests) = queue.requests.get_mut(&requested.txn) else { return };
+        requests.retain(|request| *request != requested);
         if requests.is_empty() {
-            queue.requests.remove(&wanted.txn);
+            queue.requests.remove(&requested.txn);
         }
-        if let Some(lock) = locks.iter_mut().find(|lock| **lock == wanted) {
+        if let Some(lock) = locks.iter_mut().find(|lock| **lock == requested) {
             lock.held = true;
         }
     }
@@ -149,21 +154,21 @@ mod tests {
     }
 
     #[test]
-    fn the_older_takes_and_the_younger_waits() {
+    fn an_older_transaction_wounds_and_a_younger_one_waits() {
         let mut locks = Locks::default();
-        locks.want(txn(5), 1, true);
-        assert_eq!(locks.settle(|_| false), (vec![], vec![]));
-        locks.want(txn(7), 1, false);
-        locks.settle(|_| false);
+        locks.request(txn(5), 1, true);
+        assert_eq!(locks.grant_waiting(|_| false), (vec![], vec![]));
+        locks.request(txn(7), 1, false);
+        locks.grant_waiting(|_| false);
         assert!(locks.has(txn(5), 1) && !locks.has_all(txn(7)));
         // A prepared transaction keeps its lock even against an older one.
-        locks.want(txn(3), 1, true);
-        let clash = Clash { holder: txn(5), older: txn(3), key: 1 };
-        assert_eq!(locks.clone().settle(|txn| txn.birth == 5), (vec![], vec![clash]));
-        assert_eq!(locks.settle(|_| false), (vec![clash], vec![]));
+        locks.request(txn(3), 1, true);
+        let conflict = Conflict { holder: txn(5), older: txn(3), key: 1 };
+        assert_eq!(locks.clone().grant_waiting(|txn| txn.birth == 5), (vec![], vec![conflict]));
+        assert_eq!(locks.grant_waiting(|_| false), (vec![conflict], vec![]));
         assert!(locks.has(txn(3), 1) && !locks.has_all(txn(7)));
         locks.free(txn(3));
-        locks.settle(|_| false);
+        locks.grant_waiting(|_| false);
         assert!(locks.has(txn(7), 1));
     }
 
@@ -171,16 +176,16 @@ mod tests {
     fn readers_share_until_one_of_them_writes() {
         let mut locks = Locks::default();
         for reader in [4, 5, 6] {
-            locks.want(txn(reader), 1, false);
+            locks.request(txn(reader), 1, false);
         }
-        locks.settle(|_| false);
+        locks.grant_waiting(|_| false);
         assert!([4, 5, 6].iter().all(|reader| locks.has(txn(*reader), 1)));
-        locks.want(txn(5), 1, true);
-        let (wounded, _) = locks.settle(|_| false);
-        assert_eq!(wounded.iter().map(|clash| clash.holder.birth).collect::<Vec<_>>(), [6]);
+        locks.request(txn(5), 1, true);
+        let (wounded, _) = locks.grant_waiting(|_| false);
+        assert_eq!(wounded.iter().map(|conflict| conflict.holder.birth).collect::<Vec<_>>(), [6]);
         assert!(!locks.has_all(txn(5)), "the oldest reader is in its way");
         locks.free(txn(4));
-        locks.settle(|_| false);
+        locks.grant_waiting(|_| false);
         assert!(locks.has_all(txn(5)) && locks.0.len() == 2);
     }
 }

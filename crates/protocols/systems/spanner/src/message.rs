@@ -53,7 +53,7 @@ pub fn group_of(key: u64, groups: u32) -> u32 {
 
 /// A client's commit request to one group.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Plan {
+pub struct CommitRequest {
     /// The group that coordinates.
     pub coordinator: u32,
     /// All participant groups, including the coordinator.
@@ -70,7 +70,7 @@ pub struct Plan {
 messages! {
     /// Messages between clients, leaders and followers. The first `u32` is the destination group or, in a
     /// reply to a client, the group that the reply is about.
-    pub enum Talk {
+    pub enum Rpc {
         /// Client to leader: take read locks on these keys and return their values.
         Read(Txn, u32, Arc<[u64]>): Client Circle "Locking read",
         /// Client to replica: read these keys at this timestamp. With `None`, the leader chooses it.
@@ -82,7 +82,7 @@ messages! {
         /// Client to leader: the transaction is still active.
         KeepAlive(Txn, u32): Client HollowSquare "Keep alive",
         /// Client to each participant's leader: commit this plan.
-        Commit(Txn, u32, Arc<Plan>): VoteRequest Diamond,
+        Commit(Txn, u32, Arc<CommitRequest>): VoteRequest Diamond,
         /// To the coordinator: this group has prepared, with this prepare timestamp.
         Prepared(Txn, u32, u32, Nanos): Vote Triangle,
         /// To the coordinator: abort, because a participant lost the transaction's locks or the client timed
@@ -111,7 +111,7 @@ messages! {
     }
 }
 
-impl Talk {
+impl Rpc {
     /// The group that the message is for or about.
     #[must_use]
     pub fn group(&self) -> u32 {
@@ -141,7 +141,7 @@ messages! {
     /// All messages.
     pub enum Spanner {
         /// A message of the transaction or lease protocol.
-        Talk(Talk): [Talk],
+        Talk(Rpc): [Rpc],
         /// A Paxos message for one group's log.
         Paxos(u32, Paxos): [Paxos],
     } by hand
@@ -153,16 +153,16 @@ impl Message for Spanner {
     }
     fn digest(&self) -> u64 {
         match self {
-            Self::Talk(talk) => talk.digest(),
+            Self::Talk(rpc) => rpc.digest(),
             Self::Paxos(group, message) => digest::of(&[u64::from(*group), message.digest()]),
         }
     }
     fn bytes(&self) -> u32 {
         match self {
-            Self::Talk(Talk::Values(.., values)) => {
+            Self::Talk(Rpc::Values(.., values)) => {
                 values.iter().fold(64, |sum, (_, list)| sum + 16 + 8 * list.len() as u32)
             }
-            Self::Talk(Talk::Commit(_, _, plan)) => 64 + 16 * plan.writes.len() as u32,
+            Self::Talk(Rpc::Commit(_, _, request)) => 64 + 16 * request.writes.len() as u32,
             Self::Talk(_) => 64,
             Self::Paxos(_, message) => message.bytes(),
         }

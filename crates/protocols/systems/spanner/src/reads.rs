@@ -7,10 +7,10 @@ use std::sync::Arc;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::Nanos;
 
-use super::message::{Talk, Txn};
-use super::reign::Stage;
+use super::leader::Stage;
+use super::message::{Rpc, Txn};
 use super::replica::Replica;
-use super::server::Turn;
+use super::server::EventContext;
 use netsplit_parts::paxos::Paxos;
 
 /// The node that waits for safe time to advance.
@@ -24,7 +24,7 @@ pub enum Reader {
 
 /// A read that waits for safe time.
 #[derive(Clone, Debug)]
-pub struct Waiting {
+pub struct PendingRead {
     /// The read timestamp (ns).
     pub at: Nanos,
     /// The reader.
@@ -36,39 +36,43 @@ pub struct Waiting {
 impl Replica {
     /// Queues a snapshot read. If it has no timestamp, the leader uses that of the last commit, or the
     /// current time if a transaction is in doubt.
-    pub(super) fn snapshot(
+    pub(super) fn queue_snapshot_read(
         &mut self,
         client: NodeId,
         txn: Txn,
         keys: Arc<[u64]>,
-        at: Option<Nanos>,
-        turn: &mut Turn<'_, '_>,
+        timestamp: Option<Nanos>,
+        event: &mut EventContext<'_, '_>,
     ) {
-        let leads = self.leads(turn);
-        let at = at.or_else(|| {
-            let reign = self.reign.as_mut().filter(|_| leads)?;
+        let is_leader = self.leads(event);
+        let timestamp = timestamp.or_else(|| {
+            let leader_state = self.reign.as_mut().filter(|_| is_leader)?;
             // A transaction that has a timestamp but is not visible yet may precede one that has already been
             // acknowledged.
-            let unknown = Stage::Preparing..=Stage::Committing;
-            let unknown = reign.open.values().any(|open| unknown.contains(&open.stage));
+            let in_doubt_stages = Stage::Preparing..=Stage::Committing;
+            let in_doubt = leader_state.open.values().any(|active| in_doubt_stages.contains(&active.stage));
             // The last commit is up to date only if all later commits get timestamps after now.
-            reign.last = reign.last.max(turn.now.latest);
-            Some(if unknown { turn.now.latest } else { self.store.committed })
+            leader_state.last = leader_state.last.max(event.now.latest);
+            Some(if in_doubt { event.now.latest } else { self.store.committed })
         });
-        match at {
-            Some(at) => self.reads.push(Waiting { at, who: Reader::Client(txn, client, keys), asked: None }),
-            None => self.refuse(client, txn, turn),
+        match timestamp {
+            Some(timestamp) => self.reads.push(PendingRead {
+                at: timestamp,
+                who: Reader::Client(txn, client, keys),
+                asked: None,
+            }),
+            None => self.reply_not_leader(client, txn, event),
         }
     }
 
     /// Handles a request for safe time, or the leader's reply.
-    pub(super) fn safe_time(&mut self, from: NodeId, talk: &Talk, turn: &mut Turn<'_, '_>) {
-        match *talk {
-            Talk::AskSafe(_, at) if self.leads(turn) => {
-                self.reads.push(Waiting { at, who: Reader::Replica(from), asked: None });
+    pub(super) fn handle_safe_time(&mut self, from: NodeId, rpc: &Rpc, event: &mut EventContext<'_, '_>) {
+        match *rpc {
+            Rpc::AskSafe(_, timestamp) if self.leads(event) => {
+                self.reads.push(PendingRead { at: timestamp, who: Reader::Replica(from), asked: None });
             }
-            Talk::Safe(_, ballot, chosen, until) => {
-                self.paxos(from, Paxos::Heartbeat { ballot, chosen }, turn);
+            Rpc::Safe(_, ballot, chosen, until) => {
+                self.handle_paxos(from, Paxos::Heartbeat { ballot, chosen }, event);
                 if ballot == self.core.promised {
                     self.store.promise(chosen, until);
                 }
@@ -79,65 +83,69 @@ impl Replica {
 
     /// Advances every follower's safe time to now, because an idle group has no writes that would do so
     /// (4.2.4).
-    pub(super) fn advance(&mut self, turn: &Turn<'_, '_>) {
+    pub(super) fn advance_safe_time(&mut self, event: &EventContext<'_, '_>) {
         let peers = (0..self.nodes).map(NodeId).filter(|peer| *peer != self.me);
-        let at = turn.now.latest;
-        self.reads.extend(peers.map(|peer| Waiting { at, who: Reader::Replica(peer), asked: None }));
+        let timestamp = event.now.latest;
+        self.reads.extend(peers.map(|peer| PendingRead {
+            at: timestamp,
+            who: Reader::Replica(peer),
+            asked: None,
+        }));
     }
 
     /// Serves the reads that are safe, and advances safe time for the rest. Returns the delay until it should
     /// run again (ns).
-    pub(super) fn serve(&mut self, turn: &mut Turn<'_, '_>) -> Option<Nanos> {
-        let (leads, elapsed) = (self.leads(turn), turn.ctx.elapsed());
-        let mut alarm: Option<Nanos> = None;
-        for waiting in &mut self.reads {
-            let lately = waiting.asked.is_some_and(|asked| elapsed - asked < turn.config.patience);
-            if waiting.at <= self.store.written || lately {
+    pub(super) fn serve_reads(&mut self, event: &mut EventContext<'_, '_>) -> Option<Nanos> {
+        let (is_leader, elapsed) = (self.leads(event), event.ctx.elapsed());
+        let mut next_delay: Option<Nanos> = None;
+        for read in &mut self.reads {
+            let asked_recently = read.asked.is_some_and(|asked| elapsed - asked < event.config.patience);
+            if read.at <= self.store.written || asked_recently {
                 continue;
             }
             match &mut self.reign {
                 // Never promise a future timestamp, or later writes would have to wait for it.
-                Some(_) if leads && waiting.at > turn.now.latest => {
-                    let delay = turn.time.wait_time(waiting.at - turn.now.latest);
-                    alarm = Some(alarm.map_or(delay, |sooner| sooner.min(delay)));
+                Some(_) if is_leader && read.at > event.now.latest => {
+                    let delay = event.time.wait_time(read.at - event.now.latest);
+                    next_delay = Some(next_delay.map_or(delay, |sooner| sooner.min(delay)));
                 }
-                Some(reign) if leads => {
-                    reign.last = reign.last.max(waiting.at);
-                    self.store.promise(self.core.proposed(), waiting.at);
-                    waiting.asked = Some(elapsed);
+                Some(leader_state) if is_leader => {
+                    leader_state.last = leader_state.last.max(read.at);
+                    self.store.promise(self.core.proposed(), read.at);
+                    read.asked = Some(elapsed);
                 }
-                _ if turn.config.on_demand => {
-                    turn.tell_leader(self.group, Talk::AskSafe(self.group, waiting.at));
-                    waiting.asked = Some(elapsed);
+                _ if event.config.on_demand => {
+                    event.send_to_leader(self.group, Rpc::AskSafe(self.group, read.at));
+                    read.asked = Some(elapsed);
                 }
                 _ => {}
             }
         }
-        let (safe, written) = (self.store.safe(), self.store.written);
-        let mut at = 0;
-        while let Some(waiting) = self.reads.get(at) {
-            let ready = match waiting.who {
-                Reader::Client(..) => waiting.at <= safe,
-                Reader::Replica(_) => waiting.at <= written || !leads,
+        let (safe, paxos_safe_time) = (self.store.safe(), self.store.written);
+        let mut index = 0;
+        while let Some(read) = self.reads.get(index) {
+            let ready = match read.who {
+                Reader::Client(..) => read.at <= safe,
+                Reader::Replica(_) => read.at <= paxos_safe_time || !is_leader,
             };
             if !ready {
-                at += 1;
+                index += 1;
                 continue;
             }
-            let Waiting { at, who, .. } = self.reads.remove(at);
-            match who {
+            let PendingRead { at: timestamp, who: reader, .. } = self.reads.remove(index);
+            match reader {
                 Reader::Client(txn, client, keys) => {
-                    self.read_at = self.read_at.max(at);
-                    let values = keys.iter().map(|key| (*key, self.store.read(*key, at))).collect();
-                    turn.say(client, Talk::Values(txn, self.group, 0, values));
+                    self.read_at = self.read_at.max(timestamp);
+                    let values = keys.iter().map(|key| (*key, self.store.read(*key, timestamp))).collect();
+                    event.send(client, Rpc::Values(txn, self.group, 0, values));
                 }
-                Reader::Replica(node) if leads => {
-                    let safe = Talk::Safe(self.group, self.core.ballot, self.store.slot, written);
-                    turn.say(node, safe);
+                Reader::Replica(node) if is_leader => {
+                    let safe = Rpc::Safe(self.group, self.core.ballot, self.store.slot, paxos_safe_time);
+                    event.send(node, safe);
                 }
                 Reader::Replica(_) => {}
             }
         }
-        alarm
+        next_delay
     }
 }

@@ -9,9 +9,9 @@ use netsplit_parts::truetime::Interval;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
-use super::message::{Plan, Txn};
-use super::server::Turn;
-use super::store::{Deed, Record};
+use super::message::{CommitRequest, Txn};
+use super::server::EventContext;
+use super::store::{Record, RecordKind};
 
 /// A prepared transaction that holds its locks for this long counts as blocked.
 pub const BLOCKED_AFTER: Nanos = 500 * MILLISECOND;
@@ -28,8 +28,8 @@ pub struct Reading {
 }
 
 impl Reading {
-    pub fn of(turn: &Turn<'_, '_>) -> Self {
-        Self { at: turn.ctx.elapsed(), interval: turn.now }
+    pub fn of(event: &EventContext<'_, '_>) -> Self {
+        Self { at: event.ctx.elapsed(), interval: event.now }
     }
 }
 
@@ -98,14 +98,20 @@ impl ReplicaEvents {
         }
     }
 
-    /// Follows a new prepare, unless the previous one is still `open` or was recently blocked.
-    pub fn start_prepare(&mut self, txn: Txn, plan: &Plan, now: Nanos, open: impl Fn(Txn) -> bool) {
+    /// Follows a new prepare, unless the previous one is still `is_active` or was recently blocked.
+    pub fn start_prepare(
+        &mut self,
+        txn: Txn,
+        request: &CommitRequest,
+        now: Nanos,
+        is_active: impl Fn(Txn) -> bool,
+    ) {
         let keeps_previous = self.prepare.as_ref().is_some_and(|previous| match previous.until {
             Some(until) => until >= previous.from + BLOCKED_AFTER && now < until + BLOCKED_KEPT_FOR,
-            None => open(previous.txn),
+            None => is_active(previous.txn),
         });
         if !keeps_previous {
-            let key = plan.writes.first().map(|(key, _)| *key).or(plan.reads.first().copied());
+            let key = request.writes.first().map(|(key, _)| *key).or(request.reads.first().copied());
             self.prepare = key.map(|key| Prepare { txn, key, from: now, until: None });
         }
     }
@@ -119,11 +125,11 @@ impl ReplicaEvents {
 
     /// Notes that a record has been applied.
     pub fn applied(&mut self, record: &Record, now: Reading) {
-        let is_commit = record.deed == Deed::Commit;
+        let is_commit = record.deed == RecordKind::Commit;
         if let Some(commit) = self.commit.as_mut().filter(|commit| is_commit && commit.txn == record.txn) {
             commit.replied.get_or_insert(now);
         }
-        let is_outcome = record.deed != Deed::Prepare;
+        let is_outcome = record.deed != RecordKind::Prepare;
         if let Some(prepare) = self.prepare.as_mut().filter(|prepare| is_outcome && prepare.txn == record.txn)
         {
             prepare.until.get_or_insert(now.at);
@@ -166,14 +172,14 @@ pub struct Finished {
 
 /// How a request ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Service {
+pub enum RequestOutcome {
     Answered,
     /// It was answered, but only after more than a second.
     Delayed,
     TimedOut,
 }
 
-impl Service {
+impl RequestOutcome {
     pub fn answered_after(latency: Nanos) -> Self {
         if latency > SECOND { Self::Delayed } else { Self::Answered }
     }
@@ -184,7 +190,7 @@ impl Service {
 pub struct Period {
     pub from: Nanos,
     pub until: Nanos,
-    pub service: Service,
+    pub outcome: RequestOutcome,
 }
 
 /// The recent history of a client's library.
@@ -198,7 +204,7 @@ impl ClientEvents {
     /// Notes the end of a request. It extends the last period if that had the same outcome and has just ended.
     pub fn ended(&mut self, request: Period) {
         match self.periods.last_mut() {
-            Some(last) if last.service == request.service && request.from <= last.until + SECOND => {
+            Some(last) if last.outcome == request.outcome && request.from <= last.until + SECOND => {
                 last.until = request.until;
             }
             last => {

@@ -10,10 +10,10 @@ use netsplit_sim::time::{MILLISECOND, Nanos};
 use netsplit_sim::view::{ClusterView, Detail, NodeView, localized};
 
 use super::Config;
+use super::leader::Stage;
 use super::lease::Vote;
 use super::library::Library;
-use super::message::{GROUPS, Spanner, Talk, group_name};
-use super::reign::Stage;
+use super::message::{GROUPS, Rpc, Spanner, group_name};
 use super::replica::Replica;
 use super::watch::Watch;
 use netsplit_parts::client::{Answer, Client, ClientMessage, Reply};
@@ -90,7 +90,7 @@ impl Storage for Disk {
 }
 
 /// The context in which a replica handles one event.
-pub struct Turn<'a, 'b> {
+pub struct EventContext<'a, 'b> {
     /// The current TrueTime interval.
     pub now: Interval,
     /// The TrueTime settings.
@@ -103,17 +103,17 @@ pub struct Turn<'a, 'b> {
     pub ctx: &'a mut Context<'b>,
 }
 
-impl Turn<'_, '_> {
+impl EventContext<'_, '_> {
     /// Sends a message.
-    pub fn say(&mut self, to: NodeId, talk: Talk) {
-        self.ctx.send(to, Envelope::Server(Spanner::Talk(talk)));
+    pub fn send(&mut self, to: NodeId, rpc: Rpc) {
+        self.ctx.send(to, Envelope::Server(Spanner::Talk(rpc)));
     }
 
     /// Sends a message to a group's leader. If none is known, the message is dropped and a timeout recovers
     /// from that.
-    pub fn tell_leader(&mut self, group: u32, talk: Talk) {
+    pub fn send_to_leader(&mut self, group: u32, rpc: Rpc) {
         if let Some(leader) = self.leaders.get(group as usize).copied().flatten() {
-            self.say(leader, talk);
+            self.send(leader, rpc);
         }
     }
 }
@@ -127,7 +127,7 @@ pub struct Server {
     /// Its replicas, by group.
     pub replicas: Vec<Replica>,
     /// The TrueTime interval and the local clock reading at the last event (ns).
-    pub(super) says: (Interval, Nanos),
+    pub(super) last_reading: (Interval, Nanos),
 }
 
 impl Server {
@@ -138,39 +138,39 @@ impl Server {
             daemon: Daemon::default(),
             config,
             replicas,
-            says: (Interval::default(), 0),
+            last_reading: (Interval::default(), 0),
         }
     }
 
-    /// Runs `act` on the replica of one group, or on all replicas.
-    fn act(
+    /// Runs `action` on the replica of one group, or on all replicas.
+    fn with_replicas(
         &mut self,
         group: Option<u32>,
         ctx: &mut Context<'_>,
-        mut act: impl FnMut(&mut Replica, &mut Turn<'_, '_>),
+        mut action: impl FnMut(&mut Replica, &mut EventContext<'_, '_>),
     ) {
         let (now, time) = (self.daemon.now(&self.time, ctx), self.time);
-        self.says = (now, ctx.clock());
+        self.last_reading = (now, ctx.clock());
         let mut leaders = [None; GROUPS];
         for (leader, replica) in leaders.iter_mut().zip(&self.replicas) {
             *leader = replica.core.leader;
         }
         let config = Arc::clone(&self.config);
-        let mut turn = Turn { now, time, config: &config, leaders, ctx };
+        let mut event = EventContext { now, time, config: &config, leaders, ctx };
         for replica in
             self.replicas.iter_mut().filter(|replica| group.is_none_or(|group| replica.group == group))
         {
-            act(replica, &mut turn);
-            replica.go_on(&mut turn);
+            action(replica, &mut event);
+            replica.after_event(&mut event);
         }
     }
 }
 
 impl Role<Member> for Server {
     fn start(&mut self, disk: &Disk, ctx: &mut Context<'_>) {
-        self.act(None, ctx, |replica, turn| {
-            replica.start(disk, turn);
-            replica.tick(turn);
+        self.with_replicas(None, ctx, |replica, event| {
+            replica.start(disk, event);
+            replica.tick(event);
         });
         ctx.set_timer(TICK, Timer::Tick);
     }
@@ -193,19 +193,21 @@ impl Role<Member> for Server {
             Envelope::Client(_) => return,
         };
         let group = match &message {
-            Spanner::Talk(talk) => talk.group(),
+            Spanner::Talk(rpc) => rpc.group(),
             Spanner::Paxos(group, _) => *group,
         };
         let mut message = Some(message);
-        self.act(Some(group), ctx, |replica, turn| match message.take() {
-            Some(Spanner::Paxos(_, message)) => replica.paxos(from, message, turn),
-            Some(Spanner::Talk(talk)) => match talk {
-                Talk::AskLease(..) | Talk::LeaseVote(..) | Talk::Release(_) => {
-                    replica.canvassed(from, &talk, turn)
+        self.with_replicas(Some(group), ctx, |replica, event| match message.take() {
+            Some(Spanner::Paxos(_, message)) => replica.handle_paxos(from, message, event),
+            Some(Spanner::Talk(rpc)) => match rpc {
+                Rpc::AskLease(..) | Rpc::LeaseVote(..) | Rpc::Release(_) => {
+                    replica.handle_lease_message(from, &rpc, event)
                 }
-                Talk::AskSafe(..) | Talk::Safe(..) => replica.safe_time(from, &talk, turn),
-                Talk::Snapshot(txn, _, keys, at) => replica.snapshot(from, txn, keys, at, turn),
-                talk => replica.transact(from, talk, turn),
+                Rpc::AskSafe(..) | Rpc::Safe(..) => replica.handle_safe_time(from, &rpc, event),
+                Rpc::Snapshot(txn, _, keys, index) => {
+                    replica.queue_snapshot_read(from, txn, keys, index, event)
+                }
+                rpc => replica.handle_transaction_message(from, rpc, event),
             },
             None => {}
         });
@@ -213,20 +215,20 @@ impl Role<Member> for Server {
 
     fn timer(&mut self, timer: Timer, ctx: &mut Context<'_>) {
         match timer {
-            Timer::Paxos(group, timer) => self.act(Some(group), ctx, |replica, turn| {
-                replica.log(turn, |core, ctx| core.timer(timer, ctx));
+            Timer::Paxos(group, timer) => self.with_replicas(Some(group), ctx, |replica, event| {
+                replica.with_paxos(event, |core, ctx| core.timer(timer, ctx));
             }),
             Timer::Tick => {
-                self.act(None, ctx, Replica::tick);
+                self.with_replicas(None, ctx, Replica::tick);
                 ctx.set_timer(TICK, Timer::Tick);
             }
-            Timer::Alarm(group) => self.act(Some(group), ctx, |_, _| {}),
+            Timer::Alarm(group) => self.with_replicas(Some(group), ctx, |_, _| {}),
             Timer::Again(..) | Timer::Soon(..) | Timer::Patience(_) => {}
         }
     }
 
     fn synced(&mut self, ticket: u64, ctx: &mut Context<'_>) {
-        self.act(None, ctx, |replica, turn| replica.synced(ticket, turn));
+        self.with_replicas(None, ctx, |replica, event| replica.synced(ticket, event));
     }
 
     fn demand(&self, _: NodeId, _: &Envelope<Spanner>) -> Nanos {
@@ -241,8 +243,8 @@ impl Role<Member> for Server {
         self.replicas.iter().map(|replica| size_of::<Replica>() + replica.heap()).sum()
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        super::view::server(self, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        super::view::server(self, status, detail)
     }
 }
 
@@ -271,19 +273,21 @@ impl Overview for Member {
 
     fn overview(servers: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         let (mut view, mut measured) = (ClusterView::default(), Measured::default());
-        let live = servers.iter().filter(|(at, _)| up[*at]);
-        for (at, server) in live.filter_map(|(at, member)| Some((at, member.spanserver()?))) {
-            let (says, _) = server.says;
-            measured.uncertainty = measured.uncertainty.max((says.latest - says.earliest) as f64 / 2e6);
+        let running = servers.iter().filter(|(index, _)| up[*index]);
+        for (index, server) in running.filter_map(|(index, member)| Some((index, member.spanserver()?))) {
+            let (interval, _) = server.last_reading;
+            measured.uncertainty =
+                measured.uncertainty.max((interval.latest - interval.earliest) as f64 / 2e6);
             for replica in &server.replicas {
                 let (hue, name) = (replica.group + 1, group_name(replica.group));
-                let unsafe_for = says.earliest.saturating_sub(replica.store.safe());
+                let unsafe_for = interval.earliest.saturating_sub(replica.store.safe());
                 measured.unsafe_for = measured.unsafe_for.max(unsafe_for as f64 / 1e9);
-                if let Some(reign) = &replica.reign {
+                if let Some(leader_state) = &replica.reign {
                     measured.leaders += 1.0;
                     measured.waiting +=
-                        reign.open.keys().filter(|txn| !reign.locks.has_all(**txn)).count() as f64;
-                    for lock in reign.locks.0.iter().filter(|lock| !lock.held) {
+                        leader_state.open.keys().filter(|txn| !leader_state.locks.has_all(**txn)).count()
+                            as f64;
+                    for lock in leader_state.locks.0.iter().filter(|lock| !lock.held) {
                         view.bands.push((
                             "commit_wait",
                             localized(
@@ -294,15 +298,15 @@ impl Overview for Member {
                         ));
                         view.held.push((lock.txn.node(replica.nodes).0, "waits_for_a_lock"));
                     }
-                    let prepared = |open: &&super::reign::Open| open.stage == Stage::Prepared;
-                    measured.prepared += reign.open.values().filter(prepared).count() as f64;
-                    view.bands.push(("leaders", format!("{name}: n{}", at + 1), hue));
+                    let prepared = |active: &&super::leader::ActiveTxn| active.stage == Stage::Prepared;
+                    measured.prepared += leader_state.open.values().filter(prepared).count() as f64;
+                    view.bands.push(("leaders", format!("{name}: n{}", index + 1), hue));
                 }
-                if let Some(waits) = replica.commit_wait() {
+                if let Some(record) = replica.commit_wait() {
                     measured.commit_wait += 1.0;
                     view.bands.push((
                         "commit_wait",
-                        localized("phrase-in-commit-wait", &[("transaction", &waits.txn.name())]),
+                        localized("phrase-in-commit-wait", &[("transaction", &record.txn.name())]),
                         hue,
                     ));
                 }

@@ -9,17 +9,17 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 
-use super::message::{Plan, Txn};
+use super::message::{CommitRequest, Txn};
 use super::server::Context;
 use netsplit_parts::chunked::Chunked;
 use netsplit_parts::paxos::{Ballot, Command, Value};
 
 /// The number of outcomes that a replica caches. Older ones are looked up in the log.
-const KEPT: usize = 256;
+const MAX_CACHED_OUTCOMES: usize = 256;
 
 /// The type of a log record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Deed {
+pub enum RecordKind {
     /// A participant prepares.
     Prepare,
     /// The coordinator commits.
@@ -30,7 +30,7 @@ pub enum Deed {
     Abort,
 }
 
-impl Deed {
+impl RecordKind {
     const ALL: [Self; 4] = [Self::Prepare, Self::Commit, Self::Outcome, Self::Abort];
 
     /// Its letter in the log.
@@ -47,24 +47,34 @@ pub struct Record {
     /// The transaction.
     pub txn: Txn,
     /// The record type.
-    pub deed: Deed,
+    pub deed: RecordKind,
     /// The prepare or commit timestamp (ns).
     pub at: Nanos,
     /// The client's commit request to this group.
-    pub plan: Arc<Plan>,
+    pub plan: Arc<CommitRequest>,
 }
 
-/// A value's record type, client, operation number and attempt, or `None` for a no-op.
+/// The fields of a record that are stored in the Paxos value itself.
+#[derive(Clone, Copy, Debug)]
+pub struct RecordHeader {
+    pub kind: RecordKind,
+    pub client: NodeId,
+    /// The client's operation number.
+    pub number: u64,
+    pub attempt: u32,
+}
+
+/// A value's record header, or `None` for a no-op.
 #[must_use]
-pub fn about(value: &Value) -> Option<(Deed, NodeId, u64, u32)> {
+pub fn header(value: &Value) -> Option<RecordHeader> {
     let Command::Client(client, operation) = value.command else { return None };
-    let deed = *Deed::ALL.get((operation.key & 3) as usize)?;
-    Some((deed, client, operation.number, (operation.key >> 2) as u32))
+    let kind = *RecordKind::ALL.get((operation.key & 3) as usize)?;
+    Some(RecordHeader { kind, client, number: operation.number, attempt: (operation.key >> 2) as u32 })
 }
 
 /// A value's timestamp (ns).
 #[must_use]
-pub fn stamp(value: &Value) -> Nanos {
+pub fn timestamp_of(value: &Value) -> Nanos {
     if let Command::Client(_, operation) = value.command { operation.expected } else { 0 }
 }
 
@@ -91,23 +101,23 @@ impl Record {
     /// Encodes the record as a Paxos command.
     #[must_use]
     pub fn command(&self, ctx: &mut Context<'_>) -> Command {
-        let plan = &self.plan;
-        let head = [self.txn.birth, u64::from(self.txn.client), u64::from(plan.coordinator)];
-        let parts = plan.parts.iter().map(|part| u64::from(*part));
-        let counts = [plan.parts.len() as u64, plan.reads.len() as u64];
-        let writes = plan.writes.iter().flat_map(|(key, element)| [*key, *element]);
-        let words: Vec<u64> = head
+        let request = &self.plan;
+        let head = [self.txn.birth, u64::from(self.txn.client), u64::from(request.coordinator)];
+        let participants = request.parts.iter().map(|participant| u64::from(*participant));
+        let counts = [request.parts.len() as u64, request.reads.len() as u64];
+        let writes = request.writes.iter().flat_map(|(key, element)| [*key, *element]);
+        let encoded: Vec<u64> = head
             .into_iter()
             .chain(counts)
-            .chain(parts)
-            .chain(plan.reads.iter().copied())
+            .chain(participants)
+            .chain(request.reads.iter().copied())
             .chain(writes)
             .collect();
         let operation = Operation {
             number: self.txn.number,
             function: Function::Transact,
             key: u64::from(self.txn.attempt) << 2 | self.deed as u64,
-            value: ctx.store_list(&words),
+            value: ctx.store_list(&encoded),
             expected: self.at,
         };
         Command::Client(NodeId(self.txn.client), operation)
@@ -117,30 +127,30 @@ impl Record {
     #[must_use]
     pub fn of(value: &Value, ctx: &Context<'_>) -> Option<Self> {
         let Command::Client(_, operation) = value.command else { return None };
-        let (deed, _, number, attempt) = about(value)?;
-        let words = ctx.list(operation.value);
-        let [birth, client, coordinator, parts, reads, rest @ ..] = &words[..] else { return None };
+        let RecordHeader { kind, number, attempt, .. } = header(value)?;
+        let encoded = ctx.list(operation.value);
+        let [birth, client, coordinator, parts, reads, rest @ ..] = &encoded[..] else { return None };
         let (parts, rest) = rest.split_at_checked(*parts as usize)?;
         let (reads, writes) = rest.split_at_checked(*reads as usize)?;
-        let plan = Plan {
+        let request = CommitRequest {
             coordinator: *coordinator as u32,
-            parts: parts.iter().map(|part| *part as u32).collect(),
+            parts: parts.iter().map(|participant| *participant as u32).collect(),
             ticket: 0,
             reads: reads.to_vec(),
             writes: writes.chunks_exact(2).map(|pair| (pair[0], pair[1])).collect(),
         };
         let txn = Txn { birth: *birth, client: *client as u32, number, attempt };
-        Some(Self { txn, deed, at: operation.expected, plan: Arc::new(plan) })
+        Some(Self { txn, deed: kind, at: operation.expected, plan: Arc::new(request) })
     }
 }
 
 /// A prepared transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Promised {
+pub struct PreparedTxn {
     /// The prepare timestamp, a lower bound for the commit timestamp (ns).
     pub at: Nanos,
     /// The writes to apply on commit, and the keys that stay locked until then.
-    pub plan: Arc<Plan>,
+    pub plan: Arc<CommitRequest>,
 }
 
 /// The state of a replica.
@@ -149,9 +159,9 @@ pub struct Store {
     /// Each key's list, as (commit timestamp in ns, element).
     pub lists: Map<u64, Chunked<(Nanos, u64)>>,
     /// Prepared transactions whose outcome is not in the log.
-    pub prepared: Map<Txn, Promised>,
+    pub prepared: Map<Txn, PreparedTxn>,
     /// Recent outcomes: the commit timestamp, or `None` for an abort.
-    ended: Map<Txn, Option<Nanos>>,
+    outcomes: Map<Txn, Option<Nanos>>,
     /// The last applied slot.
     pub slot: u64,
     /// Paxos safe time: the highest applied timestamp, or a higher one that a leader has promised (ns).
@@ -166,23 +176,23 @@ impl Store {
     /// Applies the next record, or a no-op.
     pub fn apply(&mut self, record: Option<&Record>) {
         self.slot += 1;
-        if let Some(Record { txn, deed, at, plan }) = record {
-            if matches!(deed, Deed::Prepare | Deed::Commit) {
+        if let Some(Record { txn, deed: kind, at, plan: request }) = record {
+            if matches!(kind, RecordKind::Prepare | RecordKind::Commit) {
                 self.written = self.written.max(*at);
             }
-            let done = matches!(deed, Deed::Commit | Deed::Outcome);
-            if *deed == Deed::Prepare {
-                self.prepared.insert(*txn, Promised { at: *at, plan: Arc::clone(plan) });
+            let is_committed = matches!(kind, RecordKind::Commit | RecordKind::Outcome);
+            if *kind == RecordKind::Prepare {
+                self.prepared.insert(*txn, PreparedTxn { at: *at, plan: Arc::clone(request) });
             } else {
                 self.prepared.remove(txn);
-                self.ended.insert(*txn, done.then_some(*at));
-                if self.ended.len() > KEPT {
-                    self.ended.pop_first();
+                self.outcomes.insert(*txn, is_committed.then_some(*at));
+                if self.outcomes.len() > MAX_CACHED_OUTCOMES {
+                    self.outcomes.pop_first();
                 }
             }
-            if done {
+            if is_committed {
                 self.committed = self.committed.max(*at);
-                for (key, element) in &plan.writes {
+                for (key, element) in &request.writes {
                     self.lists.get_or_insert_with(*key, Chunked::default).push((*at, *element));
                 }
             }
@@ -195,47 +205,53 @@ impl Store {
         if until > self.written {
             self.promises.push((slot, until));
         }
-        let (here, written) = (self.slot, &mut self.written);
+        let (applied_slot, written) = (self.slot, &mut self.written);
         self.promises.retain(|(slot, until)| {
-            if *slot <= here {
+            if *slot <= applied_slot {
                 *written = (*written).max(*until);
             }
-            *slot > here
+            *slot > applied_slot
         });
     }
 
     /// The safe time: the highest timestamp at which the result of a read can no longer change (4.1.3).
     #[must_use]
     pub fn safe(&self) -> Nanos {
-        let least = self.prepared.values().map(|promised| promised.at).min();
-        least.map_or(self.written, |least| self.written.min(least.saturating_sub(1)))
+        let earliest_prepare = self.prepared.values().map(|prepared| prepared.at).min();
+        earliest_prepare
+            .map_or(self.written, |earliest_prepare| self.written.min(earliest_prepare.saturating_sub(1)))
     }
 
     /// A key's list at a timestamp.
     #[must_use]
     pub fn read(&self, key: u64, at: Nanos) -> Vec<u64> {
         let list = self.lists.get(&key).into_iter().flat_map(Chunked::iter);
-        list.filter(|(since, _)| *since <= at).map(|(_, element)| *element).collect()
+        list.filter(|(committed_at, _)| *committed_at <= at).map(|(_, element)| *element).collect()
     }
 
     /// A transaction's outcome, if it has one. Searches the log if the outcome is no longer cached.
     #[must_use]
     pub fn outcome(&self, txn: Txn, log: &Chunked<Value>) -> Option<Option<Nanos>> {
-        let known = self.ended.get(&txn).copied();
-        if known.is_some()
-            || self.ended.len() < KEPT
-            || self.ended.keys().next().is_some_and(|first| txn > *first)
+        let cached = self.outcomes.get(&txn).copied();
+        if cached.is_some()
+            || self.outcomes.len() < MAX_CACHED_OUTCOMES
+            || self.outcomes.keys().next().is_some_and(|first| txn > *first)
         {
-            return known;
+            return cached;
         }
-        let same = |value: &&Value| {
-            about(value).is_some_and(|(deed, client, number, attempt)| {
-                deed != Deed::Prepare && (client.0, number, attempt) == (txn.client, txn.number, txn.attempt)
+        let is_outcome_of_txn = |value: &&Value| {
+            header(value).is_some_and(|RecordHeader { kind, client, number, attempt }| {
+                kind != RecordKind::Prepare
+                    && (client.0, number, attempt) == (txn.client, txn.number, txn.attempt)
             })
         };
         let mut filter = StaleFilter::default();
-        let value = log.iter().take(self.slot as usize).filter(|value| filter.admits(value)).find(same)?;
-        Some(about(value).filter(|(deed, ..)| *deed != Deed::Abort).map(|_| stamp(value)))
+        let value = log
+            .iter()
+            .take(self.slot as usize)
+            .filter(|value| filter.admits(value))
+            .find(is_outcome_of_txn)?;
+        Some(header(value).filter(|header| header.kind != RecordKind::Abort).map(|_| timestamp_of(value)))
     }
 
     /// Digest of the state.
@@ -253,6 +269,6 @@ impl Store {
     #[must_use]
     pub fn heap(&self) -> usize {
         let lists: usize = self.lists.values().map(|list| 64 + list.heap()).sum();
-        lists + 48 * self.ended.len() + 128 * self.prepared.len()
+        lists + 48 * self.outcomes.len() + 128 * self.prepared.len()
     }
 }

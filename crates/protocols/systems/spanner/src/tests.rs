@@ -18,7 +18,7 @@ use super::*;
 const MS: Nanos = MILLISECOND;
 
 /// A cluster with a latency of 10 ms and this clock uncertainty. The client sends only what the test schedules.
-fn quiet(uncertainty: Nanos, nodes: u32) -> Setup {
+fn idle_setup(uncertainty: Nanos, nodes: u32) -> Setup {
     let idle = Workload { clients: 1, stop: 0, arrivals: Arrivals::Closed, ..Workload::default() };
     SetupBuilder::new(&SPANNER)
         .no_service_time()
@@ -44,9 +44,11 @@ fn cost(setup: &Setup, steps: &[(u64, u64)]) -> (Nanos, BTreeMap<&'static str, u
     sim.run(2 * SECOND - 1, u64::MAX);
     let before = sim.core().trace.iter().count();
     sim.run(2 * SECOND + 900 * MS, u64::MAX);
-    let seen = engine::observations(&mut sim);
-    let done = seen.iter().find(|seen| matches!(seen.what, ObservationKind::Complete(_, Outcome::Ok(_), _)));
-    let took = done.expect("answered").time - 2 * SECOND;
+    let observations = engine::observations(&mut sim);
+    let completion = observations
+        .iter()
+        .find(|event| matches!(event.what, ObservationKind::Complete(_, Outcome::Ok(_), _)));
+    let latency = completion.expect("answered").time - 2 * SECOND;
     let mut messages = BTreeMap::new();
     for record in sim.core().trace.iter().skip(before).filter(|record| record.kind == Kind::Arrive) {
         if record.peer == record.node {
@@ -55,73 +57,76 @@ fn cost(setup: &Setup, steps: &[(u64, u64)]) -> (Nanos, BTreeMap<&'static str, u
         }
         *messages.entry(SPANNER.messages[record.label as usize].label).or_insert(0) += 1;
     }
-    (took, messages)
+    (latency, messages)
 }
 
 /// The counts of the protocol's own messages, sorted by name.
-fn counted(messages: &BTreeMap<&'static str, usize>) -> String {
+fn format_counts(messages: &BTreeMap<&'static str, usize>) -> String {
     let counts = messages.iter().filter(|(name, _)| **name != "Heartbeat");
     counts.map(|(name, count)| format!("{count} {name}")).collect::<Vec<_>>().join(", ")
 }
 
-/// The one-way latency, and (below) one Paxos round: a round trip plus a disk write.
+/// The one-way latency.
 const HOP: Nanos = 10 * MS;
+/// One Paxos round: a round trip plus a disk write.
 const ROUND: Nanos = 2 * HOP + MS;
 
 #[test]
-fn one_group_takes_a_round_of_paxos_and_two_groups_take_two() {
-    let (took, messages) = cost(&quiet(MS, 3), &[(0, 5)]);
+fn a_commit_takes_one_paxos_round_in_one_group_and_two_across_groups() {
+    let (latency, messages) = cost(&idle_setup(MS, 3), &[(0, 5)]);
     assert_eq!(
-        (took, counted(&messages).as_str()),
+        (latency, format_counts(&messages).as_str()),
         (2 * HOP + ROUND, "2 Accept, 2 Accepted, 1 Commit, 1 Committed")
     );
     // The prepare, the commit and later the outcome each take one Paxos round.
-    let (took, messages) = cost(&quiet(MS, 3), &[(0, 5), (1, 6)]);
+    let (latency, messages) = cost(&idle_setup(MS, 3), &[(0, 5), (1, 6)]);
     let expected = "6 Accept, 6 Accepted, 2 Commit, 2 Committed, 1 Prepared";
-    assert_eq!((took, counted(&messages).as_str()), (3 * HOP + 2 * ROUND, expected));
+    assert_eq!((latency, format_counts(&messages).as_str()), (3 * HOP + 2 * ROUND, expected));
     // A read before the commit adds to the latency.
-    let (took, messages) = cost(&quiet(MS, 3), &[(0, 0), (1, 6)]);
-    assert_eq!((took, messages["Locking read"]), (5 * HOP + 2 * ROUND, 1));
+    let (latency, messages) = cost(&idle_setup(MS, 3), &[(0, 0), (1, 6)]);
+    assert_eq!((latency, messages["Locking read"]), (5 * HOP + 2 * ROUND, 1));
     // More replicas mean more messages, but the same latency.
-    let (took, messages) = cost(&quiet(MS, 5), &[(0, 5)]);
-    assert_eq!((took, messages["Accepted"]), (2 * HOP + ROUND, 4));
+    let (latency, messages) = cost(&idle_setup(MS, 5), &[(0, 5)]);
+    assert_eq!((latency, messages["Accepted"]), (2 * HOP + ROUND, 4));
 }
 
 #[test]
-fn commit_wait_is_twice_the_uncertainty_and_hides_behind_paxos() {
+fn commit_wait_is_twice_the_uncertainty_and_overlaps_with_paxos() {
     for uncertainty in [0, 5 * MS, 10 * MS + 500_000, 10 * MS + 500_001, 20 * MS, 50 * MS] {
         let wait = |rounds: Nanos| rounds.max(2 * uncertainty);
-        let (one, _) = cost(&quiet(uncertainty, 3), &[(0, 5)]);
-        let (two, _) = cost(&quiet(uncertainty, 3), &[(0, 5), (1, 6)]);
+        let (one, _) = cost(&idle_setup(uncertainty, 3), &[(0, 5)]);
+        let (two, _) = cost(&idle_setup(uncertainty, 3), &[(0, 5), (1, 6)]);
         println!("uncertainty {uncertainty} ns: {one} ns in one group, {two} ns in two");
         assert_eq!((one, two), (2 * HOP + wait(ROUND), 2 * HOP + wait(2 * ROUND + HOP)));
     }
 }
 
 #[test]
-fn reading_takes_no_locks_and_no_log() {
-    let (took, messages) = cost(&quiet(MS, 3), &[(0, 0)]);
-    assert_eq!((took, counted(&messages).as_str()), (2 * HOP, "1 Snapshot read, 1 Values"));
+fn a_snapshot_read_takes_no_locks_and_writes_no_log_record() {
+    let (latency, messages) = cost(&idle_setup(MS, 3), &[(0, 0)]);
+    assert_eq!((latency, format_counts(&messages).as_str()), (2 * HOP, "1 Snapshot read, 1 Values"));
     // n1 has replicas of both groups, and asks the other group's leader for its safe time.
-    let (took, messages) = cost(&quiet(MS, 3), &[(0, 0), (1, 0)]);
+    let (latency, messages) = cost(&idle_setup(MS, 3), &[(0, 0), (1, 0)]);
     let expected = "1 Ask for safe time, 1 Safe time, 2 Snapshot read, 2 Values";
-    assert_eq!((took, counted(&messages).as_str()), (4 * HOP, expected));
+    assert_eq!((latency, format_counts(&messages).as_str()), (4 * HOP, expected));
 }
 
 #[test]
-fn an_idle_group_is_safe_up_to_eight_seconds_ago_where_nobody_asks() {
-    let mut setup = quiet(MS, 3);
+fn safe_time_of_an_idle_group_lags_up_to_eight_seconds_without_requests() {
+    let mut setup = idle_setup(MS, 3);
     setup.settings.set("on_demand", Value::Bool(false)).expect("declared");
     setup.settings.set("patience", Value::Duration(20 * SECOND)).expect("declared");
     setup.workload.timeout = 20 * SECOND;
     let mut sim = cluster(&setup);
     sim.schedule_action(9 * SECOND, transaction(3, &[(0, 0), (1, 0)]));
     sim.run(30 * SECOND, u64::MAX);
-    let seen = engine::observations(&mut sim);
-    let done = seen.iter().find(|seen| matches!(seen.what, ObservationKind::Complete(_, Outcome::Ok(_), _)));
-    let took = done.expect("answered").time - 9 * SECOND;
-    println!("it waited for {took} ns");
-    assert!((6 * SECOND..8 * SECOND).contains(&took), "{took}");
+    let observations = engine::observations(&mut sim);
+    let completion = observations
+        .iter()
+        .find(|event| matches!(event.what, ObservationKind::Complete(_, Outcome::Ok(_), _)));
+    let latency = completion.expect("answered").time - 9 * SECOND;
+    println!("it waited for {latency} ns");
+    assert!((6 * SECOND..8 * SECOND).contains(&latency), "{latency}");
 }
 
 /// A group's leader.
@@ -136,7 +141,7 @@ fn leader(sim: &Cluster<Hosted<Member>>, group: usize) -> Option<usize> {
 
 #[test]
 fn a_leader_that_is_cut_off_is_replaced_once_its_lease_has_ended() {
-    let mut setup = quiet(MS, 3);
+    let mut setup = idle_setup(MS, 3);
     setup.workload.timeout = 60 * SECOND;
     let mut sim = cluster(&setup);
     // The last write before the partition extends the lease to 10 s after that write.
@@ -161,17 +166,18 @@ fn a_leader_that_is_cut_off_is_replaced_once_its_lease_has_ended() {
         "{gap} {at}"
     );
     sim.run(at + 2 * SECOND, u64::MAX);
-    let seen = engine::observations(&mut sim);
-    let done =
-        seen.iter().filter(|seen| matches!(seen.what, ObservationKind::Complete(_, Outcome::Ok(_), _)));
-    assert_eq!(done.count(), 2, "the client is cut off from n1 alone, and is answered by n2");
+    let observations = engine::observations(&mut sim);
+    let completion = observations
+        .iter()
+        .filter(|event| matches!(event.what, ObservationKind::Complete(_, Outcome::Ok(_), _)));
+    assert_eq!(completion.count(), 2, "the client is cut off from n1 alone, and is answered by n2");
 }
 
 /// The times of the replies, and the ids of the event notes.
-fn told(sim: &mut Cluster<Hosted<Member>>) -> (Vec<Nanos>, Vec<&'static str>) {
-    let (mut seen, mut answers, mut notes) = (Vec::new(), Vec::new(), Vec::new());
-    sim.drain(&mut seen);
-    for Observation { time, what, .. } in seen {
+fn replies_and_notes(sim: &mut Cluster<Hosted<Member>>) -> (Vec<Nanos>, Vec<&'static str>) {
+    let (mut observations, mut answers, mut notes) = (Vec::new(), Vec::new(), Vec::new());
+    sim.drain(&mut observations);
+    for Observation { time, what, .. } in observations {
         match what {
             ObservationKind::Complete(_, Outcome::Ok(_), _) => answers.push(time),
             ObservationKind::Note(text, _) => notes.push(text.id),
@@ -183,7 +189,7 @@ fn told(sim: &mut Cluster<Hosted<Member>>) -> (Vec<Nanos>, Vec<&'static str>) {
 
 #[test]
 fn an_older_transaction_waits_for_one_that_is_about_to_end() {
-    let mut setup = quiet(MS, 3);
+    let mut setup = idle_setup(MS, 3);
     setup.workload.clients = 2;
     let mut sim = cluster(&setup);
     sim.listen(true);
@@ -191,13 +197,13 @@ fn an_older_transaction_waits_for_one_that_is_about_to_end() {
     sim.schedule_action(2 * SECOND, transaction(3, &[(2, 0), (1, 7)]));
     sim.schedule_action(2 * SECOND + 5 * MS, transaction(4, &[(0, 8), (1, 9)]));
     sim.run(3 * SECOND, u64::MAX);
-    let (answers, notes) = told(&mut sim);
-    assert!(answers.len() == 2 && !notes.contains(&"spanner-again"), "{answers:?} {notes:?}");
+    let (reply_times, notes) = replies_and_notes(&mut sim);
+    assert!(reply_times.len() == 2 && !notes.contains(&"spanner-again"), "{reply_times:?} {notes:?}");
 }
 
 #[test]
-fn who_gives_up_keeps_nobody_waiting() {
-    let mut setup = quiet(MS, 3);
+fn a_client_that_times_out_releases_its_locks() {
+    let mut setup = idle_setup(MS, 3);
     setup.workload.timeout = SECOND;
     let mut sim = cluster(&setup);
     sim.listen(true);
@@ -206,19 +212,19 @@ fn who_gives_up_keeps_nobody_waiting() {
     sim.schedule_action(3 * SECOND, transaction(3, &[(1, 5), (0, 5)]));
     sim.schedule_action(5 * SECOND, transaction(3, &[(1, 6)]));
     sim.run(6 * SECOND, u64::MAX);
-    let (answers, notes) = told(&mut sim);
+    let (answers, notes) = replies_and_notes(&mut sim);
     assert_eq!(answers, [5 * SECOND + 2 * HOP + ROUND], "{notes:?}");
 }
 
 /// Under any faults except clock faults, no invariant is violated. Afterward no transaction is in doubt, and
 /// clients get replies.
 #[test]
-fn transactions_survive_storms() {
+fn transactions_survive_random_faults() {
     let seeds = seeds(18, 60);
     let runs = seeds.count;
-    let (mut answered, mut late, mut reigns) = (0, 0, 0);
+    let (mut answered, mut late_answers, mut leader_terms) = (0, 0, 0);
     for seed in seeds {
-        let mut setup = quiet(MS, 3 + (seed % 3) as u32);
+        let mut setup = idle_setup(MS, 3 + (seed % 3) as u32);
         setup.seed = seed;
         setup.settings = Settings::defaults(Config::TABLE);
         setup.settings.set("lease", Value::Duration(2 * SECOND)).expect("declared");
@@ -234,15 +240,15 @@ fn transactions_survive_storms() {
             sim.schedule_fault(fault);
         }
         sim.run(28 * SECOND, u64::MAX);
-        let seen = engine::observations(&mut sim);
-        for Observation { time, what, .. } in seen {
+        let observations = engine::observations(&mut sim);
+        for Observation { time, what, .. } in observations {
             match what {
-                ObservationKind::Breach(breach) => panic!("seed {seed}, at {time} ns: {breach:?}"),
+                ObservationKind::Breach(violation) => panic!("seed {seed}, at {time} ns: {violation:?}"),
                 ObservationKind::Complete(_, Outcome::Ok(_), _) => {
                     answered += 1;
-                    late += u64::from(time > 16 * SECOND);
+                    late_answers += u64::from(time > 16 * SECOND);
                 }
-                ObservationKind::Note(text, _) => reigns += u64::from(text.id == "spanner-leads"),
+                ObservationKind::Note(text, _) => leader_terms += u64::from(text.id == "spanner-leads"),
                 _ => {}
             }
         }
@@ -251,7 +257,7 @@ fn transactions_survive_storms() {
                 leader(&sim, group).unwrap_or_else(|| panic!("seed {seed}: nobody leads group {group}"));
             let Some(server) = sim.nodes()[leader].server().and_then(Member::spanserver) else { continue };
             let replica = &server.replicas[group];
-            let open = replica.reign.as_ref().map_or(0, |reign| reign.open.len());
+            let open = replica.reign.as_ref().map_or(0, |leader_state| leader_state.open.len());
             assert_eq!(
                 (open, replica.store.prepared.len()),
                 (0, 0),
@@ -259,9 +265,11 @@ fn transactions_survive_storms() {
             );
         }
     }
-    println!("{answered} answers in {runs} storms, {late} of them afterwards; {reigns} reigns");
+    println!("{answered} answers in {runs} storms, {late_answers} of them afterwards; {leader_terms} reigns");
     assert!(
-        answered > seeds.scale(60 * 120) && late > seeds.scale(60 * 20) && reigns > seeds.scale(60 * 4),
-        "{answered} {late} {reigns}"
+        answered > seeds.scale(60 * 120)
+            && late_answers > seeds.scale(60 * 20)
+            && leader_terms > seeds.scale(60 * 4),
+        "{answered} {late_answers} {leader_terms}"
     );
 }

@@ -9,47 +9,56 @@ use netsplit_sim::watch::Violation;
 
 use super::message::{Txn, group_name};
 use super::server::{Member, Server};
-use super::store::{Deed, StaleFilter, about, stamp};
+use super::store::{RecordHeader, RecordKind, StaleFilter, header, timestamp_of};
 use netsplit_parts::host::AsServer;
 use netsplit_parts::paxos;
 
 /// The number of recent outcomes that are kept for comparison between groups.
-const KEPT: usize = 512;
+const MAX_OUTCOMES: usize = 512;
 
 /// The monitor's state for one group.
 #[derive(Clone, Debug, Default)]
-struct Group {
+struct GroupWatch {
     log: paxos::Watch,
     /// The number of slots checked so far.
     slot: usize,
     stale: StaleFilter,
     /// The highest timestamp so far (ns).
-    last: Nanos,
+    last_timestamp: Nanos,
     /// The highest timestamp at which a read has been served (ns).
     read_at: Nanos,
+}
+
+/// How one attempt at a transaction ended in a group.
+#[derive(Clone, Copy, Debug)]
+struct Outcome {
+    client: u32,
+    /// The client's operation number.
+    number: u64,
+    attempt: u32,
+    is_committed: bool,
 }
 
 /// Checks the invariants after every event.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    groups: Vec<Group>,
-    /// Recent outcomes, as (client, operation number, attempt, committed).
-    ended: Vec<(u32, u64, u32, bool)>,
-    told: Set<&'static str>,
+    groups: Vec<GroupWatch>,
+    /// Recent outcomes.
+    outcomes: Vec<Outcome>,
+    reported: Set<&'static str>,
 }
 
 impl Watch {
     /// Records an outcome. Returns whether another group reached the opposite one.
-    fn contradicts(&mut self, end: (u32, u64, u32, bool)) -> bool {
-        let (client, number, attempt, done) = end;
-        let same = |known: &&(u32, u64, u32, bool)| (known.0, known.1, known.2) == (client, number, attempt);
-        match self.ended.iter().rev().find(same) {
-            Some(known) => known.3 != done,
+    fn contradicts(&mut self, outcome: Outcome) -> bool {
+        let id = |outcome: &Outcome| (outcome.client, outcome.number, outcome.attempt);
+        match self.outcomes.iter().rev().find(|earlier| id(earlier) == id(&outcome)) {
+            Some(earlier) => earlier.is_committed != outcome.is_committed,
             None => {
-                if self.ended.len() == 2 * KEPT {
-                    self.ended.drain(..KEPT);
+                if self.outcomes.len() == 2 * MAX_OUTCOMES {
+                    self.outcomes.drain(..MAX_OUTCOMES);
                 }
-                self.ended.push(end);
+                self.outcomes.push(outcome);
                 false
             }
         }
@@ -62,52 +71,56 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
     /// - `timestamps_rise`: a group's prepare and commit timestamps increase, even across leaders.
     /// - `snapshot_final`: no write commits at or before a timestamp at which the group has served a read.
     /// - `same_outcome`: no transaction commits in one group and aborts in another.
-    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
+    fn after(&mut self, nodes: &[N], node_id: NodeId, up: &[bool]) -> Option<Violation> {
         let spanserver = |node: usize| nodes[node].server().filter(|_| up[node]).and_then(Member::spanserver);
-        let server: &Server = spanserver(who.index())?;
-        self.groups.resize_with(server.replicas.len(), Group::default);
+        let server: &Server = spanserver(node_id.index())?;
+        self.groups.resize_with(server.replicas.len(), GroupWatch::default);
         let mut found = None;
-        for at in 0..server.replicas.len() {
-            let name = || group_name(at as u32);
-            let core = |node: usize| spanserver(node)?.replicas.get(at).map(|replica| &replica.core);
-            let group = &mut self.groups[at];
-            found = found.or(group.log.check(nodes.len(), core, who));
-            let mut new: Vec<paxos::Value> = group.log.decided[group.slot..].to_vec();
-            new.retain(|value| group.stale.admits(value));
+        for index in 0..server.replicas.len() {
+            let name = || group_name(index as u32);
+            let core = |node: usize| spanserver(node)?.replicas.get(index).map(|replica| &replica.core);
+            let group = &mut self.groups[index];
+            found = found.or(group.log.check(nodes.len(), core, node_id));
+            let mut new_values: Vec<paxos::Value> = group.log.decided[group.slot..].to_vec();
+            new_values.retain(|value| group.stale.admits(value));
             group.slot = group.log.decided.len();
-            let (mut last, read_at) = (group.last, group.read_at);
-            group.read_at = read_at.max(server.replicas[at].read_at);
-            for value in &new {
-                let Some((deed, client, number, attempt)) = about(value) else { continue };
+            let (mut last, read_at) = (group.last_timestamp, group.read_at);
+            group.read_at = read_at.max(server.replicas[index].read_at);
+            for value in &new_values {
+                let Some(RecordHeader { kind, client, number, attempt }) = header(value) else { continue };
                 let txn = || Txn { client: client.0, number, ..Txn::default() }.name();
                 let text = |id| Text::new(id).with("group", name()).with("txn", txn());
-                let (time, at) = (stamp(value), who.index());
-                let rises = matches!(deed, Deed::Prepare | Deed::Commit);
-                if rises && time <= last {
+                let (time, node_index) = (timestamp_of(value), node_id.index());
+                let must_increase = matches!(kind, RecordKind::Prepare | RecordKind::Commit);
+                if must_increase && time <= last {
                     let text = text("breach-timestamps-rise")
                         .with("time", Arg::Time(time))
                         .with("last", Arg::Time(last));
-                    found = found.or(Some(Violation::new("timestamps_rise", &[at], text)));
+                    found = found.or(Some(Violation::new("timestamps_rise", &[node_index], text)));
                 }
-                if rises {
+                if must_increase {
                     last = last.max(time);
                 }
-                if matches!(deed, Deed::Commit | Deed::Outcome) && time <= read_at {
+                if matches!(kind, RecordKind::Commit | RecordKind::Outcome) && time <= read_at {
                     let text = text("breach-snapshot-final").with("time", Arg::Time(time));
-                    found = found.or(Some(Violation::new("snapshot_final", &[at], text)));
+                    found = found.or(Some(Violation::new("snapshot_final", &[node_index], text)));
                 }
-                if deed != Deed::Prepare && self.contradicts((client.0, number, attempt, deed != Deed::Abort))
-                {
-                    found =
-                        found.or(Some(Violation::new("same_outcome", &[at], text("breach-same-outcome"))));
+                let outcome =
+                    Outcome { client: client.0, number, attempt, is_committed: kind != RecordKind::Abort };
+                if kind != RecordKind::Prepare && self.contradicts(outcome) {
+                    found = found.or(Some(Violation::new(
+                        "same_outcome",
+                        &[node_index],
+                        text("breach-same-outcome"),
+                    )));
                 }
             }
-            self.groups[at].last = last;
+            self.groups[index].last_timestamp = last;
         }
-        found.filter(|breach| self.told.add(breach.invariant))
+        found.filter(|breach| self.reported.add(breach.invariant))
     }
 
     fn heap(&self) -> usize {
-        self.groups.iter().map(|group| group.log.heap()).sum::<usize>() + 24 * self.ended.len()
+        self.groups.iter().map(|group| group.log.heap()).sum::<usize>() + 24 * self.outcomes.len()
     }
 }

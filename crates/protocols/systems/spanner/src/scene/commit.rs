@@ -16,7 +16,7 @@ pub(super) const IDS: &[&str] =
     &["timestamp", "replication", "commit-wait", "first-reading", "second-reading", "last-reading"];
 
 /// A commit and the leader that coordinates it.
-pub(super) struct Followed<'a> {
+pub(super) struct FollowedCommit<'a> {
     cluster: &'a Cluster<'a>,
     pub leader: u32,
     pub group: u32,
@@ -24,10 +24,10 @@ pub(super) struct Followed<'a> {
 }
 
 /// Returns the commit to show. Among the workload's commits in the same second, the first group's is chosen.
-pub(super) fn latest<'a>(cluster: &'a Cluster<'a>) -> Option<Followed<'a>> {
+pub(super) fn latest<'a>(cluster: &'a Cluster<'a>) -> Option<FollowedCommit<'a>> {
     let commits = cluster.nodes().flat_map(|(leader, server)| {
         server.replicas.iter().filter_map(move |replica| {
-            Some(Followed {
+            Some(FollowedCommit {
                 cluster,
                 leader,
                 group: replica.group,
@@ -42,7 +42,7 @@ pub(super) fn latest<'a>(cluster: &'a Cluster<'a>) -> Option<Followed<'a>> {
     })
 }
 
-impl Followed<'_> {
+impl FollowedCommit<'_> {
     pub fn add_to(&self, scene: &mut Scene) {
         let (from, to) = self.window();
         let mut board = Tracks::new(text!("scene-spanner-clock-of", node = self.leader_name()), from, to)

@@ -10,7 +10,7 @@ use netsplit_sim::{small, text};
 use super::Cluster;
 use crate::library::Library;
 use crate::message::group_name;
-use crate::recent::{BLOCKED_AFTER, Service, Term};
+use crate::recent::{BLOCKED_AFTER, RequestOutcome, Term};
 
 pub(super) const IDS: &[&str] = &["lease", "lease-wait", "lock", "answered", "timeouts", "waiting"];
 
@@ -105,7 +105,8 @@ fn lock_row(cluster: &Cluster<'_>, window_start: Nanos) -> Option<Track> {
         cluster.nodes().flat_map(|(node, server)| server.replicas.iter().map(move |replica| (node, replica)));
     replicas.find_map(|(node, replica)| {
         let prepare = replica.recent.0.prepare.as_ref()?;
-        let is_open = replica.reign.as_ref().is_some_and(|reign| reign.open.contains_key(&prepare.txn));
+        let is_open =
+            replica.reign.as_ref().is_some_and(|leader_state| leader_state.open.contains_key(&prepare.txn));
         let from = cluster.true_time(node, prepare.from);
         let (until, note) = match prepare.until {
             Some(until) => {
@@ -130,15 +131,15 @@ fn client_row(cluster: &Cluster<'_>, client: u32, library: &Library) -> Track {
         let bar = Span::bar(cluster.true_time(client, period.from), end);
         // Short periods get no label, because it would stand beside them and seem to describe a gap.
         let is_long = period.until >= period.from + 3 * SECOND;
-        let (id, tone, label) = match period.service {
-            Service::Answered => ("answered", Tone::Good, text!("scene-spanner-answered")),
-            Service::Delayed => ("answered", Tone::Waiting, text!("scene-spanner-delayed")),
-            Service::TimedOut => ("timeouts", Tone::Bad, text!("scene-spanner-timeouts")),
+        let (id, tone, label) = match period.outcome {
+            RequestOutcome::Answered => ("answered", Tone::Good, text!("scene-spanner-answered")),
+            RequestOutcome::Delayed => ("answered", Tone::Waiting, text!("scene-spanner-delayed")),
+            RequestOutcome::TimedOut => ("timeouts", Tone::Bad, text!("scene-spanner-timeouts")),
         };
         row.push(bar.id(id).fill(Fill::Tinted).tone(tone).label(if is_long { label } else { String::new() }));
     }
-    if let Some(work) = library.works.values().next() {
-        let (from, now) = (cluster.true_time(client, work.started.0).max(end), cluster.context.now());
+    if let Some(pending) = library.works.values().next() {
+        let (from, now) = (cluster.true_time(client, pending.started.0).max(end), cluster.context.now());
         let label = if now >= from + SECOND { text!("scene-spanner-waiting") } else { String::new() };
         row.push(Span::bar(from, now).id("waiting").fill(Fill::Pending).tone(Tone::Waiting).label(label));
     }

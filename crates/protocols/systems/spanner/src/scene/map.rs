@@ -9,11 +9,11 @@ use netsplit_sim::scene::{Chip, Fill, Group, NodeLabel, Note, Scene, Stripe, Str
 use netsplit_sim::text;
 use netsplit_sim::time::{MILLISECOND, Nanos};
 
-use super::commit::Followed;
+use super::commit::FollowedCommit;
 use super::order::{self, Transaction};
 use super::{Cluster, uncertainty};
+use crate::leader::Stage;
 use crate::message::group_name;
-use crate::reign::Stage;
 use crate::replica::Replica;
 use crate::server::Server;
 
@@ -26,7 +26,7 @@ pub(super) fn add_to(
     scene: &mut Scene,
     cluster: &Cluster<'_>,
     clients: &[(usize, &Client)],
-    commit: Option<&Followed<'_>>,
+    commit: Option<&FollowedCommit<'_>>,
 ) {
     let zone = |node: u32| {
         Group::boxed(format!("zone-{}", node + 1), text!("scene-zone", name = node + 1)).nodes([node])
@@ -39,7 +39,7 @@ pub(super) fn add_to(
             NodeLabel::new(node, text!("scene-kind-server")).state(server_state(cluster, node, server)),
         );
     }
-    let transactions = order::transactions(cluster);
+    let transactions = order::last_transactions(cluster);
     for &(node, client) in clients {
         if let Some(state) = client_state(cluster, node as u32, client, &transactions) {
             scene.labels.push(NodeLabel::new(node as u32, text!("scene-kind-client")).state(state));
@@ -74,22 +74,22 @@ fn server_state(cluster: &Cluster<'_>, node: u32, server: &Server) -> Note {
     }
 }
 
-fn stripe(cluster: &Cluster<'_>, group: u32, commit: Option<&Followed<'_>>) -> Stripe {
+fn stripe(cluster: &Cluster<'_>, group: u32, commit: Option<&FollowedCommit<'_>>) -> Stripe {
     let commit = commit.filter(|commit| commit.group == group);
     let is_available = cluster.is_available(group);
     let cells = cluster.nodes().filter_map(|(node, server)| {
         let replica = server.replicas.get(group as usize)?;
-        let leads = replica.reign.is_some();
+        let is_leader = replica.reign.is_some();
         let write = commit.and_then(|commit| write_chip(replica, commit));
         let is_on_disk = write.as_ref().is_some_and(|chip| chip.fill == Fill::Solid);
-        let state = match (leads, cluster.reaches_majority(node)) {
+        let state = match (is_leader, cluster.reaches_majority(node)) {
             (true, true) => text!("scene-spanner-leader").into(),
             (true, false) => Note::new(text!("scene-spanner-cannot-commit"), Tone::Bad),
             (false, true) if !is_available => Note::new(text!("scene-spanner-awaits-lease"), Tone::Waiting),
             (false, _) if is_on_disk => text!("scene-spanner-follower-on-disk").into(),
             (false, _) => text!("scene-spanner-follower").into(),
         };
-        Some(StripeCell::new(node, leads, state).chip(write.or_else(|| lock_chip(replica))))
+        Some(StripeCell::new(node, is_leader, state).chip(write.or_else(|| lock_chip(replica))))
     });
     let name = group_name(group);
     Stripe::new(
@@ -101,7 +101,7 @@ fn stripe(cluster: &Cluster<'_>, group: u32, commit: Option<&Followed<'_>>) -> S
 }
 
 /// The write that the board follows, if it is in this replica's log.
-fn write_chip(replica: &Replica, followed: &Followed<'_>) -> Option<Chip> {
+fn write_chip(replica: &Replica, followed: &FollowedCommit<'_>) -> Option<Chip> {
     let slot = followed.commit.slot.max(1);
     slot_value(&replica.core, slot)?;
     let is_synced = slot <= replica.core.decided() || replica.core.voted.contains_key(&slot);
@@ -112,13 +112,18 @@ fn write_chip(replica: &Replica, followed: &Followed<'_>) -> Option<Chip> {
 /// A key that this leader keeps locked for a prepared transaction.
 fn lock_chip(replica: &Replica) -> Option<Chip> {
     let prepare = replica.recent.0.prepare.as_ref()?;
-    replica.reign.as_ref()?.open.get(&prepare.txn).filter(|open| open.stage == Stage::Prepared)?;
+    replica.reign.as_ref()?.open.get(&prepare.txn).filter(|active| active.stage == Stage::Prepared)?;
     let label = text!("scene-spanner-key-locked", key = format_key(prepare.key));
     Some(Chip::new(label).fill(Fill::Tinted).tone(Tone::Warning))
 }
 
 /// Names the keys and values of a client's transaction. Returns `None` if the client's own label says enough.
-fn client_state(cluster: &Cluster<'_>, node: u32, client: &Client, all: &[Transaction<'_>]) -> Option<Note> {
+fn client_state(
+    cluster: &Cluster<'_>,
+    node: u32,
+    client: &Client,
+    transactions: &[Transaction<'_>],
+) -> Option<Note> {
     let lists = &cluster.context.core.lists;
     match client.activity(cluster.context.status(node).elapsed).tone {
         Tone::Waiting => {
@@ -135,9 +140,10 @@ fn client_state(cluster: &Cluster<'_>, node: u32, client: &Client, all: &[Transa
         }
         Tone::Good => {
             let (operation, Outcome::Ok(Some(result))) = client.latest_result()? else { return None };
-            let own = all.iter().find(|it| it.client == node && it.finished.number == operation.number);
+            let own_txn =
+                transactions.iter().find(|it| it.client == node && it.finished.number == operation.number);
             if let Some(Step { key, append }) =
-                own.and_then(|own| all.iter().find_map(|it| own.missed_write(it)))
+                own_txn.and_then(|own_txn| transactions.iter().find_map(|it| own_txn.missed_write(it)))
             {
                 let text = text!("scene-spanner-missed", key = format_key(key), value = format_value(append));
                 return Some(Note::new(text, Tone::Bad));
@@ -149,9 +155,9 @@ fn client_state(cluster: &Cluster<'_>, node: u32, client: &Client, all: &[Transa
 }
 
 fn waits_for_lock(cluster: &Cluster<'_>, client: u32) -> bool {
-    let reigns =
+    let leaders =
         cluster.servers.iter().flat_map(|server| &server.replicas).filter_map(|it| it.reign.as_ref());
-    let mut locks = reigns.flat_map(|reign| &reign.locks.0);
+    let mut locks = leaders.flat_map(|leader_state| &leader_state.locks.0);
     locks.any(|lock| !lock.held && lock.txn.node(cluster.servers.len() as u32).0 == client)
 }
 

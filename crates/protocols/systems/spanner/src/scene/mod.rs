@@ -73,7 +73,7 @@ impl Cluster<'_> {
 
     /// A server's TrueTime interval, advanced from its last event to now.
     fn interval(&self, node: u32) -> Interval {
-        let (interval, clock) = self.servers[node as usize].says;
+        let (interval, clock) = self.servers[node as usize].last_reading;
         let now = self.context.status(node).clock;
         let advance = |time: Nanos| (time + now).saturating_sub(clock);
         Interval { earliest: advance(interval.earliest), latest: advance(interval.latest) }

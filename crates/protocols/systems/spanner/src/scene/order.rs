@@ -38,7 +38,7 @@ impl Transaction<'_> {
     }
 }
 
-pub(super) fn transactions<'a>(cluster: &Cluster<'a>) -> Vec<Transaction<'a>> {
+pub(super) fn last_transactions<'a>(cluster: &Cluster<'a>) -> Vec<Transaction<'a>> {
     let last = cluster.libraries.iter().filter_map(|&(client, library)| {
         let finished = library.recent.0.finished.as_ref()?;
         let [from, until] = [finished.from, finished.until].map(|elapsed| cluster.true_time(client, elapsed));
@@ -48,17 +48,20 @@ pub(super) fn transactions<'a>(cluster: &Cluster<'a>) -> Vec<Transaction<'a>> {
 }
 
 pub(super) fn add_to(scene: &mut Scene, cluster: &Cluster<'_>) {
-    let all = transactions(cluster);
-    let times = || all.iter().flat_map(|it| [it.from, it.until, it.finished.timestamp.unwrap_or(it.from)]);
+    let transactions = last_transactions(cluster);
+    let times =
+        || transactions.iter().flat_map(|it| [it.from, it.until, it.finished.timestamp.unwrap_or(it.from)]);
     let (from, to) = (times().min().unwrap_or(0), times().max().unwrap_or(0));
     let width = (to - from).max(100 * MILLISECOND);
     let mut board =
         Tracks::new(text!("scene-spanner-order"), from.saturating_sub(width / 12), from + width + width / 3)
             .subtitle(text!("scene-spanner-order-subtitle"))
             .axis(text!("scene-spanner-time"));
-    let is_missed = |write: &Transaction<'_>| all.iter().any(|read| read.missed_write(write).is_some());
-    board.rows = all.iter().map(|transaction| row(cluster, transaction, is_missed(transaction))).collect();
-    let last_read = all.iter().filter(|it| it.first_write().is_none()).max_by_key(|it| it.from);
+    let is_missed =
+        |write: &Transaction<'_>| transactions.iter().any(|read| read.missed_write(write).is_some());
+    board.rows =
+        transactions.iter().map(|transaction| row(cluster, transaction, is_missed(transaction))).collect();
+    let last_read = transactions.iter().filter(|it| it.first_write().is_none()).max_by_key(|it| it.from);
     if let Some((read, timestamp)) = last_read.and_then(|read| Some((read, read.finished.timestamp?))) {
         let label = text!("scene-spanner-read-timestamp", client = cluster.context.name(read.client));
         board.markers.push(Marker::line(timestamp, label).id("read-timestamp"));
@@ -66,7 +69,7 @@ pub(super) fn add_to(scene: &mut Scene, cluster: &Cluster<'_>) {
     scene.board = Some(Board::Clocks(board));
 
     let running = cluster.nodes().filter(|(node, _)| cluster.context.is_up(*node));
-    let missed = all.iter().filter(|write| is_missed(write)).count() as u64;
+    let missed = transactions.iter().filter(|write| is_missed(write)).count() as u64;
     scene.counters = vec![
         uncertainty_counter(running.map(|(node, _)| uncertainty(cluster.interval(node))).max().unwrap_or(0)),
         Counter::problem(text!("scene-spanner-writes-missed"), missed, Tone::Bad),

@@ -5,7 +5,7 @@ use netsplit_lab::{Experiment, Grade};
 use netsplit_testkit::stories::{run_until, story};
 
 /// Random crashes, partitions and delays, with transactions on a few keys.
-fn storm(seed: u64) -> Scenario {
+fn random_fault_scenario(seed: u64) -> Scenario {
     let mut scenario = Scenario::new("replication", "spanner");
     scenario.seed = Seed::Number(seed);
     scenario.duration = Duration::from_secs(20);
@@ -20,56 +20,56 @@ fn storm(seed: u64) -> Scenario {
     scenario
 }
 
-fn judged(scenario: &Scenario) -> Experiment {
+fn run_and_check(scenario: &Scenario) -> Experiment {
     let mut x = run_until(scenario, u64::MAX);
     while !x.run_checker(u64::MAX) {}
     x
 }
 
 #[test]
-fn transactions_are_strictly_serializable_in_storms() {
+fn transactions_are_strictly_serializable_under_random_faults() {
     let (mut operations, mut unknown) = (0, 0);
     for seed in 1..=30 {
-        let x = judged(&storm(seed));
-        let found = x.checks().consistency().expect("transactions are judged");
-        assert_eq!(found.grade, Grade::Kept, "seed {seed}: {found:?}");
+        let x = run_and_check(&random_fault_scenario(seed));
+        let result = x.checks().consistency().expect("transactions are judged");
+        assert_eq!(result.grade, Grade::Kept, "seed {seed}: {result:?}");
         assert!(
             x.checks().invariant_violations().is_empty(),
             "seed {seed}: {:?}",
             x.checks().invariant_violations()
         );
-        (operations, unknown) = (operations + found.operations, unknown + found.unknown);
+        (operations, unknown) = (operations + result.operations, unknown + result.unknown);
     }
     println!("{operations} transactions in 30 storms, {unknown} of unknown outcome");
     assert!(operations > 30 * 150);
 }
 
 #[test]
-fn old_reads_break_the_next_stronger_promise() {
-    let broken = (1..=200).find(|seed| {
-        let mut scenario = storm(*seed);
+fn stale_reads_violate_strict_serializability() {
+    let first_violating_seed = (1..=200).find(|seed| {
+        let mut scenario = random_fault_scenario(*seed);
         scenario.duration = Duration::from_secs(5);
         scenario.system.params.insert("staleness".to_owned(), "100ms".into());
-        let found = judged(&scenario).checks().consistency().expect("judged");
-        assert!(!found.promised);
-        found.grade == Grade::NeverPromised
+        let result = run_and_check(&scenario).checks().consistency().expect("judged");
+        assert!(!result.promised);
+        result.grade == Grade::NeverPromised
     });
-    println!("first seed: {broken:?}");
-    assert!(broken.is_some());
+    println!("first seed: {first_violating_seed:?}");
+    assert!(first_violating_seed.is_some());
 }
 
 #[test]
-fn a_lying_clock_is_told_as_a_cycle() {
-    let x = judged(&story("spanner-lying-clock"));
-    let found = x.checks().consistency().expect("judged");
-    println!("{} {}", found.title, found.sentence);
-    assert_eq!((found.grade, found.violations), (Grade::AssumptionBroken, 1));
-    let why = x.checks().finding(0).expect("it is explained");
-    println!("{}. {} {}", why.title, why.sentence, why.because);
+fn a_clock_outside_its_uncertainty_is_reported_as_a_cycle() {
+    let x = run_and_check(&story("spanner-lying-clock"));
+    let result = x.checks().consistency().expect("judged");
+    println!("{} {}", result.title, result.sentence);
+    assert_eq!((result.grade, result.violations), (Grade::AssumptionBroken, 1));
+    let finding = x.checks().finding(0).expect("it is explained");
+    println!("{}. {} {}", finding.title, finding.sentence, finding.because);
     // c1's write, c2's later write, and the reader that saw only the later one.
-    let clients: Vec<&str> = why.shown.iter().map(|op| op.client.as_str()).collect();
-    let reasons: Vec<&str> = why.links.iter().map(|link| link.kind).collect();
-    assert_eq!((clients, reasons), (vec!["c1", "c2", "c3"], vec!["realtime", "wr", "rw"]), "{why:?}");
+    let clients: Vec<&str> = finding.shown.iter().map(|op| op.client.as_str()).collect();
+    let reasons: Vec<&str> = finding.links.iter().map(|link| link.kind).collect();
+    assert_eq!((clients, reasons), (vec!["c1", "c2", "c3"], vec!["realtime", "wr", "rw"]), "{finding:?}");
     let rows = x.checks().results(u64::MAX);
     let kept = |id: &str| rows.iter().find(|row| row.id == id).map(|row| row.grade == Grade::Kept);
     let models = ["strict_serializable", "strong_snapshot_isolation", "serializable", "read_uncommitted"];
@@ -78,7 +78,7 @@ fn a_lying_clock_is_told_as_a_cycle() {
 
 /// Heavy contention on six keys over a slow network, so transactions lose their locks and request them again.
 #[test]
-fn transactions_that_fight_for_locks_are_strictly_serializable() {
+fn transactions_are_strictly_serializable_under_lock_contention() {
     let mut answered = 0;
     for seed in 1..=6 {
         let mut scenario = Scenario::new("replication", "spanner");
@@ -86,9 +86,9 @@ fn transactions_that_fight_for_locks_are_strictly_serializable() {
         scenario.network.latency = Distribution::Constant(Duration::from_millis(20));
         (scenario.workload.mode, scenario.workload.timeout) = (Mode::Open, Duration::from_secs(5));
         (scenario.workload.clients, scenario.workload.keys, scenario.workload.rate) = (8, 6, 20.0);
-        let found = judged(&scenario).checks().consistency().expect("judged");
-        assert_eq!(found.grade, Grade::Kept, "seed {seed}: {found:?}");
-        answered += found.operations;
+        let result = run_and_check(&scenario).checks().consistency().expect("judged");
+        assert_eq!(result.grade, Grade::Kept, "seed {seed}: {result:?}");
+        answered += result.operations;
     }
     println!("{answered} transactions in 240 s");
     assert!(answered > 240 * 8);

@@ -1,0 +1,115 @@
+//! Wound-wait at a group's leader: which transactions get their locks, wait or abort.
+
+use netsplit_sim::time::Nanos;
+use netsplit_sim::view::Text;
+
+use super::leader::{ActiveTxn, Stage};
+use super::locks::Conflict;
+use super::message::{Rpc, Txn};
+use super::replica::Replica;
+use super::server::EventContext;
+use super::store::{Record, RecordKind};
+use netsplit_parts::names;
+
+impl Replica {
+    /// Grants locks, and resumes the transactions that now hold all of theirs.
+    pub(super) fn resolve_lock_waits(&mut self, event: &mut EventContext<'_, '_>) {
+        if !self.leads(event) {
+            return;
+        }
+        loop {
+            let Some(leader_state) = &mut self.reign else { return };
+            let transactions = &leader_state.open;
+            let cannot_be_wounded =
+                |txn| transactions.get(&txn).is_some_and(|active| active.stage >= Stage::Gathering);
+            let (wounded, spared) = leader_state.locks.grant_waiting(cannot_be_wounded);
+            for conflict in spared {
+                self.mark_blocking(conflict.holder, event);
+            }
+            if !wounded.is_empty() {
+                for Conflict { holder, older, key } in wounded {
+                    event.ctx.note(|| {
+                        let text = Text::new("spanner-wounds").with("txn", holder.name());
+                        text.with("older", older.name()).with("key", names::format_key(key))
+                    });
+                    self.abandon(holder, event);
+                }
+                continue;
+            }
+            let Some(leader_state) = &self.reign else { return };
+            let must_abort = |(txn, active): &(&Txn, &ActiveTxn)| {
+                active.blocks_older && active.stage <= Stage::Locking && !leader_state.locks.has_all(**txn)
+            };
+            let must_abort = leader_state.open.iter().find(must_abort).map(|(txn, _)| *txn);
+            if let Some(txn) = must_abort {
+                event.ctx.note(|| Text::new("spanner-gives-way").with("txn", txn.name()));
+                self.abandon(txn, event);
+                continue;
+            }
+            let ready = |(txn, active): &(&Txn, &ActiveTxn)| {
+                (active.pending_read.is_some() || active.stage == Stage::Locking)
+                    && leader_state.locks.has_all(**txn)
+            };
+            let Some(txn) = leader_state.open.iter().find(ready).map(|(txn, _)| *txn) else { return };
+            self.on_locks_granted(txn, event);
+        }
+    }
+
+    /// Marks a transaction that blocks an older one but cannot be wounded here. To avoid a deadlock, every
+    /// group in which it may be waiting is told to abort it instead.
+    fn mark_blocking(&mut self, txn: Txn, event: &mut EventContext<'_, '_>) {
+        let Some(active) = self.reign.as_mut().and_then(|leader_state| leader_state.open.get_mut(&txn))
+        else {
+            return;
+        };
+        if std::mem::replace(&mut active.blocks_older, true) {
+            return;
+        }
+        match active.coordinator().filter(|group| *group != self.group) {
+            Some(group) => event.send_to_leader(group, Rpc::Wound(txn, group)),
+            None => self.forward_wound(txn, event),
+        }
+    }
+
+    /// Forwards a wound from the coordinator, once it holds its own locks, to the participants that have not
+    /// prepared.
+    pub(super) fn forward_wound(&self, txn: Txn, event: &mut EventContext<'_, '_>) {
+        let Some(active) = self.reign.as_ref().and_then(|leader_state| leader_state.open.get(&txn)) else {
+            return;
+        };
+        let Some(request) =
+            active.plan.as_ref().filter(|_| active.blocks_older && active.stage == Stage::Gathering)
+        else {
+            return;
+        };
+        let is_unprepared = |group: &&u32| {
+            **group != self.group && !active.prepare_votes.iter().any(|(voter, _)| voter == *group)
+        };
+        for group in request.parts.iter().filter(is_unprepared) {
+            event.send_to_leader(*group, Rpc::Wound(txn, *group));
+        }
+    }
+
+    /// Resumes a transaction that holds all the locks it requested.
+    fn on_locks_granted(&mut self, txn: Txn, event: &mut EventContext<'_, '_>) {
+        let Some(leader_state) = &mut self.reign else { return };
+        let Some(active) = leader_state.open.get_mut(&txn) else { return };
+        if let Some(keys) = active.pending_read.take() {
+            let values = keys.iter().map(|key| (*key, self.store.read(*key, Nanos::MAX))).collect();
+            event.send(txn.node(self.nodes), Rpc::Values(txn, self.group, active.ticket, values));
+        }
+        let Some(request) = active.plan.clone().filter(|_| active.stage == Stage::Locking) else { return };
+        if request.coordinator == self.group {
+            active.stage = Stage::Gathering;
+            self.try_commit(txn, event);
+            self.forward_wound(txn, event);
+        } else {
+            active.stage = Stage::Preparing;
+            let timestamp = leader_state.assign_timestamp(event.now.earliest);
+            self.recent.0.start_prepare(txn, &request, event.ctx.elapsed(), |txn| {
+                leader_state.open.contains_key(&txn)
+            });
+            self.propose(&Record { txn, deed: RecordKind::Prepare, at: timestamp, plan: request }, event);
+        }
+    }
+}
