@@ -8,176 +8,212 @@ use netsplit_sim::history::{Cause, Function};
 use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::time::Nanos;
 
-use super::coordinate::Work;
-use super::message::{Ask, Dynamo, Fate, Found};
-use super::params::{Coordination, Mistake};
+use super::coordinate::RequestState;
+use super::message::{Dynamo, GetResult, ObjectRequest, PutOutcome};
+use super::params::{Coordination, PlantedBug};
 use super::server::{Server, Timer};
-use super::version::{Version, add, delete, shown, union};
-use super::view::{about, items};
+use super::version::{Version, add, delete, union, visible_items};
+use super::view::{cart_text, format_items};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 
 const BALANCER: Purpose = Purpose::named("dynamo.balancer");
 
 /// A cart operation in progress: a get, usually followed by a put.
 #[derive(Clone, Debug)]
-pub struct Errand {
+pub struct CartOperation {
     request: Request,
     /// The node that the client chose, if any.
-    named: Option<NodeId>,
-    /// The outstanding request. `to` is the node that it went to.
-    ask: Ask,
+    chosen_node: Option<NodeId>,
+    /// The outstanding request.
+    outstanding: ObjectRequest,
+    /// The node that the outstanding request went to.
     to: Option<NodeId>,
     /// Whether the item to remove was in the cart.
-    there: bool,
+    was_in_cart: bool,
     /// A step counter, which identifies stale timers.
     step: u32,
     /// When the client gives up (ns of elapsed time).
-    until: Nanos,
+    deadline: Nanos,
 }
 
 impl Server {
     /// Starts a cart operation.
-    pub(super) fn errand(&mut self, request: Request, named: Option<NodeId>, ctx: &mut Ctx<'_, Self>) {
-        let (now, asked) = (ctx.elapsed(), request.operation);
-        self.errands.retain(|_, errand| errand.until > now);
-        let until = if request.patience == 0 { Nanos::MAX } else { now.saturating_add(request.patience) };
-        if asked.function == Function::Remove {
-            self.done.removes = Some((asked.key, asked.value));
+    pub(super) fn start_cart_operation(
+        &mut self,
+        request: Request,
+        chosen_node: Option<NodeId>,
+        ctx: &mut Ctx<'_, Self>,
+    ) {
+        let (now, operation) = (ctx.elapsed(), request.operation);
+        self.errands.retain(|_, cart_operation| cart_operation.deadline > now);
+        let deadline = if request.patience == 0 { Nanos::MAX } else { now.saturating_add(request.patience) };
+        if operation.function == Function::Remove {
+            self.effects.removed_item = Some((operation.key, operation.value));
         }
-        let id = self.number(ctx);
-        self.errands
-            .insert(id, Errand { request, named, ask: Ask::Get, to: None, there: false, step: 0, until });
-        self.go(id, ctx);
+        let id = self.next_operation_id(ctx);
+        self.errands.insert(
+            id,
+            CartOperation {
+                request,
+                chosen_node,
+                outstanding: ObjectRequest::Get,
+                to: None,
+                was_in_cart: false,
+                step: 0,
+                deadline,
+            },
+        );
+        self.send_cart_request(id, ctx);
     }
 
     /// Sends the operation's next request, or retries the current one with another node.
-    fn go(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
-        let Some(errand) = self.errands.get_mut(&id) else { return };
-        errand.step += 1;
-        let (step, named) = (errand.step, errand.named);
-        let (key, ask) = (errand.request.operation.key, errand.ask.clone());
-        if self.config.coordination == Coordination::Client && named.is_none() {
-            return self.ask((self.me, id), key, ask, false, ctx);
+    fn send_cart_request(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
+        let Some(cart_operation) = self.errands.get_mut(&id) else { return };
+        cart_operation.step += 1;
+        let (step, chosen_node) = (cart_operation.step, cart_operation.chosen_node);
+        let (key, object_request) =
+            (cart_operation.request.operation.key, cart_operation.outstanding.clone());
+        if self.config.coordination == Coordination::Client && chosen_node.is_none() {
+            return self.coordinate((self.me, id), key, object_request, false, ctx);
         }
-        let to = named.filter(|node| self.is_well(node.0)).or_else(|| self.balanced(id, step, ctx));
+        let to = chosen_node.filter(|node| self.is_healthy(node.0)).or_else(|| self.pick_node(id, step, ctx));
         let Some(to) = to else { return };
-        if let Some(errand) = self.errands.get_mut(&id) {
-            errand.to = Some(to);
+        if let Some(cart_operation) = self.errands.get_mut(&id) {
+            cart_operation.to = Some(to);
         }
-        self.send(to, id, key, ask, false, ctx);
+        self.send_request(to, id, key, object_request, false, ctx);
         ctx.set_timer(self.config.patience.saturating_mul(3), Timer::Silent(id, step));
     }
 
     /// The load balancer's choice among the healthy nodes: fixed per client with affinity, and random
     /// otherwise.
-    fn balanced(&self, id: u64, step: u32, ctx: &Ctx<'_, Self>) -> Option<NodeId> {
+    fn pick_node(&self, id: u64, step: u32, ctx: &Ctx<'_, Self>) -> Option<NodeId> {
         let members = &self.ring.members;
         let count = members.len().max(1) as u32;
         let first = match self.guest {
             Some(client) if self.config.affinity => client % count,
             _ => draw::below(ctx.draw(BALANCER, id << 8 | u64::from(step & 0xff)), count),
         };
-        let from = |at: u32| members.get(((first + at) % count) as usize).copied();
-        let well = (0..count).filter_map(from).find(|node| self.is_well(*node));
-        well.or_else(|| from(step)).map(NodeId)
+        let member_at = |offset: u32| members.get(((first + offset) % count) as usize).copied();
+        let healthy = (0..count).filter_map(member_at).find(|node| self.is_healthy(*node));
+        healthy.or_else(|| member_at(step)).map(NodeId)
     }
 
     /// Handles a request timeout by marking the node as failed and retrying.
-    pub(super) fn unanswered(&mut self, id: u64, step: u32, ctx: &mut Ctx<'_, Self>) {
-        let same = self.errands.get(&id).filter(|errand| errand.step == step && errand.until > ctx.elapsed());
-        let Some(to) = same.and_then(|errand| errand.to) else { return };
+    pub(super) fn on_cart_timeout(&mut self, id: u64, step: u32, ctx: &mut Ctx<'_, Self>) {
+        let current = self
+            .errands
+            .get(&id)
+            .filter(|cart_operation| cart_operation.step == step && cart_operation.deadline > ctx.elapsed());
+        let Some(to) = current.and_then(|cart_operation| cart_operation.to) else { return };
         self.suspect(to, ctx);
-        self.go(id, ctx);
+        self.send_cart_request(id, ctx);
     }
 
     /// Retries the operations that were waiting on a broken connection.
-    pub(super) fn deserted(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Self>) {
-        let waits = self.errands.iter().filter(|(_, errand)| errand.to == Some(peer));
-        let waits: Vec<u64> = waits.map(|(id, _)| *id).collect();
-        for id in waits {
-            self.go(id, ctx);
+    pub(super) fn retry_cart_operations(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Self>) {
+        let affected = self.errands.iter().filter(|(_, cart_operation)| cart_operation.to == Some(peer));
+        let affected: Vec<u64> = affected.map(|(id, _)| *id).collect();
+        for id in affected {
+            self.send_cart_request(id, ctx);
         }
     }
 
     /// Closes a forwarded request, and returns its original sender and tag.
-    fn relayed(&mut self, tag: u64) -> Option<(NodeId, u64)> {
-        let open = self.open.get(&tag).filter(|open| matches!(open.work, Work::Elsewhere { .. }))?;
-        let asker = open.asker;
+    fn close_forwarded(&mut self, tag: u64) -> Option<(NodeId, u64)> {
+        let pending =
+            self.open.get(&tag).filter(|pending| matches!(pending.work, RequestState::Elsewhere { .. }))?;
+        let requester = pending.asker;
         self.close(tag);
-        Some(asker)
+        Some(requester)
     }
 
     /// Handles the response to a get.
-    pub(super) fn got(&mut self, tag: u64, found: Option<Found>, ctx: &mut Ctx<'_, Self>) {
-        if let Some((node, tag)) = self.relayed(tag) {
-            return self.say(node, Dynamo::Got(tag, found), ctx);
+    pub(super) fn handle_get_response(
+        &mut self,
+        tag: u64,
+        result: Option<GetResult>,
+        ctx: &mut Ctx<'_, Self>,
+    ) {
+        if let Some((node, tag)) = self.close_forwarded(tag) {
+            return self.send(node, Dynamo::Got(tag, result), ctx);
         }
-        let Some(errand) = self.errands.get(&tag).filter(|errand| errand.ask == Ask::Get) else { return };
-        let (request, asked) = (errand.request, errand.request.operation);
+        let Some(cart_operation) =
+            self.errands.get(&tag).filter(|cart_operation| cart_operation.outstanding == ObjectRequest::Get)
+        else {
+            return;
+        };
+        let (request, operation) = (cart_operation.request, cart_operation.request.operation);
         // An add succeeds even if the cart cannot be read. The versions are merged later.
-        if found.is_none() && asked.function != Function::Add {
-            return self.end(tag, Answer::Refused(Cause::Unavailable), ctx);
+        if result.is_none() && operation.function != Function::Add {
+            return self.finish_cart_operation(tag, Answer::Refused(Cause::Unavailable), ctx);
         }
-        let Found { versions, context, fastest } = found.unwrap_or_default();
+        let GetResult { versions, context, fastest } = result.unwrap_or_default();
         let mut cart = match self.config.broken {
-            Mistake::OneSibling => {
+            PlantedBug::OneSibling => {
                 let latest = versions.iter().max_by_key(|version| version.own.time);
                 latest.map_or_else(Vec::new, |latest: &Version| latest.items.to_vec())
             }
             _ => union(&versions),
         };
-        let there = shown(&cart).contains(&asked.value);
-        match asked.function {
-            Function::Add => add(&mut cart, asked.value),
-            Function::Remove => delete(&mut cart, asked.value, self.config.deletions),
+        let was_in_cart = visible_items(&cart).contains(&operation.value);
+        match operation.function {
+            Function::Add => add(&mut cart, operation.value),
+            Function::Remove => delete(&mut cart, operation.value, self.config.deletions),
             Function::Poll => {}
-            _ => return self.end(tag, Answer::Refused(Cause::Error), ctx),
+            _ => return self.finish_cart_operation(tag, Answer::Refused(Cause::Error), ctx),
         }
         if versions.len() > 1 {
             let count = versions.len() as u64;
             ctx.notable(|| {
-                about("dynamo-merges", asked.key).with("count", count).with("items", items(&cart))
+                cart_text("dynamo-merges", operation.key)
+                    .with("count", count)
+                    .with("items", format_items(&cart))
             });
         }
-        if asked.function == Function::Poll {
-            let list = ctx.store_list(&shown(&cart));
+        if operation.function == Function::Poll {
+            let list = ctx.store_list(&visible_items(&cart));
             self.reply(&request, Answer::Ok(Some(list)), ctx);
             if versions.len() < 2 {
                 self.errands.remove(&tag);
                 return;
             }
         }
-        self.recent.0.record_rewrite(asked, &versions, &cart);
+        self.recent.0.record_rewrite(operation, &versions, &cart);
         // Write the merged cart back, even for a read-only operation.
-        if let Some(errand) = self.errands.get_mut(&tag) {
-            errand.there = there;
-            errand.ask = Ask::Put { context, fastest, items: cart.into() };
+        if let Some(cart_operation) = self.errands.get_mut(&tag) {
+            cart_operation.was_in_cart = was_in_cart;
+            cart_operation.outstanding = ObjectRequest::Put { context, fastest, items: cart.into() };
         }
-        self.go(tag, ctx);
+        self.send_cart_request(tag, ctx);
     }
 
     /// Handles the response to a put.
-    pub(super) fn stored(&mut self, tag: u64, fate: Fate, ctx: &mut Ctx<'_, Self>) {
-        if let Some((node, tag)) = self.relayed(tag) {
-            return self.say(node, Dynamo::Stored(tag, fate), ctx);
+    pub(super) fn handle_put_response(&mut self, tag: u64, outcome: PutOutcome, ctx: &mut Ctx<'_, Self>) {
+        if let Some((node, tag)) = self.close_forwarded(tag) {
+            return self.send(node, Dynamo::Stored(tag, outcome), ctx);
         }
-        let Some(errand) = self.errands.get(&tag).filter(|errand| errand.ask != Ask::Get) else { return };
-        if errand.request.operation.function == Function::Poll {
+        let Some(cart_operation) =
+            self.errands.get(&tag).filter(|cart_operation| cart_operation.outstanding != ObjectRequest::Get)
+        else {
+            return;
+        };
+        if cart_operation.request.operation.function == Function::Poll {
             self.errands.remove(&tag);
             return;
         }
-        let removes = errand.request.operation.function == Function::Remove;
-        let answer = match fate {
-            Fate::Done => Answer::Ok(removes.then_some(u64::from(errand.there))),
-            Fate::Refused => Answer::Refused(Cause::Unavailable),
-            Fate::Unsure => Answer::Unsure(Cause::Timeout),
+        let is_removal = cart_operation.request.operation.function == Function::Remove;
+        let answer = match outcome {
+            PutOutcome::Done => Answer::Ok(is_removal.then_some(u64::from(cart_operation.was_in_cart))),
+            PutOutcome::Refused => Answer::Refused(Cause::Unavailable),
+            PutOutcome::Unsure => Answer::Unsure(Cause::Timeout),
         };
-        self.end(tag, answer, ctx);
+        self.finish_cart_operation(tag, answer, ctx);
     }
 
-    fn end(&mut self, id: u64, answer: Answer, ctx: &mut Ctx<'_, Self>) {
-        if let Some(errand) = self.errands.remove(&id) {
-            self.reply(&errand.request, answer, ctx);
+    fn finish_cart_operation(&mut self, id: u64, answer: Answer, ctx: &mut Ctx<'_, Self>) {
+        if let Some(cart_operation) = self.errands.remove(&id) {
+            self.reply(&cart_operation.request, answer, ctx);
         }
     }
 

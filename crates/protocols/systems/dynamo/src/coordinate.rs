@@ -6,12 +6,12 @@ use std::sync::Arc;
 use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::time::Nanos;
 
-use super::message::{Ask, Dynamo, Fate, Found};
-use super::params::{Mistake, Storage, Versioning, Writer};
-use super::server::{Server, Then, Timer};
-use super::store::Change;
-use super::version::{self, Name, Pair, Version, Versions, counted, merged};
-use super::view::about;
+use super::message::{Dynamo, GetResult, ObjectRequest, PutOutcome};
+use super::params::{PlantedBug, Storage, Versioning, Writer};
+use super::server::{AckedPut, AfterSync, AnsweredGet, DeletedHint, Server, Timer};
+use super::store::StoreWrite;
+use super::version::{self, ClockEntry, Version, Versions, WriterId, counter_of, merged};
+use super::view::cart_text;
 
 /// One of the first N healthy nodes of a preference list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -24,20 +24,20 @@ pub struct Holder {
 
 /// A request in progress.
 #[derive(Clone, Debug)]
-pub struct Open {
+pub struct PendingRequest {
     /// The node to respond to, and its tag for the request.
     pub asker: (NodeId, u64),
     /// The object's key.
     pub key: u64,
     /// The number of timeouts so far.
-    rounds: u32,
+    timeouts: u32,
     /// The state of the request.
-    pub work: Work,
+    pub work: RequestState,
 }
 
 /// The state of a request, by kind.
 #[derive(Clone, Debug)]
-pub enum Work {
+pub enum RequestState {
     /// A get.
     Get {
         /// The replicas that have not responded.
@@ -67,7 +67,7 @@ pub enum Work {
     /// A request that was forwarded to another coordinator.
     Elsewhere {
         /// The request.
-        ask: Ask,
+        ask: ObjectRequest,
         /// The coordinator.
         to: NodeId,
     },
@@ -79,182 +79,208 @@ impl Server {
     pub fn holders(&self, key: u64) -> Vec<Holder> {
         let partition = self.partition(key);
         let (list, homes) = (self.ring.list(partition), self.ring.homes(partition));
-        let own = homes.iter().filter(|node| self.is_well(**node));
-        let mut holders: Vec<Holder> = own.map(|node| Holder { node: NodeId(*node), home: None }).collect();
+        let healthy_homes = homes.iter().filter(|node| self.is_healthy(**node));
+        let mut holders: Vec<Holder> =
+            healthy_homes.map(|node| Holder { node: NodeId(*node), home: None }).collect();
         if self.config.hinted_handoff {
-            let away = homes.iter().filter(|node| !self.is_well(**node));
-            let others = list[homes.len()..].iter().filter(|node| self.is_well(**node));
-            let pairs = away.zip(others);
+            let failed_homes = homes.iter().filter(|node| !self.is_healthy(**node));
+            let stand_ins = list[homes.len()..].iter().filter(|node| self.is_healthy(**node));
+            let pairs = failed_homes.zip(stand_ins);
             holders.extend(pairs.map(|(home, node)| Holder { node: NodeId(*node), home: Some(*home) }));
         }
         holders
     }
 
-    fn begin(&mut self, asker: (NodeId, u64), key: u64, work: Work, ctx: &mut Ctx<'_, Self>) -> u64 {
-        let id = self.number(ctx);
-        self.open.insert(id, Open { asker, key, rounds: 0, work });
+    fn open_request(
+        &mut self,
+        requester: (NodeId, u64),
+        key: u64,
+        state: RequestState,
+        ctx: &mut Ctx<'_, Self>,
+    ) -> u64 {
+        let id = self.next_operation_id(ctx);
+        self.open.insert(id, PendingRequest { asker: requester, key, timeouts: 0, work: state });
         id
     }
 
     /// Sets an operation's next deadline.
-    fn wait(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
-        let Some(open) = self.open.get(&id) else { return };
+    fn set_deadline(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
+        let Some(pending) = self.open.get(&id) else { return };
         let now = ctx.elapsed();
-        self.late.push(now.saturating_add(self.config.patience), id, open.rounds);
-        self.arm(now, ctx);
+        self.deadlines.push(now.saturating_add(self.config.patience), id, pending.timeouts);
+        self.arm_deadline_timer(now, ctx);
     }
 
-    fn arm(&mut self, now: Nanos, ctx: &mut Ctx<'_, Self>) {
-        if let Some(delay) = self.late.arm(now) {
+    fn arm_deadline_timer(&mut self, now: Nanos, ctx: &mut Ctx<'_, Self>) {
+        if let Some(delay) = self.deadlines.arm(now) {
             ctx.set_timer(delay, Timer::Late);
         }
     }
 
     /// Coordinates a request, or forwards it to a suitable coordinator.
-    pub(super) fn ask(
+    pub(super) fn coordinate(
         &mut self,
-        asker: (NodeId, u64),
+        requester: (NodeId, u64),
         key: u64,
-        ask: Ask,
-        sent_on: bool,
+        object_request: ObjectRequest,
+        is_forwarded: bool,
         ctx: &mut Ctx<'_, Self>,
     ) {
         let holders = self.holders(key);
-        let is_there = |node: NodeId| holders.iter().any(|holder| holder.node == node);
-        let clocks = self.plan.config.versioning != Versioning::Timestamps;
-        let here = is_there(self.me).then_some(self.me);
-        let coordinator = match &ask {
-            _ if sent_on => Some(self.me),
-            Ask::Get if self.guest.is_some() => Some(self.me),
+        let is_holder = |node: NodeId| holders.iter().any(|holder| holder.node == node);
+        let uses_vector_clocks = self.plan.config.versioning != Versioning::Timestamps;
+        let local = is_holder(self.me).then_some(self.me);
+        let coordinator = match &object_request {
+            _ if is_forwarded => Some(self.me),
+            ObjectRequest::Get if self.guest.is_some() => Some(self.me),
             // Any node can assign a physical timestamp.
-            Ask::Put { .. } if !clocks => Some(self.me),
-            Ask::Put { fastest, .. } if self.config.writer == Writer::Fastest => {
-                fastest.filter(|node| is_there(*node)).or(here)
+            ObjectRequest::Put { .. } if !uses_vector_clocks => Some(self.me),
+            ObjectRequest::Put { fastest, .. } if self.config.writer == Writer::Fastest => {
+                fastest.filter(|node| is_holder(*node)).or(local)
             }
-            Ask::Put { .. } => None,
-            Ask::Get => here,
+            ObjectRequest::Put { .. } => None,
+            ObjectRequest::Get => local,
         };
         match coordinator.or(holders.first().map(|holder| holder.node)) {
-            None => self.refuse(asker, &ask, ctx),
+            None => self.refuse(requester, &object_request, ctx),
             Some(node) if node == self.me => {
-                self.served += 1;
-                match ask {
-                    Ask::Get => self.get(asker, key, &holders, ctx),
-                    put @ Ask::Put { .. } => self.put(asker, key, put, holders, ctx),
+                self.coordinated_requests += 1;
+                match object_request {
+                    ObjectRequest::Get => self.get(requester, key, &holders, ctx),
+                    put @ ObjectRequest::Put { .. } => self.put(requester, key, put, holders, ctx),
                 }
             }
             Some(to) => {
-                let elsewhere = Work::Elsewhere { ask: ask.clone(), to };
-                let id = self.begin(asker, key, elsewhere, ctx);
+                let forwarded = RequestState::Elsewhere { ask: object_request.clone(), to };
+                let id = self.open_request(requester, key, forwarded, ctx);
                 if self.guest.is_none() {
-                    ctx.note(|| about("dynamo-sends-on", key).with("node", to));
+                    ctx.note(|| cart_text("dynamo-sends-on", key).with("node", to));
                 }
-                self.send(to, id, key, ask, true, ctx);
-                self.wait(id, ctx);
+                self.send_request(to, id, key, object_request, true, ctx);
+                self.set_deadline(id, ctx);
             }
         }
     }
 
     /// Sends a request to a node.
-    pub(super) fn send(
+    pub(super) fn send_request(
         &mut self,
         to: NodeId,
         id: u64,
         key: u64,
-        ask: Ask,
-        sent_on: bool,
+        object_request: ObjectRequest,
+        is_forwarded: bool,
         ctx: &mut Ctx<'_, Self>,
     ) {
-        let message = match ask {
-            Ask::Get => Dynamo::Get(id, key, sent_on),
-            put @ Ask::Put { .. } => Dynamo::Put(id, key, put, sent_on),
+        let message = match object_request {
+            ObjectRequest::Get => Dynamo::Get(id, key, is_forwarded),
+            put @ ObjectRequest::Put { .. } => Dynamo::Put(id, key, put, is_forwarded),
         };
-        self.say(to, message, ctx);
+        self.send(to, message, ctx);
     }
 
     /// Rejects a request because too few nodes are available.
-    fn refuse(&mut self, (node, tag): (NodeId, u64), ask: &Ask, ctx: &mut Ctx<'_, Self>) {
-        let answer = match ask {
-            Ask::Get => Dynamo::Got(tag, None),
-            Ask::Put { .. } => Dynamo::Stored(tag, Fate::Refused),
+    fn refuse(
+        &mut self,
+        (node, tag): (NodeId, u64),
+        object_request: &ObjectRequest,
+        ctx: &mut Ctx<'_, Self>,
+    ) {
+        let answer = match object_request {
+            ObjectRequest::Get => Dynamo::Got(tag, None),
+            ObjectRequest::Put { .. } => Dynamo::Stored(tag, PutOutcome::Refused),
         };
-        self.say(node, answer, ctx);
+        self.send(node, answer, ctx);
     }
 
-    fn get(&mut self, asker: (NodeId, u64), key: u64, holders: &[Holder], ctx: &mut Ctx<'_, Self>) {
-        let needs = self.config.needs(self.config.read, self.ring.members.len());
-        if holders.len() < needs {
-            return self.refuse(asker, &Ask::Get, ctx);
+    fn get(&mut self, requester: (NodeId, u64), key: u64, holders: &[Holder], ctx: &mut Ctx<'_, Self>) {
+        let quorum = self.config.quorum(self.config.read, self.ring.members.len());
+        if holders.len() < quorum {
+            return self.refuse(requester, &ObjectRequest::Get, ctx);
         }
         let waiting: Vec<NodeId> = holders.iter().map(|holder| holder.node).collect();
         let others: Vec<NodeId> = waiting.iter().copied().filter(|node| *node != self.me).collect();
-        let here = others.len() < waiting.len();
-        let work = Work::Get { waiting, heard: Vec::new(), needs, answered: false };
-        let id = self.begin(asker, key, work, ctx);
-        self.done.begun = Some((id, key));
+        let is_holder = others.len() < waiting.len();
+        let state = RequestState::Get { waiting, heard: Vec::new(), needs: quorum, answered: false };
+        let id = self.open_request(requester, key, state, ctx);
+        self.effects.started_get = Some((id, key));
         for node in others {
-            self.say(node, Dynamo::Read(id, key), ctx);
+            self.send(node, Dynamo::Read(id, key), ctx);
         }
-        self.wait(id, ctx);
-        if here {
-            let own = self.known(key);
-            self.confirm(Then::Heard(id, own), false, ctx);
+        self.set_deadline(id, ctx);
+        if is_holder {
+            let local_versions = self.local_versions(key);
+            self.after_sync(AfterSync::CountOwnResponse(id, local_versions), false, ctx);
         }
     }
 
     /// Handles a replica's response to a read.
-    pub(super) fn heard(&mut self, from: NodeId, id: u64, versions: Versions, ctx: &mut Ctx<'_, Self>) {
-        let Some(Open { asker, key, work, .. }) = self.open.get_mut(&id) else { return };
-        let Work::Get { waiting, heard, needs, answered } = work else { return };
-        let Some(at) = waiting.iter().position(|node| *node == from) else { return };
-        waiting.remove(at);
-        heard.push((from, versions));
-        let (asker, key, over) = (*asker, *key, waiting.is_empty());
-        if !*answered && heard.len() >= *needs {
+    pub(super) fn handle_read_response(
+        &mut self,
+        from: NodeId,
+        id: u64,
+        versions: Versions,
+        ctx: &mut Ctx<'_, Self>,
+    ) {
+        let Some(PendingRequest { asker: requester, key, work: state, .. }) = self.open.get_mut(&id) else {
+            return;
+        };
+        let RequestState::Get { waiting, heard: responses, needs: quorum, answered } = state else { return };
+        let Some(index) = waiting.iter().position(|node| *node == from) else { return };
+        waiting.remove(index);
+        responses.push((from, versions));
+        let (requester, key, is_complete) = (*requester, *key, waiting.is_empty());
+        if !*answered && responses.len() >= *quorum {
             *answered = true;
-            let heard = heard.clone();
-            let versions = self.reconciled(&heard);
+            let responses = responses.clone();
+            let versions = self.reconciled(&responses);
             let partition = self.partition(key);
-            let strict = heard.iter().all(|(node, _)| self.ring.is_home(node.0, partition));
-            let found = Found {
+            let is_strict = responses.iter().all(|(node, _)| self.ring.is_home(node.0, partition));
+            let result = GetResult {
                 context: version::context(&versions),
                 versions: Arc::clone(&versions),
-                fastest: heard.first().map(|(node, _)| *node),
+                fastest: responses.first().map(|(node, _)| *node),
             };
             if versions.len() > 1 {
-                self.diverged += 1;
+                self.gets_with_siblings += 1;
                 let count = versions.len() as u64;
-                ctx.notable(|| about("dynamo-diverged", key).with("count", count));
+                ctx.notable(|| cart_text("dynamo-diverged", key).with("count", count));
             }
-            let strict = strict && self.store.history.is_empty();
-            self.done.got = Some((id, key, versions, strict));
-            self.say(asker.0, Dynamo::Got(asker.1, Some(found)), ctx);
+            let is_strict = is_strict && self.store.history.is_empty();
+            self.effects.answered_get = Some(AnsweredGet { id, key, versions, is_strict });
+            self.send(requester.0, Dynamo::Got(requester.1, Some(result)), ctx);
         }
-        if over {
+        if is_complete {
             self.end_get(id, ctx);
         }
     }
 
     /// Merges the responses, dropping superseded versions.
-    fn reconciled(&self, heard: &[(NodeId, Versions)]) -> Versions {
-        let how = self.plan.config.versioning;
-        heard.iter().fold(Versions::default(), |all, (_, versions)| merged(&all, versions, how))
+    fn reconciled(&self, responses: &[(NodeId, Versions)]) -> Versions {
+        let versioning = self.plan.config.versioning;
+        responses
+            .iter()
+            .fold(Versions::default(), |latest, (_, versions)| merged(&latest, versions, versioning))
     }
 
     /// Ends a get once no more responses are expected, and sends read repairs to the stale replicas.
     fn end_get(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
-        let Some(Open { key, work: Work::Get { heard, .. }, .. }) = self.open.remove(&id) else { return };
+        let Some(PendingRequest { key, work: RequestState::Get { heard: responses, .. }, .. }) =
+            self.open.remove(&id)
+        else {
+            return;
+        };
         if !self.config.read_repair {
             return;
         }
-        let (all, partition) = (self.reconciled(&heard), self.partition(key));
-        for (node, versions) in &heard {
-            if *versions != all && self.ring.is_home(node.0, partition) {
-                self.repaired += 1;
+        let (latest, partition) = (self.reconciled(&responses), self.partition(key));
+        for (node, versions) in &responses {
+            if *versions != latest && self.ring.is_home(node.0, partition) {
+                self.read_repairs += 1;
                 if *node != self.me {
-                    ctx.note(|| about("dynamo-read-repair", key).with("node", *node));
+                    ctx.note(|| cart_text("dynamo-read-repair", key).with("node", *node));
                 }
-                self.say(*node, Dynamo::Repair(key, Arc::clone(&all)), ctx);
+                self.send(*node, Dynamo::Repair(key, Arc::clone(&latest)), ctx);
             }
         }
     }
@@ -263,121 +289,148 @@ impl Server {
     ///
     /// A counter implies all lower ones. So with dotted version vectors, if neither the context nor the local
     /// versions include the previous pair, the node starts over under a new name.
-    fn pair(&mut self, key: u64, known: &Versions, context: &[Pair], ctx: &mut Ctx<'_, Self>) -> Pair {
+    fn next_clock_entry(
+        &mut self,
+        key: u64,
+        local_versions: &Versions,
+        context: &[ClockEntry],
+        ctx: &mut Ctx<'_, Self>,
+    ) -> ClockEntry {
         let durable = self.config.storage == Storage::Durable;
-        let least = if durable { self.store.born.unwrap_or(0) } else { ctx.incarnation() } << 12;
-        let named = |birth, counter| {
-            let name = Name { node: self.me.0, birth };
-            Pair { name, counter, time: ctx.clock() }
+        let min_birth = if durable { self.store.born.unwrap_or(0) } else { ctx.incarnation() } << 12;
+        let entry_with = |birth, counter| {
+            let name = WriterId { node: self.me.0, birth };
+            ClockEntry { name, counter, time: ctx.clock() }
         };
-        let gave = self.store.gave.get(&key).copied().filter(|(birth, _)| *birth >= least);
-        let pair = match gave {
-            None => named(least, 1),
+        let last_assigned = self.store.gave.get(&key).copied().filter(|(birth, _)| *birth >= min_birth);
+        let entry = match last_assigned {
+            None => entry_with(min_birth, 1),
             Some((birth, counter)) => {
-                let last = named(birth, counter);
-                let seen = counted(context, last.name) >= counter || known.iter().any(|it| it.knows(&last));
-                let dots = self.plan.config.versioning == Versioning::Dots;
-                if dots && !seen { named(birth + 1, 1) } else { named(birth, counter + 1) }
+                let last = entry_with(birth, counter);
+                let is_last_known = counter_of(context, last.name) >= counter
+                    || local_versions.iter().any(|it| it.knows(&last));
+                let uses_dots = self.plan.config.versioning == Versioning::Dots;
+                if uses_dots && !is_last_known {
+                    entry_with(birth + 1, 1)
+                } else {
+                    entry_with(birth, counter + 1)
+                }
             }
         };
-        self.change(Change::Gave(key, pair.name.birth, pair.counter), ctx);
-        pair
+        self.write(StoreWrite::Gave(key, entry.name.birth, entry.counter), ctx);
+        entry
     }
 
     fn put(
         &mut self,
-        asker: (NodeId, u64),
+        requester: (NodeId, u64),
         key: u64,
-        put: Ask,
+        put: ObjectRequest,
         mut holders: Vec<Holder>,
         ctx: &mut Ctx<'_, Self>,
     ) {
-        let Ask::Put { context, items, .. } = &put else { return };
-        let how = self.plan.config.versioning;
-        if how != Versioning::Timestamps && !holders.iter().any(|holder| holder.node == self.me) {
+        let ObjectRequest::Put { context, items, .. } = &put else { return };
+        let versioning = self.plan.config.versioning;
+        if versioning != Versioning::Timestamps && !holders.iter().any(|holder| holder.node == self.me) {
             // The forwarding node disagrees with this one about which nodes have failed.
             let last = holders.pop();
             let home = last.map(|last| last.home.unwrap_or(last.node.0));
             holders.insert(0, Holder { node: self.me, home });
         }
-        let needs = self.config.needs(self.config.write, self.ring.members.len());
-        if holders.len() < needs {
-            return self.refuse(asker, &put, ctx);
+        let quorum = self.config.quorum(self.config.write, self.ring.members.len());
+        if holders.len() < quorum {
+            return self.refuse(requester, &put, ctx);
         }
-        let known = if self.guest.is_some() { Versions::default() } else { self.known(key) };
-        let own = self.pair(key, &known, context, ctx);
-        let past = match how {
+        let local_versions =
+            if self.guest.is_some() { Versions::default() } else { self.local_versions(key) };
+        let dot = self.next_clock_entry(key, &local_versions, context, ctx);
+        let past = match versioning {
             Versioning::Timestamps => Arc::new([]),
-            _ => version::cut(context, own.name, self.plan.config.clock_limit),
+            _ => version::truncate_clock(context, dot.name, self.plan.config.clock_limit),
         };
-        let version = Version { own, past, items: Arc::clone(items) };
+        let version = Version { own: dot, past, items: Arc::clone(items) };
         let new: Versions = Arc::new([version.clone()]);
-        let versions = merged(&known, &new, how);
+        let versions = merged(&local_versions, &new, versioning);
         if !versions.contains(&version) {
-            ctx.notable(|| about("dynamo-older", key));
+            ctx.notable(|| cart_text("dynamo-older", key));
         }
-        self.done.made = Some((key, version.clone()));
-        let own = holders.iter().find(|holder| holder.node == self.me).copied();
-        let work = Work::Put {
+        self.effects.created_version = Some((key, version.clone()));
+        let local_holder = holders.iter().find(|holder| holder.node == self.me).copied();
+        let state = RequestState::Put {
             version,
             versions: Arc::clone(&versions),
             waiting: holders,
             had: Vec::new(),
-            needs,
+            needs: quorum,
             answered: false,
         };
-        let id = self.begin(asker, key, work, ctx);
-        match own {
-            Some(own) => {
-                self.keep(own.home, key, &versions, ctx);
-                self.confirm(Then::Spread(id), false, ctx);
+        let id = self.open_request(requester, key, state, ctx);
+        match local_holder {
+            Some(local_holder) => {
+                self.store_versions(local_holder.home, key, &versions, ctx);
+                self.after_sync(AfterSync::Replicate(id), false, ctx);
             }
-            None => self.spread(id, ctx),
+            None => self.replicate(id, ctx),
         }
     }
 
     /// Sends a new version to the other replicas, after the coordinator has stored it.
-    pub(super) fn spread(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
+    pub(super) fn replicate(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
         let me = self.me;
-        let Some(Open { work: Work::Put { waiting, had, .. }, .. }) = self.open.get_mut(&id) else { return };
-        had.extend(waiting.iter().filter(|holder| holder.node == me));
+        let Some(PendingRequest { work: RequestState::Put { waiting, had: acked, .. }, .. }) =
+            self.open.get_mut(&id)
+        else {
+            return;
+        };
+        acked.extend(waiting.iter().filter(|holder| holder.node == me));
         waiting.retain(|holder| holder.node != me);
         let others = waiting.clone();
-        self.write(id, &others, true, ctx);
-        self.wait(id, ctx);
-        self.count(id, ctx);
+        self.send_writes(id, &others, true, ctx);
+        self.set_deadline(id, ctx);
+        self.check_write_quorum(id, ctx);
     }
 
-    fn write(&mut self, id: u64, to: &[Holder], first: bool, ctx: &mut Ctx<'_, Self>) {
-        let Some(Open { key, work: Work::Put { versions, .. }, .. }) = self.open.get(&id) else { return };
+    fn send_writes(&mut self, id: u64, to: &[Holder], is_first_round: bool, ctx: &mut Ctx<'_, Self>) {
+        let Some(PendingRequest { key, work: RequestState::Put { versions, .. }, .. }) = self.open.get(&id)
+        else {
+            return;
+        };
         let (key, versions) = (*key, Arc::clone(versions));
-        for (at, holder) in to.iter().enumerate() {
-            let durable = first && at == 0 && self.config.storage == Storage::OneDurable;
+        for (index, holder) in to.iter().enumerate() {
+            let durable = is_first_round && index == 0 && self.config.storage == Storage::OneDurable;
             let (versions, hint) = (Arc::clone(&versions), holder.home);
-            self.say(holder.node, Dynamo::Write { id, key, versions, hint, durable }, ctx);
+            self.send(holder.node, Dynamo::Write { id, key, versions, hint, durable }, ctx);
         }
     }
 
     /// Handles a replica's acknowledgment of a write.
-    pub(super) fn written(&mut self, from: NodeId, id: u64, ctx: &mut Ctx<'_, Self>) {
-        let Some(Open { work: Work::Put { waiting, had, .. }, .. }) = self.open.get_mut(&id) else { return };
-        let Some(at) = waiting.iter().position(|holder| holder.node == from) else { return };
-        had.push(waiting.remove(at));
-        self.count(id, ctx);
+    pub(super) fn handle_write_ack(&mut self, from: NodeId, id: u64, ctx: &mut Ctx<'_, Self>) {
+        let Some(PendingRequest { work: RequestState::Put { waiting, had: acked, .. }, .. }) =
+            self.open.get_mut(&id)
+        else {
+            return;
+        };
+        let Some(index) = waiting.iter().position(|holder| holder.node == from) else { return };
+        acked.push(waiting.remove(index));
+        self.check_write_quorum(id, ctx);
     }
 
     /// Acknowledges the put once W nodes have it.
-    fn count(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
-        let Some(Open { asker, key, work, .. }) = self.open.get_mut(&id) else { return };
-        let Work::Put { version, waiting, had, needs, answered, .. } = work else { return };
-        let (asker, over) = (*asker, waiting.is_empty());
-        if !*answered && had.len() >= *needs {
+    fn check_write_quorum(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
+        let Some(PendingRequest { asker: requester, key, work: state, .. }) = self.open.get_mut(&id) else {
+            return;
+        };
+        let RequestState::Put { version, waiting, had: acked, needs: quorum, answered, .. } = state else {
+            return;
+        };
+        let (requester, is_complete) = (*requester, waiting.is_empty());
+        if !*answered && acked.len() >= *quorum {
             *answered = true;
-            let strict = had.iter().all(|holder| holder.home.is_none()) && self.store.history.is_empty();
-            self.done.stored = Some((*key, version.clone(), strict));
-            self.say(asker.0, Dynamo::Stored(asker.1, Fate::Done), ctx);
+            let is_strict = acked.iter().all(|holder| holder.home.is_none()) && self.store.history.is_empty();
+            self.effects.acked_put = Some(AckedPut { key: *key, version: version.clone(), is_strict });
+            self.send(requester.0, Dynamo::Stored(requester.1, PutOutcome::Done), ctx);
         }
-        if over {
+        if is_complete {
             self.close(id);
         }
     }
@@ -385,150 +438,169 @@ impl Server {
     /// Ends an operation.
     pub(super) fn close(&mut self, id: u64) {
         self.open.remove(&id);
-        let open = &self.open;
-        self.late.trim(|id, rounds| open.get(&id).is_some_and(|open| open.rounds == rounds));
+        let pending = &self.open;
+        self.deadlines
+            .trim(|id, timeouts| pending.get(&id).is_some_and(|pending| pending.timeouts == timeouts));
     }
 
     /// Handles expired deadlines: marks the silent nodes as failed, and continues without them.
-    pub(super) fn overdue(&mut self, ctx: &mut Ctx<'_, Self>) {
-        self.late.timer_fired();
+    pub(super) fn handle_deadlines(&mut self, ctx: &mut Ctx<'_, Self>) {
+        self.deadlines.timer_fired();
         let now = ctx.elapsed();
         while let Some((id, _)) = {
-            let open = &self.open;
-            self.late.pop_due(now, |id, rounds| open.get(&id).is_some_and(|open| open.rounds == rounds))
+            let pending = &self.open;
+            self.deadlines.pop_due(now, |id, timeouts| {
+                pending.get(&id).is_some_and(|pending| pending.timeouts == timeouts)
+            })
         } {
-            let Some(open) = self.open.get_mut(&id) else { continue };
-            open.rounds += 1;
-            let silent: Vec<NodeId> = match &open.work {
+            let Some(pending) = self.open.get_mut(&id) else { continue };
+            pending.timeouts += 1;
+            let silent: Vec<NodeId> = match &pending.work {
                 // Allow a second period, because the coordinator may itself be waiting for replicas.
-                Work::Elsewhere { .. } if open.rounds < 2 => {
-                    self.wait(id, ctx);
+                RequestState::Elsewhere { .. } if pending.timeouts < 2 => {
+                    self.set_deadline(id, ctx);
                     continue;
                 }
-                Work::Elsewhere { to, .. } => vec![*to],
-                Work::Get { waiting, .. } => waiting.clone(),
-                Work::Put { waiting, .. } => waiting.iter().map(|holder| holder.node).collect(),
+                RequestState::Elsewhere { to, .. } => vec![*to],
+                RequestState::Get { waiting, .. } => waiting.clone(),
+                RequestState::Put { waiting, .. } => waiting.iter().map(|holder| holder.node).collect(),
             };
             for node in &silent {
                 self.suspect(*node, ctx);
             }
-            self.without(id, &silent, ctx);
+            self.replace_silent_nodes(id, &silent, ctx);
         }
-        self.arm(now, ctx);
+        self.arm_deadline_timer(now, ctx);
     }
 
     /// Handles a broken connection: operations that wait for the peer continue without it.
-    pub(super) fn lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Self>) {
+    pub(super) fn on_connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Self>) {
         self.suspect(peer, ctx);
-        let waits = |open: &Open| match &open.work {
-            Work::Elsewhere { to, .. } => *to == peer,
-            Work::Get { waiting, .. } => waiting.contains(&peer),
-            Work::Put { waiting, .. } => waiting.iter().any(|holder| holder.node == peer),
+        let waits_for_peer = |pending: &PendingRequest| match &pending.work {
+            RequestState::Elsewhere { to, .. } => *to == peer,
+            RequestState::Get { waiting, .. } => waiting.contains(&peer),
+            RequestState::Put { waiting, .. } => waiting.iter().any(|holder| holder.node == peer),
         };
-        let all: Vec<u64> = self.open.iter().filter(|(_, open)| waits(open)).map(|(id, _)| *id).collect();
-        for id in all {
-            self.without(id, &[peer], ctx);
+        let affected: Vec<u64> =
+            self.open.iter().filter(|(_, pending)| waits_for_peer(pending)).map(|(id, _)| *id).collect();
+        for id in affected {
+            self.replace_silent_nodes(id, &[peer], ctx);
         }
-        self.deserted(peer, ctx);
+        self.retry_cart_operations(peer, ctx);
     }
 
     /// Replaces the silent nodes in an operation with the next healthy nodes of the preference list.
-    fn without(&mut self, id: u64, silent: &[NodeId], ctx: &mut Ctx<'_, Self>) {
-        let Some(key) = self.open.get(&id).map(|open| open.key) else { return };
+    fn replace_silent_nodes(&mut self, id: u64, silent: &[NodeId], ctx: &mut Ctx<'_, Self>) {
+        let Some(key) = self.open.get(&id).map(|pending| pending.key) else { return };
         let (holders, me) = (self.holders(key), self.me);
-        let Some(Open { asker, work, .. }) = self.open.get_mut(&id) else { return };
-        let asker = *asker;
-        match work {
-            Work::Elsewhere { ask, .. } => {
-                let ask = ask.clone();
+        let Some(PendingRequest { asker: requester, work: state, .. }) = self.open.get_mut(&id) else {
+            return;
+        };
+        let requester = *requester;
+        match state {
+            RequestState::Elsewhere { ask: object_request, .. } => {
+                let object_request = object_request.clone();
                 self.close(id);
-                self.ask(asker, key, ask, false, ctx);
+                self.coordinate(requester, key, object_request, false, ctx);
             }
-            Work::Get { waiting, heard, answered, .. } => {
+            RequestState::Get { waiting, heard: responses, answered, .. } => {
                 waiting.retain(|node| !silent.contains(node));
-                let asked = |node: &NodeId| waiting.contains(node) || heard.iter().any(|(it, _)| it == node);
-                let others = holders.iter().map(|holder| holder.node).filter(|node| !asked(node));
+                let was_contacted =
+                    |node: &NodeId| waiting.contains(node) || responses.iter().any(|(it, _)| it == node);
+                let others = holders.iter().map(|holder| holder.node).filter(|node| !was_contacted(node));
                 let others: Vec<NodeId> = if *answered { Vec::new() } else { others.collect() };
                 waiting.extend(&others);
-                let (over, answered) = (waiting.is_empty(), *answered);
+                let (is_complete, answered) = (waiting.is_empty(), *answered);
                 for node in others {
-                    self.say(node, Dynamo::Read(id, key), ctx);
+                    self.send(node, Dynamo::Read(id, key), ctx);
                 }
-                if !over {
-                    return self.wait(id, ctx);
+                if !is_complete {
+                    return self.set_deadline(id, ctx);
                 }
                 self.end_get(id, ctx);
                 if !answered {
-                    self.refuse(asker, &Ask::Get, ctx);
+                    self.refuse(requester, &ObjectRequest::Get, ctx);
                 }
             }
-            Work::Put { waiting, had, answered, .. } => {
+            RequestState::Put { waiting, had: acked, answered, .. } => {
                 waiting.retain(|holder| !silent.contains(&holder.node));
-                let asked =
-                    |holder: &Holder| waiting.iter().chain(had.iter()).any(|other| other.node == holder.node);
-                let others: Vec<Holder> = holders.into_iter().filter(|holder| !asked(holder)).collect();
+                let was_contacted = |holder: &Holder| {
+                    waiting.iter().chain(acked.iter()).any(|other| other.node == holder.node)
+                };
+                let others: Vec<Holder> =
+                    holders.into_iter().filter(|holder| !was_contacted(holder)).collect();
                 waiting.extend(&others);
                 if waiting.iter().any(|holder| holder.node == me) {
                     // The local write must finish before the version is sent anywhere.
                     return;
                 }
-                let (over, answered) = (waiting.is_empty(), *answered);
-                self.write(id, &others, false, ctx);
-                if !over {
-                    return self.wait(id, ctx);
+                let (is_complete, answered) = (waiting.is_empty(), *answered);
+                self.send_writes(id, &others, false, ctx);
+                if !is_complete {
+                    return self.set_deadline(id, ctx);
                 }
                 self.close(id);
                 if !answered {
-                    self.say(asker.0, Dynamo::Stored(asker.1, Fate::Unsure), ctx);
+                    self.send(requester.0, Dynamo::Stored(requester.1, PutOutcome::Unsure), ctx);
                 }
             }
         }
     }
 
     /// Sends the hinted replicas that are stored for a node.
-    pub(super) fn hand_over(&mut self, node: u32, ctx: &mut Ctx<'_, Self>) {
-        let own = self.store.hints.iter().filter(|((home, _), _)| *home == node);
-        let all: Vec<(u64, Versions)> =
-            own.map(|((_, key), versions)| (*key, Arc::clone(versions))).collect();
-        if all.is_empty() {
+    pub(super) fn send_hints(&mut self, node: u32, ctx: &mut Ctx<'_, Self>) {
+        let for_node = self.store.hints.iter().filter(|((home, _), _)| *home == node);
+        let hints: Vec<(u64, Versions)> =
+            for_node.map(|((_, key), versions)| (*key, Arc::clone(versions))).collect();
+        if hints.is_empty() {
             return;
         }
         ctx.notable(|| {
             netsplit_sim::view::Text::new("dynamo-hands-over")
                 .with("node", NodeId(node))
-                .with("count", all.len() as u64)
+                .with("count", hints.len() as u64)
         });
-        for (key, versions) in all {
+        for (key, versions) in hints {
             // If the target has left the ring, use the first healthy node of the preference list.
-            let heir = self.ring.list(self.partition(key)).iter().find(|node| self.is_well(**node));
-            let to = if self.ring.members.contains(&node) { Some(node) } else { heir.copied() };
+            let fallback = self.ring.list(self.partition(key)).iter().find(|node| self.is_healthy(**node));
+            let to = if self.ring.members.contains(&node) { Some(node) } else { fallback.copied() };
             let Some(to) = to else { continue };
             if to == self.me.0 {
-                self.keep(None, key, &versions, ctx);
-                self.change(Change::Hinted(node, key, Versions::default()), ctx);
+                self.store_versions(None, key, &versions, ctx);
+                self.write(StoreWrite::Hinted(node, key, Versions::default()), ctx);
                 continue;
             }
             let message = Dynamo::Handoff(key, Arc::clone(&versions));
-            self.confirm(Then::Say(NodeId(to), message), false, ctx);
-            if self.config.broken == Mistake::HintGone {
-                self.done.handed.push((to, key, versions));
-                self.change(Change::Hinted(node, key, Versions::default()), ctx);
+            self.after_sync(AfterSync::Send(NodeId(to), message), false, ctx);
+            if self.config.broken == PlantedBug::HintGone {
+                self.effects.deleted_hints.push(DeletedHint { recipient: to, key, versions });
+                self.write(StoreWrite::Hinted(node, key, Versions::default()), ctx);
             }
         }
     }
 
     /// Deletes a hinted replica once its handoff is acknowledged, unless it has changed since.
-    pub(super) fn taken(&mut self, from: NodeId, key: u64, digest: u64, ctx: &mut Ctx<'_, Self>) {
-        let same = |((_, hinted), versions): &(&(u32, u64), &Versions)| {
+    pub(super) fn handle_handoff_ack(
+        &mut self,
+        from: NodeId,
+        key: u64,
+        digest: u64,
+        ctx: &mut Ctx<'_, Self>,
+    ) {
+        let is_acknowledged_hint = |((_, hinted), versions): &(&(u32, u64), &Versions)| {
             *hinted == key && version::digest_of(versions) == digest
         };
-        let Some((home, versions)) =
-            self.store.hints.iter().find(same).map(|((home, _), versions)| (*home, Arc::clone(versions)))
+        let Some((home, versions)) = self
+            .store
+            .hints
+            .iter()
+            .find(is_acknowledged_hint)
+            .map(|((home, _), versions)| (*home, Arc::clone(versions)))
         else {
             return;
         };
-        self.done.handed.push((from.0, key, versions));
-        self.change(Change::Hinted(home, key, Versions::default()), ctx);
-        self.confirm(Then::Rest, false, ctx);
+        self.effects.deleted_hints.push(DeletedHint { recipient: from.0, key, versions });
+        self.write(StoreWrite::Hinted(home, key, Versions::default()), ctx);
+        self.after_sync(AfterSync::Nothing, false, ctx);
     }
 }

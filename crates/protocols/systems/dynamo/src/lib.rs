@@ -23,6 +23,7 @@
 
 mod capabilities;
 mod cart;
+mod compat;
 mod coordinate;
 mod members;
 mod message;
@@ -43,13 +44,17 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::CAPABILITIES;
-pub use coordinate::{Holder, Open, Work};
-pub use message::{Ask, Dynamo, Fate, Found};
-pub use params::{Config, Coordination, Mistake, Storage, Versioning, Writer};
-pub use ring::{Issue, Plan, Ring, place};
+pub use compat::*;
+pub use coordinate::{Holder, PendingRequest, RequestState};
+pub use message::{Dynamo, GetResult, ObjectRequest, PutOutcome};
+pub use params::{Config, Coordination, PlantedBug, Storage, Versioning, Writer};
+pub use ring::{MembershipChange, Plan, Ring, ring_position};
 pub use server::{Server, Timer};
-pub use store::{Change, Held, Store};
-pub use version::{Clock, Name, Pair, Version, Versions, context, cut, merged, shown, told, union};
+pub use store::{Store, StoreWrite, StoredObject};
+pub use version::{
+    Clock, ClockEntry, Version, Versions, WriterId, context, format_clock, merged, truncate_clock, union,
+    visible_items,
+};
 pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
@@ -108,20 +113,20 @@ pub static DYNAMO: Algorithm = Algorithm {
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let name = |node: u32| format!("n{}", node + 1);
-    let all = 0..setup.nodes + setup.spares;
+    let node_ids = 0..setup.nodes + setup.spares;
     let config = Arc::new(Config::of(&setup.settings));
     let plan = Arc::new(Plan {
         config: Config::clone(&config),
         members: setup.nodes,
-        zones: all.clone().map(|node| setup.meta(name(node), 0).zone).collect(),
+        zones: node_ids.clone().map(|node| setup.meta(name(node), 0).zone).collect(),
         seed: setup.seed,
     });
     let ring = Arc::new(Ring::of(&plan, &[]));
-    let nodes = all.map(|node| {
-        let own = Config::of(setup.settings_of(&name(node)));
+    let nodes = node_ids.map(|node| {
+        let node_config = Config::of(setup.settings_of(&name(node)));
         let mut meta = setup.meta(name(node), 0);
-        (meta.workers, meta.sync, meta.absent) = (1, own.sync.clone(), node >= setup.nodes);
-        (meta, Server::new(Arc::clone(&plan), Arc::new(own), Arc::clone(&ring), NodeId(node), None))
+        (meta.workers, meta.sync, meta.absent) = (1, node_config.sync.clone(), node >= setup.nodes);
+        (meta, Server::new(Arc::clone(&plan), Arc::new(node_config), Arc::clone(&ring), NodeId(node), None))
     });
     let targets = (0..setup.nodes).map(NodeId).collect();
     let mut clients =

@@ -4,14 +4,14 @@ use std::sync::Arc;
 
 use netsplit_sim::node::NodeId;
 
-use super::ring::Issue;
+use super::ring::MembershipChange;
 use super::version::{Clock, Versions};
 use netsplit_parts::client::Request;
 use netsplit_parts::messages;
 
 /// The result of a get.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Found {
+pub struct GetResult {
     /// All concurrent versions (siblings).
     pub versions: Versions,
     /// The clock that subsumes them. To the client it is opaque.
@@ -22,7 +22,7 @@ pub struct Found {
 
 /// A client's request for an object.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Ask {
+pub enum ObjectRequest {
     /// Reads all versions.
     Get,
     /// Writes a version that supersedes those in the context.
@@ -38,7 +38,7 @@ pub enum Ask {
 
 /// The outcome of a put.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Fate {
+pub enum PutOutcome {
     /// W nodes have it.
     Done,
     /// Rejected before any write, because too few nodes are available.
@@ -59,11 +59,11 @@ messages! {
         /// Gets the object with this key. The flag is true if the request was forwarded.
         Get(u64, u64, bool): Client Diamond "get",
         /// The versions and their context, or `None` if too few nodes responded.
-        Got(u64, Option<Found>): Client Triangle "get response",
+        Got(u64, Option<GetResult>): Client Triangle "get response",
         /// Puts an object. The flag is true if the request was forwarded.
-        Put(u64, u64, Ask, bool): Client Square "put",
+        Put(u64, u64, ObjectRequest, bool): Client Square "put",
         /// The outcome of a put.
-        Stored(u64, Fate): Client TickSquare "put response",
+        Stored(u64, PutOutcome): Client TickSquare "put response",
         /// Requests a replica's versions of a key.
         Read(u64, u64): VoteRequest Diamond "Read replica",
         /// A replica's versions.
@@ -96,7 +96,7 @@ messages! {
         /// A digest of the sender's membership history.
         Gossip(u64): Gossip HollowSquare,
         /// The sender's membership history. The flag asks for the receiver's in return.
-        History(Arc<[Issue]>, bool): Gossip TickSquare "Membership",
+        History(Arc<[MembershipChange]>, bool): Gossip TickSquare "Membership",
         /// Hashes from one level of the Merkle trees. Level 0 holds the roots.
         Tree(u8, Nodes): Gossip Hexagon "Merkle tree",
         /// The leaves that differ, and the keys under them with the digests of their versions.

@@ -39,7 +39,7 @@ parameters! {
         storage: Storage = Storage::OPTION.in_group("machine"),
         service: Nanos = SERVICE_TIME.in_group("machine"),
         sync: Distribution = SYNC_TIME.in_group("machine"),
-        broken: Mistake = Mistake::OPTION.in_group("broken"),
+        broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
     }
 }
 
@@ -90,7 +90,7 @@ choices! {
 
 choices! {
     /// A planted bug.
-    pub enum Mistake {
+    pub enum PlantedBug {
         /// No bug.
         Nothing = "none",
         /// The client picks one sibling instead of merging them.
@@ -103,8 +103,8 @@ choices! {
 impl Config {
     /// The effective quorum: the configured size, capped at N and at the number of members.
     #[must_use]
-    pub fn needs(&self, said: u32, members: usize) -> usize {
-        said.min(self.copies).min(members as u32).max(1) as usize
+    pub fn quorum(&self, configured: u32, members: usize) -> usize {
+        configured.min(self.copies).min(members as u32).max(1) as usize
     }
 }
 
@@ -128,18 +128,18 @@ pub(super) fn spare_replicas(settings: &Settings, nodes: u32) -> u32 {
 pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);
     let (read, write) = (config.read.min(config.copies), config.write.min(config.copies));
-    let kept: &[Condition] = match config.storage {
+    let durability_conditions: &[Condition] = match config.storage {
         Storage::Durable => &[Condition::NoDiskLost],
         Storage::Buffered | Storage::OneDurable => &[Condition::SyncedInTime],
     };
     // A write outlives the loss of some of its copies, although a read may then miss it.
     let has_spare_copies = config.storage == Storage::Durable && write > 1;
-    let survives = if has_spare_copies { &[Condition::FewDisksLost] } else { kept };
-    let live: &[Condition] = match (read, write) {
+    let survives = if has_spare_copies { &[Condition::FewDisksLost] } else { durability_conditions };
+    let liveness_conditions: &[Condition] = match (read, write) {
         (1, 1) => &[Condition::OneReachable],
         _ => &[Condition::EnoughReachable],
     };
-    let lost = match config.versioning {
+    let items_sentence = match config.versioning {
         Versioning::Dots => "",
         Versioning::Clocks => "items-clocks",
         Versioning::Timestamps => "items-last-write",
@@ -148,15 +148,18 @@ pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
         Promise { promised: false, ..promise("linearizable", Aspect::Consistency, &[]) },
         Promise {
             promised: config.versioning == Versioning::Dots,
-            sentence: lost,
-            ..promise("items", Aspect::Consistency, kept)
+            sentence: items_sentence,
+            ..promise("items", Aspect::Consistency, durability_conditions)
         },
-        Promise { promised: read + write > config.copies, ..promise("overlap", Aspect::Consistency, kept) },
+        Promise {
+            promised: read + write > config.copies,
+            ..promise("overlap", Aspect::Consistency, durability_conditions)
+        },
         Promise {
             promised: config.anti_entropy,
             ..promise("eventual", Aspect::Consistency, &[Condition::WritesStop, Condition::AllReachable])
         },
         promise("durable", Aspect::Durability, survives),
-        promise("available", Aspect::Liveness, live),
+        promise("available", Aspect::Liveness, liveness_conditions),
     ]
 }

@@ -11,7 +11,7 @@ use netsplit_sim::view::{Text, TreeRow};
 
 use super::message::Dynamo;
 use super::scene::RepairKind;
-use super::server::{Server, Then};
+use super::server::{AfterSync, Server};
 use super::version::{Versions, digest_of};
 use netsplit_parts::merkle;
 use netsplit_parts::merkle::{DEPTH, LEAVES, RingRange};
@@ -21,29 +21,29 @@ const PARTNER: Purpose = Purpose::named("dynamo.trees");
 
 /// A node's anti-entropy state.
 #[derive(Clone, Debug, Default)]
-pub struct Trees {
-    turn: u64,
+pub struct AntiEntropy {
+    round: u64,
     /// The most recent tree branch that differed, down to its objects, for display.
     pub branch: Vec<TreeRow>,
 }
 
 impl Server {
     /// The ring range of a partition.
-    fn span(&self, partition: u32) -> RingRange {
+    fn partition_range(&self, partition: u32) -> RingRange {
         let count = self.ring.owners.len() as u128;
         let start = |partition: u32| (u128::from(partition) << 64).div_ceil(count) as u64;
         (start(partition).wrapping_sub(1), start(partition + 1).wrapping_sub(1))
     }
 
     /// Computes the Merkle leaves of these partitions.
-    fn grow(&self, partitions: &[u32]) -> Map<u32, [u64; LEAVES]> {
+    fn build_trees(&self, partitions: &[u32]) -> Map<u32, [u64; LEAVES]> {
         let mut trees: Map<u32, [u64; LEAVES]> =
             partitions.iter().map(|partition| (*partition, [0; LEAVES])).collect();
-        for (key, held) in self.store.objects.iter() {
-            let partition = self.ring.partition(held.place);
-            let leaf = merkle::leaf_index(&self.span(partition), held.place);
+        for (key, object) in self.store.objects.iter() {
+            let partition = self.ring.partition(object.place);
+            let leaf = merkle::leaf_index(&self.partition_range(partition), object.place);
             if let Some(tree) = trees.get_mut(&partition) {
-                tree[leaf] ^= digest::of(&[*key, digest_of(&held.versions)]);
+                tree[leaf] ^= digest::of(&[*key, digest_of(&object.versions)]);
             }
         }
         trees
@@ -51,38 +51,45 @@ impl Server {
 
     /// The root hash of a partition's Merkle tree.
     pub(super) fn merkle_root(&self, partition: u32) -> u64 {
-        self.grow(&[partition]).get(&partition).map_or(0, |tree| merkle::node_hash(tree, 0, 0))
+        self.build_trees(&[partition]).get(&partition).map_or(0, |tree| merkle::node_hash(tree, 0, 0))
     }
 
     /// The keys under these leaves, with the digests of their versions.
-    fn under(&self, parts: &[(u32, u8)]) -> Vec<(u64, u64)> {
-        let is_under = |place: u64| {
-            let partition = self.ring.partition(place);
-            parts.contains(&(partition, merkle::leaf_index(&self.span(partition), place) as u8))
+    fn keys_under(&self, leaves: &[(u32, u8)]) -> Vec<(u64, u64)> {
+        let is_under = |position: u64| {
+            let partition = self.ring.partition(position);
+            leaves
+                .contains(&(partition, merkle::leaf_index(&self.partition_range(partition), position) as u8))
         };
-        let own = self.store.objects.iter().filter(|(_, held)| is_under(held.place));
-        own.map(|(key, held)| (*key, digest_of(&held.versions))).collect()
+        let objects = self.store.objects.iter().filter(|(_, object)| is_under(object.place));
+        objects.map(|(key, object)| (*key, digest_of(&object.versions))).collect()
     }
 
     /// Picks a random peer, and sends it the Merkle roots of the partitions that they share.
-    pub(super) fn compare(&mut self, ctx: &mut Ctx<'_, Self>) {
-        self.trees.turn += 1;
+    pub(super) fn start_anti_entropy(&mut self, ctx: &mut Ctx<'_, Self>) {
+        self.anti_entropy.round += 1;
         let me = self.me.0;
         let shared = |node: u32| -> Vec<u32> {
-            let all = 0..self.ring.owners.len() as u32;
-            all.filter(|at| self.ring.is_home(me, *at) && self.ring.is_home(node, *at)).collect()
+            let partitions = 0..self.ring.owners.len() as u32;
+            partitions
+                .filter(|partition_index| {
+                    self.ring.is_home(me, *partition_index) && self.ring.is_home(node, *partition_index)
+                })
+                .collect()
         };
-        let others = self.ring.members.iter().copied().filter(|node| *node != me && self.is_well(*node));
+        let others = self.ring.members.iter().copied().filter(|node| *node != me && self.is_healthy(*node));
         let others: Vec<u32> = others.filter(|node| !shared(*node).is_empty()).collect();
-        let word = ctx.draw(PARTNER, self.trees.turn);
-        let Some(node) = others.get(draw::below(word, others.len().max(1) as u32) as usize) else { return };
-        let trees = self.grow(&shared(*node));
+        let random_draw = ctx.draw(PARTNER, self.anti_entropy.round);
+        let Some(node) = others.get(draw::below(random_draw, others.len().max(1) as u32) as usize) else {
+            return;
+        };
+        let trees = self.build_trees(&shared(*node));
         let roots = trees.iter().map(|(partition, tree)| (*partition, 0, merkle::node_hash(tree, 0, 0)));
-        self.say(NodeId(*node), Dynamo::Tree(0, roots.collect()), ctx);
+        self.send(NodeId(*node), Dynamo::Tree(0, roots.collect()), ctx);
     }
 
     /// Compares a peer's tree nodes with the local ones, and answers each mismatch with the next level down.
-    pub(super) fn descend(
+    pub(super) fn compare_tree_level(
         &mut self,
         from: NodeId,
         level: u8,
@@ -90,62 +97,68 @@ impl Server {
         ctx: &mut Ctx<'_, Self>,
     ) {
         let partitions: Vec<u32> = nodes.iter().map(|(partition, ..)| *partition).collect();
-        let trees = self.grow(&partitions);
-        let own = |partition: u32, level: u8, at: u8| {
-            trees.get(&partition).map_or(0, |tree| merkle::node_hash(tree, level, at))
+        let trees = self.build_trees(&partitions);
+        let local_hash = |partition: u32, level: u8, index: u8| {
+            trees.get(&partition).map_or(0, |tree| merkle::node_hash(tree, level, index))
         };
-        let differ = nodes.iter().filter(|(partition, at, hash)| own(*partition, level, *at) != *hash);
-        let differ: Vec<(u32, u8)> = differ.map(|(partition, at, _)| (*partition, *at)).collect();
-        if differ.is_empty() {
+        let differing =
+            nodes.iter().filter(|(partition, index, hash)| local_hash(*partition, level, *index) != *hash);
+        let differing: Vec<(u32, u8)> = differing.map(|(partition, index, _)| (*partition, *index)).collect();
+        if differing.is_empty() {
             return;
         }
         let message = if level < DEPTH {
-            let below =
-                differ.iter().flat_map(|(partition, at)| [(*partition, 2 * at), (*partition, 2 * at + 1)]);
-            let below = below.map(|(partition, at)| (partition, at, own(partition, level + 1, at)));
-            Dynamo::Tree(level + 1, below.collect())
+            let children = differing
+                .iter()
+                .flat_map(|(partition, index)| [(*partition, 2 * index), (*partition, 2 * index + 1)]);
+            let children = children
+                .map(|(partition, index)| (partition, index, local_hash(partition, level + 1, index)));
+            Dynamo::Tree(level + 1, children.collect())
         } else {
-            let keys = self.under(&differ);
-            Dynamo::Leaves(differ.into(), keys.into())
+            let keys = self.keys_under(&differing);
+            Dynamo::Leaves(differing.into(), keys.into())
         };
-        self.say(from, message, ctx);
+        self.send(from, message, ctx);
     }
 
     /// Compares the keys under mismatched leaves, and starts to exchange the objects that differ.
-    pub(super) fn leaves(
+    pub(super) fn compare_leaves(
         &mut self,
         from: NodeId,
-        parts: &[(u32, u8)],
+        leaves: &[(u32, u8)],
         keys: &[(u64, u64)],
         ctx: &mut Ctx<'_, Self>,
     ) {
-        let own = self.under(parts);
-        let gives: Vec<u64> = own.iter().filter(|key| !keys.contains(key)).map(|(key, _)| *key).collect();
-        let wants: Vec<u64> = keys.iter().filter(|key| !own.contains(key)).map(|(key, _)| *key).collect();
-        let mut differ = gives.clone();
-        differ.extend(wants.iter().filter(|key| !gives.contains(key)));
-        let Some(first) = differ.first().copied() else { return };
-        ctx.note(|| Text::new("dynamo-differ").with("node", from).with("count", differ.len() as u64));
-        self.trees.branch = self.branch(first, &differ);
-        let objects = gives.iter().map(|key| (*key, self.store.versions(*key))).collect();
-        self.confirm(Then::Say(from, Dynamo::Sync(objects, wants.into())), false, ctx);
+        let local_keys = self.keys_under(leaves);
+        let to_send: Vec<u64> =
+            local_keys.iter().filter(|key| !keys.contains(key)).map(|(key, _)| *key).collect();
+        let to_request: Vec<u64> =
+            keys.iter().filter(|key| !local_keys.contains(key)).map(|(key, _)| *key).collect();
+        let mut differing = to_send.clone();
+        differing.extend(to_request.iter().filter(|key| !to_send.contains(key)));
+        let Some(first) = differing.first().copied() else { return };
+        ctx.note(|| Text::new("dynamo-differ").with("node", from).with("count", differing.len() as u64));
+        self.anti_entropy.branch = self.branch_rows(first, &differing);
+        let objects = to_send.iter().map(|key| (*key, self.store.versions(*key))).collect();
+        self.after_sync(AfterSync::Send(from, Dynamo::Sync(objects, to_request.into())), false, ctx);
     }
 
     /// The path from the root to a differing object, and the other differing objects in its leaf.
-    fn branch(&self, key: u64, differ: &[u64]) -> Vec<TreeRow> {
-        let at = super::ring::place(key);
-        let partition = self.ring.partition(at);
-        let mut span = self.span(partition);
+    fn branch_rows(&self, key: u64, differing: &[u64]) -> Vec<TreeRow> {
+        let position = super::ring::ring_position(key);
+        let partition = self.ring.partition(position);
+        let mut range = self.partition_range(partition);
         let row = |depth: u8, label: String| TreeRow { depth, label, value: "differs".to_owned(), hue: 1 };
         let mut rows = vec![row(0, format!("partition {}", partition + 1))];
         for depth in 1..=DEPTH {
-            let middle = span.0.wrapping_add((merkle::size(&span) / 2) as u64);
-            let half = (span.0, middle);
-            span = if merkle::contains(&half, at) { half } else { (middle, span.1) };
-            rows.push(row(depth, format!("{:04x}…{:04x}", span.0 >> 48, span.1 >> 48)));
+            let middle = range.0.wrapping_add((merkle::size(&range) / 2) as u64);
+            let half = (range.0, middle);
+            range = if merkle::contains(&half, position) { half } else { (middle, range.1) };
+            rows.push(row(depth, format!("{:04x}…{:04x}", range.0 >> 48, range.1 >> 48)));
         }
-        let beside = differ.iter().filter(|key| merkle::contains(&span, super::ring::place(**key)));
-        rows.extend(beside.map(|key| row(DEPTH + 1, names::format_key(*key))));
+        let in_leaf =
+            differing.iter().filter(|key| merkle::contains(&range, super::ring::ring_position(**key)));
+        rows.extend(in_leaf.map(|key| row(DEPTH + 1, names::format_key(*key))));
         rows
     }
 
@@ -158,10 +171,11 @@ impl Server {
         ctx: &mut Ctx<'_, Self>,
     ) {
         for (key, versions) in objects {
-            self.synced += u64::from(self.keep_repair((from, RepairKind::AntiEntropy), *key, versions, ctx));
+            self.anti_entropy_repairs +=
+                u64::from(self.store_repair((from, RepairKind::AntiEntropy), *key, versions, ctx));
         }
         let objects = wanted.iter().map(|key| (*key, self.store.versions(*key))).collect();
-        let answer = Then::Say(from, Dynamo::Sync(objects, Arc::new([])));
-        self.confirm(if wanted.is_empty() { Then::Rest } else { answer }, false, ctx);
+        let answer = AfterSync::Send(from, Dynamo::Sync(objects, Arc::new([])));
+        self.after_sync(if wanted.is_empty() { AfterSync::Nothing } else { answer }, false, ctx);
     }
 }

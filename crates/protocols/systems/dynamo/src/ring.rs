@@ -16,7 +16,7 @@ const TOKEN: Purpose = Purpose::named("dynamo.token");
 
 /// A membership change. Changes are ordered by the time at which the operator issued them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Issue {
+pub struct MembershipChange {
     /// The time of issue, by the node's clock (ns).
     pub time: Nanos,
     /// The node that joins or leaves.
@@ -27,7 +27,7 @@ pub struct Issue {
 
 /// An object's position on the ring, from the MD5 hash of its key.
 #[must_use]
-pub fn place(key: u64) -> u64 {
+pub fn ring_position(key: u64) -> u64 {
     keyhash::md5_position(names::format_key(key).as_bytes())
 }
 
@@ -59,30 +59,30 @@ pub struct Ring {
 impl Ring {
     /// Builds the ring that results from a membership history.
     #[must_use]
-    pub fn of(plan: &Plan, history: &[Issue]) -> Self {
+    pub fn of(plan: &Plan, history: &[MembershipChange]) -> Self {
         let count = plan.config.partitions;
         let key = draw::join(draw::mix(plan.seed), TOKEN.0);
         let mut order: Vec<u32> = (0..count).collect();
         sort_by_key(&mut order, |partition| draw::keyed(key, u64::from(*partition)));
         let mut ring = Self { members: (0..plan.members).collect(), ..Self::default() };
         ring.owners = vec![0; count as usize];
-        for (at, partition) in order.iter().enumerate() {
-            ring.owners[*partition as usize] = at as u32 % plan.members.max(1);
+        for (index, partition) in order.iter().enumerate() {
+            ring.owners[*partition as usize] = index as u32 % plan.members.max(1);
         }
-        for issue in history {
-            let word = draw::join(key, issue.time ^ u64::from(issue.node) << 48);
-            match ring.members.iter().position(|member| *member == issue.node) {
-                None if issue.joins => ring.join(issue.node, word),
-                Some(at) if !issue.joins && ring.members.len() > 1 => {
-                    ring.members.remove(at);
-                    ring.leave(issue.node, word);
+        for change in history {
+            let seed = draw::join(key, change.time ^ u64::from(change.node) << 48);
+            match ring.members.iter().position(|member| *member == change.node) {
+                None if change.joins => ring.join(change.node, seed),
+                Some(index) if !change.joins && ring.members.len() > 1 => {
+                    ring.members.remove(index);
+                    ring.leave(change.node, seed);
                 }
                 _ => {}
             }
         }
         ring.copies = (plan.config.copies as usize).min(ring.members.len());
         for partition in 0..count as usize {
-            let list = ring.walk(partition, &plan.zones);
+            let list = ring.preference_list(partition, &plan.zones);
             ring.lists.extend(list);
         }
         ring
@@ -94,56 +94,62 @@ impl Ring {
         self.owners.iter().filter(|owner| **owner == node).count()
     }
 
-    fn join(&mut self, node: u32, word: u64) {
+    fn join(&mut self, node: u32, seed: u64) {
         self.members.push(node);
         netsplit_sim::small::sort(&mut self.members);
-        for turn in 0..(self.owners.len() / self.members.len()) as u64 {
+        for step in 0..(self.owners.len() / self.members.len()) as u64 {
             let others = self.members.iter().copied().filter(|other| *other != node);
-            let Some(most) = others.max_by_key(|other| (self.tokens(*other), u32::MAX - other)) else {
+            let Some(donor) = others.max_by_key(|other| (self.tokens(*other), u32::MAX - other)) else {
                 return;
             };
-            let own = self.owners.iter().enumerate().filter(|(_, owner)| **owner == most);
-            let own: Vec<usize> = own.map(|(at, _)| at).collect();
-            let Some(at) = own.get(draw::below(draw::keyed(word, turn), own.len() as u32) as usize) else {
+            let donor_tokens = self.owners.iter().enumerate().filter(|(_, owner)| **owner == donor);
+            let donor_tokens: Vec<usize> = donor_tokens.map(|(index, _)| index).collect();
+            let Some(index) =
+                donor_tokens.get(draw::below(draw::keyed(seed, step), donor_tokens.len() as u32) as usize)
+            else {
                 return;
             };
-            self.owners[*at] = node;
+            self.owners[*index] = node;
         }
     }
 
-    fn leave(&mut self, node: u32, word: u64) {
-        for at in 0..self.owners.len() {
-            if self.owners[at] != node {
+    fn leave(&mut self, node: u32, seed: u64) {
+        for index in 0..self.owners.len() {
+            if self.owners[index] != node {
                 continue;
             }
-            let least = self.members.iter().map(|member| self.tokens(*member)).min().unwrap_or(0);
-            let poor = self.members.iter().copied().filter(|member| self.tokens(*member) == least);
-            let poor: Vec<u32> = poor.collect();
-            let heir = draw::below(draw::keyed(word, at as u64), poor.len() as u32) as usize;
-            self.owners[at] = poor[heir];
+            let fewest_tokens = self.members.iter().map(|member| self.tokens(*member)).min().unwrap_or(0);
+            let candidates =
+                self.members.iter().copied().filter(|member| self.tokens(*member) == fewest_tokens);
+            let candidates: Vec<u32> = candidates.collect();
+            let recipient = draw::below(draw::keyed(seed, index as u64), candidates.len() as u32) as usize;
+            self.owners[index] = candidates[recipient];
         }
     }
 
     /// Builds a preference list: each member once, in clockwise order, alternating between datacenters.
-    fn walk(&self, partition: usize, zones: &[u16]) -> Vec<u32> {
-        let mut left: Vec<u32> = Vec::with_capacity(self.members.len());
+    fn preference_list(&self, partition: usize, zones: &[u16]) -> Vec<u32> {
+        let mut remaining: Vec<u32> = Vec::with_capacity(self.members.len());
         for owner in self.owners[partition..].iter().chain(&self.owners[..partition]) {
-            if !left.contains(owner) {
-                left.push(*owner);
+            if !remaining.contains(owner) {
+                remaining.push(*owner);
             }
         }
         // Members without tokens come last.
-        left.extend(self.members.iter().copied().filter(|member| !left.contains(member)).collect::<Vec<_>>());
+        remaining.extend(
+            self.members.iter().copied().filter(|member| !remaining.contains(member)).collect::<Vec<_>>(),
+        );
         let zone = |node: u32| zones.get(node as usize).copied().unwrap_or_default();
-        let (mut list, mut used): (Vec<u32>, Vec<u16>) = (Vec::with_capacity(left.len()), Vec::new());
-        while !left.is_empty() {
-            match left.iter().position(|node| !used.contains(&zone(*node))) {
-                Some(at) => {
-                    let node = left.remove(at);
-                    used.push(zone(node));
+        let (mut list, mut used_zones): (Vec<u32>, Vec<u16>) =
+            (Vec::with_capacity(remaining.len()), Vec::new());
+        while !remaining.is_empty() {
+            match remaining.iter().position(|node| !used_zones.contains(&zone(*node))) {
+                Some(index) => {
+                    let node = remaining.remove(index);
+                    used_zones.push(zone(node));
                     list.push(node);
                 }
-                None => used.clear(),
+                None => used_zones.clear(),
             }
         }
         list
@@ -151,8 +157,8 @@ impl Ring {
 
     /// The partition that contains a ring position.
     #[must_use]
-    pub fn partition(&self, place: u64) -> u32 {
-        ((u128::from(place) * self.owners.len() as u128) >> 64) as u32
+    pub fn partition(&self, position: u64) -> u32 {
+        ((u128::from(position) * self.owners.len() as u128) >> 64) as u32
     }
 
     /// A partition's preference list: all members.

@@ -11,15 +11,15 @@ use netsplit_sim::small::{Map, Set};
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::{Detail, NodeView, Text};
 
-use super::cart::Errand;
-use super::coordinate::Open;
-use super::members::Moves;
+use super::cart::CartOperation;
+use super::coordinate::PendingRequest;
+use super::members::Transfers;
 use super::message::Dynamo;
 use super::params::{Config, Storage};
-use super::repair::Trees;
-use super::ring::{Plan, Ring, place};
+use super::repair::AntiEntropy;
+use super::ring::{Plan, Ring, ring_position};
 use super::scene::{Recent, RepairKind};
-use super::store::{Change, Store};
+use super::store::{Store, StoreWrite};
 use super::version::{Version, Versions, merged};
 use super::view;
 use super::watch::Watch;
@@ -29,7 +29,7 @@ use netsplit_parts::durable::Durable;
 use netsplit_parts::host::Envelope;
 
 /// The delivery timeout for background messages (ns).
-const BACKGROUND: Nanos = 5 * SECOND;
+const BACKGROUND_TIMEOUT: Nanos = 5 * SECOND;
 
 /// A node's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -52,34 +52,58 @@ pub enum Timer {
 
 /// An action that waits for pending writes.
 #[derive(Clone, Debug)]
-pub enum Then {
+pub enum AfterSync {
     /// Send a message.
-    Say(NodeId, Dynamo),
+    Send(NodeId, Dynamo),
     /// Count this node's own response to a get that it coordinates.
-    Heard(u64, Versions),
+    CountOwnResponse(u64, Versions),
     /// Send a put to the other replicas.
-    Spread(u64),
+    Replicate(u64),
     /// Do nothing.
-    Rest,
+    Nothing,
+}
+
+/// A put that reached W nodes.
+#[derive(Clone, Debug)]
+pub struct AckedPut {
+    pub key: u64,
+    pub version: Version,
+    /// Whether the quorum had only home replicas.
+    pub is_strict: bool,
+}
+
+/// A get that R nodes responded to.
+#[derive(Clone, Debug)]
+pub struct AnsweredGet {
+    pub id: u64,
+    pub key: u64,
+    pub versions: Versions,
+    /// Whether the quorum had only home replicas.
+    pub is_strict: bool,
+}
+
+/// A hinted replica that was deleted after its handoff.
+#[derive(Clone, Debug)]
+pub struct DeletedHint {
+    pub recipient: u32,
+    pub key: u64,
+    pub versions: Versions,
 }
 
 /// The effects of the latest event, for the invariant checker.
 #[derive(Clone, Debug, Default)]
-pub struct Done {
+pub struct Effects {
     /// The keys whose versions changed, with their previous versions.
     pub changed: Vec<(u64, Versions)>,
     /// The key and version that it created as a coordinator.
-    pub made: Option<(u64, Version)>,
-    /// A version that reached W nodes, and whether the quorum was strict (home replicas only).
-    pub stored: Option<(u64, Version, bool)>,
+    pub created_version: Option<(u64, Version)>,
+    pub acked_put: Option<AckedPut>,
     /// The id and key of a get that it began.
-    pub begun: Option<(u64, u64)>,
-    /// A get that it answered: id, key, versions, and whether the quorum was strict.
-    pub got: Option<(u64, u64, Versions, bool)>,
-    /// The hinted replicas that it deleted: recipient, key and versions.
-    pub handed: Vec<(u32, u64, Versions)>,
+    pub started_get: Option<(u64, u64)>,
+    pub answered_get: Option<AnsweredGet>,
+    pub deleted_hints: Vec<DeletedHint>,
     /// The key and item of a client's request to remove an item.
-    pub removes: Option<(u64, u64)>,
+    pub removed_item: Option<(u64, u64)>,
     /// Whether the node has just started.
     pub started: bool,
 }
@@ -95,92 +119,89 @@ pub struct Server {
     pub guest: Option<u32>,
     /// The in-memory state, including writes that have not reached the disk.
     pub store: Store,
-    pub(super) disk: Durable<Then, Change>,
+    pub(super) disk: Durable<AfterSync, StoreWrite>,
     /// Writes that are only in the memory of the process so far (section 6.1).
-    buffer: Vec<Change>,
+    buffer: Vec<StoreWrite>,
     /// The ring according to its membership history.
     pub ring: Arc<Ring>,
     /// The nodes that it has marked as failed.
     pub suspects: Set<u32>,
     /// The requests that it coordinates or has forwarded.
-    pub open: Map<u64, Open>,
-    pub(super) steps: u64,
-    pub(super) late: Deadlines,
+    pub open: Map<u64, PendingRequest>,
+    pub(super) last_operation_number: u64,
+    pub(super) deadlines: Deadlines,
     /// The client library's cart operations in progress.
-    pub errands: Map<u64, Errand>,
+    pub errands: Map<u64, CartOperation>,
     /// The state of partition transfers.
-    pub(super) moves: Moves,
-    pub(super) trees: Trees,
-    /// The number of gossip rounds so far.
-    pub(super) rounds: u64,
-    /// The number of gets that found siblings. `repaired` counts read repairs, and `synced` anti-entropy
-    /// repairs.
-    pub(super) diverged: u64,
-    pub(super) repaired: u64,
-    pub(super) synced: u64,
+    pub(super) transfers: Transfers,
+    pub(super) anti_entropy: AntiEntropy,
+    pub(super) gossip_rounds: u64,
+    pub(super) gets_with_siblings: u64,
+    pub(super) read_repairs: u64,
+    pub(super) anti_entropy_repairs: u64,
     /// The number of requests coordinated since the last start.
-    pub(super) served: u64,
-    pub(super) done: Done,
+    pub(super) coordinated_requests: u64,
+    pub(super) effects: Effects,
     pub(super) recent: DisplayOnly<Recent>,
 }
 
 impl Server {
-    /// Creates a node with an empty store, or a client library if `guest` is set.
+    /// Creates a node with an empty store, or a client library if `client_index` is set.
     #[must_use]
     pub fn new(
         plan: Arc<Plan>,
         config: Arc<Config>,
         ring: Arc<Ring>,
         me: NodeId,
-        guest: Option<u32>,
+        client_index: Option<u32>,
     ) -> Self {
         Self {
             plan,
             config,
             me,
-            guest,
+            guest: client_index,
             store: Store::default(),
             disk: Durable::default(),
             buffer: Vec::new(),
             ring,
             suspects: Set::new(),
             open: Map::new(),
-            steps: 0,
-            late: Deadlines::default(),
+            last_operation_number: 0,
+            deadlines: Deadlines::default(),
             errands: Map::new(),
-            moves: Moves::default(),
-            trees: Trees::default(),
-            rounds: 0,
-            diverged: 0,
-            repaired: 0,
-            synced: 0,
-            served: 0,
-            done: Done::default(),
+            transfers: Transfers::default(),
+            anti_entropy: AntiEntropy::default(),
+            gossip_rounds: 0,
+            gets_with_siblings: 0,
+            read_repairs: 0,
+            anti_entropy_repairs: 0,
+            coordinated_requests: 0,
+            effects: Effects::default(),
             recent: DisplayOnly::default(),
         }
     }
 
     /// Returns an operation id that is unique on this node, even across restarts.
-    pub(super) fn number(&mut self, ctx: &Ctx<'_, Self>) -> u64 {
-        self.steps += 1;
-        u64::from(ctx.incarnation()) << 32 | self.steps
+    pub(super) fn next_operation_id(&mut self, ctx: &Ctx<'_, Self>) -> u64 {
+        self.last_operation_number += 1;
+        u64::from(ctx.incarnation()) << 32 | self.last_operation_number
     }
 
     /// All local versions of an object, including hinted replicas.
     #[must_use]
-    pub fn known(&self, key: u64) -> Versions {
+    pub fn local_versions(&self, key: u64) -> Versions {
         let hints = self.store.hints.iter().filter(|((_, hinted), _)| *hinted == key);
-        let how = self.plan.config.versioning;
-        hints.fold(self.store.versions(key), |all, (_, versions)| merged(&all, versions, how))
+        let versioning = self.plan.config.versioning;
+        hints.fold(self.store.versions(key), |all, (_, versions)| merged(&all, versions, versioning))
     }
 
     /// The partition of an object.
     pub(super) fn partition(&self, key: u64) -> u32 {
-        self.ring.partition(place(key))
+        self.ring.partition(ring_position(key))
     }
 
     /// Applies a change in memory, and writes it to the disk or to the buffer.
-    pub(super) fn change(&mut self, change: Change, ctx: &mut Ctx<'_, Self>) {
+    pub(super) fn write(&mut self, change: StoreWrite, ctx: &mut Ctx<'_, Self>) {
         self.store.apply(change.clone());
         match self.config.storage {
             _ if self.guest.is_some() => {}
@@ -190,79 +211,83 @@ impl Server {
     }
 
     /// Merges versions into the store, or into a hinted replica. Returns whether anything changed.
-    pub(super) fn keep(
+    pub(super) fn store_versions(
         &mut self,
         hint: Option<u32>,
         key: u64,
         versions: &Versions,
         ctx: &mut Ctx<'_, Self>,
     ) -> bool {
-        let how = self.plan.config.versioning;
+        let versioning = self.plan.config.versioning;
         let Some(home) = hint.filter(|home| *home != self.me.0) else {
             let old = self.store.versions(key);
-            let new = merged(&old, versions, how);
+            let new = merged(&old, versions, versioning);
             self.recent.0.record_merge(key, [&old, versions], &new);
             if new == old {
                 return false;
             }
-            self.done.changed.push((key, old));
-            self.change(Change::Object(key, new), ctx);
+            self.effects.changed.push((key, old));
+            self.write(StoreWrite::Object(key, new), ctx);
             return true;
         };
         let old = self.store.hints.get(&(home, key)).cloned().unwrap_or_default();
-        let new = merged(&old, versions, how);
+        let new = merged(&old, versions, versioning);
         let changed = new != old;
         if changed {
-            self.change(Change::Hinted(home, key, new), ctx);
+            self.write(StoreWrite::Hinted(home, key, new), ctx);
         }
         changed
     }
 
-    /// Runs `then` once earlier writes are durable, or immediately with buffered storage. A version must stay
+    /// Runs `action` once earlier writes are durable, or immediately with buffered storage. A version must stay
     /// hidden until then, because a crash could undo it and its pair would be reused.
-    pub(super) fn confirm(&mut self, then: Then, durable: bool, ctx: &mut Ctx<'_, Self>) {
-        let waits = durable || self.config.storage == Storage::Durable || self.disk.refused_writes() > 0;
-        if waits {
+    pub(super) fn after_sync(&mut self, action: AfterSync, durable: bool, ctx: &mut Ctx<'_, Self>) {
+        let needs_sync = durable || self.config.storage == Storage::Durable || self.disk.refused_writes() > 0;
+        if needs_sync {
             for change in std::mem::take(&mut self.buffer) {
                 self.disk.write(change, ctx);
             }
         }
-        let then = if waits { self.disk.when_durable(then, ctx) } else { Some(then) };
-        if let Some(then) = then {
-            self.go_on(then, ctx);
+        let action = if needs_sync { self.disk.when_durable(action, ctx) } else { Some(action) };
+        if let Some(action) = action {
+            self.run_after_sync(action, ctx);
         }
     }
 
-    fn go_on(&mut self, then: Then, ctx: &mut Ctx<'_, Self>) {
-        match then {
-            Then::Say(to, message) => self.say(to, message, ctx),
-            Then::Heard(id, versions) => self.heard(self.me, id, versions, ctx),
-            Then::Spread(id) => self.spread(id, ctx),
-            Then::Rest => {}
+    fn run_after_sync(&mut self, action: AfterSync, ctx: &mut Ctx<'_, Self>) {
+        match action {
+            AfterSync::Send(to, message) => self.send(to, message, ctx),
+            AfterSync::CountOwnResponse(id, versions) => {
+                self.handle_read_response(self.me, id, versions, ctx)
+            }
+            AfterSync::Replicate(id) => self.replicate(id, ctx),
+            AfterSync::Nothing => {}
         }
     }
 
     /// Sends a message that is dropped if it times out in transit. A message to this node is handled
     /// directly.
-    pub(super) fn say(&mut self, to: NodeId, message: Dynamo, ctx: &mut Ctx<'_, Self>) {
+    pub(super) fn send(&mut self, to: NodeId, message: Dynamo, ctx: &mut Ctx<'_, Self>) {
         if to == self.me {
             return self.handle(to, message, ctx);
         }
-        let patience = self.config.patience;
-        let span = match message {
-            Dynamo::Read(..) | Dynamo::Versions(..) | Dynamo::Write { .. } | Dynamo::Written(_) => patience,
-            Dynamo::Retry | Dynamo::Alive => patience,
-            Dynamo::Get(..) | Dynamo::Got(..) | Dynamo::Put(..) | Dynamo::Stored(..) => {
-                patience.saturating_mul(3)
+        let request_timeout = self.config.patience;
+        let timeout = match message {
+            Dynamo::Read(..) | Dynamo::Versions(..) | Dynamo::Write { .. } | Dynamo::Written(_) => {
+                request_timeout
             }
-            _ => BACKGROUND.max(patience),
+            Dynamo::Retry | Dynamo::Alive => request_timeout,
+            Dynamo::Get(..) | Dynamo::Got(..) | Dynamo::Put(..) | Dynamo::Stored(..) => {
+                request_timeout.saturating_mul(3)
+            }
+            _ => BACKGROUND_TIMEOUT.max(request_timeout),
         };
-        ctx.send_within(to, Envelope::Server(message), span);
+        ctx.send_within(to, Envelope::Server(message), timeout);
     }
 
     /// Whether a node is considered healthy.
     #[must_use]
-    pub fn is_well(&self, node: u32) -> bool {
+    pub fn is_healthy(&self, node: u32) -> bool {
         !self.suspects.contains(&node)
     }
 
@@ -275,7 +300,7 @@ impl Server {
             ctx.notable(|| Text::new("dynamo-suspects").with("node", node));
         } else {
             // The client's membership list may be stale.
-            self.gossips(ctx);
+            self.gossip(ctx);
         }
         if self.suspects.len() == 1 {
             ctx.set_timer(SECOND, Timer::Retry);
@@ -283,7 +308,7 @@ impl Server {
     }
 
     /// Marks a node as healthy because a message from it has arrived.
-    fn hears(&mut self, node: NodeId, ctx: &mut Ctx<'_, Self>) {
+    fn mark_healthy(&mut self, node: NodeId, ctx: &mut Ctx<'_, Self>) {
         if self.suspects.remove(&node.0).is_some() && self.guest.is_none() {
             ctx.notable(|| Text::new("dynamo-back").with("node", node));
         }
@@ -291,54 +316,60 @@ impl Server {
 
     fn handle(&mut self, from: NodeId, message: Dynamo, ctx: &mut Ctx<'_, Self>) {
         match message {
-            Dynamo::Connected(request) => self.errand(request, Some(from), ctx),
-            Dynamo::Get(tag, key, sent_on) => {
-                self.ask((from, tag), key, super::message::Ask::Get, sent_on, ctx);
+            Dynamo::Connected(request) => self.start_cart_operation(request, Some(from), ctx),
+            Dynamo::Get(tag, key, is_forwarded) => {
+                self.coordinate((from, tag), key, super::message::ObjectRequest::Get, is_forwarded, ctx);
             }
-            Dynamo::Put(tag, key, put, sent_on) => self.ask((from, tag), key, put, sent_on, ctx),
-            Dynamo::Got(tag, found) => self.got(tag, found, ctx),
-            Dynamo::Stored(tag, fate) => self.stored(tag, fate, ctx),
+            Dynamo::Put(tag, key, put, is_forwarded) => {
+                self.coordinate((from, tag), key, put, is_forwarded, ctx)
+            }
+            Dynamo::Got(tag, result) => self.handle_get_response(tag, result, ctx),
+            Dynamo::Stored(tag, outcome) => self.handle_put_response(tag, outcome, ctx),
             Dynamo::Read(id, key) => {
-                let versions = self.known(key);
-                self.confirm(Then::Say(from, Dynamo::Versions(id, versions)), false, ctx);
+                let versions = self.local_versions(key);
+                self.after_sync(AfterSync::Send(from, Dynamo::Versions(id, versions)), false, ctx);
             }
-            Dynamo::Versions(id, versions) => self.heard(from, id, versions, ctx),
+            Dynamo::Versions(id, versions) => self.handle_read_response(from, id, versions, ctx),
             Dynamo::Write { id, key, versions, hint, durable } => {
-                self.keep(hint, key, &versions, ctx);
+                self.store_versions(hint, key, &versions, ctx);
                 if let Some(home) = hint {
-                    ctx.note(|| view::about("dynamo-stands-in", key).with("node", NodeId(home)));
+                    ctx.note(|| view::cart_text("dynamo-stands-in", key).with("node", NodeId(home)));
                 }
-                self.confirm(Then::Say(from, Dynamo::Written(id)), durable, ctx);
+                self.after_sync(AfterSync::Send(from, Dynamo::Written(id)), durable, ctx);
             }
-            Dynamo::Written(id) => self.written(from, id, ctx),
+            Dynamo::Written(id) => self.handle_write_ack(from, id, ctx),
             Dynamo::Repair(key, versions) => {
-                self.keep_repair((from, RepairKind::ReadRepair), key, &versions, ctx);
-                self.confirm(Then::Rest, false, ctx);
+                self.store_repair((from, RepairKind::ReadRepair), key, &versions, ctx);
+                self.after_sync(AfterSync::Nothing, false, ctx);
             }
-            Dynamo::Retry => self.say(from, Dynamo::Alive, ctx),
-            Dynamo::Alive => self.hand_over(from.0, ctx),
+            Dynamo::Retry => self.send(from, Dynamo::Alive, ctx),
+            Dynamo::Alive => self.send_hints(from.0, ctx),
             Dynamo::Handoff(key, versions) => {
                 let digest = super::version::digest_of(&versions);
-                self.keep_repair((from, RepairKind::Handoff), key, &versions, ctx);
-                self.confirm(Then::Say(from, Dynamo::Taken(key, digest)), true, ctx);
+                self.store_repair((from, RepairKind::Handoff), key, &versions, ctx);
+                self.after_sync(AfterSync::Send(from, Dynamo::Taken(key, digest)), true, ctx);
             }
-            Dynamo::Taken(key, digest) => self.taken(from, key, digest, ctx),
+            Dynamo::Taken(key, digest) => self.handle_handoff_ack(from, key, digest, ctx),
             Dynamo::Gossip(digest) => self.compare_history(from, digest, ctx),
-            Dynamo::History(history, wants) => self.learn(from, &history, wants, ctx),
-            Dynamo::Tree(level, nodes) => self.descend(from, level, &nodes, ctx),
-            Dynamo::Leaves(parts, keys) => self.leaves(from, &parts, &keys, ctx),
+            Dynamo::History(history, wants_reply) => self.merge_history(from, &history, wants_reply, ctx),
+            Dynamo::Tree(level, nodes) => self.compare_tree_level(from, level, &nodes, ctx),
+            Dynamo::Leaves(leaves, keys) => self.compare_leaves(from, &leaves, &keys, ctx),
             Dynamo::Sync(objects, wanted) => self.synchronize(from, &objects, &wanted, ctx),
-            Dynamo::Offer(partition, keys) => self.offered(from, partition, &keys, ctx),
-            Dynamo::Confirm(partition, of, keys) => self.confirmed(from, partition, of, &keys, ctx),
-            Dynamo::Transfer(partition, of, objects) => {
-                self.transferred(from, partition, of, &objects, ctx);
+            Dynamo::Offer(partition, keys) => self.handle_offer(from, partition, &keys, ctx),
+            Dynamo::Confirm(partition, offer_digest, keys) => {
+                self.handle_transfer_request(from, partition, offer_digest, &keys, ctx)
             }
-            Dynamo::Received(partition, of) => self.moves.has(partition, from.0, of),
+            Dynamo::Transfer(partition, offer_digest, objects) => {
+                self.handle_transfer(from, partition, offer_digest, &objects, ctx);
+            }
+            Dynamo::Received(partition, offer_digest) => {
+                self.transfers.record_confirmed(partition, from.0, offer_digest)
+            }
         }
     }
 
-    fn wake(&mut self, ctx: &mut Ctx<'_, Self>) {
-        self.done = Done::default();
+    fn begin_event(&mut self, ctx: &mut Ctx<'_, Self>) {
+        self.effects = Effects::default();
         self.disk.retry(ctx);
     }
 }
@@ -351,12 +382,12 @@ impl Node for Server {
 
     fn start(&mut self, disk: &Store, ctx: &mut Ctx<'_, Self>) {
         self.recall(disk);
-        self.done.started = true;
+        self.effects.started = true;
         if self.guest.is_some() {
             self.me = ctx.me();
             self.guest = Some(self.me.0 - self.plan.zones.len() as u32);
         }
-        self.enter(ctx);
+        self.start_background_tasks(ctx);
     }
 
     fn recall(&mut self, disk: &Store) -> bool {
@@ -368,18 +399,18 @@ impl Node for Server {
     }
 
     fn receive(&mut self, from: NodeId, message: Envelope<Dynamo>, ctx: &mut Ctx<'_, Self>) {
-        self.wake(ctx);
+        self.begin_event(ctx);
         if from != self.me {
-            self.hears(from, ctx);
+            self.mark_healthy(from, ctx);
         }
         match message {
             Envelope::Client(ClientMessage::Request(request)) if self.guest.is_some() => {
-                self.errand(request, None, ctx);
+                self.start_cart_operation(request, None, ctx);
             }
             // A scripted request addressed to this node. The cart logic is in the client library, so pass it
             // back.
             Envelope::Client(ClientMessage::Request(request)) => {
-                self.say(request.client, Dynamo::Connected(request), ctx);
+                self.send(request.client, Dynamo::Connected(request), ctx);
             }
             Envelope::Client(_) => {}
             Envelope::Server(message) => self.handle(from, message, ctx),
@@ -387,21 +418,21 @@ impl Node for Server {
     }
 
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Self>) {
-        self.wake(ctx);
+        self.begin_event(ctx);
         match timer {
-            Timer::Late => self.overdue(ctx),
-            Timer::Silent(id, step) => self.unanswered(id, step, ctx),
+            Timer::Late => self.handle_deadlines(ctx),
+            Timer::Silent(id, step) => self.on_cart_timeout(id, step, ctx),
             Timer::Retry => {
                 let suspects: Vec<u32> = self.suspects.keys().copied().collect();
                 for node in &suspects {
-                    self.say(NodeId(*node), Dynamo::Retry, ctx);
+                    self.send(NodeId(*node), Dynamo::Retry, ctx);
                 }
                 if !suspects.is_empty() {
                     ctx.set_timer(SECOND, Timer::Retry);
                 }
             }
             Timer::Gossip => {
-                self.gossips(ctx);
+                self.gossip(ctx);
                 ctx.set_timer(self.gossip_interval(), Timer::Gossip);
             }
             Timer::Scan => {
@@ -409,34 +440,34 @@ impl Node for Server {
                 ctx.set_timer(SECOND, Timer::Scan);
             }
             Timer::Tree => {
-                self.compare(ctx);
+                self.start_anti_entropy(ctx);
                 ctx.set_timer(self.config.interval, Timer::Tree);
             }
             Timer::Flush => {
-                self.confirm(Then::Rest, true, ctx);
+                self.after_sync(AfterSync::Nothing, true, ctx);
                 ctx.set_timer(SECOND, Timer::Flush);
             }
         }
     }
 
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Self>) {
-        self.wake(ctx);
-        for then in self.disk.synced(ticket) {
-            self.go_on(then, ctx);
+        self.begin_event(ctx);
+        for action in self.disk.synced(ticket) {
+            self.run_after_sync(action, ctx);
         }
     }
 
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Self>) {
-        self.wake(ctx);
-        self.lost(peer, ctx);
+        self.begin_event(ctx);
+        self.on_connection_lost(peer, ctx);
     }
 
     fn act(&mut self, action: &Action, ctx: &mut Ctx<'_, Self>) -> bool {
-        self.wake(ctx);
+        self.begin_event(ctx);
         match action.id.as_str() {
             _ if action.node != Some(self.me) || self.guest.is_some() => false,
-            "decommission" => self.issue(false, ctx),
-            "join" => self.issue(true, ctx),
+            "decommission" => self.issue_membership_change(false, ctx),
+            "join" => self.issue_membership_change(true, ctx),
             _ => false,
         }
     }
@@ -448,9 +479,15 @@ impl Node for Server {
     fn digest(&self) -> u64 {
         let open = self.open.keys().chain(self.errands.keys()).copied();
         let suspects = self.suspects.keys().map(|node| u64::from(*node));
-        let counts = [self.steps, self.rounds, self.diverged, self.repaired, self.synced];
+        let counts = [
+            self.last_operation_number,
+            self.gossip_rounds,
+            self.gets_with_siblings,
+            self.read_repairs,
+            self.anti_entropy_repairs,
+        ];
         let digest = Digest::new().add(self.store.digest()).all(open).all(suspects).all(counts);
-        digest.add(digest::of(&[self.served, self.moves.digest()])).end()
+        digest.add(digest::of(&[self.coordinated_requests, self.transfers.digest()])).end()
     }
 
     fn buffered_writes(&self) -> u64 {
@@ -458,12 +495,12 @@ impl Node for Server {
     }
 
     fn heap(&self) -> usize {
-        let open = self.open.len() * (size_of::<(u64, Open)>() + 128);
-        let buffer = self.buffer.len() * size_of::<Change>();
-        self.store.heap() + buffer + open + self.errands.len() * size_of::<(u64, Errand)>() + 1_024
+        let open = self.open.len() * (size_of::<(u64, PendingRequest)>() + 128);
+        let buffer = self.buffer.len() * size_of::<StoreWrite>();
+        self.store.heap() + buffer + open + self.errands.len() * size_of::<(u64, CartOperation)>() + 1_024
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::node(self, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        view::node_view(self, status, detail)
     }
 }

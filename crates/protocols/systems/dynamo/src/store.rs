@@ -6,12 +6,12 @@ use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::node::Storage;
 use netsplit_sim::small::Map;
 
-use super::ring::{Issue, place};
+use super::ring::{MembershipChange, ring_position};
 use super::version::{Versions, digest_of};
 
 /// A stored object.
 #[derive(Clone, Debug)]
-pub struct Held {
+pub struct StoredObject {
     /// Its position on the ring.
     pub place: u64,
     /// Its versions.
@@ -20,7 +20,7 @@ pub struct Held {
 
 /// A disk write. It replaces all versions of an object, and an empty list deletes the object.
 #[derive(Clone, Debug)]
-pub enum Change {
+pub enum StoreWrite {
     /// Sets the versions of a key in the local store.
     Object(u64, Versions),
     /// Sets a hinted replica: intended node, key and versions.
@@ -28,7 +28,7 @@ pub enum Change {
     /// Records the last pair that this node assigned: key, birth and counter.
     Gave(u64, u32, u32),
     /// Records a membership change.
-    Issue(Issue),
+    Issue(MembershipChange),
     /// Records the incarnation that started with an empty disk.
     Born(u32),
 }
@@ -37,47 +37,48 @@ pub enum Change {
 #[derive(Clone, Debug, Default)]
 pub struct Store {
     /// Objects by their keys.
-    pub objects: Map<u64, Held>,
+    pub objects: Map<u64, StoredObject>,
     /// Hinted replicas, by intended node and key.
     pub hints: Map<(u32, u64), Versions>,
     /// The birth and counter of the last pair that this node assigned, by key.
     pub gave: Map<u64, (u32, u32)>,
     /// The membership changes, in order of issue time.
-    pub history: Vec<Issue>,
+    pub history: Vec<MembershipChange>,
     /// The incarnation that started with an empty disk.
     pub born: Option<u32>,
 }
 
 impl Storage for Store {
-    type Write = Change;
+    type Write = StoreWrite;
 
-    fn apply(&mut self, write: Change) {
+    fn apply(&mut self, write: StoreWrite) {
         match write {
-            Change::Object(key, versions) if versions.is_empty() => {
+            StoreWrite::Object(key, versions) if versions.is_empty() => {
                 self.objects.remove(&key);
             }
-            Change::Object(key, versions) => {
-                let held = self
-                    .objects
-                    .get_or_insert_with(key, || Held { place: place(key), versions: Versions::default() });
-                held.versions = versions;
+            StoreWrite::Object(key, versions) => {
+                let object = self.objects.get_or_insert_with(key, || StoredObject {
+                    place: ring_position(key),
+                    versions: Versions::default(),
+                });
+                object.versions = versions;
             }
-            Change::Hinted(home, key, versions) if versions.is_empty() => {
+            StoreWrite::Hinted(home, key, versions) if versions.is_empty() => {
                 self.hints.remove(&(home, key));
             }
-            Change::Hinted(home, key, versions) => {
+            StoreWrite::Hinted(home, key, versions) => {
                 self.hints.insert((home, key), versions);
             }
-            Change::Gave(key, birth, counter) => {
+            StoreWrite::Gave(key, birth, counter) => {
                 self.gave.insert(key, (birth, counter));
             }
-            Change::Issue(issue) => {
-                let at = self.history.partition_point(|known| *known < issue);
-                if self.history.get(at) != Some(&issue) {
-                    self.history.insert(at, issue);
+            StoreWrite::Issue(change) => {
+                let index = self.history.partition_point(|earlier| *earlier < change);
+                if self.history.get(index) != Some(&change) {
+                    self.history.insert(index, change);
                 }
             }
-            Change::Born(life) => self.born = Some(life),
+            StoreWrite::Born(incarnation) => self.born = Some(incarnation),
         }
     }
 }
@@ -86,14 +87,16 @@ impl Store {
     /// An object's versions, excluding hinted replicas.
     #[must_use]
     pub fn versions(&self, key: u64) -> Versions {
-        self.objects.get(&key).map_or_else(Versions::default, |held| Arc::clone(&held.versions))
+        self.objects.get(&key).map_or_else(Versions::default, |object| Arc::clone(&object.versions))
     }
 
     /// Digest of the whole state.
     #[must_use]
     pub fn digest(&self) -> u64 {
-        let objects = self.objects.iter().map(|(key, held)| digest::of(&[*key, digest_of(&held.versions)]));
-        let hints = self.hints.iter().map(|(of, versions)| digest::hashed(of) ^ digest_of(versions));
+        let objects =
+            self.objects.iter().map(|(key, object)| digest::of(&[*key, digest_of(&object.versions)]));
+        let hints =
+            self.hints.iter().map(|(hint_key, versions)| digest::hashed(hint_key) ^ digest_of(versions));
         let history = self.history.iter().map(digest::hashed);
         Digest::new().all(objects).all(hints).all(history).add(self.gave.len() as u64).end()
     }
@@ -101,9 +104,9 @@ impl Store {
     /// The approximate size of a clone, in bytes. Versions are shared, so they don't count.
     #[must_use]
     pub fn heap(&self) -> usize {
-        self.objects.len() * size_of::<(u64, Held)>()
+        self.objects.len() * size_of::<(u64, StoredObject)>()
             + self.hints.len() * size_of::<((u32, u64), Versions)>()
             + self.gave.len() * size_of::<(u64, (u32, u32))>()
-            + self.history.len() * size_of::<Issue>()
+            + self.history.len() * size_of::<MembershipChange>()
     }
 }

@@ -33,14 +33,14 @@ fn baseline() -> SetupBuilder {
         .spares(DYNAMO.spares)
 }
 
-fn calm(read_share: f64) -> Workload {
+fn one_request_per_second(read_share: f64) -> Workload {
     let think = Distribution::Constant(SECOND);
     Workload { clients: 1, arrivals: Arrivals::Closed, think, read_share, keys: 1, ..Workload::default() }
 }
 
 /// A workload with scripted operations only.
-fn silent(clients: u32) -> Workload {
-    Workload { clients, start: 3600 * SECOND, timeout: 5 * SECOND, ..calm(0.0) }
+fn scripted_only(clients: u32) -> Workload {
+    Workload { clients, start: 3600 * SECOND, timeout: 5 * SECOND, ..one_request_per_second(0.0) }
 }
 
 fn server(sim: &Cluster<Hosted<Server>>, node: u32) -> &Server {
@@ -50,84 +50,88 @@ fn server(sim: &Cluster<Hosted<Server>>, node: u32) -> &Server {
 /// The home replicas of k0, in preference order.
 fn homes(sim: &Cluster<Hosted<Server>>) -> Vec<u32> {
     let ring = &server(sim, 0).ring;
-    ring.homes(ring.partition(place(0))).to_vec()
+    ring.homes(ring.partition(ring_position(0))).to_vec()
 }
 
 /// The items of k0 at a node.
-fn held(sim: &Cluster<Hosted<Server>>, node: u32) -> Vec<u64> {
+fn items_on(sim: &Cluster<Hosted<Server>>, node: u32) -> Vec<u64> {
     union(&server(sim, node).store.versions(0))
 }
 
 /// A scripted operation on k0, optionally sent to a specific node.
-fn asks(client: u32, function: Function, value: u64, whom: Option<u32>) -> Action {
-    let whom = whom.map_or(0, |node| u64::from(node) + 1);
+fn cart_operation(client: u32, function: Function, value: u64, target: Option<u32>) -> Action {
+    let target = target.map_or(0, |node| u64::from(node) + 1);
     let node = Some(NodeId(NODES + DYNAMO.spares + client));
-    Action { id: "operation".to_owned(), node, args: vec![function as u64, 0, value, 0, whom] }
+    Action { id: "operation".to_owned(), node, args: vec![function as u64, 0, value, 0, target] }
 }
 
 /// A version made by this node with this context.
-fn made(node: u32, context: &Clock) -> Version {
-    let name = Name { node, birth: 0 };
-    let own = Pair { name, counter: version::counted(context, name) + 1, time: 0 };
+fn new_version(node: u32, context: &Clock) -> Version {
+    let name = WriterId { node, birth: 0 };
+    let own = ClockEntry { name, counter: version::counter_of(context, name) + 1, time: 0 };
     Version { own, past: Arc::clone(context), items: Arc::new([]) }
 }
 
 #[test]
 fn versions_evolve_as_in_the_papers_third_figure() {
-    for how in [Versioning::Dots, Versioning::Clocks] {
-        let of = |versions: &[&Version]| -> Versions { versions.iter().copied().cloned().collect() };
+    for versioning in [Versioning::Dots, Versioning::Clocks] {
+        let versions_of = |versions: &[&Version]| -> Versions { versions.iter().copied().cloned().collect() };
         let (x, y, z) = (0, 1, 2);
-        let d1 = made(x, &context(&[]));
-        let d2 = made(x, &context(from_ref(&d1)));
-        let d3 = made(y, &context(from_ref(&d2)));
-        let d4 = made(z, &context(from_ref(&d2)));
-        assert_eq!([&d1, &d2, &d3, &d4].map(told), ["n1:1", "n1:2", "n1:2 n2:1", "n1:2 n3:1"]);
+        let d1 = new_version(x, &context(&[]));
+        let d2 = new_version(x, &context(from_ref(&d1)));
+        let d3 = new_version(y, &context(from_ref(&d2)));
+        let d4 = new_version(z, &context(from_ref(&d2)));
+        assert_eq!([&d1, &d2, &d3, &d4].map(format_clock), ["n1:1", "n1:2", "n1:2 n2:1", "n1:2 n3:1"]);
         // D4 supersedes D1 and D2, but is concurrent with D3.
-        assert_eq!(merged(&of(&[&d1]), &of(&[&d4]), how), of(&[&d4]));
-        assert_eq!(merged(&of(&[&d4]), &of(&[&d2]), how), of(&[&d4]));
-        let both = merged(&of(&[&d3]), &of(&[&d4]), how);
-        assert_eq!(both, of(&[&d3, &d4]));
-        let d5 = made(x, &context(&both));
-        assert_eq!(told(&d5), "n1:3 n2:1 n3:1");
-        assert_eq!(merged(&both, &of(&[&d5]), how), of(&[&d5]));
+        assert_eq!(merged(&versions_of(&[&d1]), &versions_of(&[&d4]), versioning), versions_of(&[&d4]));
+        assert_eq!(merged(&versions_of(&[&d4]), &versions_of(&[&d2]), versioning), versions_of(&[&d4]));
+        let both = merged(&versions_of(&[&d3]), &versions_of(&[&d4]), versioning);
+        assert_eq!(both, versions_of(&[&d3, &d4]));
+        let d5 = new_version(x, &context(&both));
+        assert_eq!(format_clock(&d5), "n1:3 n2:1 n3:1");
+        assert_eq!(merged(&both, &versions_of(&[&d5]), versioning), versions_of(&[&d5]));
         // Two clients both update D1, through the same coordinator.
-        let mut other = made(x, &context(from_ref(&d1)));
+        let mut other = new_version(x, &context(from_ref(&d1)));
         other.own.counter = 3;
-        let left = merged(&of(&[&d2]), &of(&[&other]), how).len();
-        assert_eq!(left, if how == Versioning::Dots { 2 } else { 1 });
+        let left = merged(&versions_of(&[&d2]), &versions_of(&[&other]), versioning).len();
+        assert_eq!(left, if versioning == Versioning::Dots { 2 } else { 1 });
     }
 }
 
 #[test]
-fn truncated_clocks_merge_alike_in_either_order() {
-    let pair = |node| Pair { name: Name { node, birth: 0 }, counter: 1, time: 0 };
-    let version = |node, past: &[Pair]| Version { own: pair(node), past: past.into(), items: [].into() };
+fn merging_truncated_clocks_is_commutative() {
+    let entry = |node| ClockEntry { name: WriterId { node, birth: 0 }, counter: 1, time: 0 };
+    let version =
+        |node, past: &[ClockEntry]| Version { own: entry(node), past: past.into(), items: [].into() };
     // The third descends from the second, and its clock has lost the first.
-    let siblings: Versions = [version(0, &[]), version(2, &[pair(1)])].into();
-    let second: Versions = [version(1, &[pair(0)])].into();
+    let siblings: Versions = [version(0, &[]), version(2, &[entry(1)])].into();
+    let second: Versions = [version(1, &[entry(0)])].into();
     assert_eq!(merged(&siblings, &second, Versioning::Dots), siblings);
     assert_eq!(merged(&second, &siblings, Versioning::Dots), siblings);
 }
 
 #[test]
-fn the_oldest_pair_of_a_clock_goes_first() {
-    let pair =
-        |node: u32| Pair { name: Name { node, birth: 0 }, counter: 1, time: Nanos::from(node * 7 % 10) };
-    let ten: Clock = (0..10).map(pair).collect();
-    let left = cut(&ten, Name { node: 20, birth: 0 }, 10);
-    assert_eq!((left.len(), version::counted(&left, pair(0).name)), (9, 0));
-    assert_eq!(cut(&ten, pair(3).name, 10).len(), 10);
+fn truncation_drops_the_oldest_clock_entry() {
+    let entry = |node: u32| ClockEntry {
+        name: WriterId { node, birth: 0 },
+        counter: 1,
+        time: Nanos::from(node * 7 % 10),
+    };
+    let ten: Clock = (0..10).map(entry).collect();
+    let left = truncate_clock(&ten, WriterId { node: 20, birth: 0 }, 10);
+    assert_eq!((left.len(), version::counter_of(&left, entry(0).name)), (9, 0));
+    assert_eq!(truncate_clock(&ten, entry(3).name, 10).len(), 10);
 }
 
 #[test]
-fn each_node_has_as_many_tokens_whoever_joins_and_leaves() {
-    let setup = baseline().nodes(6).workload(silent(1)).build();
+fn tokens_stay_balanced_across_joins_and_leaves() {
+    let setup = baseline().nodes(6).workload(scripted_only(1)).build();
     let sim = engine::monitored(cluster(&setup));
     let plan = &server(&sim, 0).plan;
     let mut history = Vec::new();
     for (time, node, joins) in [(5, 6, true), (6, 7, true), (7, 2, false), (8, 6, false), (9, 2, true)] {
         let before = Ring::of(plan, &history);
-        history.push(Issue { time, node, joins });
+        history.push(MembershipChange { time, node, joins });
         let ring = Ring::of(plan, &history);
         let tokens: Vec<usize> = ring.members.iter().map(|node| ring.tokens(*node)).collect();
         let moved = before.owners.iter().zip(&ring.owners).filter(|(old, new)| old != new).count();
@@ -144,7 +148,7 @@ fn each_node_has_as_many_tokens_whoever_joins_and_leaves() {
 }
 
 /// A one-way delay that is different for each link.
-fn trip(from: u32, to: u32) -> Nanos {
+fn link_delay(from: u32, to: u32) -> Nanos {
     if from == to {
         return 0;
     }
@@ -158,15 +162,15 @@ fn nth(mut all: Vec<Nanos>, n: usize) -> Nanos {
 }
 
 #[test]
-fn requests_take_as_long_as_the_answers_that_they_need() {
+fn requests_take_as_long_as_their_quorum() {
     let client = NODES + DYNAMO.spares;
-    let both = |a: u32, b: u32| trip(a, b) + trip(b, a);
-    let (mut sent_on, mut cases) = (0, 0);
+    let round_trip = |a: u32, b: u32| link_delay(a, b) + link_delay(b, a);
+    let (mut forwarded_cases, mut cases) = (0, 0);
     for seed in 1..=4 {
         for (coordination, needs) in
             [("client", 1), ("client", 2), ("client", 3), ("server", 1), ("server", 2), ("server", 3)]
         {
-            for share in [0.0, 1.0] {
+            for read_share in [0.0, 1.0] {
                 let params = [
                     ("coordination", Value::Choice(coordination)),
                     ("affinity", Value::Bool(true)),
@@ -177,12 +181,12 @@ fn requests_take_as_long_as_the_answers_that_they_need() {
                 let mut setup = baseline()
                     .nodes(NODES)
                     .params(&params)
-                    .workload(Workload { stop: 18 * SECOND, ..calm(share) })
+                    .workload(Workload { stop: 18 * SECOND, ..one_request_per_second(read_share) })
                     .build();
                 setup.seed = seed;
                 for from in 0..=client {
                     for to in 0..=client {
-                        let latency = Distribution::Constant(trip(from, to));
+                        let latency = Distribution::Constant(link_delay(from, to));
                         setup.network.profiles.push(Profile::new(latency, Transport::Stream));
                         setup.network.by_link.insert((from, to), setup.network.profiles.len() as u16 - 1);
                     }
@@ -192,128 +196,144 @@ fn requests_take_as_long_as_the_answers_that_they_need() {
                 let homes = homes(&sim);
                 // The load balancer sends the first client to n1, which forwards the request unless it is a
                 // replica.
-                let own = coordination == "client";
+                let is_client_coordinated = coordination == "client";
                 let reader = match homes.contains(&0) {
-                    _ if own => client,
+                    _ if is_client_coordinated => client,
                     true => 0,
                     false => homes[0],
                 };
-                let answers: Vec<Nanos> = homes.iter().map(|home| both(reader, *home)).collect();
-                let writer = *homes.iter().min_by_key(|home| both(reader, **home)).expect("some");
+                let answers: Vec<Nanos> = homes.iter().map(|home| round_trip(reader, *home)).collect();
+                let writer = *homes.iter().min_by_key(|home| round_trip(reader, **home)).expect("some");
                 let others = homes.iter().filter(|home| **home != writer);
-                let written = others.map(|home| both(writer, *home) + SYNC).collect();
-                let way = if own { 0 } else { both(client, 0) + both(0, reader) };
-                let get = way + nth(answers, needs as usize);
-                let put =
-                    if own { both(client, writer) } else { way } + SYNC + nth(written, needs as usize - 1);
-                let took = if share > 0.5 { get } else { get + put };
-                let all = Summary::drain(&mut sim).completed;
-                assert!(all.len() > 12, "{all:?}");
+                let written = others.map(|home| round_trip(writer, *home) + SYNC).collect();
+                let routing_delay =
+                    if is_client_coordinated { 0 } else { round_trip(client, 0) + round_trip(0, reader) };
+                let get = routing_delay + nth(answers, needs as usize);
+                let put = if is_client_coordinated { round_trip(client, writer) } else { routing_delay }
+                    + SYNC
+                    + nth(written, needs as usize - 1);
+                let expected_latency = if read_share > 0.5 { get } else { get + put };
+                let completed = Summary::drain(&mut sim).completed;
+                assert!(completed.len() > 12, "{completed:?}");
                 let exact = |(_, outcome, time): &(Function, Outcome, Nanos)| {
-                    matches!(outcome, Outcome::Ok(_)) && *time == took
+                    matches!(outcome, Outcome::Ok(_)) && *time == expected_latency
                 };
-                assert!(all.iter().all(exact), "{coordination} {needs} {share}: {took}, {all:?}");
+                assert!(
+                    completed.iter().all(exact),
+                    "{coordination} {needs} {read_share}: {expected_latency}, {completed:?}"
+                );
                 // Count the messages to the load balancer's node, to the coordinator, and to the other
                 // replicas.
-                let on = usize::from(!own && reader != 0);
-                let asked = if own { 6 } else { 2 + 2 * on + 4 };
-                let told = if own { 2 + 4 } else { 2 + 2 * on + 4 };
-                let each = if share > 0.5 { asked } else { asked + told };
-                let first = REQUESTS.len()..REQUESTS.len() + 9;
-                let counts = |label: u8| first.contains(&usize::from(label));
+                let forwards = usize::from(!is_client_coordinated && reader != 0);
+                let get_messages = if is_client_coordinated { 6 } else { 2 + 2 * forwards + 4 };
+                let put_messages = if is_client_coordinated { 2 + 4 } else { 2 + 2 * forwards + 4 };
+                let messages_per_request =
+                    if read_share > 0.5 { get_messages } else { get_messages + put_messages };
+                let request_labels = REQUESTS.len()..REQUESTS.len() + 9;
+                let is_counted = |label: u8| request_labels.contains(&usize::from(label));
                 let trace = &sim.core().trace;
-                let arrived = trace.iter().filter(|it| it.kind == Kind::Arrive && counts(it.label)).count();
-                assert_eq!(arrived, all.len() * each, "{coordination} {needs} {share}");
-                (sent_on, cases) = (sent_on + on, cases + 1);
+                let arrived =
+                    trace.iter().filter(|it| it.kind == Kind::Arrive && is_counted(it.label)).count();
+                assert_eq!(
+                    arrived,
+                    completed.len() * messages_per_request,
+                    "{coordination} {needs} {read_share}"
+                );
+                (forwarded_cases, cases) = (forwarded_cases + forwards, cases + 1);
             }
         }
     }
-    println!("{cases} cases exact, {sent_on} of them with a node in between");
-    assert!(sent_on > 0);
+    println!("{cases} cases exact, {forwarded_cases} of them with a node in between");
+    assert!(forwarded_cases > 0);
 }
 
 /// Adds items 7 and 8. The cart's last replica misses item 8, because it is partitioned away from 2 s to 6 s.
-fn missed(params: &[ParamValue<'_>]) -> (Cluster<Hosted<Server>>, [u32; 3]) {
-    let mut sim =
-        engine::monitored(cluster(&baseline().nodes(NODES).params(params).workload(silent(1)).build()));
+fn cluster_with_stale_replica(params: &[ParamValue<'_>]) -> (Cluster<Hosted<Server>>, [u32; 3]) {
+    let mut sim = engine::monitored(cluster(
+        &baseline().nodes(NODES).params(params).workload(scripted_only(1)).build(),
+    ));
     let homes: [u32; 3] = homes(&sim).try_into().expect("three");
     sim.schedule_fault(faults::isolate(2 * SECOND, 4 * SECOND, &homes[2..]));
-    sim.schedule_action(SECOND, asks(0, Function::Add, 7, Some(homes[0])));
-    sim.schedule_action(3 * SECOND, asks(0, Function::Add, 8, Some(homes[0])));
+    sim.schedule_action(SECOND, cart_operation(0, Function::Add, 7, Some(homes[0])));
+    sim.schedule_action(3 * SECOND, cart_operation(0, Function::Add, 8, Some(homes[0])));
     sim.run(5 * SECOND, u64::MAX);
-    assert_eq!(homes.map(|node| held(&sim, node)), [vec![7, 8], vec![7, 8], vec![7]]);
+    assert_eq!(homes.map(|node| items_on(&sim, node)), [vec![7, 8], vec![7, 8], vec![7]]);
     (sim, homes)
 }
 
 #[test]
-fn each_way_of_repair_mends_alone_what_was_missed() {
-    const WAYS: [&str; 3] = ["hinted_handoff", "read_repair", "anti_entropy"];
-    for way in [None, Some("hinted_handoff"), Some("read_repair"), Some("anti_entropy")] {
+fn each_repair_mechanism_alone_updates_a_stale_replica() {
+    const MECHANISMS: [&str; 3] = ["hinted_handoff", "read_repair", "anti_entropy"];
+    for mechanism in [None, Some("hinted_handoff"), Some("read_repair"), Some("anti_entropy")] {
         let mut params = vec![("interval", Value::Duration(SECOND))];
-        params.extend(WAYS.map(|it| (it, Value::Bool(Some(it) == way))));
-        let (mut sim, homes) = missed(&params);
+        params.extend(MECHANISMS.map(|it| (it, Value::Bool(Some(it) == mechanism))));
+        let (mut sim, homes) = cluster_with_stale_replica(&params);
         let hints = |sim: &Cluster<Hosted<Server>>| -> usize {
             (0..NODES).map(|node| server(sim, node).store.hints.len()).sum()
         };
-        assert_eq!(hints(&sim), usize::from(way == Some("hinted_handoff")));
+        assert_eq!(hints(&sim), usize::from(mechanism == Some("hinted_handoff")));
         sim.run(9 * SECOND, u64::MAX);
-        let before = held(&sim, homes[2]);
-        sim.schedule_action(10 * SECOND, asks(0, Function::Poll, 0, Some(homes[0])));
+        let before = items_on(&sim, homes[2]);
+        sim.schedule_action(10 * SECOND, cart_operation(0, Function::Poll, 0, Some(homes[0])));
         sim.run(20 * SECOND, u64::MAX);
-        let mended = way.is_some();
-        assert_eq!(held(&sim, homes[2]) == [7, 8], mended, "{way:?}");
+        let is_repaired = mechanism.is_some();
+        assert_eq!(items_on(&sim, homes[2]) == [7, 8], is_repaired, "{mechanism:?}");
         // Only read repair has to wait for a read.
-        assert_eq!(before == [7, 8], mended && way != Some("read_repair"), "{way:?}");
-        let seen = Summary::drain(&mut sim);
-        assert!(seen.violations.is_empty() && hints(&sim) == 0, "{way:?}: {seen:?}");
-        assert_eq!(seen.notes.contains(&"dynamo-hands-over"), way == Some("hinted_handoff"));
-        let tree = (0..NODES).map(|node| &server(&sim, node).trees.branch).find(|tree| !tree.is_empty());
+        assert_eq!(before == [7, 8], is_repaired && mechanism != Some("read_repair"), "{mechanism:?}");
+        let summary = Summary::drain(&mut sim);
+        assert!(summary.violations.is_empty() && hints(&sim) == 0, "{mechanism:?}: {summary:?}");
+        assert_eq!(summary.notes.contains(&"dynamo-hands-over"), mechanism == Some("hinted_handoff"));
+        let tree =
+            (0..NODES).map(|node| &server(&sim, node).anti_entropy.branch).find(|tree| !tree.is_empty());
         let depth = tree.and_then(|tree| tree.last()).map(|leaf| (leaf.depth, leaf.label.clone()));
-        assert_eq!(depth, (way == Some("anti_entropy")).then(|| (4, "k0".to_owned())), "{way:?}");
+        assert_eq!(depth, (mechanism == Some("anti_entropy")).then(|| (4, "k0".to_owned())), "{mechanism:?}");
     }
 }
 
 #[test]
 fn an_added_item_stays_and_a_deleted_one_returns() {
-    for (versioning, remembers) in [("dots", false), ("dots", true), ("last_write", false)] {
-        let params = [("versioning", Value::Choice(versioning)), ("deletions", Value::Bool(remembers))];
-        let mut sim =
-            engine::monitored(cluster(&baseline().nodes(NODES).params(&params).workload(silent(3)).build()));
+    for (versioning, keeps_tombstones) in [("dots", false), ("dots", true), ("last_write", false)] {
+        let params =
+            [("versioning", Value::Choice(versioning)), ("deletions", Value::Bool(keeps_tombstones))];
+        let mut sim = engine::monitored(cluster(
+            &baseline().nodes(NODES).params(&params).workload(scripted_only(3)).build(),
+        ));
         let homes = homes(&sim);
         let others: Vec<u32> = (0..NODES).filter(|node| !homes[..2].contains(node)).collect();
-        sim.schedule_action(SECOND, asks(0, Function::Add, 7, Some(homes[0])));
-        sim.schedule_action(SECOND + SECOND / 2, asks(0, Function::Add, 8, Some(homes[0])));
+        sim.schedule_action(SECOND, cart_operation(0, Function::Add, 7, Some(homes[0])));
+        sim.schedule_action(SECOND + SECOND / 2, cart_operation(0, Function::Add, 8, Some(homes[0])));
         let clients = NODES + DYNAMO.spares;
         sim.schedule_fault(faults::isolate(2 * SECOND, 4 * SECOND, &[homes[0], homes[1], clients]));
         // One side of the partition deletes an item, and the other side adds one.
-        sim.schedule_action(3 * SECOND, asks(0, Function::Remove, 8, Some(homes[0])));
-        sim.schedule_action(4 * SECOND, asks(1, Function::Add, 9, Some(others[0])));
-        sim.schedule_action(9 * SECOND, asks(2, Function::Poll, 0, Some(homes[1])));
+        sim.schedule_action(3 * SECOND, cart_operation(0, Function::Remove, 8, Some(homes[0])));
+        sim.schedule_action(4 * SECOND, cart_operation(1, Function::Add, 9, Some(others[0])));
+        sim.schedule_action(9 * SECOND, cart_operation(2, Function::Poll, 0, Some(homes[1])));
         sim.run(12 * SECOND, u64::MAX);
-        let got: Vec<Vec<u64>> = homes.iter().map(|home| shown(&held(&sim, *home))).collect();
+        let carts: Vec<Vec<u64>> = homes.iter().map(|home| visible_items(&items_on(&sim, *home))).collect();
         // The later version still contains item 8, because its writer never saw the deletion.
-        let ends = if remembers { vec![7, 9] } else { vec![7, 8, 9] };
-        assert!(got.iter().all(|got| *got == ends), "{versioning} {remembers}: {got:?}");
-        let seen = Summary::drain(&mut sim);
-        println!("{versioning}: {got:?}, {:?}", seen.completed);
+        let expected = if keeps_tombstones { vec![7, 9] } else { vec![7, 8, 9] };
+        assert!(carts.iter().all(|carts| *carts == expected), "{versioning} {keeps_tombstones}: {carts:?}");
+        let summary = Summary::drain(&mut sim);
+        println!("{versioning}: {carts:?}, {:?}", summary.completed);
         assert!(
-            seen.completed.iter().all(|(_, outcome, _)| matches!(outcome, Outcome::Ok(_))),
+            summary.completed.iter().all(|(_, outcome, _)| matches!(outcome, Outcome::Ok(_))),
             "{:?}",
-            seen.completed
+            summary.completed
         );
-        assert_eq!(seen.notes.contains(&"dynamo-merges"), versioning == "dots");
-        assert!(seen.violations.is_empty(), "{:?}", seen.violations);
+        assert_eq!(summary.notes.contains(&"dynamo-merges"), versioning == "dots");
+        assert!(summary.violations.is_empty(), "{:?}", summary.violations);
     }
 }
 
-/// Runs under random faults. Returns the violated invariants, and the numbers of successful operations and
-/// diverged replicas.
-fn storm(
-    seed: u64,
-    params: &[ParamValue<'_>],
-    kinds: &[&str],
-    rate: f64,
-) -> (Vec<&'static str>, usize, usize) {
+/// The result of a run under random faults.
+struct RunSummary {
+    violations: Vec<&'static str>,
+    successes: usize,
+    diverged_replicas: usize,
+}
+
+/// Runs a cluster under random faults of these kinds.
+fn run_with_random_faults(seed: u64, params: &[ParamValue<'_>], kinds: &[&str], rate: f64) -> RunSummary {
     let workload =
         Workload { clients: 4, rate, keys: 3, stop: 6 * SECOND, timeout: 2 * SECOND, ..Workload::default() };
     let mut all =
@@ -333,32 +353,41 @@ fn storm(
         sim.schedule_fault(faults::on_nodes(3 * SECOND, None, FaultKind::LoseDisk, &[(seed % count) as u32]));
     }
     sim.run(20 * SECOND, u64::MAX);
-    let seen = Summary::drain(&mut sim);
-    let answers = seen.completed.iter().filter(|(_, outcome, _)| matches!(outcome, Outcome::Ok(_))).count();
+    let summary = Summary::drain(&mut sim);
+    let answers =
+        summary.completed.iter().filter(|(_, outcome, _)| matches!(outcome, Outcome::Ok(_))).count();
     let data = sim.data();
-    let differ = data.replicas.iter().filter(|replica| **replica != data.replicas[0]).count();
-    (seen.violations, answers, differ)
+    let diverged_replicas = data.replicas.iter().filter(|replica| **replica != data.replicas[0]).count();
+    RunSummary { violations: summary.violations, successes: answers, diverged_replicas }
 }
 
 #[test]
-fn dynamo_keeps_what_it_promises_and_weaker_settings_do_not() {
+fn the_defaults_keep_their_guarantees_and_weaker_settings_do_not() {
     let seeds = seeds(28, 100);
     let runs = seeds.count;
     let mut answers = 0;
     for seed in seeds {
-        let (breaches, answered, differ) = storm(seed, &[], chaos::KINDS, 100.0);
-        assert!(breaches.is_empty() && differ == 0, "seed {seed}: {breaches:?}, {differ} differ");
-        answers += answered;
+        let RunSummary { violations, successes, diverged_replicas } =
+            run_with_random_faults(seed, &[], chaos::KINDS, 100.0);
+        assert!(
+            violations.is_empty() && diverged_replicas == 0,
+            "seed {seed}: {violations:?}, {diverged_replicas} differ"
+        );
+        answers += successes;
     }
     println!("{runs} schedules, {answers} answers, and all copies agree after each");
     assert!(answers > seeds.scale(100 * 200), "{answers}");
     // Also test fewer nodes than N, and the loss of one disk, which W = 2 tolerates.
     for seed in (1_000..quick_or_soak(1_006, 1_020)).chain(0..quick_or_soak(12, 40)) {
         let kinds = if seed < 1_000 { &["disk_lost"][..] } else { chaos::KINDS };
-        let (mut breaches, _, differ) = storm(seed, &[], kinds, 100.0);
+        let RunSummary { mut violations, diverged_replicas, .. } =
+            run_with_random_faults(seed, &[], kinds, 100.0);
         // The only node in both the read and the write quorum may be the one that lost its disk.
-        breaches.retain(|broken| *broken != "gets_meet_puts" || seed >= 1_000);
-        assert!(breaches.is_empty() && differ == 0, "seed {seed}: {breaches:?}, {differ} differ");
+        violations.retain(|violated| *violated != "gets_meet_puts" || seed >= 1_000);
+        assert!(
+            violations.is_empty() && diverged_replicas == 0,
+            "seed {seed}: {violations:?}, {diverged_replicas} differ"
+        );
     }
     let one = || vec![("read", Value::Int(1)), ("write", Value::Int(1))];
     let choice = |id, value| vec![(id, Value::Choice(value))];
@@ -371,19 +400,22 @@ fn dynamo_keeps_what_it_promises_and_weaker_settings_do_not() {
         ("one of several versions", choice("broken", "one_sibling"), &["partition"], "items_stay"),
         ("hints deleted early", choice("broken", "hint_gone"), &["crash"], "hints_arrive"),
     ];
-    for (name, params, kinds, breaks) in weaker {
-        let first = (0..200).find(|seed| storm(*seed, &params, kinds, 100.0).0.contains(&breaks));
-        println!("{name}: {breaks} broken by seed {first:?}");
+    for (name, params, kinds, invariant) in weaker {
+        let first = (0..200).find(|seed| {
+            run_with_random_faults(*seed, &params, kinds, 100.0).violations.contains(&invariant)
+        });
+        println!("{name}: {invariant} broken by seed {first:?}");
         assert!(first.is_some(), "{name}");
     }
     let never = [("anti_entropy", Value::Bool(false)), ("hinted_handoff", Value::Bool(false))];
-    let first = (0..200).find(|seed| storm(*seed, &never, &["partition"], 100.0).2 > 0);
+    let first = (0..200)
+        .find(|seed| run_with_random_faults(*seed, &never, &["partition"], 100.0).diverged_replicas > 0);
     println!("reads alone repair: copies differ after seed {first:?}");
     assert!(first.is_some());
 }
 
 #[test]
-fn nodes_join_and_leave_while_clients_go_on() {
+fn nodes_join_and_leave_without_failing_requests() {
     let workload = Workload {
         clients: 4,
         rate: 100.0,
@@ -399,13 +431,14 @@ fn nodes_join_and_leave_while_clients_go_on() {
     sim.schedule_action(5 * SECOND, act("add_node", None));
     sim.schedule_action(10 * SECOND, act("decommission", Some(NodeId(1))));
     sim.run(30 * SECOND, u64::MAX);
-    let seen = Summary::drain(&mut sim);
-    let failed = seen.completed.iter().filter(|(_, outcome, _)| !matches!(outcome, Outcome::Ok(_))).count();
+    let summary = Summary::drain(&mut sim);
+    let failed =
+        summary.completed.iter().filter(|(_, outcome, _)| !matches!(outcome, Outcome::Ok(_))).count();
     let ring = &server(&sim, 0).ring;
     assert_eq!(ring.members, [0, 2, 3, 4, 5]);
     let carts: Vec<usize> = (0..=NODES).map(|node| server(&sim, node).store.objects.len()).collect();
-    println!("{} done, {failed} failed; carts {carts:?}", seen.completed.len());
-    assert!(seen.violations.is_empty() && failed == 0, "{failed} failed, {:?}", seen.violations);
+    println!("{} done, {failed} failed; carts {carts:?}", summary.completed.len());
+    assert!(summary.violations.is_empty() && failed == 0, "{failed} failed, {:?}", summary.violations);
     let data = sim.data();
     assert!(data.replicas.iter().all(|replica| *replica == data.replicas[0]));
     // The node that left stores nothing, and each cart has three replicas on the others.

@@ -12,7 +12,7 @@ use super::params::Versioning;
 /// A node's identity in vector clocks. A node that may have forgotten its last counter continues under a new
 /// `birth`, so that no pair is assigned twice.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Name {
+pub struct WriterId {
     /// The node's index.
     pub node: u32,
     /// The epoch within which its counter has no gaps.
@@ -21,9 +21,9 @@ pub struct Name {
 
 /// A (node, counter) pair, and when that node last updated the object, by its own clock (ns).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Pair {
+pub struct ClockEntry {
     /// The node.
-    pub name: Name,
+    pub name: WriterId,
     /// Its counter for this object.
     pub counter: u32,
     /// The time of the update (ns).
@@ -31,13 +31,13 @@ pub struct Pair {
 }
 
 /// A vector clock: one pair for each node, in the order of their names.
-pub type Clock = Arc<[Pair]>;
+pub type Clock = Arc<[ClockEntry]>;
 
 /// An immutable version of an object. Here the objects are carts.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Version {
     /// The pair that its coordinator assigned: the dot of a dotted version vector.
-    pub own: Pair,
+    pub own: ClockEntry,
     /// The context of its put, which summarizes its ancestors.
     pub past: Clock,
     /// The cart's items, sorted.
@@ -49,32 +49,32 @@ pub type Versions = Arc<[Version]>;
 
 /// A node's counter in a clock.
 #[must_use]
-pub fn counted(clock: &[Pair], name: Name) -> u32 {
-    clock.iter().find(|pair| pair.name == name).map_or(0, |pair| pair.counter)
+pub fn counter_of(clock: &[ClockEntry], writer: WriterId) -> u32 {
+    clock.iter().find(|entry| entry.name == writer).map_or(0, |entry| entry.counter)
 }
 
 impl Version {
-    /// Whether `pair` identifies this version or one of its ancestors.
+    /// Whether `entry` identifies this version or one of its ancestors.
     #[must_use]
-    pub fn knows(&self, pair: &Pair) -> bool {
-        let own = self.own.name == pair.name && self.own.counter == pair.counter;
-        own || counted(&self.past, pair.name) >= pair.counter
+    pub fn knows(&self, entry: &ClockEntry) -> bool {
+        let is_own_dot = self.own.name == entry.name && self.own.counter == entry.counter;
+        is_own_dot || counter_of(&self.past, entry.name) >= entry.counter
     }
 
     /// Its whole clock, as the paper prints it.
-    pub fn clock(&self) -> impl Iterator<Item = Pair> + '_ {
-        let others = self.past.iter().filter(|pair| pair.name != self.own.name);
+    pub fn clock(&self) -> impl Iterator<Item = ClockEntry> + '_ {
+        let others = self.past.iter().filter(|entry| entry.name != self.own.name);
         others.copied().chain([self.own])
     }
 
     /// Whether this version equals or supersedes `old`.
     #[must_use]
-    pub fn covers(&self, old: &Self, how: Versioning) -> bool {
-        match how {
+    pub fn covers(&self, old: &Self, versioning: Versioning) -> bool {
+        match versioning {
             Versioning::Dots => self.knows(&old.own),
-            Versioning::Clocks => old.clock().all(|pair| {
-                let own = if pair.name == self.own.name { self.own.counter } else { 0 };
-                own.max(counted(&self.past, pair.name)) >= pair.counter
+            Versioning::Clocks => old.clock().all(|entry| {
+                let own_counter = if entry.name == self.own.name { self.own.counter } else { 0 };
+                own_counter.max(counter_of(&self.past, entry.name)) >= entry.counter
             }),
             Versioning::Timestamps => {
                 let order = |version: &Self| (version.own.time, version.own.name, version.own.counter);
@@ -84,65 +84,67 @@ impl Version {
     }
 }
 
-/// Whether any version in `by` equals or supersedes this one.
+/// Whether any version in `others` equals or supersedes this one.
 #[must_use]
-pub fn covered(version: &Version, by: &[Version], how: Versioning) -> bool {
-    by.iter().any(|other| other.covers(version, how))
+pub fn covered(version: &Version, others: &[Version], versioning: Versioning) -> bool {
+    others.iter().any(|other| other.covers(version, versioning))
 }
 
 /// Merges two sets of versions and drops the superseded ones (syntactic reconciliation).
 #[must_use]
-pub fn merged(a: &Versions, b: &Versions, how: Versioning) -> Versions {
+pub fn merged(a: &Versions, b: &Versions, versioning: Versioning) -> Versions {
     if b.is_empty() || a == b {
         return Arc::clone(a);
     }
     if a.is_empty() {
         return Arc::clone(b);
     }
-    let mut left: Vec<Version> = a.iter().filter(|version| !covered(version, b, how)).cloned().collect();
-    let kept = left.clone();
-    left.extend(b.iter().filter(|version| !covered(version, &kept, how)).cloned());
+    let mut survivors: Vec<Version> =
+        a.iter().filter(|version| !covered(version, b, versioning)).cloned().collect();
+    let kept = survivors.clone();
+    survivors.extend(b.iter().filter(|version| !covered(version, &kept, versioning)).cloned());
     // Truncated clocks are not transitive (section 4.4). If a version's successor was itself replaced, by one whose clock has
     // forgotten it, the version stays as a sibling.
-    let orphans: Vec<Version> = a.iter().filter(|version| !covered(version, &left, how)).cloned().collect();
-    left.extend(orphans);
-    sort_by_key(&mut left, |version| u64::from(version.own.counter));
-    sort_by_key(&mut left, |version| {
+    let orphans: Vec<Version> =
+        a.iter().filter(|version| !covered(version, &survivors, versioning)).cloned().collect();
+    survivors.extend(orphans);
+    sort_by_key(&mut survivors, |version| u64::from(version.own.counter));
+    sort_by_key(&mut survivors, |version| {
         u64::from(version.own.name.node) << 32 | u64::from(version.own.name.birth)
     });
-    left.into()
+    survivors.into()
 }
 
 /// The clock that subsumes these versions: the context of a put that replaces them.
 #[must_use]
 pub fn context(versions: &[Version]) -> Clock {
-    let mut all: Vec<Pair> = Vec::new();
-    for pair in versions.iter().flat_map(Version::clock) {
-        match all.iter_mut().find(|known| known.name == pair.name) {
-            Some(known) if known.counter < pair.counter => *known = pair,
+    let mut all: Vec<ClockEntry> = Vec::new();
+    for entry in versions.iter().flat_map(Version::clock) {
+        match all.iter_mut().find(|existing| existing.name == entry.name) {
+            Some(existing) if existing.counter < entry.counter => *existing = entry,
             Some(_) => {}
-            None => all.push(pair),
+            None => all.push(entry),
         }
     }
-    sort_by_key(&mut all, |pair| u64::from(pair.name.node) << 32 | u64::from(pair.name.birth));
+    sort_by_key(&mut all, |entry| u64::from(entry.name.node) << 32 | u64::from(entry.name.birth));
     all.into()
 }
 
 /// Truncates a context by dropping its oldest pairs, so that it has at most `limit` pairs including this
 /// node's.
 #[must_use]
-pub fn cut(context: &Clock, name: Name, limit: u32) -> Clock {
-    let others = |all: &[Pair]| all.iter().filter(|pair| pair.name != name).count();
+pub fn truncate_clock(context: &Clock, writer: WriterId, limit: u32) -> Clock {
+    let others = |all: &[ClockEntry]| all.iter().filter(|entry| entry.name != writer).count();
     if others(context) < limit as usize {
         return Arc::clone(context);
     }
-    let mut left = context.to_vec();
-    while others(&left) >= limit as usize {
-        let oldest = left.iter().enumerate().filter(|(_, pair)| pair.name != name);
-        let Some((at, _)) = oldest.min_by_key(|(_, pair)| pair.time) else { break };
-        left.remove(at);
+    let mut truncated = context.to_vec();
+    while others(&truncated) >= limit as usize {
+        let oldest = truncated.iter().enumerate().filter(|(_, entry)| entry.name != writer);
+        let Some((index, _)) = oldest.min_by_key(|(_, entry)| entry.time) else { break };
+        truncated.remove(index);
     }
-    left.into()
+    truncated.into()
 }
 
 /// A digest of a set of versions. Versions are immutable, so hashing their pairs is enough.
@@ -151,8 +153,8 @@ pub fn digest_of(versions: &[Version]) -> u64 {
     if versions.is_empty() {
         return 0;
     }
-    let pairs = versions.iter().map(|version| digest::hashed(&(version.own.name, version.own.counter)));
-    digest::Digest::new().all(pairs).end()
+    let entries = versions.iter().map(|version| digest::hashed(&(version.own.name, version.own.counter)));
+    digest::Digest::new().all(entries).end()
 }
 
 /// The sorted union of the items of all versions.
@@ -174,10 +176,10 @@ pub fn add(cart: &mut Vec<u64>, item: u64) {
     sort_by_key(cart, |item| *item);
 }
 
-/// Deletes an item from a cart, and leaves a tombstone if `remembers` is set.
-pub fn delete(cart: &mut Vec<u64>, item: u64, remembers: bool) {
+/// Deletes an item from a cart, and leaves a tombstone if `keeps_tombstone` is set.
+pub fn delete(cart: &mut Vec<u64>, item: u64, keeps_tombstone: bool) {
     cart.retain(|other| *other != item);
-    if remembers && !cart.contains(&(item | DELETED)) {
+    if keeps_tombstone && !cart.contains(&(item | DELETED)) {
         cart.push(item | DELETED);
         sort_by_key(cart, |item| *item);
     }
@@ -185,9 +187,9 @@ pub fn delete(cart: &mut Vec<u64>, item: u64, remembers: bool) {
 
 /// The items of a cart that are not deleted.
 #[must_use]
-pub fn shown(cart: &[u64]) -> Vec<u64> {
-    let there = |item: &&u64| **item < DELETED && !cart.contains(&(**item | DELETED));
-    cart.iter().filter(there).copied().collect()
+pub fn visible_items(cart: &[u64]) -> Vec<u64> {
+    let is_visible = |item: &&u64| **item < DELETED && !cart.contains(&(**item | DELETED));
+    cart.iter().filter(is_visible).copied().collect()
 }
 
 /// The items that a cart has tombstones for.
@@ -197,12 +199,12 @@ pub(crate) fn tombstones(cart: &[u64]) -> Vec<u64> {
 
 /// Formats a version's clock, such as "n1:2 n3:1".
 #[must_use]
-pub fn told(version: &Version) -> String {
-    let mut pairs: Vec<Pair> = version.clock().collect();
-    sort_by_key(&mut pairs, |pair| u64::from(pair.name.node) << 32 | u64::from(pair.name.birth));
-    let one = |pair: &Pair| match pair.name.birth {
-        0 => format!("n{}:{}", pair.name.node + 1, pair.counter),
-        birth => format!("n{}/{birth}:{}", pair.name.node + 1, pair.counter),
+pub fn format_clock(version: &Version) -> String {
+    let mut entries: Vec<ClockEntry> = version.clock().collect();
+    sort_by_key(&mut entries, |entry| u64::from(entry.name.node) << 32 | u64::from(entry.name.birth));
+    let format_entry = |entry: &ClockEntry| match entry.name.birth {
+        0 => format!("n{}:{}", entry.name.node + 1, entry.counter),
+        birth => format!("n{}/{birth}:{}", entry.name.node + 1, entry.counter),
     };
-    pairs.iter().map(one).collect::<Vec<_>>().join(" ")
+    entries.iter().map(format_entry).collect::<Vec<_>>().join(" ")
 }

@@ -8,9 +8,9 @@ use netsplit_sim::view::{
     Text, localized,
 };
 
-use super::ring::{Ring, place};
+use super::ring::{Ring, ring_position};
 use super::server::Server;
-use super::version::{Versions, digest_of, shown, told, union};
+use super::version::{Versions, digest_of, format_clock, union, visible_items};
 use netsplit_parts::client::Client;
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::host::{ClientTotals, Overview};
@@ -35,17 +35,27 @@ measures! {
     }
 }
 
+/// The state of one cart across its running home replicas.
+struct CartSummary {
+    /// The digest of the first replica's versions.
+    digest: u64,
+    replicas_agree: bool,
+    replica_count: u32,
+    partition: u32,
+    has_siblings: bool,
+}
+
 /// The number of carts that fit on a node's card.
-const CARTS: usize = 12;
+const MAX_VISIBLE_CARTS: usize = 12;
 
 /// A message with a cart's key as its argument.
-pub(super) fn about(id: &'static str, key: u64) -> Text {
+pub(super) fn cart_text(id: &'static str, key: u64) -> Text {
     Text { id, args: vec![("key", names::format_key(key).into())] }
 }
 
 /// Formats a cart's items.
-pub(super) fn items(cart: &[u64]) -> String {
-    let items = shown(cart);
+pub(super) fn format_items(cart: &[u64]) -> String {
+    let items = visible_items(cart);
     if items.is_empty() {
         return "nothing".to_owned();
     }
@@ -58,74 +68,81 @@ fn hue(versions: &Versions) -> u32 {
 }
 
 /// Builds a node's view.
-pub(super) fn node(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
-    if me.guest.is_some() {
+pub(super) fn node_view(server: &Server, status: &NodeStatus, detail: Detail) -> NodeView {
+    if server.guest.is_some() {
         return NodeView::new(Body::Client, "role-client");
     }
     let mut view = NodeView::new(Body::Ring, "role-dynamo");
-    view.hue = me.me.0 + 1;
+    view.hue = server.me.0 + 1;
     if detail == Detail::Dot {
         return view;
     }
-    let objects = &me.store.objects;
+    let objects = &server.store.objects;
     view.caption = match (objects.len(), objects.values().next()) {
         (0, _) => String::new(),
-        (1, Some(held)) if held.versions.len() == 1 => {
-            let cart = union(&held.versions);
-            if shown(&cart).is_empty() { localized("phrase-nothing", &[]) } else { items(&cart) }
+        (1, Some(object)) if object.versions.len() == 1 => {
+            let cart = union(&object.versions);
+            if visible_items(&cart).is_empty() {
+                localized("phrase-nothing", &[])
+            } else {
+                format_items(&cart)
+            }
         }
-        (1, Some(held)) => localized("phrase-versions", &[("number", &held.versions.len())]),
+        (1, Some(object)) => localized("phrase-versions", &[("number", &object.versions.len())]),
         (carts, _) => localized("phrase-carts", &[("number", &carts)]),
     };
-    if look.up && !me.ring.members.contains(&me.me.0) {
+    if status.up && !server.ring.members.contains(&server.me.0) {
         view.items.push(Item::Line(Text::new("dynamo-is-out")));
     }
-    if !objects.is_empty() && objects.len() <= CARTS {
-        let cell = |(key, held): (&u64, &super::store::Held)| Cell {
+    if !objects.is_empty() && objects.len() <= MAX_VISIBLE_CARTS {
+        let cell = |(key, object): (&u64, &super::store::StoredObject)| Cell {
             label: names::format_key(*key),
-            hue: hue(&held.versions),
-            solid: held.versions.len() == 1,
+            hue: hue(&object.versions),
+            solid: object.versions.len() == 1,
         };
         view.items.push(Item::Cells("dynamo-carts", objects.iter().map(cell).collect()));
     } else {
         view.items.push(Item::Fact("dynamo-carts", objects.len().to_string()));
     }
-    if !me.store.hints.is_empty() {
+    if !server.store.hints.is_empty() {
         let hint = |((home, key), versions): (&(u32, u64), &Versions)| {
             (format!("n{}", home + 1), names::format_key(*key), hue(versions))
         };
-        view.items.push(Item::Table("dynamo-hints", me.store.hints.iter().take(8).map(hint).collect()));
+        view.items.push(Item::Table("dynamo-hints", server.store.hints.iter().take(8).map(hint).collect()));
     }
     if detail < Detail::Full {
         return view;
     }
-    if look.up {
-        let peers = me.ring.members.iter().filter(|node| **node != me.me.0);
+    if status.up {
+        let peers = server.ring.members.iter().filter(|node| **node != server.me.0);
         let peer = |node: &u32| {
             let (state, hue) =
-                if me.is_well(*node) { ("phrase-up", 0) } else { ("phrase-does-not-answer", 1) };
+                if server.is_healthy(*node) { ("phrase-up", 0) } else { ("phrase-does-not-answer", 1) };
             (*node, localized(state, &[]), hue)
         };
         view.items.push(Item::Matrix("dynamo-peers", peers.map(peer).collect()));
-        view.items.push(Item::Fact("dynamo-tokens", me.ring.tokens(me.me.0).to_string()));
-        if !me.trees.branch.is_empty() {
-            view.items.push(Item::Tree("dynamo-tree", me.trees.branch.clone()));
+        view.items.push(Item::Fact("dynamo-tokens", server.ring.tokens(server.me.0).to_string()));
+        if !server.anti_entropy.branch.is_empty() {
+            view.items.push(Item::Tree("dynamo-tree", server.anti_entropy.branch.clone()));
         }
     }
-    let rows = objects.iter().flat_map(|(key, held)| {
-        held.versions.iter().map(|version| {
-            let at = version.own.time / 1_000_000;
-            let clock = told(version);
-            let time = format!("{}.{:03}", at / 1_000, at % 1_000);
-            let text = if shown(&version.items).is_empty() {
+    let rows = objects.iter().flat_map(|(key, object)| {
+        object.versions.iter().map(|version| {
+            let written_ms = version.own.time / 1_000_000;
+            let clock = format_clock(version);
+            let time = format!("{}.{:03}", written_ms / 1_000, written_ms % 1_000);
+            let text = if visible_items(&version.items).is_empty() {
                 localized("phrase-empty-cart-version", &[("clock", &clock), ("time", &time)])
             } else {
                 localized(
                     "phrase-value-at-time",
-                    &[("value", &format_args!("{} [{clock}]", items(&version.items))), ("time", &time)],
+                    &[
+                        ("value", &format_args!("{} [{clock}]", format_items(&version.items))),
+                        ("time", &time),
+                    ],
                 )
             };
-            (names::format_key(*key), text, hue(&held.versions))
+            (names::format_key(*key), text, hue(&object.versions))
         })
     });
     let rows: Vec<_> = rows.collect();
@@ -136,10 +153,11 @@ pub(super) fn node(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
 }
 
 /// The ring of the live node with the longest membership history.
-pub(super) fn ring<'a>(nodes: &'a [(usize, &'a Server)], up: &[bool]) -> Option<&'a Ring> {
-    let own = || nodes.iter().filter(|(_, node)| node.guest.is_none());
-    let newest = own().filter(|(at, _)| up[*at]).max_by_key(|(_, node)| node.store.history.len());
-    newest.or(own().next()).map(|(_, node)| &*node.ring)
+pub(super) fn newest_ring<'a>(nodes: &'a [(usize, &'a Server)], up: &[bool]) -> Option<&'a Ring> {
+    let storage_nodes = || nodes.iter().filter(|(_, node)| node.guest.is_none());
+    let newest =
+        storage_nodes().filter(|(index, _)| up[*index]).max_by_key(|(_, node)| node.store.history.len());
+    newest.or(storage_nodes().next()).map(|(_, node)| &*node.ring)
 }
 
 impl Overview for Server {
@@ -148,51 +166,58 @@ impl Overview for Server {
     }
 
     fn overview(nodes: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
-        let Some(ring) = ring(nodes, up) else { return ClusterView::default() };
-        let own = || nodes.iter().filter(|(_, node)| node.guest.is_none());
-        // Per cart: a digest, whether its replicas agree, how many have it, its partition, and whether any
-        // has siblings.
-        let mut carts: Map<u64, (u64, bool, u32, u32, bool)> = Map::new();
-        for (_, node) in own().filter(|(at, _)| up[*at]) {
-            for (key, held) in node.store.objects.iter() {
-                let partition = ring.partition(held.place);
+        let Some(ring) = newest_ring(nodes, up) else { return ClusterView::default() };
+        let storage_nodes = || nodes.iter().filter(|(_, node)| node.guest.is_none());
+        let mut carts: Map<u64, CartSummary> = Map::new();
+        for (_, node) in storage_nodes().filter(|(index, _)| up[*index]) {
+            for (key, object) in node.store.objects.iter() {
+                let partition = ring.partition(object.place);
                 if !ring.is_home(node.me.0, partition) {
                     continue;
                 }
-                let digest = digest_of(&held.versions);
-                let cart = carts.get_or_insert_with(*key, || (digest, true, 0, partition, false));
-                cart.1 &= cart.0 == digest;
-                cart.2 += 1;
-                cart.4 |= held.versions.len() > 1;
+                let digest = digest_of(&object.versions);
+                let cart = carts.get_or_insert_with(*key, || CartSummary {
+                    digest,
+                    replicas_agree: true,
+                    replica_count: 0,
+                    partition,
+                    has_siblings: false,
+                });
+                cart.replicas_agree &= cart.digest == digest;
+                cart.replica_count += 1;
+                cart.has_siblings |= object.versions.len() > 1;
             }
         }
         let homes = |partition: u32| {
             ring.homes(partition).iter().filter(|node| up.get(**node as usize) == Some(&true)).count()
         };
-        let agree = |cart: &&(u64, bool, u32, u32, bool)| cart.1 && cart.2 as usize == homes(cart.3);
-        let differ = carts.len() - carts.values().filter(agree).count();
-        let sum = |of: fn(&Self) -> u64| own().map(|(_, node)| of(node)).sum::<u64>() as f64;
+        let has_converged =
+            |cart: &&CartSummary| cart.replicas_agree && cart.replica_count as usize == homes(cart.partition);
+        let differing = carts.len() - carts.values().filter(has_converged).count();
+        let sum =
+            |metric: fn(&Self) -> u64| storage_nodes().map(|(_, node)| metric(node)).sum::<u64>() as f64;
         let measured = Measured {
-            differ: differ as f64,
-            siblings: carts.values().filter(|cart| cart.4).count() as f64,
+            differ: differing as f64,
+            siblings: carts.values().filter(|cart| cart.has_siblings).count() as f64,
             hints: sum(|node| node.store.hints.len() as u64),
-            diverged: nodes.iter().map(|(_, node)| node.diverged).sum::<u64>() as f64,
-            repaired: nodes.iter().map(|(_, node)| node.repaired).sum::<u64>() as f64,
-            synced: sum(|node| node.synced),
+            diverged: nodes.iter().map(|(_, node)| node.gets_with_siblings).sum::<u64>() as f64,
+            repaired: nodes.iter().map(|(_, node)| node.read_repairs).sum::<u64>() as f64,
+            synced: sum(|node| node.anti_entropy_repairs),
         };
-        let (label, hue) = if differ == 0 { ("phrase-all-agree", 3) } else { ("phrase-replicas-differ", 2) };
-        let share = |(at, node): &(usize, &Self)| ServerShare {
-            node: *at as u32,
+        let (label, hue) =
+            if differing == 0 { ("phrase-all-agree", 3) } else { ("phrase-replicas-differ", 2) };
+        let share = |(index, node): &(usize, &Self)| ServerShare {
+            node: *index as u32,
             keys: node.store.objects.len() as u64,
-            requests: node.served,
+            requests: node.coordinated_requests,
         };
-        let there = own().filter(|(at, _)| ring.members.contains(&(*at as u32)));
+        let members = storage_nodes().filter(|(index, _)| ring.members.contains(&(*index as u32)));
         let owners: Vec<_> = ring.owners.iter().map(|owner| Some((*owner, None))).collect();
         ClusterView {
             bands: vec![("agreement", localized(label, &[]), hue)],
             values: measured.values(),
             ring: shard_map::arcs(&owners),
-            split: Partitioning { shares: there.map(share).collect(), ..Partitioning::default() },
+            split: Partitioning { shares: members.map(share).collect(), ..Partitioning::default() },
             ..ClusterView::default()
         }
     }
@@ -200,21 +225,26 @@ impl Overview for Server {
     /// The checker's replica i consists of the i-th home replica of every cart. A set of siblings counts as
     /// one value.
     fn data(nodes: &[(usize, &Self)], up: &[bool]) -> StoredData {
-        let Some(ring) = ring(nodes, up) else { return StoredData::default() };
-        let own = || nodes.iter().filter(|(_, node)| node.guest.is_none());
-        let mut keys: Vec<u64> = own().flat_map(|(_, node)| node.store.objects.keys().copied()).collect();
+        let Some(ring) = newest_ring(nodes, up) else { return StoredData::default() };
+        let storage_nodes = || nodes.iter().filter(|(_, node)| node.guest.is_none());
+        let mut keys: Vec<u64> =
+            storage_nodes().flat_map(|(_, node)| node.store.objects.keys().copied()).collect();
         netsplit_sim::small::sort_by_key(&mut keys, |key| *key);
         keys.dedup();
         let copies = nodes.first().map_or(0, |(_, node)| node.plan.config.copies as usize);
         let mut replicas = vec![Vec::new(); copies.min(ring.members.len())];
         for key in keys {
-            let homes = ring.homes(ring.partition(place(key))).iter().map(|node| *node as usize);
-            let of =
-                |home: usize| own().find(|(at, _)| *at == home).map(|(_, node)| node.store.versions(key));
-            let held: Vec<u64> =
-                homes.filter(|home| up[*home]).filter_map(of).map(|versions| digest_of(&versions)).collect();
-            for (at, replica) in replicas.iter_mut().enumerate() {
-                let digest = held.get(at).or(held.first()).copied().filter(|digest| *digest != 0);
+            let homes = ring.homes(ring.partition(ring_position(key))).iter().map(|node| *node as usize);
+            let versions_on = |home: usize| {
+                storage_nodes().find(|(index, _)| *index == home).map(|(_, node)| node.store.versions(key))
+            };
+            let digests: Vec<u64> = homes
+                .filter(|home| up[*home])
+                .filter_map(versions_on)
+                .map(|versions| digest_of(&versions))
+                .collect();
+            for (index, replica) in replicas.iter_mut().enumerate() {
+                let digest = digests.get(index).or(digests.first()).copied().filter(|digest| *digest != 0);
                 replica.extend(digest.map(|digest| (key, digest)));
             }
         }
@@ -222,16 +252,16 @@ impl Overview for Server {
     }
 
     fn find(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<KeyLocation> {
-        let at = place(names::parse_key(key));
-        let ring = ring(nodes, up)?;
-        let partition = ring.partition(at);
+        let position = ring_position(names::parse_key(key));
+        let ring = newest_ring(nodes, up)?;
+        let partition = ring.partition(position);
         let mut homes = ring.homes(partition).iter().copied();
         Some(KeyLocation {
             hash: vec![
-                ("dynamo-md5", format!("{at:016x}…")),
+                ("dynamo-md5", format!("{position:016x}…")),
                 ("dynamo-partition", format!("{} of {}", partition + 1, ring.owners.len())),
             ],
-            at: Some((at >> 32) as u32),
+            at: Some((position >> 32) as u32),
             owner: homes.next(),
             replicas: homes.collect(),
             heir: None,

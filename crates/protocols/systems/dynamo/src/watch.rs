@@ -7,9 +7,9 @@ use netsplit_sim::watch;
 use netsplit_sim::watch::Violation;
 
 use super::params::Versioning;
-use super::server::Server;
+use super::server::{AckedPut, AnsweredGet, DeletedHint, Server};
 use super::version::{Version, covered};
-use super::view::{about, items};
+use super::view::{cart_text, format_items};
 use netsplit_parts::host::AsServer;
 
 /// A cart's acknowledged versions that are not yet superseded, each with whether its quorum was strict.
@@ -25,73 +25,91 @@ struct Cart {
 pub struct Watch {
     carts: Map<u64, Cart>,
     /// The versions that were acknowledged when a get began, by coordinator and operation id.
-    before: Map<(u32, u64), Vec<Version>>,
+    acked_before_get: Map<(u32, u64), Vec<Version>>,
     /// Nodes that have ever been up.
-    seen: Vec<bool>,
-    told: [bool; 5],
+    has_been_up: Vec<bool>,
+    /// Whether each [`Check`] has reported a violation.
+    reported: [bool; 5],
+}
+
+/// The invariants, each of which is reported only once.
+#[derive(Clone, Copy)]
+enum Check {
+    ItemsStay,
+    GetsMeetPuts,
+    SiblingsStay,
+    HintsArrive,
+    AcknowledgedThere,
 }
 
 /// The items that are lost if `new` supersedes `old`, excluding those that a client deleted.
-fn lost(old: &Version, new: &Version, deleted: &[u64], how: Versioning) -> Vec<u64> {
-    if old.own == new.own || !new.covers(old, how) {
+fn lost_items(old: &Version, new: &Version, deleted: &[u64], versioning: Versioning) -> Vec<u64> {
+    if old.own == new.own || !new.covers(old, versioning) {
         return Vec::new();
     }
-    let lacks = |item: &&u64| !new.items.contains(item) && !deleted.contains(item);
-    old.items.iter().filter(lacks).copied().collect()
+    let is_lost = |item: &&u64| !new.items.contains(item) && !deleted.contains(item);
+    old.items.iter().filter(is_lost).copied().collect()
 }
 
 impl Watch {
-    fn tells(&mut self, at: usize) -> bool {
-        !std::mem::replace(&mut self.told[at], true)
+    fn is_first_report(&mut self, check: Check) -> bool {
+        !std::mem::replace(&mut self.reported[check as usize], true)
     }
 
     /// `items_stay`: a version that supersedes an acknowledged one keeps its items, except those that a
     /// client deleted.
-    fn items(&mut self, server: &Server, how: Versioning) -> Option<Violation> {
-        if let Some((key, item)) = server.done.removes {
+    fn check_items_stay(&mut self, server: &Server, versioning: Versioning) -> Option<Violation> {
+        if let Some((key, item)) = server.effects.removed_item {
             self.carts.get_or_insert_with(key, Cart::default).deleted.push(item);
         }
-        let (stored, made) = (server.done.stored.as_ref(), server.done.made.as_ref());
-        let mut gone = None;
-        if let Some((key, new)) = made {
+        let (acked_put, created_version) =
+            (server.effects.acked_put.as_ref(), server.effects.created_version.as_ref());
+        let mut lost = None;
+        if let Some((key, new)) = created_version {
             let cart = self.carts.get_or_insert_with(*key, Cart::default);
-            let all = cart.acknowledged.iter().map(|(old, _)| lost(old, new, &cart.deleted, how));
-            gone = all.into_iter().find(|gone| !gone.is_empty()).map(|gone| (*key, gone));
+            let losses =
+                cart.acknowledged.iter().map(|(old, _)| lost_items(old, new, &cart.deleted, versioning));
+            lost = losses.into_iter().find(|lost| !lost.is_empty()).map(|lost| (*key, lost));
         }
-        if let Some((key, new, strict)) = stored {
+        if let Some(AckedPut { key, version: new, is_strict }) = acked_put {
             let cart = self.carts.get_or_insert_with(*key, Cart::default);
-            let all = cart.acknowledged.iter().flat_map(|(old, _)| {
-                [lost(old, new, &cart.deleted, how), lost(new, old, &cart.deleted, how)]
+            let losses = cart.acknowledged.iter().flat_map(|(old, _)| {
+                [
+                    lost_items(old, new, &cart.deleted, versioning),
+                    lost_items(new, old, &cart.deleted, versioning),
+                ]
             });
-            gone = gone.or(all.into_iter().find(|gone| !gone.is_empty()).map(|gone| (*key, gone)));
-            if !cart.acknowledged.iter().any(|(old, _)| old.covers(new, how)) {
-                cart.acknowledged.retain(|(old, _)| !new.covers(old, how));
-                cart.acknowledged.push((new.clone(), *strict));
+            lost = lost.or(losses.into_iter().find(|lost| !lost.is_empty()).map(|lost| (*key, lost)));
+            if !cart.acknowledged.iter().any(|(old, _)| old.covers(new, versioning)) {
+                cart.acknowledged.retain(|(old, _)| !new.covers(old, versioning));
+                cart.acknowledged.push((new.clone(), *is_strict));
             }
         }
-        let (key, gone) = gone?;
-        self.tells(0).then(|| {
-            let text = about("dynamo-breach-items", key).with("items", items(&gone));
+        let (key, lost) = lost?;
+        self.is_first_report(Check::ItemsStay).then(|| {
+            let text = cart_text("dynamo-breach-items", key).with("items", format_items(&lost));
             Violation::new("items_stay", &[server.me.index()], text)
         })
     }
 
     /// `gets_meet_puts`: a get with a strict quorum returns every version that a strict quorum acknowledged
     /// earlier, or a successor of it.
-    fn reads(&mut self, server: &Server, how: Versioning) -> Option<Violation> {
-        if let Some((id, key)) = server.done.begun {
-            let known = self.carts.get(&key).map_or(&[][..], |cart| &cart.acknowledged);
-            let known = known.iter().filter(|(_, strict)| *strict).map(|(version, _)| version.clone());
-            self.before.insert((server.me.0, id), known.collect());
-            if self.before.len() > 1_024 {
-                self.before.retain(|(node, id), _| *node != server.me.0 || server.open.contains_key(id));
+    fn check_gets_meet_puts(&mut self, server: &Server, versioning: Versioning) -> Option<Violation> {
+        if let Some((id, key)) = server.effects.started_get {
+            let acked = self.carts.get(&key).map_or(&[][..], |cart| &cart.acknowledged);
+            let acked = acked.iter().filter(|(_, is_strict)| *is_strict).map(|(version, _)| version.clone());
+            self.acked_before_get.insert((server.me.0, id), acked.collect());
+            if self.acked_before_get.len() > 1_024 {
+                self.acked_before_get
+                    .retain(|(node, id), _| *node != server.me.0 || server.open.contains_key(id));
             }
         }
-        let (id, key, versions, strict) = server.done.got.as_ref()?;
-        let before = self.before.remove(&(server.me.0, *id))?;
-        let missed = before.iter().find(|version| !covered(version, versions, how)).filter(|_| *strict)?;
-        self.tells(1).then(|| {
-            let text = about("dynamo-breach-missed", *key).with("items", items(&missed.items));
+        let AnsweredGet { id, key, versions, is_strict } = server.effects.answered_get.as_ref()?;
+        let before = self.acked_before_get.remove(&(server.me.0, *id))?;
+        let missed =
+            before.iter().find(|version| !covered(version, versions, versioning)).filter(|_| *is_strict)?;
+        self.is_first_report(Check::GetsMeetPuts).then(|| {
+            let text = cart_text("dynamo-breach-missed", *key).with("items", format_items(&missed.items));
             Violation::new("gets_meet_puts", &[server.me.index()], text)
         })
     }
@@ -104,56 +122,72 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
     /// - `hints_arrive`: a hinted replica is deleted only after its recipient has it.
     /// - `acknowledged_there`: when a node restarts and no other is down, every acknowledged version or a
     ///   successor is on some node.
-    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
-        let server = nodes.get(who.index())?.server()?;
-        let how = server.plan.config.versioning;
-        let breach = self.items(server, how).or_else(|| self.reads(server, how));
-        if breach.is_some() {
-            return breach;
+    fn after(&mut self, nodes: &[N], node_id: NodeId, up: &[bool]) -> Option<Violation> {
+        let server = nodes.get(node_id.index())?.server()?;
+        let versioning = server.plan.config.versioning;
+        let violation = self
+            .check_items_stay(server, versioning)
+            .or_else(|| self.check_gets_meet_puts(server, versioning));
+        if violation.is_some() {
+            return violation;
         }
-        let gone = |(key, before): &&(u64, super::version::Versions)| {
-            let now = server.store.versions(*key);
-            !before.iter().all(|version| covered(version, &now, how))
+        let drops_sibling = |(key, before): &&(u64, super::version::Versions)| {
+            let current = server.store.versions(*key);
+            !before.iter().all(|version| covered(version, &current, versioning))
         };
-        if let Some((key, _)) = server.done.changed.iter().find(gone)
-            && self.tells(2)
+        if let Some((key, _)) = server.effects.changed.iter().find(drops_sibling)
+            && self.is_first_report(Check::SiblingsStay)
         {
             return Some(Violation::new(
                 "siblings_stay",
-                &[who.index()],
-                about("dynamo-breach-sibling", *key),
+                &[node_id.index()],
+                cart_text("dynamo-breach-sibling", *key),
             ));
         }
-        for (home, key, versions) in &server.done.handed {
-            let there = nodes.get(*home as usize).and_then(AsServer::server).filter(|_| up[*home as usize]);
-            let Some(there) = there.map(|there| there.known(*key)) else { continue };
-            if !versions.iter().all(|version| covered(version, &there, how)) && self.tells(3) {
-                let text = about("dynamo-breach-hint", *key).with("node", NodeId(*home));
-                return Some(Violation::new("hints_arrive", &[who.index(), *home as usize], text));
+        for DeletedHint { recipient: home, key, versions } in &server.effects.deleted_hints {
+            let recipient =
+                nodes.get(*home as usize).and_then(AsServer::server).filter(|_| up[*home as usize]);
+            let Some(delivered) = recipient.map(|recipient| recipient.local_versions(*key)) else { continue };
+            if !versions.iter().all(|version| covered(version, &delivered, versioning))
+                && self.is_first_report(Check::HintsArrive)
+            {
+                let text = cart_text("dynamo-breach-hint", *key).with("node", NodeId(*home));
+                return Some(Violation::new("hints_arrive", &[node_id.index(), *home as usize], text));
             }
         }
-        if !server.done.started || server.guest.is_some() {
+        if !server.effects.started || server.guest.is_some() {
             return None;
         }
-        self.seen.resize(up.len(), false);
-        let own = |at: &usize| nodes[*at].server().is_some_and(|server| server.guest.is_none());
-        let mut away = false;
-        for at in (0..up.len()).filter(own) {
-            self.seen[at] |= up[at];
-            away |= self.seen[at] && !up[at];
+        self.has_been_up.resize(up.len(), false);
+        let is_storage_node =
+            |index: &usize| nodes[*index].server().is_some_and(|server| server.guest.is_none());
+        let mut is_any_down = false;
+        for index in (0..up.len()).filter(is_storage_node) {
+            self.has_been_up[index] |= up[index];
+            is_any_down |= self.has_been_up[index] && !up[index];
         }
-        if away || self.told[4] {
+        if is_any_down || self.reported[Check::AcknowledgedThere as usize] {
             return None;
         }
-        let all = || (0..up.len()).filter(|at| up[*at] && own(at)).filter_map(|at| nodes[at].server());
-        let there = |key: u64, version: &Version| all().any(|node| covered(version, &node.known(key), how));
+        let running = || {
+            (0..up.len())
+                .filter(|index| up[*index] && is_storage_node(index))
+                .filter_map(|index| nodes[index].server())
+        };
+        let is_stored = |key: u64, version: &Version| {
+            running().any(|node| covered(version, &node.local_versions(key), versioning))
+        };
         let (key, version) = self.carts.iter().find_map(|(key, cart)| {
-            let gone = cart.acknowledged.iter().find(|(version, _)| !there(*key, version));
-            gone.map(|(version, _)| (*key, version.clone()))
+            let missing = cart.acknowledged.iter().find(|(version, _)| !is_stored(*key, version));
+            missing.map(|(version, _)| (*key, version.clone()))
         })?;
-        self.told[4] = true;
+        self.reported[Check::AcknowledgedThere as usize] = true;
         let text = Text::new("dynamo-breach-gone").with("key", netsplit_parts::names::format_key(key));
-        Some(Violation::new("acknowledged_there", &[who.index()], text.with("items", items(&version.items))))
+        Some(Violation::new(
+            "acknowledged_there",
+            &[node_id.index()],
+            text.with("items", format_items(&version.items)),
+        ))
     }
 
     fn heap(&self) -> usize {
@@ -162,7 +196,7 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
                 + cart.acknowledged.len() * size_of::<(Version, bool)>()
                 + 8 * cart.deleted.len()
         });
-        let before = self.before.values().map(|known| 32 + known.len() * size_of::<Version>());
+        let before = self.acked_before_get.values().map(|acked| 32 + acked.len() * size_of::<Version>());
         carts.sum::<usize>() + before.sum::<usize>()
     }
 }

@@ -7,9 +7,9 @@ use netsplit_sim::text;
 
 use super::recent::{Edit, Repair};
 use crate::params::Config;
-use crate::ring::{Ring, place};
+use crate::ring::{Ring, ring_position};
 use crate::server::Server;
-use crate::version::{Versions, digest_of, merged, shown, tombstones, union};
+use crate::version::{Versions, digest_of, merged, tombstones, union, visible_items};
 use crate::view;
 use netsplit_parts::client::Client;
 use netsplit_parts::names::{format_value, is_name};
@@ -45,10 +45,12 @@ impl<'a> Cart<'a> {
         context: &'a SceneContext<'a>,
     ) -> Option<Self> {
         let up: Vec<bool> = (0..=servers.last()?.0).map(|node| context.is_up(node as u32)).collect();
-        let (ring, config) = (view::ring(servers, &up)?, &servers.first()?.1.plan.config);
+        let (ring, config) = (view::newest_ring(servers, &up)?, &servers.first()?.1.plan.config);
         let key = focus_key(servers, clients);
-        let partition = ring.partition(place(key));
-        let merge = |all, (_, server): &(usize, &Server)| merged(&all, &server.known(key), config.versioning);
+        let partition = ring.partition(ring_position(key));
+        let merge = |all, (_, server): &(usize, &Server)| {
+            merged(&all, &server.local_versions(key), config.versioning)
+        };
         let mut cart = Self {
             servers,
             context,
@@ -68,7 +70,8 @@ impl<'a> Cart<'a> {
 
     /// Compares the clients' edits with what the nodes store.
     fn audit_items(&mut self, clients: &[(usize, &Client)]) {
-        let stored: Vec<u64> = self.nodes().flat_map(|(_, server)| union(&server.known(self.key))).collect();
+        let stored: Vec<u64> =
+            self.nodes().flat_map(|(_, server)| union(&server.local_versions(self.key))).collect();
         let is_merged =
             self.latest.len() == 1 && self.homes.iter().all(|node| self.stored_on(*node) == self.latest);
         let open = || clients.iter().filter_map(|(_, client)| client.oldest_open());
@@ -80,7 +83,7 @@ impl<'a> Cart<'a> {
             }
             match (edit.is_removal, stored.contains(&edit.item)) {
                 (false, false) => self.lost_items.push(edit.item),
-                (true, true) if is_merged && shown(&self.latest[0].items).contains(&edit.item) => {
+                (true, true) if is_merged && visible_items(&self.latest[0].items).contains(&edit.item) => {
                     self.returned_items.push(edit.item);
                 }
                 _ => {}
@@ -140,7 +143,7 @@ fn last_edits(servers: &[(usize, &Server)], key: u64) -> Map<u64, Edit> {
 
 /// Describes the contents of a cart, such as "book + pen".
 pub(super) fn describe(items: &[u64]) -> String {
-    let items = shown(items);
+    let items = visible_items(items);
     match items.len() {
         0 => text!("scene-dynamo-empty"),
         1..=MAX_LISTED_ITEMS => list(&items),
@@ -150,7 +153,7 @@ pub(super) fn describe(items: &[u64]) -> String {
 
 /// Describes a cart together with its tombstones.
 pub(super) fn describe_stored(items: &[u64]) -> String {
-    let (visible, removed) = (shown(items), tombstones(items));
+    let (visible, removed) = (visible_items(items), tombstones(items));
     if removed.is_empty() || visible.is_empty() || items.len() > MAX_LISTED_ITEMS {
         return describe(items);
     }

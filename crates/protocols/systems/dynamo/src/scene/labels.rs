@@ -9,7 +9,7 @@ use crate::server::Server;
 use netsplit_parts::client::{Client, is_manual};
 use netsplit_parts::names::{format_value, is_name};
 
-pub(super) fn all(cart: &Cart<'_>, clients: &[(usize, &Client)]) -> Vec<NodeLabel> {
+pub(super) fn node_labels(cart: &Cart<'_>, clients: &[(usize, &Client)]) -> Vec<NodeLabel> {
     let nodes = cart.nodes().map(|(node, server)| {
         NodeLabel::new(node, text!("scene-kind-node")).state(node_state(cart, node, server))
     });

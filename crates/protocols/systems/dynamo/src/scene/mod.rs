@@ -19,7 +19,7 @@ use netsplit_sim::scene::{BoardKind, Counter, Flow, Group, Outline, Scene, Scene
 use netsplit_sim::text;
 use netsplit_sim::time::{MILLISECOND, Nanos};
 
-use super::coordinate::Work;
+use super::coordinate::RequestState;
 use super::server::Server;
 use cart::Cart;
 use netsplit_parts::client::Client;
@@ -40,7 +40,7 @@ pub(super) fn build(
     let quorums = text!("scene-dynamo-cluster", n = config.copies, r = config.read, w = config.write);
     let cluster = Group::boxed("cluster", text!("scene-cluster")).note(quorums);
     scene.columns = vec![cluster.nodes(cart.nodes().map(|(node, _)| node)).circle()];
-    scene.labels = labels::all(&cart, clients);
+    scene.labels = labels::node_labels(&cart, clients);
     if is_name(cart.key) {
         let names: Vec<&str> = cart.homes.iter().map(|node| context.name(*node)).collect();
         let label = text!("scene-dynamo-preference-list", nodes = names.join(" "));
@@ -62,14 +62,20 @@ pub(super) fn build(
 fn flows(cart: &Cart<'_>) -> Vec<Flow> {
     let mut flows = Vec::new();
     for (node, server) in cart.nodes().filter(|(node, _)| cart.context.is_up(*node)) {
-        for open in server.open.values().filter(|open| open.key == cart.key) {
-            let (targets, label): (Vec<u32>, _) = match &open.work {
-                Work::Get { answered: true, .. } | Work::Put { answered: true, .. } => continue,
-                Work::Get { waiting, .. } => (waiting.iter().map(|node| node.0).collect(), "get".to_owned()),
-                Work::Put { waiting, .. } => (waiting.iter().map(|it| it.node.0).collect(), "put".to_owned()),
-                Work::Elsewhere { to, .. } => (vec![to.0], text!("scene-dynamo-forwarded")),
+        for pending in server.open.values().filter(|pending| pending.key == cart.key) {
+            let (targets, label): (Vec<u32>, _) = match &pending.work {
+                RequestState::Get { answered: true, .. } | RequestState::Put { answered: true, .. } => {
+                    continue;
+                }
+                RequestState::Get { waiting, .. } => {
+                    (waiting.iter().map(|node| node.0).collect(), "get".to_owned())
+                }
+                RequestState::Put { waiting, .. } => {
+                    (waiting.iter().map(|it| it.node.0).collect(), "put".to_owned())
+                }
+                RequestState::Elsewhere { to, .. } => (vec![to.0], text!("scene-dynamo-forwarded")),
             };
-            flows.push(Flow::new(open.asker.0.0, node));
+            flows.push(Flow::new(pending.asker.0.0, node));
             let others = targets.into_iter().filter(|target| *target != node);
             flows.extend(others.map(|target| Flow::new(node, target).label(label.clone()).hue(node + 1)));
         }

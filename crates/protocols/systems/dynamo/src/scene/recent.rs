@@ -128,15 +128,15 @@ impl Recent {
 }
 
 impl Server {
-    /// Merges versions from a repair into the store, like [`Server::keep`], and remembers their source.
-    pub(crate) fn keep_repair(
+    /// Merges versions from a repair into the store, like [`Server::store_versions`], and remembers their source.
+    pub(crate) fn store_repair(
         &mut self,
         (source, kind): (NodeId, RepairKind),
         key: u64,
         versions: &Versions,
         ctx: &mut Ctx<'_, Self>,
     ) -> bool {
-        let has_changed = self.keep(None, key, versions, ctx);
+        let has_changed = self.store_versions(None, key, versions, ctx);
         if has_changed && is_name(key) {
             let digest = digest_of(&self.store.versions(key));
             self.recent.0.repair =

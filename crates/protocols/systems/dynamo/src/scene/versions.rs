@@ -6,7 +6,7 @@ use netsplit_sim::text;
 use super::cart::{Cart, describe_stored, list};
 use crate::params::Versioning;
 use crate::server::Server;
-use crate::version::{Version, told};
+use crate::version::{Version, format_clock};
 use netsplit_parts::names::format_key;
 
 /// The number of nodes after the first N that get a row even while they hold nothing.
@@ -50,8 +50,9 @@ pub(super) fn add_board(scene: &mut Scene, cart: &Cart<'_>) {
 fn visible_nodes<'a>(cart: &Cart<'a>) -> Vec<(u32, &'a Server)> {
     let always = cart.homes.len() + if cart.config.hinted_handoff { STAND_IN_ROWS } else { 0 };
     let nodes = cart.ring.list(cart.partition).iter().filter_map(|node| Some((*node, cart.server(*node)?)));
-    let visible =
-        nodes.enumerate().filter(|(rank, (_, server))| *rank < always || !server.known(cart.key).is_empty());
+    let visible = nodes
+        .enumerate()
+        .filter(|(rank, (_, server))| *rank < always || !server.local_versions(cart.key).is_empty());
     visible.map(|(_, node)| node).collect()
 }
 
@@ -127,7 +128,7 @@ fn merkle_root(cart: &Cart<'_>, server: &Server) -> Option<Chip> {
 fn chip(cart: &Cart<'_>, version: &Version) -> Chip {
     let detail = match cart.config.versioning {
         Versioning::Timestamps => text!("scene-dynamo-timestamp", time = duration(version.own.time)),
-        Versioning::Dots | Versioning::Clocks => format!("[{}]", told(version)),
+        Versioning::Dots | Versioning::Clocks => format!("[{}]", format_clock(version)),
     };
     Chip::new(describe_stored(&version.items))
         .detail(detail)

@@ -4,7 +4,7 @@ use netsplit_testkit::{documents, results};
 use serde_json::json;
 
 #[test]
-fn dynamos_buffer_dies_with_its_process() {
+fn a_crash_loses_buffered_writes() {
     for (storage, loses_writes) in [("buffered", true), ("durable", false)] {
         let kill = documents::eventual_writes(
             "dynamo",
