@@ -12,9 +12,9 @@ use netsplit_sim::small::Map;
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::{Detail, NodeView};
 
-use super::message::{Dynamo, Entry, Talk};
-use super::params::Plan;
-use super::router::PERIOD;
+use super::message::{Dynamo, Entry, Rpc};
+use super::params::Layout;
+use super::router::GRANT_PERIOD;
 use super::server::{Disk, Member, Timer, redirect};
 use super::view;
 use netsplit_parts::client::ClientMessage;
@@ -22,45 +22,46 @@ use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 
 /// How long unused capacity is kept, in seconds (Developer Guide, "Burst capacity").
-const BURST: u64 = 300;
+const BURST_SECONDS: u64 = 300;
 
 /// MemDS and the global admission control of a region.
 #[derive(Clone, Debug)]
 pub struct Directory {
-    pub(super) plan: Arc<Plan>,
+    pub(super) plan: Arc<Layout>,
     /// The leader and replicas of each partition.
     pub map: Map<u32, Entry>,
     /// The table's available capacity as [read, write], in half units.
     pub level: [u64; 2],
     /// When `level` was last refilled (ns of elapsed time).
-    at: Nanos,
+    refilled_at: Nanos,
     /// Each router's most recent demand.
-    wanted: Map<NodeId, [u64; 2]>,
+    router_demand: Map<NodeId, [u64; 2]>,
 }
 
 impl Directory {
-    pub(super) fn new(plan: Arc<Plan>) -> Self {
-        let level = Self::rates(&plan).map(|rate| rate * (PERIOD / SECOND));
-        Self { plan, map: Map::new(), level, at: 0, wanted: Map::new() }
+    pub(super) fn new(layout: Arc<Layout>) -> Self {
+        let level = Self::rates(&layout).map(|rate| rate * (GRANT_PERIOD / SECOND));
+        Self { plan: layout, map: Map::new(), level, refilled_at: 0, router_demand: Map::new() }
     }
 
-    fn rates(plan: &Plan) -> [u64; 2] {
-        [2 * plan.config.read_units, 2 * plan.config.write_units]
+    fn rates(layout: &Layout) -> [u64; 2] {
+        [2 * layout.config.read_units, 2 * layout.config.write_units]
     }
 
     /// Deducts a router's usage, and returns its share of the remaining capacity.
-    fn consumed(&mut self, router: NodeId, used: [u64; 2], wanted: [u64; 2], now: Nanos) -> [u64; 2] {
-        let passed = (now - self.at) / (SECOND / 1000);
-        self.at += passed * (SECOND / 1000);
-        self.wanted.insert(router, wanted);
+    fn grant_tokens(&mut self, router: NodeId, used: [u64; 2], demand: [u64; 2], now: Nanos) -> [u64; 2] {
+        let elapsed_ms = (now - self.refilled_at) / (SECOND / 1000);
+        self.refilled_at += elapsed_ms * (SECOND / 1000);
+        self.router_demand.insert(router, demand);
         let mut tokens = [0; 2];
         for (kind, rate) in Self::rates(&self.plan).into_iter().enumerate() {
-            let level = (self.level[kind] + rate * passed / 1000).min(rate * BURST);
+            let level = (self.level[kind] + rate * elapsed_ms / 1000).min(rate * BURST_SECONDS);
             self.level[kind] = level.saturating_sub(used[kind]);
             // An idle router still gets a small share, because it may receive requests soon.
-            let least = rate / 100 + 1;
-            let all: u64 = self.wanted.values().map(|wanted| wanted[kind] + least).sum();
-            let share = u128::from(self.level[kind]) * u128::from(wanted[kind] + least) / u128::from(all);
+            let min_demand = rate / 100 + 1;
+            let total_demand: u64 = self.router_demand.values().map(|demand| demand[kind] + min_demand).sum();
+            let share = u128::from(self.level[kind]) * u128::from(demand[kind] + min_demand)
+                / u128::from(total_demand);
             tokens[kind] = share as u64;
         }
         tokens
@@ -69,23 +70,23 @@ impl Directory {
 
 impl Role<Member> for Directory {
     fn receive(&mut self, from: NodeId, message: Envelope<Dynamo>, ctx: &mut Ctx<'_, Member>) {
-        let talk = match message {
-            Envelope::Server(Dynamo::Talk(talk)) => talk,
+        let rpc = match message {
+            Envelope::Server(Dynamo::Talk(rpc)) => rpc,
             Envelope::Client(ClientMessage::Request(request)) => return redirect(&request, &self.plan, ctx),
             _ => return,
         };
-        let answer = match talk {
-            Talk::Lookup(group) => Talk::Found(group, self.map.get(&group).copied()),
-            Talk::Consumed(used, wanted) => Talk::Tokens(self.consumed(from, used, wanted, ctx.elapsed())),
-            Talk::Membership(group, entry) => {
-                if self.map.get(&group).is_none_or(|known| known.version < entry.version) {
-                    self.map.insert(group, entry);
+        let reply = match rpc {
+            Rpc::Lookup(partition) => Rpc::Found(partition, self.map.get(&partition).copied()),
+            Rpc::Consumed(used, demand) => Rpc::Tokens(self.grant_tokens(from, used, demand, ctx.elapsed())),
+            Rpc::Membership(partition, entry) => {
+                if self.map.get(&partition).is_none_or(|current| current.version < entry.version) {
+                    self.map.insert(partition, entry);
                 }
                 return;
             }
             _ => return,
         };
-        ctx.send(from, Envelope::Server(Dynamo::Talk(answer)));
+        ctx.send(from, Envelope::Server(Dynamo::Talk(reply)));
     }
 
     fn timer(&mut self, _: Timer, _: &mut Ctx<'_, Member>) {}
@@ -97,12 +98,12 @@ impl Role<Member> for Directory {
     }
 
     fn digest(&self) -> u64 {
-        let map = self.map.iter().flat_map(|(group, entry)| [u64::from(*group), entry.version.0]);
+        let map = self.map.iter().flat_map(|(partition, entry)| [u64::from(*partition), entry.version.0]);
         Digest::new().all(map).all(self.level).end()
     }
 
     fn heap(&self) -> usize {
-        64 * self.map.len() + 32 * self.wanted.len() + 256
+        64 * self.map.len() + 32 * self.router_demand.len() + 256
     }
 
     fn observe(&self, _: &NodeStatus, detail: Detail) -> NodeView {

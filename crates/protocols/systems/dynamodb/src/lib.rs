@@ -4,7 +4,7 @@
 //! Sources, assumptions and omissions are in `fidelity.json`. Section numbers refer to the USENIX ATC 2022
 //! paper listed there.
 //!
-//! - Writes (3, `router`, `reign`): a request router takes capacity tokens and forwards the write to the
+//! - Writes (3, `router`, `leader`): a request router takes capacity tokens and forwards the write to the
 //!   leader of the partition that owns the key's hash. The leader replicates the record, and replies once a
 //!   quorum has synced it.
 //! - Reads: the leader serves strongly consistent reads locally while its lease is valid. Any replica serves
@@ -21,23 +21,24 @@
 //! - Throughput (4, `tokens`): routers get tokens from global admission control, which enforces the table's
 //!   capacity. Each partition is also limited to 1,000 write and 3,000 read units per second. Requests over a
 //!   limit are throttled.
-//! - The index and other regions (`copy`): leaders stream changes in order, and resume from the receiver's
+//! - The index and other regions (`stream`): leaders stream changes in order, and resume from the receiver's
 //!   position. Of two versions of an item, the one with the later timestamp wins.
 
 mod aliases;
 mod capabilities;
-mod copy;
+mod compat;
 mod data;
 mod directory;
+mod leader;
 mod message;
 mod params;
 mod recent;
-mod reign;
 mod repair;
 mod replica;
 mod router;
 mod scene;
 mod server;
+mod stream;
 mod table;
 mod tokens;
 mod view;
@@ -52,13 +53,14 @@ use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::CAPABILITIES;
+pub use compat::*;
 pub use directory::Directory;
-pub use message::{Dynamo, Entry, Talk};
-pub use params::{Config, Mistake, Plan, Reads, Region};
-pub use reign::Reign;
-pub use replica::{Replica, Standing};
+pub use leader::LeaderState;
+pub use message::{Dynamo, Entry, Rpc};
+pub use params::{Config, Layout, PlantedBug, Reads, Region};
+pub use replica::{MemberStatus, Replica};
 pub use router::Router;
-pub use server::{Deed, Member, Server, Timer};
+pub use server::{Member, SentReply, Server, Timer};
 pub use table::{Change, Stamp, Table};
 pub use watch::Watch;
 
@@ -134,24 +136,24 @@ const RETRY_PERIOD: Nanos = 25 * SECOND;
 /// Builds the concrete cluster, so that tests can inspect its nodes.
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
-    let plan = Arc::new(Plan::new(setup));
+    let layout = Arc::new(Layout::new(setup));
     let mut nodes: Vec<(NodeMeta, Member)> = Vec::new();
-    for at in 0..plan.nodes() {
-        let (role, place) = plan.role(NodeId(at));
-        let name = format!("{}{}", DYNAMODB.roles[usize::from(role)].prefix, place + 1);
+    for index in 0..layout.nodes() {
+        let (role, role_index) = layout.role(NodeId(index));
+        let name = format!("{}{}", DYNAMODB.roles[usize::from(role)].prefix, role_index + 1);
         let mut meta = setup.meta(name, role);
-        (meta.workers, meta.sync) = (1, plan.config.sync.clone());
-        let me = NodeId(at);
+        (meta.workers, meta.sync) = (1, layout.config.sync.clone());
+        let node_id = NodeId(index);
         let node = match role {
-            0 | 1 => Member::Server(Box::new(Server::new(Arc::clone(&plan), me))),
-            2 => Member::Router(Router::new(Arc::clone(&plan), me)),
-            _ => Member::Directory(Directory::new(Arc::clone(&plan))),
+            0 | 1 => Member::Server(Box::new(Server::new(Arc::clone(&layout), node_id))),
+            2 => Member::Router(Router::new(Arc::clone(&layout), node_id)),
+            _ => Member::Directory(Directory::new(Arc::clone(&layout))),
         };
         nodes.push((meta, node));
     }
     // An application uses its own region, whose routers are interchangeable.
-    let route = if plan.regions.len() == 1 { Route::Leader } else { Route::Sticky };
-    let mut clients = ClientConfig::new(setup.workload.clone(), plan.routers(), route);
+    let route = if layout.regions.len() == 1 { Route::Leader } else { Route::Sticky };
+    let mut clients = ClientConfig::new(setup.workload.clone(), layout.routers(), route);
     (clients.careful, clients.tells_patience) = (true, true);
     clients.selection_timeout = RETRY_PERIOD;
     hosted_cluster(setup, nodes, clients.with_objects(DYNAMODB.operations), 4)

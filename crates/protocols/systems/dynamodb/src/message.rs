@@ -6,7 +6,7 @@ use netsplit_sim::digest;
 use netsplit_sim::node::{Message, NodeId};
 use netsplit_sim::time::Nanos;
 
-use super::replica::Standing;
+use super::replica::MemberStatus;
 use super::table::Change;
 use netsplit_parts::client::Request;
 use netsplit_parts::messages;
@@ -25,7 +25,7 @@ pub struct Entry {
 
 /// A replica's reply to a heartbeat, which renews the leader's lease.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Held {
+pub struct LeaseGrant {
     /// The leader's ballot.
     pub ballot: Ballot,
     /// When the leader sent the heartbeat, by its own clock (ns). The lease runs from then.
@@ -35,12 +35,12 @@ pub struct Held {
     /// The node's incarnation.
     pub life: u32,
     /// The replica's membership status.
-    pub standing: Standing,
+    pub standing: MemberStatus,
 }
 
 messages! {
     /// All messages except those of Paxos. The first `u32` is a partition number.
-    pub enum Talk {
+    pub enum Rpc {
         /// Router to storage node: a request, and whether only the leader may serve it.
         Routed(Request, u32, bool): Client Square "Routed request",
         /// To a router: this node cannot serve the request with this number. Names the leader, if known.
@@ -56,7 +56,7 @@ messages! {
         /// The reply to `Consumed`: tokens for the next period.
         Tokens([u64; 2]): Gossip TickSquare,
         /// To the leader: its lease is renewed.
-        Held(u32, Held): Append TickSquare "Lease extended",
+        Held(u32, LeaseGrant): Append TickSquare "Lease extended",
         /// A follower asks the other replicas whether they hear the leader.
         Doubt(u32): VoteRequest Hexagon "Do you hear the leader",
         /// The reply to `Doubt`.
@@ -77,7 +77,7 @@ messages! {
     /// All messages.
     pub enum Dynamo {
         /// A message of the service itself.
-        Talk(Talk): [Talk],
+        Talk(Rpc): [Rpc],
         /// A Paxos message for a partition's log. The time is the leader's clock in a heartbeat, and the
         /// remaining time of the old lease in a promise (ns).
         Paxos(u32, Nanos, Paxos): [Paxos],
@@ -90,13 +90,15 @@ impl Message for Dynamo {
     }
     fn digest(&self) -> u64 {
         match self {
-            Self::Talk(talk) => talk.digest(),
-            Self::Paxos(group, time, message) => digest::of(&[u64::from(*group), *time, message.digest()]),
+            Self::Talk(rpc) => rpc.digest(),
+            Self::Paxos(partition, time, message) => {
+                digest::of(&[u64::from(*partition), *time, message.digest()])
+            }
         }
     }
     fn bytes(&self) -> u32 {
         match self {
-            Self::Talk(Talk::Changes(.., changes)) => 64 + 64 * changes.len() as u32,
+            Self::Talk(Rpc::Changes(.., changes)) => 64 + 64 * changes.len() as u32,
             Self::Talk(_) => 64,
             Self::Paxos(_, _, message) => message.bytes(),
         }

@@ -16,7 +16,7 @@ use netsplit_parts::{choices, parameters};
 parameters! {
     /// Settings of a table and of the service.
     pub struct Config {
-        reads: Reads = Reads::OPTION,
+        client_reads: Reads = Reads::OPTION,
         partitions: u32 = count(4, 1, 8),
         index: bool = switch(false),
         regions: u32 = count(1, 1, 3),
@@ -39,7 +39,7 @@ parameters! {
         full_copy: Nanos = duration(300 * SECOND, MILLISECOND, 36_000 * SECOND).in_group("repair"),
         service: Nanos = duration(20 * MICROSECOND, 0, SECOND).in_group("machine"),
         sync: Distribution = distribution(DefaultDistribution::Constant(100 * MICROSECOND), 10 * SECOND).in_group("machine"),
-        broken: Mistake = Mistake::OPTION.in_group("broken"),
+        broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
     }
 }
 
@@ -57,7 +57,7 @@ choices! {
 
 choices! {
     /// A planted bug.
-    pub enum Mistake {
+    pub enum PlantedBug {
         /// None.
         Nothing = "none",
         /// An elected leader serves strong reads without checking its lease.
@@ -70,14 +70,14 @@ choices! {
 }
 
 /// A partition's limit in units per second, as [read, write] (Developer Guide, "Quotas").
-pub const PARTITION: [u64; 2] = [3_000, 1_000];
+pub const PARTITION_LIMITS: [u64; 2] = [3_000, 1_000];
 
 impl Config {
     /// An operation's cost in half units. A write takes one unit per KB, a strong read one unit per 4 KB, and
     /// an eventual read half of that.
     #[must_use]
-    pub fn cost(&self, changes: bool, strong: bool) -> u64 {
-        match (changes, strong) {
+    pub fn cost(&self, is_write: bool, is_strong: bool) -> u64 {
+        match (is_write, is_strong) {
             (true, _) => 2 * self.item,
             (false, true) => 2 * self.item.div_ceil(4),
             (false, false) => self.item.div_ceil(4),
@@ -106,31 +106,35 @@ pub struct Region {
 
 /// The cluster layout, shared by all nodes.
 #[derive(Debug)]
-pub struct Plan {
+pub struct Layout {
     /// Settings.
     pub config: Config,
     /// All regions.
     pub regions: Vec<Region>,
     /// How each client reads.
-    reads: Vec<Reads>,
+    client_reads: Vec<Reads>,
     /// How many nodes of each role there are.
-    counts: [u32; 4],
+    role_counts: [u32; 4],
 }
 
-impl Plan {
+impl Layout {
     pub(super) fn new(setup: &Setup) -> Self {
         let config = Config::of(&setup.settings);
         let counts = [setup.nodes, config.log_nodes, config.routers, config.regions];
-        let all = config.regions as usize;
-        let mut regions = vec![Region::default(); all];
+        let region_count = config.regions as usize;
+        let mut regions = vec![Region::default(); region_count];
         let mut next = 0;
         for (role, count) in counts.into_iter().enumerate() {
-            for at in 0..count as usize {
+            for node_index in 0..count as usize {
                 let node = NodeId(next);
                 next += 1;
                 // A region's storage nodes are numbered consecutively.
-                let place = if role == 0 { at * all / count as usize } else { at % all };
-                let region = &mut regions[place];
+                let index = if role == 0 {
+                    node_index * region_count / count as usize
+                } else {
+                    node_index % region_count
+                };
+                let region = &mut regions[index];
                 match role {
                     0 => region.storage.push(node),
                     1 => region.logs.push(node),
@@ -140,53 +144,54 @@ impl Plan {
             }
         }
         let reads = (0..setup.workload.clients)
-            .map(|client| Config::of(setup.settings_of(&format!("c{}", client + 1))).reads);
-        Self { regions, reads: reads.collect(), config, counts }
+            .map(|client| Config::of(setup.settings_of(&format!("c{}", client + 1))).client_reads);
+        Self { regions, client_reads: reads.collect(), config, role_counts: counts }
     }
 
     pub(super) fn nodes(&self) -> u32 {
-        self.counts.iter().sum()
+        self.role_counts.iter().sum()
     }
 
     /// A node's role, and its index within that role.
     pub(super) fn role(&self, node: NodeId) -> (u8, u32) {
-        let mut place = node.0;
-        for (role, count) in (0u8..).zip(self.counts) {
-            if place < count {
-                return (role, place);
+        let mut index = node.0;
+        for (role, count) in (0u8..).zip(self.role_counts) {
+            if index < count {
+                return (role, index);
             }
-            place -= count;
+            index -= count;
         }
-        (4, place)
+        (4, index)
     }
 
     pub(super) fn routers(&self) -> Vec<NodeId> {
-        let first = self.counts[0] + self.counts[1];
-        (first..first + self.counts[2]).map(NodeId).collect()
+        let first = self.role_counts[0] + self.role_counts[1];
+        (first..first + self.role_counts[2]).map(NodeId).collect()
     }
 
     /// How a client reads.
     pub(super) fn reads(&self, client: NodeId) -> Reads {
-        let place = client.0.saturating_sub(self.nodes()) as usize;
-        self.reads.get(place).copied().unwrap_or(self.config.reads)
+        let index = client.0.saturating_sub(self.nodes()) as usize;
+        self.client_reads.get(index).copied().unwrap_or(self.config.client_reads)
     }
 
     /// The region of a node.
     #[must_use]
     pub fn region_of(&self, node: NodeId) -> u32 {
-        let has = |region: &Region| {
+        let contains_node = |region: &Region| {
             region.directory == node
-                || [&region.storage, &region.logs, &region.routers].iter().any(|all| all.contains(&node))
+                || [&region.storage, &region.logs, &region.routers].iter().any(|nodes| nodes.contains(&node))
         };
-        self.regions.iter().position(has).unwrap_or(0) as u32
+        self.regions.iter().position(contains_node).unwrap_or(0) as u32
     }
 
     /// The index's partition number within a region, if there is an index.
     #[must_use]
     pub fn index(&self) -> Option<u32> {
-        let has =
-            self.config.index || self.reads.contains(&Reads::Index) || self.config.reads == Reads::Index;
-        has.then_some(self.config.partitions)
+        let has_index = self.config.index
+            || self.client_reads.contains(&Reads::Index)
+            || self.config.client_reads == Reads::Index;
+        has_index.then_some(self.config.partitions)
     }
 
     /// The number of partitions in a region, including the index.
@@ -197,8 +202,8 @@ impl Plan {
 
     /// A partition's global number, which is unique across regions.
     #[must_use]
-    pub fn global(&self, region: u32, group: u32) -> u32 {
-        region * self.groups() + group
+    pub fn global(&self, region: u32, partition: u32) -> u32 {
+        region * self.groups() + partition
     }
 
     /// Splits a global partition number into (region, partition).
@@ -209,22 +214,22 @@ impl Plan {
 
     /// A partition's three initial storage nodes, one per zone. The first is the initial leader.
     #[must_use]
-    pub fn home(&self, region: u32, group: u32) -> Vec<NodeId> {
+    pub fn home(&self, region: u32, partition: u32) -> Vec<NodeId> {
         let Some(region) = self.regions.get(region as usize) else { return Vec::new() };
         let zones = region.storage.len().min(3);
         let of_zone = |zone: usize| {
             // Every third storage node is in this zone.
             let count = (region.storage.len() - zone).div_ceil(3);
-            region.storage[zone + 3 * (group as usize / 3 % count)]
+            region.storage[zone + 3 * (partition as usize / 3 % count)]
         };
-        (0..zones).map(|seat| of_zone((group as usize + seat) % zones)).collect()
+        (0..zones).map(|offset| of_zone((partition as usize + offset) % zones)).collect()
     }
 
     /// A storage node's zone within its region.
     #[must_use]
     pub fn zone(&self, node: NodeId) -> Option<usize> {
-        let place = |region: &Region| region.storage.iter().position(|known| *known == node);
-        self.regions.iter().find_map(place).map(|place| place % 3)
+        let index = |region: &Region| region.storage.iter().position(|other| *other == node);
+        self.regions.iter().find_map(index).map(|index| index % 3)
     }
 
     /// The hash of a key's name.
@@ -241,11 +246,11 @@ impl Plan {
 
     /// A partition's name: A, B …, and "index".
     #[must_use]
-    pub fn name(&self, group: u32) -> String {
-        if Some(group) == self.index() {
+    pub fn name(&self, partition: u32) -> String {
+        if Some(partition) == self.index() {
             return "index".to_owned();
         }
-        char::from(b'A' + (group % 26) as u8).to_string()
+        char::from(b'A' + (partition % 26) as u8).to_string()
     }
 }
 
@@ -263,13 +268,13 @@ pub(super) fn warnings(setup: &Setup) -> Vec<Text> {
 
 pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);
-    let alone = config.regions == 1;
-    let strong = config.reads == Reads::Strong && alone;
-    let mut all = vec![
+    let is_single_region = config.regions == 1;
+    let is_strong = config.client_reads == Reads::Strong && is_single_region;
+    let mut promises = vec![
         Promise {
-            promised: strong,
+            promised: is_strong,
             assuming: &[Condition::NoDiskLost, Condition::DriftBounded],
-            sentence: match (strong, alone, config.reads) {
+            sentence: match (is_strong, is_single_region, config.client_reads) {
                 (true, ..) => "",
                 (_, false, _) => "linearizable-regions",
                 (.., Reads::Index) => "linearizable-index",
@@ -293,8 +298,8 @@ pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
         },
         Promise { sentence: "", ..DURABLE },
     ];
-    if !alone {
-        all.push(Promise {
+    if !is_single_region {
+        promises.push(Promise {
             id: "concurrent_kept",
             aspect: Aspect::Durability,
             promised: false,
@@ -302,13 +307,13 @@ pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
             sentence: "",
         });
     }
-    all.push(Promise { assuming: &[Condition::MajorityConnected], ..LIVE });
-    all.push(Promise {
+    promises.push(Promise { assuming: &[Condition::MajorityConnected], ..LIVE });
+    promises.push(Promise {
         id: "available",
         aspect: Aspect::Liveness,
         promised: false,
         assuming: &[],
         sentence: "",
     });
-    all
+    promises
 }

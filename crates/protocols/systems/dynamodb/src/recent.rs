@@ -31,7 +31,7 @@ pub struct ReplicaEvents {
     /// The last lease that it has granted to each leader, as (from, until). A leader forgets its own in a crash.
     pub granted: Map<NodeId, (Nanos, Nanos)>,
     /// The replica that last said that it still hears the leader, and when.
-    pub reassured: Option<(NodeId, Nanos)>,
+    pub leader_confirmed: Option<(NodeId, Nanos)>,
     /// The number of throttled writes.
     pub throttled: Meter,
     /// The most written key and its lead over all others, as in the Boyer-Moore majority vote.
@@ -40,19 +40,19 @@ pub struct ReplicaEvents {
 
 impl ReplicaEvents {
     /// Notes that this replica is the leader of a ballot, with a lease that expires at `until`.
-    pub fn leads(&mut self, ballot: Ballot, serves: bool, now: Nanos, until: Nanos) {
+    pub fn record_leadership(&mut self, ballot: Ballot, is_serving: bool, now: Nanos, until: Nanos) {
         if self.terms.last().is_none_or(|term| term.ballot != ballot) {
             self.terms.drain(..self.terms.len().saturating_sub(MAX_TERMS - 1));
             self.terms.push(Term { ballot, elected: now, served: None, until });
         }
         if let Some(term) = self.terms.last_mut() {
-            term.served = term.served.or(serves.then_some(now));
+            term.served = term.served.or(is_serving.then_some(now));
             term.until = if term.served.is_some() { until } else { now };
         }
     }
 
     /// Notes that this replica has granted or renewed a leader's lease.
-    pub fn grants(&mut self, leader: NodeId, now: Nanos, until: Nanos) {
+    pub fn record_lease_grant(&mut self, leader: NodeId, now: Nanos, until: Nanos) {
         let lease = self.granted.get_or_insert_with(leader, || (now, until));
         *lease = (if now <= lease.1 { lease.0 } else { now }, until);
     }
@@ -65,7 +65,7 @@ impl ReplicaEvents {
     }
 
     /// Counts a write request.
-    pub fn writes(&mut self, key: u64) {
+    pub fn count_write(&mut self, key: u64) {
         self.top_key = match self.top_key {
             (top, lead) if top == key => (top, (lead + 1).min(MAX_LEAD)),
             (_, 0) => (key, 1),

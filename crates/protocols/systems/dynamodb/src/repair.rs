@@ -5,105 +5,120 @@
 use netsplit_sim::node::NodeId;
 use netsplit_sim::view::Text;
 
-use super::replica::{Replica, Standing};
-use super::server::Turn;
+use super::replica::{MemberStatus, Replica};
+use super::server::EventContext;
 use netsplit_parts::paxos::{nodes_in, set_of};
 
 /// A replica that lags by fewer slots than this counts as caught up.
-const NEAR: u64 = 256;
+const MAX_CAUGHT_UP_LAG: u64 = 256;
 
 impl Replica {
     /// Whether a replica has caught up enough to become a member.
-    fn is_ready(&self, node: NodeId, turn: &Turn<'_, '_>) -> bool {
-        let Some(peer) = self.reign.as_ref().and_then(|reign| reign.peers.get(&node)) else { return false };
-        let config = &turn.plan.config;
-        turn.now < peer.at + config.silence
-            && peer.said.standing >= Standing::Ready
-            && self.core.decided() < peer.said.decided + NEAR
+    fn is_ready(&self, node: NodeId, event: &EventContext<'_, '_>) -> bool {
+        let Some(peer) = self.reign.as_ref().and_then(|leader_state| leader_state.peers.get(&node)) else {
+            return false;
+        };
+        let config = &event.plan.config;
+        event.now < peer.at + config.silence
+            && peer.said.standing >= MemberStatus::Ready
+            && self.core.decided() < peer.said.decided + MAX_CAUGHT_UP_LAG
     }
 
     /// Checks the other replicas periodically, and replaces them as needed.
-    pub(super) fn tend(&mut self, turn: &mut Turn<'_, '_>) {
-        let (now, plan) = (turn.now, turn.plan);
-        let Some(since) = self.reign.as_ref().map(|reign| reign.since) else { return };
-        if !self.leads(plan, now) || self.core.is_changing() {
+    pub(super) fn repair_replicas(&mut self, event: &mut EventContext<'_, '_>) {
+        let (now, layout) = (event.now, event.plan);
+        let Some(members_changed_at) =
+            self.reign.as_ref().map(|leader_state| leader_state.members_changed_at)
+        else {
+            return;
+        };
+        if !self.leads(layout, now) || self.core.is_changing() {
             return;
         }
-        let (home, members) = (plan.home(self.region, self.group), self.core.members());
-        let region = &plan.regions[self.region as usize];
-        let has = |node: &NodeId| members & set_of([*node]) != 0;
-        let said = |node: &NodeId| self.reign.as_ref().and_then(|reign| reign.peers.get(node));
+        let (home_nodes, members) = (layout.home(self.region, self.group), self.core.members());
+        let region = &layout.regions[self.region as usize];
+        let is_member = |node: &NodeId| members & set_of([*node]) != 0;
+        let peer_state =
+            |node: &NodeId| self.reign.as_ref().and_then(|leader_state| leader_state.peers.get(node));
         // A new leader gives the other replicas time to reply.
-        let long = now >= since + plan.config.silence + plan.config.heartbeat;
-        let sick = nodes_in(members).find(|node| long && !self.is_well(*node, plan, now));
-        let stands_in = region.logs.iter().copied().find(has);
+        let is_grace_over = now >= members_changed_at + layout.config.silence + layout.config.heartbeat;
+        let unhealthy = nodes_in(members).find(|node| is_grace_over && !self.is_healthy(*node, layout, now));
+        let log_replica = region.logs.iter().copied().find(is_member);
         // A zone without a full copy gets one on its original node or, if that is unresponsive, on another
         // node.
-        let lacks = |node: &NodeId| {
-            let zone = plan.zone(*node);
-            !has(node) && !nodes_in(members).any(|it| Some(it) != sick && plan.zone(it) == zone)
+        let zone_needs_copy = |node: &NodeId| {
+            let zone = layout.zone(*node);
+            !is_member(node) && !nodes_in(members).any(|it| Some(it) != unhealthy && layout.zone(it) == zone)
         };
-        let comes = || home.iter().chain(&region.storage).copied().filter(lacks);
-        let heard = |node: &NodeId| said(node).is_some_and(|peer| now < peer.at + plan.config.silence);
-        let returns = comes().find(|node| self.is_ready(*node, turn));
-        let makes = comes().find(heard).or_else(|| comes().find(|node| !home.contains(node)));
-        let recruit = region.logs.iter().copied().find(|node| !has(node)).filter(|_| sick.is_some());
+        let candidates = || home_nodes.iter().chain(&region.storage).copied().filter(zone_needs_copy);
+        let is_responsive =
+            |node: &NodeId| peer_state(node).is_some_and(|peer| now < peer.at + layout.config.silence);
+        let ready_copy = candidates().find(|node| self.is_ready(*node, event));
+        let copy_target =
+            candidates().find(is_responsive).or_else(|| candidates().find(|node| !home_nodes.contains(node)));
+        let new_log_replica =
+            region.logs.iter().copied().find(|node| !is_member(node)).filter(|_| unhealthy.is_some());
         // Future members learn the log so that they can catch up. So does a log node that has not yet learned
         // of its removal.
-        let votes = |node: &NodeId| said(node).is_some_and(|peer| peer.said.standing == Standing::Votes);
-        let full = region.storage.iter().filter(|node| home.contains(node) || Some(**node) == makes);
-        let logs = region.logs.iter().filter(|node| Some(**node) == recruit || votes(node));
-        let learners = full.chain(logs).copied().filter(|node| !has(node)).collect();
-        let recruit = recruit.filter(|node| self.is_ready(*node, turn));
+        let is_voter =
+            |node: &NodeId| peer_state(node).is_some_and(|peer| peer.said.standing == MemberStatus::Votes);
+        let storage_learners =
+            region.storage.iter().filter(|node| home_nodes.contains(node) || Some(**node) == copy_target);
+        let log_learners =
+            region.logs.iter().filter(|node| Some(**node) == new_log_replica || is_voter(node));
+        let learners =
+            storage_learners.chain(log_learners).copied().filter(|node| !is_member(node)).collect();
+        let new_log_replica = new_log_replica.filter(|node| self.is_ready(*node, event));
         // A replica that lost its disk must be added again before its votes count.
-        let again = sick.filter(|node| self.is_ready(*node, turn) && !self.is_admitted(*node));
-        let same_zone = |new: NodeId| nodes_in(members).find(|it| plan.zone(*it) == plan.zone(new));
-        let returns = returns.and_then(|new| Some((new, same_zone(new).or(stands_in)?)));
+        let readmitted = unhealthy.filter(|node| self.is_ready(*node, event) && !self.is_admitted(*node));
+        let same_zone = |new: NodeId| nodes_in(members).find(|it| layout.zone(*it) == layout.zone(new));
+        let ready_copy = ready_copy.and_then(|new| Some((new, same_zone(new).or(log_replica)?)));
         self.core.learners = learners;
-        match (returns, again, recruit.zip(sick)) {
+        match (ready_copy, readmitted, new_log_replica.zip(unhealthy)) {
             (Some((new, old)), ..) => {
-                let id = if home.contains(&new) { "dynamodb-returns" } else { "dynamodb-new-copy" };
-                self.replace(old, new, id, turn);
+                let id = if home_nodes.contains(&new) { "dynamodb-returns" } else { "dynamodb-new-copy" };
+                self.replace(old, new, id, event);
             }
-            (_, Some(node), _) => self.replace(node, node, "dynamodb-votes-again", turn),
-            (.., Some((new, old))) => self.replace(old, new, "dynamodb-log-replica", turn),
+            (_, Some(node), _) => self.replace(node, node, "dynamodb-votes-again", event),
+            (.., Some((new, old))) => self.replace(old, new, "dynamodb-log-replica", event),
             _ => {}
         }
     }
 
     fn is_admitted(&self, node: NodeId) -> bool {
-        let Some(reign) = &self.reign else { return false };
-        let life = reign.peers.get(&node).map(|peer| peer.said.life);
-        reign.admitted.get(&node).is_some_and(|(admitted, _)| Some(*admitted) == life)
+        let Some(leader_state) = &self.reign else { return false };
+        let incarnation = leader_state.peers.get(&node).map(|peer| peer.said.life);
+        leader_state.admitted.get(&node).is_some_and(|(admitted, _)| Some(*admitted) == incarnation)
     }
 
     /// Proposes a membership change that replaces `old` with `new`.
-    fn replace(&mut self, old: NodeId, new: NodeId, id: &'static str, turn: &mut Turn<'_, '_>) {
+    fn replace(&mut self, old: NodeId, new: NodeId, id: &'static str, event: &mut EventContext<'_, '_>) {
         let members = self.core.members() & !set_of([old]) | set_of([new]);
-        if !self.log(turn, |core, ctx| core.propose_members(members, ctx)) {
+        if !self.with_paxos(event, |core, ctx| core.propose_members(members, ctx)) {
             return;
         }
-        if let Some(reign) = &mut self.reign {
-            reign.enters = reign.peers.get(&new).map(|peer| (new, peer.said.life));
+        if let Some(leader_state) = &mut self.reign {
+            leader_state.joining = leader_state.peers.get(&new).map(|peer| (new, peer.said.life));
         }
-        let (plan, group) = (turn.plan, self.group);
-        turn.ctx.notable(|| {
-            let text = Text::new(id).with("partition", plan.name(group)).with("new", new);
+        let (layout, partition) = (event.plan, self.group);
+        event.ctx.notable(|| {
+            let text = Text::new(id).with("partition", layout.name(partition)).with("new", new);
             if old == new { text } else { text.with("old", old) }
         });
     }
 
     /// Handles a committed membership change.
-    pub(super) fn joined(&mut self, members: u32, turn: &mut Turn<'_, '_>) {
+    pub(super) fn on_members_changed(&mut self, members: u32, event: &mut EventContext<'_, '_>) {
         let slot = self.slot;
-        if let Some(reign) = &mut self.reign {
+        if let Some(leader_state) = &mut self.reign {
             // Give the new member time to report that it votes.
-            reign.since = turn.now;
-            if let Some((node, life)) = reign.enters.take().filter(|(node, _)| members & set_of([*node]) != 0)
+            leader_state.members_changed_at = event.now;
+            if let Some((node, incarnation)) =
+                leader_state.joining.take().filter(|(node, _)| members & set_of([*node]) != 0)
             {
-                reign.admitted.insert(node, (life, slot));
+                leader_state.admitted.insert(node, (incarnation, slot));
             }
         }
-        self.tell(turn);
+        self.report_membership(event);
     }
 }

@@ -1,7 +1,7 @@
 //! One replica of a partition: its log, its items and leader election (3, 6.2). A log replica stores only the
 //! log.
 //!
-//! The leader's duties are in [`super::reign`], [`super::repair`] and [`super::copy`].
+//! The leader's duties are in [`super::leader`], [`super::repair`] and [`super::stream`].
 
 use std::sync::Arc;
 
@@ -11,11 +11,11 @@ use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, Text};
 
-use super::message::{Dynamo, Held, Talk};
-use super::params::Plan;
+use super::leader::LeaderState;
+use super::message::{Dynamo, LeaseGrant, Rpc};
+use super::params::Layout;
 use super::recent::ReplicaEvents;
-use super::reign::Reign;
-use super::server::{Disk, Timer, Turn, Write};
+use super::server::{Disk, EventContext, Timer, Write};
 use super::table::{self, Record, Table};
 use super::tokens::{Bucket, Meter};
 use netsplit_parts::host::Envelope;
@@ -25,7 +25,7 @@ use netsplit_parts::paxos::{Command, Paxos, PaxosCtx, Replica as Core, Role, Val
 
 /// A replica's membership status.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Standing {
+pub enum MemberStatus {
     /// It has no complete copy yet.
     #[default]
     Copies,
@@ -51,24 +51,24 @@ pub struct Replica {
     /// The last slot applied to the table.
     pub slot: u64,
     /// Its membership status.
-    pub standing: Standing,
+    pub standing: MemberStatus,
     /// Whether the standing has yet to be written to disk.
-    standing_unsaved: bool,
+    is_status_unsaved: bool,
     /// When it started copying (ns of elapsed time).
-    copying: Option<Nanos>,
+    copy_started_at: Option<Nanos>,
     /// The leader to which it has granted a lease, and when that lease expires (ns of elapsed time).
     pub owed: (NodeId, Nanos),
     /// When the previous leader's lease expires. This replica does not serve before then (ns of elapsed
     /// time).
-    pub(super) wait: Nanos,
+    pub(super) old_lease_end: Nanos,
     /// When it last heard from a leader (ns of elapsed time).
-    pub(super) heard: Nanos,
+    pub(super) last_leader_contact: Nanos,
     /// It starts no election before this time, to give other candidates a chance (ns of elapsed time).
-    rests: Nanos,
+    no_election_until: Nanos,
     /// When it asked the others whether they hear the leader, and the bit set of those that do not.
-    doubts: Option<(Nanos, u32)>,
+    pre_vote: Option<(Nanos, u32)>,
     /// The leader state, while this replica leads.
-    pub reign: Option<Reign>,
+    pub reign: Option<LeaderState>,
     /// The token buckets for strong reads, writes, and this replica's share of eventual reads.
     pub(super) buckets: [Bucket; 3],
     /// The write capacity used, in half units.
@@ -77,34 +77,34 @@ pub struct Replica {
 }
 
 impl Replica {
-    pub(super) fn new(plan: &Plan, group: u32, me: NodeId) -> Self {
-        let region = plan.region_of(me);
-        let home = plan.home(region, group);
-        let log = paxos::Config {
+    pub(super) fn new(layout: &Layout, partition: u32, me: NodeId) -> Self {
+        let region = layout.region_of(me);
+        let home_nodes = layout.home(region, partition);
+        let paxos_config = paxos::Config {
             election: (0, 0),
-            heartbeat: plan.config.heartbeat,
+            heartbeat: layout.config.heartbeat,
             window: u64::MAX >> 1,
             broken: paxos::PlantedBug::Nothing,
         };
-        let peers = home.iter().copied().filter(|peer| *peer != me).collect();
-        let core = Core::new(Arc::new(log), me, peers).in_group(group);
-        let has = home.contains(&me);
+        let peers = home_nodes.iter().copied().filter(|peer| *peer != me).collect();
+        let core = Core::new(Arc::new(paxos_config), me, peers).in_group(partition);
+        let is_member = home_nodes.contains(&me);
         Self {
-            group,
+            group: partition,
             me,
             region,
-            log_only: plan.zone(me).is_none(),
-            core: if has { core } else { core.non_voting() },
+            log_only: layout.zone(me).is_none(),
+            core: if is_member { core } else { core.non_voting() },
             table: Table::new(region),
             slot: 0,
-            standing: Standing::Copies,
-            standing_unsaved: false,
-            copying: None,
+            standing: MemberStatus::Copies,
+            is_status_unsaved: false,
+            copy_started_at: None,
             owed: (me, 0),
-            wait: 0,
-            heard: 0,
-            rests: 0,
-            doubts: None,
+            old_lease_end: 0,
+            last_leader_contact: 0,
+            no_election_until: 0,
+            pre_vote: None,
             reign: None,
             buckets: [Bucket::default(); 3],
             meter: Meter::default(),
@@ -112,70 +112,71 @@ impl Replica {
         }
     }
 
-    /// Runs `act` on the Paxos log, tagging its messages, timers and writes with this partition.
-    pub(super) fn log<R>(
+    /// Runs `action` on the Paxos log, tagging its messages, timers and writes with this partition.
+    pub(super) fn with_paxos<R>(
         &mut self,
-        turn: &mut Turn<'_, '_>,
-        act: impl FnOnce(&mut Core, &mut PaxosCtx<'_>) -> R,
+        event: &mut EventContext<'_, '_>,
+        action: impl FnOnce(&mut Core, &mut PaxosCtx<'_>) -> R,
     ) -> R {
-        let (group, now, owed, core) = (self.group, turn.now, self.owed, &mut self.core);
+        let (partition, now, (lease_holder, lease_end), core) =
+            (self.group, event.now, self.owed, &mut self.core);
         let time = |message: &Paxos| match message {
             Paxos::Heartbeat { .. } => now,
             // The new leader must know how long the old lease may still last.
-            Paxos::Promise { ballot, .. } if u64::from(owed.0.0) != ballot & 0xff => {
-                owed.1.saturating_sub(now)
+            Paxos::Promise { ballot, .. } if u64::from(lease_holder.0) != ballot & 0xff => {
+                lease_end.saturating_sub(now)
             }
             _ => 0,
         };
-        turn.ctx.scoped(
-            u64::from(group),
-            &|message| Envelope::Server(Dynamo::Paxos(group, time(&message), message)),
-            &|timer| Timer::Paxos(group, timer),
-            &|write| Write::Log(group, write),
-            |ctx| act(core, ctx),
+        event.ctx.scoped(
+            u64::from(partition),
+            &|message| Envelope::Server(Dynamo::Paxos(partition, time(&message), message)),
+            &|timer| Timer::Paxos(partition, timer),
+            &|write| Write::Log(partition, write),
+            |ctx| action(core, ctx),
         )
     }
 
     /// Sets the membership status and persists it.
-    pub(super) fn stands(&mut self, standing: Standing, turn: &mut Turn<'_, '_>) {
-        self.standing = standing;
-        self.standing_unsaved = true;
-        self.save_standing(turn);
+    pub(super) fn set_status(&mut self, status: MemberStatus, event: &mut EventContext<'_, '_>) {
+        self.standing = status;
+        self.is_status_unsaved = true;
+        self.save_status(event);
     }
 
     /// Retries the writes that a full disk refused. The log does that only on its own events, and has none without a leader.
-    pub(super) fn retry_writes(&mut self, turn: &mut Turn<'_, '_>) {
-        self.save_standing(turn);
+    pub(super) fn retry_writes(&mut self, event: &mut EventContext<'_, '_>) {
+        self.save_status(event);
         if self.core.refused_writes() > 0 {
             // No leader has ballot 0, so this timer does nothing else.
-            self.log(turn, |core, ctx| core.timer(paxos::Timer::Heartbeat(0), ctx));
+            self.with_paxos(event, |core, ctx| core.timer(paxos::Timer::Heartbeat(0), ctx));
         }
     }
 
-    fn save_standing(&mut self, turn: &mut Turn<'_, '_>) {
-        if self.standing_unsaved {
-            self.standing_unsaved = turn.ctx.write(Write::Standing(self.group, self.standing)).is_err();
+    fn save_status(&mut self, event: &mut EventContext<'_, '_>) {
+        if self.is_status_unsaved {
+            self.is_status_unsaved = event.ctx.write(Write::Standing(self.group, self.standing)).is_err();
         }
     }
 
     /// Starts or restarts from the state on disk.
-    pub(super) fn start(&mut self, disk: &Disk, turn: &mut Turn<'_, '_>) {
+    pub(super) fn start(&mut self, disk: &Disk, event: &mut EventContext<'_, '_>) {
         let empty = paxos::Disk::default();
         let log = disk.logs.get(&self.group).unwrap_or(&empty);
-        if turn.ctx.incarnation() == 0 {
+        if event.ctx.incarnation() == 0 {
             if self.core.is_member() {
-                self.stands(Standing::Votes, turn);
+                self.set_status(MemberStatus::Votes, event);
             }
         } else {
             self.standing = disk.standing.get(&self.group).copied().unwrap_or_default();
             // It may have granted a lease just before the crash, and does not know to which leader.
-            self.owed = (NodeId(u32::MAX), turn.plan.config.lease);
+            self.owed = (NodeId(u32::MAX), event.plan.config.lease);
         }
-        self.log(turn, |core, ctx| core.start(log, ctx));
+        self.with_paxos(event, |core, ctx| core.start(log, ctx));
         self.core.recall_members();
-        let first = turn.plan.home(self.region, self.group).first() == Some(&self.me);
-        if turn.ctx.incarnation() == 0 && first {
-            self.stand(turn);
+        let is_first_leader = event.plan.home(self.region, self.group).first() == Some(&self.me);
+        if event.ctx.incarnation() == 0 && is_first_leader {
+            self.start_election(event);
         }
     }
 
@@ -190,177 +191,200 @@ impl Replica {
     // ---- finding a leader (6.2) ----
 
     /// Starts an election.
-    fn stand(&mut self, turn: &mut Turn<'_, '_>) {
-        (self.doubts, self.rests) = (None, turn.now + turn.plan.config.silence);
+    fn start_election(&mut self, event: &mut EventContext<'_, '_>) {
+        (self.pre_vote, self.no_election_until) = (None, event.now + event.plan.config.silence);
         if self.owed.0 != self.me {
-            self.wait = self.wait.max(self.owed.1);
+            self.old_lease_end = self.old_lease_end.max(self.owed.1);
         }
-        self.log(turn, Core::prepare);
+        self.with_paxos(event, Core::prepare);
     }
 
     /// Its rank among the partition's storage nodes, counting from the one after the last leader.
-    fn place(&self, plan: &Plan) -> u64 {
-        let home = plan.home(self.region, self.group);
-        let seat = |node: NodeId| home.iter().position(|known| *known == node);
-        let after = self.core.leader.and_then(seat).map_or(0, |seat| seat + 1);
-        seat(self.me).map_or(home.len(), |seat| (seat + home.len() - after % home.len()) % home.len()) as u64
+    fn candidate_rank(&self, layout: &Layout) -> u64 {
+        let home_nodes = layout.home(self.region, self.group);
+        let position = |node: NodeId| home_nodes.iter().position(|other| *other == node);
+        let after = self.core.leader.and_then(position).map_or(0, |position| position + 1);
+        position(self.me).map_or(home_nodes.len(), |position| {
+            (position + home_nodes.len() - after % home_nodes.len()) % home_nodes.len()
+        }) as u64
     }
 
     /// If the leader has timed out, asks the other replicas whether they still hear it.
-    pub(super) fn doubt(&mut self, turn: &mut Turn<'_, '_>) {
-        let (now, config) = (turn.now, &turn.plan.config);
-        let may = !self.log_only && self.standing == Standing::Votes && self.core.is_member();
-        let patience = || config.silence + self.place(turn.plan) * config.heartbeat;
-        let asked = self.doubts.is_some_and(|(since, _)| now < since + config.silence);
-        if !may || self.core.role == Role::Leading || asked || now < self.rests.max(self.heard + patience()) {
+    pub(super) fn check_leader_timeout(&mut self, event: &mut EventContext<'_, '_>) {
+        let (now, config) = (event.now, &event.plan.config);
+        let is_eligible = !self.log_only && self.standing == MemberStatus::Votes && self.core.is_member();
+        let timeout = || config.silence + self.candidate_rank(event.plan) * config.heartbeat;
+        let is_asking = self.pre_vote.is_some_and(|(since, _)| now < since + config.silence);
+        if !is_eligible
+            || self.core.role == Role::Leading
+            || is_asking
+            || now < self.no_election_until.max(self.last_leader_contact + timeout())
+        {
             return;
         }
         if !config.asks_first {
-            return self.stand(turn);
+            return self.start_election(event);
         }
-        self.doubts = Some((now, 0));
-        let silent = self.core.leader.filter(|leader| *leader != self.me);
+        self.pre_vote = Some((now, 0));
+        let silent_leader = self.core.leader.filter(|leader| *leader != self.me);
         let others: Vec<NodeId> =
-            self.core.peers().iter().copied().filter(|peer| Some(*peer) != silent).collect();
-        let (plan, group) = (turn.plan, self.group);
-        turn.ctx.note(|| match silent {
+            self.core.peers().iter().copied().filter(|peer| Some(*peer) != silent_leader).collect();
+        let (layout, partition) = (event.plan, self.group);
+        event.ctx.note(|| match silent_leader {
             Some(leader) => {
-                Text::new("dynamodb-doubts").with("partition", plan.name(group)).with("leader", leader)
+                Text::new("dynamodb-doubts").with("partition", layout.name(partition)).with("leader", leader)
             }
-            None => Text::new("dynamodb-doubts-all").with("partition", plan.name(group)),
+            None => Text::new("dynamodb-doubts-all").with("partition", layout.name(partition)),
         });
         for peer in others {
-            turn.say(peer, Talk::Doubt(self.group));
+            event.send(peer, Rpc::Doubt(self.group));
         }
-        self.hears(None, turn);
+        self.count_pre_vote(None, event);
     }
 
     /// Tells another replica whether this one hears the leader.
-    pub(super) fn doubted(&self, from: NodeId, turn: &mut Turn<'_, '_>) {
-        let leads = self.reign.is_some() && turn.now < self.lease_end(turn.plan);
-        let other = self.core.leader.is_some_and(|leader| leader != self.me && leader != from);
-        let config = &turn.plan.config;
-        let hears = leads || other && turn.now < self.heard + (config.silence / 2).max(2 * config.heartbeat);
-        turn.say(from, Talk::Hears(self.group, hears));
+    pub(super) fn handle_pre_vote_request(&self, from: NodeId, event: &mut EventContext<'_, '_>) {
+        let holds_lease = self.reign.is_some() && event.now < self.lease_end(event.plan);
+        let follows_other = self.core.leader.is_some_and(|leader| leader != self.me && leader != from);
+        let config = &event.plan.config;
+        let hears_leader = holds_lease
+            || follows_other
+                && event.now < self.last_leader_contact + (config.silence / 2).max(2 * config.heartbeat);
+        event.send(from, Rpc::Hears(self.group, hears_leader));
     }
 
     /// Counts a reply to its question, and starts an election once a majority cannot hear the leader. `None`
     /// checks for a majority before any reply.
-    pub(super) fn hears(&mut self, answer: Option<(NodeId, bool)>, turn: &mut Turn<'_, '_>) {
-        let Some((_, denied)) = &mut self.doubts else { return };
-        if let Some((from, hears)) = answer {
-            if hears {
-                self.recent.0.reassured = Some((from, turn.now));
-                (self.doubts, self.rests) = (None, turn.now + turn.plan.config.silence);
-                let (plan, group) = (turn.plan, self.group);
-                turn.ctx.note(|| {
-                    Text::new("dynamodb-drops").with("partition", plan.name(group)).with("node", from)
+    pub(super) fn count_pre_vote(
+        &mut self,
+        answer: Option<(NodeId, bool)>,
+        event: &mut EventContext<'_, '_>,
+    ) {
+        let Some((_, supporters)) = &mut self.pre_vote else { return };
+        if let Some((from, hears_leader)) = answer {
+            if hears_leader {
+                self.recent.0.leader_confirmed = Some((from, event.now));
+                (self.pre_vote, self.no_election_until) = (None, event.now + event.plan.config.silence);
+                let (layout, partition) = (event.plan, self.group);
+                event.ctx.note(|| {
+                    Text::new("dynamodb-drops").with("partition", layout.name(partition)).with("node", from)
                 });
                 return;
             }
-            *denied |= set_of([from]);
+            *supporters |= set_of([from]);
         }
-        if (denied.count_ones() as usize + 1) * 2 > self.core.member_count() {
-            self.stand(turn);
+        if (supporters.count_ones() as usize + 1) * 2 > self.core.member_count() {
+            self.start_election(event);
         }
     }
 
     // ---- the log ----
 
-    pub(super) fn paxos(&mut self, from: NodeId, time: Nanos, message: Paxos, turn: &mut Turn<'_, '_>) {
-        let (now, promised) = (turn.now, self.core.promised);
-        let mut extends = None;
+    pub(super) fn handle_paxos(
+        &mut self,
+        from: NodeId,
+        time: Nanos,
+        message: Paxos,
+        event: &mut EventContext<'_, '_>,
+    ) {
+        let (now, promised) = (event.now, self.core.promised);
+        let mut renewed_ballot = None;
         match &message {
             // A replica without a vote only learns.
-            Paxos::Prepare { .. } | Paxos::Accept { .. } if self.standing != Standing::Votes => return,
+            Paxos::Prepare { .. } | Paxos::Accept { .. } if self.standing != MemberStatus::Votes => return,
             Paxos::Heartbeat { ballot, .. } if *ballot >= promised => {
                 // After a long gap between heartbeats, the copy starts over.
-                let again = now > self.heard + 2 * turn.plan.config.lease + turn.plan.config.silence;
-                if again || self.copying.is_none() {
-                    self.copying = Some(now);
+                let restarts_copy =
+                    now > self.last_leader_contact + 2 * event.plan.config.lease + event.plan.config.silence;
+                if restarts_copy || self.copy_started_at.is_none() {
+                    self.copy_started_at = Some(now);
                 }
-                (self.heard, self.doubts, self.owed) = (now, None, (from, now + turn.plan.config.lease));
-                self.recent.0.grants(from, now, self.owed.1);
-                extends = Some(*ballot);
+                (self.last_leader_contact, self.pre_vote, self.owed) =
+                    (now, None, (from, now + event.plan.config.lease));
+                self.recent.0.record_lease_grant(from, now, self.owed.1);
+                renewed_ballot = Some(*ballot);
             }
-            Paxos::Accept { ballot, .. } if *ballot >= promised => (self.heard, self.doubts) = (now, None),
+            Paxos::Accept { ballot, .. } if *ballot >= promised => {
+                (self.last_leader_contact, self.pre_vote) = (now, None)
+            }
             Paxos::Prepare { ballot, .. } if *ballot > promised => {
-                self.rests = now + turn.plan.config.silence;
+                self.no_election_until = now + event.plan.config.silence;
             }
             Paxos::Promise { ballot, .. } if *ballot == self.core.ballot => {
-                self.wait = self.wait.max(now + time)
+                self.old_lease_end = self.old_lease_end.max(now + time)
             }
             _ => {}
         }
-        self.log(turn, |core, ctx| core.receive(from, message, ctx));
-        if let Some(ballot) = extends {
-            self.settle(turn);
-            let (decided, life) = (self.core.decided(), turn.ctx.incarnation());
-            let held = Held { ballot, asked: time, decided, life, standing: self.standing };
-            turn.say(from, Talk::Held(self.group, held));
+        self.with_paxos(event, |core, ctx| core.receive(from, message, ctx));
+        if let Some(ballot) = renewed_ballot {
+            self.finish_copy_if_due(event);
+            let (decided, incarnation) = (self.core.decided(), event.ctx.incarnation());
+            let grant =
+                LeaseGrant { ballot, asked: time, decided, life: incarnation, standing: self.standing };
+            event.send(from, Rpc::Held(self.group, grant));
         }
     }
 
     /// Marks the copy as complete once the copy time has passed.
-    pub(super) fn settle(&mut self, turn: &mut Turn<'_, '_>) {
-        let config = &turn.plan.config;
-        let takes = if self.log_only { config.log_copy } else { config.full_copy };
-        let done = self.copying.is_some_and(|since| turn.now >= since + takes);
-        if self.standing == Standing::Copies && done {
-            self.stands(Standing::Ready, turn);
+    pub(super) fn finish_copy_if_due(&mut self, event: &mut EventContext<'_, '_>) {
+        let config = &event.plan.config;
+        let copy_duration = if self.log_only { config.log_copy } else { config.full_copy };
+        let done = self.copy_started_at.is_some_and(|since| event.now >= since + copy_duration);
+        if self.standing == MemberStatus::Copies && done {
+            self.set_status(MemberStatus::Ready, event);
         }
     }
 
     /// The remaining and the total time of a copy in progress (ns).
     #[must_use]
-    pub fn copies(&self, plan: &Plan, now: Nanos) -> Option<(Nanos, Nanos)> {
-        let takes = if self.log_only { plan.config.log_copy } else { plan.config.full_copy };
-        let since = self.copying.filter(|_| self.standing == Standing::Copies)?;
-        Some(((since + takes).saturating_sub(now), takes))
+    pub fn copies(&self, layout: &Layout, now: Nanos) -> Option<(Nanos, Nanos)> {
+        let copy_duration = if self.log_only { layout.config.log_copy } else { layout.config.full_copy };
+        let since = self.copy_started_at.filter(|_| self.standing == MemberStatus::Copies)?;
+        Some(((since + copy_duration).saturating_sub(now), copy_duration))
     }
 
     /// Becomes a voting member once it has learned the slot that added it.
-    pub(super) fn welcomed(&mut self, slot: u64, turn: &mut Turn<'_, '_>) {
-        if self.standing == Standing::Ready && self.core.decided() >= slot && self.core.is_member() {
-            self.stands(Standing::Votes, turn);
+    pub(super) fn handle_welcome(&mut self, slot: u64, event: &mut EventContext<'_, '_>) {
+        if self.standing == MemberStatus::Ready && self.core.decided() >= slot && self.core.is_member() {
+            self.set_status(MemberStatus::Votes, event);
         }
     }
 
     /// Runs after each event: applies decided records, then does the leader's work.
-    pub(super) fn go_on(&mut self, turn: &mut Turn<'_, '_>) {
-        self.rise_or_fall(turn);
+    pub(super) fn after_event(&mut self, event: &mut EventContext<'_, '_>) {
+        self.update_leader_state(event);
         while let Some(value) = self.core.next_decided() {
             self.slot += 1;
-            self.apply(&value, turn);
+            self.apply(&value, event);
         }
-        self.serve(turn);
-        self.copy(turn);
+        self.update_serving(event);
+        self.stream_changes(event);
     }
 
-    fn apply(&mut self, value: &Value, turn: &mut Turn<'_, '_>) {
+    fn apply(&mut self, value: &Value, event: &mut EventContext<'_, '_>) {
         if let Command::Members(members) = value.command {
             // After a restart, the log is applied again, including removals that have since been undone.
             let is_removed = members & set_of([self.me]) == 0 && !self.core.is_member();
-            if is_removed && self.standing == Standing::Votes {
+            if is_removed && self.standing == MemberStatus::Votes {
                 // A removed log replica's data is useless, but a full copy keeps learning.
-                let standing = if self.log_only { Standing::Copies } else { Standing::Ready };
-                self.copying = None;
-                self.stands(standing, turn);
+                let status = if self.log_only { MemberStatus::Copies } else { MemberStatus::Ready };
+                self.copy_started_at = None;
+                self.set_status(status, event);
             }
-            return self.joined(members, turn);
+            return self.on_members_changed(members, event);
         }
         let Some(record) = Record::of(value).filter(|_| !self.log_only) else { return };
         let applied = self.table.apply(record);
-        self.answer(record, applied, turn);
-        if let (Some(lost), Some(made), true) = (applied.dropped, applied.made, self.reign.is_some()) {
-            turn.ctx.notable(|| {
+        self.reply_after_apply(record, applied, event);
+        if let (Some(lost), Some(change), true) = (applied.dropped, applied.made, self.reign.is_some()) {
+            event.ctx.notable(|| {
                 let value =
                     |value: Option<u64>| value.map_or_else(|| "nothing".to_owned(), names::format_value);
-                let later = table::time(made.stamp) - table::time(lost.stamp);
-                let text = Text::new("dynamodb-loses").with("key", names::format_key(made.key));
+                let time_difference = table::time(change.stamp) - table::time(lost.stamp);
+                let text = Text::new("dynamodb-loses").with("key", names::format_key(change.key));
                 text.with("lost", value(lost.value))
-                    .with("kept", value(made.value))
-                    .with("later", Arg::Time(later))
+                    .with("kept", value(change.value))
+                    .with("later", Arg::Time(time_difference))
             });
         }
     }
@@ -369,12 +393,15 @@ impl Replica {
         Digest::new()
             .add(self.core.digest())
             .add(self.table.digest())
-            .add(digest::hashed(&(self.standing, self.owed.0, self.doubts)))
-            .add(self.reign.as_ref().map_or(0, Reign::digest))
+            .add(digest::hashed(&(self.standing, self.owed.0, self.pre_vote)))
+            .add(self.reign.as_ref().map_or(0, LeaderState::digest))
             .end()
     }
 
     pub(super) fn heap(&self) -> usize {
-        2 * self.core.chosen.heap() + self.table.heap() + self.reign.as_ref().map_or(0, Reign::heap) + 1_200
+        2 * self.core.chosen.heap()
+            + self.table.heap()
+            + self.reign.as_ref().map_or(0, LeaderState::heap)
+            + 1_200
     }
 }

@@ -11,8 +11,8 @@ use netsplit_sim::small::Map;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Detail, NodeView, Text};
 
-use super::message::{Dynamo, Entry, Talk};
-use super::params::{Plan, Reads};
+use super::message::{Dynamo, Entry, Rpc};
+use super::params::{Layout, Reads};
 use super::server::{Member, Timer};
 use super::view;
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request, next_number};
@@ -22,24 +22,24 @@ use netsplit_parts::paxos::nodes_in;
 
 const COPY: Purpose = Purpose::named("dynamodb.copy");
 /// The delay before retrying an unanswered read, or a request that could not be routed (ns).
-const AGAIN: Nanos = 250 * MILLISECOND;
+const RETRY_DELAY: Nanos = 250 * MILLISECOND;
 /// The number of redirects after which a request fails.
-const MISSES: u32 = 4;
+const MAX_REDIRECTS: u32 = 4;
 /// How long a token grant lasts (ns): "in the order of few seconds".
-pub const PERIOD: Nanos = 2 * SECOND;
+pub const GRANT_PERIOD: Nanos = 2 * SECOND;
 
 #[derive(Clone, Debug)]
-struct Op {
+struct PendingRequest {
     request: Request,
     /// When the client times out (ns of elapsed time).
-    until: Nanos,
-    group: u32,
+    deadline: Nanos,
+    partition: u32,
     /// Whether any replica can serve it.
-    anywhere: bool,
+    is_eventual_read: bool,
     /// The node that it was sent to, or `None` while it waits for the map.
-    asked: Option<NodeId>,
+    sent_to: Option<NodeId>,
     tries: u32,
-    misses: u32,
+    redirects: u32,
     /// The tokens taken for it, in half units.
     cost: u64,
 }
@@ -47,21 +47,21 @@ struct Op {
 /// A request router.
 #[derive(Clone, Debug)]
 pub struct Router {
-    pub(super) plan: Arc<Plan>,
+    pub(super) plan: Arc<Layout>,
     region: usize,
     /// The cached partition map.
     pub map: Map<u32, Entry>,
-    next: u64,
-    open: Map<u64, Op>,
+    last_number: u64,
+    pending: Map<u64, PendingRequest>,
     /// The remaining tokens as [read, write], in half units.
     pub tokens: [u64; 2],
-    given: [u64; 2],
+    last_grant: [u64; 2],
     used: [u64; 2],
-    wanted: [u64; 2],
+    demand: [u64; 2],
     /// Tokens of refused requests that are still to be deducted from what the router reports as used.
     refunded: [u64; 2],
     /// When it last requested tokens (ns of elapsed time).
-    asked: Nanos,
+    tokens_requested_at: Nanos,
     /// The number of requests throttled because the table had no capacity left.
     pub throttled: u64,
     /// The number of requests sent to a node that could not serve the partition.
@@ -69,175 +69,200 @@ pub struct Router {
 }
 
 impl Router {
-    pub(super) fn new(plan: Arc<Plan>, me: NodeId) -> Self {
-        let region = plan.region_of(me) as usize;
-        let routers = plan.regions[region].routers.len().max(1) as u64;
+    pub(super) fn new(layout: Arc<Layout>, me: NodeId) -> Self {
+        let region = layout.region_of(me) as usize;
+        let routers = layout.regions[region].routers.len().max(1) as u64;
         // Start with an equal share, until admission control replies.
-        let share = |rate: u64| 2 * rate * (PERIOD / SECOND) / routers;
-        let tokens = [share(plan.config.read_units), share(plan.config.write_units)];
+        let share = |rate: u64| 2 * rate * (GRANT_PERIOD / SECOND) / routers;
+        let tokens = [share(layout.config.read_units), share(layout.config.write_units)];
         Self {
-            plan,
+            plan: layout,
             region,
             map: Map::new(),
-            next: 0,
-            open: Map::new(),
+            last_number: 0,
+            pending: Map::new(),
             tokens,
-            given: tokens,
+            last_grant: tokens,
             used: [0; 2],
-            wanted: [0; 2],
+            demand: [0; 2],
             refunded: [0; 2],
-            asked: 0,
+            tokens_requested_at: 0,
             throttled: 0,
             astray: 0,
         }
     }
 
-    fn say(&self, talk: Talk, ctx: &mut Ctx<'_, Member>) {
-        ctx.send(self.plan.regions[self.region].directory, Envelope::Server(Dynamo::Talk(talk)));
+    fn send_to_directory(&self, rpc: Rpc, ctx: &mut Ctx<'_, Member>) {
+        ctx.send(self.plan.regions[self.region].directory, Envelope::Server(Dynamo::Talk(rpc)));
     }
 
     /// Reports its usage and requests tokens for the next period.
-    fn ask(&mut self, ctx: &mut Ctx<'_, Member>) {
-        self.asked = ctx.elapsed();
-        let (mut used, wanted) = (std::mem::take(&mut self.used), std::mem::take(&mut self.wanted));
+    fn request_tokens(&mut self, ctx: &mut Ctx<'_, Member>) {
+        self.tokens_requested_at = ctx.elapsed();
+        let (mut used, demand) = (std::mem::take(&mut self.used), std::mem::take(&mut self.demand));
         for (used, refunded) in used.iter_mut().zip(&mut self.refunded) {
             (*used, *refunded) = (used.saturating_sub(*refunded), refunded.saturating_sub(*used));
         }
-        self.say(Talk::Consumed(used, wanted), ctx);
+        self.send_to_directory(Rpc::Consumed(used, demand), ctx);
     }
 
-    fn request(&mut self, request: Request, ctx: &mut Ctx<'_, Member>) {
+    fn handle_request(&mut self, request: Request, ctx: &mut Ctx<'_, Member>) {
         let now = ctx.elapsed();
-        self.open.retain(|_, op| op.until > now);
-        let plan = Arc::clone(&self.plan);
-        let (changes, reads) = (request.operation.function.may_write(), plan.reads(request.client));
-        let anywhere = !changes && reads != Reads::Strong;
-        let (kind, cost) = (usize::from(changes), plan.config.cost(changes, !anywhere));
-        self.wanted[kind] += cost;
+        self.pending.retain(|_, pending| pending.deadline > now);
+        let layout = Arc::clone(&self.plan);
+        let (is_write, reads) = (request.operation.function.may_write(), layout.reads(request.client));
+        let is_eventual_read = !is_write && reads != Reads::Strong;
+        let (kind, cost) = (usize::from(is_write), layout.config.cost(is_write, !is_eventual_read));
+        self.demand[kind] += cost;
         if self.tokens[kind] < cost {
             self.throttled += 1;
-            ctx.note(|| Text::new(if changes { "dynamodb-no-writes" } else { "dynamodb-no-reads" }));
-            if now >= self.asked + PERIOD / 20 {
-                self.ask(ctx);
+            ctx.note(|| Text::new(if is_write { "dynamodb-no-writes" } else { "dynamodb-no-reads" }));
+            if now >= self.tokens_requested_at + GRANT_PERIOD / 20 {
+                self.request_tokens(ctx);
             }
-            return answer(&request, Answer::Refused(Cause::Overload), ctx);
+            return send_reply(&request, Answer::Refused(Cause::Overload), ctx);
         }
         self.tokens[kind] -= cost;
         self.used[kind] += cost;
-        let group = match plan.index() {
-            Some(index) if !changes && reads == Reads::Index => index,
-            _ => plan.partition(request.operation.key),
+        let partition = match layout.index() {
+            Some(index) if !is_write && reads == Reads::Index => index,
+            _ => layout.partition(request.operation.key),
         };
-        self.next = next_number(self.next, ctx.incarnation());
-        let until = if request.patience == 0 { Nanos::MAX } else { now.saturating_add(request.patience) };
-        self.open.insert(
-            self.next,
-            Op { request, until, group, anywhere, asked: None, tries: 0, misses: 0, cost },
+        self.last_number = next_number(self.last_number, ctx.incarnation());
+        let deadline = if request.patience == 0 { Nanos::MAX } else { now.saturating_add(request.patience) };
+        self.pending.insert(
+            self.last_number,
+            PendingRequest {
+                request,
+                deadline,
+                partition,
+                is_eventual_read,
+                sent_to: None,
+                tries: 0,
+                redirects: 0,
+                cost,
+            },
         );
         // Refresh the entry even on a cache hit, so that the load on MemDS does not depend on the hit rate.
-        self.say(Talk::Lookup(group), ctx);
-        self.route(self.next, None, ctx);
+        self.send_to_directory(Rpc::Lookup(partition), ctx);
+        self.route(self.last_number, None, ctx);
     }
 
     /// Forwards a request to `hint`, or to a replica from the map.
     fn route(&mut self, number: u64, hint: Option<NodeId>, ctx: &mut Ctx<'_, Member>) {
-        let Some(op) = self.open.get_mut(&number) else { return };
-        let Some(entry) = self.map.get(&op.group) else {
-            op.asked = None;
+        let Some(pending) = self.pending.get_mut(&number) else { return };
+        let Some(entry) = self.map.get(&pending.partition) else {
+            pending.sent_to = None;
             return;
         };
         let to = hint.unwrap_or_else(|| {
-            let others = nodes_in(entry.copies).filter(|node| Some(*node) != op.asked);
+            let others = nodes_in(entry.copies).filter(|node| Some(*node) != pending.sent_to);
             let count = others.clone().count() as u32;
-            if !op.anywhere || count == 0 {
+            if !pending.is_eventual_read || count == 0 {
                 return entry.leader;
             }
-            let word = ctx.draw(COPY, number << 4 | u64::from(op.tries & 15));
-            others.clone().nth(draw::below(word, count) as usize).unwrap_or(entry.leader)
+            let random_draw = ctx.draw(COPY, number << 4 | u64::from(pending.tries & 15));
+            others.clone().nth(draw::below(random_draw, count) as usize).unwrap_or(entry.leader)
         });
         // A write that is sent cannot be retried safely, so it is refused while the leader refuses connections.
-        if ctx.is_refused_by(to) && op.request.operation.function.may_write() {
+        if ctx.is_refused_by(to) && pending.request.operation.function.may_write() {
             return self.reply(number, Answer::Refused(Cause::Unavailable), ctx);
         }
-        (op.asked, op.tries) = (Some(to), op.tries + 1);
-        let mut request = Request { client: ctx.me(), attempt: 0, session: 0, ..op.request };
+        (pending.sent_to, pending.tries) = (Some(to), pending.tries + 1);
+        let mut request = Request { client: ctx.me(), attempt: 0, session: 0, ..pending.request };
         request.operation.number = number;
-        let routed = Talk::Routed(request, op.group, !op.anywhere);
+        let routed = Rpc::Routed(request, pending.partition, !pending.is_eventual_read);
         if !request.operation.function.may_write() {
-            ctx.set_timer(AGAIN, Timer::Again(number, op.tries));
+            ctx.set_timer(RETRY_DELAY, Timer::Again(number, pending.tries));
         }
         ctx.send(to, Envelope::Server(Dynamo::Talk(routed)));
     }
 
-    fn reply(&mut self, number: u64, given: Answer, ctx: &mut Ctx<'_, Member>) {
-        if let Some(op) = self.open.remove(&number) {
+    fn reply(&mut self, number: u64, response: Answer, ctx: &mut Ctx<'_, Member>) {
+        if let Some(pending) = self.pending.remove(&number) {
             // The table's limit counts consumed capacity, and a refused request consumes none.
-            if matches!(given, Answer::Refused(_)) {
-                let kind = usize::from(op.request.operation.function.may_write());
-                self.tokens[kind] += op.cost;
-                self.refunded[kind] += op.cost;
+            if matches!(response, Answer::Refused(_)) {
+                let kind = usize::from(pending.request.operation.function.may_write());
+                self.tokens[kind] += pending.cost;
+                self.refunded[kind] += pending.cost;
             }
-            answer(&op.request, given, ctx);
+            send_reply(&pending.request, response, ctx);
         }
     }
 
     /// Handles a redirect from a node that does not serve the partition.
-    fn elsewhere(&mut self, from: NodeId, number: u64, hint: Option<NodeId>, ctx: &mut Ctx<'_, Member>) {
+    fn handle_redirect(
+        &mut self,
+        from: NodeId,
+        number: u64,
+        hint: Option<NodeId>,
+        ctx: &mut Ctx<'_, Member>,
+    ) {
         self.astray += 1;
-        let (plan, now) = (Arc::clone(&self.plan), ctx.elapsed());
-        let Some(op) = self.open.get_mut(&number).filter(|op| op.asked == Some(from)) else { return };
-        op.misses += 1;
-        let (group, misses) = (op.group, op.misses);
-        ctx.note(|| Text::new("dynamodb-old-map").with("partition", plan.name(group)).with("node", from));
-        if misses >= MISSES || op.until <= now {
+        let (layout, now) = (Arc::clone(&self.plan), ctx.elapsed());
+        let Some(pending) = self.pending.get_mut(&number).filter(|pending| pending.sent_to == Some(from))
+        else {
+            return;
+        };
+        pending.redirects += 1;
+        let (partition, redirects) = (pending.partition, pending.redirects);
+        ctx.note(|| {
+            Text::new("dynamodb-old-map").with("partition", layout.name(partition)).with("node", from)
+        });
+        if redirects >= MAX_REDIRECTS || pending.deadline <= now {
             return self.reply(number, Answer::Refused(Cause::Unavailable), ctx);
         }
         if hint.is_some() {
             return self.route(number, hint, ctx);
         }
         // Retry once MemDS has replied.
-        op.asked = None;
-        self.say(Talk::Lookup(group), ctx);
+        pending.sent_to = None;
+        self.send_to_directory(Rpc::Lookup(partition), ctx);
     }
 
-    fn found(&mut self, group: u32, entry: Option<Entry>, ctx: &mut Ctx<'_, Member>) {
+    fn handle_map_entry(&mut self, partition: u32, entry: Option<Entry>, ctx: &mut Ctx<'_, Member>) {
         if let Some(entry) = entry
-            && self.map.get(&group).is_none_or(|known| known.version <= entry.version)
+            && self.map.get(&partition).is_none_or(|cached| cached.version <= entry.version)
         {
-            self.map.insert(group, entry);
+            self.map.insert(partition, entry);
         }
-        let waits = self.open.iter().filter(|(_, op)| op.group == group && op.asked.is_none());
-        let waiting: Vec<(u64, u32)> = waits.map(|(number, op)| (*number, op.tries)).collect();
+        let unrouted = self
+            .pending
+            .iter()
+            .filter(|(_, pending)| pending.partition == partition && pending.sent_to.is_none());
+        let waiting: Vec<(u64, u32)> = unrouted.map(|(number, pending)| (*number, pending.tries)).collect();
         for (number, tries) in waiting {
             if entry.is_some() {
                 self.route(number, None, ctx);
             } else {
-                ctx.set_timer(AGAIN, Timer::Again(number, tries));
+                ctx.set_timer(RETRY_DELAY, Timer::Again(number, tries));
             }
         }
     }
 }
 
-fn answer(request: &Request, answer: Answer, ctx: &mut Ctx<'_, Member>) {
+fn send_reply(request: &Request, answer: Answer, ctx: &mut Ctx<'_, Member>) {
     let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
     ctx.send(request.client, ClientMessage::Reply(reply).into());
 }
 
 impl Role<Member> for Router {
     fn start(&mut self, _: &super::server::Disk, ctx: &mut Ctx<'_, Member>) {
-        ctx.set_timer(PERIOD, Timer::Tick);
+        ctx.set_timer(GRANT_PERIOD, Timer::Tick);
     }
 
     fn receive(&mut self, from: NodeId, message: Envelope<Dynamo>, ctx: &mut Ctx<'_, Member>) {
         match message {
-            Envelope::Client(ClientMessage::Request(request)) => self.request(request, ctx),
+            Envelope::Client(ClientMessage::Request(request)) => self.handle_request(request, ctx),
             Envelope::Client(ClientMessage::Reply(reply)) => self.reply(reply.number, reply.answer, ctx),
-            Envelope::Server(Dynamo::Talk(Talk::Elsewhere(number, hint))) => {
-                self.elsewhere(from, number, hint, ctx);
+            Envelope::Server(Dynamo::Talk(Rpc::Elsewhere(number, hint))) => {
+                self.handle_redirect(from, number, hint, ctx);
             }
-            Envelope::Server(Dynamo::Talk(Talk::Found(group, entry))) => self.found(group, entry, ctx),
-            Envelope::Server(Dynamo::Talk(Talk::Tokens(tokens))) => {
-                (self.tokens, self.given) = (tokens, tokens);
+            Envelope::Server(Dynamo::Talk(Rpc::Found(partition, entry))) => {
+                self.handle_map_entry(partition, entry, ctx)
+            }
+            Envelope::Server(Dynamo::Talk(Rpc::Tokens(tokens))) => {
+                (self.tokens, self.last_grant) = (tokens, tokens);
             }
             _ => {}
         }
@@ -247,16 +272,20 @@ impl Role<Member> for Router {
         match timer {
             Timer::Tick => {
                 // If admission control does not reply, reuse the last grant.
-                self.tokens = self.given;
-                self.ask(ctx);
-                ctx.set_timer(PERIOD, Timer::Tick);
+                self.tokens = self.last_grant;
+                self.request_tokens(ctx);
+                ctx.set_timer(GRANT_PERIOD, Timer::Tick);
             }
             Timer::Again(number, tries) => {
                 let now = ctx.elapsed();
-                let Some(op) = self.open.get(&number).filter(|op| op.tries == tries && op.until > now) else {
+                let Some(pending) = self
+                    .pending
+                    .get(&number)
+                    .filter(|pending| pending.tries == tries && pending.deadline > now)
+                else {
                     return;
                 };
-                self.say(Talk::Lookup(op.group), ctx);
+                self.send_to_directory(Rpc::Lookup(pending.partition), ctx);
                 self.route(number, None, ctx);
             }
             Timer::Paxos(..) | Timer::Alarm(_) => {}
@@ -265,8 +294,8 @@ impl Role<Member> for Router {
 
     /// Fails the writes on a lost connection with an unknown outcome. Reads are retried by their timers.
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
-        let lost = self.open.iter().filter(|(_, op)| op.asked == Some(peer));
-        let writes = lost.filter(|(_, op)| op.request.operation.function.may_write());
+        let lost = self.pending.iter().filter(|(_, pending)| pending.sent_to == Some(peer));
+        let writes = lost.filter(|(_, pending)| pending.request.operation.function.may_write());
         let writes: Vec<u64> = writes.map(|(number, _)| *number).collect();
         for number in writes {
             self.reply(number, Answer::Unsure(Cause::Unavailable), ctx);
@@ -278,15 +307,15 @@ impl Role<Member> for Router {
     }
 
     fn digest(&self) -> u64 {
-        let open = self.open.iter().flat_map(|(number, op)| {
-            [*number, op.asked.map_or(0, |node| u64::from(node.0) + 1), u64::from(op.tries)]
+        let requests = self.pending.iter().flat_map(|(number, pending)| {
+            [*number, pending.sent_to.map_or(0, |node| u64::from(node.0) + 1), u64::from(pending.tries)]
         });
-        let map = self.map.iter().flat_map(|(group, entry)| [u64::from(*group), entry.version.0]);
-        Digest::new().all(open).all(map).all(self.tokens).add(self.next).add(self.throttled).end()
+        let map = self.map.iter().flat_map(|(partition, entry)| [u64::from(*partition), entry.version.0]);
+        Digest::new().all(requests).all(map).all(self.tokens).add(self.last_number).add(self.throttled).end()
     }
 
     fn heap(&self) -> usize {
-        256 * self.open.len() + 64 * self.map.len() + 256
+        256 * self.pending.len() + 64 * self.map.len() + 256
     }
 
     fn observe(&self, _: &NodeStatus, detail: Detail) -> NodeView {

@@ -10,9 +10,9 @@ use netsplit_sim::time::{MILLISECOND, Nanos};
 use netsplit_sim::view::{ClusterView, Detail, KeyLocation, NodeView, StoredData};
 
 use super::directory::Directory;
-use super::message::{Dynamo, Talk};
-use super::params::Plan;
-use super::replica::{Replica, Standing};
+use super::message::{Dynamo, Rpc};
+use super::params::Layout;
+use super::replica::{MemberStatus, Replica};
 use super::router::Router;
 use super::table::Stamp;
 use super::watch::Watch;
@@ -58,7 +58,7 @@ pub enum Write {
     /// A write to a partition's log.
     Log(u32, paxos::Write),
     /// A replica's membership status.
-    Standing(u32, Standing),
+    Standing(u32, MemberStatus),
 }
 
 /// A node's disk, by partition. The items are rebuilt from the log.
@@ -67,7 +67,7 @@ pub struct Disk {
     /// Logs.
     pub logs: Map<u32, paxos::Disk>,
     /// Each replica's membership status.
-    pub standing: Map<u32, Standing>,
+    pub standing: Map<u32, MemberStatus>,
 }
 
 impl Storage for Disk {
@@ -75,17 +75,17 @@ impl Storage for Disk {
 
     fn apply(&mut self, write: Write) {
         match write {
-            Write::Log(group, write) => {
-                self.logs.get_or_insert_with(group, paxos::Disk::default).apply(write)
+            Write::Log(partition, write) => {
+                self.logs.get_or_insert_with(partition, paxos::Disk::default).apply(write)
             }
-            Write::Standing(group, standing) => drop(self.standing.insert(group, standing)),
+            Write::Standing(partition, status) => drop(self.standing.insert(partition, status)),
         }
     }
 }
 
 /// A reply that a node sent in the last event, recorded for the invariant checks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Deed {
+pub enum SentReply {
     /// It acknowledged the write in a slot.
     Acknowledged {
         /// The partition.
@@ -116,30 +116,30 @@ pub enum Deed {
 }
 
 /// The context in which a replica handles one event.
-pub struct Turn<'a, 'b> {
+pub struct EventContext<'a, 'b> {
     /// The node's elapsed time (ns).
     pub now: Nanos,
     /// The cluster layout.
-    pub plan: &'a Plan,
+    pub plan: &'a Layout,
     /// The replies sent in this event.
-    pub deeds: &'a mut Vec<Deed>,
+    pub deeds: &'a mut Vec<SentReply>,
     pub(super) answered: &'a mut u64,
     pub(super) throttled: &'a mut u64,
     /// The node's context.
     pub ctx: &'a mut Ctx<'b, Member>,
 }
 
-impl Turn<'_, '_> {
+impl EventContext<'_, '_> {
     /// Sends a message.
-    pub fn say(&mut self, to: NodeId, talk: Talk) {
-        self.ctx.send(to, Envelope::Server(Dynamo::Talk(talk)));
+    pub fn send(&mut self, to: NodeId, rpc: Rpc) {
+        self.ctx.send(to, Envelope::Server(Dynamo::Talk(rpc)));
     }
 }
 
 /// Redirects a client that contacted this node directly to a router in its region.
-pub(super) fn redirect(request: &Request, plan: &Plan, ctx: &mut Ctx<'_, Member>) {
-    let router = plan.regions[plan.region_of(ctx.me()) as usize].routers.first().copied();
-    let answer = Answer::Redirect(router.or_else(|| plan.routers().first().copied()));
+pub(super) fn redirect(request: &Request, layout: &Layout, ctx: &mut Ctx<'_, Member>) {
+    let router = layout.regions[layout.region_of(ctx.me()) as usize].routers.first().copied();
+    let answer = Answer::Redirect(router.or_else(|| layout.routers().first().copied()));
     let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
     ctx.send(request.client, ClientMessage::Reply(reply).into());
 }
@@ -147,7 +147,7 @@ pub(super) fn redirect(request: &Request, plan: &Plan, ctx: &mut Ctx<'_, Member>
 /// A storage node or a log node.
 #[derive(Clone, Debug)]
 pub struct Server {
-    pub(super) plan: Arc<Plan>,
+    pub(super) plan: Arc<Layout>,
     /// Its region.
     pub region: u32,
     /// Whether it is a log node, which stores no items.
@@ -155,7 +155,7 @@ pub struct Server {
     /// One replica per partition, in order, including partitions that it is not a member of yet.
     pub replicas: Vec<Replica>,
     /// The replies sent in the last event.
-    pub deeds: Vec<Deed>,
+    pub deeds: Vec<SentReply>,
     /// The number of operations served since it started.
     pub answered: u64,
     /// The number of operations throttled by a partition's limit.
@@ -163,62 +163,68 @@ pub struct Server {
 }
 
 impl Server {
-    pub(super) fn new(plan: Arc<Plan>, me: NodeId) -> Self {
-        let region = plan.region_of(me);
-        let log_only = plan.regions[region as usize].logs.contains(&me);
-        let replicas = (0..plan.groups()).map(|group| Replica::new(&plan, group, me)).collect();
-        Self { region, log_only, replicas, plan, deeds: Vec::new(), answered: 0, throttled: 0 }
+    pub(super) fn new(layout: Arc<Layout>, me: NodeId) -> Self {
+        let region = layout.region_of(me);
+        let log_only = layout.regions[region as usize].logs.contains(&me);
+        let replicas = (0..layout.groups()).map(|partition| Replica::new(&layout, partition, me)).collect();
+        Self { region, log_only, replicas, plan: layout, deeds: Vec::new(), answered: 0, throttled: 0 }
     }
 
     /// Its replica of a partition.
     #[must_use]
-    pub fn replica(&self, group: u32) -> Option<&Replica> {
-        self.replicas.iter().find(|replica| replica.group == group)
+    pub fn replica(&self, partition: u32) -> Option<&Replica> {
+        self.replicas.iter().find(|replica| replica.group == partition)
     }
 
-    /// Runs `act` on the replica of one partition, or on all replicas.
-    fn act(
+    /// Runs `action` on the replica of one partition, or on all replicas.
+    fn with_replicas(
         &mut self,
-        group: Option<u32>,
+        partition: Option<u32>,
         ctx: &mut Ctx<'_, Member>,
-        mut act: impl FnMut(&mut Replica, &mut Turn<'_, '_>),
+        mut action: impl FnMut(&mut Replica, &mut EventContext<'_, '_>),
     ) {
         self.deeds.clear();
-        let plan = Arc::clone(&self.plan);
-        let Self { deeds, answered, throttled, replicas, .. } = self;
-        let mut turn = Turn { now: ctx.elapsed(), plan: &plan, deeds, answered, throttled, ctx };
-        for replica in replicas.iter_mut().filter(|replica| group.is_none_or(|group| replica.group == group))
+        let layout = Arc::clone(&self.plan);
+        let Self { deeds: sent_replies, answered, throttled, replicas, .. } = self;
+        let mut event =
+            EventContext { now: ctx.elapsed(), plan: &layout, deeds: sent_replies, answered, throttled, ctx };
+        for replica in
+            replicas.iter_mut().filter(|replica| partition.is_none_or(|partition| replica.group == partition))
         {
-            act(replica, &mut turn);
-            replica.go_on(&mut turn);
+            action(replica, &mut event);
+            replica.after_event(&mut event);
         }
     }
 
-    fn hear(&mut self, from: NodeId, talk: Talk, ctx: &mut Ctx<'_, Member>) {
-        let group = talk.group(&self.plan);
-        self.act(group, ctx, |replica, turn| match &talk {
-            Talk::Routed(request, _, strong) => replica.request(request, *strong, turn),
-            Talk::Held(_, said) => replica.held(from, *said, turn),
-            Talk::Doubt(_) => replica.doubted(from, turn),
-            Talk::Hears(_, hears) => replica.hears(Some((from, *hears)), turn),
-            Talk::Welcome(_, slot) => replica.welcomed(*slot, turn),
-            Talk::Changes(_, source, after, changes) => replica.changes(from, *source, *after, changes, turn),
-            Talk::Got(to, _, place, again) => replica.got(*to, *place, *again, turn),
-            Talk::Astray(to, _, leader) => replica.astray(*to, *leader, turn),
+    fn handle_rpc(&mut self, from: NodeId, rpc: Rpc, ctx: &mut Ctx<'_, Member>) {
+        let partition = rpc.partition(&self.plan);
+        self.with_replicas(partition, ctx, |replica, event| match &rpc {
+            Rpc::Routed(request, _, strong) => replica.handle_request(request, *strong, event),
+            Rpc::Held(_, grant) => replica.handle_lease_grant(from, *grant, event),
+            Rpc::Doubt(_) => replica.handle_pre_vote_request(from, event),
+            Rpc::Hears(_, hears_leader) => replica.count_pre_vote(Some((from, *hears_leader)), event),
+            Rpc::Welcome(_, slot) => replica.handle_welcome(*slot, event),
+            Rpc::Changes(_, source, after, changes) => {
+                replica.handle_changes(from, *source, *after, changes, event)
+            }
+            Rpc::Got(to, _, position, should_resume) => {
+                replica.handle_stream_ack(*to, *position, *should_resume, event)
+            }
+            Rpc::Astray(to, _, leader) => replica.handle_stream_redirect(*to, *leader, event),
             _ => {}
         });
     }
 }
 
 /// The ticket of the sync that saves the initial standings, which nothing waits for.
-const STANDING_TICKET: u64 = u64::MAX;
+const STATUS_TICKET: u64 = u64::MAX;
 
 impl Role<Member> for Server {
     fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Member>) {
-        self.act(None, ctx, |replica, turn| replica.start(disk, turn));
+        self.with_replicas(None, ctx, |replica, event| replica.start(disk, event));
         if ctx.incarnation() == 0 {
             // Without its standing on disk, a replica that restarts cannot tell that it may vote.
-            ctx.sync(STANDING_TICKET);
+            ctx.sync(STATUS_TICKET);
         }
         ctx.set_timer(TICK, Timer::Tick);
     }
@@ -233,12 +239,12 @@ impl Role<Member> for Server {
         match message {
             Envelope::Client(ClientMessage::Request(request)) => redirect(&request, &self.plan, ctx),
             Envelope::Client(_) => {}
-            Envelope::Server(Dynamo::Talk(talk)) => self.hear(from, talk, ctx),
-            Envelope::Server(Dynamo::Paxos(group, time, message)) => {
+            Envelope::Server(Dynamo::Talk(rpc)) => self.handle_rpc(from, rpc, ctx),
+            Envelope::Server(Dynamo::Paxos(partition, time, message)) => {
                 let mut message = Some(message);
-                self.act(Some(group), ctx, |replica, turn| {
+                self.with_replicas(Some(partition), ctx, |replica, event| {
                     if let Some(message) = message.take() {
-                        replica.paxos(from, time, message, turn);
+                        replica.handle_paxos(from, time, message, event);
                     }
                 });
             }
@@ -247,31 +253,31 @@ impl Role<Member> for Server {
 
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Member>) {
         match timer {
-            Timer::Paxos(group, timer) => self.act(Some(group), ctx, |replica, turn| {
-                replica.log(turn, |core, ctx| core.timer(timer, ctx));
+            Timer::Paxos(partition, timer) => self.with_replicas(Some(partition), ctx, |replica, event| {
+                replica.with_paxos(event, |core, ctx| core.timer(timer, ctx));
             }),
             Timer::Tick => {
-                self.act(None, ctx, |replica, turn| {
-                    replica.meter.add(0, turn.now);
-                    replica.retry_writes(turn);
-                    replica.settle(turn);
-                    replica.doubt(turn);
-                    replica.tend(turn);
-                    replica.tell(turn);
+                self.with_replicas(None, ctx, |replica, event| {
+                    replica.meter.add(0, event.now);
+                    replica.retry_writes(event);
+                    replica.finish_copy_if_due(event);
+                    replica.check_leader_timeout(event);
+                    replica.repair_replicas(event);
+                    replica.report_membership(event);
                 });
                 ctx.set_timer(TICK, Timer::Tick);
             }
-            Timer::Alarm(group) => self.act(Some(group), ctx, |_, _| {}),
+            Timer::Alarm(partition) => self.with_replicas(Some(partition), ctx, |_, _| {}),
             Timer::Again(..) => {}
         }
     }
 
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Member>) {
-        if ticket == STANDING_TICKET {
+        if ticket == STATUS_TICKET {
             return;
         }
-        self.act(Some((ticket >> TICKET_GROUP_SHIFT) as u32), ctx, |replica, turn| {
-            replica.log(turn, |core, ctx| core.synced(ticket, ctx));
+        self.with_replicas(Some((ticket >> TICKET_GROUP_SHIFT) as u32), ctx, |replica, event| {
+            replica.with_paxos(event, |core, ctx| core.synced(ticket, ctx));
         });
     }
 
@@ -287,22 +293,22 @@ impl Role<Member> for Server {
         self.replicas.iter().map(|replica| size_of::<Replica>() + replica.heap()).sum::<usize>() + 512
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::server(self, look, detail)
+    fn observe(&self, node_status: &NodeStatus, detail: Detail) -> NodeView {
+        view::server(self, node_status, detail)
     }
 }
 
-impl Talk {
+impl Rpc {
     /// The destination partition, numbered within the receiver's region.
-    fn group(&self, plan: &Plan) -> Option<u32> {
+    fn partition(&self, layout: &Layout) -> Option<u32> {
         match self {
-            Self::Routed(_, group, _)
-            | Self::Held(group, _)
-            | Self::Doubt(group)
-            | Self::Hears(group, _)
-            | Self::Welcome(group, _) => Some(*group),
-            Self::Changes(to, ..) => Some(plan.local(*to).1),
-            Self::Got(_, source, ..) | Self::Astray(_, source, _) => Some(plan.local(*source).1),
+            Self::Routed(_, partition, _)
+            | Self::Held(partition, _)
+            | Self::Doubt(partition)
+            | Self::Hears(partition, _)
+            | Self::Welcome(partition, _) => Some(*partition),
+            Self::Changes(to, ..) => Some(layout.local(*to).1),
+            Self::Got(_, source, ..) | Self::Astray(_, source, _) => Some(layout.local(*source).1),
             _ => Some(u32::MAX),
         }
     }

@@ -61,10 +61,10 @@ impl Record {
     pub fn command(self) -> Command {
         match self {
             Self::Own(operation) => Command::Client(NodeId(0), operation),
-            Self::Copied(source, place, Change { key, value, stamp, before }) => {
+            Self::Copied(source, position, Change { key, value, stamp, before }) => {
                 let function = if value.is_some() { Function::Write } else { Function::Delete };
                 let value = value.unwrap_or(0);
-                let from = COPIED | (source & 0x7f) << 24 | (place as u32 & 0xff_ffff);
+                let from = COPIED | (source & 0x7f) << 24 | (position as u32 & 0xff_ffff);
                 Command::Client(
                     NodeId(from),
                     Operation { number: stamp, function, key, value, expected: before },
@@ -148,10 +148,12 @@ impl Table {
         match record {
             Record::Own(Operation { number, function, key, value, expected }) => {
                 let old = self.items.get(&key).copied();
-                let held = old.and_then(|old| old.value).unwrap_or(0) == expected;
+                let matches_expected = old.and_then(|old| old.value).unwrap_or(0) == expected;
                 let value = match function {
                     Function::Write => Some(value),
-                    Function::Cas if !held => return Applied { answer: Some(0), ..Applied::default() },
+                    Function::Cas if !matches_expected => {
+                        return Applied { answer: Some(0), ..Applied::default() };
+                    }
                     Function::Cas => Some(value),
                     _ => None,
                 };
@@ -161,17 +163,17 @@ impl Table {
                 let answer = (function == Function::Cas).then_some(1);
                 Applied { answer, made: Some(change), dropped: None }
             }
-            Record::Copied(source, place, change) => {
-                let known = self.places.get_or_insert_with(source, || 0);
-                *known = (*known).max(place);
+            Record::Copied(source, position, change) => {
+                let applied_position = self.places.get_or_insert_with(source, || 0);
+                *applied_position = (*applied_position).max(position);
                 let old = self.items.get(&change.key).copied();
                 if old.is_some_and(|old| old.stamp >= change.stamp) {
                     return Applied::default();
                 }
                 self.put(change);
-                let own =
+                let is_local_version =
                     |old: &Item| region(old.stamp) == self.region && region(change.stamp) != self.region;
-                let dropped = old.filter(|old| own(old) && old.stamp > change.before);
+                let dropped = old.filter(|old| is_local_version(old) && old.stamp > change.before);
                 self.dropped += u64::from(dropped.is_some());
                 Applied { answer: None, made: Some(change), dropped }
             }

@@ -18,12 +18,13 @@ use netsplit_testkit::{SetupBuilder, engine, faults};
 use super::*;
 
 const MS: Nanos = MILLISECOND;
-/// The one-way latency, and (below) the time of a disk write.
+/// The one-way latency.
 const HOP: Nanos = 10 * MS;
+/// The duration of a disk write.
 const SYNC: Nanos = 3 * MS;
 
 /// One partition on three nodes, with constant delays. The client sends only what the test schedules.
-fn quiet(params: &[(&'static str, Value)]) -> Setup {
+fn idle_setup(params: &[(&'static str, Value)]) -> Setup {
     let idle = Workload { clients: 1, stop: 0, arrivals: Arrivals::Closed, ..Workload::default() };
     SetupBuilder::new(&DYNAMODB)
         .no_service_time()
@@ -51,7 +52,8 @@ fn operation(sim: &Cluster<Hosted<Member>>, function: Function) -> Action {
 }
 
 /// Periodic messages, which are sent even without requests.
-const REGULAR: [&str; 5] = ["Heartbeat", "Lease extended", "Membership", "Consumed units", "Tokens"];
+const PERIODIC_MESSAGES: [&str; 5] =
+    ["Heartbeat", "Lease extended", "Membership", "Consumed units", "Tokens"];
 
 /// The cost of an operation at 3 s: its latency (ns) and the messages sent within the next second.
 fn cost(setup: &Setup, function: Function, warm: bool) -> (Nanos, String) {
@@ -63,30 +65,32 @@ fn cost(setup: &Setup, function: Function, warm: bool) -> (Nanos, String) {
     sim.run(3 * SECOND - 1, u64::MAX);
     let before = sim.core().trace.iter().count();
     sim.run(4 * SECOND - 1, u64::MAX);
-    let seen = engine::observations(&mut sim);
-    let done = seen.iter().rfind(|seen| matches!(seen.what, ObservationKind::Complete(_, Outcome::Ok(_), _)));
+    let observations = engine::observations(&mut sim);
+    let completion = observations
+        .iter()
+        .rfind(|event| matches!(event.what, ObservationKind::Complete(_, Outcome::Ok(_), _)));
     let mut messages = BTreeMap::new();
     for record in sim.core().trace.iter().skip(before).filter(|record| record.kind == Kind::Arrive) {
         let label = DYNAMODB.messages[record.label as usize].label;
-        if !REGULAR.contains(&label) {
+        if !PERIODIC_MESSAGES.contains(&label) {
             *messages.entry(label).or_insert(0) += 1;
         }
     }
     let messages: Vec<String> = messages.iter().map(|(name, count)| format!("{count} {name}")).collect();
-    (done.expect("answered").time - 3 * SECOND, messages.join(", "))
+    (completion.expect("answered").time - 3 * SECOND, messages.join(", "))
 }
 
 #[test]
-fn a_write_takes_a_round_among_the_logs_and_a_read_takes_none() {
+fn a_write_takes_one_paxos_round_and_a_read_takes_none() {
     let map = "1 Client request, 1 Lookup, 1 Map entry, 2 Reply, 1 Routed request";
     let write = format!("2 Accept, 2 Accepted, {map}");
-    assert_eq!(cost(&quiet(&[]), Function::Write, true), (6 * HOP + SYNC, write.clone()));
-    assert_eq!(cost(&quiet(&[strong()]), Function::Read, true), (4 * HOP, map.to_owned()));
-    assert_eq!(cost(&quiet(&[]), Function::Read, true), (4 * HOP, map.to_owned()));
+    assert_eq!(cost(&idle_setup(&[]), Function::Write, true), (6 * HOP + SYNC, write.clone()));
+    assert_eq!(cost(&idle_setup(&[strong()]), Function::Read, true), (4 * HOP, map.to_owned()));
+    assert_eq!(cost(&idle_setup(&[]), Function::Read, true), (4 * HOP, map.to_owned()));
     // A router that does not know the partition waits for MemDS.
-    assert_eq!(cost(&quiet(&[strong()]), Function::Read, false).0, 6 * HOP);
+    assert_eq!(cost(&idle_setup(&[strong()]), Function::Read, false).0, 6 * HOP);
     // Two of three logs are a quorum, so the third one's distance does not matter.
-    let mut far = quiet(&[]);
+    let mut far = idle_setup(&[]);
     far.network.profiles.push(Profile::new(Distribution::Constant(90 * MS), Transport::Stream));
     for other in 0..2 {
         far.network.by_link.insert((2, other), 1);
@@ -94,8 +98,8 @@ fn a_write_takes_a_round_among_the_logs_and_a_read_takes_none() {
     }
     assert_eq!(cost(&far, Function::Write, true), (6 * HOP + SYNC, write));
     // The write also reaches the index, which has its own logs.
-    let (took, messages) = cost(&quiet(&[("index", Value::Bool(true))]), Function::Write, true);
-    assert_eq!((took, messages.contains("4 Accept, 4 Accepted")), (6 * HOP + SYNC, true), "{messages}");
+    let (latency, messages) = cost(&idle_setup(&[("index", Value::Bool(true))]), Function::Write, true);
+    assert_eq!((latency, messages.contains("4 Accept, 4 Accepted")), (6 * HOP + SYNC, true), "{messages}");
     assert!(messages.contains("1 Changes, 1 Changes taken"), "{messages}");
 }
 
@@ -104,83 +108,85 @@ fn storage(sim: &Cluster<Hosted<Member>>, node: usize) -> &Server {
 }
 
 /// The node that serves the first partition.
-fn serves(sim: &Cluster<Hosted<Member>>) -> Option<usize> {
+fn serving_node(sim: &Cluster<Hosted<Member>>) -> Option<usize> {
     let serves = |node: &usize| {
         let replica = storage(sim, *node).replica(0);
-        replica.and_then(|it| it.reign.as_ref()).is_some_and(|reign| reign.serves)
+        replica.and_then(|it| it.reign.as_ref()).is_some_and(|leader_state| leader_state.serves)
     };
     (0..3).find(serves)
 }
 
-const DEAD: FaultKind = FaultKind::Crash { host: true };
+const HOST_CRASH: FaultKind = FaultKind::Crash { host: true };
 
 /// The event notes and their times.
 fn notes(sim: &mut Cluster<Hosted<Member>>) -> Vec<(&'static str, Nanos)> {
     let seen = engine::observations(sim);
     let note = |seen: Observation| match seen.what {
         ObservationKind::Note(text, _) => Some((text.id, seen.time)),
-        ObservationKind::Breach(breach) => panic!("{breach:?}"),
+        ObservationKind::Breach(violation) => panic!("{violation:?}"),
         _ => None,
     };
     seen.into_iter().filter_map(note).collect()
 }
 
-fn first(notes: &[(&'static str, Nanos)], id: &str, after: Nanos) -> Nanos {
-    let found = notes.iter().find(|(known, at)| *known == id && *at > after);
+fn first_note_after(notes: &[(&'static str, Nanos)], id: &str, after: Nanos) -> Nanos {
+    let found = notes.iter().find(|(other, at)| *other == id && *at > after);
     found.unwrap_or_else(|| panic!("no {id} after {after}: {notes:?}")).1
 }
 
 #[test]
 fn a_new_leader_waits_for_the_earlier_lease() {
-    let mut sim = engine::monitored(cluster(&quiet(&[strong()])));
-    sim.schedule_fault(faults::on_nodes(5 * SECOND, None, DEAD, &[0]));
+    let mut sim = engine::monitored(cluster(&idle_setup(&[strong()])));
+    sim.schedule_fault(faults::on_nodes(5 * SECOND, None, HOST_CRASH, &[0]));
     sim.run(9 * SECOND, u64::MAX);
-    assert_eq!(serves(&sim), Some(1));
+    assert_eq!(serving_node(&sim), Some(1));
     let notes = notes(&mut sim);
-    let (doubts, waits) = (first(&notes, "dynamodb-doubts", 0), first(&notes, "dynamodb-waits", 0));
-    let serves = first(&notes, "dynamodb-serves", 5 * SECOND);
-    println!("n1 dies at 5 s: doubts at {doubts}, elected at {waits}, serves at {serves} ns");
+    let (suspected_at, elected_at) =
+        (first_note_after(&notes, "dynamodb-doubts", 0), first_note_after(&notes, "dynamodb-waits", 0));
+    let serves = first_note_after(&notes, "dynamodb-serves", 5 * SECOND);
+    println!("n1 dies at 5 s: doubts at {suspected_at}, elected at {elected_at}, serves at {serves} ns");
     // After a second of silence: one round trip to ask the other replicas, and one for promises with a sync
     // at each end.
-    assert_eq!(waits - doubts, 4 * HOP + 2 * SYNC);
+    assert_eq!(elected_at - suspected_at, 4 * HOP + 2 * SYNC);
     // The last heartbeat that arrived was sent at most 250 ms before the crash: the lease lasts 2 s from its arrival.
     assert!((6 * SECOND + 750 * MS..=7 * SECOND + 2 * HOP).contains(&serves), "{serves}");
 }
 
 #[test]
-fn a_follower_that_alone_hears_no_leader_begins_no_election() {
-    let mut sim = cluster(&quiet(&[]));
+fn one_follower_that_cannot_reach_the_leader_starts_no_election() {
+    let mut sim = cluster(&idle_setup(&[]));
     sim.listen(true);
     sim.schedule_fault(faults::on_link(3 * SECOND, 10 * SECOND, FaultKind::Cut, 0, 1));
     sim.run(12 * SECOND, u64::MAX);
     let notes = notes(&mut sim);
     let drops = notes.iter().filter(|(id, _)| *id == "dynamodb-drops").count();
     let elections = notes.iter().filter(|(id, _)| *id == "paxos-prepares").count();
-    assert_eq!((serves(&sim), elections), (Some(0), 1), "{notes:?}");
+    assert_eq!((serving_node(&sim), elections), (Some(0), 1), "{notes:?}");
     assert!(drops > 3, "{drops}");
 }
 
 #[test]
-fn a_log_replica_keeps_the_quorum_whole_until_a_full_copy_is_back() {
+fn a_log_replica_restores_the_quorum_until_a_full_copy_is_back() {
     for (logs, writes) in [(1, true), (0, false)] {
-        let mut sim = engine::monitored(cluster(&quiet(&[("log_nodes", Value::Int(logs))])));
+        let mut sim = engine::monitored(cluster(&idle_setup(&[("log_nodes", Value::Int(logs))])));
         // n3 crashes, and later n2.
-        sim.schedule_fault(faults::on_nodes(3 * SECOND, 17 * SECOND, DEAD, &[2]));
-        sim.schedule_fault(faults::on_nodes(12 * SECOND, 4 * SECOND, DEAD, &[1]));
+        sim.schedule_fault(faults::on_nodes(3 * SECOND, 17 * SECOND, HOST_CRASH, &[2]));
+        sim.schedule_fault(faults::on_nodes(12 * SECOND, 4 * SECOND, HOST_CRASH, &[1]));
         sim.schedule_action(14 * SECOND, operation(&sim, Function::Write));
         sim.run(15 * SECOND, u64::MAX);
-        let seen = engine::observations(&mut sim);
-        let done =
-            seen.iter().any(|seen| matches!(seen.what, ObservationKind::Complete(_, Outcome::Ok(_), _)));
-        assert_eq!(done, writes, "{logs} log nodes");
-        let joined = seen.iter().find(
-            |seen| matches!(&seen.what, ObservationKind::Note(text, _) if text.id == "dynamodb-log-replica"),
+        let observations = engine::observations(&mut sim);
+        let completion = observations
+            .iter()
+            .any(|event| matches!(event.what, ObservationKind::Complete(_, Outcome::Ok(_), _)));
+        assert_eq!(completion, writes, "{logs} log nodes");
+        let joined = observations.iter().find(
+            |event| matches!(&event.what, ObservationKind::Note(text, _) if text.id == "dynamodb-log-replica"),
         );
         if let Some(joined) = joined {
             println!("n3 is silent from 3 s on, and a log replica votes after {} ns", joined.time);
             assert!((7 * SECOND..8 * SECOND).contains(&joined.time));
             sim.run(24 * SECOND, u64::MAX);
-            first(&notes(&mut sim), "dynamodb-returns", 20 * SECOND);
+            first_note_after(&notes(&mut sim), "dynamodb-returns", 20 * SECOND);
             let members = storage(&sim, 0).replica(0).expect("a replica").core.members();
             assert_eq!(members, 0b111);
         }
@@ -188,34 +194,37 @@ fn a_log_replica_keeps_the_quorum_whole_until_a_full_copy_is_back() {
 }
 
 #[test]
-fn another_node_of_the_zone_takes_the_place_of_one_that_stays_away() {
-    let mut setup = quiet(&[("full_copy", Value::Duration(5 * SECOND))]);
+fn another_node_in_the_zone_replaces_one_that_stays_down() {
+    let mut setup = idle_setup(&[("full_copy", Value::Duration(5 * SECOND))]);
     setup.nodes = 6;
     let mut sim = engine::monitored(cluster(&setup));
     sim.schedule_action(2 * SECOND, operation(&sim, Function::Write));
-    sim.schedule_fault(faults::on_nodes(3 * SECOND, None, DEAD, &[2]));
+    sim.schedule_fault(faults::on_nodes(3 * SECOND, None, HOST_CRASH, &[2]));
     sim.run(12 * SECOND, u64::MAX);
     let notes = notes(&mut sim);
     println!("{notes:?}");
-    assert!(first(&notes, "dynamodb-log-replica", 0) < first(&notes, "dynamodb-new-copy", 0));
+    assert!(
+        first_note_after(&notes, "dynamodb-log-replica", 0)
+            < first_note_after(&notes, "dynamodb-new-copy", 0)
+    );
     // n1, n2 and n6, which is in n3's zone.
     assert_eq!(storage(&sim, 0).replica(0).expect("a replica").core.members(), 0b10_0011);
     assert_eq!(storage(&sim, 5).replica(0).expect("a replica").table.items.len(), 1);
 }
 
 #[test]
-fn who_has_lost_its_disk_votes_again_after_a_full_copy() {
+fn a_replica_that_lost_its_disk_votes_again_after_a_full_copy() {
     let mut sim =
-        cluster(&quiet(&[("full_copy", Value::Duration(5 * SECOND)), ("log_nodes", Value::Int(0))]));
+        cluster(&idle_setup(&[("full_copy", Value::Duration(5 * SECOND)), ("log_nodes", Value::Int(0))]));
     sim.listen(true);
     sim.schedule_action(2 * SECOND, operation(&sim, Function::Write));
     sim.schedule_fault(faults::on_nodes(3 * SECOND, None, FaultKind::LoseDisk, &[2]));
     sim.run(7 * SECOND, u64::MAX);
-    assert_eq!(storage(&sim, 2).replica(0).expect("a replica").standing, Standing::Copies);
+    assert_eq!(storage(&sim, 2).replica(0).expect("a replica").standing, MemberStatus::Copies);
     sim.run(10 * SECOND, u64::MAX);
-    first(&notes(&mut sim), "dynamodb-votes-again", 8 * SECOND);
+    first_note_after(&notes(&mut sim), "dynamodb-votes-again", 8 * SECOND);
     let replica = storage(&sim, 2).replica(0).expect("a replica");
-    assert_eq!((replica.standing, replica.table.items.len()), (Standing::Votes, 1));
+    assert_eq!((replica.standing, replica.table.items.len()), (MemberStatus::Votes, 1));
 }
 
 /// The number of requests served in ten seconds, at `rate` requests per second.
@@ -235,75 +244,75 @@ fn answered(setup: &mut Setup, rate: f64, read_share: f64) -> u64 {
 }
 
 #[test]
-fn a_partition_has_a_limit_whatever_the_table_has() {
+fn a_partition_is_throttled_even_if_the_table_has_capacity() {
     // 100 KB costs 100 write units, or 25 read units (half for an eventual read). That allows 10 writes, 120
     // strong reads or 240 eventual reads per second.
     let item = ("item", Value::Int(100));
     let (writes, reads) = (
-        answered(&mut quiet(from_ref(&item)), 40.0, 0.0),
-        answered(&mut quiet(&[strong(), item.clone()]), 300.0, 1.0),
+        answered(&mut idle_setup(from_ref(&item)), 40.0, 0.0),
+        answered(&mut idle_setup(&[strong(), item.clone()]), 300.0, 1.0),
     );
     // The table has four times the capacity that one partition can use.
     println!("of 400 writes {writes} are answered, of 3,000 strong reads {reads}");
     assert!((105..=112).contains(&writes) && (1_300..=1_330).contains(&reads), "{writes} {reads}");
     // Here the table is the limit.
-    let table = answered(&mut quiet(&[item, ("write_units", Value::Int(500))]), 40.0, 0.0);
+    let table = answered(&mut idle_setup(&[item, ("write_units", Value::Int(500))]), 40.0, 0.0);
     println!("with 500 write units a second for the table {table}");
     assert!((45..=70).contains(&table), "{table}");
 }
 
 /// The client history: each operation with its start time, end time and result.
-type Story = Vec<(Operation, Nanos, Option<(Nanos, Option<u64>)>)>;
+type History = Vec<(Operation, Nanos, Option<(Nanos, Option<u64>)>)>;
 
-fn told(seen: &[Observation]) -> Story {
+fn client_history(seen: &[Observation]) -> History {
     let mut open: BTreeMap<(u32, u64), usize> = BTreeMap::new();
-    let mut all: Story = Vec::new();
+    let mut history: History = Vec::new();
     for seen in seen {
         match &seen.what {
             ObservationKind::Invoke(operation, _) => {
-                open.insert((seen.node.0, operation.number), all.len());
-                all.push((*operation, seen.time, None));
+                open.insert((seen.node.0, operation.number), history.len());
+                history.push((*operation, seen.time, None));
             }
             ObservationKind::Complete(number, Outcome::Ok(value), _) => {
                 if let Some(at) = open.get(&(seen.node.0, *number)) {
-                    all[*at].2 = Some((seen.time, *value));
+                    history[*at].2 = Some((seen.time, *value));
                 }
             }
             _ => {}
         }
     }
-    all
+    history
 }
 
 /// The number of reads that returned a value that was overwritten before they began.
-fn stale(story: &Story) -> usize {
-    let writes: Vec<_> = story.iter().filter(|(op, ..)| op.function == Function::Write).collect();
-    let is_stale = |(read, began, done): &&(Operation, Nanos, Option<(Nanos, Option<u64>)>)| {
-        let Some((_, value)) = done.filter(|_| read.function == Function::Read) else { return false };
+fn stale_reads(history: &History) -> usize {
+    let writes: Vec<_> = history.iter().filter(|(op, ..)| op.function == Function::Write).collect();
+    let is_stale = |(read, began, completion): &&(Operation, Nanos, Option<(Nanos, Option<u64>)>)| {
+        let Some((_, value)) = completion.filter(|_| read.function == Function::Read) else { return false };
         let of_key = || writes.iter().filter(|(op, ..)| op.key == read.key);
         let ended = match value {
-            Some(value) => {
-                of_key().find(|(op, ..)| op.value == value).and_then(|(.., done)| Some((*done)?.0))
-            }
+            Some(value) => of_key()
+                .find(|(op, ..)| op.value == value)
+                .and_then(|(.., completion)| Some((*completion)?.0)),
             None => Some(0),
         };
         let Some(ended) = ended else { return false };
-        of_key().any(|(_, from, done)| *from > ended && done.is_some_and(|(at, _)| at < *began))
+        of_key().any(|(_, from, completion)| *from > ended && completion.is_some_and(|(at, _)| at < *began))
     };
-    story.iter().filter(is_stale).count()
+    history.iter().filter(is_stale).count()
 }
 
 /// Each weaker read mode, and a second region, violates the guarantee of the stronger setup.
 #[test]
 fn weaker_settings_break_stronger_promises() {
-    for (chosen, breaks) in [
+    for (params, expects_stale_read) in [
         (vec![strong()], false),
         (vec![("reads", Value::Choice("eventual"))], true),
         (vec![("reads", Value::Choice("index"))], true),
         (vec![strong(), ("regions", Value::Int(2))], true),
     ] {
         let found = (0..20).find(|seed| {
-            let mut setup = quiet(&chosen);
+            let mut setup = idle_setup(&params);
             (setup.nodes, setup.seed) = (6, *seed);
             // The link between the two regions, n1 to n3 and n4 to n6.
             setup.network.profiles.push(Profile::new(Distribution::Constant(80 * MS), Transport::Stream));
@@ -316,24 +325,24 @@ fn weaker_settings_break_stronger_promises() {
             let mut sim = cluster(&setup);
             sim.listen(true);
             sim.run(8 * SECOND, u64::MAX);
-            let seen = engine::observations(&mut sim);
-            stale(&told(&seen)) > 0
+            let observations = engine::observations(&mut sim);
+            stale_reads(&client_history(&observations)) > 0
         });
-        println!("{chosen:?}: a stale read with seed {found:?}");
-        assert_eq!(found.is_some(), breaks, "{chosen:?}");
+        println!("{params:?}: a stale read with seed {found:?}");
+        assert_eq!(found.is_some(), expects_stale_read, "{params:?}");
     }
 }
 
 /// Under any faults except disk faults, no invariant is violated. Afterward clients get replies and all
 /// replicas converge.
 #[test]
-fn promises_survive_storms() {
-    let (mut answered, mut late, mut reigns, mut changes, mut dropped) = (0, 0, 0, 0, 0);
+fn guarantees_hold_under_random_faults() {
+    let (mut answered, mut late_answers, mut leader_terms, mut changes, mut dropped) = (0, 0, 0, 0, 0);
     let seeds = std::env::var("SEEDS").ok().and_then(|text| text.parse().ok()).unwrap_or(24);
     for seed in 0..seeds {
         let regions = 1 + i64::from(seed % 3 == 2);
         let mut setup =
-            quiet(&[strong(), ("regions", Value::Int(regions)), ("index", Value::Bool(seed % 2 == 1))]);
+            idle_setup(&[strong(), ("regions", Value::Int(regions)), ("index", Value::Bool(seed % 2 == 1))]);
         setup.settings.set("partitions", Value::Int(2)).expect("declared");
         setup.settings.set("log_copy", Value::Duration(SECOND)).expect("declared");
         setup.settings.set("log_nodes", Value::Int(2)).expect("declared");
@@ -349,17 +358,19 @@ fn promises_survive_storms() {
             sim.schedule_fault(fault);
         }
         sim.run(30 * SECOND, u64::MAX);
-        let seen = engine::observations(&mut sim);
-        for Observation { time, what, .. } in seen {
+        let observations = engine::observations(&mut sim);
+        for Observation { time, what, .. } in observations {
             match what {
-                ObservationKind::Breach(breach) if breach.invariant == "no_write_dropped" => dropped += 1,
-                ObservationKind::Breach(breach) => panic!("seed {seed}, at {time} ns: {breach:?}"),
+                ObservationKind::Breach(violation) if violation.invariant == "no_write_dropped" => {
+                    dropped += 1
+                }
+                ObservationKind::Breach(violation) => panic!("seed {seed}, at {time} ns: {violation:?}"),
                 ObservationKind::Complete(_, Outcome::Ok(_), _) => {
                     answered += 1;
-                    late += u64::from(time > 16 * SECOND);
+                    late_answers += u64::from(time > 16 * SECOND);
                 }
                 ObservationKind::Note(text, _) => {
-                    reigns += u64::from(text.id == "dynamodb-serves");
+                    leader_terms += u64::from(text.id == "dynamodb-serves");
                     changes += u64::from(text.id == "dynamodb-log-replica" || text.id == "dynamodb-returns");
                 }
                 _ => {}
@@ -367,12 +378,17 @@ fn promises_survive_storms() {
         }
         let replicas = sim.data().replicas;
         assert!(
-            replicas.len() >= 3 && replicas.iter().all(|held| *held == replicas[0]),
+            replicas.len() >= 3 && replicas.iter().all(|contents| *contents == replicas[0]),
             "seed {seed}: {replicas:?}"
         );
     }
     println!(
-        "{answered} answers in {seeds} storms, {late} of them afterwards; {reigns} reigns, {changes} changes of members, {dropped} writes dropped between regions"
+        "{answered} answers in {seeds} storms, {late_answers} of them afterwards; {leader_terms} reigns, {changes} changes of members, {dropped} writes dropped between regions"
     );
-    assert!(answered > seeds * 200 && late > seeds * 50 && reigns > seeds * 3 && changes > seeds / 4);
+    assert!(
+        answered > seeds * 200
+            && late_answers > seeds * 50
+            && leader_terms > seeds * 3
+            && changes > seeds / 4
+    );
 }

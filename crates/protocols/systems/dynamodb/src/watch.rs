@@ -6,8 +6,8 @@ use netsplit_sim::view::Text;
 use netsplit_sim::watch;
 use netsplit_sim::watch::Violation;
 
-use super::replica::{Replica, Standing};
-use super::server::{Deed, Member, Server};
+use super::replica::{MemberStatus, Replica};
+use super::server::{Member, SentReply, Server};
 use super::table::Stamp;
 use netsplit_parts::host::AsServer;
 use netsplit_parts::names;
@@ -15,12 +15,12 @@ use netsplit_parts::paxos::{self, Ballot};
 
 /// The monitor's state for one partition.
 #[derive(Clone, Debug, Default)]
-struct Partition {
+struct PartitionWatch {
     log: paxos::Watch,
     /// The highest slot that each node has confirmed as synced.
-    has: Map<NodeId, u64>,
+    synced_slots: Map<NodeId, u64>,
     /// The highest ballot whose leader has served.
-    served: Ballot,
+    serving_ballot: Ballot,
     /// The newest acknowledged version of each item.
     newest: Map<u64, Stamp>,
     /// The number of lost writes reported so far.
@@ -30,57 +30,63 @@ struct Partition {
 /// Checks the invariants after every event.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    partitions: Map<u32, Partition>,
-    told: Set<&'static str>,
+    partitions: Map<u32, PartitionWatch>,
+    reported: Set<&'static str>,
 }
 
-impl Partition {
-    fn saw(&mut self, who: NodeId, replica: &Replica) {
+impl PartitionWatch {
+    fn record_synced_slot(&mut self, node_id: NodeId, replica: &Replica) {
         let voted = replica.core.voted.keys().next_back().copied().unwrap_or(0);
-        let now = voted.max(replica.core.decided());
-        let known = self.has.get_or_insert_with(who, || 0);
+        let synced = voted.max(replica.core.decided());
+        let highest = self.synced_slots.get_or_insert_with(node_id, || 0);
         // A replica that lost its disk no longer has what it confirmed.
-        *known = if replica.standing == Standing::Copies { 0 } else { now.max(*known) };
+        *highest = if replica.standing == MemberStatus::Copies { 0 } else { synced.max(*highest) };
     }
 
     /// Checks one reply against the invariants.
-    fn judge(&mut self, who: NodeId, deed: Deed, server: &Server) -> Option<Violation> {
-        let (Deed::Acknowledged { group, .. } | Deed::StrongRead { group, .. } | Deed::Read { group, .. }) =
-            deed;
-        let name = server.plan.name(group);
-        let breach = |invariant, id, more: &dyn Fn(Text) -> Text| {
-            let text = Text::new(id).with("node", who).with("partition", name.clone());
-            Some(Violation::new(invariant, &[who.index()], more(text)))
+    fn check_reply(&mut self, node_id: NodeId, sent_reply: SentReply, server: &Server) -> Option<Violation> {
+        let (SentReply::Acknowledged { group: partition, .. }
+        | SentReply::StrongRead { group: partition, .. }
+        | SentReply::Read { group: partition, .. }) = sent_reply;
+        let name = server.plan.name(partition);
+        let violation = |invariant, id, add_arguments: &dyn Fn(Text) -> Text| {
+            let text = Text::new(id).with("node", node_id).with("partition", name.clone());
+            Some(Violation::new(invariant, &[node_id.index()], add_arguments(text)))
         };
-        let core = &server.replica(group)?.core;
+        let core = &server.replica(partition)?.core;
         // An old leader may safely acknowledge a write that reached a quorum, so only strong reads count.
-        let old = core.ballot < self.served && matches!(deed, Deed::StrongRead { .. });
-        match deed {
-            Deed::Read { log_only: true, .. } => {
-                return breach("copies_answer", "dynamodb-breach-log", &|text| text);
+        let is_old_leader =
+            core.ballot < self.serving_ballot && matches!(sent_reply, SentReply::StrongRead { .. });
+        match sent_reply {
+            SentReply::Read { log_only: true, .. } => {
+                return violation("copies_answer", "dynamodb-breach-log", &|text| text);
             }
-            Deed::Read { .. } => return None,
-            Deed::Acknowledged { slot, key, stamp, .. } => {
-                let known = self.newest.get_or_insert_with(key, || 0);
-                *known = stamp.max(*known);
-                let count = self.has.values().filter(|has| **has >= slot).count();
+            SentReply::Read { .. } => return None,
+            SentReply::Acknowledged { slot, key, stamp, .. } => {
+                let newest_stamp = self.newest.get_or_insert_with(key, || 0);
+                *newest_stamp = stamp.max(*newest_stamp);
+                let count = self.synced_slots.values().filter(|synced_slot| **synced_slot >= slot).count();
                 if count * 2 <= core.member_count() {
                     let count = count as u64;
-                    return breach("acknowledged_by_quorum", "dynamodb-breach-early", &|text| {
+                    return violation("acknowledged_by_quorum", "dynamodb-breach-early", &|text| {
                         text.with("key", names::format_key(key)).with("count", count)
                     });
                 }
             }
-            Deed::StrongRead { key, stamp, .. } => {
+            SentReply::StrongRead { key, stamp, .. } => {
                 if self.newest.get(&key).is_some_and(|newest| stamp < *newest) {
-                    return breach("strong_reads_fresh", "dynamodb-breach-stale", &|text| {
+                    return violation("strong_reads_fresh", "dynamodb-breach-stale", &|text| {
                         text.with("key", names::format_key(key))
                     });
                 }
             }
         }
-        self.served = self.served.max(core.ballot);
-        if old { breach("one_leader_serves", "dynamodb-breach-leaders", &|text| text) } else { None }
+        self.serving_ballot = self.serving_ballot.max(core.ballot);
+        if is_old_leader {
+            violation("one_leader_serves", "dynamodb-breach-leaders", &|text| text)
+        } else {
+            None
+        }
     }
 }
 
@@ -93,39 +99,40 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
     ///   one.
     /// - `copies_answer`: log replicas serve no reads.
     /// - `no_write_dropped`: an acknowledged write is overwritten only by a write that has seen it.
-    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
-        let storage = |at: usize| nodes[at].server().filter(|_| up[at]).and_then(Member::storage);
-        let server = storage(who.index())?;
+    fn after(&mut self, nodes: &[N], node_id: NodeId, up: &[bool]) -> Option<Violation> {
+        let storage = |index: usize| nodes[index].server().filter(|_| up[index]).and_then(Member::storage);
+        let server = storage(node_id.index())?;
         let mut found = None;
         for replica in &server.replicas {
             let (region, group) = (server.region, replica.group);
-            let partition =
-                self.partitions.get_or_insert_with(server.plan.global(region, group), Partition::default);
-            partition.saw(who, replica);
-            let core = |at: usize| {
-                let server = storage(at).filter(|server| server.region == region)?;
-                server.replica(group).filter(|it| it.standing != Standing::Copies).map(|it| &it.core)
+            let partition = self
+                .partitions
+                .get_or_insert_with(server.plan.global(region, group), PartitionWatch::default);
+            partition.record_synced_slot(node_id, replica);
+            let core = |index: usize| {
+                let server = storage(index).filter(|server| server.region == region)?;
+                server.replica(group).filter(|it| it.standing != MemberStatus::Copies).map(|it| &it.core)
             };
-            found = found.or(partition.log.check(nodes.len(), core, who));
+            found = found.or(partition.log.check(nodes.len(), core, node_id));
             if replica.reign.is_some() && replica.table.dropped > partition.dropped {
                 partition.dropped = replica.table.dropped;
-                let text = Text::new("dynamodb-breach-dropped").with("node", who);
+                let text = Text::new("dynamodb-breach-dropped").with("node", node_id);
                 let text = text.with("partition", server.plan.name(group));
-                return Some(Violation::new("no_write_dropped", &[who.index()], text));
+                return Some(Violation::new("no_write_dropped", &[node_id.index()], text));
             }
         }
-        for deed in &server.deeds {
-            let (Deed::Acknowledged { group, .. }
-            | Deed::StrongRead { group, .. }
-            | Deed::Read { group, .. }) = deed;
+        for sent_reply in &server.deeds {
+            let (SentReply::Acknowledged { group, .. }
+            | SentReply::StrongRead { group, .. }
+            | SentReply::Read { group, .. }) = sent_reply;
             let partition = self.partitions.get_mut(&server.plan.global(server.region, *group))?;
-            found = found.or(partition.judge(who, *deed, server));
+            found = found.or(partition.check_reply(node_id, *sent_reply, server));
         }
-        found.filter(|breach| self.told.add(breach.invariant))
+        found.filter(|breach| self.reported.add(breach.invariant))
     }
 
     fn heap(&self) -> usize {
-        let of = |partition: &Partition| partition.log.heap() + 16 * partition.newest.len() + 256;
-        self.partitions.values().map(of).sum()
+        let size = |partition: &PartitionWatch| partition.log.heap() + 16 * partition.newest.len() + 256;
+        self.partitions.values().map(size).sum()
     }
 }

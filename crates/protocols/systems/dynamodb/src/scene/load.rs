@@ -7,13 +7,13 @@ use netsplit_sim::scene::{
 use netsplit_sim::text;
 
 use super::Cluster;
-use crate::params::{PARTITION, Plan};
+use crate::params::{Layout, PARTITION_LIMITS};
 
 /// The length of the axis, which stands for all hashes.
 const WIDTH: u64 = 1 << HASH_BITS;
 const HASH_BITS: u32 = 16;
 /// A partition's limit in write units per second.
-const LIMIT: u64 = PARTITION[1];
+const LIMIT: u64 = PARTITION_LIMITS[1];
 
 /// A partition's part of the axis, and its writes in the last full second.
 struct Load {
@@ -25,14 +25,14 @@ struct Load {
     hot_key: Option<u64>,
 }
 
-fn load(cluster: &Cluster<'_>, group: u32) -> Load {
-    let edge = |group: u32| WIDTH * u64::from(group) / u64::from(cluster.plan.config.partitions);
-    let leader = cluster.leader(0, group);
+fn load(cluster: &Cluster<'_>, partition: u32) -> Load {
+    let edge = |partition: u32| WIDTH * u64::from(partition) / u64::from(cluster.plan.config.partitions);
+    let leader = cluster.leader(0, partition);
     let units = leader.map_or(0, |leader| leader.meter.last(cluster.elapsed(leader)) / 2);
     Load {
-        group,
-        from: edge(group),
-        to: edge(group + 1),
+        group: partition,
+        from: edge(partition),
+        to: edge(partition + 1),
         units,
         throttled_writes: leader.map_or(0, |leader| leader.recent.0.throttled.last(cluster.elapsed(leader))),
         hot_key: leader.and_then(|leader| leader.recent.0.hot_key()).filter(|_| units >= LIMIT / 4),
@@ -41,7 +41,7 @@ fn load(cluster: &Cluster<'_>, group: u32) -> Load {
 
 pub(super) fn add_to(scene: &mut Scene, cluster: &Cluster<'_>) {
     let config = &cluster.plan.config;
-    let loads: Vec<Load> = (0..config.partitions).map(|group| load(cluster, group)).collect();
+    let loads: Vec<Load> = (0..config.partitions).map(|partition| load(cluster, partition)).collect();
     let used: u64 = loads.iter().map(|load| load.units).sum();
     let mut table = Track::new(Header::new(text!("scene-dynamodb-whole-table")).id("table-capacity"));
     push_gauge(&mut table, Span::bar(0, WIDTH).fill(Fill::Tinted), used, config.write_units);
@@ -52,7 +52,7 @@ pub(super) fn add_to(scene: &mut Scene, cluster: &Cluster<'_>) {
         vec![range_row(cluster, &loads), usage_row(cluster, &loads), throttled_row(cluster, &loads), table];
     board.markers.extend(loads.iter().filter_map(|load| load.hot_key).map(|key| {
         let label = text!("scene-dynamodb-hot-key", key = format_key(key));
-        Marker::pointer(Plan::hash(key) >> (u64::BITS - HASH_BITS), label).id("hot-key").tone(Tone::Warning)
+        Marker::pointer(Layout::hash(key) >> (u64::BITS - HASH_BITS), label).id("hot-key").tone(Tone::Warning)
     }));
     scene.board = Some(Board::KeySpace(board));
 

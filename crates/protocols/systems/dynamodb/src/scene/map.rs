@@ -9,7 +9,7 @@ use netsplit_sim::text;
 
 use super::Cluster;
 use crate::params::{Reads, Region};
-use crate::replica::{Replica, Standing};
+use crate::replica::{MemberStatus, Replica};
 use crate::server::Server;
 use crate::table;
 
@@ -23,7 +23,7 @@ pub(super) fn add_to(scene: &mut Scene, cluster: &Cluster<'_>, clients: &[(usize
             NodeLabel::new(region.directory.0, "MemDS".to_owned()).state(text!("scene-dynamodb-directory")),
         );
         scene.labels.extend(
-            numbers(&region.routers).map(|node| NodeLabel::new(node, text!("scene-dynamodb-router"))),
+            node_numbers(&region.routers).map(|node| NodeLabel::new(node, text!("scene-dynamodb-router"))),
         );
     }
     for (node, server) in cluster.members.iter().filter_map(|(node, it)| Some((*node as u32, it.storage()?)))
@@ -31,7 +31,7 @@ pub(super) fn add_to(scene: &mut Scene, cluster: &Cluster<'_>, clients: &[(usize
         let kind =
             if server.log_only { text!("scene-dynamodb-log-node") } else { text!("scene-dynamodb-storage") };
         scene.labels.push(NodeLabel::new(node, kind).state(server_state(cluster, server)));
-        scene.flows.extend(server.replicas.iter().find_map(|replica| reassurance(cluster, replica)));
+        scene.flows.extend(server.replicas.iter().find_map(|replica| confirmation_flow(cluster, replica)));
         scene.flows.extend(server.replicas.iter().flat_map(|replica| streams(cluster, replica)));
     }
     for &(node, client) in clients {
@@ -41,34 +41,36 @@ pub(super) fn add_to(scene: &mut Scene, cluster: &Cluster<'_>, clients: &[(usize
     }
 }
 
-fn numbers(nodes: &[NodeId]) -> impl Iterator<Item = u32> {
+fn node_numbers(nodes: &[NodeId]) -> impl Iterator<Item = u32> {
     nodes.iter().map(|node| node.0)
 }
 
 fn columns(cluster: &Cluster<'_>) -> Vec<Group> {
     if let [region] = &cluster.plan.regions[..] {
         let routers =
-            Group::boxed("routers", text!("scene-dynamodb-routers")).nodes(numbers(&region.routers));
+            Group::boxed("routers", text!("scene-dynamodb-routers")).nodes(node_numbers(&region.routers));
         return vec![routers.column(), zones(cluster, region)];
     }
     // Several regions leave no room for a box around each zone.
     let regions = (0..).zip(&cluster.plan.regions).map(|(index, region): (u32, _)| {
         let label = text!("scene-dynamodb-region", number = index + 1);
-        let nodes = numbers(&region.routers).chain(numbers(&region.storage)).chain(numbers(&region.logs));
-        let mut group = Group::boxed(format!("region-{}", index + 1), label).nodes(nodes).row();
-        group.stripes = stripes(cluster, index);
-        group
+        let nodes = node_numbers(&region.routers)
+            .chain(node_numbers(&region.storage))
+            .chain(node_numbers(&region.logs));
+        let mut partition = Group::boxed(format!("region-{}", index + 1), label).nodes(nodes).row();
+        partition.stripes = stripes(cluster, index);
+        partition
     });
     vec![Group::default().groups(regions).column()]
 }
 
 fn zones(cluster: &Cluster<'_>, region: &Region) -> Group {
     let zone = |zone: usize| {
-        let nodes = numbers(&region.storage).skip(zone).step_by(ZONES);
+        let nodes = node_numbers(&region.storage).skip(zone).step_by(ZONES);
         Group::boxed(format!("zone-{}", zone + 1), text!("scene-zone", name = zone + 1)).nodes(nodes).row()
     };
     let logs =
-        Group::boxed("log-nodes", text!("scene-dynamodb-log-nodes")).nodes(numbers(&region.logs)).row();
+        Group::boxed("log-nodes", text!("scene-dynamodb-log-nodes")).nodes(node_numbers(&region.logs)).row();
     let logs = (!region.logs.is_empty()).then_some(logs);
     let mut zones = Group::default().groups((0..region.storage.len().min(ZONES)).map(zone).chain(logs)).row();
     zones.stripes = stripes(cluster, 0);
@@ -76,21 +78,21 @@ fn zones(cluster: &Cluster<'_>, region: &Region) -> Group {
 }
 
 fn stripes(cluster: &Cluster<'_>, region: u32) -> Vec<Stripe> {
-    let stripe = |group: u32| {
-        let (voters, home) = (cluster.voters(region, group), cluster.plan.home(region, group));
+    let stripe = |partition: u32| {
+        let (voters, home) = (cluster.voters(region, partition), cluster.plan.home(region, partition));
         let takes_part = |replica: &&Replica| {
             voters.contains(&replica.me) || home.contains(&replica.me) || is_copying(cluster, replica)
         };
-        let cells = cluster.replicas(region, group).filter(takes_part).map(|replica| {
+        let cells = cluster.replicas(region, partition).filter(takes_part).map(|replica| {
             let role = role(cluster, replica, voters.contains(&replica.me));
             StripeCell::new(replica.me.0, replica.reign.is_some(), role).chip(only_item(cluster, replica))
         });
-        let label = if Some(group) == cluster.plan.index() {
+        let label = if Some(partition) == cluster.plan.index() {
             text!("scene-dynamodb-index")
         } else {
-            text!("scene-dynamodb-partition", name = cluster.plan.name(group))
+            text!("scene-dynamodb-partition", name = cluster.plan.name(partition))
         };
-        Stripe::new(cluster.partition_id(group), label, group + 1, cells.collect())
+        Stripe::new(cluster.partition_id(partition), label, partition + 1, cells.collect())
     };
     (0..cluster.plan.groups()).map(stripe).collect()
 }
@@ -100,7 +102,7 @@ pub(super) fn is_copying(cluster: &Cluster<'_>, replica: &Replica) -> bool {
 }
 
 /// A replica's part in its partition.
-pub(super) fn role(cluster: &Cluster<'_>, replica: &Replica, votes: bool) -> Note {
+pub(super) fn role(cluster: &Cluster<'_>, replica: &Replica, is_voter: bool) -> Note {
     let now = cluster.elapsed(replica);
     let (reachable, voters) = cluster.reachable_voters(replica);
     let (text, tone) = match replica.reign {
@@ -109,10 +111,10 @@ pub(super) fn role(cluster: &Cluster<'_>, replica: &Replica, votes: bool) -> Not
             (text!("scene-dynamodb-throttling"), Tone::Bad)
         }
         Some(_) if replica.leads(cluster.plan, now) => (text!("scene-dynamodb-leader"), Tone::Normal),
-        Some(_) if now < replica.wait => (text!("scene-dynamodb-elected"), Tone::Waiting),
+        Some(_) if now < replica.old_lease_end => (text!("scene-dynamodb-elected"), Tone::Waiting),
         Some(_) => (text!("scene-dynamodb-no-lease"), Tone::Bad),
         None if is_copying(cluster, replica) => (text!("scene-dynamodb-copying"), Tone::Waiting),
-        None if !votes => (text!("scene-dynamodb-no-vote"), Tone::Warning),
+        None if !is_voter => (text!("scene-dynamodb-no-vote"), Tone::Warning),
         None if replica.log_only => (text!("scene-dynamodb-log-replica"), Tone::Normal),
         None => (text!("scene-dynamodb-follower"), Tone::Normal),
     };
@@ -127,12 +129,13 @@ fn only_item(cluster: &Cluster<'_>, replica: &Replica) -> Option<Chip> {
 }
 
 fn misses_leader(cluster: &Cluster<'_>, replica: &Replica) -> bool {
-    replica.reign.is_none() && cluster.elapsed(replica) >= replica.heard + cluster.plan.config.silence
+    replica.reign.is_none()
+        && cluster.elapsed(replica) >= replica.last_leader_contact + cluster.plan.config.silence
 }
 
 /// The replica that has recently told this one that it still hears the leader.
-fn reassured_by(cluster: &Cluster<'_>, replica: &Replica) -> Option<NodeId> {
-    let (peer, at) = replica.recent.0.reassured?;
+fn leader_confirmed_by(cluster: &Cluster<'_>, replica: &Replica) -> Option<NodeId> {
+    let (peer, at) = replica.recent.0.leader_confirmed?;
     let is_recent = cluster.elapsed(replica) < at + 2 * cluster.plan.config.silence;
     (is_recent && misses_leader(cluster, replica)).then_some(peer)
 }
@@ -142,9 +145,11 @@ fn shows_suspicions(cluster: &Cluster<'_>) -> bool {
     cluster.context.subjects.is_empty() || !cluster.has_asynchronous_copies()
 }
 
-fn reassurance(cluster: &Cluster<'_>, replica: &Replica) -> Option<Flow> {
-    let flow =
-        Flow::new(reassured_by(cluster, replica).filter(|_| shows_suspicions(cluster))?.0, replica.me.0);
+fn confirmation_flow(cluster: &Cluster<'_>, replica: &Replica) -> Option<Flow> {
+    let flow = Flow::new(
+        leader_confirmed_by(cluster, replica).filter(|_| shows_suspicions(cluster))?.0,
+        replica.me.0,
+    );
     let leader = cluster.context.name(replica.core.leader?.0);
     Some(flow.label(text!("scene-dynamodb-is-alive", node = leader)).tone(Tone::Good))
 }
@@ -152,9 +157,9 @@ fn reassurance(cluster: &Cluster<'_>, replica: &Replica) -> Option<Flow> {
 /// The change streams from a leader whose receivers are behind.
 fn streams(cluster: &Cluster<'_>, replica: &Replica) -> Vec<Flow> {
     let source = cluster.plan.global(replica.region, replica.group);
-    let flows = replica.reign.iter().flat_map(|reign| &reign.links).filter_map(|link| {
-        let (region, group) = cluster.plan.local(link.to);
-        let receiver = cluster.leader(region, group).filter(|receiver| receiver.me != replica.me)?;
+    let flows = replica.reign.iter().flat_map(|leader_state| &leader_state.links).filter_map(|link| {
+        let (region, partition) = cluster.plan.local(link.to);
+        let receiver = cluster.leader(region, partition).filter(|receiver| receiver.me != replica.me)?;
         let is_behind = receiver.table.places.get(&source).copied().unwrap_or(0) < link.after;
         let flow = Flow::new(replica.me.0, receiver.me.0).id("stream");
         is_behind.then(|| flow.hue(cluster.version_hue(replica.group, replica.region)))
@@ -165,42 +170,44 @@ fn streams(cluster: &Cluster<'_>, replica: &Replica) -> Vec<Flow> {
 /// The most important thing that any of a node's replicas is doing.
 fn server_state(cluster: &Cluster<'_>, server: &Server) -> Note {
     let running = server.replicas.iter().filter(|replica| cluster.context.is_running(replica.me.0));
-    if let Some(news) =
-        running.filter_map(|replica| replica_news(cluster, replica)).min_by_key(|it| it.tone != Tone::Bad)
+    if let Some(state) =
+        running.filter_map(|replica| replica_state(cluster, replica)).min_by_key(|it| it.tone != Tone::Bad)
     {
-        return news;
+        return state;
     }
     let led = server.replicas.iter().filter(|replica| replica.reign.is_some());
     let names: Vec<String> = led.map(|replica| cluster.plan.name(replica.group)).collect();
-    let votes = server.replicas.iter().any(|replica| replica.standing == Standing::Votes);
+    let is_voter = server.replicas.iter().any(|replica| replica.standing == MemberStatus::Votes);
     match (names.is_empty(), server.log_only) {
         (false, _) if cluster.plan.groups() == 1 => text!("scene-dynamodb-leader"),
         (false, _) => text!("scene-dynamodb-leads", partitions = names.join(" + ")),
         (true, _) if server.replicas.iter().any(|it| is_copying(cluster, it)) => {
             text!("scene-dynamodb-copying")
         }
-        (true, true) if votes => text!("scene-dynamodb-no-items"),
-        (true, false) if votes => text!("scene-dynamodb-follower"),
+        (true, true) if is_voter => text!("scene-dynamodb-no-items"),
+        (true, false) if is_voter => text!("scene-dynamodb-follower"),
         (true, _) => text!("scene-dynamodb-standby"),
     }
     .into()
 }
 
-fn replica_news(cluster: &Cluster<'_>, replica: &Replica) -> Option<Note> {
+fn replica_state(cluster: &Cluster<'_>, replica: &Replica) -> Option<Note> {
     if replica.reign.is_some() {
-        let is_waiting = cluster.elapsed(replica) < replica.wait;
-        let waits = is_waiting.then(|| Note::new(text!("scene-dynamodb-awaits-lease"), Tone::Waiting));
-        return waits.or(Some(role(cluster, replica, true)).filter(|role| role.tone == Tone::Bad));
+        let is_waiting = cluster.elapsed(replica) < replica.old_lease_end;
+        let lease_wait = is_waiting.then(|| Note::new(text!("scene-dynamodb-awaits-lease"), Tone::Waiting));
+        return lease_wait.or(Some(role(cluster, replica, true)).filter(|role| role.tone == Tone::Bad));
     }
-    let leader =
-        replica.core.leader.filter(|_| replica.standing == Standing::Votes && shows_suspicions(cluster))?;
+    let leader = replica
+        .core
+        .leader
+        .filter(|_| replica.standing == MemberStatus::Votes && shows_suspicions(cluster))?;
     let leader = cluster.context.name(leader.0);
     if misses_leader(cluster, replica) {
         return Some(Note::new(text!("scene-dynamodb-cannot-hear", node = leader), Tone::Warning));
     }
     let mut peers = cluster.replicas(replica.region, replica.group);
-    let vouches = peers.any(|peer| reassured_by(cluster, peer) == Some(replica.me));
-    vouches.then(|| Note::new(text!("scene-dynamodb-still-hears", node = leader), Tone::Good))
+    let confirms_leader = peers.any(|peer| leader_confirmed_by(cluster, peer) == Some(replica.me));
+    confirms_leader.then(|| Note::new(text!("scene-dynamodb-still-hears", node = leader), Tone::Good))
 }
 
 /// Says which kind of read a client has made. Returns `None` if its latest operation is not a read.
@@ -240,6 +247,6 @@ fn read_state(cluster: &Cluster<'_>, node: u32, client: &Client) -> Option<Note>
 
 /// Whether the index still has this value, although the table has another one.
 fn is_stale_in_index(cluster: &Cluster<'_>, key: u64, value: u64) -> bool {
-    let read = |group: u32| cluster.newest(0, group).and_then(|replica| replica.table.read(key));
+    let read = |partition: u32| cluster.newest(0, partition).and_then(|replica| replica.table.read(key));
     cluster.plan.index().and_then(read) == Some(value) && read(cluster.plan.partition(key)) != Some(value)
 }

@@ -21,7 +21,7 @@ use netsplit_sim::scene::{BoardKind, Counter, Scene, SceneContext, Tone};
 use netsplit_sim::text;
 use netsplit_sim::time::Nanos;
 
-use crate::params::Plan;
+use crate::params::Layout;
 use crate::replica::Replica;
 use crate::server::Member;
 
@@ -29,7 +29,7 @@ use crate::server::Member;
 struct Cluster<'a> {
     /// All nodes except the clients, by node number.
     members: &'a [(usize, &'a Member)],
-    plan: &'a Plan,
+    plan: &'a Layout,
     context: &'a SceneContext<'a>,
 }
 
@@ -58,46 +58,48 @@ impl<'a> Cluster<'a> {
         self.plan.regions.len() > 1 || self.plan.index().is_some()
     }
 
-    fn replica(&self, node: NodeId, group: u32) -> Option<&'a Replica> {
-        self.members.get(node.index())?.1.storage()?.replica(group)
+    fn replica(&self, node: NodeId, partition: u32) -> Option<&'a Replica> {
+        self.members.get(node.index())?.1.storage()?.replica(partition)
     }
 
     /// A partition's replicas on all storage nodes and log nodes of a region, including those without a copy.
-    fn replicas(&self, region: u32, group: u32) -> impl Iterator<Item = &'a Replica> {
+    fn replicas(&self, region: u32, partition: u32) -> impl Iterator<Item = &'a Replica> {
         let nodes = self
             .plan
             .regions
             .get(region as usize)
             .into_iter()
             .flat_map(|it| it.storage.iter().chain(&it.logs));
-        nodes.filter_map(move |node| self.replica(*node, group))
+        nodes.filter_map(move |node| self.replica(*node, partition))
     }
 
     /// The running leader with the highest ballot, even if it may not serve.
-    fn leader(&self, region: u32, group: u32) -> Option<&'a Replica> {
-        self.replicas(region, group).filter(|it| it.reign.is_some()).max_by_key(|it| it.core.ballot)
+    fn leader(&self, region: u32, partition: u32) -> Option<&'a Replica> {
+        self.replicas(region, partition).filter(|it| it.reign.is_some()).max_by_key(|it| it.core.ballot)
     }
 
     /// The replica that knows most about a partition: its leader, or else the one with the longest log.
-    fn newest(&self, region: u32, group: u32) -> Option<&'a Replica> {
-        self.leader(region, group).or_else(|| self.replicas(region, group).max_by_key(|it| it.slot))
+    fn newest(&self, region: u32, partition: u32) -> Option<&'a Replica> {
+        self.leader(region, partition).or_else(|| self.replicas(region, partition).max_by_key(|it| it.slot))
     }
 
     /// The voting members of a partition.
-    fn voters(&self, region: u32, group: u32) -> Vec<NodeId> {
-        match self.newest(region, group).filter(|newest| newest.core.is_member()) {
+    fn voters(&self, region: u32, partition: u32) -> Vec<NodeId> {
+        match self.newest(region, partition).filter(|newest| newest.core.is_member()) {
             Some(newest) => nodes_in(newest.core.members()).collect(),
-            None => self.plan.home(region, group),
+            None => self.plan.home(region, partition),
         }
     }
 
     /// The partition for the boards that show only one: the one in the spotlight, or else the first.
     fn focused_partition(&self) -> u32 {
-        (0..self.plan.groups()).find(|group| self.context.is_subject(&self.partition_id(*group))).unwrap_or(0)
+        (0..self.plan.groups())
+            .find(|partition| self.context.is_subject(&self.partition_id(*partition)))
+            .unwrap_or(0)
     }
 
-    fn partition_id(&self, group: u32) -> String {
-        format!("partition-{}", self.plan.name(group))
+    fn partition_id(&self, partition: u32) -> String {
+        format!("partition-{}", self.plan.name(partition))
     }
 
     /// The current reading of a replica's monotonic clock.
@@ -112,14 +114,14 @@ impl<'a> Cluster<'a> {
     }
 
     /// The color of a version: that of its region if there are several, or else that of its partition.
-    fn version_hue(&self, group: u32, region: u32) -> u32 {
-        if self.plan.regions.len() > 1 { 2 * region + 1 } else { group + 1 }
+    fn version_hue(&self, partition: u32, region: u32) -> u32 {
+        if self.plan.regions.len() > 1 { 2 * region + 1 } else { partition + 1 }
     }
 
     /// The counters for one partition's availability.
-    fn availability_counters(&self, group: u32) -> Vec<Counter> {
-        let leader = self.leader(0, group).map(|leader| self.reachable_voters(leader));
-        let best = || self.replicas(0, group).map(|replica| self.reachable_voters(replica)).max();
+    fn availability_counters(&self, partition: u32) -> Vec<Counter> {
+        let leader = self.leader(0, partition).map(|leader| self.reachable_voters(leader));
+        let best = || self.replicas(0, partition).map(|replica| self.reachable_voters(replica)).max();
         let (reachable, voters) = leader.or_else(best).unwrap_or_default();
         let tally = &self.context.core.tally;
         vec![

@@ -58,7 +58,7 @@ pub(super) fn add_to(scene: &mut Scene, cluster: &Cluster<'_>) {
 /// One replica of each of the table's partitions in each region.
 fn table_replicas<'a>(cluster: &'a Cluster<'a>) -> impl Iterator<Item = &'a Replica> {
     (0..cluster.plan.regions.len() as u32).flat_map(move |region| {
-        (0..cluster.plan.config.partitions).filter_map(move |group| cluster.newest(region, group))
+        (0..cluster.plan.config.partitions).filter_map(move |partition| cluster.newest(region, partition))
     })
 }
 
@@ -83,9 +83,9 @@ fn regions<'a>(cluster: &Cluster<'a>, keys: &[u64]) -> Vec<Place<'a>> {
         };
         let replicas = keys.iter().map(|key| cluster.newest(region, cluster.plan.partition(*key))).collect();
         places.push(Place { header: Header::new(table).id(format!("region-{}", region + 1)), replicas });
-        if let Some(group) = cluster.plan.index() {
-            let replicas = vec![cluster.newest(region, group); keys.len()];
-            places.push(Place { header: Header::new(index).id(cluster.partition_id(group)), replicas });
+        if let Some(partition) = cluster.plan.index() {
+            let replicas = vec![cluster.newest(region, partition); keys.len()];
+            places.push(Place { header: Header::new(index).id(cluster.partition_id(partition)), replicas });
         }
     }
     places
@@ -118,16 +118,16 @@ fn row(cluster: &Cluster<'_>, place: &Place<'_>, keys: &[u64], newest: &[Option<
                         Note::new(text!("scene-dynamodb-was-overwritten", item = describe(lost)), Tone::Bad);
                 }
                 let item = replica.table.items.get(key).copied();
-                let own = item.map(|item| chip(cluster, *key, item));
+                let item_chip = item.map(|item| chip(cluster, *key, item));
                 match newest.filter(|newest| item != Some(*newest)) {
                     Some(newest) => {
                         // Across regions, the color has to say where a version came from.
                         let tone = if cluster.plan.regions.len() > 1 { Tone::Normal } else { Tone::Warning };
-                        cell.extend(own.map(|chip| chip.id("stale").tone(tone)));
+                        cell.extend(item_chip.map(|chip| chip.id("stale").tone(tone)));
                         row.note =
                             Note::new(text!("scene-dynamodb-lacks", item = describe(newest)), Tone::Warning);
                     }
-                    None => cell.extend(own.map(|chip| chip.id("current"))),
+                    None => cell.extend(item_chip.map(|chip| chip.id("current"))),
                 }
             }
             None => cell.push(Chip::new(text!("scene-dynamodb-unreachable")).fill(Fill::Lost)),

@@ -7,7 +7,7 @@ use netsplit_testkit::results;
 use netsplit_testkit::stories::{alternative, run_until, story};
 
 #[test]
-fn a_read_fails_or_is_old_by_how_it_was_asked() {
+fn a_read_fails_or_is_stale_depending_on_its_mode() {
     for (id, expected) in [
         (
             "dynamodb-leader-cut-off",
@@ -16,14 +16,14 @@ fn a_read_fails_or_is_old_by_how_it_was_asked() {
         ("dynamodb-index-late", "c1 read x = new; c2 read x = old; c2 read x = new"),
         ("dynamodb-two-regions", "c1 read x = A; c1 read x = B; c2 read x = B"),
     ] {
-        let said = results::scripted_answers(&run_until(&story(id), 60));
-        println!("{id}: {said}");
-        assert!(said.ends_with(expected), "{id}: {said}");
+        let answers = results::scripted_answers(&run_until(&story(id), 60));
+        println!("{id}: {answers}");
+        assert!(answers.ends_with(expected), "{id}: {answers}");
     }
 }
 
 #[test]
-fn what_the_last_writer_wins_is_counted_and_no_breach() {
+fn writes_lost_to_last_write_wins_are_counted_but_violate_nothing() {
     let x = run_until(&story("dynamodb-two-regions"), 60);
     let rows = promises::check_all(&x, DEFAULT_STEP_BUDGET);
     let row = |id: &str| rows.iter().find(|row| row.id == id).map(|row| (row.number, row.grade));
@@ -32,13 +32,13 @@ fn what_the_last_writer_wins_is_counted_and_no_breach() {
 }
 
 #[test]
-fn a_log_replica_makes_the_difference() {
-    let lost = |x: Experiment| {
+fn a_log_replica_keeps_requests_from_failing() {
+    let unanswered = |x: Experiment| {
         let operations = x.report().metrics.operations;
         operations.failed + operations.timed_out
     };
     let (with, without) = (story("dynamodb-log-replica"), alternative("dynamodb-log-replica"));
-    let (with, without) = (lost(run_until(&with, 60)), lost(run_until(&without, 60)));
+    let (with, without) = (unanswered(run_until(&with, 60)), unanswered(run_until(&without, 60)));
     println!("{with} requests without an answer, and {without} without log nodes");
     assert!(with == 0 && without > 10);
 }
