@@ -24,7 +24,7 @@ pub struct Cell {
 impl Cell {
     /// The value that a client reads, or `None` for a tombstone.
     #[must_use]
-    pub fn seen(&self) -> Option<u64> {
+    pub fn live_value(&self) -> Option<u64> {
         (!self.deleted).then_some(self.value)
     }
 }
@@ -116,13 +116,13 @@ impl Storage for Store {
 impl Store {
     /// The hints for a node, oldest first.
     pub fn hints_for(&self, node: u32) -> impl Iterator<Item = (u64, &Hint)> {
-        let own = self.hints.get(&node).into_iter().flat_map(Map::iter);
-        own.map(|(number, hint)| (*number, hint))
+        let hints = self.hints.get(&node).into_iter().flat_map(Map::iter);
+        hints.map(|(number, hint)| (*number, hint))
     }
 
     /// The total number of stored hints.
     #[must_use]
-    pub fn waiting(&self) -> usize {
+    pub fn hint_count(&self) -> usize {
         self.hints.values().map(Map::len).sum()
     }
 
@@ -139,7 +139,7 @@ impl Store {
     #[must_use]
     pub fn heap(&self) -> usize {
         self.cells.len() * size_of::<(u64, Cell)>()
-            + self.waiting() * size_of::<(u64, Hint)>()
+            + self.hint_count() * size_of::<(u64, Hint)>()
             + self.paxos.len() * size_of::<(u64, Paxos)>()
             + self.told.heap()
     }

@@ -8,8 +8,8 @@ use netsplit_sim::node::{Ctx, NodeId, Storage};
 use netsplit_sim::time::Nanos;
 
 use super::cells::Change;
-use super::draw_first;
-use super::halt::Halt;
+use super::draw_phase;
+use super::halt::HaltReason;
 use super::message::{Cassandra, Row};
 use super::params::CommitLog;
 use super::server::{Server, Timer};
@@ -38,7 +38,7 @@ impl Buffers {
 
 impl Server {
     /// Applies a change in memory, and queues it for the disk.
-    pub(super) fn change(&mut self, change: Change, ctx: &mut Ctx<'_, Self>) {
+    pub(super) fn apply_change(&mut self, change: Change, ctx: &mut Ctx<'_, Self>) {
         self.store.apply(change);
         if matches!(change, Change::Hint(..) | Change::Handed(..)) {
             return self.buffers.hints.push(change);
@@ -48,7 +48,7 @@ impl Server {
             self.advance_marker(ctx);
         } else if self.buffers.unmarked.len() == 1 {
             let interval = self.config.marker_interval();
-            let since_marker = (ctx.elapsed() + draw_first(interval, 4, ctx)) % interval;
+            let since_marker = (ctx.elapsed() + draw_phase(interval, 4, ctx)) % interval;
             ctx.set_timer(interval - since_marker, Timer::Marker);
         }
     }
@@ -71,7 +71,7 @@ impl Server {
             self.disk.write(change, ctx);
         }
         if self.disk.refused_writes() > 0 {
-            self.halt(Halt::DiskFull, ctx);
+            self.halt(HaltReason::DiskFull, ctx);
         }
     }
 
@@ -85,19 +85,19 @@ impl Server {
     }
 
     /// Acknowledges a write. In periodic mode that happens at once, unless the sync lags behind (`PeriodicCommitLogService`).
-    pub(super) fn confirm(&mut self, to: NodeId, message: Cassandra, ctx: &mut Ctx<'_, Self>) {
-        let lags = ctx.elapsed().saturating_sub(self.buffers.synced_at) > self.config.max_sync_lag();
-        if self.config.commitlog_sync == CommitLog::Periodic && !lags {
-            return self.say(to, message, ctx);
+    pub(super) fn acknowledge(&mut self, to: NodeId, message: Cassandra, ctx: &mut Ctx<'_, Self>) {
+        let sync_lags = ctx.elapsed().saturating_sub(self.buffers.synced_at) > self.config.max_sync_lag();
+        if self.config.commitlog_sync == CommitLog::Periodic && !sync_lags {
+            return self.send(to, message, ctx);
         }
-        self.confirm_synced(to, message, ctx);
+        self.send_after_sync(to, message, ctx);
     }
 
     /// Sends a message once the whole commit log is durable.
-    pub(super) fn confirm_synced(&mut self, to: NodeId, message: Cassandra, ctx: &mut Ctx<'_, Self>) {
+    pub(super) fn send_after_sync(&mut self, to: NodeId, message: Cassandra, ctx: &mut Ctx<'_, Self>) {
         self.advance_marker(ctx);
         if let Some((to, message)) = self.disk.when_durable((to, message), ctx) {
-            self.say(to, message, ctx);
+            self.send(to, message, ctx);
         }
     }
 }

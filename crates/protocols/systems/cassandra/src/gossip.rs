@@ -61,44 +61,58 @@ pub struct Peer {
     pub alive: bool,
     /// When the peer was marked as down (ns of elapsed time).
     pub since: Nanos,
-    /// When its heartbeat last increased (ns). `count` and `sum` accumulate the intervals between heartbeats.
-    last: Nanos,
-    count: u64,
-    sum: Nanos,
+    /// When its heartbeat last increased (ns).
+    last_heartbeat: Nanos,
+    /// The number and the sum of the intervals between heartbeats in the window.
+    interval_count: u64,
+    interval_sum: Nanos,
 }
 
 impl Peer {
     fn new(state: State, alive: bool, now: Nanos, config: &Config) -> Self {
         // Start with a generous estimate of the interval.
-        Self { state, alive, since: now, last: now, count: 1, sum: 2 * config.gossip() }
+        Self {
+            state,
+            alive,
+            since: now,
+            last_heartbeat: now,
+            interval_count: 1,
+            interval_sum: 2 * config.gossip_interval(),
+        }
     }
 
-    fn beats(&mut self, now: Nanos, config: &Config) {
-        let interval = now.saturating_sub(self.last);
-        self.last = now;
+    fn record_heartbeat(&mut self, now: Nanos, config: &Config) {
+        let interval = now.saturating_sub(self.last_heartbeat);
+        self.last_heartbeat = now;
         // Longer intervals come from failures, and would skew the mean.
-        if interval > 2 * config.gossip() {
+        if interval > 2 * config.gossip_interval() {
             return;
         }
-        if self.count == SAMPLES {
-            self.sum -= self.sum / SAMPLES;
+        if self.interval_count == SAMPLES {
+            self.interval_sum -= self.interval_sum / SAMPLES;
         } else {
-            self.count += 1;
+            self.interval_count += 1;
         }
-        self.sum += interval;
+        self.interval_sum += interval;
     }
 
     /// Whether phi exceeds the threshold. Phi is -log10 of the probability of a silence this long, assuming
     /// exponentially distributed intervals.
-    fn silent(&self, now: Nanos, config: &Config) -> bool {
+    fn is_convicted(&self, now: Nanos, config: &Config) -> bool {
         /// ln 10, in millionths.
         const LN: u128 = 2_302_585;
-        let silence = u128::from(now.saturating_sub(self.last)) * u128::from(self.count) * 1_000_000;
-        silence > u128::from(config.phi_convict_threshold) * LN * u128::from(self.sum.max(1))
+        let silence =
+            u128::from(now.saturating_sub(self.last_heartbeat)) * u128::from(self.interval_count) * 1_000_000;
+        silence > u128::from(config.phi_convict_threshold) * LN * u128::from(self.interval_sum.max(1))
     }
 
     pub(super) fn digest(&self) -> u64 {
-        digest::of(&[digest::hashed(&self.state), u64::from(self.alive), self.last, self.sum])
+        digest::of(&[
+            digest::hashed(&self.state),
+            u64::from(self.alive),
+            self.last_heartbeat,
+            self.interval_sum,
+        ])
     }
 }
 
@@ -110,7 +124,7 @@ impl Server {
     }
 
     /// Whether a node can serve reads: it is up and has its data.
-    pub(super) fn is_read(&self, node: NodeId) -> bool {
+    pub(super) fn serves_reads(&self, node: NodeId) -> bool {
         let state =
             if node == self.me { Some(&self.own) } else { self.peers.get(&node.0).map(|peer| &peer.state) };
         self.is_up(node)
@@ -125,20 +139,24 @@ impl Server {
     }
 
     /// Recomputes the ring from the known states.
-    pub(super) fn reshape(&mut self) {
+    pub(super) fn rebuild_ring(&mut self) {
         self.ring = std::sync::Arc::new(Ring::of(&self.plan, &self.states()));
     }
 
     /// Members know each other at the start of the run. A restarted node loads the ring from its disk, and marks all others as down.
-    pub(super) fn meet(&mut self, together: bool, ctx: &Ctx<'_, Self>) {
+    pub(super) fn load_peers(&mut self, is_initial_start: bool, ctx: &Ctx<'_, Self>) {
         let now = ctx.elapsed();
-        let founders = (0..self.plan.members).map(|node| (node, Some(node)));
+        let initial_members = (0..self.plan.members).map(|node| (node, Some(node)));
         let saved = self.store.peers.iter().map(|(node, tokens)| (*node, *tokens));
-        for (node, tokens) in founders.chain(saved).filter(|(node, _)| *node != self.me.0) {
+        for (node, tokens) in initial_members.chain(saved).filter(|(node, _)| *node != self.me.0) {
             let status = if tokens.is_some() { Status::Normal } else { Status::Left };
-            let state =
-                State { generation: u32::from(together), beat: 0, status, tokens: tokens.unwrap_or(node) };
-            self.peers.insert(node, Peer::new(state, together, now, &self.config));
+            let state = State {
+                generation: u32::from(is_initial_start),
+                beat: 0,
+                status,
+                tokens: tokens.unwrap_or(node),
+            };
+            self.peers.insert(node, Peer::new(state, is_initial_start, now, &self.config));
         }
     }
 
@@ -151,7 +169,7 @@ impl Server {
                 _ => continue,
             };
             if node != self.me.0 && self.store.peers.get(&node) != Some(&tokens) {
-                self.change(Change::Peer(node, tokens), ctx);
+                self.apply_change(Change::Peer(node, tokens), ctx);
                 self.sync_commitlog(ctx);
             }
         }
@@ -163,57 +181,60 @@ impl Server {
     }
 
     fn digests(&self) -> std::sync::Arc<[(u32, u32, u32)]> {
-        let known = self.states().into_iter();
-        known.map(|(node, state)| (node, state.generation, state.beat)).collect()
+        let states = self.states().into_iter();
+        states.map(|(node, state)| (node, state.generation, state.beat)).collect()
     }
 
-    fn tell(&mut self, to: u32, message: Gossip, ctx: &mut Ctx<'_, Self>) {
-        self.say(NodeId(to), Cassandra::Gossip(message), ctx);
+    fn send_gossip(&mut self, to: u32, message: Gossip, ctx: &mut Ctx<'_, Self>) {
+        self.send(NodeId(to), Cassandra::Gossip(message), ctx);
     }
 
     /// Runs a gossip round with a live peer, and with some probability also with an unreachable peer and a
     /// seed.
-    pub(super) fn gossips(&mut self, ctx: &mut Ctx<'_, Self>) {
+    pub(super) fn gossip_round(&mut self, ctx: &mut Ctx<'_, Self>) {
         self.own.beat += 1;
         let now = ctx.elapsed();
-        let (mut live, mut away) = (Vec::new(), Vec::new());
+        let (mut live, mut unreachable) = (Vec::new(), Vec::new());
         for (node, peer) in self.peers.iter().filter(|(_, peer)| peer.state.status != Status::Left) {
-            if peer.alive { live.push(*node) } else { away.push(*node) }
+            if peer.alive { live.push(*node) } else { unreachable.push(*node) }
         }
         let seeds = self.seeds();
         let syn = Gossip::Syn(self.digests());
-        let word = |what: u64| ctx.draw(PARTNER, u64::from(self.own.beat) << 3 | what);
-        let words = [0, 1, 2, 3, 4].map(word);
-        let some = |of: &[u32], word: u64| of.get(draw::below(word, of.len() as u32) as usize).copied();
-        let partner = some(&live, words[0]);
-        let tries = (away.len() as f64) / (live.len() + 1) as f64;
-        let lost = some(&away, words[1]).filter(|_| draw::unit(words[2]) < tries);
-        let known = (live.len() + away.len()) as f64;
-        let seeded = partner.is_some_and(|node| seeds.contains(&node)) && live.len() >= seeds.len();
-        let asks = live.is_empty() || draw::unit(words[3]) * known <= seeds.len() as f64;
-        let seed = some(&seeds, words[4]).filter(|_| !seeded && asks);
-        for node in [partner, lost, seed].into_iter().flatten() {
-            self.tell(node, syn.clone(), ctx);
+        let draw_at = |index: u64| ctx.draw(PARTNER, u64::from(self.own.beat) << 3 | index);
+        let draws = [0, 1, 2, 3, 4].map(draw_at);
+        let pick = |candidates: &[u32], random: u64| {
+            candidates.get(draw::below(random, candidates.len() as u32) as usize).copied()
+        };
+        let partner = pick(&live, draws[0]);
+        let unreachable_probability = (unreachable.len() as f64) / (live.len() + 1) as f64;
+        let unreachable_partner =
+            pick(&unreachable, draws[1]).filter(|_| draw::unit(draws[2]) < unreachable_probability);
+        let peer_count = (live.len() + unreachable.len()) as f64;
+        let has_reached_seed = partner.is_some_and(|node| seeds.contains(&node)) && live.len() >= seeds.len();
+        let contacts_seed = live.is_empty() || draw::unit(draws[3]) * peer_count <= seeds.len() as f64;
+        let seed = pick(&seeds, draws[4]).filter(|_| !has_reached_seed && contacts_seed);
+        for node in [partner, unreachable_partner, seed].into_iter().flatten() {
+            self.send_gossip(node, syn.clone(), ctx);
         }
-        self.detect(now, ctx);
+        self.run_failure_detector(now, ctx);
         self.refuse_concurrent_join(ctx);
     }
 
     /// Marks peers as down if they have been silent for too long. A node that was recently paused itself
     /// convicts no peer.
-    fn detect(&mut self, now: Nanos, ctx: &mut Ctx<'_, Self>) {
-        if now.saturating_sub(self.looked) > self.config.pause() {
-            self.paused = now;
+    fn run_failure_detector(&mut self, now: Nanos, ctx: &mut Ctx<'_, Self>) {
+        if now.saturating_sub(self.last_detector_run) > self.config.max_local_pause() {
+            self.last_local_pause = now;
         }
-        self.looked = now;
-        if self.paused > 0 && now - self.paused < self.config.pause() {
+        self.last_detector_run = now;
+        if self.last_local_pause > 0 && now - self.last_local_pause < self.config.max_local_pause() {
             return;
         }
         let config = std::sync::Arc::clone(&self.config);
         for (node, peer) in self.peers.iter_mut().filter(|(_, peer)| peer.alive) {
-            if peer.silent(now, &config) {
+            if peer.is_convicted(now, &config) {
                 (peer.alive, peer.since) = (false, now);
-                let silence = now.saturating_sub(peer.last);
+                let silence = now.saturating_sub(peer.last_heartbeat);
                 ctx.notable(|| {
                     Text::new("cassandra-down")
                         .with("node", NodeId(*node))
@@ -224,36 +245,37 @@ impl Server {
     }
 
     /// Handles a gossip message.
-    pub(super) fn hear(&mut self, from: NodeId, message: Gossip, ctx: &mut Ctx<'_, Self>) {
+    pub(super) fn handle_gossip(&mut self, from: NodeId, message: Gossip, ctx: &mut Ctx<'_, Self>) {
         match message {
             Gossip::Syn(digests) => {
-                let (mut wants, mut knows) = (Vec::new(), Vec::new());
+                let (mut requested, mut newer_states) = (Vec::new(), Vec::new());
                 let states = self.states();
-                let of = |node: u32| states.iter().find(|(known, _)| *known == node).map(|(_, state)| *state);
+                let state_of =
+                    |node: u32| states.iter().find(|(other, _)| *other == node).map(|(_, state)| *state);
                 for (node, generation, beat) in digests.iter().copied() {
-                    match of(node) {
+                    match state_of(node) {
                         Some(state) if (state.generation, state.beat) > (generation, beat) => {
-                            knows.push((node, state))
+                            newer_states.push((node, state))
                         }
                         Some(state) if (state.generation, state.beat) == (generation, beat) => {}
-                        Some(state) => wants.push((node, state.generation, state.beat)),
-                        None => wants.push((node, 0, 0)),
+                        Some(state) => requested.push((node, state.generation, state.beat)),
+                        None => requested.push((node, 0, 0)),
                     }
                 }
                 let others =
-                    states.iter().filter(|(node, _)| !digests.iter().any(|(known, ..)| known == node));
-                knows.extend(others.copied());
-                self.tell(from.0, Gossip::Ack(wants.into(), knows.into()), ctx);
+                    states.iter().filter(|(node, _)| !digests.iter().any(|(other, ..)| other == node));
+                newer_states.extend(others.copied());
+                self.send_gossip(from.0, Gossip::Ack(requested.into(), newer_states.into()), ctx);
             }
-            Gossip::Ack(wants, knows) => {
+            Gossip::Ack(requested, newer_states) => {
                 let states = self.states().into_iter();
-                let asked: Vec<(u32, State)> =
-                    states.filter(|(node, _)| wants.iter().any(|(wanted, ..)| wanted == node)).collect();
-                self.learn(&knows, ctx);
-                self.tell(from.0, Gossip::Ack2(asked.into()), ctx);
+                let requested_states: Vec<(u32, State)> =
+                    states.filter(|(node, _)| requested.iter().any(|(wanted, ..)| wanted == node)).collect();
+                self.apply_states(&newer_states, ctx);
+                self.send_gossip(from.0, Gossip::Ack2(requested_states.into()), ctx);
             }
-            Gossip::Ack2(knows) => self.learn(&knows, ctx),
-            Gossip::Echo => self.tell(from.0, Gossip::Heard, ctx),
+            Gossip::Ack2(newer_states) => self.apply_states(&newer_states, ctx),
+            Gossip::Echo => self.send_gossip(from.0, Gossip::Heard, ctx),
             Gossip::Shutdown => {
                 if let Some(peer) = self.peers.get_mut(&from.0).filter(|peer| peer.alive) {
                     (peer.alive, peer.since) = (false, ctx.elapsed());
@@ -263,35 +285,37 @@ impl Server {
             Gossip::Heard => {
                 let now = ctx.elapsed();
                 if let Some(peer) = self.peers.get_mut(&from.0).filter(|peer| !peer.alive) {
-                    (peer.alive, peer.last) = (true, now);
+                    (peer.alive, peer.last_heartbeat) = (true, now);
                     ctx.notable(|| Text::new("cassandra-up").with("node", from));
                 }
             }
         }
     }
 
-    fn learn(&mut self, states: &[(u32, State)], ctx: &mut Ctx<'_, Self>) {
+    fn apply_states(&mut self, states: &[(u32, State)], ctx: &mut Ctx<'_, Self>) {
         let (now, config) = (ctx.elapsed(), std::sync::Arc::clone(&self.config));
-        let (mut echo, mut moved) = (Vec::new(), false);
+        let (mut echo_targets, mut ring_changed) = (Vec::new(), false);
         for (node, state) in states.iter().filter(|(node, _)| *node != self.me.0) {
-            let known = self.peers.get(node).map(|peer| peer.state);
-            if known.is_some_and(|known| (known.generation, known.beat) >= (state.generation, state.beat)) {
+            let previous = self.peers.get(node).map(|peer| peer.state);
+            if previous.is_some_and(|previous| {
+                (previous.generation, previous.beat) >= (state.generation, state.beat)
+            }) {
                 continue;
             }
             let peer = self.peers.get_or_insert_with(*node, || Peer::new(*state, false, now, &config));
-            if known.is_some_and(|known| known.generation < state.generation) && peer.alive {
+            if previous.is_some_and(|previous| previous.generation < state.generation) && peer.alive {
                 (peer.alive, peer.since) = (false, now);
             }
-            peer.beats(now, &config);
+            peer.record_heartbeat(now, &config);
             peer.state = *state;
             if state.status == Status::Left {
                 peer.alive = false;
             } else if !peer.alive {
-                echo.push(*node);
+                echo_targets.push(*node);
             }
-            let before = known.map(|known| (known.status, known.tokens));
+            let before = previous.map(|previous| (previous.status, previous.tokens));
             if before != Some((state.status, state.tokens)) {
-                moved = true;
+                ring_changed = true;
                 let id = match state.status {
                     Status::Joining => "cassandra-hears-joins",
                     Status::Leaving => "cassandra-hears-leaves",
@@ -303,11 +327,11 @@ impl Server {
                 }
             }
         }
-        for node in echo {
-            self.tell(node, Gossip::Echo, ctx);
+        for node in echo_targets {
+            self.send_gossip(node, Gossip::Echo, ctx);
         }
-        if moved {
-            self.reshape();
+        if ring_changed {
+            self.rebuild_ring();
             self.save_peers(ctx);
         }
     }

@@ -6,7 +6,7 @@ use netsplit_sim::view::{Remedy, Text};
 
 use super::gossip::Status;
 use super::message::{Cassandra, Gossip};
-use super::server::{Server, Work};
+use super::server::{RequestState, Server};
 use netsplit_parts::client::Answer;
 
 /// The id of the action that restarts a node.
@@ -14,7 +14,7 @@ pub(super) const RESTART: &str = "restart_node";
 
 /// Why a node is out of service.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Halt {
+pub(super) enum HaltReason {
     /// A write failed, and the disk is still full.
     DiskFull,
     /// A write failed, but the disk has room again.
@@ -25,36 +25,36 @@ pub(super) enum Halt {
 
 impl Server {
     /// Shuts down gossip and the client transport (`StorageService.stopTransports`).
-    pub(super) fn halt(&mut self, why: Halt, ctx: &mut Ctx<'_, Self>) {
+    pub(super) fn halt(&mut self, reason: HaltReason, ctx: &mut Ctx<'_, Self>) {
         if self.halted.is_some() {
             return;
         }
-        ctx.notable(|| match why {
-            Halt::JoinRefused(node) => Text::new("cassandra-join-refused").with("node", node),
-            Halt::DiskFull | Halt::DiskFreed => Text::new("cassandra-disk-failure"),
+        ctx.notable(|| match reason {
+            HaltReason::JoinRefused(node) => Text::new("cassandra-join-refused").with("node", node),
+            HaltReason::DiskFull | HaltReason::DiskFreed => Text::new("cassandra-disk-failure"),
         });
         let live_peers: Vec<u32> =
             self.peers.iter().filter(|(_, peer)| peer.alive).map(|(node, _)| *node).collect();
         for node in live_peers {
-            self.say(NodeId(node), Cassandra::Gossip(Gossip::Shutdown), ctx);
+            self.send(NodeId(node), Cassandra::Gossip(Gossip::Shutdown), ctx);
         }
-        self.halted = Some(why);
-        for (_, open) in std::mem::take(&mut self.open) {
-            if !matches!(&open.work, Work::Write(writing) if writing.answered) {
-                let failure = if open.request.operation.function.may_write() {
+        self.halted = Some(reason);
+        for (_, in_flight) in std::mem::take(&mut self.open) {
+            if !matches!(&in_flight.work, RequestState::Write(write) if write.answered) {
+                let failure = if in_flight.request.operation.function.may_write() {
                     Answer::Unsure
                 } else {
                     Answer::Refused
                 };
-                self.reply(&open.request, failure(Cause::Error), ctx);
+                self.reply(&in_flight.request, failure(Cause::Error), ctx);
             }
         }
     }
 
     /// Tracks whether a restart would find room on the disk.
     pub(super) fn check_disk(&mut self, ctx: &Ctx<'_, Self>) {
-        if let Some(why @ (Halt::DiskFull | Halt::DiskFreed)) = &mut self.halted {
-            *why = if ctx.disk_is_full() { Halt::DiskFull } else { Halt::DiskFreed };
+        if let Some(reason @ (HaltReason::DiskFull | HaltReason::DiskFreed)) = &mut self.halted {
+            *reason = if ctx.disk_is_full() { HaltReason::DiskFull } else { HaltReason::DiskFreed };
         }
     }
 
@@ -68,15 +68,15 @@ impl Server {
 
 /// The restart that would bring a halted node back into service, if there is one.
 pub(super) fn remedy(nodes: &[(usize, &Server)], up: &[bool]) -> Option<Remedy> {
-    let running = || nodes.iter().filter(|(at, _)| up[*at]).map(|(_, node)| *node);
+    let running = || nodes.iter().filter(|(index, _)| up[*index]).map(|(_, node)| *node);
     let is_moving = |node: &Server| {
         node.halted.is_none() && matches!(node.own.status, Status::New | Status::Joining | Status::Leaving)
     };
     running().find_map(|node| {
         let id = match node.halted? {
-            Halt::DiskFreed => "cassandra-remedy-disk",
-            Halt::JoinRefused(_) if !running().any(is_moving) => "cassandra-remedy-join",
-            Halt::DiskFull | Halt::JoinRefused(_) => return None,
+            HaltReason::DiskFreed => "cassandra-remedy-disk",
+            HaltReason::JoinRefused(_) if !running().any(is_moving) => "cassandra-remedy-join",
+            HaltReason::DiskFull | HaltReason::JoinRefused(_) => return None,
         };
         Some(Remedy { text: Text::new(id).with("node", node.me), action: RESTART, node: Some(node.me.0) })
     })

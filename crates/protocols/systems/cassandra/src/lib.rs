@@ -8,7 +8,7 @@
 //!   replica that is down, or silent for 2 s, gets a hint. If responses are still missing then, the outcome is unknown.
 //! - A read (`read`) asks the nearest replica for data and others for digests, as many as the level needs. If they differ, all of
 //!   them send data. The newest version goes to the stale replicas, and the client is answered once enough replicas have it. If a
-//!   replica takes longer than 99% of recent reads (`pace`), the coordinator asks one more.
+//!   replica takes longer than 99% of recent reads (`speculation`), the coordinator asks one more.
 //! - A replica acknowledges a write before its commit log is synced (`commitlog`). A full disk stops the node (`halt`).
 //! - A new node (`moves`) listens to gossip, announces its tokens, waits 30 s until all coordinators send it writes, and streams each
 //!   range from the node that loses it. It refuses to start while another node joins or leaves. A node that leaves does the
@@ -24,13 +24,13 @@ mod aliases;
 mod capabilities;
 mod cells;
 mod commitlog;
+mod compat;
 mod gossip;
 mod halt;
 mod hints;
 mod lwt;
 mod message;
 mod moves;
-mod pace;
 mod params;
 mod read;
 mod repair;
@@ -38,6 +38,7 @@ mod replica;
 mod ring;
 mod scene;
 mod server;
+mod speculation;
 mod view;
 mod watch;
 mod write;
@@ -55,13 +56,14 @@ use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::CAPABILITIES;
 pub use cells::{Cell, Change, Hint, Store};
+pub use compat::*;
 pub use gossip::{Peer, State, Status};
 pub use lwt::{Ballot, Paxos, Round};
 pub use message::{Cassandra, Gossip, Lwt, Repair, Row, Stream};
 pub use moves::{Moves, Stage};
-pub use params::{CommitLog, Config, Level, Mistake, ReadRepair, Strategy, Timestamps, Zones};
-pub use ring::{Plan, Ring, Tokens, place};
-pub use server::{Open, Server, Timer, Work};
+pub use params::{CommitLog, Config, Level, PlantedBug, ReadRepair, Strategy, Timestamps, Zones};
+pub use ring::{Plan, Ring, Tokens, ring_position};
+pub use server::{PendingRequest, RequestState, Server, Timer};
 pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
@@ -129,8 +131,8 @@ pub static CASSANDRA: Algorithm = Algorithm {
 const FIRST: Purpose = Purpose::named("cassandra.first");
 
 /// Draws a random phase for a periodic task, so that nodes don't run it in lockstep (ns).
-fn draw_first(period: Nanos, what: u64, ctx: &Ctx<'_, Server>) -> Nanos {
-    ctx.draw(FIRST, what) % period.max(1)
+fn draw_phase(period: Nanos, timer_index: u64, ctx: &Ctx<'_, Server>) -> Nanos {
+    ctx.draw(FIRST, timer_index) % period.max(1)
 }
 
 /// Replication settings that the nodes cannot satisfy.
@@ -167,18 +169,20 @@ fn warnings(setup: &Setup) -> Vec<Text> {
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let name = |node: u32| format!("n{}", node + 1);
-    let all = 0..setup.nodes + setup.spares;
-    let zones = all.clone().map(|node| setup.meta(name(node), 0).zone).collect();
+    let node_ids = 0..setup.nodes + setup.spares;
+    let zones = node_ids.clone().map(|node| setup.meta(name(node), 0).zone).collect();
     let plan = Arc::new(Plan::new(Config::of(&setup.settings), setup.nodes, zones, setup.seed));
     let normal = |node| (node, State { generation: 1, beat: 0, status: Status::Normal, tokens: node });
     let ring = Arc::new(Ring::of(&plan, &(0..setup.nodes).map(normal).collect::<Vec<_>>()));
-    let nodes = all.map(|node| {
-        let own = Config::of(setup.settings_of(&name(node)));
+    let nodes = node_ids.map(|node| {
+        let node_config = Config::of(setup.settings_of(&name(node)));
         let mut meta = setup.meta(name(node), 0);
-        (meta.workers, meta.sync, meta.absent) = (1, own.sync.clone(), node >= setup.nodes);
-        let mut server = Server::new(Arc::clone(&plan), Arc::new(own), Arc::clone(&ring), NodeId(node));
+        (meta.workers, meta.sync, meta.absent) = (1, node_config.sync.clone(), node >= setup.nodes);
+        let mut server =
+            Server::new(Arc::clone(&plan), Arc::new(node_config), Arc::clone(&ring), NodeId(node));
         if !meta.absent {
-            server.pace = pace::Pace::of_earlier_reads(&server, &setup.network, setup.seed);
+            server.read_latencies =
+                speculation::ReadLatencies::of_earlier_reads(&server, &setup.network, setup.seed);
         }
         (meta, server)
     });

@@ -12,16 +12,16 @@ use netsplit_sim::view::Text;
 use super::cells::{Cell, Change};
 use super::message::{Cassandra, Lwt};
 use super::params::Level;
-use super::ring::place;
-use super::server::{Done, Open, Server, Timer, Work};
-use super::write::{Then, Writing};
+use super::ring::ring_position;
+use super::server::{CompletedOperation, PendingRequest, RequestState, Server, Timer};
+use super::write::{AfterWrite, PendingWrite};
 use netsplit_parts::client::{Answer, Request};
 use netsplit_parts::names;
 
-const PAUSE: Purpose = Purpose::named("cassandra.lwt.pause");
+const BACKOFF: Purpose = Purpose::named("cassandra.lwt.pause");
 
 /// `cas_contention_timeout`: how long a coordinator keeps retrying under contention.
-const CONTENTION: Nanos = SECOND;
+const CONTENTION_TIMEOUT: Nanos = SECOND;
 
 /// A Paxos ballot. Higher ballots win, and the ballot's time becomes the timestamp of the write.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -57,18 +57,18 @@ impl Paxos {
 /// The coordinator's state for one transaction.
 #[derive(Clone, Debug)]
 pub struct Round {
-    /// The participating replicas. `needs` is the size of a quorum.
-    nodes: Vec<NodeId>,
-    needs: usize,
+    /// The participating replicas.
+    participants: Vec<NodeId>,
+    quorum: usize,
     /// The current ballot.
     pub ballot: Ballot,
     /// The time that the next ballot must exceed (µs).
-    after: u64,
+    min_ballot_time: u64,
     promises: Vec<(NodeId, Paxos)>,
     /// The update being proposed, once the propose phase has begun.
-    proposes: Option<Update>,
+    proposal: Option<Update>,
     /// Whether the proposal completes an earlier, unfinished one.
-    replays: bool,
+    is_replay: bool,
     accepts: usize,
     refusals: usize,
     /// The result for the client: for a compare-and-set, 1 if it was applied and 0 if not.
@@ -77,124 +77,130 @@ pub struct Round {
 
 impl Server {
     /// This node's Paxos state for a row.
-    fn paxos(&self, key: u64) -> Paxos {
+    fn paxos_state(&self, key: u64) -> Paxos {
         self.store.paxos.get(&key).copied().unwrap_or_default()
     }
 
     /// Handles a Paxos message, as a replica or as the coordinator.
-    pub(super) fn lwt(&mut self, from: NodeId, tag: u64, message: Lwt, ctx: &mut Ctx<'_, Self>) {
-        let answer = |lwt: Lwt| Cassandra::Lwt(tag, lwt);
+    pub(super) fn handle_lwt(&mut self, from: NodeId, tag: u64, message: Lwt, ctx: &mut Ctx<'_, Self>) {
+        let response = |lwt: Lwt| Cassandra::Lwt(tag, lwt);
         match message {
             Lwt::Prepare(key, ballot) => {
-                let known = self.paxos(key);
-                if ballot <= known.latest() {
-                    return self.say(from, answer(Lwt::Refuse(known.latest())), ctx);
+                let state = self.paxos_state(key);
+                if ballot <= state.latest() {
+                    return self.send(from, response(Lwt::Refuse(state.latest())), ctx);
                 }
-                self.change(Change::Paxos(key, Paxos { promised: ballot, ..known }), ctx);
-                self.confirm(from, answer(Lwt::Promise(known)), ctx);
+                self.apply_change(Change::Paxos(key, Paxos { promised: ballot, ..state }), ctx);
+                self.acknowledge(from, response(Lwt::Promise(state)), ctx);
             }
             Lwt::Propose(key, ballot, update) => {
-                let known = self.paxos(key);
-                if ballot < known.latest() {
-                    return self.say(from, answer(Lwt::Refuse(known.latest())), ctx);
+                let state = self.paxos_state(key);
+                if ballot < state.latest() {
+                    return self.send(from, response(Lwt::Refuse(state.latest())), ctx);
                 }
-                self.change(Change::Paxos(key, Paxos { accepted: Some((ballot, update)), ..known }), ctx);
-                self.confirm(from, answer(Lwt::Accepted), ctx);
+                self.apply_change(
+                    Change::Paxos(key, Paxos { accepted: Some((ballot, update)), ..state }),
+                    ctx,
+                );
+                self.acknowledge(from, response(Lwt::Accepted), ctx);
             }
             Lwt::Commit(key, ballot, cell) => {
-                self.keep(key, cell, ctx);
-                let known = self.paxos(key);
-                if known.committed.is_none_or(|(last, _)| last < ballot) {
-                    let accepted = known.accepted.filter(|(accepted, _)| *accepted > ballot);
-                    let paxos = Paxos { accepted, committed: Some((ballot, cell)), ..known };
-                    self.change(Change::Paxos(key, paxos), ctx);
+                self.store_cell(key, cell, ctx);
+                let state = self.paxos_state(key);
+                if state.committed.is_none_or(|(last, _)| last < ballot) {
+                    let accepted = state.accepted.filter(|(accepted, _)| *accepted > ballot);
+                    let paxos = Paxos { accepted, committed: Some((ballot, cell)), ..state };
+                    self.apply_change(Change::Paxos(key, paxos), ctx);
                 }
-                self.confirm(from, answer(Lwt::Committed), ctx);
+                self.acknowledge(from, response(Lwt::Committed), ctx);
             }
-            Lwt::Promise(known) => self.promised(from, tag, known, ctx),
-            Lwt::Accepted => self.accepted(tag, ctx),
-            Lwt::Refuse(latest) => self.refused(tag, latest, ctx),
-            Lwt::Committed => self.count(tag, Some(from), ctx),
+            Lwt::Promise(state) => self.handle_promise(from, tag, state, ctx),
+            Lwt::Accepted => self.handle_accept(tag, ctx),
+            Lwt::Refuse(latest) => self.handle_refusal(tag, latest, ctx),
+            Lwt::Committed => self.count_ack(tag, Some(from), ctx),
         }
     }
 
     /// Starts a transaction for a client.
-    pub(super) fn transact(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
-        let at = place(request.operation.key);
-        let pending = self.ring.pending(at);
-        let all: Vec<NodeId> = self.ring.now.replicas(at).chain(pending.iter().copied()).collect();
-        let needs = all.len() / 2 + 1;
-        let nodes: Vec<NodeId> = all.into_iter().filter(|node| self.is_up(*node)).collect();
+    pub(super) fn start_transaction(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
+        let position = ring_position(request.operation.key);
+        let pending = self.ring.pending(position);
+        let replicas: Vec<NodeId> = self.ring.now.replicas(position).chain(pending.iter().copied()).collect();
+        let quorum = replicas.len() / 2 + 1;
+        let nodes: Vec<NodeId> = replicas.into_iter().filter(|node| self.is_up(*node)).collect();
         // With more than one pending replica, quorums might not overlap.
-        if nodes.len() < needs || pending.len() > 1 {
-            return self.unavailable(&request, nodes.len(), needs, ctx);
+        if nodes.len() < quorum || pending.len() > 1 {
+            return self.reply_unavailable(&request, nodes.len(), quorum, ctx);
         }
-        let id = self.begin(request, Work::Paxos, ctx);
+        let id = self.open_request(request, RequestState::Paxos, ctx);
         let round = Round {
-            nodes,
-            needs,
+            participants: nodes,
+            quorum,
             ballot: Ballot::default(),
-            after: 0,
+            min_ballot_time: 0,
             promises: Vec::new(),
-            proposes: None,
-            replays: false,
+            proposal: None,
+            is_replay: false,
             accepts: 0,
             refusals: 0,
             answer: None,
         };
-        if let Some(open) = self.open.get_mut(&id) {
-            open.round = Some(Box::new(round));
+        if let Some(in_flight) = self.open.get_mut(&id) {
+            in_flight.round = Some(Box::new(round));
         }
-        self.writes.push(ctx.elapsed().saturating_add(super::write::TIMEOUT), id, 0);
-        self.arm(ctx);
+        self.write_deadlines.push(ctx.elapsed().saturating_add(super::write::TIMEOUT), id, 0);
+        self.arm_deadline_timers(ctx);
         self.prepare(id, ctx);
     }
 
     /// Sends a message to all participants, and to this node last.
-    fn send_all(&mut self, id: u64, message: Lwt, ctx: &mut Ctx<'_, Self>) {
-        let Some(open) = self.open.get(&id) else { return };
-        let (tag, me) = (open.tag(id), self.me);
-        let nodes = open.round.as_ref().map_or(Vec::new(), |round| round.nodes.clone());
-        let own = nodes.contains(&me).then_some(me);
-        for node in nodes.into_iter().filter(|node| *node != me).chain(own) {
-            self.say(node, Cassandra::Lwt(tag, message.clone()), ctx);
+    fn send_to_participants(&mut self, id: u64, message: Lwt, ctx: &mut Ctx<'_, Self>) {
+        let Some(in_flight) = self.open.get(&id) else { return };
+        let (tag, me) = (in_flight.tag(id), self.me);
+        let nodes = in_flight.round.as_ref().map_or(Vec::new(), |round| round.participants.clone());
+        let local = nodes.contains(&me).then_some(me);
+        for node in nodes.into_iter().filter(|node| *node != me).chain(local) {
+            self.send(node, Cassandra::Lwt(tag, message.clone()), ctx);
         }
     }
 
     /// The prepare phase: replicas promise to reject lower ballots, and report unfinished proposals.
     pub(super) fn prepare(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
         let now = ctx.elapsed();
-        let time = self.stamp(ctx);
+        let time = self.next_timestamp(ctx);
         let me = self.me;
-        let Some(open) = self.open.get_mut(&id) else { return };
-        if now.saturating_sub(open.began) >= CONTENTION {
+        let Some(in_flight) = self.open.get_mut(&id) else { return };
+        if now.saturating_sub(in_flight.began) >= CONTENTION_TIMEOUT {
             return self.write_timeout(id, ctx);
         }
-        open.turn = open.turn.wrapping_add(1);
-        open.work = Work::Paxos;
-        let key = open.request.operation.key;
-        let Some(round) = &mut open.round else { return };
-        round.ballot = Ballot { time: time.max(round.after + 1), node: me.0 };
-        (round.promises, round.proposes, round.replays) = (Vec::new(), None, false);
+        in_flight.turn = in_flight.turn.wrapping_add(1);
+        in_flight.work = RequestState::Paxos;
+        let key = in_flight.request.operation.key;
+        let Some(round) = &mut in_flight.round else { return };
+        round.ballot = Ballot { time: time.max(round.min_ballot_time + 1), node: me.0 };
+        (round.promises, round.proposal, round.is_replay) = (Vec::new(), None, false);
         let ballot = round.ballot;
         // Keep this separate from the node's own timestamps, or a fast clock would spread (CASSANDRA-7801).
-        round.after = round.after.max(ballot.time);
-        self.send_all(id, Lwt::Prepare(key, ballot), ctx);
+        round.min_ballot_time = round.min_ballot_time.max(ballot.time);
+        self.send_to_participants(id, Lwt::Prepare(key, ballot), ctx);
     }
 
-    fn promised(&mut self, from: NodeId, tag: u64, known: Paxos, ctx: &mut Ctx<'_, Self>) {
-        let id = Open::of(tag);
-        let Some(open) = self.open.get_mut(&id).filter(|open| open.tag(id) == tag) else { return };
-        let (key, reads) = (open.request.operation.key, open.request.operation.function == Function::Read);
-        let Some(round) = &mut open.round else { return };
-        round.promises.push((from, known));
-        if round.promises.len() < round.needs {
+    fn handle_promise(&mut self, from: NodeId, tag: u64, state: Paxos, ctx: &mut Ctx<'_, Self>) {
+        let id = PendingRequest::id_of_tag(tag);
+        let Some(in_flight) = self.open.get_mut(&id).filter(|in_flight| in_flight.tag(id) == tag) else {
+            return;
+        };
+        let (key, is_read) =
+            (in_flight.request.operation.key, in_flight.request.operation.function == Function::Read);
+        let Some(round) = &mut in_flight.round else { return };
+        round.promises.push((from, state));
+        if round.promises.len() < round.quorum {
             return;
         }
-        let committed = round.promises.iter().filter_map(|(_, known)| known.committed).max();
+        let committed = round.promises.iter().filter_map(|(_, state)| state.committed).max();
         let newest = committed.map(|(ballot, _)| ballot);
         let accepted =
-            round.promises.iter().filter_map(|(_, known)| known.accepted).max_by_key(|(ballot, _)| *ballot);
+            round.promises.iter().filter_map(|(_, state)| state.accepted).max_by_key(|(ballot, _)| *ballot);
         // An unfinished proposal may have been chosen, so complete it first. An empty one has no effect, and
         // is skipped.
         if let Some((ballot, Some(update))) = accepted.filter(|(ballot, _)| Some(*ballot) > newest) {
@@ -211,85 +217,91 @@ impl Server {
             if round.ballot.time <= ballot.time {
                 return self.prepare(id, ctx);
             }
-            let lacks = |known: &Paxos| known.committed.map(|(ballot, _)| ballot) != newest;
-            let missing = round.promises.iter().filter(|(_, known)| lacks(known)).map(|(node, _)| *node);
+            let lacks_commit = |state: &Paxos| state.committed.map(|(ballot, _)| ballot) != newest;
+            let missing =
+                round.promises.iter().filter(|(_, state)| lacks_commit(state)).map(|(node, _)| *node);
             let missing: Vec<NodeId> = missing.collect();
             if !missing.is_empty() {
                 for node in missing {
-                    self.say(node, Cassandra::Lwt(0, Lwt::Commit(key, ballot, cell)), ctx);
+                    self.send(node, Cassandra::Lwt(0, Lwt::Commit(key, ballot, cell)), ctx);
                 }
                 return self.prepare(id, ctx);
             }
         }
-        if reads { self.propose(id, None, false, ctx) } else { self.look(id, ctx) }
+        if is_read { self.propose(id, None, false, ctx) } else { self.read_current_value(id, ctx) }
     }
 
     /// The read phase: fetches the row's current value with an ordinary QUORUM read.
-    fn look(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
-        let Some(open) = self.open.get(&id) else { return };
-        let request = open.request;
-        match self.reading(request.operation.key, Level::Quorum) {
-            Ok(reading) => {
-                if let Some(open) = self.open.get_mut(&id) {
-                    (open.turn, open.work) = (open.turn.wrapping_add(1), Work::Read(reading));
+    fn read_current_value(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
+        let Some(in_flight) = self.open.get(&id) else { return };
+        let request = in_flight.request;
+        match self.plan_read(request.operation.key, Level::Quorum) {
+            Ok(read) => {
+                if let Some(in_flight) = self.open.get_mut(&id) {
+                    (in_flight.turn, in_flight.work) =
+                        (in_flight.turn.wrapping_add(1), RequestState::Read(read));
                 }
-                self.ask(id, ctx);
+                self.send_read_requests(id, ctx);
             }
-            Err((up, needs)) => {
+            Err((up, block_for)) => {
                 self.close(id);
-                self.unavailable(&request, up, needs, ctx);
+                self.reply_unavailable(&request, up, block_for, ctx);
             }
         }
     }
 
     /// Continues after the read phase: answers a read, or evaluates the condition and proposes the update.
-    pub(super) fn compared(&mut self, id: u64, cell: Option<Cell>, ctx: &mut Ctx<'_, Self>) {
-        let Some(Open { request, round: Some(round), .. }) = self.open.get_mut(&id) else { return };
-        let (request, asked) = (*request, request.operation);
-        let now = cell.and_then(|cell| cell.seen());
-        let update = match asked.function {
+    pub(super) fn evaluate_condition(&mut self, id: u64, cell: Option<Cell>, ctx: &mut Ctx<'_, Self>) {
+        let Some(PendingRequest { request, round: Some(round), .. }) = self.open.get_mut(&id) else { return };
+        let (request, operation) = (*request, request.operation);
+        let current_value = cell.and_then(|cell| cell.live_value());
+        let update = match operation.function {
             Function::Read => {
                 self.close(id);
-                self.done = Some(Done { id, key: asked.key, cell, wrote: false });
-                return self.reply(&request, Answer::Ok(now), ctx);
+                self.completed = Some(CompletedOperation { id, key: operation.key, cell, is_write: false });
+                return self.reply(&request, Answer::Ok(current_value), ctx);
             }
-            Function::Cas => (now.unwrap_or(0) == asked.expected).then_some((false, asked.value)),
+            Function::Cas => {
+                (current_value.unwrap_or(0) == operation.expected).then_some((false, operation.value))
+            }
             Function::Delete => Some((true, 0)),
-            _ => Some((false, asked.value)),
+            _ => Some((false, operation.value)),
         };
-        round.answer = (asked.function == Function::Cas).then_some(u64::from(update.is_some()));
+        round.answer = (operation.function == Function::Cas).then_some(u64::from(update.is_some()));
         self.propose(id, update, false, ctx);
     }
 
     /// The propose phase: replicas accept unless they have since promised a higher ballot.
-    fn propose(&mut self, id: u64, update: Update, replays: bool, ctx: &mut Ctx<'_, Self>) {
-        let Some(open) = self.open.get_mut(&id) else { return };
-        let key = open.request.operation.key;
-        (open.turn, open.work) = (open.turn.wrapping_add(1), Work::Paxos);
-        let Some(round) = &mut open.round else { return };
-        (round.proposes, round.replays, round.accepts, round.refusals) = (Some(update), replays, 0, 0);
+    fn propose(&mut self, id: u64, update: Update, is_replay: bool, ctx: &mut Ctx<'_, Self>) {
+        let Some(in_flight) = self.open.get_mut(&id) else { return };
+        let key = in_flight.request.operation.key;
+        (in_flight.turn, in_flight.work) = (in_flight.turn.wrapping_add(1), RequestState::Paxos);
+        let Some(round) = &mut in_flight.round else { return };
+        (round.proposal, round.is_replay, round.accepts, round.refusals) = (Some(update), is_replay, 0, 0);
         let ballot = round.ballot;
-        self.send_all(id, Lwt::Propose(key, ballot, update), ctx);
+        self.send_to_participants(id, Lwt::Propose(key, ballot, update), ctx);
     }
 
-    fn accepted(&mut self, tag: u64, ctx: &mut Ctx<'_, Self>) {
-        let id = Open::of(tag);
-        let Some(open) = self.open.get_mut(&id).filter(|open| open.tag(id) == tag) else { return };
-        let (request, key) = (open.request, open.request.operation.key);
-        let Some(round) = &mut open.round else { return };
+    fn handle_accept(&mut self, tag: u64, ctx: &mut Ctx<'_, Self>) {
+        let id = PendingRequest::id_of_tag(tag);
+        let Some(in_flight) = self.open.get_mut(&id).filter(|in_flight| in_flight.tag(id) == tag) else {
+            return;
+        };
+        let (request, key) = (in_flight.request, in_flight.request.operation.key);
+        let Some(round) = &mut in_flight.round else { return };
         round.accepts += 1;
-        if round.accepts < round.needs {
-            return self.divided(id, ctx);
+        if round.accepts < round.quorum {
+            return self.check_proposal_failed(id, ctx);
         }
-        let (ballot, answer, replays) = (round.ballot, round.answer, round.replays);
-        match round.proposes.flatten() {
+        let (ballot, answer, is_replay) = (round.ballot, round.answer, round.is_replay);
+        match round.proposal.flatten() {
             Some((deleted, value)) => {
                 let cell = Cell { time: ballot.time, deleted, value };
-                let then = if replays { Then::Prepare } else { Then::Answer(answer) };
-                self.commit(id, key, ballot, cell, then, ctx);
+                let after_write = if is_replay { AfterWrite::Prepare } else { AfterWrite::Answer(answer) };
+                self.commit(id, key, ballot, cell, after_write, ctx);
             }
             // No earlier proposal can take effect now, so it is safe to read.
-            None if request.operation.function == Function::Read => self.look(id, ctx),
+            None if request.operation.function == Function::Read => self.read_current_value(id, ctx),
             None => {
                 self.close(id);
                 self.reply(&request, Answer::Ok(answer), ctx);
@@ -298,64 +310,76 @@ impl Server {
     }
 
     /// Handles a rejection from a replica that has seen a higher ballot.
-    fn refused(&mut self, tag: u64, latest: Ballot, ctx: &mut Ctx<'_, Self>) {
-        let id = Open::of(tag);
-        let Some(open) = self.open.get_mut(&id).filter(|open| open.tag(id) == tag) else { return };
-        let Some(round) = &mut open.round else { return };
-        round.after = round.after.max(latest.time);
-        if round.proposes.is_none() || round.replays {
-            return self.give_way(id, ctx);
+    fn handle_refusal(&mut self, tag: u64, latest: Ballot, ctx: &mut Ctx<'_, Self>) {
+        let id = PendingRequest::id_of_tag(tag);
+        let Some(in_flight) = self.open.get_mut(&id).filter(|in_flight| in_flight.tag(id) == tag) else {
+            return;
+        };
+        let Some(round) = &mut in_flight.round else { return };
+        round.min_ballot_time = round.min_ballot_time.max(latest.time);
+        if round.proposal.is_none() || round.is_replay {
+            return self.back_off(id, ctx);
         }
         round.refusals += 1;
-        self.divided(id, ctx);
+        self.check_proposal_failed(id, ctx);
     }
 
     /// Handles a proposal that has no quorum once all replicas have responded. If none accepted, it is
     /// retried. Otherwise its outcome is unknown.
-    fn divided(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
-        let Some(Open { round: Some(round), .. }) = self.open.get(&id) else { return };
-        if round.accepts + round.refusals < round.nodes.len() {
+    fn check_proposal_failed(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
+        let Some(PendingRequest { round: Some(round), .. }) = self.open.get(&id) else { return };
+        if round.accepts + round.refusals < round.participants.len() {
             return;
         }
-        if round.accepts == 0 { self.give_way(id, ctx) } else { self.write_timeout(id, ctx) }
+        if round.accepts == 0 { self.back_off(id, ctx) } else { self.write_timeout(id, ctx) }
     }
 
     /// Backs off for a random time, so that the competing coordinator can finish.
-    fn give_way(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
-        let Some(open) = self.open.get_mut(&id) else { return };
-        open.turn = open.turn.wrapping_add(1);
-        let (tag, key) = (open.tag(id), open.request.operation.key);
+    fn back_off(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
+        let Some(in_flight) = self.open.get_mut(&id) else { return };
+        in_flight.turn = in_flight.turn.wrapping_add(1);
+        let (tag, key) = (in_flight.tag(id), in_flight.request.operation.key);
         ctx.note(|| Text::new("cassandra-gives-way").with("key", names::format_key(key)));
-        let pause = ctx.draw(PAUSE, tag) % (100 * MILLISECOND);
-        ctx.set_timer(pause, Timer::Again(tag));
+        let backoff = ctx.draw(BACKOFF, tag) % (100 * MILLISECOND);
+        ctx.set_timer(backoff, Timer::Again(tag));
     }
 
     /// The commit phase: sends the chosen cell to all replicas, and waits for as many as the write level
     /// requires.
-    fn commit(&mut self, id: u64, key: u64, ballot: Ballot, cell: Cell, then: Then, ctx: &mut Ctx<'_, Self>) {
-        let at = place(key);
-        let pending = self.ring.pending(at);
-        let all: Vec<NodeId> = self.ring.now.replicas(at).chain(pending.iter().copied()).collect();
-        let needs = self.plan.needs(self.config.write) + pending.len();
-        let (live, away): (Vec<NodeId>, Vec<NodeId>) = all.into_iter().partition(|node| self.is_up(*node));
-        let Some(open) = self.open.get_mut(&id) else { return };
-        open.turn = open.turn.wrapping_add(1);
-        open.work = Work::Write(Writing::new(cell, needs, live.clone(), false, then));
-        let tag = open.tag(id);
-        if then != Then::Prepare {
-            for node in away {
-                self.hint(node, key, cell, ctx);
+    fn commit(
+        &mut self,
+        id: u64,
+        key: u64,
+        ballot: Ballot,
+        cell: Cell,
+        after_write: AfterWrite,
+        ctx: &mut Ctx<'_, Self>,
+    ) {
+        let position = ring_position(key);
+        let pending = self.ring.pending(position);
+        let replicas: Vec<NodeId> = self.ring.now.replicas(position).chain(pending.iter().copied()).collect();
+        let block_for = self.plan.block_for(self.config.write) + pending.len();
+        let (live, down_nodes): (Vec<NodeId>, Vec<NodeId>) =
+            replicas.into_iter().partition(|node| self.is_up(*node));
+        let Some(in_flight) = self.open.get_mut(&id) else { return };
+        in_flight.turn = in_flight.turn.wrapping_add(1);
+        in_flight.work =
+            RequestState::Write(PendingWrite::new(cell, block_for, live.clone(), false, after_write));
+        let tag = in_flight.tag(id);
+        if after_write != AfterWrite::Prepare {
+            for node in down_nodes {
+                self.store_hint(node, key, cell, ctx);
             }
         }
-        let own = live.contains(&self.me).then_some(self.me);
+        let local = live.contains(&self.me).then_some(self.me);
         let me = self.me;
-        for node in live.into_iter().filter(|node| *node != me).chain(own) {
-            self.say(node, Cassandra::Lwt(tag, Lwt::Commit(key, ballot, cell)), ctx);
+        for node in live.into_iter().filter(|node| *node != me).chain(local) {
+            self.send(node, Cassandra::Lwt(tag, Lwt::Commit(key, ballot, cell)), ctx);
         }
     }
 }
 
 /// The answer for a transaction that timed out. A read had no effect, but the outcome of a write is unknown.
-pub(super) fn given_up(function: Function) -> Answer {
+pub(super) fn timeout_answer(function: Function) -> Answer {
     if function == Function::Read { Answer::Refused(Cause::Timeout) } else { Answer::Unsure(Cause::Timeout) }
 }

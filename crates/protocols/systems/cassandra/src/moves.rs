@@ -13,13 +13,13 @@ use netsplit_sim::view::Text;
 
 use super::cells::{Cell, Change};
 use super::gossip::{Peer, Status};
-use super::halt::Halt;
+use super::halt::HaltReason;
 use super::message::{Cassandra, Stream};
-use super::ring::{RingRange, Tokens, changes, contains, place};
+use super::ring::{RingRange, Tokens, changed_ranges, contains, ring_position};
 use super::server::{Server, Timer};
 
 /// The number of rows per stream chunk.
-const PART: usize = 64;
+const ROWS_PER_CHUNK: usize = 64;
 
 /// The stage of a bootstrap or decommission.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -41,15 +41,15 @@ pub enum Stage {
 
 /// An incoming stream.
 #[derive(Clone, Debug)]
-struct Fetch {
+struct IncomingStream {
     session: u64,
     /// When the last chunk arrived (ns of elapsed time).
-    heard: Nanos,
+    last_chunk_at: Nanos,
 }
 
 /// The reason for an outgoing stream.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Why {
+pub enum StreamReason {
     /// The receiver requested it.
     Asked,
     /// This node is leaving the ring.
@@ -60,13 +60,15 @@ pub enum Why {
 
 /// An outgoing stream.
 #[derive(Clone, Debug)]
-struct Sending {
-    spans: Arc<[RingRange]>,
-    /// The first key of the chunk in flight, and that of the next chunk.
-    keys: (u64, u64),
-    part: u32,
-    last: bool,
-    why: Why,
+struct OutgoingStream {
+    ranges: Arc<[RingRange]>,
+    /// The first key of the chunk in flight.
+    first_key: u64,
+    /// The first key of the next chunk.
+    next_key: u64,
+    chunk: u32,
+    is_last_chunk: bool,
+    reason: StreamReason,
 }
 
 /// A node's streaming state.
@@ -74,13 +76,13 @@ struct Sending {
 pub struct Moves {
     /// The stage of its own bootstrap or decommission.
     pub stage: Stage,
-    fetches: Map<u32, Fetch>,
+    incoming: Map<u32, IncomingStream>,
     /// The total number of nodes that it streams from.
-    sources: usize,
-    sends: Map<(u32, u64), Sending>,
+    source_count: usize,
+    outgoing: Map<(u32, u64), OutgoingStream>,
     /// The repair exchange that each incoming stream belongs to, by session.
-    pulls: Map<u64, u64>,
-    sessions: u64,
+    repair_sessions: Map<u64, u64>,
+    last_session: u64,
     /// The number of rows received.
     pub received: u64,
 }
@@ -89,73 +91,84 @@ impl Moves {
     /// The share of source nodes whose streams are complete, in thousandths.
     #[must_use]
     pub fn progress(&self) -> u16 {
-        ((self.sources - self.fetches.len()) * 1_000 / self.sources.max(1)) as u16
+        ((self.source_count - self.incoming.len()) * 1_000 / self.source_count.max(1)) as u16
     }
 
     pub(super) fn digest(&self) -> u64 {
-        digest::of(&[self.stage as u64, self.fetches.len() as u64, self.sends.len() as u64, self.received])
+        digest::of(&[
+            self.stage as u64,
+            self.incoming.len() as u64,
+            self.outgoing.len() as u64,
+            self.received,
+        ])
     }
 }
 
 impl Server {
     /// Starts up as a member, as a member that has lost its disk, or as a new node.
-    pub(super) fn enter(&mut self, ctx: &mut Ctx<'_, Self>) {
-        let member = self.me.0 < self.plan.members;
+    pub(super) fn init_membership(&mut self, ctx: &mut Ctx<'_, Self>) {
+        let is_initial_member = self.me.0 < self.plan.members;
         match (self.store.owns, ctx.incarnation()) {
-            (None, 0) if member => {
+            (None, 0) if is_initial_member => {
                 self.own.status = Status::Normal;
-                self.meet(true, ctx);
+                self.load_peers(true, ctx);
                 // The initial members share one ring, and save their tokens immediately.
-                return self.settle(Some(self.me.0), ctx);
+                return self.finish_move(Some(self.me.0), ctx);
             }
             (Some(Some(tokens)), _) => (self.own.status, self.own.tokens) = (Status::Normal, tokens),
             (Some(None), _) => self.own.status = Status::Left,
             (None, _) => {
-                self.own.status = if member { Status::Rebuilds } else { Status::New };
-                self.stage_in(Stage::Listens, ctx);
+                self.own.status = if is_initial_member { Status::Rebuilds } else { Status::New };
+                self.enter_stage(Stage::Listens, ctx);
             }
         }
-        if member || self.store.owns.is_some() {
-            self.meet(false, ctx);
+        if is_initial_member || self.store.owns.is_some() {
+            self.load_peers(false, ctx);
         }
-        self.reshape();
+        self.rebuild_ring();
     }
 
-    fn stage_in(&mut self, stage: Stage, ctx: &mut Ctx<'_, Self>) {
+    fn enter_stage(&mut self, stage: Stage, ctx: &mut Ctx<'_, Self>) {
         self.moves.stage = stage;
         ctx.set_timer(self.config.ring_delay(), Timer::Stage);
     }
 
     /// Ends a move, and saves token ownership to disk.
-    fn settle(&mut self, owns: Option<u32>, ctx: &mut Ctx<'_, Self>) {
+    fn finish_move(&mut self, owns: Option<u32>, ctx: &mut Ctx<'_, Self>) {
         self.moves.stage = Stage::Settled;
-        self.change(Change::Owns(owns), ctx);
-        self.confirm_synced(self.me, Cassandra::Stream(0, Stream::Received(0)), ctx);
+        self.apply_change(Change::Owns(owns), ctx);
+        self.send_after_sync(self.me, Cassandra::Stream(0, Stream::Received(0)), ctx);
     }
 
     /// Runs after each ring delay: advances to the next stage, or restarts stuck streams.
-    pub(super) fn step(&mut self, ctx: &mut Ctx<'_, Self>) {
+    pub(super) fn advance_move(&mut self, ctx: &mut Ctx<'_, Self>) {
         match self.moves.stage {
             Stage::Settled => {}
-            Stage::Listens if self.own.status == Status::Rebuilds => self.fetch(ctx),
+            Stage::Listens if self.own.status == Status::Rebuilds => self.request_ranges(ctx),
             Stage::Listens => self.join(ctx),
-            Stage::Announced => self.fetch(ctx),
+            Stage::Announced => self.request_ranges(ctx),
             Stage::Copies => {
-                let (now, patience) = (ctx.elapsed(), self.config.ring_delay());
-                let stuck = |fetch: &Fetch| now.saturating_sub(fetch.heard) >= patience;
-                if self.moves.fetches.is_empty() || self.moves.fetches.values().any(stuck) {
-                    return self.fetch(ctx);
+                let (now, timeout) = (ctx.elapsed(), self.config.ring_delay());
+                let is_stuck =
+                    |incoming: &IncomingStream| now.saturating_sub(incoming.last_chunk_at) >= timeout;
+                if self.moves.incoming.is_empty() || self.moves.incoming.values().any(is_stuck) {
+                    return self.request_ranges(ctx);
                 }
-                self.stage_in(Stage::Copies, ctx);
+                self.enter_stage(Stage::Copies, ctx);
             }
-            Stage::Leaves => self.unload(ctx),
+            Stage::Leaves => self.stream_to_new_replicas(ctx),
             Stage::Unloads => {
-                let own = self.moves.sends.iter().filter(|(_, sending)| sending.why == Why::Leaves);
-                let own: Vec<(u32, u64)> = own.map(|(name, _)| *name).collect();
-                for name in own {
-                    self.part(name, true, ctx);
+                let leaving_streams = self
+                    .moves
+                    .outgoing
+                    .iter()
+                    .filter(|(_, outgoing)| outgoing.reason == StreamReason::Leaves);
+                let leaving_streams: Vec<(u32, u64)> =
+                    leaving_streams.map(|(stream_id, _)| *stream_id).collect();
+                for stream_id in leaving_streams {
+                    self.send_chunk(stream_id, true, ctx);
                 }
-                self.stage_in(Stage::Unloads, ctx);
+                self.enter_stage(Stage::Unloads, ctx);
             }
         }
     }
@@ -168,12 +181,12 @@ impl Server {
         if self.own.status != Status::New || self.moves.stage != Stage::Listens {
             return;
         }
-        let moves =
+        let is_moving =
             |peer: &Peer| peer.alive && matches!(peer.state.status, Status::Joining | Status::Leaving);
-        let mover = self.peers.iter().find(|(_, peer)| moves(peer)).map(|(node, _)| NodeId(*node));
+        let mover = self.peers.iter().find(|(_, peer)| is_moving(peer)).map(|(node, _)| NodeId(*node));
         if let Some(node) = mover {
             self.moves.stage = Stage::Settled;
-            self.halt(Halt::JoinRefused(node), ctx);
+            self.halt(HaltReason::JoinRefused(node), ctx);
         }
     }
 
@@ -185,215 +198,254 @@ impl Server {
         }
         if self.ring.now.is_empty() {
             // No seed has answered.
-            return self.stage_in(Stage::Listens, ctx);
+            return self.enter_stage(Stage::Listens, ctx);
         }
         if self.config.replace {
-            let dead = |peer: &Peer| !peer.alive && peer.state.status == Status::Normal;
-            let Some(gone) = self.peers.iter().find(|(_, peer)| dead(peer)).map(|(node, _)| *node) else {
+            let is_dead = |peer: &Peer| !peer.alive && peer.state.status == Status::Normal;
+            let Some(dead_node) = self.peers.iter().find(|(_, peer)| is_dead(peer)).map(|(node, _)| *node)
+            else {
                 self.moves.stage = Stage::Settled;
                 return ctx.notable(|| Text::new("cassandra-nobody-dead"));
             };
-            self.own.tokens = self.peers.get(&gone).map_or(gone, |peer| peer.state.tokens);
-            ctx.notable(|| Text::new("cassandra-replaces").with("node", NodeId(gone)));
+            self.own.tokens = self.peers.get(&dead_node).map_or(dead_node, |peer| peer.state.tokens);
+            ctx.notable(|| Text::new("cassandra-replaces").with("node", NodeId(dead_node)));
         } else {
             ctx.notable(|| Text::new("cassandra-joins").with("tokens", self.config.num_tokens));
         }
         self.own.status = Status::Joining;
-        self.reshape();
-        self.stage_in(Stage::Announced, ctx);
+        self.rebuild_ring();
+        self.enter_stage(Stage::Announced, ctx);
     }
 
     /// Requests each of its future ranges from the replica that will lose it, so that a write that was on a
     /// quorum stays on a quorum. When it replaces a dead node, any other replica will do.
-    fn fetch(&mut self, ctx: &mut Ctx<'_, Self>) {
+    fn request_ranges(&mut self, ctx: &mut Ctx<'_, Self>) {
         let ring = Arc::clone(&self.ring);
         let me = self.me;
-        let mut from: Map<u32, Vec<RingRange>> = Map::new();
+        let mut ranges_by_source: Map<u32, Vec<RingRange>> = Map::new();
         let mut missing = None;
-        let mut take = |span: RingRange, source: Option<NodeId>, away: Option<NodeId>| match source {
-            Some(source) => from.get_or_insert_with(source.0, Vec::new).push(span),
-            None => missing = missing.or(away),
-        };
+        let mut assign_source =
+            |range: RingRange, source: Option<NodeId>, down_node: Option<NodeId>| match source {
+                Some(source) => ranges_by_source.get_or_insert_with(source.0, Vec::new).push(range),
+                None => missing = missing.or(down_node),
+            };
         if let Some((_, after)) = ring.joins.iter().find(|(node, _)| *node == me.0) {
-            let strict = self.own.tokens == me.0;
-            for (span, old, new) in changes(&ring.now, after) {
+            let is_strict = self.own.tokens == me.0;
+            for (range, old, new) in changed_ranges(&ring.now, after) {
                 if old.contains(&me) || !new.contains(&me) {
                     continue;
                 }
-                let loses = old.iter().copied().find(|node| !new.contains(node)).filter(|_| strict);
-                let any = || old.iter().copied().find(|node| self.is_read(*node));
-                let source = loses.map_or_else(any, |node| Some(node).filter(|node| self.is_read(*node)));
-                take(span, source, loses.or(old.first().copied()));
+                let losing_replica =
+                    old.iter().copied().find(|node| !new.contains(node)).filter(|_| is_strict);
+                let any_replica = || old.iter().copied().find(|node| self.serves_reads(*node));
+                let source = losing_replica
+                    .map_or_else(any_replica, |node| Some(node).filter(|node| self.serves_reads(*node)));
+                assign_source(range, source, losing_replica.or(old.first().copied()));
             }
         } else {
-            for (span, _) in ring.now.spans() {
-                let all = ring.now.replicas(span.1);
-                if all.clone().any(|node| node == me) {
-                    take(span, all.clone().find(|node| *node != me && self.is_read(*node)), None);
+            for (range, _) in ring.now.spans() {
+                let replicas = ring.now.replicas(range.1);
+                if replicas.clone().any(|node| node == me) {
+                    assign_source(
+                        range,
+                        replicas.clone().find(|node| *node != me && self.serves_reads(*node)),
+                        None,
+                    );
                 }
             }
         }
-        if let Some(away) = missing {
-            ctx.notable(|| Text::new("cassandra-source-away").with("node", away));
-            return self.stage_in(Stage::Announced, ctx);
+        if let Some(down_node) = missing {
+            ctx.notable(|| Text::new("cassandra-source-away").with("node", down_node));
+            return self.enter_stage(Stage::Announced, ctx);
         }
-        self.moves.fetches = Map::new();
-        self.moves.sources = from.len();
-        for (source, spans) in from {
-            let session = self.session(ctx);
-            self.moves.fetches.insert(source, Fetch { session, heard: ctx.elapsed() });
-            self.say(NodeId(source), Cassandra::Stream(session, Stream::Request(spans.into())), ctx);
+        self.moves.incoming = Map::new();
+        self.moves.source_count = ranges_by_source.len();
+        for (source, ranges) in ranges_by_source {
+            let session = self.next_session(ctx);
+            self.moves.incoming.insert(source, IncomingStream { session, last_chunk_at: ctx.elapsed() });
+            self.send(NodeId(source), Cassandra::Stream(session, Stream::Request(ranges.into())), ctx);
         }
-        self.stage_in(Stage::Copies, ctx);
-        self.joined(ctx);
+        self.enter_stage(Stage::Copies, ctx);
+        self.finish_join_if_streamed(ctx);
     }
 
     /// Becomes a normal member once all streams are complete.
-    fn joined(&mut self, ctx: &mut Ctx<'_, Self>) {
-        if self.moves.stage != Stage::Copies || !self.moves.fetches.is_empty() {
+    fn finish_join_if_streamed(&mut self, ctx: &mut Ctx<'_, Self>) {
+        if self.moves.stage != Stage::Copies || !self.moves.incoming.is_empty() {
             return;
         }
         self.own.status = Status::Normal;
-        self.settle(Some(self.own.tokens), ctx);
-        self.reshape();
+        self.finish_move(Some(self.own.tokens), ctx);
+        self.rebuild_ring();
         ctx.notable(|| Text::new("cassandra-joined").with("count", self.moves.received));
     }
 
     /// Starts to decommission, if enough nodes remain for the replication factor.
-    pub(super) fn leave(&mut self, ctx: &mut Ctx<'_, Self>) -> bool {
-        let home = self.plan.location(self.me).0;
-        let stays = |(node, peer): &(&u32, &Peer)| {
-            peer.state.status == Status::Normal && self.plan.location(NodeId(**node)).0 == home
+    pub(super) fn start_decommission(&mut self, ctx: &mut Ctx<'_, Self>) -> bool {
+        let local_datacenter = self.plan.location(self.me).0;
+        let remains = |(node, peer): &(&u32, &Peer)| {
+            peer.state.status == Status::Normal && self.plan.location(NodeId(**node)).0 == local_datacenter
         };
-        let others = self.peers.iter().filter(stays).count();
+        let others = self.peers.iter().filter(remains).count();
         let busy = self.moves.stage != Stage::Settled || self.own.status != Status::Normal;
         if busy || others < self.plan.config.replication as usize {
             return false;
         }
         self.own.status = Status::Leaving;
-        self.reshape();
-        self.stage_in(Stage::Leaves, ctx);
+        self.rebuild_ring();
+        self.enter_stage(Stage::Leaves, ctx);
         ctx.notable(|| Text::new("cassandra-leaves"));
         true
     }
 
     /// Streams its rows to their new replicas.
-    fn unload(&mut self, ctx: &mut Ctx<'_, Self>) {
+    fn stream_to_new_replicas(&mut self, ctx: &mut Ctx<'_, Self>) {
         let ring = Arc::clone(&self.ring);
         let empty = Tokens::default();
-        let mut to: Map<u32, Vec<RingRange>> = Map::new();
-        for (span, old, new) in changes(&ring.now, ring.after.as_ref().unwrap_or(&empty)) {
+        let mut ranges_by_target: Map<u32, Vec<RingRange>> = Map::new();
+        for (range, old, new) in changed_ranges(&ring.now, ring.after.as_ref().unwrap_or(&empty)) {
             if old.contains(&self.me) {
-                for heir in new.iter().filter(|node| !old.contains(node)) {
-                    to.get_or_insert_with(heir.0, Vec::new).push(span);
+                for new_replica in new.iter().filter(|node| !old.contains(node)) {
+                    ranges_by_target.get_or_insert_with(new_replica.0, Vec::new).push(range);
                 }
             }
         }
-        self.stage_in(Stage::Unloads, ctx);
-        for (heir, spans) in to {
-            self.push(NodeId(heir), spans.into(), Why::Leaves, ctx);
+        self.enter_stage(Stage::Unloads, ctx);
+        for (new_replica, ranges) in ranges_by_target {
+            self.start_stream(NodeId(new_replica), ranges.into(), StreamReason::Leaves, ctx);
         }
-        self.left(ctx);
+        self.finish_leave_if_streamed(ctx);
     }
 
-    fn session(&mut self, ctx: &Ctx<'_, Self>) -> u64 {
-        self.moves.sessions += 1;
-        u64::from(ctx.incarnation()) << 48 | u64::from(self.me.0) << 32 | self.moves.sessions
+    fn next_session(&mut self, ctx: &Ctx<'_, Self>) -> u64 {
+        self.moves.last_session += 1;
+        u64::from(ctx.incarnation()) << 48 | u64::from(self.me.0) << 32 | self.moves.last_session
     }
 
     /// Starts an outgoing stream of these ranges.
-    pub(super) fn push(&mut self, to: NodeId, spans: Arc<[RingRange]>, why: Why, ctx: &mut Ctx<'_, Self>) {
-        let name = (to.0, self.session(ctx));
-        self.moves.sends.insert(name, Sending { spans, keys: (0, 0), part: 0, last: false, why });
-        self.part(name, false, ctx);
+    pub(super) fn start_stream(
+        &mut self,
+        to: NodeId,
+        ranges: Arc<[RingRange]>,
+        reason: StreamReason,
+        ctx: &mut Ctx<'_, Self>,
+    ) {
+        let stream_id = (to.0, self.next_session(ctx));
+        self.moves.outgoing.insert(
+            stream_id,
+            OutgoingStream { ranges, first_key: 0, next_key: 0, chunk: 0, is_last_chunk: false, reason },
+        );
+        self.send_chunk(stream_id, false, ctx);
     }
 
     /// Requests a stream of these ranges for a repair exchange.
-    pub(super) fn pull(&mut self, from: NodeId, spans: Arc<[RingRange]>, sync: u64, ctx: &mut Ctx<'_, Self>) {
-        let session = self.session(ctx);
-        self.moves.pulls.insert(session, sync);
-        self.say(from, Cassandra::Stream(session, Stream::Request(spans)), ctx);
+    pub(super) fn request_stream(
+        &mut self,
+        from: NodeId,
+        ranges: Arc<[RingRange]>,
+        sync: u64,
+        ctx: &mut Ctx<'_, Self>,
+    ) {
+        let session = self.next_session(ctx);
+        self.moves.repair_sessions.insert(session, sync);
+        self.send(from, Cassandra::Stream(session, Stream::Request(ranges)), ctx);
     }
 
     /// Leaves the ring once all of its rows have been streamed.
-    fn left(&mut self, ctx: &mut Ctx<'_, Self>) {
+    fn finish_leave_if_streamed(&mut self, ctx: &mut Ctx<'_, Self>) {
         if self.moves.stage != Stage::Unloads
-            || self.moves.sends.values().any(|sending| sending.why == Why::Leaves)
+            || self.moves.outgoing.values().any(|outgoing| outgoing.reason == StreamReason::Leaves)
         {
             return;
         }
         self.own.status = Status::Left;
-        self.settle(None, ctx);
-        self.reshape();
+        self.finish_move(None, ctx);
+        self.rebuild_ring();
         ctx.notable(|| Text::new("cassandra-left"));
     }
 
     /// Sends the next chunk of a stream, or resends the current one.
-    fn part(&mut self, name: (u32, u64), again: bool, ctx: &mut Ctx<'_, Self>) {
-        let Some(sending) = self.moves.sends.get_mut(&name) else { return };
-        if !again {
-            sending.keys.0 = sending.keys.1;
+    fn send_chunk(&mut self, stream_id: (u32, u64), is_retry: bool, ctx: &mut Ctx<'_, Self>) {
+        let Some(outgoing) = self.moves.outgoing.get_mut(&stream_id) else { return };
+        if !is_retry {
+            outgoing.first_key = outgoing.next_key;
         }
-        let wanted = |key: u64| {
-            let at = place(key);
-            sending.spans.iter().any(|span| contains(span, at))
+        let is_wanted = |key: u64| {
+            let position = ring_position(key);
+            outgoing.ranges.iter().any(|range| contains(range, position))
         };
-        let rows = self.store.cells.range_from(&sending.keys.0).filter(|(key, _)| wanted(**key));
-        let mut rows: Vec<(u64, Cell)> = rows.map(|(key, cell)| (*key, *cell)).take(PART + 1).collect();
-        let next = rows.get(PART).map(|(key, _)| *key);
-        rows.truncate(PART);
-        sending.last = next.is_none();
-        sending.keys.1 = next.unwrap_or(sending.keys.0);
-        let message = Stream::Rows(sending.part, rows.into(), sending.last);
-        self.say(NodeId(name.0), Cassandra::Stream(name.1, message), ctx);
+        let rows = self.store.cells.range_from(&outgoing.first_key).filter(|(key, _)| is_wanted(**key));
+        let mut rows: Vec<(u64, Cell)> =
+            rows.map(|(key, cell)| (*key, *cell)).take(ROWS_PER_CHUNK + 1).collect();
+        let next = rows.get(ROWS_PER_CHUNK).map(|(key, _)| *key);
+        rows.truncate(ROWS_PER_CHUNK);
+        outgoing.is_last_chunk = next.is_none();
+        outgoing.next_key = next.unwrap_or(outgoing.first_key);
+        let message = Stream::Rows(outgoing.chunk, rows.into(), outgoing.is_last_chunk);
+        self.send(NodeId(stream_id.0), Cassandra::Stream(stream_id.1, message), ctx);
     }
 
     /// Handles a streaming message.
-    pub(super) fn stream(&mut self, from: NodeId, session: u64, message: Stream, ctx: &mut Ctx<'_, Self>) {
+    pub(super) fn handle_stream(
+        &mut self,
+        from: NodeId,
+        session: u64,
+        message: Stream,
+        ctx: &mut Ctx<'_, Self>,
+    ) {
         match message {
-            Stream::Request(spans) => {
-                let sending = Sending { spans, keys: (0, 0), part: 0, last: false, why: Why::Asked };
-                self.moves.sends.insert((from.0, session), sending);
-                self.part((from.0, session), false, ctx);
+            Stream::Request(ranges) => {
+                let outgoing = OutgoingStream {
+                    ranges,
+                    first_key: 0,
+                    next_key: 0,
+                    chunk: 0,
+                    is_last_chunk: false,
+                    reason: StreamReason::Asked,
+                };
+                self.moves.outgoing.insert((from.0, session), outgoing);
+                self.send_chunk((from.0, session), false, ctx);
             }
-            Stream::Rows(part, rows, last) => {
+            Stream::Rows(chunk, rows, is_last) => {
                 for (key, cell) in rows.iter() {
-                    self.keep(*key, *cell, ctx);
+                    self.store_cell(*key, *cell, ctx);
                 }
                 self.moves.received += rows.len() as u64;
                 let now = ctx.elapsed();
-                let fetch = self.moves.fetches.get_mut(&from.0).filter(|fetch| fetch.session == session);
-                let wanted = fetch.is_some() || self.moves.pulls.contains_key(&session);
-                fetch.into_iter().for_each(|fetch| fetch.heard = now);
-                if wanted && last {
+                let incoming =
+                    self.moves.incoming.get_mut(&from.0).filter(|incoming| incoming.session == session);
+                let is_wanted = incoming.is_some() || self.moves.repair_sessions.contains_key(&session);
+                incoming.into_iter().for_each(|incoming| incoming.last_chunk_at = now);
+                if is_wanted && is_last {
                     // The stream is complete only once its rows are on disk.
-                    self.confirm_synced(self.me, Cassandra::Stream(session, Stream::Received(part)), ctx);
+                    self.send_after_sync(self.me, Cassandra::Stream(session, Stream::Received(chunk)), ctx);
                 }
-                self.confirm_synced(from, Cassandra::Stream(session, Stream::Received(part)), ctx);
+                self.send_after_sync(from, Cassandra::Stream(session, Stream::Received(chunk)), ctx);
             }
             Stream::Received(_) if from == self.me => {
-                let before = self.moves.fetches.len();
-                self.moves.fetches.retain(|_, fetch| fetch.session != session);
-                if self.moves.fetches.len() < before {
-                    self.joined(ctx);
+                let before = self.moves.incoming.len();
+                self.moves.incoming.retain(|_, incoming| incoming.session != session);
+                if self.moves.incoming.len() < before {
+                    self.finish_join_if_streamed(ctx);
                 }
-                if let Some(sync) = self.moves.pulls.remove(&session) {
-                    self.streamed(sync, ctx);
+                if let Some(sync) = self.moves.repair_sessions.remove(&session) {
+                    self.on_sync_stream_done(sync, ctx);
                 }
             }
-            Stream::Received(part) => {
-                let name = (from.0, session);
-                let Some(sending) = self.moves.sends.get_mut(&name).filter(|sending| sending.part == part)
+            Stream::Received(chunk) => {
+                let stream_id = (from.0, session);
+                let Some(outgoing) =
+                    self.moves.outgoing.get_mut(&stream_id).filter(|outgoing| outgoing.chunk == chunk)
                 else {
                     return;
                 };
-                if !sending.last {
-                    sending.part += 1;
-                    return self.part(name, false, ctx);
+                if !outgoing.is_last_chunk {
+                    outgoing.chunk += 1;
+                    return self.send_chunk(stream_id, false, ctx);
                 }
-                match self.moves.sends.remove(&name).map(|sending| sending.why) {
-                    Some(Why::Repair(sync)) => self.streamed(sync, ctx),
-                    _ => self.left(ctx),
+                match self.moves.outgoing.remove(&stream_id).map(|outgoing| outgoing.reason) {
+                    Some(StreamReason::Repair(sync)) => self.on_sync_stream_done(sync, ctx),
+                    _ => self.finish_leave_if_streamed(ctx),
                 }
             }
         }

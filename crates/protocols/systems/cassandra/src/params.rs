@@ -14,7 +14,7 @@ parameters! {
     /// Settings of a node, and of the clients' operations.
     pub struct Config {
         write: Level = Level::OPTION.in_group("levels"),
-        read: Level = READS.in_group("levels"),
+        read: Level = READ_LEVELS.in_group("levels"),
         /// The clock that stamps a plain write: the driver's `timestamp-generator`.
         timestamps: Timestamps = Timestamps::OPTION.in_group("levels"),
         /// `read_repair` of the table.
@@ -45,7 +45,7 @@ parameters! {
         commitlog_sync: CommitLog = CommitLog::OPTION.in_group("machine"),
         service: Nanos = SERVICE_TIME.in_group("machine"),
         sync: Distribution = SYNC_TIME.in_group("machine"),
-        broken: Mistake = Mistake::OPTION.in_group("broken"),
+        broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
     }
 }
 
@@ -76,7 +76,8 @@ choices! {
 }
 
 /// The consistency levels for reads, which exclude ANY.
-const READS: Parameter<Level> = choice(&[("one", ""), ("quorum", ""), ("local_quorum", ""), ("all", "")]);
+const READ_LEVELS: Parameter<Level> =
+    choice(&[("one", ""), ("quorum", ""), ("local_quorum", ""), ("all", "")]);
 
 choices! {
     /// The read repair mode, which applies when replicas disagree.
@@ -120,7 +121,7 @@ choices! {
 
 choices! {
     /// A planted bug.
-    pub enum Mistake {
+    pub enum PlantedBug {
         /// No bug.
         Nothing = "none",
         /// A read responds before its read repair is acknowledged.
@@ -164,15 +165,15 @@ impl Config {
 
 /// Cassandra's intervals, shortened by `scale` or `days` so that they fit into a run.
 impl Config {
-    fn scaled(&self, span: Nanos) -> Nanos {
-        (span / self.scale.max(1)).max(1)
+    fn scaled(&self, interval: Nanos) -> Nanos {
+        (interval / self.scale.max(1)).max(1)
     }
     /// Gossiper.intervalInMillis.
-    pub(super) fn gossip(&self) -> Nanos {
+    pub(super) fn gossip_interval(&self) -> Nanos {
         self.scaled(SECOND)
     }
     /// FailureDetector.MAX_LOCAL_PAUSE_IN_NANOS.
-    pub(super) fn pause(&self) -> Nanos {
+    pub(super) fn max_local_pause(&self) -> Nanos {
         self.scaled(5 * SECOND)
     }
     /// StorageService.RING_DELAY.
@@ -180,28 +181,28 @@ impl Config {
         self.scaled(30 * SECOND)
     }
     /// `Gossiper.waitToSettle`: 5 s, plus three polls one second apart.
-    pub(super) fn settle(&self) -> Nanos {
+    pub(super) fn settle_time(&self) -> Nanos {
         self.scaled(8 * SECOND)
     }
     /// The period of `HintsDispatchTrigger`.
-    pub(super) fn hints(&self) -> Nanos {
+    pub(super) fn hint_dispatch_interval(&self) -> Nanos {
         self.scaled(10 * SECOND)
     }
     /// The effective `gc_grace_seconds`: the lifetime of tombstones and hints.
-    pub(super) fn grace(&self) -> Nanos {
+    pub(super) fn effective_gc_grace(&self) -> Nanos {
         self.gc_grace / self.days.max(1)
     }
     /// How often compaction purges tombstones: a tenth of the grace period, like the default
     /// `tombstone_compaction_interval` of one day.
-    pub(super) fn compaction(&self) -> Nanos {
-        (self.grace() / 10).max(SECOND / 100)
+    pub(super) fn compaction_interval(&self) -> Nanos {
+        (self.effective_gc_grace() / 10).max(SECOND / 100)
     }
     /// The effective `max_hint_window`.
-    pub(super) fn window(&self) -> Nanos {
+    pub(super) fn effective_hint_window(&self) -> Nanos {
         self.hint_window / self.days.max(1)
     }
     /// `commitlog_sync_period`.
-    pub(super) fn commitlog(&self) -> Nanos {
+    pub(super) fn commitlog_sync_period(&self) -> Nanos {
         self.scaled(10 * SECOND)
     }
     /// `AbstractCommitLogService.DEFAULT_MARKER_INTERVAL_MILLIS`.
@@ -210,7 +211,7 @@ impl Config {
     }
     /// `periodic_commitlog_sync_lag_block`: one and a half sync periods.
     pub(super) fn max_sync_lag(&self) -> Nanos {
-        self.commitlog() * 3 / 2
+        self.commitlog_sync_period() * 3 / 2
     }
 }
 
@@ -229,7 +230,11 @@ pub(super) fn spare_copies(settings: &Settings, nodes: u32) -> u32 {
 pub(super) fn detection_time(settings: &Settings) -> Nanos {
     let config = Config::of(settings);
     let speculates = config.speculative_retry && !config.lwt;
-    if speculates { 0 } else { Nanos::from(config.phi_convict_threshold) * 2 * config.gossip() * 231 / 100 }
+    if speculates {
+        0
+    } else {
+        Nanos::from(config.phi_convict_threshold) * 2 * config.gossip_interval() * 231 / 100
+    }
 }
 
 /// How many of a key's replicas can be down while its reads and writes still succeed.
@@ -242,39 +247,39 @@ pub(super) fn spare_replicas(settings: &Settings, nodes: u32) -> u32 {
 /// The guarantees under these settings. A planted bug does not change them.
 pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);
-    let (overlap, steady) = config.quorums();
+    let (overlap, monotonic) = config.quorums();
     // With a periodic commit log even a killed process loses writes: those behind the last sync marker.
-    let kept: &[Condition] = match config.commitlog_sync {
+    let consistency_conditions: &[Condition] = match config.commitlog_sync {
         CommitLog::Periodic => &[Condition::SyncedInTime],
         CommitLog::Batch => &[Condition::NoDiskLost],
     };
-    let few: &[Condition] = match config.commitlog_sync {
+    let durability_conditions: &[Condition] = match config.commitlog_sync {
         CommitLog::Periodic => &[Condition::SyncedInTime],
         CommitLog::Batch => &[Condition::FewDisksLost],
     };
-    let live: &[Condition] = match (config.read, config.write) {
+    let liveness_conditions: &[Condition] = match (config.read, config.write) {
         (Level::All, _) | (_, Level::All) => &[Condition::AllReachable],
         (Level::One, Level::One | Level::Any) => &[Condition::OneReachable],
         _ => &[Condition::MajorityConnected],
     };
     // Transactions always read at QUORUM.
-    let (overlap, steady) = (overlap || config.lwt, steady || config.lwt);
+    let (overlap, monotonic) = (overlap || config.lwt, monotonic || config.lwt);
     vec![
         Promise {
             promised: config.lwt,
             sentence: if config.lwt { "transactions" } else { "" },
-            ..promise("linearizable", Aspect::Consistency, kept)
+            ..promise("linearizable", Aspect::Consistency, consistency_conditions)
         },
-        Promise { promised: overlap, ..promise("overlap", Aspect::Consistency, kept) },
+        Promise { promised: overlap, ..promise("overlap", Aspect::Consistency, consistency_conditions) },
         Promise {
-            promised: steady && config.read_repair == ReadRepair::Blocking,
-            ..promise("no_way_back", Aspect::Consistency, kept)
+            promised: monotonic && config.read_repair == ReadRepair::Blocking,
+            ..promise("no_way_back", Aspect::Consistency, consistency_conditions)
         },
         promise("eventual", Aspect::Consistency, &[Condition::WritesStop, Condition::AllReachable]),
         Promise {
             promised: config.promised_responses(config.write) > config.promised_replicas() / 2,
-            ..promise("durable", Aspect::Durability, few)
+            ..promise("durable", Aspect::Durability, durability_conditions)
         },
-        promise("live", Aspect::Liveness, live),
+        promise("live", Aspect::Liveness, liveness_conditions),
     ]
 }

@@ -11,39 +11,39 @@ use netsplit_sim::small::Map;
 use netsplit_sim::view::{Text, TreeRow};
 
 use super::message::{Cassandra, Repair};
-use super::moves::Why;
-use super::ring::place;
+use super::moves::StreamReason;
+use super::ring::ring_position;
 use super::server::{Server, Timer};
 use netsplit_parts::merkle::{LEAVES, RingRange, contains, diff_trees, leaf_index, leaf_range};
 
 /// Ranges with the same replicas.
 #[derive(Clone, Debug)]
-struct Common {
+struct CommonRanges {
     nodes: Vec<NodeId>,
-    spans: Arc<[RingRange]>,
+    ranges: Arc<[RingRange]>,
 }
 
 /// The coordinator's state for a repair.
 #[derive(Clone, Debug, Default)]
-pub struct Job {
+pub struct RepairJob {
     /// The repair's id, or 0 if none is running.
     number: u64,
     /// The groups of ranges left to repair. The last one is in progress.
-    ranges: Vec<Common>,
+    ranges: Vec<CommonRanges>,
     /// The number of outstanding responses to `Prepare`.
-    prepares: usize,
+    pending_prepares: usize,
     trees: Vec<(NodeId, Arc<[u64]>)>,
     /// The number of exchanges in progress.
-    syncs: usize,
+    pending_syncs: usize,
     /// A progress counter, which a timer checks to detect a stuck repair.
-    steps: u64,
+    progress: u64,
     /// The most recent tree branch that differed, for display.
     pub branch: Vec<TreeRow>,
     /// The number of differing leaves found so far.
     pub differed: u64,
 }
 
-impl Job {
+impl RepairJob {
     /// Whether a repair is in progress.
     pub(super) fn is_running(&self) -> bool {
         self.number > 0
@@ -53,28 +53,29 @@ impl Job {
 /// An exchange of rows between two replicas: its open streams, and the coordinator to notify if that is
 /// another node.
 #[derive(Clone, Debug)]
-pub struct Sync {
+pub struct SyncTask {
     streams: u32,
-    asked: Option<(NodeId, u64)>,
+    coordinator: Option<(NodeId, u64)>,
 }
 
 impl Server {
     /// Starts a repair of this node's ranges, unless a replica is down or a repair is already running.
-    pub(super) fn repair(&mut self, ctx: &mut Ctx<'_, Self>) -> bool {
+    pub(super) fn start_repair(&mut self, ctx: &mut Ctx<'_, Self>) -> bool {
         if self.job.is_running() {
             return false;
         }
         let ring = Arc::clone(&self.ring);
         let mut common: Map<u64, (Vec<NodeId>, Vec<RingRange>)> = Map::new();
-        for (at, (span, _)) in ring.now.spans().enumerate() {
-            let mut nodes: Vec<NodeId> = ring.now.replicas_at(at).collect();
+        for (index, (range, _)) in ring.now.spans().enumerate() {
+            let mut nodes: Vec<NodeId> = ring.now.replicas_at(index).collect();
             if nodes.contains(&self.me) && nodes.len() > 1 {
                 netsplit_sim::small::sort(&mut nodes);
-                common.get_or_insert_with(digest::hashed(&nodes), || (nodes, Vec::new())).1.push(span);
+                common.get_or_insert_with(digest::hashed(&nodes), || (nodes, Vec::new())).1.push(range);
             }
         }
-        let away = common.values().flat_map(|(nodes, _)| nodes).find(|node| !self.is_up(**node)).copied();
-        if let Some(node) = away {
+        let down_node =
+            common.values().flat_map(|(nodes, _)| nodes).find(|node| !self.is_up(**node)).copied();
+        if let Some(node) = down_node {
             ctx.notable(|| Text::new("cassandra-no-repair").with("node", node));
             return true;
         }
@@ -87,75 +88,89 @@ impl Server {
         if others.is_empty() {
             return false;
         }
-        self.jobs += 1;
-        let number = u64::from(ctx.incarnation()) << 32 | self.jobs;
-        let ranges = common.into_iter().map(|(_, (nodes, spans))| Common { nodes, spans: spans.into() });
-        let steps = self.job.steps + 1;
-        self.job = Job { number, ranges: ranges.collect(), prepares: others.len(), steps, ..Job::default() };
+        self.last_job_number += 1;
+        let number = u64::from(ctx.incarnation()) << 32 | self.last_job_number;
+        let ranges = common
+            .into_iter()
+            .map(|(_, (nodes, token_ranges))| CommonRanges { nodes, ranges: token_ranges.into() });
+        let progress = self.job.progress + 1;
+        self.job = RepairJob {
+            number,
+            ranges: ranges.collect(),
+            pending_prepares: others.len(),
+            progress,
+            ..RepairJob::default()
+        };
         ctx.notable(|| Text::new("cassandra-repairs").with("count", self.job.ranges.len() as u64));
-        ctx.set_timer(self.config.ring_delay(), Timer::Repair(steps));
+        ctx.set_timer(self.config.ring_delay(), Timer::Repair(progress));
         for node in others {
-            self.say(node, Cassandra::Repair(number, Repair::Prepare), ctx);
+            self.send(node, Cassandra::Repair(number, Repair::Prepare), ctx);
         }
         true
     }
 
     /// Fails the repair if it has made no progress since the timer was set.
-    pub(super) fn stuck(&mut self, steps: u64, ctx: &mut Ctx<'_, Self>) {
+    pub(super) fn check_repair_progress(&mut self, progress: u64, ctx: &mut Ctx<'_, Self>) {
         if self.job.number == 0 {
             return;
         }
-        if self.job.steps == steps {
+        if self.job.progress == progress {
             self.job.number = 0;
             return ctx.notable(|| Text::new("cassandra-repair-fails"));
         }
-        ctx.set_timer(self.config.ring_delay(), Timer::Repair(self.job.steps));
+        ctx.set_timer(self.config.ring_delay(), Timer::Repair(self.job.progress));
     }
 
     /// The concatenated Merkle leaves of these ranges. Purgeable tombstones are excluded.
-    fn trees(&self, spans: &[RingRange]) -> Arc<[u64]> {
-        let mut leaves = vec![0_u64; spans.len() * LEAVES];
-        for row in self.store.cells.iter().filter(|(_, cell)| !self.is_purged(cell)) {
-            let at = place(*row.0);
-            if let Some(number) = spans.iter().position(|span| contains(span, at)) {
-                leaves[number * LEAVES + leaf_index(&spans[number], at)] ^= digest::hashed(&row);
+    fn merkle_leaves(&self, ranges: &[RingRange]) -> Arc<[u64]> {
+        let mut leaves = vec![0_u64; ranges.len() * LEAVES];
+        for row in self.store.cells.iter().filter(|(_, cell)| !self.is_purgeable(cell)) {
+            let position = ring_position(*row.0);
+            if let Some(number) = ranges.iter().position(|range| contains(range, position)) {
+                leaves[number * LEAVES + leaf_index(&ranges[number], position)] ^= digest::hashed(&row);
             }
         }
         leaves.into()
     }
 
     /// Handles a repair message.
-    pub(super) fn mend(&mut self, from: NodeId, number: u64, message: Repair, ctx: &mut Ctx<'_, Self>) {
-        let answer = |repair: Repair| Cassandra::Repair(number, repair);
-        let own = self.job.number == number;
-        self.job.steps += u64::from(own);
+    pub(super) fn handle_repair(
+        &mut self,
+        from: NodeId,
+        number: u64,
+        message: Repair,
+        ctx: &mut Ctx<'_, Self>,
+    ) {
+        let response = |repair: Repair| Cassandra::Repair(number, repair);
+        let is_current_job = self.job.number == number;
+        self.job.progress += u64::from(is_current_job);
         match message {
-            Repair::Prepare => self.say(from, answer(Repair::Prepared), ctx),
-            Repair::Prepared if own && self.job.prepares > 0 => {
-                self.job.prepares -= 1;
-                if self.job.prepares == 0 {
-                    self.validate(ctx);
+            Repair::Prepare => self.send(from, response(Repair::Prepared), ctx),
+            Repair::Prepared if is_current_job && self.job.pending_prepares > 0 => {
+                self.job.pending_prepares -= 1;
+                if self.job.pending_prepares == 0 {
+                    self.request_next_trees(ctx);
                 }
             }
-            Repair::Validate(spans) => {
-                let trees = self.trees(&spans);
-                self.say(from, answer(Repair::Trees(trees)), ctx);
+            Repair::Validate(ranges) => {
+                let trees = self.merkle_leaves(&ranges);
+                self.send(from, response(Repair::Trees(trees)), ctx);
             }
-            Repair::Trees(trees) if own => {
+            Repair::Trees(trees) if is_current_job => {
                 self.job.trees.push((from, trees));
-                let all = self.job.ranges.last().map_or(0, |common| common.nodes.len());
-                if self.job.trees.len() == all {
-                    self.compare(ctx);
+                let replica_count = self.job.ranges.last().map_or(0, |common| common.nodes.len());
+                if self.job.trees.len() == replica_count {
+                    self.compare_trees(ctx);
                 }
             }
-            Repair::Sync(other, spans) => self.exchange(other, &spans, Some((from, number)), ctx),
-            Repair::Synced if own => self.exchanged(ctx),
+            Repair::Sync(other, ranges) => self.start_sync(other, &ranges, Some((from, number)), ctx),
+            Repair::Synced if is_current_job => self.on_sync_done(ctx),
             Repair::Prepared | Repair::Trees(_) | Repair::Synced => {}
         }
     }
 
     /// Asks the replicas of the next ranges for their trees.
-    fn validate(&mut self, ctx: &mut Ctx<'_, Self>) {
+    fn request_next_trees(&mut self, ctx: &mut Ctx<'_, Self>) {
         let (number, me) = (self.job.number, self.me);
         self.job.trees = Vec::new();
         let Some(common) = self.job.ranges.last() else {
@@ -163,79 +178,87 @@ impl Server {
             self.job.number = 0;
             return ctx.notable(|| Text::new("cassandra-repaired").with("count", differed));
         };
-        let (nodes, spans) = (common.nodes.clone(), Arc::clone(&common.spans));
+        let (nodes, ranges) = (common.nodes.clone(), Arc::clone(&common.ranges));
         for node in nodes.into_iter().filter(|node| *node != me).chain([me]) {
-            self.say(node, Cassandra::Repair(number, Repair::Validate(Arc::clone(&spans))), ctx);
+            self.send(node, Cassandra::Repair(number, Repair::Validate(Arc::clone(&ranges))), ctx);
         }
     }
 
     /// Compares the trees pairwise, and starts an exchange for each pair that differs.
-    fn compare(&mut self, ctx: &mut Ctx<'_, Self>) {
+    fn compare_trees(&mut self, ctx: &mut Ctx<'_, Self>) {
         let Some(common) = self.job.ranges.last() else { return };
-        let (spans, trees) = (Arc::clone(&common.spans), self.job.trees.clone());
+        let (ranges, trees) = (Arc::clone(&common.ranges), self.job.trees.clone());
         let mut pairs: Vec<(NodeId, NodeId, Vec<RingRange>)> = Vec::new();
-        for (at, (a, one)) in trees.iter().enumerate() {
-            for (b, other) in &trees[at + 1..] {
-                let differ = (0..one.len()).filter(|leaf| one[*leaf] != other[*leaf]);
-                let differ: Vec<usize> = differ.collect();
-                let Some(first) = differ.first().map(|leaf| leaf / LEAVES) else { continue };
-                let parts = differ.iter().map(|leaf| leaf_range(&spans[leaf / LEAVES], leaf % LEAVES));
-                pairs.push((*a, *b, parts.collect()));
+        for (index, (a, one)) in trees.iter().enumerate() {
+            for (b, other) in &trees[index + 1..] {
+                let differing_leaves = (0..one.len()).filter(|leaf| one[*leaf] != other[*leaf]);
+                let differing_leaves: Vec<usize> = differing_leaves.collect();
+                let Some(first) = differing_leaves.first().map(|leaf| leaf / LEAVES) else { continue };
+                let differing_ranges =
+                    differing_leaves.iter().map(|leaf| leaf_range(&ranges[leaf / LEAVES], leaf % LEAVES));
+                pairs.push((*a, *b, differing_ranges.collect()));
                 let tree = first * LEAVES..(first + 1) * LEAVES;
                 self.job.branch = Vec::new();
-                diff_trees(spans[first], 0, [&one[tree.clone()], &other[tree]], &mut self.job.branch);
-                self.job.differed += differ.len() as u64;
+                diff_trees(ranges[first], 0, [&one[tree.clone()], &other[tree]], &mut self.job.branch);
+                self.job.differed += differing_leaves.len() as u64;
             }
         }
         // Count one extra, so that the job cannot advance before all exchanges have started.
-        self.job.syncs = pairs.len() + 1;
-        for (a, b, parts) in pairs {
+        self.job.pending_syncs = pairs.len() + 1;
+        for (a, b, differing_ranges) in pairs {
             ctx.note(|| {
-                Text::new("cassandra-differ").with("a", a).with("b", b).with("count", parts.len() as u64)
+                Text::new("cassandra-differ")
+                    .with("a", a)
+                    .with("b", b)
+                    .with("count", differing_ranges.len() as u64)
             });
             if a == self.me || b == self.me {
-                self.exchange(if a == self.me { b } else { a }, &parts.into(), None, ctx);
+                self.start_sync(if a == self.me { b } else { a }, &differing_ranges.into(), None, ctx);
             } else {
-                self.say(a, Cassandra::Repair(self.job.number, Repair::Sync(b, parts.into())), ctx);
+                self.send(
+                    a,
+                    Cassandra::Repair(self.job.number, Repair::Sync(b, differing_ranges.into())),
+                    ctx,
+                );
             }
         }
-        self.exchanged(ctx);
+        self.on_sync_done(ctx);
     }
 
     /// Streams these ranges to another replica, and requests the same ranges from it.
-    fn exchange(
+    fn start_sync(
         &mut self,
         other: NodeId,
-        spans: &Arc<[RingRange]>,
-        asked: Option<(NodeId, u64)>,
+        ranges: &Arc<[RingRange]>,
+        coordinator: Option<(NodeId, u64)>,
         ctx: &mut Ctx<'_, Self>,
     ) {
-        self.jobs += 1;
-        let sync = self.jobs;
-        self.syncs.insert(sync, Sync { streams: 2, asked });
-        self.pull(other, Arc::clone(spans), sync, ctx);
-        self.push(other, Arc::clone(spans), Why::Repair(sync), ctx);
+        self.last_job_number += 1;
+        let sync = self.last_job_number;
+        self.sync_tasks.insert(sync, SyncTask { streams: 2, coordinator });
+        self.request_stream(other, Arc::clone(ranges), sync, ctx);
+        self.start_stream(other, Arc::clone(ranges), StreamReason::Repair(sync), ctx);
     }
 
     /// Records that one of an exchange's two streams is complete.
-    pub(super) fn streamed(&mut self, sync: u64, ctx: &mut Ctx<'_, Self>) {
-        let Some(of) = self.syncs.get_mut(&sync) else { return };
-        of.streams -= 1;
-        if of.streams > 0 {
+    pub(super) fn on_sync_stream_done(&mut self, sync: u64, ctx: &mut Ctx<'_, Self>) {
+        let Some(task) = self.sync_tasks.get_mut(&sync) else { return };
+        task.streams -= 1;
+        if task.streams > 0 {
             return;
         }
-        match self.syncs.remove(&sync).and_then(|sync| sync.asked) {
-            Some((node, number)) => self.say(node, Cassandra::Repair(number, Repair::Synced), ctx),
-            None => self.exchanged(ctx),
+        match self.sync_tasks.remove(&sync).and_then(|sync| sync.coordinator) {
+            Some((node, number)) => self.send(node, Cassandra::Repair(number, Repair::Synced), ctx),
+            None => self.on_sync_done(ctx),
         }
     }
 
-    fn exchanged(&mut self, ctx: &mut Ctx<'_, Self>) {
-        self.job.steps += 1;
-        self.job.syncs = self.job.syncs.saturating_sub(1);
-        if self.job.syncs == 0 && self.job.number > 0 {
+    fn on_sync_done(&mut self, ctx: &mut Ctx<'_, Self>) {
+        self.job.progress += 1;
+        self.job.pending_syncs = self.job.pending_syncs.saturating_sub(1);
+        if self.job.pending_syncs == 0 && self.job.number > 0 {
             self.job.ranges.pop();
-            self.validate(ctx);
+            self.request_next_trees(ctx);
         }
     }
 }

@@ -14,7 +14,7 @@ const TOKEN: Purpose = Purpose::named("cassandra.token");
 
 /// A row's position on the ring: its key's token, shifted so that the lowest token is 0.
 #[must_use]
-pub fn place(key: u64) -> u64 {
+pub fn ring_position(key: u64) -> u64 {
     hashing::ring_position(&names::format_key(key))
 }
 
@@ -40,9 +40,9 @@ impl Plan {
         let count = config.num_tokens as usize;
         let mut points: Vec<(u64, u32)> = Vec::new();
         for node in 0..zones.len() as u32 {
-            let random = |at: usize| {
+            let random = |index: usize| {
                 let key = draw::join(draw::mix(seed), TOKEN.0);
-                (draw::keyed(key, u64::from(node) << 16 | at as u64), node)
+                (draw::keyed(key, u64::from(node) << 16 | index as u64), node)
             };
             if count == 1 && node < members {
                 // With one token per node, operators space the tokens evenly by hand.
@@ -53,12 +53,13 @@ impl Plan {
                 points.extend((0..count).map(random));
             }
         }
-        let of = |node: u32| points.iter().filter(|(_, owner)| *owner == node).map(|(at, _)| *at).collect();
-        let tokens = (0..zones.len() as u32).map(of).collect();
-        let mut centers: Vec<u16> = zones[..members as usize].to_vec();
-        sort(&mut centers);
-        centers.dedup();
-        let datacenters = if config.zones == Zones::Racks { 1 } else { centers.len() as u32 };
+        let tokens_of =
+            |node: u32| points.iter().filter(|(_, owner)| *owner == node).map(|(index, _)| *index).collect();
+        let tokens = (0..zones.len() as u32).map(tokens_of).collect();
+        let mut quotas: Vec<u16> = zones[..members as usize].to_vec();
+        sort(&mut quotas);
+        quotas.dedup();
+        let datacenters = if config.zones == Zones::Racks { 1 } else { quotas.len() as u32 };
         Self { config, members, zones, tokens, datacenters }
     }
 
@@ -80,14 +81,14 @@ impl Plan {
 
     /// The number of responses that a consistency level requires.
     #[must_use]
-    pub fn needs(&self, level: Level) -> usize {
-        let needs = match level {
+    pub fn block_for(&self, level: Level) -> usize {
+        let required = match level {
             Level::Any | Level::One => 1,
             Level::Quorum => self.copies() / 2 + 1,
             Level::LocalQuorum => self.config.replication / 2 + 1,
             Level::All => self.copies(),
         };
-        needs as usize
+        required as usize
     }
 }
 
@@ -95,32 +96,32 @@ impl Plan {
 /// ownership. This is Cassandra's allocation algorithm, except that it ignores replication.
 fn allocate(points: &mut Vec<(u64, u32)>, node: u32, count: usize) {
     let mut owned: Vec<u128> = vec![0; node as usize + 1];
-    sort_by_key(points, |(place, _)| *place);
-    let size = |points: &[(u64, u32)], at: usize| {
-        let before = points[(at + points.len() - 1) % points.len()].0;
-        match points[at].0.wrapping_sub(before) {
+    sort_by_key(points, |(position, _)| *position);
+    let size = |points: &[(u64, u32)], index: usize| {
+        let before = points[(index + points.len() - 1) % points.len()].0;
+        match points[index].0.wrapping_sub(before) {
             0 => 1 << 64,
             size => u128::from(size),
         }
     };
-    for at in 0..points.len() {
-        owned[points[at].1 as usize] += size(points, at);
+    for index in 0..points.len() {
+        owned[points[index].1 as usize] += size(points, index);
     }
     let share = (1u128 << 64) / u128::from(node + 1);
-    for left in (1..=count as u128).rev() {
+    for remaining_tokens in (1..=count as u128).rev() {
         let others = owned[..node as usize].iter().enumerate().max_by_key(|(_, owned)| **owned);
-        let Some((most, _)) = others else { return };
-        let largest = (0..points.len()).filter(|at| points[*at].1 as usize == most);
-        let Some(at) = largest.max_by_key(|at| size(points, *at)) else { return };
-        let whole = size(points, at);
-        let wanted = share.saturating_sub(owned[node as usize]) / left;
-        let takes = wanted.clamp(whole / 10, whole * 9 / 10).max(1);
-        let before = points[(at + points.len() - 1) % points.len()].0;
-        owned[most] -= takes;
-        owned[node as usize] += takes;
-        let token = before.wrapping_add(takes as u64);
-        let place = points.partition_point(|(place, _)| *place < token);
-        points.insert(place, (token, node));
+        let Some((largest_owner, _)) = others else { return };
+        let largest = (0..points.len()).filter(|index| points[*index].1 as usize == largest_owner);
+        let Some(index) = largest.max_by_key(|index| size(points, *index)) else { return };
+        let range_size = size(points, index);
+        let needed = share.saturating_sub(owned[node as usize]) / remaining_tokens;
+        let taken_size = needed.clamp(range_size / 10, range_size * 9 / 10).max(1);
+        let before = points[(index + points.len() - 1) % points.len()].0;
+        owned[largest_owner] -= taken_size;
+        owned[node as usize] += taken_size;
+        let token = before.wrapping_add(taken_size as u64);
+        let position = points.partition_point(|(position, _)| *position < token);
+        points.insert(position, (token, node));
     }
 }
 
@@ -128,52 +129,53 @@ fn allocate(points: &mut Vec<(u64, u32)>, node: u32, count: usize) {
 #[derive(Clone, Debug, Default)]
 pub struct Tokens {
     points: Vec<(u64, u32)>,
-    /// The replicas of the range that ends at each token: `each` entries per range, padded with [`NOBODY`].
-    copies: Vec<u32>,
-    each: usize,
+    /// The replicas of the range that ends at each token: `replica_count` entries per range, padded with [`NO_NODE`].
+    replicas: Vec<u32>,
+    replica_count: usize,
 }
 
-const NOBODY: u32 = u32::MAX;
+const NO_NODE: u32 = u32::MAX;
 
 impl Tokens {
     /// Builds the ring from pairs of a node and the node whose tokens it holds.
     #[must_use]
     pub fn of(plan: &Plan, owners: &[(u32, u32)]) -> Self {
-        let points = owners.iter().flat_map(|(node, whose)| {
-            plan.tokens.get(*whose as usize).into_iter().flatten().map(|place| (*place, *node))
+        let points = owners.iter().flat_map(|(node, token_owner)| {
+            plan.tokens.get(*token_owner as usize).into_iter().flatten().map(|position| (*position, *node))
         });
         let mut points: Vec<(u64, u32)> = points.collect();
-        sort_by_key(&mut points, |(place, _)| *place);
-        let each = plan.copies() as usize;
-        let wanted = Wanted::new(plan, owners);
-        let mut copies = Vec::with_capacity(points.len() * each);
-        for at in 0..points.len() {
-            let walk = points[at..].iter().chain(&points[..at]).map(|(_, node)| NodeId(*node));
-            let end = copies.len() + each;
-            copies.extend(wanted.clone().choose(plan, walk).iter().take(each).map(|node| node.0));
-            copies.resize(end, NOBODY);
+        sort_by_key(&mut points, |(position, _)| *position);
+        let replica_count = plan.copies() as usize;
+        let needed = NeededReplicas::new(plan, owners);
+        let mut copies = Vec::with_capacity(points.len() * replica_count);
+        for index in 0..points.len() {
+            let walk = points[index..].iter().chain(&points[..index]).map(|(_, node)| NodeId(*node));
+            let end = copies.len() + replica_count;
+            copies.extend(needed.clone().choose(plan, walk).iter().take(replica_count).map(|node| node.0));
+            copies.resize(end, NO_NODE);
         }
-        Self { points, copies, each }
+        Self { points, replicas: copies, replica_count }
     }
 
     /// The replicas of a ring position, owner first.
-    pub fn replicas(&self, place: u64) -> impl Iterator<Item = NodeId> + Clone + '_ {
-        let at = self.points.partition_point(|(point, _)| *point < place);
-        self.replicas_at(if at < self.points.len() { at } else { 0 })
+    pub fn replicas(&self, position: u64) -> impl Iterator<Item = NodeId> + Clone + '_ {
+        let index = self.points.partition_point(|(point, _)| *point < position);
+        self.replicas_at(if index < self.points.len() { index } else { 0 })
     }
 
     /// The replicas of the range that ends at the token with this index.
-    pub fn replicas_at(&self, at: usize) -> impl Iterator<Item = NodeId> + Clone + '_ {
-        let first = at * self.each;
-        let all = self.copies.get(first..first + self.each).unwrap_or_default();
-        all.iter().take_while(|node| **node != NOBODY).map(|node| NodeId(*node))
+    pub fn replicas_at(&self, index: usize) -> impl Iterator<Item = NodeId> + Clone + '_ {
+        let first = index * self.replica_count;
+        let all = self.replicas.get(first..first + self.replica_count).unwrap_or_default();
+        all.iter().take_while(|node| **node != NO_NODE).map(|node| NodeId(*node))
     }
 
     /// All ranges, each with its owner.
     pub fn spans(&self) -> impl Iterator<Item = (RingRange, u32)> + '_ {
         let count = self.points.len();
-        (0..count)
-            .map(move |at| ((self.points[(at + count - 1) % count].0, self.points[at].0), self.points[at].1))
+        (0..count).map(move |index| {
+            ((self.points[(index + count - 1) % count].0, self.points[index].0), self.points[index].1)
+        })
     }
 
     /// The number of tokens.
@@ -189,31 +191,45 @@ impl Tokens {
     }
 }
 
-/// The replicas that a range still needs during a clockwise walk of the ring.
+/// The replicas that a range still needs in one datacenter.
 #[derive(Clone, Debug)]
-struct Wanted {
-    /// For each datacenter: its id, the replicas still needed, and how many of them may reuse a rack.
-    centers: Vec<(u16, u32, u32)>,
+struct DatacenterQuota {
+    datacenter: u16,
+    replicas: u32,
+    /// How many of the replicas may reuse a rack.
+    rack_repeats: u32,
 }
 
-impl Wanted {
+/// The replicas that a range still needs during a clockwise walk of the ring.
+#[derive(Clone, Debug)]
+struct NeededReplicas {
+    datacenters: Vec<DatacenterQuota>,
+}
+
+impl NeededReplicas {
     fn new(plan: &Plan, owners: &[(u32, u32)]) -> Self {
-        let mut places: Vec<(u16, u16)> =
+        let mut locations: Vec<(u16, u16)> =
             owners.iter().map(|(node, _)| plan.location(NodeId(*node))).collect();
         if plan.config.strategy == Strategy::Simple {
-            let copies = plan.config.replication.min(places.len() as u32);
-            return Self { centers: vec![(0, copies, copies)] };
+            let copies = plan.config.replication.min(locations.len() as u32);
+            return Self {
+                datacenters: vec![DatacenterQuota { datacenter: 0, replicas: copies, rack_repeats: copies }],
+            };
         }
-        sort(&mut places);
-        let mut centers: Vec<(u16, u32, u32)> = Vec::new();
-        for same in places.chunk_by(|a, b| a.0 == b.0) {
-            let mut racks: Vec<u16> = same.iter().map(|(_, rack)| *rack).collect();
+        sort(&mut locations);
+        let mut quotas: Vec<DatacenterQuota> = Vec::new();
+        for in_datacenter in locations.chunk_by(|a, b| a.0 == b.0) {
+            let mut racks: Vec<u16> = in_datacenter.iter().map(|(_, rack)| *rack).collect();
             racks.dedup();
             let copies = plan.config.replication;
             let repeats = copies.saturating_sub(racks.len() as u32);
-            centers.push((same[0].0, copies.min(same.len() as u32), repeats));
+            quotas.push(DatacenterQuota {
+                datacenter: in_datacenter[0].0,
+                replicas: copies.min(in_datacenter.len() as u32),
+                rack_repeats: repeats,
+            });
         }
-        Self { centers }
+        Self { datacenters: quotas }
     }
 
     /// Picks replicas in ring order. A node in an unused rack always qualifies, and a rack is reused only if
@@ -222,19 +238,22 @@ impl Wanted {
         let simple = plan.config.strategy == Strategy::Simple;
         let (mut chosen, mut racks): (Vec<NodeId>, Vec<(u16, u16)>) = (Vec::new(), Vec::new());
         for node in walk {
-            let (center, rack) = if simple { (0, 0) } else { plan.location(node) };
-            let of = self.centers.iter_mut().find(|(known, copies, _)| *known == center && *copies > 0);
-            let Some((_, copies, repeats)) = of else { continue };
-            if !simple && !racks.contains(&(center, rack)) {
-                racks.push((center, rack));
-            } else if *repeats > 0 && !chosen.contains(&node) {
-                *repeats -= 1;
+            let (datacenter, rack) = if simple { (0, 0) } else { plan.location(node) };
+            let quota = self
+                .datacenters
+                .iter_mut()
+                .find(|quota| quota.datacenter == datacenter && quota.replicas > 0);
+            let Some(quota) = quota else { continue };
+            if !simple && !racks.contains(&(datacenter, rack)) {
+                racks.push((datacenter, rack));
+            } else if quota.rack_repeats > 0 && !chosen.contains(&node) {
+                quota.rack_repeats -= 1;
             } else {
                 continue;
             }
-            *copies -= 1;
+            quota.replicas -= 1;
             chosen.push(node);
-            if self.centers.iter().all(|(_, copies, _)| *copies == 0) {
+            if self.datacenters.iter().all(|quota| quota.replicas == 0) {
                 break;
             }
         }
@@ -258,43 +277,48 @@ impl Ring {
     #[must_use]
     pub fn of(plan: &Plan, states: &[(u32, State)]) -> Self {
         let owners = |leaving: bool| -> Vec<(u32, u32)> {
-            let is = |state: &State| match state.status {
+            let is_owner = |state: &State| match state.status {
                 Status::Normal | Status::Rebuilds => true,
                 Status::Leaving => leaving,
                 Status::New | Status::Joining | Status::Left => false,
             };
-            let all = states.iter().filter(|(_, state)| is(state));
+            let all = states.iter().filter(|(_, state)| is_owner(state));
             // A replacement takes over the tokens, whatever the replaced node's state says.
             let newest = |(node, state): &&(u32, State)| {
-                let same = states.iter().filter(|(_, other)| is(other) && other.tokens == state.tokens);
-                same.map(|(other, _)| *other).max() == Some(*node)
+                let in_datacenter =
+                    states.iter().filter(|(_, other)| is_owner(other) && other.tokens == state.tokens);
+                in_datacenter.map(|(other, _)| *other).max() == Some(*node)
             };
             all.filter(newest).map(|(node, state)| (*node, state.tokens)).collect()
         };
         let now = Tokens::of(plan, &owners(true));
-        let stay = owners(false);
-        let leaves = states.iter().any(|(_, state)| state.status == Status::Leaving);
+        let staying = owners(false);
+        let has_leaving = states.iter().any(|(_, state)| state.status == Status::Leaving);
         let joins = states.iter().filter(|(_, state)| state.status == Status::Joining);
-        let with = |(node, state): &(u32, State)| {
+        let ring_with = |(node, state): &(u32, State)| {
             let mut owners: Vec<(u32, u32)> =
-                stay.iter().copied().filter(|(_, tokens)| *tokens != state.tokens).collect();
+                staying.iter().copied().filter(|(_, tokens)| *tokens != state.tokens).collect();
             owners.push((*node, state.tokens));
             (*node, Tokens::of(plan, &owners))
         };
-        Self { now, after: leaves.then(|| Tokens::of(plan, &stay)), joins: joins.map(with).collect() }
+        Self {
+            now,
+            after: has_leaving.then(|| Tokens::of(plan, &staying)),
+            joins: joins.map(ring_with).collect(),
+        }
     }
 
     /// The pending replicas of a position: nodes that will become replicas, and already receive writes.
     #[must_use]
-    pub fn pending(&self, place: u64) -> Vec<NodeId> {
+    pub fn pending(&self, position: u64) -> Vec<NodeId> {
         let mut pending: Vec<NodeId> = Vec::new();
-        let has = |node: &NodeId| self.now.replicas(place).any(|other| other == *node);
+        let is_replica = |node: &NodeId| self.now.replicas(position).any(|other| other == *node);
         if let Some(after) = &self.after {
-            pending.extend(after.replicas(place).filter(|node| !has(node)));
+            pending.extend(after.replicas(position).filter(|node| !is_replica(node)));
         }
         for (node, tokens) in &self.joins {
             let node = NodeId(*node);
-            if tokens.replicas(place).any(|other| other == node) && !has(&node) {
+            if tokens.replicas(position).any(|other| other == node) && !is_replica(&node) {
                 pending.push(node);
             }
         }
@@ -303,13 +327,13 @@ impl Ring {
 }
 
 /// The ranges whose replicas differ between two rings, with the old and the new replicas.
-pub fn changes<'a>(
+pub fn changed_ranges<'a>(
     before: &'a Tokens,
     after: &'a Tokens,
 ) -> impl Iterator<Item = (RingRange, Vec<NodeId>, Vec<NodeId>)> + 'a {
     let finer = if before.len() > after.len() { before } else { after };
-    finer.spans().filter_map(|(span, _)| {
-        let (old, new) = (before.replicas(span.1).collect(), after.replicas(span.1).collect());
-        (old != new).then_some((span, old, new))
+    finer.spans().filter_map(|(range, _)| {
+        let (old, new) = (before.replicas(range.1).collect(), after.replicas(range.1).collect());
+        (old != new).then_some((range, old, new))
     })
 }

@@ -13,20 +13,20 @@ use netsplit_sim::view::{Detail, NodeView};
 use super::cells::{Cell, Change, Store};
 use super::commitlog::Buffers;
 use super::gossip::{Peer, State, Status};
-use super::halt::{self, Halt};
+use super::halt::{self, HaltReason};
 use super::hints::Page;
 use super::lwt::Round;
 use super::message::{Cassandra, Row};
 use super::moves::{Moves, Stage};
-use super::pace::Pace;
 use super::params::Config;
-use super::read::{self, Reading};
-use super::repair::{Job, Sync};
+use super::read::{self, PendingRead};
+use super::repair::{RepairJob, SyncTask};
 use super::ring::{Plan, Ring};
 use super::scene::Recent;
+use super::speculation::ReadLatencies;
 use super::watch::Watch;
-use super::write::{self, Writing};
-use super::{draw_first, view};
+use super::write::{self, PendingWrite};
+use super::{draw_phase, view};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::deadlines::Deadlines;
 use netsplit_parts::durable::Durable;
@@ -63,7 +63,7 @@ pub enum Timer {
 
 /// A client request that this node is coordinating.
 #[derive(Clone, Debug)]
-pub struct Open {
+pub struct PendingRequest {
     /// The client's request.
     pub request: Request,
     /// When it began (ns of elapsed time).
@@ -71,23 +71,23 @@ pub struct Open {
     /// The phase counter, which identifies late responses to earlier phases.
     pub turn: u8,
     /// The state of the current phase.
-    pub work: Work,
+    pub work: RequestState,
     /// The Paxos state, if the request is a lightweight transaction.
     pub round: Option<Box<Round>>,
 }
 
 /// The current phase of a request.
 #[derive(Clone, Debug)]
-pub enum Work {
+pub enum RequestState {
     /// A write, or a transaction's commit phase.
-    Write(Writing),
+    Write(PendingWrite),
     /// A read, or a transaction's read phase.
-    Read(Reading),
+    Read(PendingRead),
     /// A transaction's prepare or propose phase.
     Paxos,
 }
 
-impl Open {
+impl PendingRequest {
     /// The tag for this phase's messages: the operation's `id`, with the phase counter in the low byte.
     pub(super) fn tag(&self, id: u64) -> u64 {
         id | u64::from(self.turn)
@@ -96,21 +96,21 @@ impl Open {
     /// A replica whose response the client is still waiting for.
     pub(super) fn awaited_replica(&self) -> Option<NodeId> {
         match &self.work {
-            Work::Write(writing) if !writing.answered => writing.silent.first().copied(),
-            Work::Read(reading) => reading.silent.first().copied(),
-            Work::Write(_) | Work::Paxos => None,
+            RequestState::Write(write) if !write.answered => write.silent.first().copied(),
+            RequestState::Read(read) => read.awaiting.first().copied(),
+            RequestState::Write(_) | RequestState::Paxos => None,
         }
     }
 
     /// The operation id in a message tag.
-    pub(super) fn of(tag: u64) -> u64 {
+    pub(super) fn id_of_tag(tag: u64) -> u64 {
         tag & !0xff
     }
 }
 
 /// A successful operation, for the invariant checker.
 #[derive(Clone, Copy, Debug)]
-pub struct Done {
+pub struct CompletedOperation {
     /// The operation's id.
     pub id: u64,
     /// The row's key.
@@ -118,7 +118,7 @@ pub struct Done {
     /// The cell that it wrote or read.
     pub cell: Option<Cell>,
     /// Whether it was a write.
-    pub wrote: bool,
+    pub is_write: bool,
 }
 
 /// A Cassandra node.
@@ -133,48 +133,49 @@ pub struct Server {
     pub(super) disk: Durable<(NodeId, Cassandra), Change>,
     pub(super) buffers: Buffers,
     /// Why it is out of service, if it is.
-    pub(super) halted: Option<Halt>,
+    pub(super) halted: Option<HaltReason>,
     /// The state that it gossips about itself.
     pub own: State,
     /// Its view of the other nodes.
     pub peers: Map<u32, Peer>,
-    /// The ring according to gossip. `start` is the ring at the start of the run.
+    /// The ring according to gossip.
     pub ring: Arc<Ring>,
-    pub(super) start: Arc<Ring>,
-    /// When the failure detector last ran (ns of elapsed time). `paused` is when it last noticed a local
-    /// pause.
-    pub(super) looked: Nanos,
-    pub(super) paused: Nanos,
+    pub(super) initial_ring: Arc<Ring>,
+    /// When the failure detector last ran (ns of elapsed time).
+    pub(super) last_detector_run: Nanos,
+    /// When the failure detector last noticed that this process had been paused (ns of elapsed time).
+    pub(super) last_local_pause: Nanos,
     /// The requests that it is coordinating, by id.
-    pub open: Map<u64, Open>,
-    steps: u64,
-    pub(super) writes: Deadlines,
-    pub(super) reads: Deadlines,
+    pub open: Map<u64, PendingRequest>,
+    last_operation_number: u64,
+    pub(super) write_deadlines: Deadlines,
+    pub(super) read_deadlines: Deadlines,
     /// The last timestamp that it assigned (µs).
-    pub(super) stamped: u64,
-    pub(super) pace: Pace,
-    pub(super) hinted: u64,
-    pub(super) pages: Map<u32, Page>,
+    pub(super) last_timestamp: u64,
+    pub(super) read_latencies: ReadLatencies,
+    pub(super) last_hint_number: u64,
+    pub(super) hint_pages: Map<u32, Page>,
     /// The state of streaming, bootstrap and decommission.
     pub moves: Moves,
     /// The repair that it coordinates.
-    pub job: Job,
-    pub(super) jobs: u64,
-    pub(super) syncs: Map<u64, Sync>,
+    pub job: RepairJob,
+    pub(super) last_job_number: u64,
+    pub(super) sync_tasks: Map<u64, SyncTask>,
     /// Tombstones older than this timestamp have expired, as of the latest event (µs).
-    pub(super) grace: u64,
+    pub(super) gc_before: u64,
     /// The number of replica reads and writes served since the last start.
-    pub(super) served: u64,
+    pub(super) replica_requests: u64,
     /// Whether the latest event was the periodic hint replay.
-    pub(super) replays: bool,
-    /// The number of digest mismatches. `repaired` counts read repairs, and `shadowed` writes that lost to a
-    /// newer cell.
+    pub(super) has_replayed_hints: bool,
+    /// The number of digest mismatches.
     pub mismatches: u64,
-    pub(super) repaired: u64,
-    pub(super) shadowed: u64,
-    /// The id and key of the operation that the latest event began. `done` is the one that it completed.
-    pub(super) begun: Option<(u64, u64)>,
-    pub(super) done: Option<Done>,
+    pub(super) read_repairs: u64,
+    /// The number of writes that lost to a newer cell.
+    pub(super) shadowed_writes: u64,
+    /// The id and key of the operation that the latest event began.
+    pub(super) started: Option<(u64, u64)>,
+    /// The operation that the latest event completed.
+    pub(super) completed: Option<CompletedOperation>,
     pub(super) recent: DisplayOnly<Recent>,
 }
 
@@ -186,7 +187,7 @@ impl Server {
             plan,
             config,
             me,
-            start: Arc::clone(&ring),
+            initial_ring: Arc::clone(&ring),
             ring,
             store: Store::default(),
             disk: Durable::default(),
@@ -194,47 +195,48 @@ impl Server {
             halted: None,
             own: State { generation: 0, beat: 0, status: Status::New, tokens: me.0 },
             peers: Map::new(),
-            looked: 0,
-            paused: 0,
+            last_detector_run: 0,
+            last_local_pause: 0,
             open: Map::new(),
-            steps: 0,
-            writes: Deadlines::default(),
-            reads: Deadlines::default(),
-            stamped: 0,
-            pace: Pace::default(),
-            hinted: 0,
-            pages: Map::new(),
+            last_operation_number: 0,
+            write_deadlines: Deadlines::default(),
+            read_deadlines: Deadlines::default(),
+            last_timestamp: 0,
+            read_latencies: ReadLatencies::default(),
+            last_hint_number: 0,
+            hint_pages: Map::new(),
             moves: Moves::default(),
-            job: Job::default(),
-            jobs: 0,
-            syncs: Map::new(),
-            grace: 0,
-            served: 0,
-            replays: false,
+            job: RepairJob::default(),
+            last_job_number: 0,
+            sync_tasks: Map::new(),
+            gc_before: 0,
+            replica_requests: 0,
+            has_replayed_hints: false,
             mismatches: 0,
-            repaired: 0,
-            shadowed: 0,
-            begun: None,
-            done: None,
+            read_repairs: 0,
+            shadowed_writes: 0,
+            started: None,
+            completed: None,
             recent: DisplayOnly::default(),
         }
     }
 
     /// Registers a request, and returns its operation id.
-    pub(super) fn begin(&mut self, request: Request, work: Work, ctx: &Ctx<'_, Self>) -> u64 {
-        self.steps += 1;
-        let id = (u64::from(ctx.incarnation()) << 32 | self.steps) << 8;
-        self.begun = Some((id, request.operation.key));
-        self.open.insert(id, Open { request, began: ctx.elapsed(), turn: 0, work, round: None });
+    pub(super) fn open_request(&mut self, request: Request, state: RequestState, ctx: &Ctx<'_, Self>) -> u64 {
+        self.last_operation_number += 1;
+        let id = (u64::from(ctx.incarnation()) << 32 | self.last_operation_number) << 8;
+        self.started = Some((id, request.operation.key));
+        self.open
+            .insert(id, PendingRequest { request, began: ctx.elapsed(), turn: 0, work: state, round: None });
         id
     }
 
     /// Forgets an operation.
     pub(super) fn close(&mut self, id: u64) {
         self.open.remove(&id);
-        let open = &self.open;
-        self.writes.trim(|id, _| open.contains_key(&id));
-        self.reads.trim(|id, _| open.contains_key(&id));
+        let in_flight = &self.open;
+        self.write_deadlines.trim(|id, _| in_flight.contains_key(&id));
+        self.read_deadlines.trim(|id, _| in_flight.contains_key(&id));
     }
 
     /// Answers a client.
@@ -245,14 +247,14 @@ impl Server {
 
     /// Sends a message that is dropped if it times out in transit. A message to this node is handled
     /// directly.
-    pub(super) fn say(&mut self, to: NodeId, message: Cassandra, ctx: &mut Ctx<'_, Self>) {
+    pub(super) fn send(&mut self, to: NodeId, message: Cassandra, ctx: &mut Ctx<'_, Self>) {
         if self.halted.is_some() {
             return;
         }
         if to == self.me {
             return self.handle(to, message, ctx);
         }
-        let span = match &message {
+        let timeout = match &message {
             Cassandra::Gossip(_) => self.gossip_timeout(),
             Cassandra::Row(_, Row::Read(_) | Row::ReadDigest(_) | Row::Data(_) | Row::Digest(_)) => {
                 read::TIMEOUT
@@ -261,32 +263,34 @@ impl Server {
             // Streams use their own long-lived connections.
             Cassandra::Stream(..) | Cassandra::Repair(..) => return ctx.send(to, Envelope::Server(message)),
         };
-        ctx.send_within(to, Envelope::Server(message), span);
+        ctx.send_within(to, Envelope::Server(message), timeout);
     }
 
     /// Whether it accepts clients. It does not while it starts or joins, or after it has left or halted.
-    fn serves(&self, ctx: &Ctx<'_, Self>) -> bool {
-        let member = matches!(self.own.status, Status::Normal | Status::Leaving);
-        member && self.halted.is_none() && (ctx.incarnation() == 0 || ctx.elapsed() >= self.config.settle())
+    fn accepts_clients(&self, ctx: &Ctx<'_, Self>) -> bool {
+        let is_member = matches!(self.own.status, Status::Normal | Status::Leaving);
+        is_member
+            && self.halted.is_none()
+            && (ctx.incarnation() == 0 || ctx.elapsed() >= self.config.settle_time())
     }
 
-    fn request(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
-        if !self.serves(ctx) {
+    fn handle_request(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
+        if !self.accepts_clients(ctx) {
             return self.reply(&request, Answer::Redirect(None), ctx);
         }
-        let asked = request.operation;
-        match asked.function {
-            Function::Cas => self.transact(request, ctx),
+        let operation = request.operation;
+        match operation.function {
+            Function::Cas => self.start_transaction(request, ctx),
             Function::Read | Function::Write | Function::Delete if self.config.lwt => {
-                self.transact(request, ctx)
+                self.start_transaction(request, ctx)
             }
-            Function::Read => self.read(request, ctx),
+            Function::Read => self.start_read(request, ctx),
             Function::Write | Function::Delete => {
-                let deleted = asked.function == Function::Delete;
+                let deleted = operation.function == Function::Delete;
                 // The request's session field carries the client's timestamp.
-                let time = if request.session > 0 { request.session } else { self.stamp(ctx) };
-                let cell = Cell { time, deleted, value: if deleted { 0 } else { asked.value } };
-                self.write(request, cell, ctx);
+                let time = if request.session > 0 { request.session } else { self.next_timestamp(ctx) };
+                let cell = Cell { time, deleted, value: if deleted { 0 } else { operation.value } };
+                self.start_write(request, cell, ctx);
             }
             _ => self.reply(&request, Answer::Refused(Cause::Error), ctx),
         }
@@ -294,17 +298,17 @@ impl Server {
 
     fn handle(&mut self, from: NodeId, message: Cassandra, ctx: &mut Ctx<'_, Self>) {
         match message {
-            Cassandra::Gossip(gossip) => self.hear(from, gossip, ctx),
-            Cassandra::Row(tag, row) => self.row(from, tag, row, ctx),
-            Cassandra::Stream(session, stream) => self.stream(from, session, stream, ctx),
-            Cassandra::Lwt(tag, lwt) => self.lwt(from, tag, lwt, ctx),
-            Cassandra::Repair(number, repair) => self.mend(from, number, repair, ctx),
+            Cassandra::Gossip(gossip) => self.handle_gossip(from, gossip, ctx),
+            Cassandra::Row(tag, row) => self.handle_row(from, tag, row, ctx),
+            Cassandra::Stream(session, stream) => self.handle_stream(from, session, stream, ctx),
+            Cassandra::Lwt(tag, lwt) => self.handle_lwt(from, tag, lwt, ctx),
+            Cassandra::Repair(number, repair) => self.handle_repair(from, number, repair, ctx),
         }
     }
 
-    fn wake(&mut self, ctx: &mut Ctx<'_, Self>) {
-        (self.begun, self.done, self.replays) = (None, None, false);
-        self.grace = ctx.clock().saturating_sub(self.config.grace()) / 1_000;
+    fn begin_event(&mut self, ctx: &mut Ctx<'_, Self>) {
+        (self.started, self.completed, self.has_replayed_hints) = (None, None, false);
+        self.gc_before = ctx.clock().saturating_sub(self.config.effective_gc_grace()) / 1_000;
         self.disk.retry(ctx);
         self.check_disk(ctx);
     }
@@ -319,15 +323,15 @@ impl Node for Server {
     fn start(&mut self, disk: &Store, ctx: &mut Ctx<'_, Self>) {
         self.recall(disk);
         if ctx.incarnation() > 0 {
-            self.pace = Pace::default();
+            self.read_latencies = ReadLatencies::default();
         }
         self.own.generation = ctx.incarnation() + 1;
-        self.enter(ctx);
+        self.init_membership(ctx);
         // Random phases keep the nodes' timers out of step.
-        ctx.set_timer(draw_first(self.config.gossip(), 0, ctx), Timer::Gossip);
-        ctx.set_timer(draw_first(self.config.commitlog(), 1, ctx), Timer::CommitLog);
-        ctx.set_timer(draw_first(self.config.hints(), 2, ctx), Timer::Hints);
-        ctx.set_timer(draw_first(self.config.compaction(), 3, ctx), Timer::Compaction);
+        ctx.set_timer(draw_phase(self.config.gossip_interval(), 0, ctx), Timer::Gossip);
+        ctx.set_timer(draw_phase(self.config.commitlog_sync_period(), 1, ctx), Timer::CommitLog);
+        ctx.set_timer(draw_phase(self.config.hint_dispatch_interval(), 2, ctx), Timer::Hints);
+        ctx.set_timer(draw_phase(self.config.compaction_interval(), 3, ctx), Timer::Compaction);
     }
 
     fn recall(&mut self, disk: &Store) -> bool {
@@ -336,9 +340,9 @@ impl Node for Server {
     }
 
     fn receive(&mut self, from: NodeId, message: Envelope<Cassandra>, ctx: &mut Ctx<'_, Self>) {
-        self.wake(ctx);
+        self.begin_event(ctx);
         match message {
-            Envelope::Client(ClientMessage::Request(request)) => self.request(request, ctx),
+            Envelope::Client(ClientMessage::Request(request)) => self.handle_request(request, ctx),
             Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
             Envelope::Server(_) if self.halted.is_some() => {}
             Envelope::Server(message) => self.handle(from, message, ctx),
@@ -346,55 +350,55 @@ impl Node for Server {
     }
 
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Self>) {
-        self.wake(ctx);
+        self.begin_event(ctx);
         match timer {
             // A halted node keeps one timer, so that it notices when its disk has room again.
             Timer::Gossip if self.halted.is_some() => {
-                ctx.set_timer(self.config.gossip(), Timer::Gossip);
+                ctx.set_timer(self.config.gossip_interval(), Timer::Gossip);
             }
             _ if self.halted.is_some() => {}
             Timer::Marker => self.advance_marker(ctx),
             Timer::Gossip => {
-                self.gossips(ctx);
-                ctx.set_timer(self.config.gossip(), Timer::Gossip);
+                self.gossip_round(ctx);
+                ctx.set_timer(self.config.gossip_interval(), Timer::Gossip);
             }
             Timer::CommitLog => {
                 self.sync_commitlog(ctx);
-                ctx.set_timer(self.config.commitlog(), Timer::CommitLog);
+                ctx.set_timer(self.config.commitlog_sync_period(), Timer::CommitLog);
             }
-            Timer::Writes | Timer::Reads => self.late(timer, ctx),
-            Timer::Speculate(tag) => self.retry(tag, ctx),
+            Timer::Writes | Timer::Reads => self.handle_deadlines(timer, ctx),
+            Timer::Speculate(tag) => self.speculative_retry(tag, ctx),
             Timer::Hints => {
                 self.flush_hints(ctx);
                 if self.halted.is_none() {
-                    self.replays = true;
-                    self.replay(ctx);
+                    self.has_replayed_hints = true;
+                    self.replay_hints(ctx);
                 }
-                ctx.set_timer(self.config.hints(), Timer::Hints);
+                ctx.set_timer(self.config.hint_dispatch_interval(), Timer::Hints);
             }
-            Timer::Page(node) => self.page(node, ctx),
-            Timer::Stage => self.step(ctx),
+            Timer::Page(node) => self.send_hint_page(node, ctx),
+            Timer::Stage => self.advance_move(ctx),
             Timer::Again(tag) => {
-                let id = Open::of(tag);
-                if self.open.get(&id).is_some_and(|open| open.tag(id) == tag) {
+                let id = PendingRequest::id_of_tag(tag);
+                if self.open.get(&id).is_some_and(|in_flight| in_flight.tag(id) == tag) {
                     self.prepare(id, ctx);
                 }
             }
             Timer::Compaction => self.compact(ctx),
-            Timer::Repair(steps) => self.stuck(steps, ctx),
+            Timer::Repair(progress) => self.check_repair_progress(progress, ctx),
         }
     }
 
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Self>) {
-        self.wake(ctx);
+        self.begin_event(ctx);
         self.buffers.synced_at = ctx.elapsed();
         for (to, message) in self.disk.synced(ticket) {
-            self.say(to, message, ctx);
+            self.send(to, message, ctx);
         }
     }
 
     fn act(&mut self, action: &Action, ctx: &mut Ctx<'_, Self>) -> bool {
-        self.wake(ctx);
+        self.begin_event(ctx);
         match action.id.as_str() {
             _ if action.node != Some(self.me) => false,
             halt::RESTART => {
@@ -402,8 +406,8 @@ impl Node for Server {
                 true
             }
             _ if self.halted.is_some() => false,
-            "decommission" => self.leave(ctx),
-            "repair" => self.repair(ctx),
+            "decommission" => self.start_decommission(ctx),
+            "repair" => self.start_repair(ctx),
             _ => false,
         }
     }
@@ -414,18 +418,18 @@ impl Node for Server {
 
     fn digest(&self) -> u64 {
         let peers = self.peers.values().map(Peer::digest);
-        let open = self.open.iter().map(|(id, open)| open.tag(*id));
+        let in_flight = self.open.iter().map(|(id, in_flight)| in_flight.tag(*id));
         let counts = [
-            self.steps,
-            self.stamped,
+            self.last_operation_number,
+            self.last_timestamp,
             self.mismatches,
-            self.repaired,
-            self.shadowed,
+            self.read_repairs,
+            self.shadowed_writes,
             self.moves.digest(),
-            self.jobs,
+            self.last_job_number,
         ];
         let digest = Digest::new().add(self.store.digest()).add(digest::hashed(&self.own));
-        digest.all(peers).all(open).all(counts).end()
+        digest.all(peers).all(in_flight).all(counts).end()
     }
 
     fn buffered_writes(&self) -> u64 {
@@ -433,33 +437,33 @@ impl Node for Server {
     }
 
     fn heap(&self) -> usize {
-        let each = size_of::<(u64, Open)>() + 96;
+        let request_size = size_of::<(u64, PendingRequest)>() + 96;
         let peers = self.peers.len() * size_of::<(u32, Peer)>();
-        self.store.heap() + self.buffers.heap() + self.open.len() * each + peers + 4_096
+        self.store.heap() + self.buffers.heap() + self.open.len() * request_size + peers + 4_096
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::node(self, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        view::node_view(self, status, detail)
     }
 }
 
 impl Server {
     /// Times out the operations whose deadlines have passed.
-    fn late(&mut self, timer: Timer, ctx: &mut Ctx<'_, Self>) {
+    fn handle_deadlines(&mut self, timer: Timer, ctx: &mut Ctx<'_, Self>) {
         let now = ctx.elapsed();
-        let writes = timer == Timer::Writes;
-        if writes {
-            self.writes.timer_fired()
+        let is_write_timer = timer == Timer::Writes;
+        if is_write_timer {
+            self.write_deadlines.timer_fired()
         } else {
-            self.reads.timer_fired()
+            self.read_deadlines.timer_fired()
         }
         loop {
-            let open = &self.open;
-            let of = if writes { &mut self.writes } else { &mut self.reads };
-            let Some((id, _)) = of.pop_due(now, |id, _| open.contains_key(&id)) else { break };
-            if writes { self.write_timeout(id, ctx) } else { self.read_timeout(id, ctx) }
+            let in_flight = &self.open;
+            let deadlines = if is_write_timer { &mut self.write_deadlines } else { &mut self.read_deadlines };
+            let Some((id, _)) = deadlines.pop_due(now, |id, _| in_flight.contains_key(&id)) else { break };
+            if is_write_timer { self.write_timeout(id, ctx) } else { self.read_timeout(id, ctx) }
         }
-        self.arm(ctx);
+        self.arm_deadline_timers(ctx);
     }
 
     /// The stage of its bootstrap or decommission.

@@ -32,19 +32,19 @@ fn levels(read: &'static str, write: &'static str) -> Vec<(&'static str, Value)>
     vec![("read", Value::Choice(read)), ("write", Value::Choice(write))]
 }
 
-fn calm(read_share: f64) -> Workload {
+fn one_request_per_second(read_share: f64) -> Workload {
     let think = Distribution::Constant(SECOND);
     Workload { clients: 1, arrivals: Arrivals::Closed, think, read_share, keys: 1, ..Workload::default() }
 }
 
 /// A workload with scripted operations only.
-fn silent() -> Workload {
-    Workload { start: 3600 * SECOND, timeout: 10 * SECOND, ..calm(0.0) }
+fn scripted_only() -> Workload {
+    Workload { start: 3600 * SECOND, timeout: 10 * SECOND, ..one_request_per_second(0.0) }
 }
 
-/// A scripted operation on k0, from the first client to the node `whom`.
-fn asks(function: Function, value: u64, whom: u32, nodes: u32) -> Action {
-    let args = vec![function as u64, 0, value, 0, u64::from(whom) + 1];
+/// A scripted operation on k0, from the first client to the node `coordinator`.
+fn scripted_operation(function: Function, value: u64, coordinator: u32, nodes: u32) -> Action {
+    let args = vec![function as u64, 0, value, 0, u64::from(coordinator) + 1];
     Action { id: "operation".to_owned(), node: Some(NodeId(nodes + 2)), args }
 }
 
@@ -53,65 +53,72 @@ fn server(sim: &Cluster<Hosted<Server>>, node: u32) -> &Server {
 }
 
 /// The replicas of k0, its owner first.
-fn homes(sim: &Cluster<Hosted<Server>>) -> Vec<u32> {
-    server(sim, 0).ring.now.replicas(place(0)).map(|node| node.0).collect()
+fn replicas_of_k0(sim: &Cluster<Hosted<Server>>) -> Vec<u32> {
+    server(sim, 0).ring.now.replicas(ring_position(0)).map(|node| node.0).collect()
 }
 
-fn held(sim: &Cluster<Hosted<Server>>, node: u32) -> Option<u64> {
-    server(sim, node).store.cells.get(&0).and_then(Cell::seen)
+fn value_on(sim: &Cluster<Hosted<Server>>, node: u32) -> Option<u64> {
+    server(sim, node).store.cells.get(&0).and_then(Cell::live_value)
 }
 
 /// A one-way delay that is different for each link.
-fn trip(from: u32, to: u32) -> Nanos {
+fn link_delay(from: u32, to: u32) -> Nanos {
     Nanos::from(3 + (from * 7 + to * 13) % 17) * MILLISECOND + Nanos::from(from * 11 + to)
 }
 
 #[test]
-fn operations_take_as_long_as_the_answers_that_their_level_needs() {
+fn latency_follows_the_responses_that_the_consistency_level_needs() {
     const NODES: u32 = 5;
     let client = NODES + 2;
-    for (level, needs) in [("one", 1), ("quorum", 2), ("all", 3)] {
+    for (level, block_for) in [("one", 1), ("quorum", 2), ("all", 3)] {
         for (log, disk) in [("periodic", 0), ("batch", SYNC)] {
             for share in [0.0, 1.0] {
                 let mut params = levels(level, level);
                 params.push(("commitlog_sync", Value::Choice(log)));
-                let mut setup = baseline().nodes(NODES).params(&params).workload(calm(share)).build();
+                let mut setup =
+                    baseline().nodes(NODES).params(&params).workload(one_request_per_second(share)).build();
                 for from in 0..=client {
                     for to in 0..=client {
-                        let latency = Distribution::Constant(trip(from, to));
+                        let latency = Distribution::Constant(link_delay(from, to));
                         setup.network.profiles.push(Profile::new(latency, Transport::Stream));
                         setup.network.by_link.insert((from, to), setup.network.profiles.len() as u16 - 1);
                     }
                 }
                 let mut sim = engine::monitored(cluster(&setup));
                 sim.run(19 * SECOND + SECOND / 2, u64::MAX);
-                let homes = homes(&sim);
-                let both = |node: u32| if node == 0 { 0 } else { trip(0, node) + trip(node, 0) };
+                let replicas = replicas_of_k0(&sim);
+                let round_trip =
+                    |node: u32| if node == 0 { 0 } else { link_delay(0, node) + link_delay(node, 0) };
                 // A write goes to all replicas, and the fastest responses count. A read contacts only as many
                 // as it needs: the coordinator itself if it is a replica, then the others in ring order.
-                let mut writes: Vec<Nanos> = homes.iter().map(|node| both(*node) + disk).collect();
+                let mut writes: Vec<Nanos> = replicas.iter().map(|node| round_trip(*node) + disk).collect();
                 writes.sort_unstable();
-                let mut asked = homes.clone();
-                asked.sort_by_key(|node| *node != 0);
-                let reads = asked[..needs].iter().map(|node| both(*node)).max().expect("some");
-                let inner = if share > 0.5 { reads } else { writes[needs - 1] };
-                let took = trip(client, 0) + inner + trip(0, client);
+                let mut contacted = replicas.clone();
+                contacted.sort_by_key(|node| *node != 0);
+                let reads = contacted[..block_for].iter().map(|node| round_trip(*node)).max().expect("some");
+                let inner = if share > 0.5 { reads } else { writes[block_for - 1] };
+                let expected_latency = link_delay(client, 0) + inner + link_delay(0, client);
                 let all = Summary::drain(&mut sim).completed;
                 assert!(all.len() > 15, "{all:?}");
                 let exact = |(_, outcome, time): &&(Function, Outcome, Nanos)| {
-                    matches!(outcome, Outcome::Ok(_)) && *time == took
+                    matches!(outcome, Outcome::Ok(_)) && *time == expected_latency
                 };
-                assert_eq!(all.iter().filter(exact).count(), all.len(), "{level} {log}: {took}, {all:?}");
+                assert_eq!(
+                    all.iter().filter(exact).count(),
+                    all.len(),
+                    "{level} {log}: {expected_latency}, {all:?}"
+                );
                 let gossip = REQUESTS.len()..REQUESTS.len() + Gossip::KINDS.len();
-                let counts = |label: u8| !gossip.contains(&usize::from(label));
+                let is_counted = |label: u8| !gossip.contains(&usize::from(label));
                 let arrived = sim
                     .core()
                     .trace
                     .iter()
-                    .filter(|record| record.kind == Kind::Arrive && counts(record.label));
+                    .filter(|record| record.kind == Kind::Arrive && is_counted(record.label));
                 let others = |nodes: &[u32]| nodes.iter().filter(|node| **node != 0).count();
-                let each = 2 + 2 * others(if share > 0.5 { &asked[..needs] } else { &homes });
-                assert_eq!(arrived.count(), all.len() * each, "{level} {share}");
+                let messages_per_request =
+                    2 + 2 * others(if share > 0.5 { &contacted[..block_for] } else { &replicas });
+                assert_eq!(arrived.count(), all.len() * messages_per_request, "{level} {share}");
             }
         }
     }
@@ -119,15 +126,16 @@ fn operations_take_as_long_as_the_answers_that_their_level_needs() {
 
 /// Fails every pair of nodes. Returns the mean share of the ring without a quorum, and the share of pairs
 /// that cost no range its quorum.
-fn two_die(tokens: i64, allocated: bool) -> (f64, f64) {
+fn fail_every_pair(tokens: i64, allocated: bool) -> (f64, f64) {
     let params = [("num_tokens", Value::Int(tokens)), ("allocate_tokens", Value::Bool(allocated))];
-    let sim = engine::monitored(cluster(&baseline().nodes(12).params(&params).workload(silent()).build()));
+    let sim =
+        engine::monitored(cluster(&baseline().nodes(12).params(&params).workload(scripted_only()).build()));
     let ring = &server(&sim, 0).ring;
     let (mut sum, mut harmless, mut pairs) = (0.0, 0, 0);
     for a in 0..12 {
         for b in 0..a {
             let up: Vec<bool> = (0..12).map(|node| node != a && node != b).collect();
-            let share = view::no_quorum(ring, 2, &up);
+            let share = view::share_without_quorum(ring, 2, &up);
             (sum, harmless, pairs) = (sum + share, harmless + u32::from(share < 1e-12), pairs + 1);
         }
     }
@@ -135,11 +143,11 @@ fn two_die(tokens: i64, allocated: bool) -> (f64, f64) {
 }
 
 #[test]
-fn two_deaths_hurt_as_many_rows_with_one_token_as_with_256_but_not_as_often() {
+fn two_failures_cost_the_same_mean_share_with_1_or_256_tokens_but_not_as_often() {
     for (tokens, allocated, least, most) in
         [(1, true, 0.63, 0.65), (16, true, 0.0, 0.1), (256, false, 0.0, 0.0)]
     {
-        let (mean, harmless) = two_die(tokens, allocated);
+        let (mean, harmless) = fail_every_pair(tokens, allocated);
         println!(
             "{tokens} tokens: {:.4} of the ring without a quorum, {harmless:.4} of the pairs harmless",
             mean
@@ -151,23 +159,23 @@ fn two_deaths_hurt_as_many_rows_with_one_token_as_with_256_but_not_as_often() {
 }
 
 #[test]
-fn copies_are_in_different_racks_and_nodes_own_alike() {
+fn replicas_are_in_different_racks_and_ownership_is_balanced() {
     for strategy in ["network_topology", "simple"] {
         let params = [("strategy", Value::Choice(strategy))];
-        let mut setup = baseline().nodes(9).params(&params).workload(silent()).build();
+        let mut setup = baseline().nodes(9).params(&params).workload(scripted_only()).build();
         setup.zones = (0..9).map(|at| (format!("n{}", at + 1), 1 + (at / 3) as u16)).collect();
         let sim = engine::monitored(cluster(&setup));
         let ring = &server(&sim, 0).ring.now;
         let mut racks = 0;
         let mut owned = [0.0; 9];
-        for (span, owner) in ring.spans() {
-            let homes: Vec<u32> = ring.replicas(span.1).map(|node| node.0).collect();
-            assert_eq!((homes.len(), homes[0]), (3, owner));
-            let mut all: Vec<u32> = homes.iter().map(|node| node / 3).collect();
+        for (range, owner) in ring.spans() {
+            let replicas: Vec<u32> = ring.replicas(range.1).map(|node| node.0).collect();
+            assert_eq!((replicas.len(), replicas[0]), (3, owner));
+            let mut all: Vec<u32> = replicas.iter().map(|node| node / 3).collect();
             all.sort_unstable();
             all.dedup();
             racks += usize::from(all.len() == 3);
-            owned[owner as usize] += span.1.wrapping_sub(span.0) as f64 / (1u128 << 64) as f64;
+            owned[owner as usize] += range.1.wrapping_sub(range.0) as f64 / (1u128 << 64) as f64;
         }
         println!("{strategy}: {racks} of {} ranges in three racks, owned {owned:.3?}", ring.len());
         assert_eq!(racks == ring.len(), strategy == "network_topology");
@@ -176,96 +184,101 @@ fn copies_are_in_different_racks_and_nodes_own_alike() {
 }
 
 #[test]
-fn a_quorum_of_each_datacentre_answers_alone() {
+fn local_quorum_works_while_datacenters_are_partitioned() {
     let mut params = levels("local_quorum", "local_quorum");
     params.push(("zones", Value::Choice("datacenters")));
-    let mut setup = baseline().nodes(6).params(&params).workload(silent()).build();
+    let mut setup = baseline().nodes(6).params(&params).workload(scripted_only()).build();
     setup.zones = (0..6).map(|at| (format!("n{}", at + 1), 1 + (at % 2) as u16)).collect();
     let mut sim = engine::monitored(cluster(&setup));
     let groups =
         [[0, 2, 4, 8], [1, 3, 5, 9]].map(|group| group.map(|node| Selector::Node(NodeId(node))).to_vec());
-    let apart = FaultKind::Partition(groups.to_vec());
-    sim.schedule_fault(Fault { from: Vec::new(), ..faults::on_nodes(4 * SECOND, 4 * SECOND, apart, &[]) });
+    let partition = FaultKind::Partition(groups.to_vec());
+    sim.schedule_fault(Fault {
+        from: Vec::new(),
+        ..faults::on_nodes(4 * SECOND, 4 * SECOND, partition, &[])
+    });
     for (at, function, value) in [(1, Function::Write, 7), (5, Function::Write, 8), (6, Function::Read, 0)] {
-        sim.schedule_action(at * SECOND, asks(function, value, 0, 6));
+        sim.schedule_action(at * SECOND, scripted_operation(function, value, 0, 6));
     }
     sim.run(3 * SECOND, u64::MAX);
-    assert_eq!((0..6).filter_map(|node| held(&sim, node)).collect::<Vec<_>>(), [7; 6]);
+    assert_eq!((0..6).filter_map(|node| value_on(&sim, node)).collect::<Vec<_>>(), [7; 6]);
     sim.run(7 * SECOND, u64::MAX);
-    assert_eq!((held(&sim, 4), held(&sim, 5)), (Some(8), Some(7)));
+    assert_eq!((value_on(&sim, 4), value_on(&sim, 5)), (Some(8), Some(7)));
     let done = Summary::drain(&mut sim).completed;
     assert!(done.iter().all(|(_, outcome, _)| matches!(outcome, Outcome::Ok(_))), "{done:?}");
 }
 
 /// Writes k0 while its last replica is partitioned away, from 2 s to 6 s. Returns the cluster and the three
 /// replicas.
-fn missed(params: &[(&str, Value)]) -> (Cluster<Hosted<Server>>, [u32; 3]) {
-    let mut sim = engine::monitored(cluster(&baseline().nodes(5).params(params).workload(silent()).build()));
-    let homes: [u32; 3] = homes(&sim).try_into().expect("three");
+fn cluster_with_stale_replica(params: &[(&str, Value)]) -> (Cluster<Hosted<Server>>, [u32; 3]) {
+    let mut sim =
+        engine::monitored(cluster(&baseline().nodes(5).params(params).workload(scripted_only()).build()));
+    let replicas: [u32; 3] = replicas_of_k0(&sim).try_into().expect("three");
     sim.schedule_fault(faults::on_nodes(
         2 * SECOND,
         4 * SECOND,
-        FaultKind::Partition(vec![vec![Selector::Node(NodeId(homes[2]))]]),
+        FaultKind::Partition(vec![vec![Selector::Node(NodeId(replicas[2]))]]),
         &[],
     ));
-    sim.schedule_action(SECOND, asks(Function::Write, 7, homes[0], 5));
-    sim.schedule_action(3 * SECOND, asks(Function::Write, 8, homes[0], 5));
+    sim.schedule_action(SECOND, scripted_operation(Function::Write, 7, replicas[0], 5));
+    sim.schedule_action(3 * SECOND, scripted_operation(Function::Write, 8, replicas[0], 5));
     sim.run(7 * SECOND, u64::MAX);
-    assert_eq!(homes.map(|node| held(&sim, node)), [Some(8), Some(8), Some(7)]);
-    (sim, homes)
+    assert_eq!(replicas.map(|node| value_on(&sim, node)), [Some(8), Some(8), Some(7)]);
+    (sim, replicas)
 }
 
 #[test]
-fn a_hint_alone_mends_what_was_missed() {
-    for (hints, ends) in [(true, 8), (false, 7)] {
+fn hinted_handoff_alone_updates_a_stale_replica() {
+    for (hints, expected) in [(true, 8), (false, 7)] {
         let mut params = levels("one", "quorum");
         params.push(("hinted_handoff", Value::Bool(hints)));
-        let (mut sim, homes) = missed(&params);
+        let (mut sim, replicas) = cluster_with_stale_replica(&params);
         sim.run(30 * SECOND, u64::MAX);
-        assert_eq!(held(&sim, homes[2]), Some(ends));
+        assert_eq!(value_on(&sim, replicas[2]), Some(expected));
         let notes = Summary::drain(&mut sim).notes;
         assert_eq!(notes.contains(&"cassandra-replays"), hints, "{notes:?}");
-        assert_eq!(server(&sim, homes[0]).store.waiting(), 0);
+        assert_eq!(server(&sim, replicas[0]).store.hint_count(), 0);
     }
 }
 
 #[test]
-fn a_read_alone_mends_what_was_missed_before_it_answers() {
-    for (repair, ends) in [("blocking", 8), ("none", 7)] {
+fn read_repair_alone_updates_a_stale_replica_before_the_response() {
+    for (repair, expected) in [("blocking", 8), ("none", 7)] {
         let mut params = levels("quorum", "quorum");
         params.extend([("hinted_handoff", Value::Bool(false)), ("read_repair", Value::Choice(repair))]);
-        let (mut sim, homes) = missed(&params);
+        let (mut sim, replicas) = cluster_with_stale_replica(&params);
         // Use the stale replica as the coordinator, so that it reads its own copy.
-        sim.schedule_action(8 * SECOND, asks(Function::Read, 0, homes[2], 5));
+        sim.schedule_action(8 * SECOND, scripted_operation(Function::Read, 0, replicas[2], 5));
         sim.run(9 * SECOND, u64::MAX);
-        assert_eq!(held(&sim, homes[2]), Some(ends));
-        let (_, outcome, took) = *Summary::drain(&mut sim).completed.last().expect("read");
+        assert_eq!(value_on(&sim, replicas[2]), Some(expected));
+        let (_, outcome, latency) = *Summary::drain(&mut sim).completed.last().expect("read");
         // Three round trips: client, digest and data. The repair is local.
-        assert_eq!((outcome, took), (Outcome::Ok(Some(8)), 30 * MILLISECOND), "{repair}");
+        assert_eq!((outcome, latency), (Outcome::Ok(Some(8)), 30 * MILLISECOND), "{repair}");
     }
 }
 
 #[test]
-fn what_cannot_succeed_is_refused_and_what_may_have_is_unknown() {
+fn a_write_times_out_until_dead_replicas_are_detected_and_is_then_refused() {
     let mut sim = engine::monitored(cluster(
-        &baseline().nodes(5).params(&levels("quorum", "quorum")).workload(silent()).build(),
+        &baseline().nodes(5).params(&levels("quorum", "quorum")).workload(scripted_only()).build(),
     ));
-    let homes = homes(&sim);
+    let replicas = replicas_of_k0(&sim);
     let crash = FaultKind::Crash { host: true };
-    sim.schedule_fault(faults::on_nodes(2 * SECOND, None, crash, &homes[1..]));
-    sim.schedule_action(3 * SECOND, asks(Function::Write, 8, homes[0], 5));
-    sim.schedule_action(60 * SECOND, asks(Function::Write, 9, homes[0], 5));
+    sim.schedule_fault(faults::on_nodes(2 * SECOND, None, crash, &replicas[1..]));
+    sim.schedule_action(3 * SECOND, scripted_operation(Function::Write, 8, replicas[0], 5));
+    sim.schedule_action(60 * SECOND, scripted_operation(Function::Write, 9, replicas[0], 5));
     sim.run(70 * SECOND, u64::MAX);
     let done = Summary::drain(&mut sim).completed;
-    let outcomes: Vec<(Outcome, Nanos)> = done.iter().map(|(_, outcome, took)| (*outcome, *took)).collect();
+    let outcomes: Vec<(Outcome, Nanos)> =
+        done.iter().map(|(_, outcome, latency)| (*outcome, *latency)).collect();
     let (unknown, refused) = (Outcome::Unknown(Cause::Timeout), Outcome::Fail(Cause::Unavailable));
     assert_eq!(outcomes, [(unknown, 2_010 * MILLISECOND), (refused, 10 * MILLISECOND)]);
     // Nothing is rolled back.
-    assert_eq!(held(&sim, homes[0]), Some(8));
+    assert_eq!(value_on(&sim, replicas[0]), Some(8));
 }
 
 /// Asserts that every replica has the newest cell of each row, and returns the number of rows.
-fn complete(sim: &Cluster<Hosted<Server>>, nodes: u32) -> usize {
+fn assert_replicas_converged(sim: &Cluster<Hosted<Server>>, nodes: u32) -> usize {
     let all = || (0..nodes).map(|node| server(sim, node));
     let ring = &all().find(|node| node.own.status == Status::Normal).expect("a member").ring.now;
     let mut keys: Vec<u64> = all().flat_map(|node| node.store.cells.keys().copied()).collect();
@@ -273,7 +286,7 @@ fn complete(sim: &Cluster<Hosted<Server>>, nodes: u32) -> usize {
     keys.dedup();
     for key in &keys {
         let newest = all().filter_map(|node| node.store.cells.get(key)).max();
-        for home in ring.replicas(place(*key)) {
+        for home in ring.replicas(ring_position(*key)) {
             assert_eq!(server(sim, home.0).store.cells.get(key), newest, "k{key} at {home:?}");
         }
     }
@@ -281,10 +294,10 @@ fn complete(sim: &Cluster<Hosted<Server>>, nodes: u32) -> usize {
 }
 
 #[test]
-fn nodes_join_are_replaced_and_leave_while_clients_go_on() {
-    for what in ["join", "replace", "leave"] {
+fn nodes_join_are_replaced_and_leave_under_load() {
+    for change in ["join", "replace", "leave"] {
         let mut params = levels("quorum", "quorum");
-        params.extend([("scale", Value::Int(20)), ("replace", Value::Bool(what == "replace"))]);
+        params.extend([("scale", Value::Int(20)), ("replace", Value::Bool(change == "replace"))]);
         let workload = Workload {
             clients: 4,
             rate: 200.0,
@@ -297,43 +310,49 @@ fn nodes_join_are_replaced_and_leave_while_clients_go_on() {
         let mut sim =
             engine::monitored(cluster(&baseline().nodes(6).params(&params).workload(workload).build()));
         let act = |id: &str, node| Action { id: id.to_owned(), node, args: Vec::new() };
-        match what {
+        match change {
             "leave" => sim.schedule_action(5 * SECOND, act("decommission", Some(NodeId(2)))),
             _ => sim.schedule_action(8 * SECOND, act("add_node", None)),
         };
-        if what == "replace" {
+        if change == "replace" {
             sim.schedule_fault(faults::on_nodes(5 * SECOND, None, FaultKind::Crash { host: true }, &[3]));
         }
         sim.run(40 * SECOND, u64::MAX);
-        let seen = Summary::drain(&mut sim);
+        let summary = Summary::drain(&mut sim);
         let failed =
-            seen.completed.iter().filter(|(_, outcome, _)| !matches!(outcome, Outcome::Ok(_))).count();
-        let (new, gone) = (server(&sim, 6), server(&sim, 2));
+            summary.completed.iter().filter(|(_, outcome, _)| !matches!(outcome, Outcome::Ok(_))).count();
+        let (new, leaver) = (server(&sim, 6), server(&sim, 2));
         println!(
-            "{what}: {} done, {failed} failed, {} rows came to n7",
-            seen.completed.len(),
+            "{change}: {} done, {failed} failed, {} rows came to n7",
+            summary.completed.len(),
             new.moves.received
         );
-        assert!(seen.violations.is_empty(), "{what}: {:?}", seen.violations);
-        assert_eq!(new.own.status == Status::Normal, what != "leave");
-        assert_eq!(gone.own.status == Status::Left, what == "leave");
-        assert_eq!(new.own.tokens, if what == "replace" { 3 } else { 6 });
+        assert!(summary.violations.is_empty(), "{change}: {:?}", summary.violations);
+        assert_eq!(new.own.status == Status::Normal, change != "leave");
+        assert_eq!(leaver.own.status == Status::Left, change == "leave");
+        assert_eq!(new.own.tokens, if change == "replace" { 3 } else { 6 });
         // Requests to the dead node wait until the client times out.
         assert!(
-            seen.completed.len() > 3_500 && failed <= if what == "replace" { 200 } else { 0 },
-            "{what}: {failed}"
+            summary.completed.len() > 3_500 && failed <= if change == "replace" { 200 } else { 0 },
+            "{change}: {failed}"
         );
-        if what != "replace" {
-            assert_eq!(complete(&sim, 7), 300);
+        if change != "replace" {
+            assert_eq!(assert_replicas_converged(&sim, 7), 300);
         }
         let share = new.ring.now.spans().filter(|(_, owner)| *owner == 6).count();
-        assert_eq!(share, if what == "leave" { 0 } else { 16 });
+        assert_eq!(share, if change == "leave" { 0 } else { 16 });
     }
 }
 
-/// Runs under random faults. Returns the violated invariants, and the numbers of lost writes, successful
-/// operations and diverged replicas.
-fn storm(seed: u64, params: &[(&str, Value)], kinds: &[&str]) -> (Vec<&'static str>, usize, usize, usize) {
+/// The result of a run under random faults.
+struct RunSummary {
+    violations: Vec<&'static str>,
+    lost_writes: usize,
+    successes: usize,
+    diverged_replicas: usize,
+}
+
+fn run_with_random_faults(seed: u64, params: &[(&str, Value)], kinds: &[&str]) -> RunSummary {
     // Concurrent transactions on one row contend, so use a lighter load.
     let lwt = params.iter().any(|(id, _)| *id == "lwt");
     let (rate, keys) = if lwt { (40.0, 16) } else { (120.0, 2) };
@@ -353,19 +372,20 @@ fn storm(seed: u64, params: &[(&str, Value)], kinds: &[&str]) -> (Vec<&'static s
         sim.schedule_fault(fault);
     }
     sim.run(25 * SECOND, u64::MAX);
-    let (mut observed, mut open, mut written, mut breaches, mut answers) =
+    let (mut observed, mut open, mut written, mut violations, mut answers) =
         (Vec::new(), Vec::new(), Vec::new(), Vec::new(), 0);
     sim.drain(&mut observed);
     for Observation { node, what, .. } in observed {
         match what {
-            ObservationKind::Breach(breach) => breaches.push(breach.invariant),
+            ObservationKind::Breach(violation) => violations.push(violation.invariant),
             ObservationKind::Invoke(operation, _) => open.push((node, operation)),
             ObservationKind::Complete(number, Outcome::Ok(_), _) => {
                 answers += 1;
-                let of =
+                let invocation =
                     open.iter().find(|(client, operation)| (*client, operation.number) == (node, number));
                 written.extend(
-                    of.filter(|(_, operation)| operation.function == Function::Write)
+                    invocation
+                        .filter(|(_, operation)| operation.function == Function::Write)
                         .map(|(_, operation)| (operation.key, operation.value)),
                 );
             }
@@ -374,11 +394,12 @@ fn storm(seed: u64, params: &[(&str, Value)], kinds: &[&str]) -> (Vec<&'static s
     }
     let data = sim.data();
     let versions = data.versions.unwrap_or_default();
-    let there = |(key, value): &&(u64, u64)| {
-        versions.iter().any(|(known, values)| known == key && values.contains(value))
+    let is_stored = |(key, value): &&(u64, u64)| {
+        versions.iter().any(|(other, values)| other == key && values.contains(value))
     };
-    let differ = data.replicas.iter().filter(|replica| **replica != data.replicas[0]).count();
-    (breaches, written.iter().filter(|write| !there(write)).count(), answers, differ)
+    let diverged = data.replicas.iter().filter(|replica| **replica != data.replicas[0]).count();
+    let lost_writes = written.iter().filter(|write| !is_stored(write)).count();
+    RunSummary { violations, lost_writes, successes: answers, diverged_replicas: diverged }
 }
 
 #[test]
@@ -386,14 +407,15 @@ fn quorums_keep_what_they_promise_and_weaker_settings_do_not() {
     let seeds = seeds(40, 150);
     let runs = seeds.count;
     let quorum = levels("quorum", "quorum");
-    let (mut answers, mut differ) = (0, 0);
+    let (mut answers, mut diverged) = (0, 0);
     for seed in seeds {
-        let (breaches, gone, answered, differs) = storm(seed, &quorum, chaos::KINDS);
-        assert!(breaches.is_empty() && gone == 0, "seed {seed}: {breaches:?}, {gone} gone");
-        answers += answered;
-        differ += usize::from(differs > 0);
+        let RunSummary { violations, lost_writes, successes, diverged_replicas } =
+            run_with_random_faults(seed, &quorum, chaos::KINDS);
+        assert!(violations.is_empty() && lost_writes == 0, "seed {seed}: {violations:?}, {lost_writes} gone");
+        answers += successes;
+        diverged += usize::from(diverged_replicas > 0);
     }
-    println!("QUORUM: {runs} schedules, {answers} answers, copies differ after {differ} of them");
+    println!("QUORUM: {runs} schedules, {answers} answers, copies differ after {diverged} of them");
     assert!(answers > seeds.scale(150 * 200), "{answers}");
     let with = |read, write, more: &[(&'static str, Value)]| [levels(read, write), more.to_vec()].concat();
     let weaker: [(&str, Vec<(&str, Value)>, &[&str], &str); 3] = [
@@ -406,14 +428,17 @@ fn quorums_keep_what_they_promise_and_weaker_settings_do_not() {
             "reads_go_on",
         ),
     ];
-    for (name, params, kinds, breaks) in weaker {
-        let first = (0..200).find(|seed| storm(*seed, &params, kinds).0.contains(&breaks));
+    for (name, params, kinds, invariant) in weaker {
+        let first = (0..200)
+            .find(|seed| run_with_random_faults(*seed, &params, kinds).violations.contains(&invariant));
         println!("{name}: broken by seed {first:?}");
         assert!(first.is_some(), "{name}");
     }
     let periodic =
         with("quorum", "one", &[("commitlog_sync", Value::Choice("periodic")), ("scale", Value::Int(1))]);
-    let first = (0..200).find(|seed| storm(*seed, &periodic, &["unsynced_lost", "partition"]).1 > 0);
+    let first = (0..200).find(|seed| {
+        run_with_random_faults(*seed, &periodic, &["unsynced_lost", "partition"]).lost_writes > 0
+    });
     println!("ONE and a periodic commit log: a write is gone with seed {first:?}");
     assert!(first.is_some());
 }
@@ -428,7 +453,7 @@ fn reads_go_back_only_if_they_answer_before_their_repair() {
         let mut setup = baseline()
             .nodes(9)
             .params(&params)
-            .workload(Workload { clients: 40, think, timeout: 3 * SECOND, ..calm(0.9) })
+            .workload(Workload { clients: 40, think, timeout: 3 * SECOND, ..one_request_per_second(0.9) })
             .build();
         let latency = Distribution::LogNormal { median: 5 * MILLISECOND, sigma: 1.5 };
         (setup.seed, setup.network) = (seed, Network::uniform(Profile::new(latency, Transport::Stream)));
@@ -436,7 +461,7 @@ fn reads_go_back_only_if_they_answer_before_their_repair() {
         sim.run(10 * SECOND, u64::MAX);
         let observed = engine::observations(&mut sim);
         observed.iter().any(
-            |seen| matches!(&seen.what, ObservationKind::Breach(breach) if breach.invariant == "reads_go_on"),
+            |event| matches!(&event.what, ObservationKind::Breach(violation) if violation.invariant == "reads_go_on"),
         )
     };
     let seed = (0..200).find(|seed| goes_back("early_read", *seed)).expect("a seed that shows the mistake");
@@ -447,57 +472,60 @@ fn reads_go_back_only_if_they_answer_before_their_repair() {
 fn a_transaction_takes_four_round_trips_and_a_serial_read_three() {
     for share in [0.0, 1.0] {
         let params = [levels("one", "quorum"), vec![("lwt", Value::Bool(true))]].concat();
-        let mut sim =
-            engine::monitored(cluster(&baseline().nodes(5).params(&params).workload(calm(share)).build()));
+        let mut sim = engine::monitored(cluster(
+            &baseline().nodes(5).params(&params).workload(one_request_per_second(share)).build(),
+        ));
         sim.run(19 * SECOND + SECOND / 2, u64::MAX);
-        let homes = homes(&sim);
+        let replicas = replicas_of_k0(&sim);
         let all = Summary::drain(&mut sim).completed;
         let trips = if share > 0.5 { 3 } else { 4 };
-        let took = (1 + trips) * 10 * MILLISECOND;
+        let latency = (1 + trips) * 10 * MILLISECOND;
         let exact = |(_, outcome, time): &(Function, Outcome, Nanos)| {
-            matches!(outcome, Outcome::Ok(_)) && *time == took
+            matches!(outcome, Outcome::Ok(_)) && *time == latency
         };
-        assert!(all.len() > 15 && all.iter().all(exact), "{took}: {all:?}");
+        assert!(all.len() > 15 && all.iter().all(exact), "{latency}: {all:?}");
         // Everything but the read goes to all replicas.
         let others = |nodes: &[u32]| nodes.iter().filter(|node| **node != 0).count();
-        let mut asked = homes.clone();
-        asked.sort_by_key(|node| *node != 0);
-        let each = 2 + 2 * (others(&homes) * (trips as usize - 1) + others(&asked[..2]));
+        let mut contacted = replicas.clone();
+        contacted.sort_by_key(|node| *node != 0);
+        let messages_per_request =
+            2 + 2 * (others(&replicas) * (trips as usize - 1) + others(&contacted[..2]));
         let gossip = REQUESTS.len()..REQUESTS.len() + Gossip::KINDS.len();
-        let counts = |label: u8| !gossip.contains(&usize::from(label));
+        let is_counted = |label: u8| !gossip.contains(&usize::from(label));
         let arrived =
-            sim.core().trace.iter().filter(|record| record.kind == Kind::Arrive && counts(record.label));
-        assert_eq!(arrived.count(), all.len() * each, "{share}");
+            sim.core().trace.iter().filter(|record| record.kind == Kind::Arrive && is_counted(record.label));
+        assert_eq!(arrived.count(), all.len() * messages_per_request, "{share}");
     }
 }
 
 #[test]
-fn a_comparison_holds_once() {
+fn only_one_compare_and_set_succeeds() {
     let mut sim = engine::monitored(cluster(
-        &baseline().nodes(5).params(&levels("quorum", "quorum")).workload(silent()).build(),
+        &baseline().nodes(5).params(&levels("quorum", "quorum")).workload(scripted_only()).build(),
     ));
-    for (at, value, whom) in [(1_000, 7, 0), (1_000, 8, 1), (3_000, 9, 2)] {
-        sim.schedule_action(at * MILLISECOND, asks(Function::Cas, value, whom, 5));
+    for (at, value, coordinator) in [(1_000, 7, 0), (1_000, 8, 1), (3_000, 9, 2)] {
+        sim.schedule_action(at * MILLISECOND, scripted_operation(Function::Cas, value, coordinator, 5));
     }
-    sim.schedule_action(4 * SECOND, asks(Function::Read, 0, 3, 5));
+    sim.schedule_action(4 * SECOND, scripted_operation(Function::Read, 0, 3, 5));
     sim.run(5 * SECOND, u64::MAX);
     let outcomes: Vec<Outcome> =
         Summary::drain(&mut sim).completed.iter().map(|(_, outcome, _)| *outcome).collect();
-    let held = outcomes[..3].iter().filter(|outcome| **outcome == Outcome::Ok(Some(1))).count();
-    assert_eq!((outcomes.len(), held, outcomes[2]), (4, 1, Outcome::Ok(Some(0))), "{outcomes:?}");
+    let applied = outcomes[..3].iter().filter(|outcome| **outcome == Outcome::Ok(Some(1))).count();
+    assert_eq!((outcomes.len(), applied, outcomes[2]), (4, 1, Outcome::Ok(Some(0))), "{outcomes:?}");
     assert!(matches!(outcomes[3], Outcome::Ok(Some(7 | 8))), "{outcomes:?}");
 }
 
 #[test]
-fn transactions_keep_their_order_whatever_fails_and_whatever_clocks_say() {
+fn transactions_keep_their_order_under_random_faults_and_clock_skew() {
     let seeds = seeds(30, 100);
     let runs = seeds.count;
     let params = [levels("one", "quorum"), vec![("lwt", Value::Bool(true))]].concat();
     let mut answers = 0;
     for seed in seeds {
-        let (breaches, gone, answered, _) = storm(seed, &params, chaos::KINDS);
-        assert!(breaches.is_empty() && gone == 0, "seed {seed}: {breaches:?}, {gone} gone");
-        answers += answered;
+        let RunSummary { violations, lost_writes, successes, .. } =
+            run_with_random_faults(seed, &params, chaos::KINDS);
+        assert!(violations.is_empty() && lost_writes == 0, "seed {seed}: {violations:?}, {lost_writes} gone");
+        answers += successes;
     }
     println!("transactions: {runs} schedules, {answers} answers");
     assert!(answers > seeds.scale(100 * 60), "{answers}");
@@ -505,14 +533,15 @@ fn transactions_keep_their_order_whatever_fails_and_whatever_clocks_say() {
 
 #[test]
 fn a_plain_write_after_a_transaction_with_a_fast_clock_is_lost() {
-    for (lwt, ends) in [(false, 7), (true, 8)] {
+    for (lwt, expected) in [(false, 7), (true, 8)] {
         let params = [levels("quorum", "quorum"), vec![("lwt", Value::Bool(lwt))]].concat();
-        let mut sim =
-            engine::monitored(cluster(&baseline().nodes(5).params(&params).workload(silent()).build()));
+        let mut sim = engine::monitored(cluster(
+            &baseline().nodes(5).params(&params).workload(scripted_only()).build(),
+        ));
         sim.schedule_fault(faults::on_nodes(0, None, FaultKind::ClockOffset(3_000_000_000), &[0]));
-        sim.schedule_action(SECOND, asks(Function::Cas, 7, 0, 5));
-        sim.schedule_action(2 * SECOND, asks(Function::Write, 8, 1, 5));
-        sim.schedule_action(3 * SECOND, asks(Function::Read, 0, 2, 5));
+        sim.schedule_action(SECOND, scripted_operation(Function::Cas, 7, 0, 5));
+        sim.schedule_action(2 * SECOND, scripted_operation(Function::Write, 8, 1, 5));
+        sim.schedule_action(3 * SECOND, scripted_operation(Function::Read, 0, 2, 5));
         sim.run(4 * SECOND, u64::MAX);
         let done = Summary::drain(&mut sim).completed;
         assert_eq!(
@@ -520,21 +549,21 @@ fn a_plain_write_after_a_transaction_with_a_fast_clock_is_lost() {
             3,
             "{done:?}"
         );
-        assert_eq!(done[2].1, Outcome::Ok(Some(ends)));
+        assert_eq!(done[2].1, Outcome::Ok(Some(expected)));
     }
 }
 
 #[test]
-fn a_repair_alone_mends_what_was_missed() {
+fn anti_entropy_repair_alone_updates_a_stale_replica() {
     let params = [levels("one", "quorum"), vec![("hinted_handoff", Value::Bool(false))]].concat();
-    let (mut sim, homes) = missed(&params);
+    let (mut sim, replicas) = cluster_with_stale_replica(&params);
     sim.schedule_action(
         20 * SECOND,
-        Action { id: "repair".to_owned(), node: Some(NodeId(homes[1])), args: Vec::new() },
+        Action { id: "repair".to_owned(), node: Some(NodeId(replicas[1])), args: Vec::new() },
     );
     sim.run(22 * SECOND, u64::MAX);
-    assert_eq!(held(&sim, homes[2]), Some(8));
-    let job = &server(&sim, homes[1]).job;
+    assert_eq!(value_on(&sim, replicas[2]), Some(8));
+    let job = &server(&sim, replicas[1]).job;
     println!("{} parts differed; {:?}", job.differed, job.branch);
     // The stale replica differs from both of the others.
     assert_eq!(job.differed, 2);
@@ -544,34 +573,36 @@ fn a_repair_alone_mends_what_was_missed() {
 }
 
 #[test]
-fn deleted_rows_rise_unless_they_are_repaired_while_there_are_tombstones() {
-    for (back, repaired, ends) in [(12, false, Some(7)), (5, true, None)] {
+fn deleted_rows_reappear_unless_repaired_before_tombstones_expire() {
+    for (back, repaired, expected) in [(12, false, Some(7)), (5, true, None)] {
         let params = [
             ("hinted_handoff", Value::Bool(false)),
             ("gc_grace", Value::Duration(5 * SECOND)),
             ("scale", Value::Int(20)),
         ];
         let params = [levels("quorum", "quorum"), params.to_vec()].concat();
-        let mut sim =
-            engine::monitored(cluster(&baseline().nodes(5).params(&params).workload(silent()).build()));
-        let homes = homes(&sim);
-        let away = FaultKind::Partition(vec![vec![Selector::Node(NodeId(homes[2]))]]);
-        sim.schedule_fault(faults::on_nodes(2 * SECOND, (back - 2) * SECOND, away, &[]));
-        sim.schedule_action(SECOND, asks(Function::Write, 7, homes[0], 5));
-        sim.schedule_action(3 * SECOND, asks(Function::Delete, 0, homes[0], 5));
+        let mut sim = engine::monitored(cluster(
+            &baseline().nodes(5).params(&params).workload(scripted_only()).build(),
+        ));
+        let replicas = replicas_of_k0(&sim);
+        let partition = FaultKind::Partition(vec![vec![Selector::Node(NodeId(replicas[2]))]]);
+        sim.schedule_fault(faults::on_nodes(2 * SECOND, (back - 2) * SECOND, partition, &[]));
+        sim.schedule_action(SECOND, scripted_operation(Function::Write, 7, replicas[0], 5));
+        sim.schedule_action(3 * SECOND, scripted_operation(Function::Delete, 0, replicas[0], 5));
         if repaired {
-            let repair = Action { id: "repair".to_owned(), node: Some(NodeId(homes[0])), args: Vec::new() };
+            let repair =
+                Action { id: "repair".to_owned(), node: Some(NodeId(replicas[0])), args: Vec::new() };
             sim.schedule_action(7 * SECOND, repair);
         }
-        sim.schedule_action(16 * SECOND, asks(Function::Read, 0, homes[2], 5));
+        sim.schedule_action(16 * SECOND, scripted_operation(Function::Read, 0, replicas[2], 5));
         sim.run(18 * SECOND, u64::MAX);
-        let seen = Summary::drain(&mut sim);
+        let summary = Summary::drain(&mut sim);
         assert_eq!(
-            seen.completed.last().map(|(_, outcome, _)| *outcome),
-            Some(Outcome::Ok(ends)),
-            "{seen:?}"
+            summary.completed.last().map(|(_, outcome, _)| *outcome),
+            Some(Outcome::Ok(expected)),
+            "{summary:?}"
         );
-        assert!(seen.notes.contains(&"cassandra-purges") && seen.violations.is_empty());
-        assert_eq!(held(&sim, homes[0]), ends, "the read has spread it");
+        assert!(summary.notes.contains(&"cassandra-purges") && summary.violations.is_empty());
+        assert_eq!(value_on(&sim, replicas[0]), expected, "the read has spread it");
     }
 }

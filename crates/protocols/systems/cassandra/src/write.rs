@@ -11,8 +11,9 @@ use super::gossip::Status;
 use super::lwt;
 use super::message::{Cassandra, Row};
 use super::params::Level;
-use super::ring::place;
-use super::server::{Done, Open, Server, Timer, Work};
+use super::ring::ring_position;
+use super::scene::HeldUp;
+use super::server::{CompletedOperation, PendingRequest, RequestState, Server, Timer};
 use netsplit_parts::client::{Answer, Request};
 use netsplit_parts::names;
 
@@ -21,7 +22,7 @@ pub(super) const TIMEOUT: Nanos = 2 * SECOND;
 
 /// The next step once a write has enough acknowledgments.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Then {
+pub enum AfterWrite {
     /// Return this result to the client.
     Answer(Option<u64>),
     /// Restart the transaction, because this commit completed an earlier, unfinished proposal.
@@ -30,7 +31,7 @@ pub enum Then {
 
 /// A write in progress, which is tracked until all replicas respond or it times out.
 #[derive(Clone, Debug)]
-pub struct Writing {
+pub struct PendingWrite {
     /// The cell being written.
     pub cell: Cell,
     /// The number of acknowledgments required.
@@ -40,102 +41,113 @@ pub struct Writing {
     /// Replicas that have not answered.
     pub silent: Vec<NodeId>,
     /// Whether only acknowledgments from the coordinator's datacenter count.
-    local: bool,
-    then: Then,
+    is_local: bool,
+    after_write: AfterWrite,
     /// Whether the client has been answered.
     pub answered: bool,
 }
 
-impl Writing {
-    pub(super) fn new(cell: Cell, needs: usize, silent: Vec<NodeId>, local: bool, then: Then) -> Self {
-        Self { cell, needs, acks: 0, silent, local, then, answered: false }
+impl PendingWrite {
+    pub(super) fn new(
+        cell: Cell,
+        block_for: usize,
+        silent: Vec<NodeId>,
+        is_local: bool,
+        after_write: AfterWrite,
+    ) -> Self {
+        Self { cell, needs: block_for, acks: 0, silent, is_local, after_write, answered: false }
     }
 }
 
 impl Server {
     /// Returns a strictly increasing timestamp (µs), based on the clock's whole milliseconds as in
     /// `ClientState`.
-    pub(super) fn stamp(&mut self, ctx: &Ctx<'_, Self>) -> u64 {
-        self.stamped = (ctx.clock() / MILLISECOND * 1_000).max(self.stamped + 1);
-        self.stamped
+    pub(super) fn next_timestamp(&mut self, ctx: &Ctx<'_, Self>) -> u64 {
+        self.last_timestamp = (ctx.clock() / MILLISECOND * 1_000).max(self.last_timestamp + 1);
+        self.last_timestamp
     }
 
     /// Starts a write or a delete for a client.
-    pub(super) fn write(&mut self, request: Request, cell: Cell, ctx: &mut Ctx<'_, Self>) {
+    pub(super) fn start_write(&mut self, request: Request, cell: Cell, ctx: &mut Ctx<'_, Self>) {
         let (key, level) = (request.operation.key, self.config.write);
-        let at = place(key);
-        let pending = self.ring.pending(at);
-        let all: Vec<NodeId> = self.ring.now.replicas(at).chain(pending.iter().copied()).collect();
-        let (home, local) = (self.plan.location(self.me).0, level == Level::LocalQuorum);
-        let counts = |node: &&NodeId| !local || self.plan.location(**node).0 == home;
+        let position = ring_position(key);
+        let pending = self.ring.pending(position);
+        let replicas: Vec<NodeId> = self.ring.now.replicas(position).chain(pending.iter().copied()).collect();
+        let (local_datacenter, is_local) = (self.plan.location(self.me).0, level == Level::LocalQuorum);
+        let counts_for_level = |node: &&NodeId| !is_local || self.plan.location(**node).0 == local_datacenter;
         // Each pending replica adds a required acknowledgment, so that quorums overlap whether or not the
         // move completes.
-        let more = if level == Level::Any { 0 } else { pending.iter().filter(counts).count() };
-        let needs = self.plan.needs(level) + more;
-        let (live, away): (Vec<NodeId>, Vec<NodeId>) = all.into_iter().partition(|node| self.is_up(*node));
-        let up = live.iter().filter(counts).count();
-        if level != Level::Any && up < needs {
-            return self.unavailable(&request, up, needs, ctx);
+        let pending_acks =
+            if level == Level::Any { 0 } else { pending.iter().filter(counts_for_level).count() };
+        let block_for = self.plan.block_for(level) + pending_acks;
+        let (live, down_nodes): (Vec<NodeId>, Vec<NodeId>) =
+            replicas.into_iter().partition(|node| self.is_up(*node));
+        let live_count = live.iter().filter(counts_for_level).count();
+        if level != Level::Any && live_count < block_for {
+            return self.reply_unavailable(&request, live_count, block_for, ctx);
         }
-        let writing = Writing::new(cell, needs, live.clone(), local, Then::Answer(None));
-        let id = self.begin(request, Work::Write(writing), ctx);
-        self.writes.push(ctx.elapsed().saturating_add(TIMEOUT), id, 0);
-        for node in away {
-            let kept = self.hint(node, key, cell, ctx);
-            if kept && level == Level::Any {
-                self.count(id, None, ctx);
+        let write = PendingWrite::new(cell, block_for, live.clone(), is_local, AfterWrite::Answer(None));
+        let id = self.open_request(request, RequestState::Write(write), ctx);
+        self.write_deadlines.push(ctx.elapsed().saturating_add(TIMEOUT), id, 0);
+        for node in down_nodes {
+            let is_hinted = self.store_hint(node, key, cell, ctx);
+            if is_hinted && level == Level::Any {
+                self.count_ack(id, None, ctx);
             }
         }
-        self.spread(id, key, cell, &live, ctx);
-        self.arm(ctx);
+        self.send_mutations(id, key, cell, &live, ctx);
+        self.arm_deadline_timers(ctx);
     }
 
     /// Sends a write to each local replica, and to one replica per remote datacenter, which forwards it. This
     /// node's own copy is written last.
-    fn spread(&mut self, id: u64, key: u64, cell: Cell, live: &[NodeId], ctx: &mut Ctx<'_, Self>) {
-        let (me, home) = (self.me, self.plan.location(self.me).0);
+    fn send_mutations(&mut self, id: u64, key: u64, cell: Cell, live: &[NodeId], ctx: &mut Ctx<'_, Self>) {
+        let (me, local_datacenter) = (self.me, self.plan.location(self.me).0);
         let mutation = |forward: Vec<NodeId>| {
             Cassandra::Row(id, Row::Mutation { key, cell, home: me, forward: forward.into() })
         };
-        let mut passed: Vec<u16> = Vec::new();
+        let mut contacted_datacenters: Vec<u16> = Vec::new();
         for node in live.iter().filter(|node| **node != me) {
-            let center = self.plan.location(*node).0;
-            if center == home {
-                self.say(*node, mutation(Vec::new()), ctx);
-            } else if !passed.contains(&center) {
-                passed.push(center);
+            let datacenter = self.plan.location(*node).0;
+            if datacenter == local_datacenter {
+                self.send(*node, mutation(Vec::new()), ctx);
+            } else if !contacted_datacenters.contains(&datacenter) {
+                contacted_datacenters.push(datacenter);
                 let others =
-                    live.iter().filter(|other| *other != node && self.plan.location(**other).0 == center);
+                    live.iter().filter(|other| *other != node && self.plan.location(**other).0 == datacenter);
                 let others = others.copied().collect();
-                self.say(*node, mutation(others), ctx);
+                self.send(*node, mutation(others), ctx);
             }
         }
         if live.contains(&me) {
-            self.say(me, mutation(Vec::new()), ctx);
+            self.send(me, mutation(Vec::new()), ctx);
         }
     }
 
     /// Counts a replica's acknowledgment, or a stored hint if `from` is `None`.
-    pub(super) fn count(&mut self, tag: u64, from: Option<NodeId>, ctx: &mut Ctx<'_, Self>) {
-        let id = Open::of(tag);
-        let home = self.plan.location(self.me).0;
-        let near = from.is_none_or(|node| self.plan.location(node).0 == home);
-        let Some(open) = self.open.get_mut(&id).filter(|open| open.tag(id) == tag) else { return };
-        let request = open.request;
-        let Work::Write(writing) = &mut open.work else { return };
+    pub(super) fn count_ack(&mut self, tag: u64, from: Option<NodeId>, ctx: &mut Ctx<'_, Self>) {
+        let id = PendingRequest::id_of_tag(tag);
+        let local_datacenter = self.plan.location(self.me).0;
+        let is_from_local_datacenter = from.is_none_or(|node| self.plan.location(node).0 == local_datacenter);
+        let Some(in_flight) = self.open.get_mut(&id).filter(|in_flight| in_flight.tag(id) == tag) else {
+            return;
+        };
+        let request = in_flight.request;
+        let RequestState::Write(write) = &mut in_flight.work else { return };
         if let Some(from) = from {
-            let Some(at) = writing.silent.iter().position(|node| *node == from) else { return };
-            writing.silent.remove(at);
+            let Some(index) = write.silent.iter().position(|node| *node == from) else { return };
+            write.silent.remove(index);
         }
-        writing.acks += usize::from(near || !writing.local);
-        let (cell, over) = (writing.cell, writing.silent.is_empty());
-        if writing.acks == writing.needs {
-            writing.answered = true;
-            let Then::Answer(answer) = writing.then else { return self.prepare(id, ctx) };
-            self.done = Some(Done { id, key: request.operation.key, cell: Some(cell), wrote: true });
+        write.acks += usize::from(is_from_local_datacenter || !write.is_local);
+        let (cell, is_complete) = (write.cell, write.silent.is_empty());
+        if write.acks == write.needs {
+            write.answered = true;
+            let AfterWrite::Answer(answer) = write.after_write else { return self.prepare(id, ctx) };
+            self.completed =
+                Some(CompletedOperation { id, key: request.operation.key, cell: Some(cell), is_write: true });
             self.reply(&request, Answer::Ok(answer), ctx);
         }
-        if over {
+        if is_complete {
             self.close(id);
         }
     }
@@ -143,88 +155,89 @@ impl Server {
     /// Handles a write timeout: stores hints for the silent replicas, and reports an unknown outcome if the
     /// level was not met.
     pub(super) fn write_timeout(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
-        let Some(open) = self.open.get(&id) else { return };
-        let request = open.request;
-        let Work::Write(writing) = open.work.clone() else {
+        let Some(in_flight) = self.open.get(&id) else { return };
+        let request = in_flight.request;
+        let RequestState::Write(write) = in_flight.work.clone() else {
             let key = request.operation.key;
             ctx.notable(|| Text::new("cassandra-lwt-timeout").with("key", names::format_key(key)));
             self.close(id);
-            return self.reply(&request, lwt::given_up(request.operation.function), ctx);
+            return self.reply(&request, lwt::timeout_answer(request.operation.function), ctx);
         };
         self.close(id);
         let key = request.operation.key;
-        let mut kept = 0;
-        for node in &writing.silent {
-            kept += u32::from(self.hint(*node, key, writing.cell, ctx));
+        let mut hints_stored = 0;
+        for node in &write.silent {
+            hints_stored += u32::from(self.store_hint(*node, key, write.cell, ctx));
         }
-        if writing.answered {
+        if write.answered {
             return;
         }
-        if self.config.write == Level::Any && kept > 0 {
+        if self.config.write == Level::Any && hints_stored > 0 {
             return self.reply(&request, Answer::Ok(None), ctx);
         }
-        let silent = writing.silent.first().copied().unwrap_or(self.me);
-        self.recent.0.held_up = Some((request.client, request.operation.number, silent));
+        let silent = write.silent.first().copied().unwrap_or(self.me);
+        self.recent.0.held_up =
+            Some(HeldUp { client: request.client, number: request.operation.number, replica: silent });
         ctx.notable(|| {
             let text = Text::new("cassandra-write-timeout").with("key", names::format_key(key));
             let text = text.with("silent", silent);
-            text.with("acks", writing.acks as u64).with("needs", writing.needs as u64)
+            text.with("acks", write.acks as u64).with("needs", write.needs as u64)
         });
         self.reply(&request, Answer::Unsure(Cause::Timeout), ctx);
     }
 
     /// Rejects a request up front because too few replicas are up.
-    pub(super) fn unavailable(
+    pub(super) fn reply_unavailable(
         &mut self,
         request: &Request,
-        up: usize,
-        needs: usize,
+        live_count: usize,
+        block_for: usize,
         ctx: &mut Ctx<'_, Self>,
     ) {
         let key = request.operation.key;
         self.recent.0.refused = Some((key, ctx.clock()));
         ctx.note(|| {
             let text = Text::new("cassandra-unavailable").with("key", names::format_key(key));
-            text.with("up", up as u64).with("needs", needs as u64)
+            text.with("up", live_count as u64).with("needs", block_for as u64)
         });
         self.reply(request, Answer::Refused(Cause::Unavailable), ctx);
     }
 
     /// Stores a hint for a replica that missed a write, unless hints are disabled, the node has left, or the
     /// hint window has passed.
-    pub(super) fn hint(&mut self, node: NodeId, key: u64, cell: Cell, ctx: &mut Ctx<'_, Self>) -> bool {
+    pub(super) fn store_hint(&mut self, node: NodeId, key: u64, cell: Cell, ctx: &mut Ctx<'_, Self>) -> bool {
         let now = ctx.clock();
         let Some(peer) = self.peers.get(&node.0) else { return false };
-        let away = if peer.alive { 0 } else { ctx.elapsed().saturating_sub(peer.since) };
+        let downtime = if peer.alive { 0 } else { ctx.elapsed().saturating_sub(peer.since) };
         let oldest = self.store.hints_for(node.0).next().map_or(now, |(_, hint)| hint.made);
-        let window = self.config.window();
-        let late = away > window || now.saturating_sub(oldest) > window;
-        if !self.config.hinted_handoff || peer.state.status == Status::Left || late {
+        let window = self.config.effective_hint_window();
+        let is_outside_window = downtime > window || now.saturating_sub(oldest) > window;
+        if !self.config.hinted_handoff || peer.state.status == Status::Left || is_outside_window {
             ctx.note(|| {
                 Text::new("cassandra-no-hint").with("node", node).with("key", names::format_key(key))
             });
             return false;
         }
-        self.hinted += 1;
-        let number = u64::from(ctx.incarnation()) << 32 | self.hinted;
-        self.change(Change::Hint(node.0, number, Hint { key, cell, made: now }), ctx);
+        self.last_hint_number += 1;
+        let number = u64::from(ctx.incarnation()) << 32 | self.last_hint_number;
+        self.apply_change(Change::Hint(node.0, number, Hint { key, cell, made: now }), ctx);
         ctx.note(|| Text::new("cassandra-hint").with("node", node).with("key", names::format_key(key)));
         true
     }
 
     /// Ensures that timers are set for the next write and read deadlines.
-    pub(super) fn arm(&mut self, ctx: &mut Ctx<'_, Self>) {
+    pub(super) fn arm_deadline_timers(&mut self, ctx: &mut Ctx<'_, Self>) {
         let now = ctx.elapsed();
-        if let Some(delay) = self.writes.arm(now) {
+        if let Some(delay) = self.write_deadlines.arm(now) {
             ctx.set_timer(delay, Timer::Writes);
         }
-        if let Some(delay) = self.reads.arm(now) {
+        if let Some(delay) = self.read_deadlines.arm(now) {
             ctx.set_timer(delay, Timer::Reads);
         }
     }
 }
 
 /// Formats a cell's value, or "deleted" for a tombstone.
-pub(super) fn value(cell: &Cell) -> String {
-    cell.seen().map_or_else(|| "deleted".to_owned(), names::format_value)
+pub(super) fn format_cell(cell: &Cell) -> String {
+    cell.live_value().map_or_else(|| "deleted".to_owned(), names::format_value)
 }

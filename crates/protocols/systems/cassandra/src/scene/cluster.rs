@@ -2,9 +2,10 @@
 
 use netsplit_sim::scene::SceneContext;
 
+use super::ShadowedWrite;
 use crate::cells::Cell;
 use crate::gossip::Status;
-use crate::ring::{Plan, Ring, place};
+use crate::ring::{Plan, Ring, ring_position};
 use crate::server::Server;
 use crate::view;
 use netsplit_parts::names::is_name;
@@ -25,7 +26,7 @@ impl<'a> Cluster<'a> {
         for (index, server) in servers {
             live[*index] = context.is_up(*index as u32) && server.halted.is_none();
         }
-        let ring = view::ring(servers, &live)?;
+        let ring = view::current_ring(servers, &live)?;
         Some(Self { servers, context, plan: &servers.first()?.1.plan, ring, live })
     }
 
@@ -49,7 +50,7 @@ impl<'a> Cluster<'a> {
     }
 
     pub fn replicas(&self, key: u64) -> Vec<u32> {
-        self.ring.now.replicas(place(key)).map(|node| node.0).collect()
+        self.ring.now.replicas(ring_position(key)).map(|node| node.0).collect()
     }
 
     pub fn cell(&self, node: u32, key: u64) -> Option<Cell> {
@@ -77,7 +78,7 @@ impl FocusRow {
         });
         let requested = cluster.members().flat_map(|(_, server)| server.open.values());
         let named = stored
-            .chain(requested.map(|open| (open.request.operation.key, u64::MAX)))
+            .chain(requested.map(|in_flight| (in_flight.request.operation.key, u64::MAX)))
             .chain(purges().map(|(key, cell)| (key, cell.time)))
             .filter(|(key, _)| is_name(*key));
         let first = || cluster.members().filter_map(|(_, server)| server.store.cells.keys().next()).min();
@@ -95,7 +96,7 @@ impl FocusRow {
 
     /// Returns the write that a replica discarded in favor of its current cell.
     pub fn discarded_by(&self, server: &Server) -> Option<Cell> {
-        let (key, discarded, kept) = server.recent.0.discarded?;
+        let ShadowedWrite { key, discarded, kept } = server.recent.0.discarded?;
         (key == self.key && server.store.cells.get(&key) == Some(&kept)).then_some(discarded)
     }
 

@@ -6,11 +6,11 @@ use netsplit_sim::{NodeId, text};
 
 use super::cluster::{Cluster, FocusRow};
 use crate::gossip::Status;
-use crate::server::{Open, Server, Work};
+use crate::server::{PendingRequest, RequestState, Server};
 use netsplit_parts::client::{Client, is_manual};
 use netsplit_parts::names::{format_key, format_value, is_name};
 
-pub(super) fn all(
+pub(super) fn node_labels(
     cluster: &Cluster<'_>,
     row: Option<&FocusRow>,
     clients: &[(usize, &Client)],
@@ -47,15 +47,15 @@ fn coordination(server: &Server) -> Option<Note> {
     if server.job.is_running() {
         return Some(Note::new(text!("scene-cassandra-repairing"), Tone::Waiting));
     }
-    let open = server.open.values().find(|open| {
-        is_manual(open.request.operation.number)
-            && !matches!(&open.work, Work::Write(writing) if writing.answered)
+    let in_flight = server.open.values().find(|in_flight| {
+        is_manual(in_flight.request.operation.number)
+            && !matches!(&in_flight.work, RequestState::Write(write) if write.answered)
     })?;
-    let text = match &open.work {
-        Work::Write(writing) => {
-            text!("scene-cassandra-coordinating-write", acks = writing.acks, needed = writing.needs)
+    let text = match &in_flight.work {
+        RequestState::Write(write) => {
+            text!("scene-cassandra-coordinating-write", acks = write.acks, needed = write.needs)
         }
-        Work::Read(_) | Work::Paxos => text!("scene-cassandra-coordinating"),
+        RequestState::Read(_) | RequestState::Paxos => text!("scene-cassandra-coordinating"),
     };
     Some(Note::new(text, Tone::Waiting))
 }
@@ -83,10 +83,14 @@ fn stored_value(node: u32, server: &Server, row: &FocusRow) -> Note {
 /// Returns the replica that has held up a client's operation, if its coordinator still knows.
 fn silent_replica(cluster: &Cluster<'_>, client: NodeId, number: u64) -> Option<NodeId> {
     cluster.members().find_map(|(_, server)| {
-        let remembered = server.recent.0.held_up.filter(|held| (held.0, held.1) == (client, number));
-        let is_match =
-            |open: &&Open| (open.request.client, open.request.operation.number) == (client, number);
-        remembered.map(|held| held.2).or_else(|| server.open.values().find(is_match)?.awaited_replica())
+        let remembered =
+            server.recent.0.held_up.filter(|held_up| (held_up.client, held_up.number) == (client, number));
+        let is_match = |in_flight: &&PendingRequest| {
+            (in_flight.request.client, in_flight.request.operation.number) == (client, number)
+        };
+        remembered
+            .map(|held_up| held_up.replica)
+            .or_else(|| server.open.values().find(is_match)?.awaited_replica())
     })
 }
 
@@ -106,7 +110,7 @@ fn bad_outcome(cluster: &Cluster<'_>, row: Option<&FocusRow>, index: usize, clie
     }
     let row = row.filter(|row| row.key == operation.key)?;
     let (newest, Outcome::Ok(Some(result))) = (row.newest?, outcome) else { return None };
-    let value = format_value(newest.seen()?);
+    let value = format_value(newest.live_value()?);
     let has_discarded = || cluster.members().any(|(_, server)| row.discarded_by(server).is_some());
     let text = match operation.function {
         Function::Cas if result == 0 => text!("scene-cassandra-not-applied", key = key, value = value),

@@ -6,7 +6,7 @@ use netsplit_sim::text;
 
 use super::cluster::{Cluster, FocusRow};
 use crate::params::Zones;
-use crate::server::{Open, Work};
+use crate::server::{PendingRequest, RequestState};
 use netsplit_parts::client::{Client, is_manual};
 use netsplit_parts::names::{format_key, is_name};
 
@@ -59,10 +59,10 @@ pub(super) fn flows(cluster: &Cluster<'_>, clients: &[(usize, &Client)]) -> Vec<
         flows.extend(scripted.map(|(_, coordinator)| Flow::new(*index as u32, coordinator)));
     }
     for (node, server) in cluster.members().filter(|(node, _)| cluster.is_live(*node)) {
-        let scripted = server.open.values().filter(|open| is_manual(open.request.operation.number));
+        let scripted = server.open.values().filter(|in_flight| is_manual(in_flight.request.operation.number));
         let replicas = scripted.flat_map(contacted_replicas).filter(|replica| *replica != node);
         flows.extend(replicas.map(|replica| Flow::new(node, replica).hue(node + 1)));
-        flows.extend(server.pages.keys().map(|target| {
+        flows.extend(server.hint_pages.keys().map(|target| {
             let replay = Flow::new(node, *target).id("hint-replay").kind(FlowKind::Pipe);
             replay.label(text!("scene-cassandra-hint-replay")).hue(node + 1)
         }));
@@ -70,10 +70,10 @@ pub(super) fn flows(cluster: &Cluster<'_>, clients: &[(usize, &Client)]) -> Vec<
     flows
 }
 
-fn contacted_replicas(open: &Open) -> Vec<u32> {
-    match &open.work {
-        Work::Write(writing) => writing.silent.iter().map(|node| node.0).collect(),
-        Work::Read(reading) => reading.from.iter().take(reading.asked).map(|node| node.0).collect(),
-        Work::Paxos => Vec::new(),
+fn contacted_replicas(in_flight: &PendingRequest) -> Vec<u32> {
+    match &in_flight.work {
+        RequestState::Write(write) => write.silent.iter().map(|node| node.0).collect(),
+        RequestState::Read(read) => read.from.iter().take(read.asked).map(|node| node.0).collect(),
+        RequestState::Paxos => Vec::new(),
     }
 }

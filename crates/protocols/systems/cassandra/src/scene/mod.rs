@@ -20,10 +20,10 @@ use netsplit_sim::text;
 use netsplit_sim::time::SECOND;
 
 use super::server::Server;
-use super::view::no_quorum;
+use super::view::share_without_quorum;
 use cluster::{Cluster, FocusRow};
 use netsplit_parts::client::Client;
-pub(super) use recent::Recent;
+pub(super) use recent::{HeldUp, Recent, ShadowedWrite};
 
 const SECONDS_PER_DAY: u64 = 86_400;
 
@@ -36,7 +36,7 @@ pub(super) fn build(
     let Some(cluster) = Cluster::new(servers, context) else { return scene };
     let row = FocusRow::choose(&cluster);
     scene.columns = vec![map::boxes(&cluster)];
-    scene.labels = labels::all(&cluster, row.as_ref(), clients);
+    scene.labels = labels::node_labels(&cluster, row.as_ref(), clients);
     scene.outlines.extend(row.as_ref().and_then(|row| map::replica_outline(&cluster, row)));
     scene.flows = map::flows(&cluster, clients);
     match &row {
@@ -56,7 +56,7 @@ pub(super) fn build(
 
 fn availability_counters(cluster: &Cluster<'_>, clients: &[(usize, &Client)]) -> Vec<Counter> {
     let live = cluster.members().filter(|(node, _)| cluster.is_live(*node)).count();
-    let percent = 100.0 * no_quorum(cluster.ring, cluster.quorum(), &cluster.live);
+    let percent = 100.0 * share_without_quorum(cluster.ring, cluster.quorum(), &cluster.live);
     let tone = if percent > 0.0 { Tone::Bad } else { Tone::Good };
     let failed = clients.iter().map(|(_, client)| client.counts().1).sum();
     vec![
@@ -82,8 +82,8 @@ fn row_counters(cluster: &Cluster<'_>, row: &FocusRow) -> Vec<Counter> {
         ];
     }
     let current = cells().filter(|cell| *cell == row.newest).count() as u64;
-    let hints = cluster.members().map(|(_, server)| server.store.waiting() as u64).sum();
-    let discarded = cluster.members().map(|(_, server)| server.shadowed).sum();
+    let hints = cluster.members().map(|(_, server)| server.store.hint_count() as u64).sum();
+    let discarded = cluster.members().map(|(_, server)| server.shadowed_writes).sum();
     vec![
         Counter::part(text!("scene-cassandra-up-to-date"), current, replicas),
         Counter::count(text!("scene-cassandra-hints-stored"), hints),

@@ -5,15 +5,29 @@ use netsplit_sim::time::Nanos;
 
 use crate::cells::Cell;
 
+/// A client's operation that had to wait for a silent replica.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct HeldUp {
+    pub client: NodeId,
+    pub number: u64,
+    pub replica: NodeId,
+}
+
+/// A write that lost to a stored cell with a higher timestamp.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct ShadowedWrite {
+    pub key: u64,
+    pub discarded: Cell,
+    pub kept: Cell,
+}
+
 /// The latest event of each kind. Those about a row start with its key.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Recent {
-    /// A write that lost to a higher timestamp, and the cell that was kept.
-    pub discarded: Option<(u64, Cell, Cell)>,
+    pub discarded: Option<ShadowedWrite>,
     /// A tombstone that compaction purged.
     pub purged: Option<(u64, Cell)>,
     /// A request that was refused for lack of replicas, and the clock's reading at the time.
     pub refused: Option<(u64, Nanos)>,
-    /// A request that a silent replica held up: its client, the client's number for it, and that replica.
-    pub held_up: Option<(NodeId, u64, NodeId)>,
+    pub held_up: Option<HeldUp>,
 }

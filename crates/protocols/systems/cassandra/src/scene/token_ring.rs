@@ -6,7 +6,7 @@ use netsplit_sim::text;
 
 use super::cluster::{Cluster, FocusRow};
 use super::placement::layout;
-use crate::ring::{Tokens, place};
+use crate::ring::{Tokens, ring_position};
 use netsplit_parts::names::{format_key, is_name};
 
 /// The axis uses the upper half of a token's bits.
@@ -36,7 +36,7 @@ pub(super) fn add_board(scene: &mut Scene, cluster: &Cluster<'_>, row: Option<&F
     tracks.rows.extend(nodes.take(MAX_NODE_ROWS).map(|node| node_row(cluster, &slices, node)));
     if let Some(row) = row.filter(|row| is_name(row.key)) {
         let label = text!("scene-cassandra-token-of", key = format_key(row.key));
-        tracks.markers.push(Marker::line(place(row.key) >> SHIFT, label).id("key"));
+        tracks.markers.push(Marker::line(ring_position(row.key) >> SHIFT, label).id("key"));
     }
     scene.board = Some(Board::Ring(tracks));
     scene.legend = vec![

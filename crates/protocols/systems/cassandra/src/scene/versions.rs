@@ -106,7 +106,7 @@ fn hint_rows(cluster: &Cluster<'_>, node: u32, server: &Server, row: &FocusRow) 
 }
 
 fn chip(cell: &Cell) -> Chip {
-    let chip = match cell.seen() {
+    let chip = match cell.live_value() {
         Some(value) => Chip::new(format_value(value)).hue(VALUE_HUE),
         None => Chip::new(text!("scene-cassandra-tombstone")).hue(TOMBSTONE_HUE),
     };

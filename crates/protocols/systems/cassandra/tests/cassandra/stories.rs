@@ -9,8 +9,8 @@ use netsplit_testkit::results;
 use netsplit_testkit::stories::{alternative, run_until, story};
 
 #[test]
-fn a_row_is_lost_or_rises_and_the_cure_prevents_it() {
-    for (id, broken, cured) in [
+fn a_row_is_lost_or_resurrected_unless_the_alternative_is_used() {
+    for (id, anomalous, fixed) in [
         ("cassandra-fast-clock", "c2 read x = A; c3 read x = A", "c2 read x = B; c3 read x = B"),
         ("cassandra-dead-rise", "c2 read x = 1", "c2 read x = nothing"),
         ("cassandra-lock-stays", "c3 read lock = c1", "c3 read lock = c2"),
@@ -20,8 +20,8 @@ fn a_row_is_lost_or_rises_and_the_cure_prevents_it() {
             results::scripted_answers(&run_until(&alternative(id), 60)),
         );
         println!("{id}: {bad}\n  cured: {good}");
-        assert!(bad.ends_with(broken), "{id}: {bad}");
-        assert!(good.ends_with(cured), "{id}: {good}");
+        assert!(bad.ends_with(anomalous), "{id}: {bad}");
+        assert!(good.ends_with(fixed), "{id}: {good}");
     }
 }
 

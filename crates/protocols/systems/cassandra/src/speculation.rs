@@ -20,7 +20,7 @@ const EARLIER_READS: Purpose = Purpose::named("cassandra.earlier_reads");
 
 /// The latencies of a coordinator's latest reads.
 #[derive(Clone, Debug)]
-pub(crate) struct Pace {
+pub(crate) struct ReadLatencies {
     latencies: Vec<Nanos>,
     /// The position of the oldest latency, once there are [`SAMPLES`] of them.
     oldest: usize,
@@ -29,13 +29,13 @@ pub(crate) struct Pace {
     next_update: Nanos,
 }
 
-impl Default for Pace {
+impl Default for ReadLatencies {
     fn default() -> Self {
         Self { latencies: Vec::new(), oldest: 0, threshold: TIMEOUT / 2, next_update: TIMEOUT }
     }
 }
 
-impl Pace {
+impl ReadLatencies {
     /// Samples the reads that a node would have coordinated in a healthy, idle cluster.
     pub fn of_earlier_reads(server: &Server, network: &Network, seed: u64) -> Self {
         let level = if server.config.lwt { Level::Quorum } else { server.config.read };
@@ -49,7 +49,7 @@ impl Pace {
         let latency = |number: u64| {
             let read = draw::keyed(node_key, number);
             let replicas = server.nearest_first(server.ring.now.replicas(read), level);
-            let remote = replicas.into_iter().take(server.plan.needs(level)).filter(|node| *node != me);
+            let remote = replicas.into_iter().take(server.plan.block_for(level)).filter(|node| *node != me);
             remote.map(|node| one_way(me, node, read) + one_way(node, me, read)).max().unwrap_or(0)
         };
         Self { latencies: (0..SAMPLES as u64).map(latency).collect(), next_update: 0, ..Self::default() }
