@@ -8,7 +8,7 @@ use super::hash;
 pub const ONE: u32 = 0x1_0000;
 
 /// The maximum number of attempts to place a replica (`choose_total_tries`).
-const TRIES: u32 = 51;
+const CHOOSE_TOTAL_TRIES: u32 = 51;
 
 /// A level of the CRUSH hierarchy, used as a bucket type and as a failure domain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -44,24 +44,26 @@ impl Crush {
     /// from 0.
     #[must_use]
     pub fn new(disks: &[(u32, u32, u32)]) -> Self {
-        let count = |of: fn(&(u32, u32, u32)) -> u32| disks.iter().map(of).max().map_or(0, |last| last + 1);
-        let (hosts, racks) = (count(|disk| disk.0), count(|disk| disk.1));
+        let hosts = disks.iter().map(|(host, ..)| *host).max().map_or(0, |last| last + 1);
+        let racks = disks.iter().map(|(_, rack, _)| *rack).max().map_or(0, |last| last + 1);
         let mut buckets: Vec<Bucket> = Vec::new();
         for host in 0..hosts {
-            let own = (0..).zip(disks).filter(|(_, disk)| disk.0 == host);
-            let items = own.map(|(id, disk)| (id, disk.2)).collect();
+            let host_disks = (0..).zip(disks).filter(|(_, (disk_host, ..))| *disk_host == host);
+            let items = host_disks.map(|(id, (.., weight))| (id, *weight)).collect();
             buckets.push(Bucket { level: Level::Host, items });
         }
-        let whole = |buckets: &[Bucket], at: u32| {
-            let sum = buckets[at as usize].items.iter().map(|(_, weight)| weight).sum();
-            (-1 - at as i32, sum)
+        let bucket_item = |buckets: &[Bucket], index: u32| {
+            let sum = buckets[index as usize].items.iter().map(|(_, weight)| weight).sum();
+            (-1 - index as i32, sum)
         };
         for rack in 0..racks {
-            let within = |host: &u32| disks.iter().any(|disk| disk.0 == *host && disk.1 == rack);
-            let items = (0..hosts).filter(within).map(|host| whole(&buckets, host)).collect();
+            let is_in_rack = |host: &u32| {
+                disks.iter().any(|(disk_host, disk_rack, _)| disk_host == host && *disk_rack == rack)
+            };
+            let items = (0..hosts).filter(is_in_rack).map(|host| bucket_item(&buckets, host)).collect();
             buckets.push(Bucket { level: Level::Rack, items });
         }
-        let items = (hosts..hosts + racks).map(|rack| whole(&buckets, rack)).collect();
+        let items = (hosts..hosts + racks).map(|rack| bucket_item(&buckets, rack)).collect();
         buckets.push(Bucket { level: Level::Root, items });
         Self { buckets }
     }
@@ -76,14 +78,14 @@ impl Crush {
 
     /// `bucket_straw2_choose`: each item draws a straw scaled by its own weight, and the longest straw wins.
     /// The draws are independent, so changing an item's weight moves data only to or from that item.
-    fn straw(bucket: &Bucket, x: u32, r: u32) -> Option<i32> {
+    fn straw2_choose(bucket: &Bucket, x: u32, r: u32) -> Option<i32> {
         let mut best: Option<(i64, i32)> = None;
         for (id, weight) in &bucket.items {
             let draw = match *weight {
                 0 => i64::MIN,
                 weight => {
-                    let drawn = hash::three(x, *id as u32, r) as u16;
-                    (hash::ln(drawn) - (1 << 48)) / i64::from(weight)
+                    let drawn = hash::hash32_3(x, *id as u32, r) as u16;
+                    (hash::crush_ln(drawn) - (1 << 48)) / i64::from(weight)
                 }
             };
             if best.is_none_or(|(longest, _)| draw > longest) {
@@ -96,27 +98,27 @@ impl Crush {
     /// Descends from a bucket to an item at level `to`.
     fn descend(&self, mut from: i32, x: u32, r: u32, to: Level) -> Option<i32> {
         while self.level(from) > to {
-            from = Self::straw(self.bucket(from)?, x, r)?;
+            from = Self::straw2_choose(self.bucket(from)?, x, r)?;
         }
         Some(from)
     }
 
-    /// Chooses up to `copies` disks, each in a different failure domain at level `apart` (`chooseleaf
-    /// firstn`). `taken` holds each disk's probability of being accepted: 0 if it is out, and otherwise
-    /// `ONE`.
+    /// Chooses up to `copies` disks, each in a different bucket at the level `failure_domain`
+    /// (`chooseleaf firstn`). `reweights` holds each disk's probability of being accepted: 0 if it is out, and
+    /// otherwise `ONE`.
     #[must_use]
-    pub fn place(&self, x: u32, copies: u32, apart: Level, taken: &[u32]) -> Vec<u32> {
+    pub fn place(&self, x: u32, copies: u32, failure_domain: Level, reweights: &[u32]) -> Vec<u32> {
         let root = -(self.buckets.len() as i32);
         let (mut items, mut disks) = (Vec::new(), Vec::new());
         for copy in 0..copies {
-            for r in copy..copy + TRIES {
-                let item = self.descend(root, x, r, apart).filter(|item| !items.contains(item));
+            for r in copy..copy + CHOOSE_TOTAL_TRIES {
+                let item = self.descend(root, x, r, failure_domain).filter(|item| !items.contains(item));
                 let disk = item.and_then(|item| self.descend(item, x, r, Level::Disk));
                 let Some((item, disk)) = item.zip(disk.and_then(|disk| u32::try_from(disk).ok())) else {
                     continue;
                 };
-                let share = taken.get(disk as usize).copied().unwrap_or(0);
-                if share >= ONE || hash::two(x, disk) & 0xffff < share {
+                let reweight = reweights.get(disk as usize).copied().unwrap_or(0);
+                if reweight >= ONE || hash::hash32_2(x, disk) & 0xffff < reweight {
                     items.push(item);
                     disks.push(disk);
                     break;

@@ -2,25 +2,25 @@
 
 use netsplit_sim::time::Nanos;
 
-use super::lead::Lead;
-use super::pg::{Held, Info};
+use super::pg::{Info, PgCopy};
+use super::primary::PrimaryState;
 
 /// An OSD's role in a placement group.
 #[derive(Clone, Debug)]
-pub enum Part {
+pub enum PgRole {
     /// No role, until a primary activates it.
     Stray,
     /// A replica that follows the primary.
     Replica,
     /// The primary.
-    Primary(Box<Lead>),
+    Primary(Box<PrimaryState>),
 }
 
 /// A placement group on an OSD.
 #[derive(Clone, Debug)]
 pub struct Pg {
     /// The copy.
-    pub held: Held,
+    pub held: PgCopy,
     /// The first epoch of the current interval (`same_interval_since`).
     pub since: u32,
     /// The up set: the running OSDs that CRUSH assigns to the PG.
@@ -28,7 +28,7 @@ pub struct Pg {
     /// The acting set: the OSDs that serve the PG, primary first.
     pub acting: Vec<u32>,
     /// This OSD's role.
-    pub part: Part,
+    pub part: PgRole,
     /// The local time until which a read lease from this or an earlier interval may be valid.
     pub readable: Nanos,
     /// Backfill progress, in thousandths.
@@ -36,24 +36,36 @@ pub struct Pg {
 }
 
 impl Pg {
-    pub(super) fn new(held: Held) -> Self {
-        Self { held, since: 0, up: Vec::new(), acting: Vec::new(), part: Part::Stray, readable: 0, filled: 0 }
+    pub(super) fn new(copy: PgCopy) -> Self {
+        Self {
+            held: copy,
+            since: 0,
+            up: Vec::new(),
+            acting: Vec::new(),
+            part: PgRole::Stray,
+            readable: 0,
+            filled: 0,
+        }
     }
 
     /// The primary's state, if this OSD is the primary.
     #[must_use]
-    pub fn lead(&self) -> Option<&Lead> {
-        if let Part::Primary(lead) = &self.part { Some(lead) } else { None }
+    pub fn primary(&self) -> Option<&PrimaryState> {
+        if let PgRole::Primary(primary_state) = &self.part { Some(primary_state) } else { None }
     }
 
     /// Whether it follows a primary.
     #[must_use]
-    pub fn follows(&self) -> bool {
-        matches!(self.part, Part::Replica)
+    pub fn is_replica(&self) -> bool {
+        matches!(self.part, PgRole::Replica)
     }
 
-    pub(super) fn leading(&mut self) -> Option<(&mut Held, &mut Lead)> {
-        if let Part::Primary(lead) = &mut self.part { Some((&mut self.held, lead)) } else { None }
+    pub(super) fn primary_mut(&mut self) -> Option<(&mut PgCopy, &mut PrimaryState)> {
+        if let PgRole::Primary(primary_state) = &mut self.part {
+            Some((&mut self.held, primary_state))
+        } else {
+            None
+        }
     }
 
     /// Summarizes this copy for peering.

@@ -16,7 +16,7 @@ const Y: u32 = 1_232;
 
 /// `crush_hash32_2`.
 #[must_use]
-pub fn two(a: u32, b: u32) -> u32 {
+pub fn hash32_2(a: u32, b: u32) -> u32 {
     let (a, b, hash) = mix(a, b, SEED ^ a ^ b);
     let (_, _, hash) = mix(X, a, hash);
     mix(b, Y, hash).2
@@ -24,7 +24,7 @@ pub fn two(a: u32, b: u32) -> u32 {
 
 /// `crush_hash32_3`.
 #[must_use]
-pub fn three(a: u32, b: u32, c: u32) -> u32 {
+pub fn hash32_3(a: u32, b: u32, c: u32) -> u32 {
     let (a, b, hash) = mix(a, b, SEED ^ a ^ b ^ c);
     let (c, x, hash) = mix(c, X, hash);
     let (y, _, hash) = mix(Y, a, hash);
@@ -34,7 +34,7 @@ pub fn three(a: u32, b: u32, c: u32) -> u32 {
 
 /// `ceph_str_hash_rjenkins`: the hash of an object's name.
 #[must_use]
-pub fn name(text: &[u8]) -> u32 {
+pub fn object_hash(text: &[u8]) -> u32 {
     let word = |bytes: &[u8]| bytes.iter().rev().fold(0, |word, byte| word << 8 | u32::from(*byte));
     let (mut a, mut b, mut c) = (0x9e37_79b9_u32, 0x9e37_79b9_u32, 0_u32);
     let mut chunks = text.chunks_exact(12);
@@ -52,7 +52,7 @@ pub fn name(text: &[u8]) -> u32 {
 /// `ceph_stable_mod`: maps a hash to one of `groups` placement groups. Raising the count splits existing
 /// groups.
 #[must_use]
-pub fn group(hash: u32, groups: u32) -> u32 {
+pub fn stable_mod(hash: u32, groups: u32) -> u32 {
     let mask = groups.next_power_of_two() - 1;
     if hash & mask < groups { hash & mask } else { hash & (mask >> 1) }
 }
@@ -75,12 +75,12 @@ const fn log2(number: u64, bits: u32) -> u64 {
 
 /// The error in most rows of Ceph's second logarithm table. Data placement depends on it, so the model has to
 /// reproduce it.
-const BEYOND: u64 = 0x1_4770_0000;
+const COMMON_ERROR: u64 = 0x1_4770_0000;
 /// The rows that have no error.
-const RIGHT: [usize; 21] =
+const EXACT_ROWS: [usize; 21] =
     [0, 1, 203, 216, 222, 233, 237, 238, 239, 243, 244, 245, 246, 248, 249, 250, 251, 252, 253, 254, 255];
 /// The rows that have a different error, and that error.
-const OTHERS: [(usize, u64); 23] = [
+const OTHER_ERRORS: [(usize, u64); 23] = [
     (56, 5_349_423_536),
     (127, 978_272_901),
     (134, 3_588_789_669),
@@ -122,17 +122,17 @@ static COARSE: [(u64, u64); 129] = {
 static FINE: [u64; 256] = {
     let (mut table, mut k) = ([0; 256], 0);
     while k < 256 {
-        table[k] = log2((1 << 15) + k as u64, 15) + BEYOND;
+        table[k] = log2((1 << 15) + k as u64, 15) + COMMON_ERROR;
         k += 1;
     }
     let mut at = 0;
-    while at < RIGHT.len() {
-        table[RIGHT[at]] -= BEYOND;
+    while at < EXACT_ROWS.len() {
+        table[EXACT_ROWS[at]] -= COMMON_ERROR;
         at += 1;
     }
     at = 0;
-    while at < OTHERS.len() {
-        table[OTHERS[at].0] = table[OTHERS[at].0] - BEYOND + OTHERS[at].1;
+    while at < OTHER_ERRORS.len() {
+        table[OTHER_ERRORS[at].0] = table[OTHER_ERRORS[at].0] - COMMON_ERROR + OTHER_ERRORS[at].1;
         at += 1;
     }
     table
@@ -140,7 +140,7 @@ static FINE: [u64; 256] = {
 
 /// `crush_ln`: approximates 2^44 log2(x + 1) with two lookup tables.
 #[must_use]
-pub fn ln(x: u16) -> i64 {
+pub fn crush_ln(x: u16) -> i64 {
     let x = u64::from(x) + 1;
     let exponent = x.ilog2().min(15);
     let x = x << (15 - exponent);

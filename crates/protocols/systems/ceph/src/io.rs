@@ -6,11 +6,11 @@ use netsplit_sim::small::Set;
 use netsplit_sim::time::Nanos;
 
 use super::group::Pg;
-use super::lead::Pending;
-use super::message::{Ceph, Op, Peer};
-use super::osd::Then;
-use super::params::Broken;
+use super::message::{Ceph, Op, PgMessage};
+use super::osd::AfterSync;
+use super::params::PlantedBug;
 use super::pg::{Entry, Version};
+use super::primary::PendingWrite;
 use super::store::Write;
 use super::{Member, Osd, Timer};
 use netsplit_parts::host::Envelope;
@@ -23,14 +23,14 @@ impl Osd {
 
     /// Handles a client's request, and sends the client a newer map if its own is stale. An OSD that is not
     /// the primary drops the request, and the client resends it.
-    pub(super) fn request(&mut self, from: NodeId, op: Op, ctx: &mut Ctx<'_, Member>) {
-        self.share(from, op.epoch, ctx);
-        let id = self.plan.group(op.key);
-        let full = self.maps.last().full && op.value.is_some();
-        match self.groups.get_mut(&id).and_then(Pg::leading) {
-            Some((_, lead)) if !full => {
-                lead.waits.push((from, op));
-                self.serve(id, ctx);
+    pub(super) fn handle_op(&mut self, from: NodeId, op: Op, ctx: &mut Ctx<'_, Member>) {
+        self.share_map(from, op.epoch, ctx);
+        let pg_id = self.plan.group(op.key);
+        let is_blocked_by_full_pool = self.maps.last().full && op.value.is_some();
+        match self.groups.get_mut(&pg_id).and_then(Pg::primary_mut) {
+            Some((_, primary_state)) if !is_blocked_by_full_pool => {
+                primary_state.waits.push((from, op));
+                self.serve_waiting_ops(pg_id, ctx);
             }
             Some(_) => {}
             None => self.misrouted += 1,
@@ -38,125 +38,160 @@ impl Osd {
     }
 
     /// Serves the queued requests that are no longer blocked, in order for each object.
-    pub(super) fn serve(&mut self, id: u32, ctx: &mut Ctx<'_, Member>) {
-        let (now, mut at, mut later) = (ctx.elapsed(), 0, Set::new());
+    pub(super) fn serve_waiting_ops(&mut self, pg_id: u32, ctx: &mut Ctx<'_, Member>) {
+        let (now, mut index, mut blocked_keys) = (ctx.elapsed(), 0, Set::new());
         loop {
-            let Some((held, lead)) = self.groups.get_mut(&id).and_then(Pg::leading) else { return };
-            let may = now >= lead.former && (now <= lead.lease || self.plan.config.broken == Broken::OldMap);
-            let Some((client, op)) = lead.waits.get(at).copied().filter(|_| lead.is_active() && may) else {
+            let Some((copy, primary_state)) = self.groups.get_mut(&pg_id).and_then(Pg::primary_mut) else {
                 return;
             };
-            let lacking = held.missing.contains_key(&op.key) || op.value.is_some() && lead.lacks(op.key);
-            let written = op.value.is_none() && lead.writes.iter().any(|write| write.entry.key == op.key);
-            if later.contains(&op.key) || lacking || written {
-                later.add(op.key);
-                at += 1;
-                if lacking {
-                    self.fetch(id, op.key, ctx);
+            let has_lease = now >= primary_state.former
+                && (now <= primary_state.lease || self.plan.config.broken == PlantedBug::OldMap);
+            let Some((client, op)) =
+                primary_state.waits.get(index).copied().filter(|_| primary_state.is_active() && has_lease)
+            else {
+                return;
+            };
+            let is_degraded =
+                copy.missing.contains_key(&op.key) || op.value.is_some() && primary_state.lacks(op.key);
+            let has_pending_write =
+                op.value.is_none() && primary_state.writes.iter().any(|write| write.entry.key == op.key);
+            if blocked_keys.contains(&op.key) || is_degraded || has_pending_write {
+                blocked_keys.add(op.key);
+                index += 1;
+                if is_degraded {
+                    self.recover_object(pg_id, op.key, ctx);
                 }
                 continue;
             }
-            lead.waits.remove(at);
+            primary_state.waits.remove(index);
             match op.value {
                 None => {
-                    let value = held.objects.get(&op.key).map(|(_, value)| *value);
+                    let value = copy.objects.get(&op.key).map(|(_, value)| *value);
                     self.reply(client, &op, value, ctx);
                 }
-                Some(value) => self.write(id, client, op, value, ctx),
+                Some(value) => self.start_write(pg_id, client, op, value, ctx),
             }
         }
     }
 
-    fn write(&mut self, id: u32, client: NodeId, op: Op, value: u64, ctx: &mut Ctx<'_, Member>) {
+    fn start_write(&mut self, pg_id: u32, client: NodeId, op: Op, value: u64, ctx: &mut Ctx<'_, Member>) {
         let (me, epoch) = (self.me, self.maps.epoch());
-        let Some(pg) = self.groups.get_mut(&id) else { return };
-        let since = pg.since;
-        let Some((held, lead)) = pg.leading() else { return };
-        let by = (client.0, op.number);
+        let Some(pg) = self.groups.get_mut(&pg_id) else { return };
+        let interval_start = pg.since;
+        let Some((copy, primary_state)) = pg.primary_mut() else { return };
+        let request_id = (client.0, op.number);
         if op.again {
             // Detect duplicates among the pending writes and in the log.
-            if let Some(write) = lead.writes.iter_mut().find(|write| write.entry.by == by) {
+            if let Some(write) = primary_state.writes.iter_mut().find(|write| write.entry.by == request_id) {
                 write.op = op;
                 return;
             }
-            if held.log.iter().rev().any(|entry| entry.by == by) {
+            if copy.log.iter().rev().any(|entry| entry.by == request_id) {
                 return self.reply(client, &op, None, ctx);
             }
         }
-        let at = Version { epoch, number: held.last().number + 1 };
-        let before = held.objects.get(&op.key).map_or(Version::default(), |(version, _)| *version);
-        let entry = Entry { at, before, key: op.key, value, by };
-        held.record(entry, true);
-        let mut says: Vec<(u32, bool)> = Vec::new();
-        for osd in &lead.follows {
-            if let Some(info) = lead.infos.get_mut(osd) {
-                info.last = at;
+        let new_version = Version { epoch, number: copy.last().number + 1 };
+        let prior_version = copy.objects.get(&op.key).map_or(Version::default(), |(version, _)| *version);
+        let entry = Entry { at: new_version, before: prior_version, key: op.key, value, by: request_id };
+        copy.record(entry, true);
+        let mut replica_writes: Vec<(u32, bool)> = Vec::new();
+        for osd in &primary_state.follows {
+            if let Some(info) = primary_state.infos.get_mut(osd) {
+                info.last = new_version;
             }
             // A backfill target gets only the log entry if the backfill has not reached this object yet.
-            let object = !lead.fills.contains(osd) || op.key < lead.cursor;
-            if let Some(theirs) = lead.theirs.get_mut(osd).filter(|_| object) {
-                theirs.insert(op.key, at);
+            let stores_object = !primary_state.fills.contains(osd) || op.key < primary_state.cursor;
+            if let Some(target_objects) = primary_state.theirs.get_mut(osd).filter(|_| stores_object) {
+                target_objects.insert(op.key, new_version);
             }
-            says.push((*osd, object));
+            replica_writes.push((*osd, stores_object));
         }
-        let open = says.iter().map(|(osd, _)| (*osd, ())).chain([(me, ())]).collect();
-        lead.writes.push(Pending { entry, open, client, op });
-        says.into_iter().for_each(|(osd, object)| self.say(osd, id, Peer::Write(entry, object), ctx));
-        self.disk.write(Write::Entry(id, entry, true), ctx);
-        self.after(Then::Own(id, since, at), ctx);
+        let waiting_for = replica_writes.iter().map(|(osd, _)| (*osd, ())).chain([(me, ())]).collect();
+        primary_state.writes.push(PendingWrite { entry, open: waiting_for, client, op });
+        replica_writes.into_iter().for_each(|(osd, stores_object)| {
+            self.send_pg_message(osd, pg_id, PgMessage::Write(entry, stores_object), ctx)
+        });
+        self.disk.write(Write::Entry(pg_id, entry, true), ctx);
+        self.after_sync(AfterSync::PrimaryWrite(pg_id, interval_start, new_version), ctx);
     }
 
     /// Stores a write from the primary on a replica.
-    pub(super) fn copy(&mut self, id: u32, entry: Entry, object: bool, ctx: &mut Ctx<'_, Member>) {
-        let Some(pg) = self.groups.get_mut(&id).filter(|pg| pg.follows()) else { return };
-        pg.held.record(entry, object);
-        let since = pg.since;
-        self.disk.write(Write::Entry(id, entry, object), ctx);
-        self.after(Then::Copied(id, since, entry.at), ctx);
+    pub(super) fn handle_replica_write(
+        &mut self,
+        pg_id: u32,
+        entry: Entry,
+        stores_object: bool,
+        ctx: &mut Ctx<'_, Member>,
+    ) {
+        let Some(pg) = self.groups.get_mut(&pg_id).filter(|pg| pg.is_replica()) else { return };
+        pg.held.record(entry, stores_object);
+        let interval_start = pg.since;
+        self.disk.write(Write::Entry(pg_id, entry, stores_object), ctx);
+        self.after_sync(AfterSync::ReplicaWrite(pg_id, interval_start, entry.at), ctx);
     }
 
     /// Records that an OSD has a write on disk, and replies to the client once all of them do.
-    pub(super) fn written(&mut self, from: u32, id: u32, at: Version, ctx: &mut Ctx<'_, Member>) {
-        let early = self.plan.config.broken == Broken::Early && from == self.me;
-        let Some((_, lead)) = self.groups.get_mut(&id).and_then(Pg::leading) else { return };
-        let Some(place) = lead.writes.iter().position(|write| write.entry.at == at) else { return };
-        lead.writes[place].open.remove(&from);
-        if lead.writes[place].open.is_empty() || early {
-            let write = lead.writes.remove(place);
-            self.acknowledged.push((id, at));
+    pub(super) fn on_write_durable(
+        &mut self,
+        from: u32,
+        pg_id: u32,
+        version: Version,
+        ctx: &mut Ctx<'_, Member>,
+    ) {
+        let acks_early = self.plan.config.broken == PlantedBug::Early && from == self.me;
+        let Some((_, primary_state)) = self.groups.get_mut(&pg_id).and_then(Pg::primary_mut) else { return };
+        let Some(index) = primary_state.writes.iter().position(|write| write.entry.at == version) else {
+            return;
+        };
+        primary_state.writes[index].open.remove(&from);
+        if primary_state.writes[index].open.is_empty() || acks_early {
+            let write = primary_state.writes.remove(index);
+            self.acknowledged.push((pg_id, version));
             self.reply(write.client, &write.op, None, ctx);
-            self.serve(id, ctx);
+            self.serve_waiting_ops(pg_id, ctx);
         }
     }
 
     /// Asks the replicas to extend the read lease to 16 s from now, and schedules the next renewal halfway
     /// through.
-    pub(super) fn renew(&mut self, id: u32, ctx: &mut Ctx<'_, Member>) {
-        let (now, span) = (ctx.elapsed(), self.plan.config.lease());
-        let Some(pg) = self.groups.get_mut(&id) else { return };
-        let (since, others) = (pg.since, pg.acting.get(1..).unwrap_or_default().to_vec());
-        pg.readable = now + span;
-        let Some((_, lead)) = pg.leading().filter(|(_, lead)| lead.has_peered()) else { return };
-        lead.sent = now + span;
+    pub(super) fn renew_lease(&mut self, pg_id: u32, ctx: &mut Ctx<'_, Member>) {
+        let (now, duration) = (ctx.elapsed(), self.plan.config.read_lease());
+        let Some(pg) = self.groups.get_mut(&pg_id) else { return };
+        let (interval_start, others) = (pg.since, pg.acting.get(1..).unwrap_or_default().to_vec());
+        pg.readable = now + duration;
+        let Some((_, primary_state)) =
+            pg.primary_mut().filter(|(_, primary_state)| primary_state.has_peered())
+        else {
+            return;
+        };
+        primary_state.sent = now + duration;
         if others.is_empty() {
-            lead.lease = lead.sent;
+            primary_state.lease = primary_state.sent;
         }
-        others.into_iter().for_each(|osd| self.say(osd, id, Peer::Lease(now + span), ctx));
-        ctx.set_timer(span / 2, Timer::Lease(id, since));
+        others
+            .into_iter()
+            .for_each(|osd| self.send_pg_message(osd, pg_id, PgMessage::Lease(now + duration), ctx));
+        ctx.set_timer(duration / 2, Timer::Lease(pg_id, interval_start));
     }
 
     /// Handles a replica's acknowledgment of the lease.
-    pub(super) fn leased(&mut self, from: u32, id: u32, until: Nanos, ctx: &mut Ctx<'_, Member>) {
+    pub(super) fn handle_lease_ack(
+        &mut self,
+        from: u32,
+        pg_id: u32,
+        until: Nanos,
+        ctx: &mut Ctx<'_, Member>,
+    ) {
         let now = ctx.elapsed();
-        let Some(pg) = self.groups.get_mut(&id) else { return };
+        let Some(pg) = self.groups.get_mut(&pg_id) else { return };
         let others = pg.acting.get(1..).unwrap_or_default().to_vec();
-        let Some((_, lead)) = pg.leading() else { return };
-        let waited = now > lead.lease;
-        lead.agreed.insert(from, until);
-        let least = others.iter().map(|osd| lead.agreed.get(osd).copied().unwrap_or(0)).min();
-        lead.lease = least.unwrap_or(lead.sent).min(lead.sent);
-        if waited {
-            self.serve(id, ctx);
+        let Some((_, primary_state)) = pg.primary_mut() else { return };
+        let had_expired = now > primary_state.lease;
+        primary_state.agreed.insert(from, until);
+        let min_acked = others.iter().map(|osd| primary_state.agreed.get(osd).copied().unwrap_or(0)).min();
+        primary_state.lease = min_acked.unwrap_or(primary_state.sent).min(primary_state.sent);
+        if had_expired {
+            self.serve_waiting_ops(pg_id, ctx);
         }
     }
 }

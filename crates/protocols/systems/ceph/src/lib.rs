@@ -7,7 +7,7 @@
 //!   whenever an OSD goes up or down, in or out.
 //! - **A write** (`objecter`, `io`) goes to the group's primary, which forwards it to the other OSDs at once and answers when all of
 //!   them have it on disk. A group with fewer than `min_size` OSDs serves nothing. A client with an old map gets a newer one and retries.
-//! - **Failure detection** (`beat`, `monitor`): an OSD is marked down when OSDs on two hosts have had no answer to their pings for
+//! - **Failure detection** (`heartbeat`, `monitor`): an OSD is marked down when OSDs on two hosts have had no answer to their pings for
 //!   20 s, when it refuses a connection, or when it has sent the monitors no beacon for 900 s. An OSD whose disk has hung for 15 s
 //!   stops answering pings.
 //! - **Peering** (`peering`): a new primary queries every OSD that may have had writes since the group was clean, adopts the
@@ -18,22 +18,23 @@
 //!   10 min down it is marked out, and CRUSH gives its groups to other OSDs.
 
 mod aliases;
-mod beat;
 mod capabilities;
+mod compat;
 mod crush;
 mod group;
 mod hash;
+mod heartbeat;
 mod io;
-mod lead;
 mod map;
+mod map_updates;
 mod message;
 mod monitor;
-mod news;
 mod objecter;
 mod osd;
 mod params;
 mod peering;
 mod pg;
+mod primary;
 mod prior;
 mod repair;
 mod scene;
@@ -51,15 +52,16 @@ use netsplit_sim::view::Text;
 use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::CAPABILITIES;
+pub use compat::*;
 pub use crush::{Bucket, Crush, Level};
-pub use group::{Part, Pg};
-pub use map::{Fullness, Interval, Maps, OsdMap, State};
-pub use message::{Ceph, Log, Op, Peer, Progress, Reserve};
+pub use group::{Pg, PgRole};
+pub use map::{Fullness, Interval, Maps, OsdMap, OsdState};
+pub use message::{Ceph, Log, Op, PgMessage, Progress, Reserve};
 pub use monitor::Monitor;
 pub use objecter::Objecter;
 pub use osd::Osd;
-pub use params::{Apart, Broken, Config};
-pub use pg::{Entry, Held, History, Info, Version};
+pub use params::{Config, FailureDomain, PlantedBug};
+pub use pg::{Entry, History, Info, PgCopy, Version};
 pub use store::{Disk, Write};
 pub use watch::Watch;
 
@@ -125,7 +127,7 @@ pub static CEPH: Algorithm = Algorithm {
 const POOL: u32 = 1;
 
 /// A placement group's name, as Ceph writes it: pool and number.
-fn named(group: u32) -> String {
+fn pg_name(group: u32) -> String {
     format!("{POOL}.{group:x}")
 }
 
@@ -147,7 +149,7 @@ pub struct Plan {
     /// The monitors.
     pub monitor: NodeId,
     /// The initial objects of each placement group.
-    stored: Vec<Vec<u64>>,
+    initial_keys: Vec<Vec<u64>>,
 }
 
 impl Plan {
@@ -158,24 +160,25 @@ impl Plan {
         let per_host = config.per_host.min(osds / 3).max(1);
         let zone = |osd: u32| setup.meta(format!("n{}", osd + 1), 0).zone;
         let (mut hosts, mut racks, mut zones) = (Vec::new(), Vec::new(), Vec::new());
-        let (all, mut host, mut room_in) = (osds.div_ceil(per_host), 0, Map::<u16, (u32, u32)>::new());
+        let (host_count, mut host, mut open_hosts) =
+            (osds.div_ceil(per_host), 0, Map::<u16, (u32, u32)>::new());
         for osd in 0..osds {
             if setup.zones.is_empty() {
                 hosts.push(osd / per_host);
-                racks.push(osd / per_host * config.racks.min(all) / all);
+                racks.push(osd / per_host * config.racks.min(host_count) / host_count);
                 continue;
             }
             let zone = zone(osd);
             if !zones.contains(&zone) {
                 zones.push(zone);
             }
-            let (present, taken) = room_in.get_or_insert_with(zone, || (0, per_host));
-            if *taken == per_host {
-                (*present, *taken, host) = (host, 0, host + 1);
+            let (current_host, disks_on_host) = open_hosts.get_or_insert_with(zone, || (0, per_host));
+            if *disks_on_host == per_host {
+                (*current_host, *disks_on_host, host) = (host, 0, host + 1);
             }
-            *taken += 1;
-            hosts.push(*present);
-            racks.push(zones.iter().position(|known| *known == zone).unwrap_or(0) as u32);
+            *disks_on_host += 1;
+            hosts.push(*current_host);
+            racks.push(zones.iter().position(|other| *other == zone).unwrap_or(0) as u32);
         }
         let weight = |osd: u32| Config::of(setup.settings_of(&format!("n{}", osd + 1))).weight;
         let weights: Vec<f64> = (0..osds).map(weight).collect();
@@ -183,7 +186,7 @@ impl Plan {
         let disks: Vec<(u32, u32, u32)> =
             (0..osds as usize).map(|osd| (hosts[osd], racks[osd], fixed(weights[osd]))).collect();
         let room = weights.iter().map(|weight| (weight * f64::from(config.capacity)) as u64).collect();
-        let stored = vec![Vec::new(); config.pgs as usize];
+        let initial_keys = vec![Vec::new(); config.pgs as usize];
         let mut plan = Self {
             osds,
             hosts,
@@ -191,13 +194,13 @@ impl Plan {
             room,
             crush: Crush::new(&disks),
             monitor: NodeId(osds),
-            stored,
+            initial_keys,
             config,
         };
         for object in 0..u64::from(plan.config.objects) {
             let key = (1 << 40) + object;
             let group = plan.group(key) as usize;
-            plan.stored[group].push(key);
+            plan.initial_keys[group].push(key);
         }
         plan
     }
@@ -205,17 +208,17 @@ impl Plan {
     /// The placement group of an object.
     #[must_use]
     pub fn group(&self, key: u64) -> u32 {
-        hash::group(hash::name(names::format_key(key).as_bytes()), self.config.pgs)
+        hash::stable_mod(hash::object_hash(names::format_key(key).as_bytes()), self.config.pgs)
     }
 
     /// The OSDs that CRUSH assigns to a placement group.
-    fn place(&self, group: u32, taken: &[u32]) -> Vec<u32> {
-        self.crush.place(hash::two(group, POOL), self.config.size, self.config.level(), taken)
+    fn place(&self, group: u32, reweights: &[u32]) -> Vec<u32> {
+        self.crush.place(hash::hash32_2(group, POOL), self.config.size, self.config.level(), reweights)
     }
 
     /// A placement group's initial objects, with their versions and values.
-    fn stored(&self, group: u32) -> Map<u64, (Version, u64)> {
-        let keys = (1..).zip(&self.stored[group as usize]);
+    fn initial_objects(&self, group: u32) -> Map<u64, (Version, u64)> {
+        let keys = (1..).zip(&self.initial_keys[group as usize]);
         keys.map(|(number, key)| (*key, (Version { epoch: 1, number }, 0))).collect()
     }
 }

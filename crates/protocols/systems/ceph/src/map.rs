@@ -38,7 +38,7 @@ impl Fullness {
 
 /// An OSD's entry in the map.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct State {
+pub struct OsdState {
     /// Whether it is marked up.
     pub up: bool,
     /// Its reweight value: `ONE` if it is in, or 0 if it is out.
@@ -63,18 +63,18 @@ pub struct OsdMap {
     /// Its number.
     pub epoch: u32,
     /// All OSDs.
-    pub osds: Vec<State>,
+    pub osds: Vec<OsdState>,
     /// `pg_temp`: temporary acting sets for PGs whose up set is still catching up.
     pub temp: Map<u32, Vec<u32>>,
     /// The pool's full flag, which blocks writes.
     pub full: bool,
     /// The CRUSH result for each PG.
-    placed: Arc<[Vec<u32>]>,
+    crush_result: Arc<[Vec<u32>]>,
 }
 
 impl OsdMap {
     fn first(plan: &Plan) -> Self {
-        let fresh = State {
+        let fresh = OsdState {
             up: true,
             taken: ONE,
             auto_out: false,
@@ -86,12 +86,12 @@ impl OsdMap {
         };
         let osds = vec![fresh; plan.osds as usize];
         let placed = Self::place(plan, &osds);
-        Self { epoch: 1, osds, temp: Map::new(), full: false, placed }
+        Self { epoch: 1, osds, temp: Map::new(), full: false, crush_result: placed }
     }
 
-    fn place(plan: &Plan, osds: &[State]) -> Arc<[Vec<u32>]> {
-        let taken: Vec<u32> = osds.iter().map(|osd| osd.taken).collect();
-        (0..plan.config.pgs).map(|pg| plan.place(pg, &taken)).collect()
+    fn place(plan: &Plan, osds: &[OsdState]) -> Arc<[Vec<u32>]> {
+        let reweights: Vec<u32> = osds.iter().map(|osd| osd.taken).collect();
+        (0..plan.config.pgs).map(|pg| plan.place(pg, &reweights)).collect()
     }
 
     /// Returns a copy with the next epoch number, ready for changes.
@@ -100,25 +100,25 @@ impl OsdMap {
     }
 
     /// Recomputes the full flag, and the placement if an OSD was marked in or out since `before`.
-    pub(super) fn settle(&mut self, plan: &Plan, before: &Self) {
-        let full = |osd: &State| osd.up && osd.taken > 0 && osd.full == Fullness::Full;
+    pub(super) fn recompute(&mut self, plan: &Plan, before: &Self) {
+        let full = |osd: &OsdState| osd.up && osd.taken > 0 && osd.full == Fullness::Full;
         self.full = self.osds.iter().any(full);
-        if self.osds.iter().zip(&before.osds).any(|(now, then)| now.taken != then.taken) {
-            self.placed = Self::place(plan, &self.osds);
+        if self.osds.iter().zip(&before.osds).any(|(new, old)| new.taken != old.taken) {
+            self.crush_result = Self::place(plan, &self.osds);
         }
     }
 
     /// The fraction of replicas that moved since the map `before`.
-    pub(super) fn moved(&self, before: &Self) -> f64 {
-        if Arc::ptr_eq(&self.placed, &before.placed) {
+    pub(super) fn moved_fraction(&self, before: &Self) -> f64 {
+        if Arc::ptr_eq(&self.crush_result, &before.crush_result) {
             return 0.0;
         }
-        let (mut moved, mut all) = (0, 0);
-        for (now, then) in self.placed.iter().zip(before.placed.iter()) {
-            moved += now.iter().filter(|osd| !then.contains(osd)).count();
-            all += now.len();
+        let (mut moved, mut total) = (0, 0);
+        for (new, old) in self.crush_result.iter().zip(before.crush_result.iter()) {
+            moved += new.iter().filter(|osd| !old.contains(osd)).count();
+            total += new.len();
         }
-        moved as f64 / all.max(1) as f64
+        moved as f64 / total.max(1) as f64
     }
 
     /// Whether an OSD is up.
@@ -134,7 +134,7 @@ impl OsdMap {
     /// The up set: the running OSDs that CRUSH assigns to a PG, primary first.
     #[must_use]
     pub fn up(&self, pg: u32) -> Vec<u32> {
-        self.placed.get(pg as usize).map_or_else(Vec::new, |placed| self.running(placed))
+        self.crush_result.get(pg as usize).map_or_else(Vec::new, |placed| self.running(placed))
     }
 
     /// The acting set: the OSDs that serve a PG, primary first.
@@ -199,19 +199,24 @@ impl Maps {
     /// A PG's intervals from epoch `clean` up to `until` (`PastIntervals`). An interval cannot have accepted
     /// writes unless the monitors recorded its primary's `up_thru`.
     pub(super) fn intervals(&self, pg: u32, clean: u32, until: u32, min_size: u32) -> Vec<Interval> {
-        let mut all: Vec<(Interval, Vec<u32>)> = Vec::new();
+        let mut intervals: Vec<(Interval, Vec<u32>)> = Vec::new();
         for map in self.after(clean.max(1) - 1).iter().take_while(|map| map.epoch < until) {
             let (up, acting) = (map.up(pg), map.acting(pg));
-            if all.last().is_none_or(|(interval, before)| interval.acting != acting || *before != up) {
-                all.push((Interval { first: map.epoch, last: 0, acting, wrote: false }, up));
+            if intervals
+                .last()
+                .is_none_or(|(interval, previous_up)| interval.acting != acting || *previous_up != up)
+            {
+                intervals.push((Interval { first: map.epoch, last: 0, acting, wrote: false }, up));
             }
-            let Some((interval, _)) = all.last_mut() else { continue };
+            let Some((interval, _)) = intervals.last_mut() else { continue };
             interval.last = map.epoch;
-            let led = interval.acting.first().and_then(|osd| map.osds.get(*osd as usize));
-            let told = led.is_some_and(|osd| osd.up_thru >= interval.first && osd.up_from <= interval.first);
-            let enough = interval.acting.len() >= min_size as usize;
-            interval.wrote = enough && (told || (interval.first..=interval.last).contains(&clean));
+            let primary = interval.acting.first().and_then(|osd| map.osds.get(*osd as usize));
+            let has_up_thru =
+                primary.is_some_and(|osd| osd.up_thru >= interval.first && osd.up_from <= interval.first);
+            let has_min_size = interval.acting.len() >= min_size as usize;
+            interval.wrote =
+                has_min_size && (has_up_thru || (interval.first..=interval.last).contains(&clean));
         }
-        all.into_iter().map(|(interval, _)| interval).collect()
+        intervals.into_iter().map(|(interval, _)| interval).collect()
     }
 }

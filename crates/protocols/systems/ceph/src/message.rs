@@ -62,7 +62,7 @@ pub enum Progress {
 
 messages! {
     /// A message between the past, current or future OSDs of a placement group.
-    pub enum Peer {
+    pub enum PgMessage {
         /// The primary asks for an OSD's info or, given a version, for its log after that version.
         Query(History, Option<Version>): VoteRequest Diamond "pg_query",
         /// The sender's summary of its copy.
@@ -134,6 +134,6 @@ messages! {
         /// Tells the monitors that the sender is still running.
         Beacon: VoteRequest Triangle "osd_beacon",
         /// A message about a placement group: its ID, the sender's epoch and the content.
-        Pg(u32, u32, Peer): [Peer],
+        Pg(u32, u32, PgMessage): [PgMessage],
     }
 }

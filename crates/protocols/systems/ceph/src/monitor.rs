@@ -19,17 +19,17 @@ use netsplit_parts::durable::Durable;
 use netsplit_parts::host::Envelope;
 
 /// `mon_osd_min_down_reporters`. The reporters must be on different hosts (`mon_osd_reporter_subtree_level`).
-const REPORTERS: usize = 2;
+const MIN_DOWN_REPORTERS: usize = 2;
 /// The number of random OSDs that are sent each new map: one for each of three monitors.
-const TOLD: u64 = 3;
-const WHOM: Purpose = Purpose::named("ceph.told");
+const RANDOM_RECIPIENTS: u64 = 3;
+const RECIPIENT: Purpose = Purpose::named("ceph.told");
 
 /// The id of the action that rebuilds the monitors' store.
 pub(super) const REBUILD: &str = "rebuild_store";
 
 /// The condition of the monitors' store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Store {
+enum StoreState {
     Intact,
     /// The disk was lost, so the monitors cannot run.
     Lost,
@@ -44,26 +44,26 @@ pub struct Monitor {
     /// All committed maps.
     pub maps: Maps,
     /// The next map, while it collects changes.
-    draft: Option<Box<OsdMap>>,
+    pending_map: Option<Box<OsdMap>>,
     /// The maps including the new epoch, while that epoch is being committed.
-    saving: Option<Maps>,
+    committing: Option<Maps>,
     /// The effect says whether the write was that of a new epoch.
     disk: Durable<bool, Write>,
     /// Failure reports: for each suspect OSD, its reporters and the time at which the silence began.
-    reports: Map<u32, Map<u32, Nanos>>,
+    failure_reports: Map<u32, Map<u32, Nanos>>,
     /// The time at which each down OSD was marked down.
-    down: Map<u32, Nanos>,
+    down_since: Map<u32, Nanos>,
     /// The nodes that requested a change and will be sent the next map.
-    askers: Set<u32>,
+    waiting_for_map: Set<u32>,
     /// Map subscriptions by node: the first epoch wanted, and whether the subscription is continuous.
-    wants: Map<u32, (u32, bool)>,
+    subscriptions: Map<u32, (u32, bool)>,
     /// Restarted OSDs and their new incarnations, waiting for the old incarnation to be marked down.
-    boots: Map<u32, u32>,
+    pending_boots: Map<u32, u32>,
     /// The time at which the latest map was committed.
-    agreed: Nanos,
+    last_commit: Nanos,
     /// When each OSD last booted or sent a beacon, or else when the monitors started.
     beacons: Map<u32, Nanos>,
-    store: Store,
+    store: StoreState,
 }
 
 impl Monitor {
@@ -72,40 +72,40 @@ impl Monitor {
         Self {
             plan,
             maps,
-            draft: None,
-            saving: None,
+            pending_map: None,
+            committing: None,
             disk: Durable::default(),
-            reports: Map::new(),
-            down: Map::new(),
-            askers: Set::new(),
-            wants: Map::new(),
-            boots: Map::new(),
-            agreed: 0,
+            failure_reports: Map::new(),
+            down_since: Map::new(),
+            waiting_for_map: Set::new(),
+            subscriptions: Map::new(),
+            pending_boots: Map::new(),
+            last_commit: 0,
             beacons: Map::new(),
-            store: Store::Intact,
+            store: StoreState::Intact,
         }
     }
 
     /// Begins to serve with the maps that it has. All timeouts start now.
-    fn open(&mut self, ctx: &mut Ctx<'_, Member>) {
+    fn start_serving(&mut self, ctx: &mut Ctx<'_, Member>) {
         let (now, map) = (ctx.elapsed(), self.maps.last());
-        self.store = Store::Intact;
-        self.down = (0..self.plan.osds).filter(|osd| !map.is_up(*osd)).map(|osd| (osd, now)).collect();
+        self.store = StoreState::Intact;
+        self.down_since = (0..self.plan.osds).filter(|osd| !map.is_up(*osd)).map(|osd| (osd, now)).collect();
         self.beacons = (0..self.plan.osds).map(|osd| (osd, now)).collect();
-        ctx.set_timer(self.plan.config.slow_tick(), Timer::Slow);
+        ctx.set_timer(self.plan.config.monitor_tick_interval(), Timer::Slow);
     }
 
     /// Writes the maps to a store that is empty.
     fn create_store(&mut self, ctx: &mut Ctx<'_, Member>) {
         self.disk.write(Write::Maps(self.maps.clone()), ctx);
         self.disk.when_durable(false, ctx);
-        self.open(ctx);
+        self.start_serving(ctx);
     }
 
     /// The step that an operator has to take after the monitors have lost their disk.
     pub(super) fn remedy(&self) -> Option<Remedy> {
         let node = Some(self.plan.monitor.0);
-        (self.store == Store::Lost).then(|| Remedy {
+        (self.store == StoreState::Lost).then(|| Remedy {
             text: Text::new("ceph-remedy-store"),
             action: REBUILD,
             node,
@@ -114,91 +114,97 @@ impl Monitor {
 
     /// Returns the pending map for editing. Changes are batched for 50 ms, and maps are at least 1 s apart
     /// (`paxos_min_wait`, `paxos_propose_interval`).
-    fn draft(&mut self, ctx: &mut Ctx<'_, Member>) -> &mut OsdMap {
-        if self.draft.is_none() {
+    fn pending_map_mut(&mut self, ctx: &mut Ctx<'_, Member>) -> &mut OsdMap {
+        if self.pending_map.is_none() {
             let config = &self.plan.config;
-            let passed = ctx.elapsed().saturating_sub(self.agreed);
-            let wait = config.scaled(SECOND).saturating_sub(passed).max(config.scaled(50 * MILLISECOND));
+            let since_commit = ctx.elapsed().saturating_sub(self.last_commit);
+            let wait =
+                config.scaled(SECOND).saturating_sub(since_commit).max(config.scaled(50 * MILLISECOND));
             ctx.set_timer(wait, Timer::Propose);
         }
-        let newest = self.saving.as_ref().unwrap_or(&self.maps).last();
-        self.draft.get_or_insert_with(|| Box::new(newest.next()))
+        let newest = self.committing.as_ref().unwrap_or(&self.maps).last();
+        self.pending_map.get_or_insert_with(|| Box::new(newest.next()))
     }
 
     /// The latest map, including uncommitted changes.
     fn newest(&self) -> &OsdMap {
-        self.draft.as_deref().unwrap_or_else(|| self.saving.as_ref().unwrap_or(&self.maps).last())
+        self.pending_map.as_deref().unwrap_or_else(|| self.committing.as_ref().unwrap_or(&self.maps).last())
     }
 
     fn propose(&mut self, ctx: &mut Ctx<'_, Member>) {
-        if self.saving.is_some() {
+        if self.committing.is_some() {
             // Only one proposal can be in progress at a time.
             ctx.set_timer(self.plan.config.scaled(50 * MILLISECOND), Timer::Propose);
             return;
         }
-        let Some(mut next) = self.draft.take() else { return };
-        next.settle(&self.plan, self.maps.last());
+        let Some(mut next) = self.pending_map.take() else { return };
+        next.recompute(&self.plan, self.maps.last());
         let maps = self.maps.with(*next);
-        self.saving = Some(maps.clone());
+        self.committing = Some(maps.clone());
         self.disk.write(Write::Maps(maps), ctx);
         if self.disk.when_durable(true, ctx).is_some() {
-            self.agree(ctx);
+            self.publish_map(ctx);
         }
     }
 
     /// Publishes a committed map to requesters, subscribers and a few random OSDs, which spread it to the
     /// rest.
-    fn agree(&mut self, ctx: &mut Ctx<'_, Member>) {
-        let Some(maps) = self.saving.take() else { return };
+    fn publish_map(&mut self, ctx: &mut Ctx<'_, Member>) {
+        let Some(maps) = self.committing.take() else { return };
         let (before, now) = (std::mem::replace(&mut self.maps, maps), ctx.elapsed());
-        self.agreed = now;
-        let (then, map) = (before.last(), self.maps.last());
-        for (osd, (old, new)) in (0..).zip(then.osds.iter().zip(&map.osds)) {
+        self.last_commit = now;
+        let (old_map, map) = (before.last(), self.maps.last());
+        for (osd, (old, new)) in (0..).zip(old_map.osds.iter().zip(&map.osds)) {
             if old.up && !new.up {
-                self.down.insert(osd, now);
-                self.reports.remove(&osd);
+                self.down_since.insert(osd, now);
+                self.failure_reports.remove(&osd);
             } else if new.up {
-                self.down.remove(&osd);
+                self.down_since.remove(&osd);
             }
         }
-        if then.full != map.full {
+        if old_map.full != map.full {
             ctx.notable(|| Text::new(if map.full { "ceph-pool-full" } else { "ceph-pool-room" }));
         }
         let epoch = map.epoch;
         let running: Vec<u32> = (0..self.plan.osds).filter(|osd| map.is_up(*osd)).collect();
-        let mut told = std::mem::take(&mut self.askers);
-        for one in 0..TOLD.min(running.len() as u64) {
-            let word = ctx.draw(WHOM, u64::from(epoch) * TOLD + one);
-            told.add(running[draw::below(word, running.len() as u32) as usize]);
+        let mut recipients = std::mem::take(&mut self.waiting_for_map);
+        for index in 0..RANDOM_RECIPIENTS.min(running.len() as u64) {
+            let random_draw = ctx.draw(RECIPIENT, u64::from(epoch) * RANDOM_RECIPIENTS + index);
+            recipients.add(running[draw::below(random_draw, running.len() as u32) as usize]);
         }
-        told.extend(self.wants.iter().filter(|(_, (from, _))| *from <= epoch).map(|(node, _)| (*node, ())));
-        self.wants.retain(|_, (from, always)| *from > epoch || *always);
-        ctx.send_all(told.keys().map(|node| NodeId(*node)), &Envelope::Server(Ceph::Map(self.maps.clone())));
-        for (osd, life) in std::mem::take(&mut self.boots) {
-            self.boot(osd, life, ctx);
+        recipients.extend(
+            self.subscriptions.iter().filter(|(_, (from, _))| *from <= epoch).map(|(node, _)| (*node, ())),
+        );
+        self.subscriptions.retain(|_, (from, is_continuous)| *from > epoch || *is_continuous);
+        ctx.send_all(
+            recipients.keys().map(|node| NodeId(*node)),
+            &Envelope::Server(Ceph::Map(self.maps.clone())),
+        );
+        for (osd, incarnation) in std::mem::take(&mut self.pending_boots) {
+            self.boot(osd, incarnation, ctx);
         }
     }
 
     /// Marks a booting OSD up. If an earlier incarnation is still up on the map, that one is marked down
     /// first, because the restart lost its in-memory state. The two changes never share a map, or its peers would not
     /// notice them (`OSDMonitor::prepare_boot`).
-    fn boot(&mut self, osd: u32, life: u32, ctx: &mut Ctx<'_, Member>) {
+    fn boot(&mut self, osd: u32, incarnation: u32, ctx: &mut Ctx<'_, Member>) {
         self.beacons.insert(osd, ctx.elapsed());
         let state = self.newest().osds[osd as usize];
-        if state.up && state.life == life {
-            return self.answer(osd, ctx);
+        if state.up && state.life == incarnation {
+            return self.send_map(osd, ctx);
         }
-        self.askers.add(osd);
-        let was_up = self.saving.as_ref().unwrap_or(&self.maps).last().is_up(osd);
-        let draft = self.draft(ctx);
-        let epoch = draft.epoch;
-        let state = &mut draft.osds[osd as usize];
+        self.waiting_for_map.add(osd);
+        let was_up = self.committing.as_ref().unwrap_or(&self.maps).last().is_up(osd);
+        let pending_map = self.pending_map_mut(ctx);
+        let epoch = pending_map.epoch;
+        let state = &mut pending_map.osds[osd as usize];
         if state.up || was_up {
-            (state.up, state.dead) = (false, state.life != life);
-            self.boots.insert(osd, life);
+            (state.up, state.dead) = (false, state.life != incarnation);
+            self.pending_boots.insert(osd, incarnation);
             return;
         }
-        (state.up, state.dead, state.life, state.up_from) = (true, false, life, epoch);
+        (state.up, state.dead, state.life, state.up_from) = (true, false, incarnation, epoch);
         if std::mem::take(&mut state.auto_out) {
             state.taken = ONE;
         }
@@ -206,9 +212,9 @@ impl Monitor {
     }
 
     /// Sends the current map now, or the next map if changes are pending.
-    fn answer(&mut self, to: u32, ctx: &mut Ctx<'_, Member>) {
-        if self.draft.is_some() || self.saving.is_some() {
-            self.askers.add(to);
+    fn send_map(&mut self, to: u32, ctx: &mut Ctx<'_, Member>) {
+        if self.pending_map.is_some() || self.committing.is_some() {
+            self.waiting_for_map.add(to);
         } else {
             ctx.send(NodeId(to), Envelope::Server(Ceph::Map(self.maps.clone())));
         }
@@ -216,51 +222,61 @@ impl Monitor {
 
     /// Checks `mon_osd_min_up_ratio` or `mon_osd_min_in_ratio`. If too many OSDs seem to have failed, a
     /// network problem is more likely.
-    fn enough(&self, percent: usize, there: impl Fn(&super::State) -> bool) -> bool {
+    fn meets_ratio(&self, percent: usize, counts: impl Fn(&super::OsdState) -> bool) -> bool {
         let osds = &self.newest().osds;
-        osds.iter().filter(|osd| there(osd)).count() * 100 >= percent * osds.len()
+        osds.iter().filter(|osd| counts(osd)).count() * 100 >= percent * osds.len()
     }
 
-    /// Marks an OSD as down. `refuses` says that its process is known to be gone, and `note` explains why.
-    fn mark_down(&mut self, osd: u32, refuses: bool, note: Text, ctx: &mut Ctx<'_, Member>) {
-        if !self.newest().is_up(osd) || !self.enough(30, |osd| osd.up) {
+    /// Marks an OSD as down. `is_dead` says that its process is known to be gone, and `note` explains why.
+    fn mark_down(&mut self, osd: u32, is_dead: bool, note: Text, ctx: &mut Ctx<'_, Member>) {
+        if !self.newest().is_up(osd) || !self.meets_ratio(30, |osd| osd.up) {
             return;
         }
-        let state = &mut self.draft(ctx).osds[osd as usize];
-        (state.up, state.dead) = (false, refuses);
+        let state = &mut self.pending_map_mut(ctx).osds[osd as usize];
+        (state.up, state.dead) = (false, is_dead);
         ctx.notable(|| note.with("osd", NodeId(osd)));
     }
 
-    fn failure(&mut self, from: u32, osd: u32, since: u32, silent: Option<Nanos>, ctx: &mut Ctx<'_, Member>) {
-        let known =
+    fn handle_failure_report(
+        &mut self,
+        from: u32,
+        osd: u32,
+        since: u32,
+        silence: Option<Nanos>,
+        ctx: &mut Ctx<'_, Member>,
+    ) {
+        let is_current =
             self.newest().osds.get(osd as usize).is_some_and(|state| state.up && state.up_from == since);
-        if !known || !self.newest().is_up(from) {
+        if !is_current || !self.newest().is_up(from) {
             return;
         }
-        self.askers.add(from);
-        match silent {
-            None => drop(self.reports.get_mut(&osd).map(|by| by.remove(&from))),
+        self.waiting_for_map.add(from);
+        match silence {
+            None => drop(self.failure_reports.get_mut(&osd).map(|reporter| reporter.remove(&from))),
             Some(0) => {
                 self.mark_down(osd, true, Text::new("ceph-down-refuses").with("by", NodeId(from)), ctx)
             }
-            Some(silent) => {
-                let since = ctx.elapsed().saturating_sub(silent);
-                self.reports.get_or_insert_with(osd, Map::new).insert(from, since);
-                self.check(osd, ctx);
+            Some(silence) => {
+                let since = ctx.elapsed().saturating_sub(silence);
+                self.failure_reports.get_or_insert_with(osd, Map::new).insert(from, since);
+                self.check_failure(osd, ctx);
             }
         }
     }
 
     /// Marks an OSD down if reporters on enough hosts have missed it for the grace period.
-    fn check(&mut self, osd: u32, ctx: &mut Ctx<'_, Member>) {
-        let Some(reports) = self.reports.get(&osd) else { return };
+    fn check_failure(&mut self, osd: u32, ctx: &mut Ctx<'_, Member>) {
+        let Some(reports) = self.failure_reports.get(&osd) else { return };
         let (now, map) = (ctx.elapsed(), self.newest());
-        let counts = reports.iter().filter(|(by, _)| map.is_up(**by));
-        let hosts: Set<u32> = counts.clone().map(|(by, _)| (self.plan.hosts[*by as usize], ())).collect();
-        let since = counts.clone().map(|(_, since)| *since).max().unwrap_or(now);
-        let by = counts.map(|(by, _)| *by).next_back();
-        if let Some(by) = by.filter(|_| hosts.len() >= REPORTERS && now - since >= self.plan.config.grace()) {
-            self.mark_down(osd, false, Text::new("ceph-down-silent").with("by", NodeId(by)), ctx);
+        let live_reports = reports.iter().filter(|(reporter, _)| map.is_up(**reporter));
+        let hosts: Set<u32> =
+            live_reports.clone().map(|(reporter, _)| (self.plan.hosts[*reporter as usize], ())).collect();
+        let since = live_reports.clone().map(|(_, since)| *since).max().unwrap_or(now);
+        let reporter = live_reports.map(|(reporter, _)| *reporter).next_back();
+        if let Some(reporter) = reporter.filter(|_| {
+            hosts.len() >= MIN_DOWN_REPORTERS && now - since >= self.plan.config.heartbeat_grace()
+        }) {
+            self.mark_down(osd, false, Text::new("ceph-down-silent").with("by", NodeId(reporter)), ctx);
         }
     }
 
@@ -277,29 +293,29 @@ impl Monitor {
     /// Runs the periodic checks. An OSD that has been down for 10 min is marked out, unless its whole rack is
     /// down (`mon_osd_down_out_subtree_limit`), because repairing a rack is cheaper than copying all of its
     /// data.
-    fn look(&mut self, ctx: &mut Ctx<'_, Member>) {
-        let suspects: Vec<u32> = self.reports.keys().copied().collect();
-        suspects.into_iter().for_each(|osd| self.check(osd, ctx));
+    fn tick(&mut self, ctx: &mut Ctx<'_, Member>) {
+        let suspects: Vec<u32> = self.failure_reports.keys().copied().collect();
+        suspects.into_iter().for_each(|osd| self.check_failure(osd, ctx));
         self.check_beacons(ctx);
         let now = ctx.elapsed();
-        let down: Vec<(u32, Nanos)> = self.down.iter().map(|(osd, since)| (*osd, *since)).collect();
+        let down: Vec<(u32, Nanos)> = self.down_since.iter().map(|(osd, since)| (*osd, *since)).collect();
         for (osd, since) in down {
             let rack = self.plan.racks[osd as usize];
-            let beside = (0..self.plan.osds).filter(|other| self.plan.racks[*other as usize] == rack);
-            let alone = beside.clone().count() < self.plan.osds as usize;
-            if alone && !beside.clone().any(|other| self.newest().is_up(other)) {
-                self.down.insert(osd, now);
+            let rack_osds = (0..self.plan.osds).filter(|other| self.plan.racks[*other as usize] == rack);
+            let has_other_racks = rack_osds.clone().count() < self.plan.osds as usize;
+            if has_other_racks && !rack_osds.clone().any(|other| self.newest().is_up(other)) {
+                self.down_since.insert(osd, now);
                 continue;
             }
-            let taken = self.newest().osds[osd as usize].taken > 0;
-            let due = self.plan.config.marks_out && now - since >= self.plan.config.out();
-            if due && taken && self.enough(75, |osd| osd.taken > 0) {
-                let state = &mut self.draft(ctx).osds[osd as usize];
+            let is_in = self.newest().osds[osd as usize].taken > 0;
+            let is_due = self.plan.config.marks_out && now - since >= self.plan.config.down_out_interval();
+            if is_due && is_in && self.meets_ratio(75, |osd| osd.taken > 0) {
+                let state = &mut self.pending_map_mut(ctx).osds[osd as usize];
                 (state.taken, state.auto_out) = (0, true);
                 ctx.notable(|| Text::new("ceph-out").with("osd", NodeId(osd)));
             }
         }
-        ctx.set_timer(self.plan.config.slow_tick(), Timer::Slow);
+        ctx.set_timer(self.plan.config.monitor_tick_interval(), Timer::Slow);
     }
 }
 
@@ -309,9 +325,9 @@ impl Role<Member> for Monitor {
         if ctx.incarnation() == 0 {
             self.create_store(ctx);
         } else if disk.maps.is_some() {
-            self.open(ctx);
+            self.start_serving(ctx);
         } else {
-            self.store = Store::Lost;
+            self.store = StoreState::Lost;
             ctx.notable(|| Text::new("ceph-store-lost"));
         }
     }
@@ -327,50 +343,52 @@ impl Role<Member> for Monitor {
         self.disk.retry(ctx);
         let Envelope::Server(message) = message else { return };
         match message {
-            Ceph::Map(maps) if self.store == Store::Rebuilding && maps.epoch() > self.maps.epoch() => {
+            Ceph::Map(maps) if self.store == StoreState::Rebuilding && maps.epoch() > self.maps.epoch() => {
                 self.maps = maps
             }
-            _ if self.store != Store::Intact => {}
+            _ if self.store != StoreState::Intact => {}
             Ceph::Beacon => {
                 self.beacons.insert(from.0, ctx.elapsed());
             }
-            Ceph::Subscribe(epoch, always) if epoch > self.maps.epoch() => {
-                self.wants.insert(from.0, (epoch, always));
+            Ceph::Subscribe(epoch, is_continuous) if epoch > self.maps.epoch() => {
+                self.subscriptions.insert(from.0, (epoch, is_continuous));
             }
-            Ceph::Subscribe(epoch, always) => {
-                if always {
-                    self.wants.insert(from.0, (epoch, true));
+            Ceph::Subscribe(epoch, is_continuous) => {
+                if is_continuous {
+                    self.subscriptions.insert(from.0, (epoch, true));
                 }
                 ctx.send(from, Envelope::Server(Ceph::Map(self.maps.clone())));
             }
-            Ceph::Boot(life) => self.boot(from.0, life, ctx),
+            Ceph::Boot(incarnation) => self.boot(from.0, incarnation, ctx),
             Ceph::Alive(epoch) => {
                 if self.newest().osds[from.index()].up_thru < epoch {
-                    self.askers.add(from.0);
-                    self.draft(ctx).osds[from.index()].up_thru = epoch;
+                    self.waiting_for_map.add(from.0);
+                    self.pending_map_mut(ctx).osds[from.index()].up_thru = epoch;
                 } else {
-                    self.answer(from.0, ctx);
+                    self.send_map(from.0, ctx);
                 }
             }
             Ceph::Temp(pg, osds) => {
                 let temp = &self.newest().temp;
-                if temp.get(&pg).map_or(osds.is_empty(), |known| *known == osds) {
-                    return self.answer(from.0, ctx);
+                if temp.get(&pg).map_or(osds.is_empty(), |current| *current == osds) {
+                    return self.send_map(from.0, ctx);
                 }
-                self.askers.add(from.0);
-                let temp = &mut self.draft(ctx).temp;
+                self.waiting_for_map.add(from.0);
+                let temp = &mut self.pending_map_mut(ctx).temp;
                 if osds.is_empty() { drop(temp.remove(&pg)) } else { drop(temp.insert(pg, osds)) }
             }
-            Ceph::Failure(osd, since, silent) => self.failure(from.0, osd, since, silent, ctx),
-            Ceph::Full(full) if self.newest().osds[from.index()].full != full => {
-                self.draft(ctx).osds[from.index()].full = full;
-                ctx.note(|| Text::new(view::fullness(full)).with("osd", from));
+            Ceph::Failure(osd, since, silence) => {
+                self.handle_failure_report(from.0, osd, since, silence, ctx)
             }
-            Ceph::Command(osd, into) => {
-                let state = &mut self.draft(ctx).osds[osd as usize];
-                (state.taken, state.auto_out) = (if into { ONE } else { 0 }, false);
+            Ceph::Full(full) if self.newest().osds[from.index()].full != full => {
+                self.pending_map_mut(ctx).osds[from.index()].full = full;
+                ctx.note(|| Text::new(view::fullness_message(full)).with("osd", from));
+            }
+            Ceph::Command(osd, is_in) => {
+                let state = &mut self.pending_map_mut(ctx).osds[osd as usize];
+                (state.taken, state.auto_out) = (if is_in { ONE } else { 0 }, false);
                 ctx.notable(|| {
-                    Text::new(if into { "ceph-in" } else { "ceph-out-by-hand" }).with("osd", NodeId(osd))
+                    Text::new(if is_in { "ceph-in" } else { "ceph-out-by-hand" }).with("osd", NodeId(osd))
                 });
             }
             _ => {}
@@ -381,28 +399,28 @@ impl Role<Member> for Monitor {
         self.disk.retry(ctx);
         match timer {
             Timer::Propose => self.propose(ctx),
-            Timer::Slow if self.store == Store::Rebuilding => {
+            Timer::Slow if self.store == StoreState::Rebuilding => {
                 ctx.notable(|| Text::new("ceph-store-rebuilt").with("epoch", self.maps.epoch()));
                 self.create_store(ctx);
             }
-            Timer::Slow => self.look(ctx),
+            Timer::Slow => self.tick(ctx),
             _ => {}
         }
     }
 
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Member>) {
         if self.disk.synced(ticket).contains(&true) {
-            self.agree(ctx);
+            self.publish_map(ctx);
         }
     }
 
     fn act(&mut self, action: &Action, ctx: &mut Ctx<'_, Member>) -> bool {
-        if action.id != REBUILD || self.store != Store::Lost {
+        if action.id != REBUILD || self.store != StoreState::Lost {
             return false;
         }
-        self.store = Store::Rebuilding;
+        self.store = StoreState::Rebuilding;
         ctx.send_all((0..self.plan.osds).map(NodeId), &Envelope::Server(Ceph::Subscribe(0, false)));
-        ctx.set_timer(self.plan.config.slow_tick(), Timer::Slow);
+        ctx.set_timer(self.plan.config.monitor_tick_interval(), Timer::Slow);
         true
     }
 
@@ -412,7 +430,8 @@ impl Role<Member> for Monitor {
             .osds
             .iter()
             .map(|osd| u64::from(osd.up) | u64::from(osd.taken) << 1 | u64::from(osd.up_thru) << 32);
-        let counts = [self.reports.len(), self.down.len(), self.wants.len()].map(|count| count as u64);
+        let counts = [self.failure_reports.len(), self.down_since.len(), self.subscriptions.len()]
+            .map(|count| count as u64);
         Digest::new().all(osds).all(counts).add(u64::from(map.epoch)).add(map.temp.len() as u64).end()
     }
 
@@ -420,7 +439,7 @@ impl Role<Member> for Monitor {
         4_096 + 100 * self.plan.osds as usize
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::monitor(self, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        view::monitor_view(self, status, detail)
     }
 }

@@ -9,10 +9,10 @@ use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView};
 
-use super::beat::Beat;
 use super::group::Pg;
+use super::heartbeat::HeartbeatInfo;
 use super::map::{Fullness, Maps};
-use super::message::{Ceph, Op, Peer, Progress};
+use super::message::{Ceph, Op, PgMessage, Progress};
 use super::pg::{Info, Version};
 use super::store::{Disk, Write};
 use super::{Member, Plan, Timer, view};
@@ -24,23 +24,31 @@ use netsplit_parts::host::Envelope;
 /// The step to take when a disk write is durable. The first two fields are the PG and the first epoch of its
 /// interval.
 #[derive(Clone, Copy, Debug)]
-pub enum Then {
+pub enum AfterSync {
     /// Nothing.
     Nothing,
     /// The primary has stored a client's write.
-    Own(u32, u32, Version),
+    PrimaryWrite(u32, u32, Version),
     /// A replica has stored a client's write.
-    Copied(u32, u32, Version),
+    ReplicaWrite(u32, u32, Version),
     /// The primary has stored its activation.
-    Led(u32, u32),
+    PrimaryActivation(u32, u32),
     /// A replica has stored its activation.
-    Followed(u32, u32),
+    ReplicaActivation(u32, u32),
     /// A replica has stored a pushed object.
     Pushed(u32, u32, u64),
     /// The primary has stored an object that it pulled.
     Pulled(u32, u32, u64),
     /// A backfill target has stored the whole PG.
-    Filled(u32, u32),
+    Backfilled(u32, u32),
+}
+
+/// A primary's request for one of this OSD's recovery or backfill slots.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct RemoteReservation {
+    pub pg_id: u32,
+    pub primary: u32,
+    pub is_granted: bool,
 }
 
 /// An OSD.
@@ -52,20 +60,20 @@ pub struct Osd {
     pub maps: Maps,
     /// The placement groups that it stores or is assigned to.
     pub groups: Map<u32, Pg>,
-    pub(super) disk: Durable<Then, Write>,
+    pub(super) disk: Durable<AfterSync, Write>,
     /// Whether this incarnation is waiting to be marked up. It serves no requests until then.
     pub booting: bool,
     /// Whether it was wrongly marked down.
-    pub(super) doubted: bool,
-    pub(super) beats: Map<u32, Beat>,
+    pub(super) was_wrongly_marked_down: bool,
+    pub(super) heartbeats: Map<u32, HeartbeatInfo>,
     /// Messages that are waiting for a newer map.
-    pub(super) early: Vec<(NodeId, Ceph)>,
+    pub(super) waiting_for_map: Vec<(NodeId, Ceph)>,
     /// The latest epoch sent to each node.
-    pub(super) told: Map<u32, u32>,
+    pub(super) shared_epochs: Map<u32, u32>,
     /// The highest `up_thru` that it has requested.
-    pub(super) alive: u32,
+    pub(super) up_thru_wanted: u32,
     /// The time of its latest request to the monitors.
-    pub(super) asked: Nanos,
+    pub(super) last_monitor_request: Nanos,
     /// Whether its connection to the monitors has broken since the last tick. Its pending requests may be
     /// lost, so it repeats them (`OSD::ms_handle_connect`).
     session_lost: bool,
@@ -76,9 +84,9 @@ pub struct Osd {
     /// The time since which it has been waiting for a sync, with none completing.
     pub(super) syncing_since: Option<Nanos>,
     /// Local reservations: the PGs that it is repairing as primary, with the running ones first.
-    pub(super) repairs: Vec<u32>,
-    /// Remote reservations: the PG, its primary and whether the reservation is granted.
-    pub(super) guests: Vec<(u32, u32, bool)>,
+    pub(super) local_reservations: Vec<u32>,
+    /// The reservations of other primaries, with the granted ones first.
+    pub(super) remote_reservations: Vec<RemoteReservation>,
     /// Requests answered.
     pub served: u64,
     /// The number of requests received for PGs that it is not the primary of.
@@ -88,120 +96,124 @@ pub struct Osd {
 }
 
 impl Osd {
-    pub(super) fn new(plan: Arc<Plan>, me: u32) -> Self {
+    pub(super) fn new(plan: Arc<Plan>, osd_id: u32) -> Self {
         let maps = Maps::new(&plan);
         Self {
             plan,
-            me,
+            me: osd_id,
             maps,
             groups: Map::new(),
             disk: Durable::default(),
             booting: true,
-            doubted: false,
-            beats: Map::new(),
-            early: Vec::new(),
-            told: Map::new(),
-            alive: 1,
-            asked: 0,
+            was_wrongly_marked_down: false,
+            heartbeats: Map::new(),
+            waiting_for_map: Vec::new(),
+            shared_epochs: Map::new(),
+            up_thru_wanted: 1,
+            last_monitor_request: 0,
             session_lost: false,
             boot_sent: None,
             beacon_sent: 0,
             syncing_since: None,
-            repairs: Vec::new(),
-            guests: Vec::new(),
+            local_reservations: Vec::new(),
+            remote_reservations: Vec::new(),
             served: 0,
             misrouted: 0,
             acknowledged: Vec::new(),
         }
     }
 
-    pub(super) fn say(&self, to: u32, pg: u32, what: Peer, ctx: &mut Ctx<'_, Member>) {
-        ctx.send(NodeId(to), Envelope::Server(Ceph::Pg(pg, self.maps.epoch(), what)));
+    pub(super) fn send_pg_message(&self, to: u32, pg: u32, message: PgMessage, ctx: &mut Ctx<'_, Member>) {
+        ctx.send(NodeId(to), Envelope::Server(Ceph::Pg(pg, self.maps.epoch(), message)));
     }
 
-    pub(super) fn tell_monitors(&mut self, what: Ceph, ctx: &mut Ctx<'_, Member>) {
-        self.asked = ctx.elapsed();
-        ctx.send(self.plan.monitor, Envelope::Server(what));
+    pub(super) fn send_to_monitors(&mut self, message: Ceph, ctx: &mut Ctx<'_, Member>) {
+        self.last_monitor_request = ctx.elapsed();
+        ctx.send(self.plan.monitor, Envelope::Server(message));
     }
 
-    /// Writes a whole PG to disk, and continues with `then` once it is durable.
-    pub(super) fn save(&mut self, id: u32, then: Then, ctx: &mut Ctx<'_, Member>) {
-        if let Some(pg) = self.groups.get(&id) {
-            self.disk.write(Write::Group(id, Arc::new(pg.held.clone())), ctx);
+    /// Writes a whole PG to disk, and continues with `action` once it is durable.
+    pub(super) fn persist_pg(&mut self, pg_id: u32, action: AfterSync, ctx: &mut Ctx<'_, Member>) {
+        if let Some(pg) = self.groups.get(&pg_id) {
+            self.disk.write(Write::Group(pg_id, Arc::new(pg.held.clone())), ctx);
         }
-        self.after(then, ctx);
+        self.after_sync(action, ctx);
     }
 
-    pub(super) fn after(&mut self, then: Then, ctx: &mut Ctx<'_, Member>) {
-        if let Some(then) = self.disk.when_durable(then, ctx) {
-            self.go_on(then, ctx);
+    pub(super) fn after_sync(&mut self, action: AfterSync, ctx: &mut Ctx<'_, Member>) {
+        if let Some(action) = self.disk.when_durable(action, ctx) {
+            self.run_after_sync(action, ctx);
         } else if self.disk.refused_writes() == 0 {
             self.syncing_since.get_or_insert(ctx.elapsed());
         }
     }
 
-    fn go_on(&mut self, then: Then, ctx: &mut Ctx<'_, Member>) {
-        let (Then::Own(id, since, _)
-        | Then::Copied(id, since, _)
-        | Then::Led(id, since)
-        | Then::Followed(id, since)
-        | Then::Pushed(id, since, _)
-        | Then::Pulled(id, since, _)
-        | Then::Filled(id, since)) = then
+    fn run_after_sync(&mut self, action: AfterSync, ctx: &mut Ctx<'_, Member>) {
+        let (AfterSync::PrimaryWrite(pg_id, interval_start, _)
+        | AfterSync::ReplicaWrite(pg_id, interval_start, _)
+        | AfterSync::PrimaryActivation(pg_id, interval_start)
+        | AfterSync::ReplicaActivation(pg_id, interval_start)
+        | AfterSync::Pushed(pg_id, interval_start, _)
+        | AfterSync::Pulled(pg_id, interval_start, _)
+        | AfterSync::Backfilled(pg_id, interval_start)) = action
         else {
             return;
         };
-        let Some(pg) = self.groups.get(&id).filter(|pg| pg.since == since) else { return };
+        let Some(pg) = self.groups.get(&pg_id).filter(|pg| pg.since == interval_start) else { return };
         let primary = pg.acting.first().copied().unwrap_or(self.me);
-        match then {
-            Then::Own(_, _, at) => self.written(self.me, id, at, ctx),
-            Then::Copied(_, _, at) => self.say(primary, id, Peer::Written(at), ctx),
-            Then::Led(..) => self.activated(self.me, id, ctx),
-            Then::Followed(..) => {
+        match action {
+            AfterSync::PrimaryWrite(_, _, version) => self.on_write_durable(self.me, pg_id, version, ctx),
+            AfterSync::ReplicaWrite(_, _, version) => {
+                self.send_pg_message(primary, pg_id, PgMessage::Written(version), ctx)
+            }
+            AfterSync::PrimaryActivation(..) => self.on_activation_durable(self.me, pg_id, ctx),
+            AfterSync::ReplicaActivation(..) => {
                 let info = pg.info(self.plan.config.log, ctx.elapsed());
-                self.say(primary, id, Peer::Info(info), ctx);
+                self.send_pg_message(primary, pg_id, PgMessage::Info(info), ctx);
             }
-            Then::Pushed(_, _, key) => self.say(primary, id, Peer::PushReply(key), ctx),
-            Then::Pulled(_, _, key) => self.copied(self.me, id, key, ctx),
-            Then::Filled(..) => {
-                self.say(primary, id, Peer::Backfill(Progress::Finished), ctx);
+            AfterSync::Pushed(_, _, key) => {
+                self.send_pg_message(primary, pg_id, PgMessage::PushReply(key), ctx)
             }
-            Then::Nothing => {}
+            AfterSync::Pulled(_, _, key) => self.on_object_recovered(self.me, pg_id, key, ctx),
+            AfterSync::Backfilled(..) => {
+                self.send_pg_message(primary, pg_id, PgMessage::Backfill(Progress::Finished), ctx);
+            }
+            AfterSync::Nothing => {}
         }
     }
 
-    pub(super) fn hear(&mut self, from: NodeId, message: Ceph, ctx: &mut Ctx<'_, Member>) {
+    pub(super) fn dispatch(&mut self, from: NodeId, message: Ceph, ctx: &mut Ctx<'_, Member>) {
         let epoch = self.maps.epoch();
-        let (Ceph::Op(Op { epoch: theirs, .. }) | Ceph::Pg(_, theirs, _)) = &message else {
+        let (Ceph::Op(Op { epoch: peer_epoch, .. }) | Ceph::Pg(_, peer_epoch, _)) = &message else {
             return match message {
-                Ceph::Map(maps) => self.learn(&maps, ctx),
+                Ceph::Map(maps) => self.handle_osd_map(&maps, ctx),
                 // An operator collects the maps to rebuild the monitors' store.
                 Ceph::Subscribe(..) => ctx.send(from, Envelope::Server(Ceph::Map(self.maps.clone()))),
                 Ceph::Ping(..) if self.is_hung(ctx.elapsed()) => {}
-                Ceph::Ping(theirs, at) => {
-                    ctx.send(from, Envelope::Server(Ceph::Pong(epoch, at)));
-                    self.share(from, theirs, ctx);
+                Ceph::Ping(peer_epoch, sent_at) => {
+                    ctx.send(from, Envelope::Server(Ceph::Pong(epoch, sent_at)));
+                    self.share_map(from, peer_epoch, ctx);
                 }
-                Ceph::Pong(theirs, at) => {
-                    self.answered(from.0, at, ctx);
-                    self.share(from, theirs, ctx);
+                Ceph::Pong(peer_epoch, sent_at) => {
+                    self.handle_ping_reply(from.0, sent_at, ctx);
+                    self.share_map(from, peer_epoch, ctx);
                 }
                 _ => {}
             };
         };
-        if *theirs > epoch {
-            if self.early.is_empty() {
-                self.tell_monitors(Ceph::Subscribe(epoch + 1, false), ctx);
+        if *peer_epoch > epoch {
+            if self.waiting_for_map.is_empty() {
+                self.send_to_monitors(Ceph::Subscribe(epoch + 1, false), ctx);
             }
-            return self.early.push((from, message));
+            return self.waiting_for_map.push((from, message));
         }
         match message {
             _ if self.booting => {}
-            Ceph::Op(op) => self.request(from, op, ctx),
-            Ceph::Pg(id, theirs, what) => match self.groups.get(&id) {
-                Some(pg) if theirs >= pg.since => self.peer(from.0, id, what, ctx),
-                None if matches!(what, Peer::Query(..)) => {
-                    self.say(from.0, id, Peer::Notify(Info::default()), ctx);
+            Ceph::Op(op) => self.handle_op(from, op, ctx),
+            Ceph::Pg(pg_id, peer_epoch, pg_message) => match self.groups.get(&pg_id) {
+                Some(pg) if peer_epoch >= pg.since => self.handle_pg_message(from.0, pg_id, pg_message, ctx),
+                None if matches!(pg_message, PgMessage::Query(..)) => {
+                    self.send_pg_message(from.0, pg_id, PgMessage::Notify(Info::default()), ctx);
                 }
                 _ => {}
             },
@@ -210,23 +222,25 @@ impl Osd {
     }
 
     /// Handles a message about a PG from another OSD in the same interval.
-    fn peer(&mut self, from: u32, id: u32, what: Peer, ctx: &mut Ctx<'_, Member>) {
-        match what {
-            Peer::Query(history, since) => self.queried(from, id, history, since, ctx),
-            Peer::Notify(info) => self.notified(from, id, info, ctx),
-            Peer::Log(log) => self.logged(from, id, &log, ctx),
-            Peer::Info(info) => self.informed(from, id, info, ctx),
-            Peer::Lease(until) => {
-                let readable = ctx.elapsed() + self.plan.config.lease();
-                if let Some(pg) = self.groups.get_mut(&id).filter(|pg| pg.follows()) {
+    fn handle_pg_message(&mut self, from: u32, pg_id: u32, message: PgMessage, ctx: &mut Ctx<'_, Member>) {
+        match message {
+            PgMessage::Query(history, since) => self.handle_query(from, pg_id, history, since, ctx),
+            PgMessage::Notify(info) => self.handle_notify(from, pg_id, info, ctx),
+            PgMessage::Log(log) => self.handle_log(from, pg_id, &log, ctx),
+            PgMessage::Info(info) => self.handle_info(from, pg_id, info, ctx),
+            PgMessage::Lease(until) => {
+                let readable = ctx.elapsed() + self.plan.config.read_lease();
+                if let Some(pg) = self.groups.get_mut(&pg_id).filter(|pg| pg.is_replica()) {
                     pg.readable = readable;
-                    self.say(from, id, Peer::LeaseAck(until), ctx);
+                    self.send_pg_message(from, pg_id, PgMessage::LeaseAck(until), ctx);
                 }
             }
-            Peer::LeaseAck(until) => self.leased(from, id, until, ctx),
-            Peer::Write(entry, object) => self.copy(id, entry, object, ctx),
-            Peer::Written(at) => self.written(from, id, at, ctx),
-            what => self.repair(from, id, what, ctx),
+            PgMessage::LeaseAck(until) => self.handle_lease_ack(from, pg_id, until, ctx),
+            PgMessage::Write(entry, stores_object) => {
+                self.handle_replica_write(pg_id, entry, stores_object, ctx)
+            }
+            PgMessage::Written(version) => self.on_write_durable(from, pg_id, version, ctx),
+            message => self.handle_recovery_message(from, pg_id, message, ctx),
         }
     }
 
@@ -241,49 +255,50 @@ impl Osd {
     /// Runs the checks that are due every second: booting, failure reports, beacons, fullness and retries.
     fn tick(&mut self, ctx: &mut Ctx<'_, Member>) {
         let state = self.maps.last().osds[self.me as usize];
-        let waited = ctx.elapsed().saturating_sub(self.asked) >= self.plan.config.patience();
+        let timed_out =
+            ctx.elapsed().saturating_sub(self.last_monitor_request) >= self.plan.config.resend_interval();
         let session_lost = std::mem::take(&mut self.session_lost);
         if self.booting {
             let now = ctx.elapsed();
-            let is_due = self.boot_sent.is_none_or(|sent| now - sent >= self.plan.config.patience());
+            let is_due = self.boot_sent.is_none_or(|sent| now - sent >= self.plan.config.resend_interval());
             if is_due && self.is_healthy(now) && !self.is_hung(now) {
                 self.boot_sent = Some(now);
-                self.tell_monitors(Ceph::Boot(ctx.incarnation()), ctx);
+                self.send_to_monitors(Ceph::Boot(ctx.incarnation()), ctx);
             }
         } else {
-            self.miss(ctx);
+            self.heartbeat_check(ctx);
             self.send_beacon(ctx);
             let full = self.fullness();
             if full != state.full {
-                self.tell_monitors(Ceph::Full(full), ctx);
+                self.send_to_monitors(Ceph::Full(full), ctx);
             }
-            if waited || session_lost {
-                self.ask_again(ctx);
+            if timed_out || session_lost {
+                self.resend_monitor_requests(ctx);
             }
         }
-        ctx.set_timer(self.plan.config.tick(), Timer::Tick);
+        ctx.set_timer(self.plan.config.osd_tick_interval(), Timer::Tick);
     }
 }
 
 impl Role<Member> for Osd {
     fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Member>) {
         if ctx.incarnation() == 0 {
-            self.create(ctx);
+            self.init_clean_cluster(ctx);
         } else {
             self.recall(disk);
         }
-        self.pulse(ctx);
-        ctx.set_timer(self.plan.config.tick(), Timer::Tick);
+        self.send_heartbeats(ctx);
+        ctx.set_timer(self.plan.config.osd_tick_interval(), Timer::Tick);
     }
 
     fn recall(&mut self, disk: &Disk) -> bool {
         if let Some(maps) = &disk.maps {
             self.maps = maps.clone();
         }
-        for (id, held) in disk.groups.iter() {
-            let (up, acting) = (self.maps.last().up(*id), self.maps.last().acting(*id));
-            let since = self.maps.epoch();
-            self.groups.insert(*id, Pg { up, acting, since, ..Pg::new(held.clone()) });
+        for (pg_id, copy) in disk.groups.iter() {
+            let (up, acting) = (self.maps.last().up(*pg_id), self.maps.last().acting(*pg_id));
+            let interval_start = self.maps.epoch();
+            self.groups.insert(*pg_id, Pg { up, acting, since: interval_start, ..Pg::new(copy.clone()) });
         }
         true
     }
@@ -292,8 +307,10 @@ impl Role<Member> for Osd {
         self.acknowledged.clear();
         self.disk.retry(ctx);
         match message {
-            Envelope::Server(message) => self.hear(from, message, ctx),
-            Envelope::Client(ClientMessage::Request(request)) => super::objecter::by_itself(&request, ctx),
+            Envelope::Server(message) => self.dispatch(from, message, ctx),
+            Envelope::Client(ClientMessage::Request(request)) => {
+                super::objecter::redirect_to_library(&request, ctx)
+            }
             Envelope::Client(_) => {}
         }
     }
@@ -302,16 +319,18 @@ impl Role<Member> for Osd {
         self.acknowledged.clear();
         self.disk.retry(ctx);
         match timer {
-            Timer::Beat => self.pulse(ctx),
+            Timer::Beat => self.send_heartbeats(ctx),
             Timer::Tick => self.tick(ctx),
-            Timer::Lease(id, since) | Timer::Readable(id, since) | Timer::Retry(id, since) => {
-                if self.booting || self.groups.get(&id).is_none_or(|pg| pg.since != since) {
+            Timer::Lease(pg_id, interval_start)
+            | Timer::Readable(pg_id, interval_start)
+            | Timer::Retry(pg_id, interval_start) => {
+                if self.booting || self.groups.get(&pg_id).is_none_or(|pg| pg.since != interval_start) {
                     return;
                 }
                 match timer {
-                    Timer::Lease(..) => self.renew(id, ctx),
-                    Timer::Readable(..) => self.serve(id, ctx),
-                    _ => self.restore(id, ctx),
+                    Timer::Lease(..) => self.renew_lease(pg_id, ctx),
+                    Timer::Readable(..) => self.serve_waiting_ops(pg_id, ctx),
+                    _ => self.queue_recovery(pg_id, ctx),
                 }
             }
             _ => {}
@@ -319,42 +338,44 @@ impl Role<Member> for Osd {
     }
 
     fn act(&mut self, action: &Action, ctx: &mut Ctx<'_, Member>) -> bool {
-        let known = action.id == "mark_out" || action.id == "mark_in";
-        if known {
-            self.tell_monitors(Ceph::Command(self.me, action.id == "mark_in"), ctx);
+        let is_supported = action.id == "mark_out" || action.id == "mark_in";
+        if is_supported {
+            self.send_to_monitors(Ceph::Command(self.me, action.id == "mark_in"), ctx);
         }
-        known
+        is_supported
     }
 
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Member>) {
         self.acknowledged.clear();
         self.syncing_since = None;
-        for then in self.disk.synced(ticket) {
-            self.go_on(then, ctx);
+        for action in self.disk.synced(ticket) {
+            self.run_after_sync(action, ctx);
         }
     }
 
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
         self.acknowledged.clear();
-        self.told.remove(&peer.0);
+        self.shared_epochs.remove(&peer.0);
         if peer == self.plan.monitor {
             (self.boot_sent, self.session_lost) = (None, true);
         }
-        self.refused(peer.0, ctx);
+        self.on_connection_refused(peer.0, ctx);
     }
 
     fn demand(&self, _: NodeId, message: &Envelope<Ceph>) -> Nanos {
         match message {
-            Envelope::Server(Ceph::Pg(_, _, Peer::Push(..) | Peer::Pull(_))) => self.plan.config.copy,
+            Envelope::Server(Ceph::Pg(_, _, PgMessage::Push(..) | PgMessage::Pull(_))) => {
+                self.plan.config.copy
+            }
             _ => self.plan.config.service,
         }
     }
 
     fn digest(&self) -> u64 {
-        let groups = self.groups.iter().flat_map(|(id, pg)| {
+        let groups = self.groups.iter().flat_map(|(pg_id, pg)| {
             let last = pg.held.last();
-            let step = pg.lead().map_or(0, |lead| 1 + lead.step as u64);
-            [u64::from(*id) << 32 | u64::from(pg.since), last.number << 32 | u64::from(last.epoch), step]
+            let step = pg.primary().map_or(0, |primary_state| 1 + primary_state.step as u64);
+            [u64::from(*pg_id) << 32 | u64::from(pg.since), last.number << 32 | u64::from(last.epoch), step]
         });
         let counts = [self.groups.len() as u64, self.served, self.misrouted, u64::from(self.maps.epoch())];
         Digest::new().all(groups).all(counts).add(u64::from(self.booting)).end()
@@ -362,10 +383,10 @@ impl Role<Member> for Osd {
 
     fn heap(&self) -> usize {
         let group = |pg: &Pg| 600 + 2 * (pg.held.log.heap() + 32 * pg.held.objects.len());
-        self.groups.values().map(group).sum::<usize>() + 40 * self.beats.len() + 1_024
+        self.groups.values().map(group).sum::<usize>() + 40 * self.heartbeats.len() + 1_024
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::osd(self, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        view::osd_view(self, status, detail)
     }
 }

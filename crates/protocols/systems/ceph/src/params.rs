@@ -19,7 +19,7 @@ parameters! {
         /// osd_pool_default_min_size. With 0 it follows from the size ([`Config::required_copies`]).
         min_size: u32 = count(0, 0, 10),
         /// The failure domain: the `chooseleaf` step of the pool's CRUSH rule.
-        apart: Apart = Apart::OPTION,
+        apart: FailureDomain = FailureDomain::OPTION,
         /// The number of racks, if the topology has no zones.
         racks: u32 = count(3, 1, 10),
         per_host: u32 = count(2, 1, 20),
@@ -42,13 +42,13 @@ parameters! {
         copy: Nanos = duration(20 * MILLISECOND, 0, 10 * SECOND).in_group("machine"),
         service: Nanos = SERVICE_TIME.in_group("machine"),
         sync: Distribution = SYNC_TIME.in_group("machine"),
-        broken: Broken = Broken::OPTION.in_group("broken"),
+        broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
     }
 }
 
 choices! {
     /// The failure domain, which no two replicas of an object share.
-    pub enum Apart {
+    pub enum FailureDomain {
         /// A machine: osd_crush_chooseleaf_type.
         Host = "host",
         /// A rack.
@@ -60,7 +60,7 @@ choices! {
 
 choices! {
     /// A planted bug.
-    pub enum Broken {
+    pub enum PlantedBug {
         /// No bug.
         Nothing = "none",
         /// The primary acknowledges a write without waiting for the replicas.
@@ -84,19 +84,19 @@ impl Config {
 impl Config {
     /// Divides a duration (ns) by `scale`.
     #[must_use]
-    pub fn scaled(&self, span: Nanos) -> Nanos {
-        (span / self.scale.max(1)).max(1)
+    pub fn scaled(&self, duration: Nanos) -> Nanos {
+        (duration / self.scale.max(1)).max(1)
     }
     /// osd_heartbeat_grace.
-    pub(super) fn grace(&self) -> Nanos {
+    pub(super) fn heartbeat_grace(&self) -> Nanos {
         self.scaled(20 * SECOND)
     }
     /// osd_heartbeat_grace and osd_pool_default_read_lease_ratio.
-    pub(super) fn lease(&self) -> Nanos {
+    pub(super) fn read_lease(&self) -> Nanos {
         self.scaled(16 * SECOND)
     }
     /// mon_osd_down_out_interval.
-    pub(super) fn out(&self) -> Nanos {
+    pub(super) fn down_out_interval(&self) -> Nanos {
         self.scaled(600 * SECOND)
     }
     /// osd_beacon_report_interval.
@@ -112,28 +112,28 @@ impl Config {
         self.scaled(15 * SECOND)
     }
     /// osd_tick_interval.
-    pub(super) fn tick(&self) -> Nanos {
+    pub(super) fn osd_tick_interval(&self) -> Nanos {
         self.scaled(SECOND)
     }
     /// mon_tick_interval, and objecter_tick_interval.
-    pub(super) fn slow_tick(&self) -> Nanos {
+    pub(super) fn monitor_tick_interval(&self) -> Nanos {
         self.scaled(5 * SECOND)
     }
     /// `mon_client_ping_interval` and `objecter_timeout`: the time after which an unanswered request is
     /// repeated.
-    pub(super) fn patience(&self) -> Nanos {
+    pub(super) fn resend_interval(&self) -> Nanos {
         self.scaled(10 * SECOND)
     }
     /// osd_backfill_retry_interval.
-    pub(super) fn retry(&self) -> Nanos {
+    pub(super) fn backfill_retry_interval(&self) -> Nanos {
         self.scaled(30 * SECOND)
     }
     /// The CRUSH level of the failure domain.
     pub(super) fn level(&self) -> Level {
         match self.apart {
-            Apart::Host => Level::Host,
-            Apart::Rack => Level::Rack,
-            Apart::Disk => Level::Disk,
+            FailureDomain::Host => Level::Host,
+            FailureDomain::Rack => Level::Rack,
+            FailureDomain::Disk => Level::Disk,
         }
     }
 }
@@ -142,15 +142,15 @@ impl Config {
 /// 2007).
 pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);
-    let row = |id, aspect, assuming| Promise { id, aspect, promised: true, assuming, sentence: "" };
+    let promise = |id, aspect, assuming| Promise { id, aspect, promised: true, assuming, sentence: "" };
     let lease = &[Condition::NoDiskLost, Condition::SameRate];
     vec![
-        row("linearizable", Aspect::Consistency, lease),
-        row("all_copies", Aspect::Durability, &[]),
+        promise("linearizable", Aspect::Consistency, lease),
+        promise("all_copies", Aspect::Durability, &[]),
         Promise {
             promised: config.required_copies() > 1,
-            ..row("durable", Aspect::Durability, &[Condition::FewDisksLost])
+            ..promise("durable", Aspect::Durability, &[Condition::FewDisksLost])
         },
-        row("live", Aspect::Liveness, &[Condition::AllReachable]),
+        promise("live", Aspect::Liveness, &[Condition::AllReachable]),
     ]
 }

@@ -7,207 +7,223 @@ use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::small::{self, Map, Set};
 use netsplit_sim::view::Text;
 
-use super::group::{Part, Pg};
-use super::lead::{Lead, Step};
-use super::message::{Ceph, Log, Peer};
-use super::osd::Then;
-use super::params::Broken;
-use super::pg::{Held, History, Info, Version};
-use super::prior::best;
+use super::group::{Pg, PgRole};
+use super::message::{Ceph, Log, PgMessage};
+use super::osd::AfterSync;
+use super::params::PlantedBug;
+use super::pg::{History, Info, PgCopy, Version};
+use super::primary::{PeeringState, PrimaryState};
+use super::prior::find_best_info;
 use super::{Member, Osd, Timer};
 use netsplit_parts::host::Envelope;
 
 /// An OSD that is missing more objects than this does not become primary yet
 /// (`osd_force_auth_primary_missing_objects`).
-const MOST_MISSING: u64 = 100;
+const MAX_PRIMARY_MISSING: u64 = 100;
 
 impl Osd {
     /// Starts a new interval after a PG's up or acting set has changed.
-    pub(super) fn begin(&mut self, id: u32, ctx: &mut Ctx<'_, Member>) {
+    pub(super) fn start_peering_interval(&mut self, pg_id: u32, ctx: &mut Ctx<'_, Member>) {
         let (me, log, now) = (self.me, self.plan.config.log, ctx.elapsed());
-        let Some(pg) = self.groups.get_mut(&id) else { return };
-        let former = std::mem::replace(&mut pg.part, Part::Stray);
-        let since = pg.since;
+        let Some(pg) = self.groups.get_mut(&pg_id) else { return };
+        let old_role = std::mem::replace(&mut pg.part, PgRole::Stray);
+        let interval_start = pg.since;
         match pg.acting.first().copied() {
             Some(primary) if primary == me => {
-                let mut lead = Lead::new(pg.readable);
-                if let Part::Primary(former) = former {
-                    lead.waits = former.unanswered();
+                let mut primary_state = PrimaryState::new(pg.readable);
+                if let PgRole::Primary(old_role) = old_role {
+                    primary_state.waits = old_role.unanswered();
                 }
-                pg.part = Part::Primary(Box::new(lead));
-                let told = self.maps.last().osds[me as usize].up_thru.max(self.alive);
-                if told < since {
-                    self.alive = self.maps.epoch();
-                    self.tell_monitors(Ceph::Alive(self.alive), ctx);
+                pg.part = PgRole::Primary(Box::new(primary_state));
+                let up_thru = self.maps.last().osds[me as usize].up_thru.max(self.up_thru_wanted);
+                if up_thru < interval_start {
+                    self.up_thru_wanted = self.maps.epoch();
+                    self.send_to_monitors(Ceph::Alive(self.up_thru_wanted), ctx);
                 }
-                if self.plan.config.broken == Broken::NoPeering {
-                    self.presume(id, ctx)
+                if self.plan.config.broken == PlantedBug::NoPeering {
+                    self.skip_peering(pg_id, ctx)
                 } else {
-                    self.probe(id, ctx)
+                    self.get_info(pg_id, ctx)
                 }
             }
             _ if !pg.held.exists && !pg.up.contains(&me) && !pg.acting.contains(&me) => {
-                self.groups.remove(&id);
+                self.groups.remove(&pg_id);
             }
             Some(primary) if pg.held.exists => {
                 let info = pg.info(log, now);
-                self.say(primary, id, Peer::Notify(info), ctx);
+                self.send_pg_message(primary, pg_id, PgMessage::Notify(info), ctx);
             }
             _ => {}
         }
     }
 
     /// The planted bug: skips peering and treats the primary's own log as authoritative.
-    fn presume(&mut self, id: u32, ctx: &mut Ctx<'_, Member>) {
-        let Some(pg) = self.groups.get_mut(&id) else { return };
+    fn skip_peering(&mut self, pg_id: u32, ctx: &mut Ctx<'_, Member>) {
+        let Some(pg) = self.groups.get_mut(&pg_id) else { return };
         let others = pg.acting[1..].to_vec();
-        let Some((held, lead)) = pg.leading() else { return };
-        let info = Info { last: held.base, ..held.info(u32::MAX, 0) };
-        lead.infos = others.iter().map(|osd| (*osd, info)).collect();
-        lead.follows = others;
-        self.activate(id, ctx);
+        let Some((copy, primary_state)) = pg.primary_mut() else { return };
+        let info = Info { last: copy.base, ..copy.info(u32::MAX, 0) };
+        primary_state.infos = others.iter().map(|osd| (*osd, info)).collect();
+        primary_state.follows = others;
+        self.activate(pg_id, ctx);
     }
 
     /// GetInfo: queries the OSDs in the prior set.
-    fn probe(&mut self, id: u32, ctx: &mut Ctx<'_, Member>) {
-        let prior = self.prior(id);
-        let Some((held, lead)) = self.groups.get_mut(&id).and_then(Pg::leading) else { return };
-        let history = held.history;
-        let asks = prior.probe.keys().filter(|osd| !lead.infos.contains_key(osd) && !lead.owes.contains(osd));
-        let asks: Vec<u32> = asks.copied().collect();
-        lead.owes.extend(asks.iter().map(|osd| (*osd, ())));
-        lead.owes.retain(|osd, ()| prior.probe.contains(osd));
-        lead.unsure = prior.unsure;
-        let before = std::mem::replace(&mut lead.step, if prior.blocked { Step::Down } else { Step::Info });
-        let known = lead.owes.is_empty() && !prior.blocked;
-        if prior.blocked && before != Step::Down {
-            ctx.note(|| Text::new("ceph-blocked").with("group", super::named(id)));
+    fn get_info(&mut self, pg_id: u32, ctx: &mut Ctx<'_, Member>) {
+        let prior = self.prior_set(pg_id);
+        let Some((copy, primary_state)) = self.groups.get_mut(&pg_id).and_then(Pg::primary_mut) else {
+            return;
+        };
+        let history = copy.history;
+        let to_query = prior
+            .probe
+            .keys()
+            .filter(|osd| !primary_state.infos.contains_key(osd) && !primary_state.owes.contains(osd));
+        let to_query: Vec<u32> = to_query.copied().collect();
+        primary_state.owes.extend(to_query.iter().map(|osd| (*osd, ())));
+        primary_state.owes.retain(|osd, ()| prior.probe.contains(osd));
+        primary_state.unsure = prior.has_unconfirmed_down;
+        let old_state = std::mem::replace(
+            &mut primary_state.step,
+            if prior.blocked { PeeringState::Down } else { PeeringState::Info },
+        );
+        let has_all_infos = primary_state.owes.is_empty() && !prior.blocked;
+        if prior.blocked && old_state != PeeringState::Down {
+            ctx.note(|| Text::new("ceph-blocked").with("group", super::pg_name(pg_id)));
         }
-        asks.into_iter().for_each(|osd| self.say(osd, id, Peer::Query(history, None), ctx));
-        if known {
-            self.choose(id, ctx);
+        to_query
+            .into_iter()
+            .for_each(|osd| self.send_pg_message(osd, pg_id, PgMessage::Query(history, None), ctx));
+        if has_all_infos {
+            self.choose_acting(pg_id, ctx);
         }
     }
 
     /// Handles another OSD's summary of its copy.
-    pub(super) fn notified(&mut self, from: u32, id: u32, info: Info, ctx: &mut Ctx<'_, Member>) {
+    pub(super) fn handle_notify(&mut self, from: u32, pg_id: u32, info: Info, ctx: &mut Ctx<'_, Member>) {
         let now = ctx.elapsed();
-        let Some(pg) = self.groups.get_mut(&id) else { return };
-        let member = pg.up.contains(&from) || pg.acting.contains(&from);
-        let clean = pg.held.history.clean >= pg.since;
-        let Some((held, lead)) = pg.leading() else { return };
-        if !matches!(lead.step, Step::Info | Step::Down | Step::Incomplete) {
-            if clean && !member && info.exists {
-                self.say(from, id, Peer::Remove, ctx);
-            } else if !lead.infos.contains_key(&from) {
-                lead.infos.insert(from, info);
+        let Some(pg) = self.groups.get_mut(&pg_id) else { return };
+        let is_member = pg.up.contains(&from) || pg.acting.contains(&from);
+        let is_clean = pg.held.history.clean >= pg.since;
+        let Some((copy, primary_state)) = pg.primary_mut() else { return };
+        if !matches!(primary_state.step, PeeringState::Info | PeeringState::Down | PeeringState::Incomplete) {
+            if is_clean && !is_member && info.exists {
+                self.send_pg_message(from, pg_id, PgMessage::Remove, ctx);
+            } else if !primary_state.infos.contains_key(&from) {
+                primary_state.infos.insert(from, info);
             }
             return;
         }
-        lead.former = lead.former.max(now + info.readable);
-        lead.infos.insert(from, info);
-        lead.owes.remove(&from);
+        primary_state.former = primary_state.former.max(now + info.readable);
+        primary_state.infos.insert(from, info);
+        primary_state.owes.remove(&from);
         // A later `last_epoch_started` makes earlier intervals irrelevant, so recompute the prior set.
-        if held.history.learn(info.history) || lead.step == Step::Incomplete {
-            self.probe(id, ctx);
-        } else if lead.owes.is_empty() && lead.step == Step::Info {
-            self.choose(id, ctx);
+        if copy.history.merge(info.history) || primary_state.step == PeeringState::Incomplete {
+            self.get_info(pg_id, ctx);
+        } else if primary_state.owes.is_empty() && primary_state.step == PeeringState::Info {
+            self.choose_acting(pg_id, ctx);
         }
     }
 
     /// GetLog: chooses the authoritative log and the acting set, and fetches that log (`choose_acting`).
-    fn choose(&mut self, id: u32, ctx: &mut Ctx<'_, Member>) {
-        let (me, size, limit) = (self.me, self.plan.config.size as usize, self.plan.config.log);
-        let Some(pg) = self.groups.get_mut(&id) else { return };
+    fn choose_acting(&mut self, pg_id: u32, ctx: &mut Ctx<'_, Member>) {
+        let (me, size, log_limit) = (self.me, self.plan.config.size as usize, self.plan.config.log);
+        let Some(pg) = self.groups.get_mut(&pg_id) else { return };
         let (up, acting) = (pg.up.clone(), pg.acting.clone());
-        let Some((held, lead)) = pg.leading() else { return };
-        let own = held.info(limit, 0);
-        let all: Vec<(u32, Info)> =
-            lead.infos.iter().map(|(osd, info)| (*osd, *info)).chain([(me, own)]).collect();
-        let Some((source, top)) = best(&all, me) else {
-            lead.step = Step::Incomplete;
+        let Some((copy, primary_state)) = pg.primary_mut() else { return };
+        let own_info = copy.info(log_limit, 0);
+        let infos: Vec<(u32, Info)> =
+            primary_state.infos.iter().map(|(osd, info)| (*osd, *info)).chain([(me, own_info)]).collect();
+        let Some((source, best_info)) = find_best_info(&infos, me) else {
+            primary_state.step = PeeringState::Incomplete;
             if up != acting {
-                lead.wants = Some(Vec::new());
-                self.tell_monitors(Ceph::Temp(id, Vec::new()), ctx);
+                primary_state.wants = Some(Vec::new());
+                self.send_to_monitors(Ceph::Temp(pg_id, Vec::new()), ctx);
             }
             return;
         };
-        let info = |osd: u32| all.iter().find(|(known, _)| *known == osd).map(|(_, info)| *info);
-        let fits =
-            |osd: u32| info(osd).is_some_and(|info| info.exists && info.whole && info.last >= top.tail);
-        let behind = |info: Info| u64::from(info.lacks) + top.last.number.abs_diff(info.last.number);
-        let leads = |osd: &u32| fits(*osd) && info(*osd).is_some_and(|info| behind(info) <= MOST_MISSING);
-        let first = up.first().copied().filter(leads).unwrap_or(source);
-        let mut wants = vec![first];
-        wants.extend(up.iter().copied().filter(|osd| *osd != first && fits(*osd)));
-        let fills: Vec<u32> = up.iter().copied().filter(|osd| *osd != first && !fits(*osd)).collect();
+        let info = |osd: u32| infos.iter().find(|(other, _)| *other == osd).map(|(_, info)| *info);
+        let is_recoverable =
+            |osd: u32| info(osd).is_some_and(|info| info.exists && info.whole && info.last >= best_info.tail);
+        let lag = |info: Info| u64::from(info.lacks) + best_info.last.number.abs_diff(info.last.number);
+        let can_be_primary = |osd: &u32| {
+            is_recoverable(*osd) && info(*osd).is_some_and(|info| lag(info) <= MAX_PRIMARY_MISSING)
+        };
+        let primary = up.first().copied().filter(can_be_primary).unwrap_or(source);
+        let mut wanted = vec![primary];
+        wanted.extend(up.iter().copied().filter(|osd| *osd != primary && is_recoverable(*osd)));
+        let backfill_targets: Vec<u32> =
+            up.iter().copied().filter(|osd| *osd != primary && !is_recoverable(*osd)).collect();
         // During backfill, OSDs with complete copies fill the acting set. Its current members are preferred.
-        let mut others: Vec<u32> = all.iter().map(|(osd, _)| *osd).filter(|osd| fits(*osd)).collect();
-        others.retain(|osd| !up.contains(osd) && !wants.contains(osd));
+        let mut others: Vec<u32> =
+            infos.iter().map(|(osd, _)| *osd).filter(|osd| is_recoverable(*osd)).collect();
+        others.retain(|osd| !up.contains(osd) && !wanted.contains(osd));
         small::sort_by_key(&mut others, |osd| u64::from(!acting.contains(osd)));
-        wants.extend(others.into_iter().take(size.saturating_sub(wants.len())));
-        if wants != acting {
-            let asked = if wants == up { Vec::new() } else { wants };
-            (lead.step, lead.wants) = (Step::Acting, Some(asked.clone()));
-            return self.tell_monitors(Ceph::Temp(id, asked), ctx);
+        wanted.extend(others.into_iter().take(size.saturating_sub(wanted.len())));
+        if wanted != acting {
+            let pg_temp = if wanted == up { Vec::new() } else { wanted };
+            (primary_state.step, primary_state.wants) = (PeeringState::Acting, Some(pg_temp.clone()));
+            return self.send_to_monitors(Ceph::Temp(pg_id, pg_temp), ctx);
         }
-        lead.follows = wants[1..].iter().chain(&fills).copied().collect();
-        small::sort(&mut lead.follows);
-        (lead.fills, lead.wants) = (fills, None);
+        primary_state.follows = wanted[1..].iter().chain(&backfill_targets).copied().collect();
+        small::sort(&mut primary_state.follows);
+        (primary_state.fills, primary_state.wants) = (backfill_targets, None);
         if source == me {
-            return self.compare(id, ctx);
+            return self.get_missing(pg_id, ctx);
         }
-        let (history, last) = (held.history, held.last());
-        lead.step = Step::Log;
-        lead.owes = [(source, ())].into_iter().collect();
-        self.say(source, id, Peer::Query(history, Some(last)), ctx);
+        let (history, last) = (copy.history, copy.last());
+        primary_state.step = PeeringState::Log;
+        primary_state.owes = [(source, ())].into_iter().collect();
+        self.send_pg_message(source, pg_id, PgMessage::Query(history, Some(last)), ctx);
     }
 
     /// Answers the primary's query with this OSD's info or log.
-    pub(super) fn queried(
+    pub(super) fn handle_query(
         &mut self,
         from: u32,
-        id: u32,
+        pg_id: u32,
         history: History,
         after: Option<Version>,
         ctx: &mut Ctx<'_, Member>,
     ) {
-        let (limit, now) = (self.plan.config.log, ctx.elapsed());
-        let Some(pg) = self.groups.get_mut(&id) else { return };
-        pg.held.history.learn(history);
-        let (info, held) = (pg.info(limit, now), &pg.held);
+        let (log_limit, now) = (self.plan.config.log, ctx.elapsed());
+        let Some(pg) = self.groups.get_mut(&pg_id) else { return };
+        pg.held.history.merge(history);
+        let (info, copy) = (pg.info(log_limit, now), &pg.held);
         let answer = match after {
-            None => Peer::Notify(info),
+            None => PgMessage::Notify(info),
             Some(after) => {
-                let missing = held.missing.iter().map(|(key, version)| (*key, *version)).collect();
-                let (common, entries) = (held.floor(after), held.after(after));
-                Peer::Log(Arc::new(Log { info, common, entries, missing }))
+                let missing = copy.missing.iter().map(|(key, version)| (*key, *version)).collect();
+                let (common, entries) = (copy.floor(after), copy.after(after));
+                PgMessage::Log(Arc::new(Log { info, common, entries, missing }))
             }
         };
-        self.say(from, id, answer, ctx);
+        self.send_pg_message(from, pg_id, answer, ctx);
     }
 
     /// Handles a log. A primary receives the authoritative log or a replica's log, and a replica receives the
     /// log to adopt.
-    pub(super) fn logged(&mut self, from: u32, id: u32, log: &Log, ctx: &mut Ctx<'_, Member>) {
-        let Some(pg) = self.groups.get_mut(&id) else { return };
-        let Some((held, lead)) = pg.leading() else { return self.follow(id, log.info, Some(log), ctx) };
-        if lead.owes.remove(&from).is_none() {
+    pub(super) fn handle_log(&mut self, from: u32, pg_id: u32, log: &Log, ctx: &mut Ctx<'_, Member>) {
+        let Some(pg) = self.groups.get_mut(&pg_id) else { return };
+        let Some((copy, primary_state)) = pg.primary_mut() else {
+            return self.activate_replica(pg_id, log.info, Some(log), ctx);
+        };
+        if primary_state.owes.remove(&from).is_none() {
             return;
         }
-        held.history.learn(log.info.history);
-        lead.infos.insert(from, log.info);
-        match lead.step {
-            Step::Log => {
-                held.merge(log.common, &log.entries);
-                held.started = held.started.max(log.info.started);
-                lead.lacks.insert(from, log.missing.iter().copied().collect());
-                self.compare(id, ctx);
+        copy.history.merge(log.info.history);
+        primary_state.infos.insert(from, log.info);
+        match primary_state.step {
+            PeeringState::Log => {
+                copy.merge(log.common, &log.entries);
+                copy.started = copy.started.max(log.info.started);
+                primary_state.lacks.insert(from, log.missing.iter().copied().collect());
+                self.get_missing(pg_id, ctx);
             }
-            Step::Missing => {
-                lead.lacks.insert(from, held.lacking(log.info.last, &log.entries, &log.missing));
-                if lead.owes.is_empty() {
-                    self.ready(id, ctx);
+            PeeringState::Missing => {
+                primary_state.lacks.insert(from, copy.lacking(log.info.last, &log.entries, &log.missing));
+                if primary_state.owes.is_empty() {
+                    self.wait_up_thru(pg_id, ctx);
                 }
             }
             _ => {}
@@ -215,183 +231,194 @@ impl Osd {
     }
 
     /// GetMissing: queries the replicas whose logs differ from the primary's or that are missing objects.
-    fn compare(&mut self, id: u32, ctx: &mut Ctx<'_, Member>) {
-        let Some((held, lead)) = self.groups.get_mut(&id).and_then(Pg::leading) else { return };
-        lead.step = Step::Missing;
-        let differs = |osd: &&u32| {
-            let same = |info: &Info| info.last == held.last() && info.lacks == 0;
-            !lead.fills.contains(osd) && !lead.infos.get(osd).is_some_and(same)
+    fn get_missing(&mut self, pg_id: u32, ctx: &mut Ctx<'_, Member>) {
+        let Some((copy, primary_state)) = self.groups.get_mut(&pg_id).and_then(Pg::primary_mut) else {
+            return;
         };
-        let asks: Vec<(u32, u32)> = lead
+        primary_state.step = PeeringState::Missing;
+        let differs = |osd: &&u32| {
+            let is_up_to_date = |info: &Info| info.last == copy.last() && info.lacks == 0;
+            !primary_state.fills.contains(osd) && !primary_state.infos.get(osd).is_some_and(is_up_to_date)
+        };
+        let to_query: Vec<(u32, u32)> = primary_state
             .follows
             .iter()
             .filter(differs)
-            .map(|osd| (*osd, lead.infos.get(osd).map_or(0, |info| info.started)))
+            .map(|osd| (*osd, primary_state.infos.get(osd).map_or(0, |info| info.started)))
             .collect();
-        lead.owes = asks.iter().map(|(osd, _)| (*osd, ())).collect();
-        let history = held.history;
-        if asks.is_empty() {
-            return self.ready(id, ctx);
+        primary_state.owes = to_query.iter().map(|(osd, _)| (*osd, ())).collect();
+        let history = copy.history;
+        if to_query.is_empty() {
+            return self.wait_up_thru(pg_id, ctx);
         }
-        for (osd, epoch) in asks {
-            self.say(osd, id, Peer::Query(history, Some(Version { epoch, number: 0 })), ctx);
+        for (osd, epoch) in to_query {
+            self.send_pg_message(
+                osd,
+                pg_id,
+                PgMessage::Query(history, Some(Version { epoch, number: 0 })),
+                ctx,
+            );
         }
     }
 
     /// WaitUpThru: waits until the map shows future primaries that this interval may have accepted writes.
-    fn ready(&mut self, id: u32, ctx: &mut Ctx<'_, Member>) {
-        let told = self.maps.last().osds[self.me as usize].up_thru;
-        let Some(pg) = self.groups.get_mut(&id) else { return };
-        let since = pg.since;
-        let Some((_, lead)) = pg.leading() else { return };
-        lead.step = Step::UpThru;
-        if told >= since {
-            self.activate(id, ctx);
+    fn wait_up_thru(&mut self, pg_id: u32, ctx: &mut Ctx<'_, Member>) {
+        let up_thru = self.maps.last().osds[self.me as usize].up_thru;
+        let Some(pg) = self.groups.get_mut(&pg_id) else { return };
+        let interval_start = pg.since;
+        let Some((_, primary_state)) = pg.primary_mut() else { return };
+        primary_state.step = PeeringState::UpThru;
+        if up_thru >= interval_start {
+            self.activate(pg_id, ctx);
         }
     }
 
     /// Activating: sends the authoritative log to all replicas and backfill targets, which persist it.
-    fn activate(&mut self, id: u32, ctx: &mut Ctx<'_, Member>) {
+    fn activate(&mut self, pg_id: u32, ctx: &mut Ctx<'_, Member>) {
         let (me, epoch, config) = (self.me, self.maps.epoch(), &self.plan.config);
-        let (min_size, limit) = (config.required_copies() as usize, config.log);
-        let Some(pg) = self.groups.get_mut(&id) else { return };
-        let (enough, since) = (pg.acting.len() >= min_size, pg.since);
-        let Some((held, lead)) = pg.leading() else { return };
-        held.exists = true;
-        if enough {
-            held.started = epoch;
+        let (min_size, log_limit) = (config.required_copies() as usize, config.log);
+        let Some(pg) = self.groups.get_mut(&pg_id) else { return };
+        let (has_min_size, interval_start) = (pg.acting.len() >= min_size, pg.since);
+        let Some((copy, primary_state)) = pg.primary_mut() else { return };
+        copy.exists = true;
+        if has_min_size {
+            copy.started = epoch;
         }
-        lead.step = Step::Activating;
-        lead.owes = lead.follows.iter().chain([&me]).map(|osd| (*osd, ())).collect();
-        let info = held.info(limit, 0);
-        let mut says: Vec<(u32, Peer)> = Vec::new();
-        for osd in &lead.follows {
-            let theirs = lead.infos.get(osd).copied().unwrap_or_default();
-            let fills = lead.fills.contains(osd);
-            if !fills && theirs.last == info.last {
-                says.push((*osd, Peer::Info(info)));
+        primary_state.step = PeeringState::Activating;
+        primary_state.owes = primary_state.follows.iter().chain([&me]).map(|osd| (*osd, ())).collect();
+        let info = copy.info(log_limit, 0);
+        let mut messages: Vec<(u32, PgMessage)> = Vec::new();
+        for osd in &primary_state.follows {
+            let peer_info = primary_state.infos.get(osd).copied().unwrap_or_default();
+            let needs_backfill = primary_state.fills.contains(osd);
+            if !needs_backfill && peer_info.last == info.last {
+                messages.push((*osd, PgMessage::Info(info)));
                 continue;
             }
-            let common = if fills { held.base } else { held.floor(theirs.last) };
-            let info = Info { whole: !fills, ..info };
-            let log = Log { info, common, entries: held.after(common), missing: Vec::new() };
-            says.push((*osd, Peer::Log(Arc::new(log))));
-            lead.infos.insert(*osd, Info { exists: true, last: info.last, whole: !fills, ..theirs });
+            let common = if needs_backfill { copy.base } else { copy.floor(peer_info.last) };
+            let info = Info { whole: !needs_backfill, ..info };
+            let log = Log { info, common, entries: copy.after(common), missing: Vec::new() };
+            messages.push((*osd, PgMessage::Log(Arc::new(log))));
+            primary_state
+                .infos
+                .insert(*osd, Info { exists: true, last: info.last, whole: !needs_backfill, ..peer_info });
         }
-        says.into_iter().for_each(|(osd, what)| self.say(osd, id, what, ctx));
-        self.save(id, Then::Led(id, since), ctx);
+        messages.into_iter().for_each(|(osd, message)| self.send_pg_message(osd, pg_id, message, ctx));
+        self.persist_pg(pg_id, AfterSync::PrimaryActivation(pg_id, interval_start), ctx);
     }
 
     /// Adopts the primary's log and info on a replica.
-    fn follow(&mut self, id: u32, info: Info, log: Option<&Log>, ctx: &mut Ctx<'_, Member>) {
-        let readable = ctx.elapsed() + self.plan.config.lease();
-        let Some(pg) = self.groups.get_mut(&id) else { return };
-        let (since, held) = (pg.since, &mut pg.held);
-        if let Part::Replica = pg.part {
+    fn activate_replica(&mut self, pg_id: u32, info: Info, log: Option<&Log>, ctx: &mut Ctx<'_, Member>) {
+        let readable = ctx.elapsed() + self.plan.config.read_lease();
+        let Some(pg) = self.groups.get_mut(&pg_id) else { return };
+        let (interval_start, copy) = (pg.since, &mut pg.held);
+        if let PgRole::Replica = pg.part {
             // Already a replica, so this only announces that the PG is active or clean.
-            if held.history.learn(info.history) {
-                self.save(id, Then::Nothing, ctx);
+            if copy.history.merge(info.history) {
+                self.persist_pg(pg_id, AfterSync::Nothing, ctx);
             }
             return;
         }
         match log {
             Some(log) if !info.whole => {
-                let objects = std::mem::take(&mut held.objects);
-                *held = Held { base: log.common, objects, history: held.history, ..Held::default() };
-                held.log.extend(&log.entries);
+                let objects = std::mem::take(&mut copy.objects);
+                *copy = PgCopy { base: log.common, objects, history: copy.history, ..PgCopy::default() };
+                copy.log.extend(&log.entries);
                 pg.filled = 0;
             }
-            Some(log) => held.merge(log.common, &log.entries),
-            None => held.merge(info.last, &[]),
+            Some(log) => copy.merge(log.common, &log.entries),
+            None => copy.merge(info.last, &[]),
         }
-        (held.exists, held.whole, held.started) = (true, info.whole, held.started.max(info.started));
-        held.history.learn(info.history);
-        (pg.part, pg.readable) = (Part::Replica, readable);
-        self.save(id, Then::Followed(id, since), ctx);
+        (copy.exists, copy.whole, copy.started) = (true, info.whole, copy.started.max(info.started));
+        copy.history.merge(info.history);
+        (pg.part, pg.readable) = (PgRole::Replica, readable);
+        self.persist_pg(pg_id, AfterSync::ReplicaActivation(pg_id, interval_start), ctx);
     }
 
     /// Handles `pg_info`: a replica's confirmation on the primary, or the primary's activation on a replica.
-    pub(super) fn informed(&mut self, from: u32, id: u32, info: Info, ctx: &mut Ctx<'_, Member>) {
-        if self.groups.get(&id).is_some_and(|pg| pg.lead().is_some()) {
-            self.activated(from, id, ctx);
+    pub(super) fn handle_info(&mut self, from: u32, pg_id: u32, info: Info, ctx: &mut Ctx<'_, Member>) {
+        if self.groups.get(&pg_id).is_some_and(|pg| pg.primary().is_some()) {
+            self.on_activation_durable(from, pg_id, ctx);
         } else {
-            self.follow(id, info, None, ctx);
+            self.activate_replica(pg_id, info, None, ctx);
         }
     }
 
     /// Records that an OSD has persisted its activation. Once all have, peering is complete.
-    pub(super) fn activated(&mut self, from: u32, id: u32, ctx: &mut Ctx<'_, Member>) {
-        let (min_size, limit, now) =
+    pub(super) fn on_activation_durable(&mut self, from: u32, pg_id: u32, ctx: &mut Ctx<'_, Member>) {
+        let (min_size, log_limit, now) =
             (self.plan.config.required_copies() as usize, self.plan.config.log, ctx.elapsed());
-        let Some(pg) = self.groups.get_mut(&id) else { return };
-        let (enough, since) = (pg.acting.len() >= min_size, pg.since);
-        let Some((held, lead)) = pg.leading() else { return };
-        lead.owes.remove(&from);
-        if lead.step != Step::Activating || !lead.owes.is_empty() {
+        let Some(pg) = self.groups.get_mut(&pg_id) else { return };
+        let (has_min_size, interval_start) = (pg.acting.len() >= min_size, pg.since);
+        let Some((copy, primary_state)) = pg.primary_mut() else { return };
+        primary_state.owes.remove(&from);
+        if primary_state.step != PeeringState::Activating || !primary_state.owes.is_empty() {
             return;
         }
-        lead.step = if enough { Step::Active } else { Step::Peered };
-        held.history.started = held.started;
-        let (info, follows) = (held.info(limit, 0), lead.follows.clone());
-        if !lead.unsure {
-            lead.former = 0;
-        } else if lead.former > now {
-            ctx.set_timer(lead.former - now, Timer::Readable(id, since));
+        primary_state.step = if has_min_size { PeeringState::Active } else { PeeringState::Peered };
+        copy.history.started = copy.started;
+        let (info, replicas) = (copy.info(log_limit, 0), primary_state.follows.clone());
+        if !primary_state.unsure {
+            primary_state.former = 0;
+        } else if primary_state.former > now {
+            ctx.set_timer(primary_state.former - now, Timer::Readable(pg_id, interval_start));
         }
-        let text = if enough { "ceph-active" } else { "ceph-peered" };
-        ctx.note(|| Text::new(text).with("group", super::named(id)).with("epoch", since));
+        let text = if has_min_size { "ceph-active" } else { "ceph-peered" };
+        ctx.note(|| Text::new(text).with("group", super::pg_name(pg_id)).with("epoch", interval_start));
         ctx.send_all(
-            follows.iter().map(|osd| NodeId(*osd)),
-            &Envelope::Server(Ceph::Pg(id, self.maps.epoch(), Peer::Info(info))),
+            replicas.iter().map(|osd| NodeId(*osd)),
+            &Envelope::Server(Ceph::Pg(pg_id, self.maps.epoch(), PgMessage::Info(info))),
         );
-        self.save(id, Then::Nothing, ctx);
-        self.renew(id, ctx);
-        self.serve(id, ctx);
-        self.restore(id, ctx);
+        self.persist_pg(pg_id, AfterSync::Nothing, ctx);
+        self.renew_lease(pg_id, ctx);
+        self.serve_waiting_ops(pg_id, ctx);
+        self.queue_recovery(pg_id, ctx);
     }
 
     /// Rechecks peering after a map change, because an OSD that a PG is waiting for may have come up or gone
     /// down.
-    pub(super) fn look_again(&mut self, ctx: &mut Ctx<'_, Member>) {
+    pub(super) fn recheck_peering(&mut self, ctx: &mut Ctx<'_, Member>) {
         let ids: Vec<u32> =
-            self.groups.iter().filter(|(_, pg)| pg.lead().is_some()).map(|(id, _)| *id).collect();
+            self.groups.iter().filter(|(_, pg)| pg.primary().is_some()).map(|(pg_id, _)| *pg_id).collect();
         let maps = self.maps.clone();
         let map = maps.last();
-        for id in ids {
-            let Some((_, lead)) = self.groups.get_mut(&id).and_then(Pg::leading) else { continue };
-            let gone = lead.owes.keys().any(|osd| !map.is_up(*osd));
-            lead.infos.retain(|osd, _| map.is_up(*osd));
-            match lead.step {
-                Step::Info | Step::Down => {
-                    lead.owes.retain(|osd, ()| map.is_up(*osd));
-                    self.probe(id, ctx);
+        for pg_id in ids {
+            let Some((_, primary_state)) = self.groups.get_mut(&pg_id).and_then(Pg::primary_mut) else {
+                continue;
+            };
+            let has_lost_peer = primary_state.owes.keys().any(|osd| !map.is_up(*osd));
+            primary_state.infos.retain(|osd, _| map.is_up(*osd));
+            match primary_state.step {
+                PeeringState::Info | PeeringState::Down => {
+                    primary_state.owes.retain(|osd, ()| map.is_up(*osd));
+                    self.get_info(pg_id, ctx);
                 }
-                Step::Log | Step::Missing if gone => {
-                    (lead.owes, lead.infos) = (Set::new(), Map::new());
-                    self.probe(id, ctx);
+                PeeringState::Log | PeeringState::Missing if has_lost_peer => {
+                    (primary_state.owes, primary_state.infos) = (Set::new(), Map::new());
+                    self.get_info(pg_id, ctx);
                 }
-                Step::Acting if lead.wants.iter().flatten().any(|osd| !map.is_up(*osd)) => {
-                    self.probe(id, ctx)
+                PeeringState::Acting if primary_state.wants.iter().flatten().any(|osd| !map.is_up(*osd)) => {
+                    self.get_info(pg_id, ctx)
                 }
-                Step::UpThru => self.ready(id, ctx),
+                PeeringState::UpThru => self.wait_up_thru(pg_id, ctx),
                 _ => {}
             }
         }
     }
 
     /// Repeats the requests that the monitors have not answered.
-    pub(super) fn ask_again(&mut self, ctx: &mut Ctx<'_, Member>) {
-        let mut asks: Vec<Ceph> = Vec::new();
-        if self.maps.last().osds[self.me as usize].up_thru < self.alive {
-            asks.push(Ceph::Alive(self.maps.epoch()));
+    pub(super) fn resend_monitor_requests(&mut self, ctx: &mut Ctx<'_, Member>) {
+        let mut requests: Vec<Ceph> = Vec::new();
+        if self.maps.last().osds[self.me as usize].up_thru < self.up_thru_wanted {
+            requests.push(Ceph::Alive(self.maps.epoch()));
         }
-        for (id, pg) in self.groups.iter() {
-            let Some(lead) = pg.lead() else { continue };
-            asks.extend(lead.wants.clone().map(|wants| Ceph::Temp(*id, wants)));
+        for (pg_id, pg) in self.groups.iter() {
+            let Some(primary_state) = pg.primary() else { continue };
+            requests.extend(primary_state.wants.clone().map(|wanted| Ceph::Temp(*pg_id, wanted)));
         }
-        if !self.early.is_empty() {
-            asks.push(Ceph::Subscribe(self.maps.epoch() + 1, false));
+        if !self.waiting_for_map.is_empty() {
+            requests.push(Ceph::Subscribe(self.maps.epoch() + 1, false));
         }
-        asks.into_iter().for_each(|ask| self.tell_monitors(ask, ctx));
+        requests.into_iter().for_each(|request| self.send_to_monitors(request, ctx));
     }
 }

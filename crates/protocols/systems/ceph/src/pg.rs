@@ -41,7 +41,7 @@ pub struct History {
 
 impl History {
     /// Merges another history into this one, and returns whether anything changed.
-    pub(super) fn learn(&mut self, other: Self) -> bool {
+    pub(super) fn merge(&mut self, other: Self) -> bool {
         let before = *self;
         self.started = self.started.max(other.started);
         self.clean = self.clean.max(other.clean);
@@ -72,7 +72,7 @@ pub struct Info {
 
 /// The stored copy of a placement group.
 #[derive(Clone, Debug, Default)]
-pub struct Held {
+pub struct PgCopy {
     /// Whether the copy has been created.
     pub exists: bool,
     /// The version just before the first log entry.
@@ -91,22 +91,26 @@ pub struct Held {
     pub history: History,
 }
 
-impl Held {
+impl PgCopy {
     /// The newest write.
     #[must_use]
     pub fn last(&self) -> Version {
-        self.log.len().checked_sub(1).and_then(|at| self.log.get(at)).map_or(self.base, |entry| entry.at)
+        self.log
+            .len()
+            .checked_sub(1)
+            .and_then(|index| self.log.get(index))
+            .map_or(self.base, |entry| entry.at)
     }
 
     /// The version just before the oldest entry, if the log were trimmed to `limit` entries.
     #[must_use]
     pub fn tail(&self, limit: u32) -> Version {
         let before = self.log.len().checked_sub(limit as usize + 1);
-        before.and_then(|at| self.log.get(at)).map_or(self.base, |entry| entry.at)
+        before.and_then(|index| self.log.get(index)).map_or(self.base, |entry| entry.at)
     }
 
     /// How many entries are no newer than this.
-    fn place(&self, version: Version) -> usize {
+    fn count_up_to(&self, version: Version) -> usize {
         let (mut from, mut to) = (0, self.log.len());
         while from < to {
             let middle = (from + to) / 2;
@@ -128,35 +132,38 @@ impl Held {
     /// The newest write that is no newer than this.
     #[must_use]
     pub fn floor(&self, version: Version) -> Version {
-        self.place(version).checked_sub(1).and_then(|at| self.log.get(at)).map_or(self.base, |entry| entry.at)
+        self.count_up_to(version)
+            .checked_sub(1)
+            .and_then(|index| self.log.get(index))
+            .map_or(self.base, |entry| entry.at)
     }
 
     /// Writes after this one.
     #[must_use]
     pub fn after(&self, version: Version) -> Vec<Entry> {
-        self.log.slice(self.place(version), self.log.len())
+        self.log.slice(self.count_up_to(version), self.log.len())
     }
 
-    /// Appends a write to the log, and also stores the object if `object` is set.
-    pub fn record(&mut self, entry: Entry, object: bool) {
+    /// Appends a write to the log, and also stores the object if `stores_object` is set.
+    pub fn record(&mut self, entry: Entry, stores_object: bool) {
         self.log.push(entry);
-        if object {
+        if stores_object {
             self.store(entry.key, entry.at, entry.value);
         }
     }
 
     /// Stores an object.
-    pub fn store(&mut self, key: u64, at: Version, value: u64) {
-        self.objects.insert(key, (at, value));
-        if self.missing.get(&key).is_some_and(|needed| *needed <= at) {
+    pub fn store(&mut self, key: u64, version: Version, value: u64) {
+        self.objects.insert(key, (version, value));
+        if self.missing.get(&key).is_some_and(|needed| *needed <= version) {
             self.missing.remove(&key);
         }
     }
 
     /// Records the version that an object should have. An object with another version becomes missing, or is
     /// deleted if it should not exist.
-    fn expect(&mut self, key: u64, version: Version) {
-        if self.objects.get(&key).is_some_and(|(has, _)| *has == version) {
+    fn require_version(&mut self, key: u64, version: Version) {
+        if self.objects.get(&key).is_some_and(|(stored, _)| *stored == version) {
             self.missing.remove(&key);
         } else if version == Version::default() {
             self.objects.remove(&key);
@@ -169,32 +176,37 @@ impl Held {
     /// Adopts the authoritative log, given the last version in common and the entries after it. Divergent
     /// local writes, which were never acknowledged, are rolled back (`merge_log`, `rewind_divergent_log`).
     pub fn merge(&mut self, common: Version, entries: &[Entry]) {
-        let at = self.place(common);
-        let divergent = self.log.slice(at, self.log.len());
-        self.log.truncate(at);
+        let index = self.count_up_to(common);
+        let divergent = self.log.slice(index, self.log.len());
+        self.log.truncate(index);
         self.log.extend(entries);
-        divergent.iter().rev().for_each(|entry| self.expect(entry.key, entry.before));
-        entries.iter().for_each(|entry| self.expect(entry.key, entry.at));
+        divergent.iter().rev().for_each(|entry| self.require_version(entry.key, entry.before));
+        entries.iter().for_each(|entry| self.require_version(entry.key, entry.at));
     }
 
     /// Computes the objects that a replica will be missing once it adopts this log, from the end of its own
     /// log and its current missing set (`proc_replica_log`).
     #[must_use]
-    pub fn lacking(&self, last: Version, theirs: &[Entry], missing: &[(u64, Version)]) -> Map<u64, Version> {
-        let mut lacks: Map<u64, Version> = missing.iter().copied().collect();
-        let common = theirs.iter().rev().find(|entry| self.has(entry.at)).map(|entry| entry.at);
-        for entry in theirs.iter().rev().filter(|entry| !self.has(entry.at)) {
+    pub fn lacking(
+        &self,
+        last: Version,
+        peer_entries: &[Entry],
+        missing: &[(u64, Version)],
+    ) -> Map<u64, Version> {
+        let mut result: Map<u64, Version> = missing.iter().copied().collect();
+        let common = peer_entries.iter().rev().find(|entry| self.has(entry.at)).map(|entry| entry.at);
+        for entry in peer_entries.iter().rev().filter(|entry| !self.has(entry.at)) {
             if entry.before == Version::default() {
-                lacks.remove(&entry.key);
+                result.remove(&entry.key);
             } else {
-                lacks.insert(entry.key, entry.before);
+                result.insert(entry.key, entry.before);
             }
         }
-        let from = common.unwrap_or_else(|| theirs.first().map_or(last, |entry| entry.at));
+        let from = common.unwrap_or_else(|| peer_entries.first().map_or(last, |entry| entry.at));
         for entry in self.after(from) {
-            lacks.insert(entry.key, entry.at);
+            result.insert(entry.key, entry.at);
         }
-        lacks
+        result
     }
 
     /// Summarizes this copy for peering.

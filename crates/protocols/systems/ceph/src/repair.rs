@@ -6,179 +6,213 @@ use netsplit_sim::small::{self, Map, Set};
 use netsplit_sim::view::Text;
 
 use super::group::Pg;
-use super::lead::{Lead, Repair, Step};
 use super::map::Fullness;
-use super::message::{Ceph, Peer, Progress, Reserve};
-use super::osd::Then;
-use super::pg::{Held, Version};
+use super::message::{Ceph, PgMessage, Progress, Reserve};
+use super::osd::{AfterSync, RemoteReservation};
+use super::pg::{PgCopy, Version};
+use super::primary::{PeeringState, PrimaryState, Repair};
 use super::store::Write;
 use super::{Member, Osd, Timer};
 
 /// The object to be copied next.
-fn next(held: &Held, lead: &Lead) -> Option<u64> {
-    let free = |key: &&u64| !lead.flying.contains_key(key);
-    if lead.repair.as_ref().is_some_and(|repair| repair.fills) {
-        let differs = |key: &u64, at: &Version| lead.theirs.values().any(|has| has.get(key) != Some(at));
-        return held
+fn next_object(copy: &PgCopy, primary_state: &PrimaryState) -> Option<u64> {
+    let is_idle = |key: &&u64| !primary_state.flying.contains_key(key);
+    if primary_state.repair.as_ref().is_some_and(|repair| repair.fills) {
+        let differs = |key: &u64, version: &Version| {
+            primary_state.theirs.values().any(|objects| objects.get(key) != Some(version))
+        };
+        return copy
             .objects
-            .range_from(&lead.cursor)
-            .find(|(key, (at, _))| differs(key, at))
+            .range_from(&primary_state.cursor)
+            .find(|(key, (version, _))| differs(key, version))
             .map(|(key, _)| *key);
     }
-    let own = held.missing.keys().find(free);
-    own.or_else(|| lead.lacks.values().flat_map(Map::keys).find(free)).copied()
+    let missing_locally = copy.missing.keys().find(is_idle);
+    missing_locally.or_else(|| primary_state.lacks.values().flat_map(Map::keys).find(is_idle)).copied()
 }
 
 impl Osd {
     /// Queues a recovery or backfill if a peered PG needs one, and otherwise tries to mark it clean.
-    pub(super) fn restore(&mut self, id: u32, ctx: &mut Ctx<'_, Member>) {
-        let Some((held, lead)) = self.groups.get_mut(&id).and_then(Pg::leading) else { return };
-        if !lead.has_peered() || lead.repair.is_some() {
+    pub(super) fn queue_recovery(&mut self, pg_id: u32, ctx: &mut Ctx<'_, Member>) {
+        let Some((copy, primary_state)) = self.groups.get_mut(&pg_id).and_then(Pg::primary_mut) else {
+            return;
+        };
+        if !primary_state.has_peered() || primary_state.repair.is_some() {
             return;
         }
-        let recovers = !held.missing.is_empty() || lead.lacks.values().any(|lacks| !lacks.is_empty());
-        let fills = lead.fills.iter().any(|osd| !lead.infos.get(osd).is_some_and(|info| info.whole));
-        if !recovers && !fills {
-            return self.finish(id, ctx);
+        let needs_recovery =
+            !copy.missing.is_empty() || primary_state.lacks.values().any(|missing| !missing.is_empty());
+        let is_backfill = primary_state
+            .fills
+            .iter()
+            .any(|osd| !primary_state.infos.get(osd).is_some_and(|info| info.whole));
+        if !needs_recovery && !is_backfill {
+            return self.try_mark_clean(pg_id, ctx);
         }
-        let mut asks = if recovers { lead.follows.clone() } else { lead.fills.clone() };
-        small::sort(&mut asks);
-        asks.reverse();
-        lead.repair = Some(Repair { fills: !recovers, asks, ..Repair::default() });
-        self.repairs.push(id);
-        self.admit(ctx);
+        let mut to_reserve =
+            if needs_recovery { primary_state.follows.clone() } else { primary_state.fills.clone() };
+        small::sort(&mut to_reserve);
+        to_reserve.reverse();
+        primary_state.repair = Some(Repair { fills: !needs_recovery, asks: to_reserve, ..Repair::default() });
+        self.local_reservations.push(pg_id);
+        self.grant_reservations(ctx);
     }
 
     /// Grants local and remote reservations, up to `osd_max_backfills` of each.
-    pub(super) fn admit(&mut self, ctx: &mut Ctx<'_, Member>) {
-        let most = self.plan.config.backfills as usize;
-        let mine: Vec<u32> = self.repairs.iter().take(most).copied().collect();
-        for id in mine {
-            let lead = self.groups.get_mut(&id).and_then(Pg::leading).map(|(_, lead)| lead);
-            let Some(repair) = lead.and_then(|lead| lead.repair.as_mut()) else { continue };
+    pub(super) fn grant_reservations(&mut self, ctx: &mut Ctx<'_, Member>) {
+        let max_active = self.plan.config.backfills as usize;
+        let local: Vec<u32> = self.local_reservations.iter().take(max_active).copied().collect();
+        for pg_id in local {
+            let primary_state =
+                self.groups.get_mut(&pg_id).and_then(Pg::primary_mut).map(|(_, primary_state)| primary_state);
+            let Some(repair) = primary_state.and_then(|primary_state| primary_state.repair.as_mut()) else {
+                continue;
+            };
             if !std::mem::replace(&mut repair.admitted, true) {
-                self.reserve(id, ctx);
+                self.request_next_reservation(pg_id, ctx);
             }
         }
         let mut granted: Vec<(u32, u32)> = Vec::new();
-        for (id, leader, may) in self.guests.iter_mut().take(most) {
-            if !std::mem::replace(may, true) {
-                granted.push((*id, *leader));
+        for reservation in self.remote_reservations.iter_mut().take(max_active) {
+            if !std::mem::replace(&mut reservation.is_granted, true) {
+                granted.push((reservation.pg_id, reservation.primary));
             }
         }
-        for (id, leader) in granted {
-            let whole = self.groups.get(&id).is_some_and(|pg| pg.held.whole);
-            let grant = if whole { Peer::RecoveryReserve } else { Peer::BackfillReserve };
-            self.say(leader, id, grant(Reserve::Grant), ctx);
+        for (pg_id, primary) in granted {
+            let is_complete = self.groups.get(&pg_id).is_some_and(|pg| pg.held.whole);
+            let grant = if is_complete { PgMessage::RecoveryReserve } else { PgMessage::BackfillReserve };
+            self.send_pg_message(primary, pg_id, grant(Reserve::Grant), ctx);
         }
     }
 
     /// Requests the next remote reservation, or starts copying once all are granted.
-    fn reserve(&mut self, id: u32, ctx: &mut Ctx<'_, Member>) {
-        let Some((_, lead)) = self.groups.get_mut(&id).and_then(Pg::leading) else { return };
-        let Some(repair) = &mut lead.repair else { return };
-        let fills = repair.fills;
+    fn request_next_reservation(&mut self, pg_id: u32, ctx: &mut Ctx<'_, Member>) {
+        let Some((_, primary_state)) = self.groups.get_mut(&pg_id).and_then(Pg::primary_mut) else { return };
+        let Some(repair) = &mut primary_state.repair else { return };
+        let is_backfill = repair.fills;
         if let Some(osd) = repair.asks.last().copied() {
-            let ask = if fills { Peer::BackfillReserve } else { Peer::RecoveryReserve };
-            return self.say(osd, id, ask(Reserve::Request), ctx);
+            let request = if is_backfill { PgMessage::BackfillReserve } else { PgMessage::RecoveryReserve };
+            return self.send_pg_message(osd, pg_id, request(Reserve::Request), ctx);
         }
         repair.runs = true;
-        if !fills {
-            return self.pump(id, ctx);
+        if !is_backfill {
+            return self.start_recovery_ops(pg_id, ctx);
         }
-        (lead.cursor, lead.theirs) = (0, Map::new());
-        lead.owes = lead.fills.iter().map(|osd| (*osd, ())).collect();
-        let fills = lead.fills.clone();
-        ctx.note(|| Text::new("ceph-backfills").with("group", super::named(id)));
-        fills.into_iter().for_each(|osd| self.say(osd, id, Peer::Scan, ctx));
+        (primary_state.cursor, primary_state.theirs) = (0, Map::new());
+        primary_state.owes = primary_state.fills.iter().map(|osd| (*osd, ())).collect();
+        let targets = primary_state.fills.clone();
+        ctx.note(|| Text::new("ceph-backfills").with("group", super::pg_name(pg_id)));
+        targets.into_iter().for_each(|osd| self.send_pg_message(osd, pg_id, PgMessage::Scan, ctx));
     }
 
     /// Cancels the reservations of PGs that are starting a new interval.
-    pub(super) fn withdraw(&mut self, groups: &[u32]) {
-        self.repairs.retain(|id| !groups.contains(id));
-        self.guests.retain(|(id, ..)| !groups.contains(id));
+    pub(super) fn cancel_reservations(&mut self, groups: &[u32]) {
+        self.local_reservations.retain(|pg_id| !groups.contains(pg_id));
+        self.remote_reservations.retain(|reservation| !groups.contains(&reservation.pg_id));
     }
 
-    fn reserved(&mut self, from: u32, id: u32, what: Reserve, fills: bool, ctx: &mut Ctx<'_, Member>) {
-        match what {
-            Reserve::Request if fills && self.fullness() >= Fullness::Backfill => {
-                self.say(from, id, Peer::BackfillReserve(Reserve::Reject), ctx);
+    fn handle_reservation(
+        &mut self,
+        from: u32,
+        pg_id: u32,
+        message: Reserve,
+        is_backfill: bool,
+        ctx: &mut Ctx<'_, Member>,
+    ) {
+        match message {
+            Reserve::Request if is_backfill && self.fullness() >= Fullness::Backfill => {
+                self.send_pg_message(from, pg_id, PgMessage::BackfillReserve(Reserve::Reject), ctx);
             }
             Reserve::Request => {
-                self.guests.push((id, from, false));
-                self.admit(ctx);
+                self.remote_reservations.push(RemoteReservation { pg_id, primary: from, is_granted: false });
+                self.grant_reservations(ctx);
             }
             Reserve::Release => {
-                self.guests.retain(|(group, ..)| *group != id);
-                self.admit(ctx);
+                self.remote_reservations.retain(|reservation| reservation.pg_id != pg_id);
+                self.grant_reservations(ctx);
             }
             Reserve::Grant => {
-                let lead = self.groups.get_mut(&id).and_then(Pg::leading).map(|(_, lead)| lead);
-                if let Some(repair) = lead.and_then(|lead| lead.repair.as_mut()) {
+                let primary_state = self
+                    .groups
+                    .get_mut(&pg_id)
+                    .and_then(Pg::primary_mut)
+                    .map(|(_, primary_state)| primary_state);
+                if let Some(repair) = primary_state.and_then(|primary_state| primary_state.repair.as_mut()) {
                     repair.asks.retain(|osd| *osd != from);
-                    self.reserve(id, ctx);
+                    self.request_next_reservation(pg_id, ctx);
                 }
             }
             Reserve::Reject => {
-                let since = self.groups.get(&id).map_or(0, |pg| pg.since);
+                let interval_start = self.groups.get(&pg_id).map_or(0, |pg| pg.since);
                 ctx.note(|| {
                     Text::new("ceph-too-full")
                         .with("osd", netsplit_sim::NodeId(from))
-                        .with("group", super::named(id))
+                        .with("group", super::pg_name(pg_id))
                 });
-                self.release(id, ctx);
-                ctx.set_timer(self.plan.config.retry(), Timer::Retry(id, since));
+                self.release_reservations(pg_id, ctx);
+                ctx.set_timer(
+                    self.plan.config.backfill_retry_interval(),
+                    Timer::Retry(pg_id, interval_start),
+                );
             }
         }
     }
 
     /// Releases a repair's local and remote reservations.
-    fn release(&mut self, id: u32, ctx: &mut Ctx<'_, Member>) {
-        let Some((_, lead)) = self.groups.get_mut(&id).and_then(Pg::leading) else { return };
-        let Some(repair) = lead.repair.take() else { return };
-        let asked = if repair.fills { lead.fills.clone() } else { lead.follows.clone() };
-        let release = if repair.fills { Peer::BackfillReserve } else { Peer::RecoveryReserve };
-        for osd in asked.into_iter().filter(|osd| !repair.asks.contains(osd)) {
-            self.say(osd, id, release(Reserve::Release), ctx);
+    fn release_reservations(&mut self, pg_id: u32, ctx: &mut Ctx<'_, Member>) {
+        let Some((_, primary_state)) = self.groups.get_mut(&pg_id).and_then(Pg::primary_mut) else { return };
+        let Some(repair) = primary_state.repair.take() else { return };
+        let reserved_osds =
+            if repair.fills { primary_state.fills.clone() } else { primary_state.follows.clone() };
+        let release = if repair.fills { PgMessage::BackfillReserve } else { PgMessage::RecoveryReserve };
+        for osd in reserved_osds.into_iter().filter(|osd| !repair.asks.contains(osd)) {
+            self.send_pg_message(osd, pg_id, release(Reserve::Release), ctx);
         }
-        self.repairs.retain(|group| *group != id);
-        self.admit(ctx);
+        self.local_reservations.retain(|group| *group != pg_id);
+        self.grant_reservations(ctx);
     }
 
     /// Starts copying objects, up to `osd_recovery_max_active` at a time.
-    fn pump(&mut self, id: u32, ctx: &mut Ctx<'_, Member>) {
-        let most = self.plan.config.recovery as usize;
+    fn start_recovery_ops(&mut self, pg_id: u32, ctx: &mut Ctx<'_, Member>) {
+        let max_active = self.plan.config.recovery as usize;
         loop {
-            let flying =
-                self.groups.values().filter_map(Pg::lead).map(|lead| lead.flying.len()).sum::<usize>();
-            let Some((held, lead)) = self.groups.get_mut(&id).and_then(Pg::leading) else { return };
-            let Some(repair) = lead.repair.as_ref().filter(|repair| repair.runs && lead.owes.is_empty())
+            let in_flight = self
+                .groups
+                .values()
+                .filter_map(Pg::primary)
+                .map(|primary_state| primary_state.flying.len())
+                .sum::<usize>();
+            let Some((copy, primary_state)) = self.groups.get_mut(&pg_id).and_then(Pg::primary_mut) else {
+                return;
+            };
+            let Some(repair) =
+                primary_state.repair.as_ref().filter(|repair| repair.runs && primary_state.owes.is_empty())
             else {
                 return;
             };
-            let (fills, key) = (repair.fills, next(held, lead));
+            let (is_backfill, key) = (repair.fills, next_object(copy, primary_state));
             match key {
-                Some(_) if flying >= most => return,
+                Some(_) if in_flight >= max_active => return,
                 Some(key) => {
-                    if fills {
-                        lead.cursor = key + 1;
+                    if is_backfill {
+                        primary_state.cursor = key + 1;
                     }
-                    if !self.fetch(id, key, ctx) {
+                    if !self.recover_object(pg_id, key, ctx) {
                         return;
                     }
                 }
-                None if !lead.flying.is_empty() => return,
-                None if fills => {
-                    lead.cursor = u64::MAX;
-                    lead.owes = lead.fills.iter().map(|osd| (*osd, ())).collect();
-                    let fills = lead.fills.clone();
-                    return fills
-                        .into_iter()
-                        .for_each(|osd| self.say(osd, id, Peer::Backfill(Progress::Finish), ctx));
+                None if !primary_state.flying.is_empty() => return,
+                None if is_backfill => {
+                    primary_state.cursor = u64::MAX;
+                    primary_state.owes = primary_state.fills.iter().map(|osd| (*osd, ())).collect();
+                    let targets = primary_state.fills.clone();
+                    return targets.into_iter().for_each(|osd| {
+                        self.send_pg_message(osd, pg_id, PgMessage::Backfill(Progress::Finish), ctx)
+                    });
                 }
                 None => {
-                    self.release(id, ctx);
-                    return self.restore(id, ctx);
+                    self.release_reservations(pg_id, ctx);
+                    return self.queue_recovery(pg_id, ctx);
                 }
             }
         }
@@ -186,160 +220,193 @@ impl Osd {
 
     /// Starts copying an object, pulling it first if the primary is missing it. Returns false if no OSD has
     /// it.
-    pub(super) fn fetch(&mut self, id: u32, key: u64, ctx: &mut Ctx<'_, Member>) -> bool {
+    pub(super) fn recover_object(&mut self, pg_id: u32, key: u64, ctx: &mut Ctx<'_, Member>) -> bool {
         let me = self.me;
-        let Some((held, lead)) = self.groups.get_mut(&id).and_then(Pg::leading) else { return false };
-        if lead.flying.contains_key(&key) {
+        let Some((copy, primary_state)) = self.groups.get_mut(&pg_id).and_then(Pg::primary_mut) else {
+            return false;
+        };
+        if primary_state.flying.contains_key(&key) {
             return true;
         }
-        if let Some(needed) = held.missing.get(&key) {
-            let lacks = |osd: &u32| lead.lacks.get(osd).is_some_and(|lacks| lacks.contains_key(&key));
-            let has = lead.infos.iter().find(|(osd, info)| {
-                let knows = info.lacks == 0 || lead.lacks.contains_key(osd);
-                info.exists && info.whole && info.last >= *needed && knows && !lacks(osd)
+        if let Some(needed) = copy.missing.get(&key) {
+            let is_missing_on =
+                |osd: &u32| primary_state.lacks.get(osd).is_some_and(|missing| missing.contains_key(&key));
+            let holder = primary_state.infos.iter().find(|(osd, info)| {
+                let has_known_missing_set = info.lacks == 0 || primary_state.lacks.contains_key(osd);
+                info.exists
+                    && info.whole
+                    && info.last >= *needed
+                    && has_known_missing_set
+                    && !is_missing_on(osd)
             });
-            let Some(source) = has.map(|(osd, _)| *osd) else { return false };
-            lead.flying.insert(key, [(me, ())].into_iter().collect());
-            self.say(source, id, Peer::Pull(key), ctx);
+            let Some(source) = holder.map(|(osd, _)| *osd) else { return false };
+            primary_state.flying.insert(key, [(me, ())].into_iter().collect());
+            self.send_pg_message(source, pg_id, PgMessage::Pull(key), ctx);
             return true;
         }
-        let Some((at, value)) = held.objects.get(&key).copied() else {
-            for (_, lacks) in lead.lacks.iter_mut() {
-                lacks.remove(&key);
+        let Some((version, value)) = copy.objects.get(&key).copied() else {
+            for (_, missing) in primary_state.lacks.iter_mut() {
+                missing.remove(&key);
             }
             return true;
         };
-        let lacks = |osd: &&u32| {
-            let recovers = lead.lacks.get(osd).is_some_and(|lacks| lacks.contains_key(&key));
-            recovers || lead.theirs.get(osd).is_some_and(|has| has.get(&key) != Some(&at))
+        let needs_push = |osd: &&u32| {
+            let needs_recovery =
+                primary_state.lacks.get(osd).is_some_and(|missing| missing.contains_key(&key));
+            needs_recovery
+                || primary_state.theirs.get(osd).is_some_and(|objects| objects.get(&key) != Some(&version))
         };
-        let to: Set<u32> = lead.follows.iter().filter(lacks).map(|osd| (*osd, ())).collect();
+        let to: Set<u32> = primary_state.follows.iter().filter(needs_push).map(|osd| (*osd, ())).collect();
         if !to.is_empty() {
-            lead.flying.insert(key, to.clone());
+            primary_state.flying.insert(key, to.clone());
         }
-        to.keys().for_each(|osd| self.say(*osd, id, Peer::Push(key, at, value), ctx));
+        to.keys()
+            .for_each(|osd| self.send_pg_message(*osd, pg_id, PgMessage::Push(key, version, value), ctx));
         true
     }
 
     /// Records that an OSD has a copied object on disk, and continues the repair.
-    pub(super) fn copied(&mut self, from: u32, id: u32, key: u64, ctx: &mut Ctx<'_, Member>) {
-        let Some((held, lead)) = self.groups.get_mut(&id).and_then(Pg::leading) else { return };
-        let at = held.objects.get(&key).map_or(Version::default(), |(at, _)| *at);
-        if let Some(lacks) = lead.lacks.get_mut(&from) {
-            lacks.remove(&key);
+    pub(super) fn on_object_recovered(&mut self, from: u32, pg_id: u32, key: u64, ctx: &mut Ctx<'_, Member>) {
+        let Some((copy, primary_state)) = self.groups.get_mut(&pg_id).and_then(Pg::primary_mut) else {
+            return;
+        };
+        let version = copy.objects.get(&key).map_or(Version::default(), |(version, _)| *version);
+        if let Some(missing) = primary_state.lacks.get_mut(&from) {
+            missing.remove(&key);
         }
-        if let Some(theirs) = lead.theirs.get_mut(&from) {
-            theirs.insert(key, at);
+        if let Some(target_objects) = primary_state.theirs.get_mut(&from) {
+            target_objects.insert(key, version);
         }
-        if let Some(open) = lead.flying.get_mut(&key) {
-            open.remove(&from);
-            if open.is_empty() {
-                lead.flying.remove(&key);
+        if let Some(waiting_for) = primary_state.flying.get_mut(&key) {
+            waiting_for.remove(&from);
+            if waiting_for.is_empty() {
+                primary_state.flying.remove(&key);
             }
         }
-        if lead.fills.contains(&from) {
-            let there = held.objects.iter().filter(|(key, _)| **key < lead.cursor).count();
-            let part = there * 1000 / held.objects.len().max(1);
-            self.say(from, id, Peer::Backfill(Progress::Part(part as u16)), ctx);
+        if primary_state.fills.contains(&from) {
+            let copied = copy.objects.iter().filter(|(key, _)| **key < primary_state.cursor).count();
+            let progress = copied * 1000 / copy.objects.len().max(1);
+            self.send_pg_message(from, pg_id, PgMessage::Backfill(Progress::Part(progress as u16)), ctx);
         }
-        self.serve(id, ctx);
-        let running: Vec<u32> = self.repairs.clone();
-        running.into_iter().for_each(|id| self.pump(id, ctx));
+        self.serve_waiting_ops(pg_id, ctx);
+        let running: Vec<u32> = self.local_reservations.clone();
+        running.into_iter().for_each(|pg_id| self.start_recovery_ops(pg_id, ctx));
     }
 
     /// Handles the messages for recovery and backfill.
-    pub(super) fn repair(&mut self, from: u32, id: u32, what: Peer, ctx: &mut Ctx<'_, Member>) {
-        match what {
-            Peer::RecoveryReserve(what) => return self.reserved(from, id, what, false, ctx),
-            Peer::BackfillReserve(what) => return self.reserved(from, id, what, true, ctx),
-            Peer::PushReply(key) => return self.copied(from, id, key, ctx),
+    pub(super) fn handle_recovery_message(
+        &mut self,
+        from: u32,
+        pg_id: u32,
+        message: PgMessage,
+        ctx: &mut Ctx<'_, Member>,
+    ) {
+        match message {
+            PgMessage::RecoveryReserve(message) => {
+                return self.handle_reservation(from, pg_id, message, false, ctx);
+            }
+            PgMessage::BackfillReserve(message) => {
+                return self.handle_reservation(from, pg_id, message, true, ctx);
+            }
+            PgMessage::PushReply(key) => return self.on_object_recovered(from, pg_id, key, ctx),
             _ => {}
         }
-        let Some(pg) = self.groups.get_mut(&id) else { return };
-        let since = pg.since;
-        match what {
-            Peer::Scan => {
-                let digest = pg.held.objects.iter().map(|(key, (at, _))| (*key, *at)).collect();
-                self.say(from, id, Peer::Digest(digest), ctx);
+        let Some(pg) = self.groups.get_mut(&pg_id) else { return };
+        let interval_start = pg.since;
+        match message {
+            PgMessage::Scan => {
+                let digest = pg.held.objects.iter().map(|(key, (version, _))| (*key, *version)).collect();
+                self.send_pg_message(from, pg_id, PgMessage::Digest(digest), ctx);
             }
-            Peer::Digest(digest) => {
-                let Some((held, lead)) = pg.leading() else { return };
-                let known = |key: &u64| held.objects.contains_key(key);
-                let extra: Vec<u64> = digest.iter().map(|(key, _)| *key).filter(|key| !known(key)).collect();
-                lead.theirs.insert(from, digest.iter().copied().filter(|(key, _)| known(key)).collect());
-                lead.owes.remove(&from);
+            PgMessage::Digest(digest) => {
+                let Some((copy, primary_state)) = pg.primary_mut() else { return };
+                let is_stored = |key: &u64| copy.objects.contains_key(key);
+                let extra: Vec<u64> =
+                    digest.iter().map(|(key, _)| *key).filter(|key| !is_stored(key)).collect();
+                primary_state
+                    .theirs
+                    .insert(from, digest.iter().copied().filter(|(key, _)| is_stored(key)).collect());
+                primary_state.owes.remove(&from);
                 if !extra.is_empty() {
-                    self.say(from, id, Peer::Drop(extra), ctx);
+                    self.send_pg_message(from, pg_id, PgMessage::Drop(extra), ctx);
                 }
-                self.pump(id, ctx);
+                self.start_recovery_ops(pg_id, ctx);
             }
-            Peer::Drop(keys) => {
+            PgMessage::Drop(keys) => {
                 for key in &keys {
                     pg.held.objects.remove(key);
                 }
-                self.save(id, Then::Nothing, ctx);
+                self.persist_pg(pg_id, AfterSync::Nothing, ctx);
             }
-            Peer::Pull(key) => {
-                if let Some((at, value)) = pg.held.objects.get(&key).copied() {
-                    self.say(from, id, Peer::Push(key, at, value), ctx);
+            PgMessage::Pull(key) => {
+                if let Some((version, value)) = pg.held.objects.get(&key).copied() {
+                    self.send_pg_message(from, pg_id, PgMessage::Push(key, version, value), ctx);
                 }
             }
-            Peer::Push(key, at, value) => {
-                let leads = pg.lead().is_some();
-                pg.held.store(key, at, value);
-                self.disk.write(Write::Object(id, key, at, value), ctx);
-                self.after(
-                    if leads { Then::Pulled(id, since, key) } else { Then::Pushed(id, since, key) },
+            PgMessage::Push(key, version, value) => {
+                let is_primary = pg.primary().is_some();
+                pg.held.store(key, version, value);
+                self.disk.write(Write::Object(pg_id, key, version, value), ctx);
+                self.after_sync(
+                    if is_primary {
+                        AfterSync::Pulled(pg_id, interval_start, key)
+                    } else {
+                        AfterSync::Pushed(pg_id, interval_start, key)
+                    },
                     ctx,
                 );
             }
-            Peer::Backfill(Progress::Part(part)) => pg.filled = part,
-            Peer::Backfill(Progress::Finish) => {
+            PgMessage::Backfill(Progress::Part(progress)) => pg.filled = progress,
+            PgMessage::Backfill(Progress::Finish) => {
                 pg.held.whole = true;
-                self.save(id, Then::Filled(id, since), ctx);
+                self.persist_pg(pg_id, AfterSync::Backfilled(pg_id, interval_start), ctx);
             }
-            Peer::Backfill(Progress::Finished) => {
-                let Some((_, lead)) = pg.leading() else { return };
-                if let Some(info) = lead.infos.get_mut(&from) {
+            PgMessage::Backfill(Progress::Finished) => {
+                let Some((_, primary_state)) = pg.primary_mut() else { return };
+                if let Some(info) = primary_state.infos.get_mut(&from) {
                     info.whole = true;
                 }
-                lead.owes.remove(&from);
-                if lead.owes.is_empty() {
-                    lead.theirs.clear();
-                    self.release(id, ctx);
-                    self.restore(id, ctx);
+                primary_state.owes.remove(&from);
+                if primary_state.owes.is_empty() {
+                    primary_state.theirs.clear();
+                    self.release_reservations(pg_id, ctx);
+                    self.queue_recovery(pg_id, ctx);
                 }
             }
-            Peer::Remove if !pg.follows() && pg.lead().is_none() => {
-                self.groups.remove(&id);
-                self.disk.write(Write::Remove(id), ctx);
-                self.after(Then::Nothing, ctx);
+            PgMessage::Remove if !pg.is_replica() && pg.primary().is_none() => {
+                self.groups.remove(&pg_id);
+                self.disk.write(Write::Remove(pg_id), ctx);
+                self.after_sync(AfterSync::Nothing, ctx);
             }
             _ => {}
         }
     }
 
     /// Finishes a repair by removing `pg_temp`, or else by marking the PG clean and deleting stray copies.
-    fn finish(&mut self, id: u32, ctx: &mut Ctx<'_, Member>) {
-        let (size, limit, epoch) = (self.plan.config.size as usize, self.plan.config.log, self.maps.epoch());
-        let Some(pg) = self.groups.get_mut(&id) else { return };
-        let (up, acting, since) = (pg.up.clone(), pg.acting.clone(), pg.since);
-        let Some((held, lead)) = pg.leading() else { return };
+    fn try_mark_clean(&mut self, pg_id: u32, ctx: &mut Ctx<'_, Member>) {
+        let (size, log_limit, epoch) =
+            (self.plan.config.size as usize, self.plan.config.log, self.maps.epoch());
+        let Some(pg) = self.groups.get_mut(&pg_id) else { return };
+        let (up, acting, interval_start) = (pg.up.clone(), pg.acting.clone(), pg.since);
+        let Some((copy, primary_state)) = pg.primary_mut() else { return };
         if up != acting {
-            lead.wants = Some(Vec::new());
-            return self.tell_monitors(Ceph::Temp(id, Vec::new()), ctx);
+            primary_state.wants = Some(Vec::new());
+            return self.send_to_monitors(Ceph::Temp(pg_id, Vec::new()), ctx);
         }
-        if acting.len() < size || lead.step != Step::Active || held.history.clean >= since {
+        if acting.len() < size
+            || primary_state.step != PeeringState::Active
+            || copy.history.clean >= interval_start
+        {
             return;
         }
-        held.history.clean = epoch;
-        let (info, follows) = (held.info(limit, 0), lead.follows.clone());
-        let strays = lead.infos.iter().filter(|(osd, info)| info.exists && !acting.contains(osd));
+        copy.history.clean = epoch;
+        let (info, replicas) = (copy.info(log_limit, 0), primary_state.follows.clone());
+        let strays = primary_state.infos.iter().filter(|(osd, info)| info.exists && !acting.contains(osd));
         let strays: Vec<u32> = strays.map(|(osd, _)| *osd).collect();
-        lead.infos.retain(|osd, _| acting.contains(osd));
-        ctx.note(|| Text::new("ceph-clean").with("group", super::named(id)));
-        follows.into_iter().for_each(|osd| self.say(osd, id, Peer::Info(info), ctx));
-        strays.into_iter().for_each(|osd| self.say(osd, id, Peer::Remove, ctx));
-        self.save(id, Then::Nothing, ctx);
+        primary_state.infos.retain(|osd, _| acting.contains(osd));
+        ctx.note(|| Text::new("ceph-clean").with("group", super::pg_name(pg_id)));
+        replicas.into_iter().for_each(|osd| self.send_pg_message(osd, pg_id, PgMessage::Info(info), ctx));
+        strays.into_iter().for_each(|osd| self.send_pg_message(osd, pg_id, PgMessage::Remove, ctx));
+        self.persist_pg(pg_id, AfterSync::Nothing, ctx);
     }
 }

@@ -6,7 +6,7 @@ use netsplit_sim::node::Storage;
 use netsplit_sim::small::Map;
 
 use super::map::Maps;
-use super::pg::{Entry, Held, Version};
+use super::pg::{Entry, PgCopy, Version};
 
 /// A disk.
 #[derive(Clone, Debug, Default)]
@@ -14,7 +14,7 @@ pub struct Disk {
     /// The maps that it knows.
     pub maps: Option<Maps>,
     /// Placement groups.
-    pub groups: Map<u32, Held>,
+    pub groups: Map<u32, PgCopy>,
 }
 
 /// A write to the disk.
@@ -23,7 +23,7 @@ pub enum Write {
     /// Newer maps.
     Maps(Maps),
     /// A whole placement group.
-    Group(u32, Arc<Held>),
+    Group(u32, Arc<PgCopy>),
     /// A log entry for a PG. The flag says whether to store the object too.
     Entry(u32, Entry, bool),
     /// An object that was copied.
@@ -38,14 +38,14 @@ impl Storage for Disk {
     fn apply(&mut self, write: Write) {
         match write {
             Write::Maps(maps) => self.maps = Some(maps),
-            Write::Group(id, held) => drop(self.groups.insert(id, (*held).clone())),
-            Write::Entry(id, entry, object) => {
-                self.groups.get_or_insert_with(id, Held::default).record(entry, object)
+            Write::Group(pg_id, copy) => drop(self.groups.insert(pg_id, (*copy).clone())),
+            Write::Entry(pg_id, entry, stores_object) => {
+                self.groups.get_or_insert_with(pg_id, PgCopy::default).record(entry, stores_object)
             }
-            Write::Object(id, key, at, value) => {
-                self.groups.get_or_insert_with(id, Held::default).store(key, at, value)
+            Write::Object(pg_id, key, version, value) => {
+                self.groups.get_or_insert_with(pg_id, PgCopy::default).store(key, version, value)
             }
-            Write::Remove(id) => drop(self.groups.remove(&id)),
+            Write::Remove(pg_id) => drop(self.groups.remove(&pg_id)),
         }
     }
 }

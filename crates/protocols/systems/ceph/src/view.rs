@@ -10,9 +10,9 @@ use netsplit_sim::view::{
 
 use super::crush::{Level, ONE};
 use super::group::Pg;
-use super::lead::{Lead, Step};
 use super::map::{Fullness, Maps, OsdMap};
-use super::{Member, Monitor, Objecter, Osd, Plan, hash, named};
+use super::primary::{PeeringState, PrimaryState};
+use super::{Member, Monitor, Objecter, Osd, Plan, hash, pg_name};
 use netsplit_parts::client::Client;
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::host::{ClientTotals, Overview};
@@ -37,7 +37,7 @@ measures! {
 }
 
 /// The message ID of the note for a fullness level.
-pub(super) fn fullness(full: Fullness) -> &'static str {
+pub(super) fn fullness_message(full: Fullness) -> &'static str {
     match full {
         Fullness::Room => "ceph-full-room",
         Fullness::Near => "ceph-full-near",
@@ -47,18 +47,18 @@ pub(super) fn fullness(full: Fullness) -> &'static str {
 }
 
 /// A PG's state, in the format of `ceph pg stat`.
-fn state(pg: &Pg, lead: &Lead, size: usize) -> String {
-    let base = match lead.step {
-        Step::Active => "active",
-        Step::Peered => "peered",
-        Step::Down => "down",
-        Step::Incomplete => "incomplete",
-        Step::Activating => "activating",
+fn pg_state(pg: &Pg, primary_state: &PrimaryState, size: usize) -> String {
+    let base = match primary_state.step {
+        PeeringState::Active => "active",
+        PeeringState::Peered => "peered",
+        PeeringState::Down => "down",
+        PeeringState::Incomplete => "incomplete",
+        PeeringState::Activating => "activating",
         _ => "peering",
     };
     let mut parts = vec![base];
-    if lead.has_peered() {
-        let repair = lead.repair.as_ref();
+    if primary_state.has_peered() {
+        let repair = primary_state.repair.as_ref();
         parts.extend((pg.acting.len() < size).then_some("undersized"));
         parts.extend((pg.up != pg.acting).then_some("remapped"));
         parts.extend(repair.map(|repair| match (repair.runs, repair.fills) {
@@ -72,94 +72,96 @@ fn state(pg: &Pg, lead: &Lead, size: usize) -> String {
     parts.join("+")
 }
 
-fn names(osds: &[u32]) -> String {
-    let all: Vec<String> = osds.iter().map(|osd| format!("n{}", osd + 1)).collect();
-    all.join(" ")
+fn osd_names(osds: &[u32]) -> String {
+    let names: Vec<String> = osds.iter().map(|osd| format!("n{}", osd + 1)).collect();
+    names.join(" ")
 }
 
-pub(super) fn osd(me: &Osd, look: &NodeStatus, detail: Detail) -> NodeView {
-    let mut view = NodeView::new(Body::Backend, if me.booting { "role-osd-boots" } else { "role-osd" });
-    view.hue = me.me + 1;
-    let waiting = me.groups.values().filter(|pg| pg.held.exists && !pg.held.whole).map(|pg| pg.filled);
-    if let Some(part) = waiting.min() {
-        view.mark = Mark::Joining(part);
+pub(super) fn osd_view(daemon: &Osd, status: &NodeStatus, detail: Detail) -> NodeView {
+    let mut view = NodeView::new(Body::Backend, if daemon.booting { "role-osd-boots" } else { "role-osd" });
+    view.hue = daemon.me + 1;
+    let backfilling =
+        daemon.groups.values().filter(|pg| pg.held.exists && !pg.held.whole).map(|pg| pg.filled);
+    if let Some(progress) = backfilling.min() {
+        view.mark = Mark::Joining(progress);
     }
     if detail == Detail::Dot {
         return view;
     }
-    let objects: usize = me.groups.values().map(|pg| pg.held.objects.len()).sum();
+    let objects: usize = daemon.groups.values().map(|pg| pg.held.objects.len()).sum();
     view.caption = localized("phrase-objects", &[("number", &objects)]);
-    let led = me.groups.values().filter(|pg| pg.lead().is_some()).count();
+    let led = daemon.groups.values().filter(|pg| pg.primary().is_some()).count();
     view.items.push(Item::Fact(
         "ceph-groups",
-        localized("phrase-groups-and-led", &[("groups", &me.groups.len()), ("led", &led)]),
+        localized("phrase-groups-and-led", &[("groups", &daemon.groups.len()), ("led", &led)]),
     ));
-    view.items.push(Item::Fact("ceph-epoch", me.maps.epoch().to_string()));
+    view.items.push(Item::Fact("ceph-epoch", daemon.maps.epoch().to_string()));
     let cell = |(id, pg): (&u32, &Pg)| Cell {
         label: format!("{id:x}"),
         hue: pg.acting.first().map_or(0, |osd| osd + 1),
         solid: pg.held.whole && pg.held.missing.is_empty(),
     };
-    view.items.push(Item::Cells("ceph-copies", me.groups.iter().map(cell).collect()));
+    view.items.push(Item::Cells("ceph-copies", daemon.groups.iter().map(cell).collect()));
     if detail < Detail::Full {
         return view;
     }
-    let disk = me.plan.room[me.me as usize];
-    view.items.push(Item::Fact("ceph-disk", format!("{} %", objects as u64 * 100 / disk.max(1))));
-    let size = me.plan.config.size as usize;
+    let capacity = daemon.plan.room[daemon.me as usize];
+    view.items.push(Item::Fact("ceph-disk", format!("{} %", objects as u64 * 100 / capacity.max(1))));
+    let size = daemon.plan.config.size as usize;
     let row = |(id, pg): (&u32, &Pg)| {
-        let state = pg.lead().map(|lead| state(pg, lead, size));
+        let state = pg.primary().map(|primary_state| pg_state(pg, primary_state, size));
         let message_id = match state.as_deref() {
             Some("peering") => "phrase-pg-peering",
             Some(_) => "phrase-pg-primary",
-            None if pg.follows() => "phrase-pg-replica",
+            None if pg.is_replica() => "phrase-pg-replica",
             None => "phrase-pg-stray",
         };
         let last = pg.held.last();
-        let what = localized(
+        let description = localized(
             message_id,
             &[
                 ("state", &state.unwrap_or_default()),
-                ("osds", &names(&pg.acting)),
+                ("osds", &osd_names(&pg.acting)),
                 ("objects", &pg.held.objects.len()),
                 ("version", &format_args!("{}'{}", last.epoch, last.number)),
             ],
         );
-        (named(*id), what, pg.acting.first().map_or(0, |osd| osd + 1))
+        (pg_name(*id), description, pg.acting.first().map_or(0, |osd| osd + 1))
     };
-    view.items.push(Item::Table("ceph-states", me.groups.iter().map(row).collect()));
-    if look.up {
-        let leases = me.groups.values().filter_map(Pg::lead).map(|lead| lead.lease).min();
-        view.items.extend(leases.map(|lease| Item::Interval("ceph-lease", look.elapsed.min(lease), lease)));
+    view.items.push(Item::Table("ceph-states", daemon.groups.iter().map(row).collect()));
+    if status.up {
+        let leases =
+            daemon.groups.values().filter_map(Pg::primary).map(|primary_state| primary_state.lease).min();
+        view.items.extend(leases.map(|lease| Item::Interval("ceph-lease", status.elapsed.min(lease), lease)));
     }
     view
 }
 
-pub(super) fn monitor(me: &Monitor, _: &NodeStatus, detail: Detail) -> NodeView {
+pub(super) fn monitor_view(monitor: &Monitor, _: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Balancer, "role-monitors");
-    let map = me.maps.last();
+    let map = monitor.maps.last();
     view.hue = map.epoch;
     if detail == Detail::Dot {
         return view;
     }
     view.caption = localized("phrase-epoch", &[("epoch", &map.epoch)]);
-    let count = |there: fn(&super::State) -> bool| {
+    let count = |counts: fn(&super::OsdState) -> bool| {
         localized(
             "phrase-part-of-total",
-            &[("part", &map.osds.iter().filter(|osd| there(osd)).count()), ("total", &map.osds.len())],
+            &[("part", &map.osds.iter().filter(|osd| counts(osd)).count()), ("total", &map.osds.len())],
         )
     };
     view.items.push(Item::Fact("ceph-osds-up", count(|osd| osd.up)));
     view.items.push(Item::Fact("ceph-osds-in", count(|osd| osd.taken > 0)));
     let mut tree = Vec::new();
-    branch(me, map, -(me.plan.crush.buckets.len() as i32), 0, &mut tree);
+    add_tree_rows(monitor, map, -(monitor.plan.crush.buckets.len() as i32), 0, &mut tree);
     view.items.push(Item::Tree("ceph-tree", tree));
     view
 }
 
 /// Appends the rows for a bucket or disk and everything below it.
-fn branch(me: &Monitor, map: &OsdMap, id: i32, depth: u8, tree: &mut Vec<TreeRow>) {
-    let Some(bucket) = usize::try_from(-1 - id).ok().and_then(|at| me.plan.crush.buckets.get(at)) else {
+fn add_tree_rows(monitor: &Monitor, map: &OsdMap, id: i32, depth: u8, tree: &mut Vec<TreeRow>) {
+    let Some(bucket) = usize::try_from(-1 - id).ok().and_then(|at| monitor.plan.crush.buckets.get(at)) else {
         let state = map.osds[id as usize];
         let status = match (state.up, state.taken > 0, state.full == Fullness::Full) {
             (true, true, false) => "phrase-up-in",
@@ -179,7 +181,7 @@ fn branch(me: &Monitor, map: &OsdMap, id: i32, depth: u8, tree: &mut Vec<TreeRow
             hue,
         });
     };
-    let hosts = me.plan.hosts.iter().max().map_or(0, |last| *last as i32 + 1);
+    let hosts = monitor.plan.hosts.iter().max().map_or(0, |last| *last as i32 + 1);
     let label = match bucket.level {
         Level::Rack => localized("phrase-rack", &[("number", &(-id - hosts))]),
         Level::Host => localized("phrase-host", &[("number", &(-id))]),
@@ -189,52 +191,53 @@ fn branch(me: &Monitor, map: &OsdMap, id: i32, depth: u8, tree: &mut Vec<TreeRow
     let value =
         localized("phrase-weight", &[("weight", &format_args!("{:.1}", f64::from(weight) / f64::from(ONE)))]);
     tree.push(TreeRow { depth, label, value, hue: 0 });
-    bucket.items.iter().for_each(|(item, _)| branch(me, map, *item, depth + 1, tree));
+    bucket.items.iter().for_each(|(item, _)| add_tree_rows(monitor, map, *item, depth + 1, tree));
 }
 
-pub(super) fn objecter(me: &Objecter, detail: Detail, view: &mut NodeView) {
+pub(super) fn add_objecter_items(objecter: &Objecter, detail: Detail, view: &mut NodeView) {
     if detail > Detail::Dot {
-        let epoch = me.maps.as_ref().map_or(0, Maps::epoch);
+        let epoch = objecter.maps.as_ref().map_or(0, Maps::epoch);
         view.items.push(Item::Fact("ceph-epoch", epoch.to_string()));
     }
 }
 
 /// The running OSDs and the monitors' maps.
-struct There<'a> {
+struct ClusterState<'a> {
     osds: Vec<&'a Osd>,
     maps: &'a Maps,
 }
 
-fn there<'a>(nodes: &[(usize, &'a Member)], up: &[bool]) -> Option<There<'a>> {
+fn cluster_state<'a>(nodes: &[(usize, &'a Member)], up: &[bool]) -> Option<ClusterState<'a>> {
     let running = nodes.iter().filter(|(at, _)| up[*at]);
     let osds: Vec<&Osd> = running.filter_map(|(_, node)| node.osd()).collect();
     let monitor = nodes.iter().find_map(|(_, node)| node.monitor())?;
-    Some(There { osds, maps: &monitor.maps })
+    Some(ClusterState { osds, maps: &monitor.maps })
 }
 
-impl There<'_> {
+impl ClusterState<'_> {
     /// A PG's primary and its state. If several OSDs claim the role, the latest interval wins.
-    fn leader(&self, id: u32) -> Option<(&Osd, &Pg)> {
+    fn primary(&self, id: u32) -> Option<(&Osd, &Pg)> {
         let groups = self.osds.iter().filter_map(|osd| Some((*osd, osd.groups.get(&id)?)));
-        groups.filter(|(_, pg)| pg.lead().is_some()).max_by_key(|(_, pg)| pg.since)
+        groups.filter(|(_, pg)| pg.primary().is_some()).max_by_key(|(_, pg)| pg.since)
     }
 
     /// Counts a PG's degraded and misplaced object replicas.
-    fn astray(&self, id: u32, size: usize) -> (usize, usize) {
+    fn degraded_and_misplaced(&self, id: u32, size: usize) -> (usize, usize) {
         let copies = self.osds.iter().filter_map(|osd| Some((osd.me, &osd.groups.get(&id)?.held)));
         let copies: Vec<_> =
-            copies.filter(|(osd, held)| held.exists && self.maps.last().is_up(*osd)).collect();
-        let Some((_, newest)) = copies.iter().max_by_key(|(_, held)| (held.started, held.last())) else {
+            copies.filter(|(osd, copy)| copy.exists && self.maps.last().is_up(*osd)).collect();
+        let Some((_, newest)) = copies.iter().max_by_key(|(_, copy)| (copy.started, copy.last())) else {
             return (0, 0);
         };
         let (up, mut degraded, mut misplaced) = (self.maps.last().up(id), 0, 0);
-        for (key, (at, _)) in newest.objects.iter() {
-            let has =
-                copies.iter().filter(|(_, held)| held.objects.get(key).is_some_and(|(has, _)| has == at));
-            let right = has.clone().filter(|(osd, _)| up.contains(osd)).count();
-            let all = has.count().min(size);
-            degraded += size - all;
-            misplaced += all - right.min(all);
+        for (key, (version, _)) in newest.objects.iter() {
+            let holders = copies
+                .iter()
+                .filter(|(_, copy)| copy.objects.get(key).is_some_and(|(other, _)| other == version));
+            let well_placed = holders.clone().filter(|(osd, _)| up.contains(osd)).count();
+            let stored = holders.count().min(size);
+            degraded += size - stored;
+            misplaced += stored - well_placed.min(stored);
         }
         (degraded, misplaced)
     }
@@ -242,16 +245,16 @@ impl There<'_> {
 
 /// The data moved by marking OSDs in or out. The theoretical minimum is the share that those OSDs gain or
 /// lose.
-fn moved(maps: &Maps, plan: &Plan) -> KeyMovement {
+fn data_movement(maps: &Maps, plan: &Plan) -> KeyMovement {
     let mut moved = KeyMovement { share: 0.0, theory: 0.0, modulo: 0.0 };
     for pair in maps.after(0).windows(2) {
-        let share = pair[1].moved(&pair[0]);
+        let share = pair[1].moved_fraction(&pair[0]);
         if share > 0.0 {
-            let of = |map: &OsdMap| {
-                let taken = map.osds.iter().zip(&plan.room).filter(|(osd, _)| osd.taken > 0);
-                (taken.clone().count(), taken.map(|(_, room)| *room as f64).sum::<f64>())
+            let in_osds = |map: &OsdMap| {
+                let marked_in = map.osds.iter().zip(&plan.room).filter(|(osd, _)| osd.taken > 0);
+                (marked_in.clone().count(), marked_in.map(|(_, capacity)| *capacity as f64).sum::<f64>())
             };
-            let ((from, before), (to, after)) = (of(&pair[0]), of(&pair[1]));
+            let ((from, before), (to, after)) = (in_osds(&pair[0]), in_osds(&pair[1]));
             moved.share += share;
             moved.theory += (after - before).abs() / before.max(after).max(1.0);
             moved.modulo += modulo_moved_fraction(from, to);
@@ -269,70 +272,72 @@ impl Overview for Member {
         let mut view = ClusterView::default();
         let running = nodes.iter().filter(|(at, _)| up[*at]);
         view.remedy = running.filter_map(|(_, node)| node.monitor()).find_map(Monitor::remedy);
-        let Some(there) = there(nodes, up) else { return view };
-        let Some(first) = there.osds.first() else { return view };
-        let (map, config) = (there.maps.last(), &first.plan.config);
+        let Some(cluster) = cluster_state(nodes, up) else { return view };
+        let Some(first) = cluster.osds.first() else { return view };
+        let (map, config) = (cluster.maps.last(), &first.plan.config);
         let (mut measured, size) = (Measured::default(), config.size as usize);
         for id in 0..config.pgs {
-            let (degraded, misplaced) = there.astray(id, size);
+            let (degraded, misplaced) = cluster.degraded_and_misplaced(id, size);
             measured.degraded += degraded as f64;
             measured.misplaced += misplaced as f64;
-            let leader = there.leader(id);
-            let active = leader.and_then(|(_, pg)| pg.lead()).is_some_and(Lead::is_active);
+            let primary = cluster.primary(id);
+            let active = primary.and_then(|(_, pg)| pg.primary()).is_some_and(PrimaryState::is_active);
             measured.inactive += f64::from(!active);
-            let hue = leader.filter(|_| active).map_or(0, |(osd, _)| osd.me + 1);
+            let hue = primary.filter(|_| active).map_or(0, |(osd, _)| osd.me + 1);
             let solid = active && degraded + misplaced == 0;
             view.split.map.push(KeyRange { label: format!("{id:x}"), width: 1, hue, solid });
         }
-        for osd in &there.osds {
+        for osd in &cluster.osds {
             let objects: usize = osd.groups.values().map(|pg| pg.held.objects.len()).sum();
-            let part = objects as f64 * 100.0 / osd.plan.room[osd.me as usize].max(1) as f64;
-            measured.fullest = measured.fullest.max(part);
+            let percent_full = objects as f64 * 100.0 / osd.plan.room[osd.me as usize].max(1) as f64;
+            measured.fullest = measured.fullest.max(percent_full);
             view.split.shares.push(ServerShare { node: osd.me, keys: objects as u64, requests: osd.served });
         }
         for (osd, state) in (0..).zip(&map.osds) {
             let lanes = [("down", !state.up), ("out", state.taken == 0)];
             let name = || format!("n{}", osd + 1);
-            view.bands
-                .extend(lanes.into_iter().filter(|(_, is)| *is).map(|(lane, _)| (lane, name(), osd + 1)));
+            view.bands.extend(
+                lanes.into_iter().filter(|(_, is_shown)| *is_shown).map(|(lane, _)| (lane, name(), osd + 1)),
+            );
         }
-        let misrouted = there.osds.iter().map(|osd| osd.misrouted).sum::<u64>();
+        let misrouted = cluster.osds.iter().map(|osd| osd.misrouted).sum::<u64>();
         measured.old_map = misrouted as f64;
-        let moved = Some(moved(there.maps, &first.plan)).filter(|moved| moved.theory > 0.0);
+        let moved = Some(data_movement(cluster.maps, &first.plan)).filter(|moved| moved.theory > 0.0);
         view.split = Partitioning { misrouted: Some(misrouted), moved, ..view.split };
         view.values = measured.values();
         view
     }
 
     fn find(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<KeyLocation> {
-        let there = there(nodes, up)?;
-        let plan = &there.osds.first()?.plan;
-        let (key, map) = (names::parse_key(key), there.maps.last());
+        let cluster = cluster_state(nodes, up)?;
+        let plan = &cluster.osds.first()?.plan;
+        let (key, map) = (names::parse_key(key), cluster.maps.last());
         let group = plan.group(key);
-        let (wanted, acting) = (map.up(group), map.acting(group));
+        let (up_set, acting) = (map.up(group), map.acting(group));
         let hash = vec![
-            ("ceph-hash", format!("{:#010x}", hash::name(names::format_key(key).as_bytes()))),
-            ("ceph-group", named(group)),
-            ("ceph-crush", names(&wanted)),
+            ("ceph-hash", format!("{:#010x}", hash::object_hash(names::format_key(key).as_bytes()))),
+            ("ceph-group", pg_name(group)),
+            ("ceph-crush", osd_names(&up_set)),
         ];
         let owner = acting.first().copied();
         let way = match owner {
             Some(owner) => Text::new("ceph-way").with("epoch", map.epoch).with("owner", NodeId(owner)),
             None => Text::new("ceph-way-nobody"),
         };
-        let heir = wanted.iter().copied().find(|osd| !acting.contains(osd));
+        let heir = up_set.iter().copied().find(|osd| !acting.contains(osd));
         let replicas = acting.into_iter().skip(1).collect();
         Some(KeyLocation { hash, at: None, owner, replicas, heir, way: vec![way] })
     }
 
     /// The order of writes in the primaries' logs. It is unknown while any PG is inactive.
     fn data(nodes: &[(usize, &Self)], up: &[bool]) -> StoredData {
-        let Some(there) = there(nodes, up) else { return StoredData::default() };
-        let Some(first) = there.osds.first() else { return StoredData::default() };
+        let Some(cluster) = cluster_state(nodes, up) else { return StoredData::default() };
+        let Some(first) = cluster.osds.first() else { return StoredData::default() };
         let mut versions: Map<u64, Vec<u64>> = Map::new();
         for id in 0..first.plan.config.pgs {
-            let leader = there.leader(id).filter(|(_, pg)| pg.lead().is_some_and(Lead::is_active));
-            let Some((_, pg)) = leader else { return StoredData::default() };
+            let primary =
+                cluster.primary(id).filter(|(_, pg)| pg.primary().is_some_and(PrimaryState::is_active));
+            let Some((_, pg)) = primary else { return StoredData::default() };
             for entry in pg.held.log.iter() {
                 versions.get_or_insert_with(entry.key, Vec::new).push(entry.value);
             }

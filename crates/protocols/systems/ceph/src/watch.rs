@@ -7,51 +7,61 @@ use netsplit_sim::watch;
 use netsplit_sim::watch::Violation;
 
 use super::group::Pg;
-use super::lead::Lead;
 use super::pg::Version;
-use super::{Member, named};
+use super::primary::PrimaryState;
+use super::{Member, pg_name};
 use netsplit_parts::host::AsServer;
 
 /// Checks the invariants after each event, and reports each one at most once.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
     /// Each PG's latest acknowledged write, and the first epoch of that write's interval.
-    known: Map<u32, (Version, u32)>,
-    told: [bool; 2],
+    last_acked: Map<u32, (Version, u32)>,
+    has_reported_all_copies: bool,
+    has_reported_whole_log: bool,
 }
 
 impl<N: AsServer<Member>> watch::Watch<N> for Watch {
     /// - `all_copies`: when a write is acknowledged, every OSD in the acting set has it, unless that OSD has
     ///   failed since.
     /// - `whole_log`: an active primary's log has every acknowledged write.
-    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
+    fn after(&mut self, nodes: &[N], node_id: NodeId, up: &[bool]) -> Option<Violation> {
         let osd = |node: u32| nodes.get(node as usize)?.server()?.osd().filter(|_| up[node as usize]);
-        let me = osd(who.0)?;
-        for (id, at) in &me.acknowledged {
-            let pg = me.groups.get(id)?;
-            let newest = self.known.get_or_insert_with(*id, || (*at, pg.since));
-            *newest = (*newest).max((*at, pg.since));
+        let daemon = osd(node_id.0)?;
+        for (pg_id, version) in &daemon.acknowledged {
+            let pg = daemon.groups.get(pg_id)?;
+            let newest = self.last_acked.get_or_insert_with(*pg_id, || (*version, pg.since));
+            *newest = (*newest).max((*version, pg.since));
             // Skip OSDs that have restarted or entered a later interval since they confirmed the write.
-            let lacks = |other: &&u32| {
-                let theirs =
-                    osd(**other).filter(|other| !other.booting).and_then(|other| other.groups.get(id));
-                theirs.is_some_and(|theirs| theirs.since == pg.since && !theirs.held.has(*at))
+            let lacks_write = |other: &&u32| {
+                let their_pg =
+                    osd(**other).filter(|other| !other.booting).and_then(|other| other.groups.get(pg_id));
+                their_pg.is_some_and(|their_pg| their_pg.since == pg.since && !their_pg.held.has(*version))
             };
-            if let Some(other) =
-                pg.acting.iter().find(lacks).filter(|_| !std::mem::replace(&mut self.told[0], true))
+            if let Some(other) = pg
+                .acting
+                .iter()
+                .find(lacks_write)
+                .filter(|_| !std::mem::replace(&mut self.has_reported_all_copies, true))
             {
-                let text =
-                    Text::new("breach-ceph-copies").with("osd", NodeId(*other)).with("group", named(*id));
-                return Some(Violation::new("all_copies", &[who.index(), *other as usize], text));
+                let text = Text::new("breach-ceph-copies")
+                    .with("osd", NodeId(*other))
+                    .with("group", pg_name(*pg_id));
+                return Some(Violation::new("all_copies", &[node_id.index(), *other as usize], text));
             }
         }
-        let lost = |(id, pg): &(&u32, &Pg)| {
-            let serves = pg.lead().is_some_and(Lead::is_active);
-            serves && self.known.get(id).is_some_and(|(at, since)| pg.since > *since && !pg.held.has(*at))
+        let has_lost_write = |(pg_id, pg): &(&u32, &Pg)| {
+            let is_active = pg.primary().is_some_and(PrimaryState::is_active);
+            is_active
+                && self
+                    .last_acked
+                    .get(pg_id)
+                    .is_some_and(|(version, since)| pg.since > *since && !pg.held.has(*version))
         };
-        let (id, _) = me.groups.iter().find(lost).filter(|_| !self.told[1])?;
-        self.told[1] = true;
-        let text = Text::new("breach-ceph-log").with("osd", who).with("group", named(*id));
-        Some(Violation::new("whole_log", &[who.index()], text))
+        let (pg_id, _) =
+            daemon.groups.iter().find(has_lost_write).filter(|_| !self.has_reported_whole_log)?;
+        self.has_reported_whole_log = true;
+        let text = Text::new("breach-ceph-log").with("osd", node_id).with("group", pg_name(*pg_id));
+        Some(Violation::new("whole_log", &[node_id.index()], text))
     }
 }

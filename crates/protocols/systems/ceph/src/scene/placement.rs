@@ -7,7 +7,7 @@ use netsplit_sim::scene::{
 use netsplit_sim::{small, text};
 
 use super::{Cluster, DATA_HUE};
-use crate::{Osd, Pg, named};
+use crate::{Osd, Pg, pg_name};
 
 const VISIBLE_GROUPS: usize = 6;
 const PRIMARY_MARK: &str = "P";
@@ -33,7 +33,11 @@ fn status(cluster: &Cluster<'_>, id: u32) -> GroupStatus {
     let acting = cluster.map.acting(id);
     let replica =
         |osd: &u32| cluster.osds[*osd as usize].groups.get(&id).filter(|_| cluster.context.is_up(*osd));
-    let is_active = acting.first().and_then(replica).and_then(Pg::lead).is_some_and(|lead| lead.is_active());
+    let is_active = acting
+        .first()
+        .and_then(replica)
+        .and_then(Pg::primary)
+        .is_some_and(|primary_state| primary_state.is_active());
     GroupStatus {
         id,
         object: cluster.osds.iter().find_map(|osd| Some(osd.groups.get(&id)?.held.log.get(0)?.key)),
@@ -95,7 +99,7 @@ fn table(cluster: &Cluster<'_>, groups: &[GroupStatus]) -> Table {
 }
 
 fn row_header(group: &GroupStatus) -> Header {
-    let name = named(group.id);
+    let name = pg_name(group.id);
     match group.object.map(format_key) {
         Some(object) => Header::new(text!("scene-ceph-object-in", object = object, group = name))
             .id(format!("object-{object}")),

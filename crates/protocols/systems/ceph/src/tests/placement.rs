@@ -2,10 +2,10 @@
 
 use super::super::crush::ONE;
 use super::super::*;
-use super::{baseline, calm};
+use super::{baseline, one_request_per_second};
 
 /// Twelve disks, two per host and four per rack, as `crushtool --build` lays them out.
-fn twelve(weight: impl Fn(u32) -> u32) -> Crush {
+fn twelve_disks(weight: impl Fn(u32) -> u32) -> Crush {
     let disks: Vec<(u32, u32, u32)> = (0..12).map(|disk| (disk / 2, disk / 4, weight(disk))).collect();
     Crush::new(&disks)
 }
@@ -87,29 +87,32 @@ const HEAVY_5: [[u32; 3]; 16] = [
 ];
 
 #[test]
-fn crush_places_as_cephs_own_tool() {
-    let all = |crush: &Crush, apart, taken: &[u32]| -> Vec<Vec<u32>> {
-        (0..16).map(|x| crush.place(x, 3, apart, taken)).collect()
+fn crush_matches_crushtool() {
+    let mappings = |crush: &Crush, failure_domain, reweights: &[u32]| -> Vec<Vec<u32>> {
+        (0..16).map(|x| crush.place(x, 3, failure_domain, reweights)).collect()
     };
-    let (even, mut taken) = (twelve(|_| ONE), [ONE; 12]);
-    assert_eq!(all(&even, Level::Host, &taken), BY_HOST);
-    assert_eq!(all(&even, Level::Rack, &taken), BY_RACK);
-    assert_eq!(all(&twelve(|disk| if disk == 5 { 3 * ONE } else { ONE }), Level::Host, &taken), HEAVY_5);
-    taken[3] = 0;
-    assert_eq!(all(&even, Level::Host, &taken), WITHOUT_3);
+    let (even, mut reweights) = (twelve_disks(|_| ONE), [ONE; 12]);
+    assert_eq!(mappings(&even, Level::Host, &reweights), BY_HOST);
+    assert_eq!(mappings(&even, Level::Rack, &reweights), BY_RACK);
+    assert_eq!(
+        mappings(&twelve_disks(|disk| if disk == 5 { 3 * ONE } else { ONE }), Level::Host, &reweights),
+        HEAVY_5
+    );
+    reweights[3] = 0;
+    assert_eq!(mappings(&even, Level::Host, &reweights), WITHOUT_3);
     // A checksum over the first 10,000 inputs.
-    let sum = |crush: &Crush, apart| {
-        let disks = (0..10_000).flat_map(|x| crush.place(x, 3, apart, &[ONE; 12]));
+    let sum = |crush: &Crush, failure_domain| {
+        let disks = (0..10_000).flat_map(|x| crush.place(x, 3, failure_domain, &[ONE; 12]));
         disks.fold(0_u32, |sum, disk| sum.wrapping_mul(31).wrapping_add(disk + 1))
     };
     assert_eq!([sum(&even, Level::Host), sum(&even, Level::Rack)], [2_712_390_275, 3_557_360_707]);
-    assert_eq!(sum(&twelve(|disk| if disk == 5 { 3 * ONE } else { ONE }), Level::Host), 3_749_140_511);
+    assert_eq!(sum(&twelve_disks(|disk| if disk == 5 { 3 * ONE } else { ONE }), Level::Host), 3_749_140_511);
 }
 
 #[test]
-fn names_fall_into_groups_as_in_ceph() {
+fn object_names_map_to_the_same_pgs_as_in_ceph() {
     // `osdmaptool --test-map-object` of Ceph 16.2.15, with 32 groups and the tree above.
-    let even = baseline().workload(calm(0.0)).build();
+    let even = baseline().workload(one_request_per_second(0.0)).build();
     let plan = Plan::new(&even);
     let named: [(&str, u32, [u32; 3]); 8] = [
         ("k0", 0x19, [3, 9, 6]),
@@ -122,7 +125,7 @@ fn names_fall_into_groups_as_in_ceph() {
         ("a-longer-object-name", 0x6, [3, 10, 1]),
     ];
     for (name, group, disks) in named {
-        assert_eq!(hash::group(hash::name(name.as_bytes()), 32), group, "{name}");
+        assert_eq!(hash::stable_mod(hash::object_hash(name.as_bytes()), 32), group, "{name}");
         assert_eq!(plan.place(group, &[ONE; 12]), disks, "{name}");
     }
     assert_eq!((plan.group(names::parse_key("cart")), plan.hosts[5], plan.racks[11]), (0x18, 2, 2));

@@ -4,7 +4,7 @@ use netsplit_testkit::results;
 use netsplit_testkit::stories::{alternative, run_until, story};
 
 #[test]
-fn a_rack_takes_two_copies_unless_they_are_kept_apart() {
+fn a_rack_failure_loses_two_replicas_unless_the_failure_domain_is_the_rack() {
     let (host, rack) = (
         results::scripted_answers(&run_until(&story("ceph-rack"), 90)),
         results::scripted_answers(&run_until(&alternative("ceph-rack"), 90)),
@@ -19,9 +19,9 @@ fn a_rack_takes_two_copies_unless_they_are_kept_apart() {
 }
 
 #[test]
-fn two_copies_go_on_after_the_silence() {
-    let said = results::scripted_answers(&run_until(&story("ceph-silent"), 90));
-    assert_eq!(said, "c1 wrote k0 = 1, acknowledged; c1 wrote k0 = 2, acknowledged; c2 read k0 = 2");
+fn two_replicas_serve_again_after_a_silent_osd_is_marked_down() {
+    let answers = results::scripted_answers(&run_until(&story("ceph-silent"), 90));
+    assert_eq!(answers, "c1 wrote k0 = 1, acknowledged; c1 wrote k0 = 2, acknowledged; c2 read k0 = 2");
 }
 
 #[test]

@@ -5,11 +5,11 @@ use netsplit_sim::small::{Map, Set};
 use netsplit_sim::time::Nanos;
 
 use super::message::Op;
-use super::pg::{Entry, Held, Info, Version};
+use super::pg::{Entry, Info, PgCopy, Version};
 
 /// The primary's peering state, named after Ceph's states.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Step {
+pub enum PeeringState {
     /// GetInfo: querying every OSD that may have accepted writes since the PG was last clean.
     Info,
     /// Down: no OSD is up from some past interval that may have accepted writes.
@@ -34,7 +34,7 @@ pub enum Step {
 
 /// A write that is not yet on every replica's disk.
 #[derive(Clone, Debug)]
-pub struct Pending {
+pub struct PendingWrite {
     /// The write.
     pub entry: Entry,
     /// The OSDs that have not yet confirmed it.
@@ -60,9 +60,9 @@ pub struct Repair {
 
 /// The primary's state for one interval.
 #[derive(Clone, Debug)]
-pub struct Lead {
+pub struct PrimaryState {
     /// The peering state.
-    pub step: Step,
+    pub step: PeeringState,
     /// The other OSDs' summaries of their copies.
     pub infos: Map<u32, Info>,
     /// The OSDs that have yet to reply in the current step.
@@ -84,7 +84,7 @@ pub struct Lead {
     /// The recovery or backfill in progress.
     pub repair: Option<Repair>,
     /// The writes in progress.
-    pub writes: Vec<Pending>,
+    pub writes: Vec<PendingWrite>,
     /// Blocked client requests, in arrival order.
     pub waits: Vec<(NodeId, Op)>,
     /// The local time at which the read lease expires (`readable_until`).
@@ -100,12 +100,12 @@ pub struct Lead {
     pub unsure: bool,
 }
 
-impl Lead {
+impl PrimaryState {
     /// Creates the state for the start of an interval.
     #[must_use]
-    pub fn new(former: Nanos) -> Self {
+    pub fn new(prior_lease_end: Nanos) -> Self {
         Self {
-            step: Step::Info,
+            step: PeeringState::Info,
             infos: Map::new(),
             owes: Set::new(),
             wants: None,
@@ -121,40 +121,47 @@ impl Lead {
             lease: 0,
             sent: 0,
             agreed: Map::new(),
-            former,
+            former: prior_lease_end,
             unsure: false,
         }
     }
 
     /// Creates the state of an active, healthy PG that holds a lease.
     #[must_use]
-    pub fn created(held: &Held, others: &[u32], log: u32, lease: Nanos) -> Self {
-        let infos = others.iter().map(|osd| (*osd, held.info(log, 0))).collect();
-        Self { step: Step::Active, infos, follows: others.to_vec(), lease, sent: lease, ..Self::new(0) }
+    pub fn created(copy: &PgCopy, others: &[u32], log: u32, lease: Nanos) -> Self {
+        let infos = others.iter().map(|osd| (*osd, copy.info(log, 0))).collect();
+        Self {
+            step: PeeringState::Active,
+            infos,
+            follows: others.to_vec(),
+            lease,
+            sent: lease,
+            ..Self::new(0)
+        }
     }
 
     /// Returns the unanswered requests in order, so that the next interval can retry them.
     #[must_use]
     pub fn unanswered(self) -> Vec<(NodeId, Op)> {
-        let under_way = self.writes.into_iter().map(|write| (write.client, Op { again: true, ..write.op }));
-        under_way.chain(self.waits).collect()
+        let in_flight = self.writes.into_iter().map(|write| (write.client, Op { again: true, ..write.op }));
+        in_flight.chain(self.waits).collect()
     }
 
     /// Whether clients are served.
     #[must_use]
     pub fn is_active(&self) -> bool {
-        self.step == Step::Active
+        self.step == PeeringState::Active
     }
 
     /// Whether peering is complete.
     #[must_use]
     pub fn has_peered(&self) -> bool {
-        matches!(self.step, Step::Active | Step::Peered)
+        matches!(self.step, PeeringState::Active | PeeringState::Peered)
     }
 
     /// Whether this object is missing on a replica or is being copied.
     #[must_use]
     pub fn lacks(&self, key: u64) -> bool {
-        self.flying.contains_key(&key) || self.lacks.values().any(|lacks| lacks.contains_key(&key))
+        self.flying.contains_key(&key) || self.lacks.values().any(|missing| missing.contains_key(&key))
     }
 }
