@@ -10,14 +10,14 @@ use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::{Body, Detail, NodeView, Text};
 
 use super::message::{Block, Call, Hdfs, Return};
-use super::space::Disk;
-use super::{Member, PAUSE, Plan, Timer};
+use super::storage::Disk;
+use super::{Member, Plan, RETRY_DELAY, Timer};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 
 /// The number of times that a reader looks up a block before it reports the block as missing.
-const TRIES: u32 = 3;
+const MAX_BLOCK_LOOKUPS: u32 = 3;
 /// ipc.client.connect.timeout: how long a client waits for a silent NameNode before it tries the other one.
 const NAMENODE_TIMEOUT: Nanos = 20 * SECOND;
 
@@ -42,10 +42,11 @@ pub(super) enum Stage {
 #[derive(Clone, Debug)]
 pub(super) struct Op {
     pub(super) request: Request,
-    pub(super) until: Nanos,
+    pub(super) deadline: Nanos,
     pub(super) stage: Stage,
-    /// The latest call to the NameNode. `number` identifies the pending call or timeout.
+    /// The latest call to the NameNode.
     pub(super) call: Call,
+    /// Identifies the pending call or timeout.
     pub(super) number: u64,
     pub(super) block: Block,
     pub(super) nodes: Vec<NodeId>,
@@ -56,7 +57,7 @@ pub(super) struct Op {
     pub(super) closing: bool,
     pub(super) tries: u32,
     /// The number of times that the NameNode has deferred the current call, for exponential backoff.
-    pub(super) waits: u32,
+    pub(super) deferrals: u32,
 }
 
 /// The HDFS library inside a client. It handles both reads and writes.
@@ -66,33 +67,33 @@ pub struct Writer {
     /// The index of the NameNode that the client believes is active.
     active: usize,
     /// The timeout that runs from a call to that NameNode until its next reply.
-    unanswered: Option<TimerId>,
-    pub(super) steps: u64,
-    pub(super) open: Map<u64, Op>,
+    namenode_timer: Option<TimerId>,
+    pub(super) last_number: u64,
+    pub(super) pending: Map<u64, Op>,
     /// The block whose write was acknowledged in the latest event, and its pipeline. Read by the invariant
     /// checker.
-    pub(super) written: Option<(Block, Vec<NodeId>)>,
+    pub(super) acked_block: Option<(Block, Vec<NodeId>)>,
 }
 
 impl Writer {
     pub(super) fn new(plan: Arc<Plan>) -> Self {
-        Self { plan, active: 0, unanswered: None, steps: 0, open: Map::new(), written: None }
+        Self { plan, active: 0, namenode_timer: None, last_number: 0, pending: Map::new(), acked_block: None }
     }
 
-    fn begin(&mut self, request: Request, ctx: &mut Ctx<'_, Member>) {
-        let asked = request.operation;
-        let call = match asked.function {
-            Function::Read => Call::Locate(asked.key),
-            Function::Write => Call::Create(asked.key),
+    fn start_operation(&mut self, request: Request, ctx: &mut Ctx<'_, Member>) {
+        let operation = request.operation;
+        let call = match operation.function {
+            Function::Read => Call::Locate(operation.key),
+            Function::Write => Call::Create(operation.key),
             _ => return reply(&request, Answer::Refused(Cause::Error), ctx),
         };
         let now = ctx.elapsed();
-        self.open.retain(|_, op| op.until > now);
-        self.steps += 1;
-        let until = if request.patience == 0 { Nanos::MAX } else { now.saturating_add(request.patience) };
+        self.pending.retain(|_, op| op.deadline > now);
+        self.last_number += 1;
+        let deadline = if request.patience == 0 { Nanos::MAX } else { now.saturating_add(request.patience) };
         let op = Op {
             request,
-            until,
+            deadline,
             stage: Stage::Called,
             call: call.clone(),
             number: 0,
@@ -102,26 +103,26 @@ impl Writer {
             acked: 0,
             closing: false,
             tries: 0,
-            waits: 0,
+            deferrals: 0,
         };
-        let id = self.steps;
-        self.open.insert(id, op);
+        let id = self.last_number;
+        self.pending.insert(id, op);
         self.call(id, call, ctx);
     }
 
     pub(super) fn call(&mut self, id: u64, call: Call, ctx: &mut Ctx<'_, Member>) {
-        self.steps += 1;
-        let Some(op) = self.open.get_mut(&id) else { return };
+        self.last_number += 1;
+        let Some(op) = self.pending.get_mut(&id) else { return };
         if op.call != call {
-            op.waits = 0;
+            op.deferrals = 0;
         }
-        (op.stage, op.number, op.call) = (Stage::Called, self.steps, call.clone());
-        ctx.send(self.plan.namenodes[self.active], Envelope::Server(Hdfs::Call(self.steps, call)));
-        self.unanswered.get_or_insert_with(|| ctx.set_timer(NAMENODE_TIMEOUT, Timer::Unanswered));
+        (op.stage, op.number, op.call) = (Stage::Called, self.last_number, call.clone());
+        ctx.send(self.plan.namenodes[self.active], Envelope::Server(Hdfs::Call(self.last_number, call)));
+        self.namenode_timer.get_or_insert_with(|| ctx.set_timer(NAMENODE_TIMEOUT, Timer::Unanswered));
     }
 
     fn stop_waiting(&mut self, ctx: &mut Ctx<'_, Member>) {
-        if let Some(timer) = self.unanswered.take() {
+        if let Some(timer) = self.namenode_timer.take() {
             ctx.cancel(timer);
         }
     }
@@ -130,56 +131,62 @@ impl Writer {
     fn fail_over(&mut self, ctx: &mut Ctx<'_, Member>) {
         self.stop_waiting(ctx);
         self.active = (self.active + 1) % self.plan.namenodes.len();
-        for op in self.open.values().filter(|op| op.stage == Stage::Called) {
-            ctx.set_timer(PAUSE, Timer::Again(op.number));
+        for op in self.pending.values().filter(|op| op.stage == Stage::Called) {
+            ctx.set_timer(RETRY_DELAY, Timer::Again(op.number));
         }
     }
 
-    pub(super) fn end(&mut self, id: u64, answer: Answer, ctx: &mut Ctx<'_, Member>) {
-        if let Some(op) = self.open.remove(&id) {
+    pub(super) fn finish(&mut self, id: u64, answer: Answer, ctx: &mut Ctx<'_, Member>) {
+        if let Some(op) = self.pending.remove(&id) {
             reply(&op.request, answer, ctx);
         }
     }
 
     /// Finds the operation in `stage` that is waiting for the reply with this number.
-    fn with(&self, number: u64, stage: Stage) -> Option<u64> {
-        self.open.iter().find(|(_, op)| op.number == number && op.stage == stage).map(|(id, _)| *id)
+    fn find_waiting(&self, number: u64, stage: Stage) -> Option<u64> {
+        self.pending.iter().find(|(_, op)| op.number == number && op.stage == stage).map(|(id, _)| *id)
     }
 
     /// Finds the operation that is writing this generation of a block.
-    pub(super) fn writes(&self, block: Block) -> Option<u64> {
-        let streams = |stage: Stage| !matches!(stage, Stage::Called | Stage::Reading);
-        self.open.iter().find(|(_, op)| op.block == block && streams(op.stage)).map(|(id, _)| *id)
+    pub(super) fn find_writer(&self, block: Block) -> Option<u64> {
+        let is_streaming = |stage: Stage| !matches!(stage, Stage::Called | Stage::Reading);
+        self.pending.iter().find(|(_, op)| op.block == block && is_streaming(op.stage)).map(|(id, _)| *id)
     }
 
-    fn returned(&mut self, from: NodeId, number: u64, said: Return, ctx: &mut Ctx<'_, Member>) {
+    fn handle_namenode_reply(
+        &mut self,
+        from: NodeId,
+        number: u64,
+        response: Return,
+        ctx: &mut Ctx<'_, Member>,
+    ) {
         if self.plan.namenodes[self.active] == from {
             self.stop_waiting(ctx);
         }
-        let Some(id) = self.with(number, Stage::Called) else { return };
-        let Some(op) = self.open.get_mut(&id) else { return };
+        let Some(id) = self.find_waiting(number, Stage::Called) else { return };
+        let Some(op) = self.pending.get_mut(&id) else { return };
         let (value, key) = (op.request.operation.value, op.request.operation.key);
-        match (&op.call, said) {
+        match (&op.call, response) {
             (_, Return::Standby) => {
                 if self.plan.namenodes[self.active] == from {
                     self.active = (self.active + 1) % self.plan.namenodes.len();
                 }
-                ctx.set_timer(PAUSE, Timer::Again(number));
+                ctx.set_timer(RETRY_DELAY, Timer::Again(number));
             }
             (_, Return::NotYet | Return::SafeMode) => {
                 // Exponential backoff, starting at
                 // dfs.client.block.write.locateFollowingBlock.initial.delay.ms.
-                ctx.set_timer(PAUSE << op.waits.min(7), Timer::Again(number));
-                op.waits += 1;
+                ctx.set_timer(RETRY_DELAY << op.deferrals.min(7), Timer::Again(number));
+                op.deferrals += 1;
             }
             (Call::Create(_), _) => self.call(id, Call::AddBlock(Vec::new()), ctx),
             (Call::AddBlock(_), Return::Located(_, nodes)) if nodes.is_empty() => {
                 ctx.note(|| Text::new("hdfs-no-datanode"));
-                self.end(id, Answer::Refused(Cause::Unavailable), ctx);
+                self.finish(id, Answer::Refused(Cause::Unavailable), ctx);
             }
             (Call::AddBlock(_), Return::Located(block, nodes)) => {
                 (op.block, op.nodes, op.acked) = (block, nodes, 0);
-                self.pipeline(id, Stage::Opening, ctx);
+                self.set_up_pipeline(id, Stage::Opening, ctx);
             }
             (Call::Another(..), Return::Located(_, nodes)) => match nodes.first() {
                 Some(node) => self.transfer(id, *node, ctx),
@@ -187,50 +194,50 @@ impl Writer {
             },
             (Call::NewStamp(_), Return::Located(block, _)) => {
                 op.block = block;
-                self.pipeline(id, Stage::Reopening, ctx);
+                self.set_up_pipeline(id, Stage::Reopening, ctx);
             }
             (Call::Update(block), _) if op.closing => {
                 let call = Call::Complete(*block);
                 self.call(id, call, ctx);
             }
-            (Call::Update(_), _) => self.stream(id, ctx),
+            (Call::Update(_), _) => self.send_packets(id, ctx),
             (Call::Complete(block), _) => {
                 let call = Call::Rename(*block, key, value);
                 self.call(id, call, ctx);
             }
-            (Call::Rename(..), _) => self.end(id, Answer::Ok(None), ctx),
+            (Call::Rename(..), _) => self.finish(id, Answer::Ok(None), ctx),
             (Call::Locate(_), Return::Located(block, nodes)) => {
                 (op.block, op.nodes) = (block, nodes);
-                self.read(id, ctx);
+                self.read_block(id, ctx);
             }
-            (Call::Locate(_), _) => self.end(id, Answer::Ok(None), ctx),
+            (Call::Locate(_), _) => self.finish(id, Answer::Ok(None), ctx),
             _ => {}
         }
     }
 
-    fn read(&mut self, id: u64, ctx: &mut Ctx<'_, Member>) {
-        let Some(op) = self.open.get_mut(&id) else { return };
+    fn read_block(&mut self, id: u64, ctx: &mut Ctx<'_, Member>) {
+        let Some(op) = self.pending.get_mut(&id) else { return };
         op.stage = Stage::Reading;
         let Some(node) = op.nodes.first().copied() else {
             op.tries += 1;
-            if op.tries == TRIES {
+            if op.tries == MAX_BLOCK_LOOKUPS {
                 ctx.note(|| Text::new("hdfs-missing").with("block", op.block.id));
-                return self.end(id, Answer::Refused(Cause::Error), ctx);
+                return self.finish(id, Answer::Refused(Cause::Error), ctx);
             }
             // Look the file up again, because it may have been overwritten with a new block.
             let call = op.call.clone();
             return self.call(id, call, ctx);
         };
         let block = op.block;
-        self.watch_out(id, ctx);
-        ctx.send(node, Envelope::Server(Hdfs::Read(self.steps, block)));
+        self.arm_datanode_timeout(id, ctx);
+        ctx.send(node, Envelope::Server(Hdfs::Read(self.last_number, block)));
     }
 
     /// Tries the next replica, because the current DataNode lacks the block or does not respond.
-    fn elsewhere(&mut self, id: u64, ctx: &mut Ctx<'_, Member>) {
-        if let Some(op) = self.open.get_mut(&id) {
+    fn try_next_replica(&mut self, id: u64, ctx: &mut Ctx<'_, Member>) {
+        if let Some(op) = self.pending.get_mut(&id) {
             op.nodes.remove(0);
-            self.read(id, ctx);
+            self.read_block(id, ctx);
         }
     }
 }
@@ -243,37 +250,39 @@ fn reply(request: &Request, answer: Answer, ctx: &mut Ctx<'_, Member>) {
 impl Role<Member> for Writer {
     fn start(&mut self, _: &Disk, ctx: &mut Ctx<'_, Member>) {
         // An answer to a call from before a restart must not match a new call.
-        self.steps = u64::from(ctx.incarnation()) << 32;
+        self.last_number = u64::from(ctx.incarnation()) << 32;
     }
 
     fn receive(&mut self, from: NodeId, message: Envelope<Hdfs>, ctx: &mut Ctx<'_, Member>) {
-        self.written = None;
+        self.acked_block = None;
         match message {
-            Envelope::Client(ClientMessage::Request(request)) => self.begin(request, ctx),
-            Envelope::Server(Hdfs::Return(number, said)) => self.returned(from, number, said, ctx),
+            Envelope::Client(ClientMessage::Request(request)) => self.start_operation(request, ctx),
+            Envelope::Server(Hdfs::Return(number, response)) => {
+                self.handle_namenode_reply(from, number, response, ctx)
+            }
             Envelope::Server(Hdfs::Stands(block)) => {
-                let Some(id) = self.writes(block) else { return };
-                match self.open.get(&id).map(|op| op.stage) {
+                let Some(id) = self.find_writer(block) else { return };
+                match self.pending.get(&id).map(|op| op.stage) {
                     Some(Stage::Reopening) => {
-                        self.written =
-                            self.open.get(&id).filter(|op| op.closing).map(|op| (block, op.nodes.clone()));
+                        self.acked_block =
+                            self.pending.get(&id).filter(|op| op.closing).map(|op| (block, op.nodes.clone()));
                         self.call(id, Call::Update(block), ctx);
                     }
-                    Some(Stage::Opening) => self.stream(id, ctx),
+                    Some(Stage::Opening) => self.send_packets(id, ctx),
                     _ => {}
                 }
             }
-            Envelope::Server(Hdfs::Ack(block, number)) => self.acknowledged(block, number, ctx),
-            Envelope::Server(Hdfs::Copied(block)) => self.copied(block, ctx),
-            Envelope::Server(Hdfs::Broken(block, bad)) => {
-                if let Some(id) = self.writes(block) {
-                    self.fails(id, bad, ctx);
+            Envelope::Server(Hdfs::Ack(block, number)) => self.handle_ack(block, number, ctx),
+            Envelope::Server(Hdfs::Copied(block)) => self.on_transfer_done(block, ctx),
+            Envelope::Server(Hdfs::Broken(block, failed_node)) => {
+                if let Some(id) = self.find_writer(block) {
+                    self.handle_datanode_failure(id, failed_node, ctx);
                 }
             }
             Envelope::Server(Hdfs::Content(number, value)) => {
-                match (self.with(number, Stage::Reading), value) {
-                    (Some(id), Some(value)) => self.end(id, Answer::Ok(Some(value)), ctx),
-                    (Some(id), None) => self.elsewhere(id, ctx),
+                match (self.find_waiting(number, Stage::Reading), value) {
+                    (Some(id), Some(value)) => self.finish(id, Answer::Ok(Some(value)), ctx),
+                    (Some(id), None) => self.try_next_replica(id, ctx),
                     (None, _) => {}
                 }
             }
@@ -282,22 +291,22 @@ impl Role<Member> for Writer {
     }
 
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Member>) {
-        self.written = None;
+        self.acked_block = None;
         match timer {
             Timer::Again(number) => {
-                if let Some(id) = self.with(number, Stage::Called) {
-                    let call = self.open.get(&id).map(|op| op.call.clone());
+                if let Some(id) = self.find_waiting(number, Stage::Called) {
+                    let call = self.pending.get(&id).map(|op| op.call.clone());
                     call.into_iter().for_each(|call| self.call(id, call, ctx));
                 }
             }
             Timer::Unanswered => self.fail_over(ctx),
             Timer::Silent(id, number) => {
-                let Some(op) = self.open.get(&id).filter(|op| op.number == number) else { return };
+                let Some(op) = self.pending.get(&id).filter(|op| op.number == number) else { return };
                 match (op.stage, op.nodes.first().copied()) {
                     (Stage::Called, _) | (_, None) => {}
-                    (Stage::Reading, _) => self.elsewhere(id, ctx),
-                    (Stage::Replacing(node), _) => self.fails(id, node, ctx),
-                    (_, Some(first)) => self.fails(id, first, ctx),
+                    (Stage::Reading, _) => self.try_next_replica(id, ctx),
+                    (Stage::Replacing(node), _) => self.handle_datanode_failure(id, node, ctx),
+                    (_, Some(starts_at_peer)) => self.handle_datanode_failure(id, starts_at_peer, ctx),
                 }
             }
             _ => {}
@@ -305,25 +314,26 @@ impl Role<Member> for Writer {
     }
 
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
-        self.written = None;
+        self.acked_block = None;
         if self.plan.namenodes[self.active] == peer {
             self.fail_over(ctx);
         }
-        let first = |op: &Op| op.stage != Stage::Called && op.nodes.first() == Some(&peer);
-        let lost: Vec<u64> = self.open.iter().filter(|(_, op)| first(op)).map(|(id, _)| *id).collect();
+        let starts_at_peer = |op: &Op| op.stage != Stage::Called && op.nodes.first() == Some(&peer);
+        let lost: Vec<u64> =
+            self.pending.iter().filter(|(_, op)| starts_at_peer(op)).map(|(id, _)| *id).collect();
         for id in lost {
-            if self.open.get(&id).is_some_and(|op| op.stage == Stage::Reading) {
-                self.elsewhere(id, ctx);
+            if self.pending.get(&id).is_some_and(|op| op.stage == Stage::Reading) {
+                self.try_next_replica(id, ctx);
             } else {
-                self.fails(id, peer, ctx);
+                self.handle_datanode_failure(id, peer, ctx);
             }
         }
     }
 
     fn digest(&self) -> u64 {
         let open =
-            self.open.iter().flat_map(|(id, op)| [*id, op.number, op.block.stamp, u64::from(op.acked)]);
-        Digest::new().all(open).add(self.steps).add(self.active as u64).end()
+            self.pending.iter().flat_map(|(id, op)| [*id, op.number, op.block.stamp, u64::from(op.acked)]);
+        Digest::new().all(open).add(self.last_number).add(self.active as u64).end()
     }
 
     fn observe(&self, _: &NodeStatus, _: Detail) -> NodeView {

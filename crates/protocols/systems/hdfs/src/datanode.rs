@@ -11,44 +11,44 @@ use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
-use super::message::{Block, Hdfs, Order, Pipe};
-use super::space::{Disk, Replica, Write};
-use super::{Member, Mistake, Plan, Timer, view};
+use super::message::{Block, DatanodeCommand, Hdfs, Pipeline};
+use super::storage::{Disk, Replica, Write};
+use super::{Member, Plan, PlantedBug, Timer, view};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::declare::Role;
 use netsplit_parts::durable::Durable;
 use netsplit_parts::host::Envelope;
 
-const BEAT: Purpose = Purpose::named("hdfs.beat");
+const HEARTBEAT_PHASE: Purpose = Purpose::named("hdfs.beat");
 
 /// A DataNode's state in one write pipeline.
 #[derive(Clone, Debug)]
-pub(super) struct Relay {
+pub(super) struct BlockReceiver {
     block: Block,
     value: u64,
     /// The upstream node: the client or the previous DataNode.
-    up: NodeId,
+    upstream: NodeId,
     /// The next DataNode, and the number of DataNodes after that one.
-    next: Option<(NodeId, usize)>,
+    downstream: Option<(NodeId, usize)>,
     /// The highest packet number received.
-    got: u32,
+    received: u32,
     /// The highest packet number that is stored locally and ready to acknowledge.
-    own: u32,
+    stored: u32,
     /// The highest packet number acknowledged from downstream.
-    down: u32,
+    acked_by_downstream: u32,
     /// The highest packet number acknowledged to upstream.
-    told: u32,
+    acked_to_upstream: u32,
     /// Whether this is a recovered pipeline that only has to finalize the block.
-    close: bool,
+    only_finalizes: bool,
 }
 
 /// The step to take when a disk sync completes.
 #[derive(Clone, Copy, Debug)]
-enum Effect {
+enum AfterSync {
     /// Mark all of the block's packets as ready to acknowledge.
     Data(Block),
     /// Report the replica as finalized.
-    Whole(Block),
+    Finalized(Block),
     /// Nothing, because the sync is a background write-back.
     Nothing,
 }
@@ -59,8 +59,8 @@ pub struct DataNode {
     plan: Arc<Plan>,
     /// The stored replicas, including writes that are not yet synced.
     pub held: Disk,
-    disk: Durable<Effect, Write>,
-    pub(super) relays: Map<u64, Relay>,
+    disk: Durable<AfterSync, Write>,
+    pub(super) receivers: Map<u64, BlockReceiver>,
     /// Transfers to replacement DataNodes, by block ID: the client that asked, and the target.
     transfers: Map<u64, (NodeId, NodeId)>,
     /// The highest NameNode epoch from which it has accepted commands.
@@ -73,9 +73,9 @@ pub struct DataNode {
 
 impl DataNode {
     pub(super) fn new(plan: Arc<Plan>) -> Self {
-        let (held, disk) = (Disk::default(), Durable::default());
+        let (stored, disk) = (Disk::default(), Durable::default());
         let (relays, transfers, unsynced) = (Map::new(), Map::new(), DisplayOnly(Map::new()));
-        Self { plan, held, disk, relays, transfers, epoch: 0, deleted: None, unsynced }
+        Self { plan, held: stored, disk, receivers: relays, transfers, epoch: 0, deleted: None, unsynced }
     }
 
     /// Returns whether a replica is only in the page cache, so that a power failure would erase it.
@@ -83,12 +83,12 @@ impl DataNode {
         self.unsynced
             .0
             .get(&block_id)
-            .is_some_and(|written| elapsed < written + self.plan.config.write_back())
+            .is_some_and(|written| elapsed < written + self.plan.config.write_back_delay())
     }
 
     /// Returns the finalized replica of this generation of a block, if there is one.
     #[must_use]
-    pub fn whole(&self, block: Block) -> Option<&Replica> {
+    pub fn finalized_replica(&self, block: Block) -> Option<&Replica> {
         self.held.replicas.get(&block.id).filter(|replica| replica.whole && replica.stamp == block.stamp)
     }
 
@@ -102,152 +102,183 @@ impl DataNode {
         self.disk.write(write, ctx);
     }
 
-    fn say(to: NodeId, message: Hdfs, ctx: &mut Ctx<'_, Member>) {
+    fn send(to: NodeId, message: Hdfs, ctx: &mut Ctx<'_, Member>) {
         ctx.send(to, Envelope::Server(message));
     }
 
-    fn report(&self, message: &Hdfs, ctx: &mut Ctx<'_, Member>) {
+    fn send_to_namenodes(&self, message: &Hdfs, ctx: &mut Ctx<'_, Member>) {
         ctx.send_all(self.plan.namenodes.iter().copied(), &Envelope::Server(message.clone()));
     }
 
-    fn all(&self) -> Hdfs {
-        let whole = self.held.replicas.iter().filter(|(_, replica)| replica.whole);
-        Hdfs::Report(whole.map(|(id, replica)| Block { id: *id, stamp: replica.stamp }).collect())
+    fn block_report(&self) -> Hdfs {
+        let finalized = self.held.replicas.iter().filter(|(_, replica)| replica.whole);
+        Hdfs::Report(finalized.map(|(id, replica)| Block { id: *id, stamp: replica.stamp }).collect())
     }
 
-    /// Joins a write pipeline at position `at`.
-    fn join(&mut self, up: NodeId, pipe: &Arc<Pipe>, at: u32, ctx: &mut Ctx<'_, Member>) {
-        let (block, value, from) = (pipe.block, pipe.value, pipe.from);
-        let has = self.held.replicas.get(&block.id).map_or(0, |replica| replica.packets);
-        if has < from || ctx.disk_is_full() {
+    /// Joins a write pipeline at this position.
+    fn join_pipeline(
+        &mut self,
+        upstream: NodeId,
+        pipeline: &Arc<Pipeline>,
+        position: u32,
+        ctx: &mut Ctx<'_, Member>,
+    ) {
+        let (block, value, from) = (pipeline.block, pipeline.value, pipeline.from);
+        let stored_packets = self.held.replicas.get(&block.id).map_or(0, |replica| replica.packets);
+        if stored_packets < from || ctx.disk_is_full() {
             // A power failure took the packets that it had, or it cannot create the replica.
-            return Self::say(up, Hdfs::Broken(block, ctx.me()), ctx);
+            return Self::send(upstream, Hdfs::Broken(block, ctx.me()), ctx);
         }
         let replica = Replica { stamp: block.stamp, packets: from, whole: false, value };
         self.write(Write::Replica(block.id, replica), ctx);
-        let behind = pipe.nodes.len() - 1 - at as usize;
-        let next = pipe.nodes.get(at as usize + 1).map(|next| (*next, behind - 1));
-        let early = self.plan.config.broken == Mistake::Early;
-        let down = if next.is_none() || early { u32::MAX } else { from };
-        let close = pipe.close;
-        let got = if close { self.last() } else { from };
-        self.relays
-            .insert(block.id, Relay { block, value, up, next, got, own: from, down, told: from, close });
+        let downstream_count = pipeline.nodes.len() - 1 - position as usize;
+        let next = pipeline.nodes.get(position as usize + 1).map(|next| (*next, downstream_count - 1));
+        let acks_early = self.plan.config.broken == PlantedBug::Early;
+        let acked_by_downstream = if next.is_none() || acks_early { u32::MAX } else { from };
+        let only_finalizes = pipeline.close;
+        let received = if only_finalizes { self.last_packet() } else { from };
+        self.receivers.insert(
+            block.id,
+            BlockReceiver {
+                block,
+                value,
+                upstream,
+                downstream: next,
+                received,
+                stored: from,
+                acked_by_downstream,
+                acked_to_upstream: from,
+                only_finalizes,
+            },
+        );
         if let Some((next, _)) = next {
-            Self::say(next, Hdfs::Write(Arc::clone(pipe), at + 1), ctx);
-            ctx.set_timer(self.plan.config.silence(behind), Timer::Relay(block, from));
+            Self::send(next, Hdfs::Write(Arc::clone(pipeline), position + 1), ctx);
+            ctx.set_timer(self.plan.config.socket_timeout(downstream_count), Timer::Relay(block, from));
         }
-        if close {
-            self.can(block, self.last(), ctx);
+        if only_finalizes {
+            self.mark_stored(block, self.last_packet(), ctx);
         } else if next.is_none() {
-            Self::say(up, Hdfs::Stands(block), ctx);
+            Self::send(upstream, Hdfs::Stands(block), ctx);
         }
     }
 
     /// The number of the empty packet that ends a block.
-    fn last(&self) -> u32 {
+    fn last_packet(&self) -> u32 {
         self.plan.config.packets + 1
     }
 
     /// Returns the pipeline state for this generation of a block.
-    fn relay(&mut self, block: Block) -> Option<&mut Relay> {
-        self.relays.get_mut(&block.id).filter(|relay| relay.block == block)
+    fn receiver_mut(&mut self, block: Block) -> Option<&mut BlockReceiver> {
+        self.receivers.get_mut(&block.id).filter(|receiver| receiver.block == block)
     }
 
-    fn packet(&mut self, block: Block, number: u32, ctx: &mut Ctx<'_, Member>) {
-        let (last, hsync) = (self.last(), self.plan.config.hsync);
-        let Some(relay) = self.relay(block).filter(|relay| number == relay.got + 1) else { return };
-        relay.got = number;
-        let (value, next) = (relay.value, relay.next);
+    fn receive_packet(&mut self, block: Block, number: u32, ctx: &mut Ctx<'_, Member>) {
+        let (last, hsync) = (self.last_packet(), self.plan.config.hsync);
+        let Some(receiver) = self.receiver_mut(block).filter(|receiver| number == receiver.received + 1)
+        else {
+            return;
+        };
+        receiver.received = number;
+        let (value, next) = (receiver.value, receiver.downstream);
         if ctx.disk_is_full() {
-            return self.broken(block, ctx.me(), ctx);
+            return self.abort_pipeline(block, ctx.me(), ctx);
         }
         if let Some((next, _)) = next {
-            Self::say(next, Hdfs::Packet(block, number), ctx);
+            Self::send(next, Hdfs::Packet(block, number), ctx);
         }
         if number < last {
             let replica = Replica { stamp: block.stamp, packets: number, whole: false, value };
             self.write(Write::Replica(block.id, replica), ctx);
-        } else if hsync && self.disk.when_durable(Effect::Data(block), ctx).is_none() {
+        } else if hsync && self.disk.when_durable(AfterSync::Data(block), ctx).is_none() {
             return;
         }
-        self.can(block, number, ctx);
+        self.mark_stored(block, number, ctx);
     }
 
     /// Marks the packets up to `number` as ready to acknowledge.
-    fn can(&mut self, block: Block, number: u32, ctx: &mut Ctx<'_, Member>) {
-        if let Some(relay) = self.relay(block) {
-            relay.own = number;
-            self.progress(block, ctx);
+    fn mark_stored(&mut self, block: Block, number: u32, ctx: &mut Ctx<'_, Member>) {
+        if let Some(receiver) = self.receiver_mut(block) {
+            receiver.stored = number;
+            self.send_acks(block, ctx);
         }
     }
 
     /// Acknowledges the packets that this DataNode and all those downstream have. Finalizes the replica
     /// before it acknowledges the last packet.
-    fn progress(&mut self, block: Block, ctx: &mut Ctx<'_, Member>) {
-        let (last, packets) = (self.last(), self.plan.config.packets);
-        let Some(relay) = self.relay(block) else { return };
-        let (up, from, ready, value) = (relay.up, relay.told + 1, relay.own.min(relay.down), relay.value);
-        relay.told = ready.max(relay.told);
-        for number in from..=ready.min(packets) {
-            Self::say(up, Hdfs::Ack(block, number), ctx);
+    fn send_acks(&mut self, block: Block, ctx: &mut Ctx<'_, Member>) {
+        let (last, packets) = (self.last_packet(), self.plan.config.packets);
+        let Some(receiver) = self.receiver_mut(block) else { return };
+        let (upstream, first_unacked, ackable, value) = (
+            receiver.upstream,
+            receiver.acked_to_upstream + 1,
+            receiver.stored.min(receiver.acked_by_downstream),
+            receiver.value,
+        );
+        receiver.acked_to_upstream = ackable.max(receiver.acked_to_upstream);
+        for number in first_unacked..=ackable.min(packets) {
+            Self::send(upstream, Hdfs::Ack(block, number), ctx);
         }
-        if ready < last || from > last {
+        if ackable < last || first_unacked > last {
             return;
         }
         if ctx.disk_is_full() {
-            return self.broken(block, ctx.me(), ctx);
+            return self.abort_pipeline(block, ctx.me(), ctx);
         }
         self.write(
             Write::Replica(block.id, Replica { stamp: block.stamp, packets, whole: true, value }),
             ctx,
         );
-        if !self.plan.config.hsync || self.disk.when_durable(Effect::Whole(block), ctx).is_some() {
-            self.whole_now(block, ctx);
+        if !self.plan.config.hsync || self.disk.when_durable(AfterSync::Finalized(block), ctx).is_some() {
+            self.on_finalized(block, ctx);
         }
     }
 
     /// Reports a finalized replica to the NameNodes, and then acknowledges it upstream.
-    fn whole_now(&mut self, block: Block, ctx: &mut Ctx<'_, Member>) {
-        let last = self.last();
-        let Some((up, close)) = self.relay(block).map(|relay| (relay.up, relay.close)) else { return };
-        self.relays.remove(&block.id);
-        self.report(&Hdfs::Received(block), ctx);
-        Self::say(up, if close { Hdfs::Stands(block) } else { Hdfs::Ack(block, last) }, ctx);
+    fn on_finalized(&mut self, block: Block, ctx: &mut Ctx<'_, Member>) {
+        let last = self.last_packet();
+        let Some((upstream, only_finalizes)) =
+            self.receiver_mut(block).map(|receiver| (receiver.upstream, receiver.only_finalizes))
+        else {
+            return;
+        };
+        self.receivers.remove(&block.id);
+        self.send_to_namenodes(&Hdfs::Received(block), ctx);
+        Self::send(upstream, if only_finalizes { Hdfs::Stands(block) } else { Hdfs::Ack(block, last) }, ctx);
     }
 
     /// This DataNode or one downstream has failed. Reports that upstream and leaves the pipeline.
-    fn broken(&mut self, block: Block, bad: NodeId, ctx: &mut Ctx<'_, Member>) {
-        if let Some(up) = self.relay(block).map(|relay| relay.up) {
-            self.relays.remove(&block.id);
-            Self::say(up, Hdfs::Broken(block, bad), ctx);
+    fn abort_pipeline(&mut self, block: Block, failed_node: NodeId, ctx: &mut Ctx<'_, Member>) {
+        if let Some(upstream) = self.receiver_mut(block).map(|receiver| receiver.upstream) {
+            self.receivers.remove(&block.id);
+            Self::send(upstream, Hdfs::Broken(block, failed_node), ctx);
         }
     }
 
-    /// Tells the writer if `bad` was the target of its transfer.
-    fn transfer_failed(&mut self, block: Block, bad: NodeId, ctx: &mut Ctx<'_, Member>) {
-        if let Some((writer, _)) = self.transfers.get(&block.id).copied().filter(|(_, to)| *to == bad) {
+    /// Tells the writer if `failed_node` was the target of its transfer.
+    fn transfer_failed(&mut self, block: Block, failed_node: NodeId, ctx: &mut Ctx<'_, Member>) {
+        if let Some((writer, _)) = self.transfers.get(&block.id).copied().filter(|(_, to)| *to == failed_node)
+        {
             self.transfers.remove(&block.id);
-            Self::say(writer, Hdfs::Broken(block, bad), ctx);
+            Self::send(writer, Hdfs::Broken(block, failed_node), ctx);
         }
     }
 
     /// Sends a replica to the first node in `to`, which forwards it to the rest.
-    fn copy(block: Block, value: u64, to: &[NodeId], ctx: &mut Ctx<'_, Member>) {
+    fn forward_copy(block: Block, value: u64, to: &[NodeId], ctx: &mut Ctx<'_, Member>) {
         if let [first, others @ ..] = to {
-            Self::say(*first, Hdfs::Copy(block, value, others.to_vec()), ctx);
+            Self::send(*first, Hdfs::Copy(block, value, others.to_vec()), ctx);
         }
     }
 
-    fn obey(&mut self, from: NodeId, order: Order, ctx: &mut Ctx<'_, Member>) {
-        match order {
-            Order::Register => Self::say(from, self.all(), ctx),
-            Order::Copy(block, to) => {
-                if let Some(replica) = self.whole(block) {
-                    Self::copy(block, replica.value, &to, ctx);
+    fn run_command(&mut self, from: NodeId, command: DatanodeCommand, ctx: &mut Ctx<'_, Member>) {
+        match command {
+            DatanodeCommand::Register => Self::send(from, self.block_report(), ctx),
+            DatanodeCommand::Copy(block, to) => {
+                if let Some(replica) = self.finalized_replica(block) {
+                    Self::forward_copy(block, replica.value, &to, ctx);
                 }
             }
-            Order::Delete(block) => {
+            DatanodeCommand::Delete(block) => {
                 if self.held.replicas.get(&block.id).is_some_and(|replica| replica.stamp <= block.stamp) {
                     self.deleted = Some(block);
                     self.write(Write::Delete(block.id), ctx);
@@ -258,7 +289,7 @@ impl DataNode {
 }
 
 /// Redirects a client's request to the HDFS library in that same client.
-fn by_itself(request: &Request, ctx: &mut Ctx<'_, Member>) {
+fn redirect_to_library(request: &Request, ctx: &mut Ctx<'_, Member>) {
     let answer = Answer::Redirect(Some(request.client));
     let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
     ctx.send(request.client, ClientMessage::Reply(reply).into());
@@ -267,10 +298,10 @@ fn by_itself(request: &Request, ctx: &mut Ctx<'_, Member>) {
 impl Role<Member> for DataNode {
     fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Member>) {
         self.held = disk.clone();
-        self.report(&self.all(), ctx);
-        ctx.set_timer(ctx.draw(BEAT, 0) % self.plan.config.heartbeat(), Timer::Beat);
+        self.send_to_namenodes(&self.block_report(), ctx);
+        ctx.set_timer(ctx.draw(HEARTBEAT_PHASE, 0) % self.plan.config.heartbeat_interval(), Timer::Beat);
         if self.plan.config.scale > 1 {
-            ctx.set_timer(self.plan.config.write_back(), Timer::WriteBack);
+            ctx.set_timer(self.plan.config.write_back_delay(), Timer::WriteBack);
         }
     }
 
@@ -284,68 +315,69 @@ impl Role<Member> for DataNode {
         self.disk.retry(ctx);
         let message = match message {
             Envelope::Server(message) => message,
-            Envelope::Client(ClientMessage::Request(request)) => return by_itself(&request, ctx),
+            Envelope::Client(ClientMessage::Request(request)) => return redirect_to_library(&request, ctx),
             Envelope::Client(_) => return,
         };
         match message {
-            Hdfs::Write(pipe, at) => self.join(from, &pipe, at, ctx),
+            Hdfs::Write(pipeline, position) => self.join_pipeline(from, &pipeline, position, ctx),
             Hdfs::Stands(block) => {
-                let last = self.last();
-                let Some(relay) = self.relay(block) else { return };
-                if relay.close {
-                    relay.down = last;
-                    self.progress(block, ctx);
+                let last = self.last_packet();
+                let Some(receiver) = self.receiver_mut(block) else { return };
+                if receiver.only_finalizes {
+                    receiver.acked_by_downstream = last;
+                    self.send_acks(block, ctx);
                 } else {
-                    Self::say(relay.up, Hdfs::Stands(block), ctx);
+                    Self::send(receiver.upstream, Hdfs::Stands(block), ctx);
                 }
             }
-            Hdfs::Packet(block, number) => self.packet(block, number, ctx),
+            Hdfs::Packet(block, number) => self.receive_packet(block, number, ctx),
             Hdfs::Ack(block, number) => {
-                if let Some(relay) = self.relay(block) {
-                    relay.down = relay.down.max(number);
-                    self.progress(block, ctx);
+                if let Some(receiver) = self.receiver_mut(block) {
+                    receiver.acked_by_downstream = receiver.acked_by_downstream.max(number);
+                    self.send_acks(block, ctx);
                 }
             }
-            Hdfs::Broken(block, bad) => {
-                self.transfer_failed(block, bad, ctx);
-                self.broken(block, bad, ctx);
+            Hdfs::Broken(block, failed_node) => {
+                self.transfer_failed(block, failed_node, ctx);
+                self.abort_pipeline(block, failed_node, ctx);
             }
             Hdfs::Read(number, block) => {
-                let value = self.whole(block).map(|replica| replica.value);
-                Self::say(from, Hdfs::Content(number, value), ctx);
+                let value = self.finalized_replica(block).map(|replica| replica.value);
+                Self::send(from, Hdfs::Content(number, value), ctx);
             }
             // The NameNode orders the copy again when it times out.
             Hdfs::Copy(..) if ctx.disk_is_full() => {}
             Hdfs::Part(block, ..) if ctx.disk_is_full() => {
-                Self::say(from, Hdfs::Broken(block, ctx.me()), ctx)
+                Self::send(from, Hdfs::Broken(block, ctx.me()), ctx)
             }
             Hdfs::Copy(block, value, others) => {
-                Self::copy(block, value, &others, ctx);
+                Self::forward_copy(block, value, &others, ctx);
                 let replica =
                     Replica { stamp: block.stamp, packets: self.plan.config.packets, whole: true, value };
                 self.write(Write::Replica(block.id, replica), ctx);
-                self.report(&Hdfs::Received(block), ctx);
+                self.send_to_namenodes(&Hdfs::Received(block), ctx);
             }
             Hdfs::Transfer(block, to) => {
-                let has = self.held.replicas.get(&block.id).filter(|replica| replica.stamp == block.stamp);
-                if let Some(replica) = has.copied() {
+                let partial =
+                    self.held.replicas.get(&block.id).filter(|replica| replica.stamp == block.stamp);
+                if let Some(replica) = partial.copied() {
                     self.transfers.insert(block.id, (from, to));
-                    Self::say(to, Hdfs::Part(block, replica.value, replica.packets), ctx);
+                    Self::send(to, Hdfs::Part(block, replica.value, replica.packets), ctx);
                 }
             }
             Hdfs::Part(block, value, packets) => {
                 let replica = Replica { stamp: block.stamp, packets, whole: false, value };
                 self.write(Write::Replica(block.id, replica), ctx);
-                Self::say(from, Hdfs::Copied(block), ctx);
+                Self::send(from, Hdfs::Copied(block), ctx);
             }
             Hdfs::Copied(block) => {
                 if let Some((writer, _)) = self.transfers.remove(&block.id) {
-                    Self::say(writer, Hdfs::Copied(block), ctx);
+                    Self::send(writer, Hdfs::Copied(block), ctx);
                 }
             }
-            Hdfs::Orders(epoch, orders) if epoch == 0 || epoch >= self.epoch => {
+            Hdfs::Orders(epoch, commands) if epoch == 0 || epoch >= self.epoch => {
                 self.epoch = epoch.max(self.epoch);
-                orders.into_iter().for_each(|order| self.obey(from, order, ctx));
+                commands.into_iter().for_each(|command| self.run_command(from, command, ctx));
             }
             _ => {}
         }
@@ -356,22 +388,32 @@ impl Role<Member> for DataNode {
         self.disk.retry(ctx);
         match timer {
             Timer::Beat => {
-                self.report(&if ctx.disk_is_full() { Hdfs::HeartbeatFull } else { Hdfs::Heartbeat }, ctx);
-                ctx.set_timer(self.plan.config.heartbeat(), Timer::Beat);
+                self.send_to_namenodes(
+                    &if ctx.disk_is_full() { Hdfs::HeartbeatFull } else { Hdfs::Heartbeat },
+                    ctx,
+                );
+                ctx.set_timer(self.plan.config.heartbeat_interval(), Timer::Beat);
             }
             Timer::WriteBack => {
                 // This is a background write-back, so nothing waits for it.
-                let _ = self.disk.when_durable(Effect::Nothing, ctx);
-                ctx.set_timer(self.plan.config.write_back(), Timer::WriteBack);
+                let _ = self.disk.when_durable(AfterSync::Nothing, ctx);
+                ctx.set_timer(self.plan.config.write_back_delay(), Timer::WriteBack);
             }
-            Timer::Relay(block, told) => {
-                let Some(relay) = self.relay(block) else { return };
-                let (now, Some((next, behind))) = (relay.told, relay.next) else { return };
-                if now == told && relay.down < relay.got.max(1) {
+            Timer::Relay(block, previously_acked) => {
+                let Some(receiver) = self.receiver_mut(block) else { return };
+                let (acked, Some((next, downstream_count))) =
+                    (receiver.acked_to_upstream, receiver.downstream)
+                else {
+                    return;
+                };
+                if acked == previously_acked && receiver.acked_by_downstream < receiver.received.max(1) {
                     ctx.notable(|| Text::new("hdfs-silent").with("node", next).with("block", block.id));
-                    self.broken(block, next, ctx);
+                    self.abort_pipeline(block, next, ctx);
                 } else {
-                    ctx.set_timer(self.plan.config.silence(behind + 1), Timer::Relay(block, now));
+                    ctx.set_timer(
+                        self.plan.config.socket_timeout(downstream_count + 1),
+                        Timer::Relay(block, acked),
+                    );
                 }
             }
             _ => {}
@@ -384,20 +426,24 @@ impl Role<Member> for DataNode {
         self.unsynced.0.clear();
         for effect in self.disk.synced(ticket) {
             match effect {
-                Effect::Data(block) => self.can(block, self.last(), ctx),
-                Effect::Whole(block) => self.whole_now(block, ctx),
-                Effect::Nothing => {}
+                AfterSync::Data(block) => self.mark_stored(block, self.last_packet(), ctx),
+                AfterSync::Finalized(block) => self.on_finalized(block, ctx),
+                AfterSync::Nothing => {}
             }
         }
     }
 
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
         self.deleted = None;
-        let next = |relay: &Relay| relay.next.is_some_and(|(next, _)| next == peer);
-        let lost: Vec<Block> =
-            self.relays.values().filter(|relay| next(relay)).map(|relay| relay.block).collect();
-        lost.into_iter().for_each(|block| self.broken(block, peer, ctx));
-        self.relays.retain(|_, relay| relay.up != peer);
+        let feeds_peer = |receiver: &BlockReceiver| receiver.downstream.is_some_and(|(node, _)| node == peer);
+        let lost: Vec<Block> = self
+            .receivers
+            .values()
+            .filter(|receiver| feeds_peer(receiver))
+            .map(|receiver| receiver.block)
+            .collect();
+        lost.into_iter().for_each(|block| self.abort_pipeline(block, peer, ctx));
+        self.receivers.retain(|_, receiver| receiver.upstream != peer);
         let failed: Vec<u64> =
             self.transfers.iter().filter(|(_, (_, to))| *to == peer).map(|(id, _)| *id).collect();
         for id in failed {
@@ -414,16 +460,17 @@ impl Role<Member> for DataNode {
         let replicas = self.held.replicas.iter().flat_map(|(id, replica)| {
             [*id, replica.stamp, u64::from(replica.packets) << 1 | u64::from(replica.whole), replica.value]
         });
-        let relays =
-            self.relays.iter().flat_map(|(id, relay)| [*id, u64::from(relay.told), u64::from(relay.got)]);
+        let relays = self.receivers.iter().flat_map(|(id, receiver)| {
+            [*id, u64::from(receiver.acked_to_upstream), u64::from(receiver.received)]
+        });
         Digest::new().all(replicas).all(relays).add(self.transfers.len() as u64).add(self.epoch).end()
     }
 
     fn heap(&self) -> usize {
-        2 * 48 * self.held.replicas.len() + 96 * self.relays.len() + 1_024
+        2 * 48 * self.held.replicas.len() + 96 * self.receivers.len() + 1_024
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::datanode(self, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        view::datanode(self, status, detail)
     }
 }

@@ -9,7 +9,7 @@ use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView};
 
 use super::message::Hdfs;
-use super::space::{Disk, Write};
+use super::storage::{Disk, Write};
 use super::{Member, Plan, Timer, view};
 use netsplit_parts::declare::Role;
 use netsplit_parts::durable::Durable;
@@ -35,7 +35,7 @@ impl JournalNode {
     }
 
     /// Sends a reply once all earlier writes are durable.
-    fn say(&mut self, to: NodeId, message: Hdfs, ctx: &mut Ctx<'_, Member>) {
+    fn reply_when_durable(&mut self, to: NodeId, message: Hdfs, ctx: &mut Ctx<'_, Member>) {
         if let Some((to, message)) = self.disk.when_durable((to, message), ctx) {
             ctx.send(to, Envelope::Server(message));
         }
@@ -56,8 +56,10 @@ impl Role<Member> for JournalNode {
         let Envelope::Server(message) = message else { return };
         let promised = self.held.journal.promised;
         match message {
-            Hdfs::State(attempt) => self.say(from, Hdfs::Promised(attempt, promised), ctx),
-            Hdfs::NewEpoch(epoch) if epoch <= promised => self.say(from, Hdfs::Fenced(promised), ctx),
+            Hdfs::State(attempt) => self.reply_when_durable(from, Hdfs::Promised(attempt, promised), ctx),
+            Hdfs::NewEpoch(epoch) if epoch <= promised => {
+                self.reply_when_durable(from, Hdfs::Fenced(promised), ctx)
+            }
             Hdfs::Prepare(epoch)
             | Hdfs::Recover(epoch, _)
             | Hdfs::Finalize(epoch)
@@ -65,7 +67,7 @@ impl Role<Member> for JournalNode {
             | Hdfs::Journal(epoch, ..)
                 if epoch < promised =>
             {
-                self.say(from, Hdfs::Fenced(promised), ctx);
+                self.reply_when_durable(from, Hdfs::Fenced(promised), ctx);
             }
             Hdfs::NewEpoch(epoch)
             | Hdfs::Recover(epoch, _)
@@ -73,41 +75,45 @@ impl Role<Member> for JournalNode {
             | Hdfs::Journal(epoch, ..)
                 if ctx.disk_is_full() =>
             {
-                self.say(from, Hdfs::JournalFailed(epoch), ctx);
+                self.reply_when_durable(from, Hdfs::JournalFailed(epoch), ctx);
             }
             Hdfs::NewEpoch(epoch) => {
                 self.write(Write::Promise(epoch), ctx);
-                self.say(from, Hdfs::Epoch(epoch, !self.held.journal.edits.is_empty()), ctx);
+                self.reply_when_durable(from, Hdfs::Epoch(epoch, !self.held.journal.edits.is_empty()), ctx);
             }
             Hdfs::Prepare(epoch) => {
                 let edits = self.held.journal.edits.slice(0, usize::MAX);
-                self.say(from, Hdfs::Prepared(epoch, self.held.journal.writer, edits.into()), ctx);
+                self.reply_when_durable(
+                    from,
+                    Hdfs::Prepared(epoch, self.held.journal.writer, edits.into()),
+                    ctx,
+                );
             }
             Hdfs::Recover(epoch, edits) => {
                 self.write(Write::Promise(epoch), ctx);
                 // This avoids `Self::write`, which would copy the whole log once more.
                 self.held.journal.replace(epoch, &edits);
                 self.disk.write(Write::Edits(epoch, edits.to_vec()), ctx);
-                self.say(from, Hdfs::Journaled(epoch, edits.len() as u64), ctx);
+                self.reply_when_durable(from, Hdfs::Journaled(epoch, edits.len() as u64), ctx);
             }
-            Hdfs::Finalize(epoch) => self.say(from, Hdfs::Ready(epoch, false), ctx),
+            Hdfs::Finalize(epoch) => self.reply_when_durable(from, Hdfs::Ready(epoch, false), ctx),
             Hdfs::Start(epoch, after) => {
                 // An empty log starts in this epoch. A JournalNode that missed earlier edits catches up at
                 // the next edit.
                 if after == 0 && self.held.journal.edits.is_empty() {
                     self.write(Write::Edits(epoch, Vec::new()), ctx);
                 }
-                self.say(from, Hdfs::Ready(epoch, true), ctx);
+                self.reply_when_durable(from, Hdfs::Ready(epoch, true), ctx);
             }
             Hdfs::Journal(epoch, number, edit) => {
-                let has = self.held.journal.edits.len() as u64;
-                if number == has + 1 && epoch == self.held.journal.writer {
+                let edit_count = self.held.journal.edits.len() as u64;
+                if number == edit_count + 1 && epoch == self.held.journal.writer {
                     self.write(Write::Edit(epoch, edit), ctx);
                 }
                 // The reply carries the edit count, from which the NameNode detects a gap.
-                let has =
+                let edit_count =
                     if epoch == self.held.journal.writer { self.held.journal.edits.len() as u64 } else { 0 };
-                self.say(from, Hdfs::Journaled(epoch, has), ctx);
+                self.reply_when_durable(from, Hdfs::Journaled(epoch, edit_count), ctx);
             }
             _ => {}
         }

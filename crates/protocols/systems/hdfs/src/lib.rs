@@ -12,7 +12,7 @@
 //!   then gets a new generation stamp, rebuilds the pipeline, tells the NameNode and resends unacknowledged
 //!   packets. If only the last packet was outstanding, the DataNodes just finalize. Replicas with an older
 //!   stamp are deleted.
-//! - Re-replication (`replicas`): every 5 min, the NameNode marks DataNodes as dead if they have sent no
+//! - Re-replication (`block_manager`): every 5 min, the NameNode marks DataNodes as dead if they have sent no
 //!   heartbeat for 10 min 30 s. It repairs the most urgent blocks first, and sends copy commands in its
 //!   heartbeat replies.
 //! - Failover (`takeover`): the old NameNode gets 5 s to become a standby. The new one then claims an epoch
@@ -26,17 +26,18 @@
 //! The sources, assumptions and omissions are in `fidelity.json`.
 
 mod aliases;
+mod block_manager;
 mod capabilities;
 mod client;
+mod compat;
 mod datanode;
 mod journal;
 mod message;
 mod namenode;
 mod operator;
 mod pipeline;
-mod replicas;
 mod scene;
-mod space;
+mod storage;
 mod takeover;
 mod view;
 mod watch;
@@ -51,11 +52,12 @@ use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::CAPABILITIES;
 pub use client::Writer;
+pub use compat::*;
 pub use datanode::DataNode;
 pub use journal::JournalNode;
-pub use message::{Block, Call, Edit, Hdfs, Order, Pipe, Return};
+pub use message::{Block, Call, DatanodeCommand, Edit, Hdfs, Pipeline, Return};
 pub use namenode::NameNode;
-pub use space::{Disk, Journal, Replica, Space, Write};
+pub use storage::{Disk, Journal, Namespace, Replica, Write};
 pub use takeover::State;
 pub use watch::Watch;
 
@@ -79,7 +81,7 @@ pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT.depending_on(&[
         &["datanode", "namenode", "journalnode", "client"],
     ),
     Dependency::liveness(&["datanode", "namenode", "journalnode"])
-        .with_extra_recovery(|settings| Config::of(settings).extension()),
+        .with_extra_recovery(|settings| Config::of(settings).safe_mode_extension()),
 ]);
 
 /// HDFS.
@@ -137,13 +139,13 @@ parameters! {
         journalnodes: u32 = count(3, 1, 7),
         service: Nanos = SERVICE_TIME.in_group("machine"),
         sync: Distribution = SYNC_TIME.in_group("machine"),
-        broken: Mistake = Mistake::OPTION.in_group("broken"),
+        broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
     }
 }
 
 choices! {
     /// A planted bug.
-    pub enum Mistake {
+    pub enum PlantedBug {
         /// No bug.
         Nothing = "none",
         /// A DataNode acknowledges a packet without waiting for the DataNodes downstream.
@@ -153,48 +155,48 @@ choices! {
 
 /// Hadoop's default intervals and timeouts, divided by `scale`.
 impl Config {
-    fn scaled(&self, span: Nanos) -> Nanos {
-        (span / self.scale.max(1)).max(1)
+    fn scaled(&self, duration: Nanos) -> Nanos {
+        (duration / self.scale.max(1)).max(1)
     }
     /// dfs.heartbeat.interval.
-    fn heartbeat(&self) -> Nanos {
+    fn heartbeat_interval(&self) -> Nanos {
         self.scaled(3 * SECOND)
     }
     /// dfs.namenode.stale.datanode.interval.
-    fn stale(&self) -> Nanos {
+    fn stale_interval(&self) -> Nanos {
         self.scaled(30 * SECOND)
     }
     /// dfs.namenode.heartbeat.recheck-interval.
-    fn recheck(&self) -> Nanos {
+    fn recheck_interval(&self) -> Nanos {
         self.scaled(300 * SECOND)
     }
     /// The time without a heartbeat after which a DataNode is dead: two recheck intervals plus ten
     /// heartbeats.
-    fn dead(&self) -> Nanos {
+    fn dead_interval(&self) -> Nanos {
         self.scaled(630 * SECOND)
     }
     /// dfs.namenode.redundancy.interval.seconds.
-    fn redundancy(&self) -> Nanos {
+    fn redundancy_interval(&self) -> Nanos {
         self.scaled(3 * SECOND)
     }
     /// dfs.namenode.reconstruction.pending.timeout-sec.
-    fn pending(&self) -> Nanos {
+    fn reconstruction_timeout(&self) -> Nanos {
         self.scaled(300 * SECOND)
     }
     /// dfs.namenode.safemode.extension.
-    fn extension(&self) -> Nanos {
+    fn safe_mode_extension(&self) -> Nanos {
         self.scaled(30 * SECOND)
     }
     /// dfs.namenode.resource.check.interval.
-    fn resource_check(&self) -> Nanos {
+    fn resource_check_interval(&self) -> Nanos {
         self.scaled(5 * SECOND)
     }
     /// dfs.client.socket-timeout, plus 5 s for each downstream DataNode.
-    fn silence(&self, behind: usize) -> Nanos {
-        self.scaled((60 + 5 * behind as u64) * SECOND)
+    fn socket_timeout(&self, downstream_count: usize) -> Nanos {
+        self.scaled((60 + 5 * downstream_count as u64) * SECOND)
     }
     /// The delay before Linux writes back unsynced pages (`vm.dirty_expire_centisecs`).
-    fn write_back(&self) -> Nanos {
+    fn write_back_delay(&self) -> Nanos {
         self.scaled(30 * SECOND)
     }
 }
@@ -217,10 +219,10 @@ pub struct Plan {
 impl Plan {
     /// The DataNode on the client's machine, if clients run on DataNodes.
     #[must_use]
-    pub fn beside(&self, client: NodeId) -> Option<NodeId> {
-        let others = self.datanodes.len() + self.namenodes.len() + self.journals.len();
-        let at = client.index().checked_sub(others)? % self.datanodes.len();
-        Some(self.datanodes[at]).filter(|_| self.config.local)
+    pub fn local_datanode(&self, client: NodeId) -> Option<NodeId> {
+        let server_count = self.datanodes.len() + self.namenodes.len() + self.journals.len();
+        let index = client.index().checked_sub(server_count)? % self.datanodes.len();
+        Some(self.datanodes[index]).filter(|_| self.config.local)
     }
 }
 
@@ -271,9 +273,9 @@ const fn promise(id: &'static str, aspect: Aspect, assuming: &'static [Condition
 
 fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);
-    let whole = &[Condition::NoMessageLost, Condition::NobodyPauses, Condition::NoDiskLost];
+    let no_faults = &[Condition::NoMessageLost, Condition::NobodyPauses, Condition::NoDiskLost];
     vec![
-        promise("linearizable", Aspect::Consistency, whole),
+        promise("linearizable", Aspect::Consistency, no_faults),
         promise("pipeline", Aspect::Durability, &[]),
         Promise {
             promised: config.hsync,
@@ -289,30 +291,33 @@ fn promises(settings: &Settings) -> Vec<Promise> {
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let config = Config::of(&setup.settings);
-    let (sync, named) = (config.sync.clone(), [setup.nodes, config.namenodes, config.journalnodes]);
+    let (sync, counts) = (config.sync.clone(), [setup.nodes, config.namenodes, config.journalnodes]);
     let mut next = 0;
-    let mut some = |count: u32| -> Vec<NodeId> {
+    let mut allocate_ids = |count: u32| -> Vec<NodeId> {
         next += count;
         (next - count..next).map(NodeId).collect()
     };
-    let (datanodes, namenodes, journals) = (some(named[0]), some(named[1]), some(named[2]));
+    let (datanodes, namenodes, journals) =
+        (allocate_ids(counts[0]), allocate_ids(counts[1]), allocate_ids(counts[2]));
     let meta = |prefix: &str, index: usize, role: u8| {
         let mut meta = setup.meta(format!("{prefix}{}", index + 1), role);
         (meta.workers, meta.sync) = (1, sync.clone());
         meta
     };
-    let racks = (0..datanodes.len()).map(|at| meta("n", at, 0).zone).collect();
+    let racks = (0..datanodes.len()).map(|position| meta("n", position, 0).zone).collect();
     let plan = Arc::new(Plan { config, datanodes, racks, namenodes, journals });
     let mut nodes = Vec::new();
-    for at in 0..plan.datanodes.len() {
-        nodes.push((meta("n", at, 0), Member::DataNode(DataNode::new(Arc::clone(&plan)))));
+    for position in 0..plan.datanodes.len() {
+        nodes.push((meta("n", position, 0), Member::DataNode(DataNode::new(Arc::clone(&plan)))));
     }
-    for at in 0..plan.namenodes.len() {
-        nodes
-            .push((meta("nn", at, 1), Member::NameNode(Box::new(NameNode::new(Arc::clone(&plan), at == 0)))));
+    for position in 0..plan.namenodes.len() {
+        nodes.push((
+            meta("nn", position, 1),
+            Member::NameNode(Box::new(NameNode::new(Arc::clone(&plan), position == 0))),
+        ));
     }
-    for at in 0..plan.journals.len() {
-        nodes.push((meta("jn", at, 2), Member::JournalNode(JournalNode::new(Arc::clone(&plan)))));
+    for position in 0..plan.journals.len() {
+        nodes.push((meta("jn", position, 2), Member::JournalNode(JournalNode::new(Arc::clone(&plan)))));
     }
     let mut clients = ClientConfig::new(setup.workload.clone(), plan.datanodes.clone(), Route::Own)
         .with_objects(HDFS.operations);
@@ -321,7 +326,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
 }
 
 /// The client's pause before it retries a call to a NameNode.
-const PAUSE: Nanos = 400 * MILLISECOND;
+const RETRY_DELAY: Nanos = 400 * MILLISECOND;
 
 #[cfg(test)]
 mod tests;

@@ -17,7 +17,7 @@ pub struct Block {
 
 /// The DataNodes through which a block is written, first to last.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Pipe {
+pub struct Pipeline {
     /// The block.
     pub block: Block,
     /// The DataNodes, in pipeline order.
@@ -50,7 +50,7 @@ pub enum Edit {
 
 /// A command from the NameNode to a DataNode.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Order {
+pub enum DatanodeCommand {
     /// Register and send a full block report.
     Register,
     /// Copy this block to these, through a pipeline.
@@ -107,7 +107,7 @@ messages! {
         /// The reply to the call with this number.
         Return(u64, Return): Client HollowCircle "NameNode reply",
         /// Asks the DataNode at this position to join a pipeline.
-        Write(Arc<Pipe>, u32): VoteRequest Diamond "writeBlock",
+        Write(Arc<Pipeline>, u32): VoteRequest Diamond "writeBlock",
         /// Confirms that the pipeline is set up from the sender downstream.
         Stands(Block): Vote Triangle "Pipeline ready",
         /// The packet with this sequence number.
@@ -123,7 +123,7 @@ messages! {
         /// A DataNode is up.
         Heartbeat: Gossip HollowSquare,
         /// The reply to a heartbeat: the NameNode's epoch (0 unless it is active) and its commands.
-        Orders(u64, Vec<Order>): Gossip Square "Heartbeat answer",
+        Orders(u64, Vec<DatanodeCommand>): Gossip Square "Heartbeat answer",
         /// A full block report, listing a DataNode's finalized replicas.
         Report(Vec<Block>): Gossip Hexagon "Block report",
         /// An incremental block report for one new replica.

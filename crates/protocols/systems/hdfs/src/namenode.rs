@@ -10,10 +10,10 @@ use netsplit_sim::small::{self, Map, Set};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
-use super::message::{Block, Call, Edit, Hdfs, Order, Return};
-use super::replicas::Copying;
-use super::space::{Disk, Space, Write};
-use super::takeover::{Answers, PATIENCE, State};
+use super::block_manager::PendingReconstruction;
+use super::message::{Block, Call, DatanodeCommand, Edit, Hdfs, Return};
+use super::storage::{Disk, Namespace, Write};
+use super::takeover::{QUORUM_TIMEOUT, State, StepReplies};
 use super::{Member, Plan, Timer, operator, view};
 use netsplit_parts::chunked::Chunked;
 use netsplit_parts::declare::Role;
@@ -21,29 +21,29 @@ use netsplit_parts::host::Envelope;
 
 /// The NameNode's record of a DataNode.
 #[derive(Clone, Debug, Default)]
-pub struct Heard {
+pub struct DatanodeDescriptor {
     /// Its last heartbeat (ns of elapsed time).
     pub at: Nanos,
     /// Whether it has sent a block report and is not marked as dead.
     pub known: bool,
     /// Its last heartbeat reported a full disk.
-    pub(super) full: bool,
+    pub(super) is_disk_full: bool,
     /// The commands to send in the next heartbeat reply.
-    pub(super) orders: Vec<Order>,
+    pub(super) commands: Vec<DatanodeCommand>,
 }
 
 /// A client call that is waiting for its edit to commit.
 #[derive(Clone, Debug)]
-pub(super) struct Waiting {
+pub(super) struct PendingCall {
     pub(super) edit: u64,
-    pub(super) to: NodeId,
+    pub(super) client: NodeId,
     pub(super) call: u64,
     /// The time at which the call arrived (ns of elapsed time).
-    pub(super) since: Nanos,
+    pub(super) arrived_at: Nanos,
     /// For `addBlock`, the DataNodes to exclude.
-    not: Option<Vec<NodeId>>,
+    excluded: Option<Vec<NodeId>>,
     /// For `updateBlockForPipeline`, the ID of the block that gets the new stamp.
-    of: Option<u64>,
+    restamped_block: Option<u64>,
 }
 
 /// A NameNode.
@@ -51,39 +51,39 @@ pub(super) struct Waiting {
 pub struct NameNode {
     pub(super) plan: Arc<Plan>,
     /// Whether it becomes active by itself when the cluster starts.
-    first: bool,
+    starts_active: bool,
     /// Its high-availability state.
     pub state: State,
     /// The epoch that it last claimed.
     pub epoch: u64,
     /// A counter of takeover steps, used to recognize stale replies and timers.
-    pub(super) steps: u64,
-    pub(super) answers: Answers,
+    pub(super) step_number: u64,
+    pub(super) replies: StepReplies,
     /// JournalNodes that have rejected it because they promised a higher epoch.
-    pub(super) refused: Set<NodeId>,
+    pub(super) fenced_by: Set<NodeId>,
     /// JournalNodes whose latest write failed.
-    pub(super) failing: Vec<NodeId>,
+    pub(super) failing_journals: Vec<NodeId>,
     /// Edits whose local copy is being synced, oldest first.
     pub(super) syncing: VecDeque<u64>,
     /// Whether the timer for the journal quorum is running.
-    pub(super) expects: bool,
+    pub(super) is_quorum_timer_set: bool,
     pub(super) log: Chunked<Edit>,
     /// How many edits each JournalNode has.
     pub(super) journaled: Map<NodeId, u64>,
     /// The JournalNodes whose reply to a resent log may still be on its way.
     pub(super) resent: Set<NodeId>,
     /// The length of the log when the periodic monitor last ran.
-    pub(super) monitored: u64,
+    pub(super) log_len_at_last_check: u64,
     pub(super) applied: u64,
-    pub(super) waiting: VecDeque<Waiting>,
+    pub(super) pending_calls: VecDeque<PendingCall>,
     /// The namespace that results from the committed edits.
-    pub space: Space,
+    pub space: Namespace,
     /// The DataNodes.
-    pub nodes: Map<NodeId, Heard>,
+    pub nodes: Map<NodeId, DatanodeDescriptor>,
     /// For each block ID, the DataNodes with a finalized replica and that replica's generation stamp.
     pub holders: Map<u64, Vec<(NodeId, u64)>>,
     /// Blocks that a DataNode was told to copy.
-    pub(super) copying: Map<u64, Copying>,
+    pub(super) reconstructions: Map<u64, PendingReconstruction>,
     /// It is in safe mode, after a restart or because its disk was full.
     pub safe: bool,
     /// It entered safe mode because its disk was full, so only an operator can end that.
@@ -93,40 +93,40 @@ pub struct NameNode {
     /// The latest check found its disk full.
     pub(super) disk_full: bool,
     /// The time of the latest full block report (ns of elapsed time).
-    pub(super) reported: Nanos,
+    pub(super) last_block_report: Nanos,
     pub(super) draws: u64,
     /// The replicas that each DataNode had before it last died or registered again, as block IDs.
     pub(super) former_replicas: DisplayOnly<Map<NodeId, Vec<u64>>>,
 }
 
 impl NameNode {
-    pub(super) fn new(plan: Arc<Plan>, first: bool) -> Self {
+    pub(super) fn new(plan: Arc<Plan>, starts_active: bool) -> Self {
         Self {
             plan,
-            first,
+            starts_active,
             state: State::Standby,
             epoch: 0,
-            steps: 0,
-            answers: Answers::default(),
-            refused: Set::new(),
-            failing: Vec::new(),
+            step_number: 0,
+            replies: StepReplies::default(),
+            fenced_by: Set::new(),
+            failing_journals: Vec::new(),
             syncing: VecDeque::new(),
-            expects: false,
+            is_quorum_timer_set: false,
             log: Chunked::default(),
             journaled: Map::new(),
             resent: Set::new(),
-            monitored: 0,
+            log_len_at_last_check: 0,
             applied: 0,
-            waiting: VecDeque::new(),
-            space: Space::default(),
+            pending_calls: VecDeque::new(),
+            space: Namespace::default(),
             nodes: Map::new(),
             holders: Map::new(),
-            copying: Map::new(),
+            reconstructions: Map::new(),
             safe: false,
             ran_out_of_space: false,
             recalled_edits: 0,
             disk_full: false,
-            reported: 0,
+            last_block_report: 0,
             draws: 0,
             former_replicas: DisplayOnly(Map::new()),
         }
@@ -140,83 +140,90 @@ impl NameNode {
 
     /// The DataNodes that have a finalized replica of this generation of a block.
     pub fn replicas(&self, block: Block) -> impl Iterator<Item = NodeId> + '_ {
-        let all = self.holders.get(&block.id).into_iter().flatten();
-        all.filter(move |(_, stamp)| *stamp == block.stamp).map(|(node, _)| *node)
+        let locations = self.holders.get(&block.id).into_iter().flatten();
+        locations.filter(move |(_, stamp)| *stamp == block.stamp).map(|(node, _)| *node)
     }
 
-    pub(super) fn answer(&mut self, waiting: Waiting, block: Block, ctx: &mut Ctx<'_, Member>) {
-        let said = match (waiting.not, waiting.of) {
-            (Some(not), _) => {
-                let beside = self.plan.beside(waiting.to);
+    pub(super) fn reply_to_call(&mut self, pending: PendingCall, block: Block, ctx: &mut Ctx<'_, Member>) {
+        let response = match (pending.excluded, pending.restamped_block) {
+            (Some(excluded), _) => {
+                let local_node = self.plan.local_datanode(pending.client);
                 let count = self.plan.config.replication as usize;
-                Return::Located(block, self.place(&[], beside, &not, count, ctx))
+                Return::Located(block, self.choose_targets(&[], local_node, &excluded, count, ctx))
             }
             (None, Some(id)) => Return::Located(Block { id, stamp: block.stamp }, Vec::new()),
             (None, None) => Return::Done,
         };
-        ctx.send(waiting.to, Envelope::Server(Hdfs::Return(waiting.call, said)));
+        ctx.send(pending.client, Envelope::Server(Hdfs::Return(pending.call, response)));
     }
 
-    fn call(&mut self, from: NodeId, call: u64, asked: Call, ctx: &mut Ctx<'_, Member>) {
-        let mut say = |said: Return| ctx.send(from, Envelope::Server(Hdfs::Return(call, said)));
+    fn handle_call(&mut self, from: NodeId, call: u64, rpc: Call, ctx: &mut Ctx<'_, Member>) {
+        let mut reply = |response: Return| ctx.send(from, Envelope::Server(Hdfs::Return(call, response)));
         if !self.is_active() {
-            return say(Return::Standby);
+            return reply(Return::Standby);
         }
-        if let Call::Locate(file) = asked {
+        if let Call::Locate(file) = rpc {
             let block = self.space.files.get(&file).and_then(|id| self.space.block(*id));
-            let Some(block) = block else { return say(Return::Nothing) };
+            let Some(block) = block else { return reply(Return::Nothing) };
             let mut nodes: Vec<NodeId> = self.replicas(block).collect();
             if self.safe && nodes.is_empty() && !self.ran_out_of_space {
                 // The block's DataNodes may not have reported yet.
-                return say(Return::SafeMode);
+                return reply(Return::SafeMode);
             }
-            let beside = self.plan.beside(from);
+            let local_node = self.plan.local_datanode(from);
             let rack = |node: NodeId| self.plan.racks[node.index()];
-            let far = |node: &NodeId| match beside {
-                Some(beside) if beside == *node => 0,
-                Some(beside) if rack(beside) == rack(*node) => 1,
+            let distance = |node: &NodeId| match local_node {
+                Some(local_node) if local_node == *node => 0,
+                Some(local_node) if rack(local_node) == rack(*node) => 1,
                 _ => 2,
             };
-            small::sort_by_key(&mut nodes, far);
-            return say(Return::Located(block, nodes));
+            small::sort_by_key(&mut nodes, distance);
+            return reply(Return::Located(block, nodes));
         }
         if self.safe {
-            return say(Return::SafeMode);
+            return reply(Return::SafeMode);
         }
-        if let Call::Another(block, have, failed) = asked {
-            let beside = self.plan.beside(from);
-            let another = self.place(&have, beside, &failed, 1, ctx);
-            return ctx.send(from, Envelope::Server(Hdfs::Return(call, Return::Located(block, another))));
+        if let Call::Another(block, existing, failed) = rpc {
+            let local_node = self.plan.local_datanode(from);
+            let replacement = self.choose_targets(&existing, local_node, &failed, 1, ctx);
+            return ctx.send(from, Envelope::Server(Hdfs::Return(call, Return::Located(block, replacement))));
         }
-        let (mut not, mut of) = (None, None);
-        let edit = match asked {
+        let (mut excluded, mut restamped_block) = (None, None);
+        let edit = match rpc {
             Call::Create(file) => Edit::Create(file),
             Call::AddBlock(failed) => {
-                not = Some(failed);
+                excluded = Some(failed);
                 Edit::AddBlock
             }
             Call::NewStamp(block) => {
-                of = Some(block.id);
+                restamped_block = Some(block.id);
                 Edit::Stamp
             }
             Call::Update(block) => Edit::Update(block),
             Call::Complete(block) => match self.space.blocks.get(&block.id) {
-                Some(known) if known.closed => return say(Return::Done),
-                Some(_) if self.replicas(block).next().is_none() => return say(Return::NotYet),
+                Some(info) if info.closed => return reply(Return::Done),
+                Some(_) if self.replicas(block).next().is_none() => return reply(Return::NotYet),
                 _ => Edit::Close(block),
             },
             // The client is retrying a rename that has already been applied.
-            Call::Rename(block, ..) if self.space.blocks.get(&block.id).is_none_or(|known| known.named) => {
-                return say(Return::Done);
+            Call::Rename(block, ..) if self.space.blocks.get(&block.id).is_none_or(|info| info.named) => {
+                return reply(Return::Done);
             }
             Call::Rename(block, file, value) => Edit::Rename(file, block.id, value),
             Call::Locate(_) | Call::Another(..) => return,
         };
         self.log.push(edit);
         let number = self.log.len() as u64;
-        self.waiting.push_back(Waiting { edit: number, to: from, call, since: ctx.elapsed(), not, of });
-        self.expect_quorum(PATIENCE, ctx);
-        self.tell(&Hdfs::Journal(self.epoch, number, edit), ctx);
+        self.pending_calls.push_back(PendingCall {
+            edit: number,
+            client: from,
+            call,
+            arrived_at: ctx.elapsed(),
+            excluded,
+            restamped_block,
+        });
+        self.arm_quorum_timer(QUORUM_TIMEOUT, ctx);
+        self.send_to_journals(&Hdfs::Journal(self.epoch, number, edit), ctx);
         // Only the shared journal is required, so an edit goes on without its local copy if the disk is full.
         if ctx.write(Write::LocalEdit).is_ok() {
             self.syncing.push_back(number);
@@ -231,7 +238,7 @@ impl NameNode {
             (self.safe, self.ran_out_of_space) = (true, true);
             ctx.notable(|| Text::new("hdfs-out-of-space"));
         }
-        ctx.set_timer(self.plan.config.resource_check(), Timer::Resources);
+        ctx.set_timer(self.plan.config.resource_check_interval(), Timer::Resources);
     }
 }
 
@@ -244,13 +251,13 @@ impl Role<Member> for NameNode {
     fn start(&mut self, _: &Disk, ctx: &mut Ctx<'_, Member>) {
         self.safe = ctx.incarnation() > 0;
         // An answer to an attempt from before a restart must not match a new attempt.
-        self.steps = u64::from(ctx.incarnation()) << 32;
-        if self.plan.namenodes.len() == 1 || self.first && ctx.incarnation() == 0 {
-            self.claim(ctx);
+        self.step_number = u64::from(ctx.incarnation()) << 32;
+        if self.plan.namenodes.len() == 1 || self.starts_active && ctx.incarnation() == 0 {
+            self.claim_epoch(ctx);
         }
-        ctx.set_timer(self.plan.config.redundancy(), Timer::Monitor);
-        ctx.set_timer(self.plan.config.recheck(), Timer::Recheck);
-        ctx.set_timer(self.plan.config.resource_check(), Timer::Resources);
+        ctx.set_timer(self.plan.config.redundancy_interval(), Timer::Monitor);
+        ctx.set_timer(self.plan.config.recheck_interval(), Timer::Recheck);
+        ctx.set_timer(self.plan.config.resource_check_interval(), Timer::Resources);
     }
 
     fn receive(&mut self, from: NodeId, message: Envelope<Hdfs>, ctx: &mut Ctx<'_, Member>) {
@@ -260,18 +267,18 @@ impl Role<Member> for NameNode {
             return;
         }
         match message {
-            Hdfs::Call(number, call) => self.call(from, number, call, ctx),
-            Hdfs::Heartbeat => self.heartbeat(from, false, ctx),
-            Hdfs::HeartbeatFull => self.heartbeat(from, true, ctx),
+            Hdfs::Call(number, call) => self.handle_call(from, number, call, ctx),
+            Hdfs::Heartbeat => self.handle_heartbeat(from, false, ctx),
+            Hdfs::HeartbeatFull => self.handle_heartbeat(from, true, ctx),
             Hdfs::Report(blocks) => {
-                self.forget(from);
-                self.reported = ctx.elapsed();
-                let heard = self.nodes.get_or_insert_with(from, Heard::default);
-                (heard.at, heard.known) = (ctx.elapsed(), true);
-                heard.orders.clear();
-                blocks.into_iter().for_each(|block| self.has(from, block));
+                self.remove_replicas_of(from);
+                self.last_block_report = ctx.elapsed();
+                let descriptor = self.nodes.get_or_insert_with(from, DatanodeDescriptor::default);
+                (descriptor.at, descriptor.known) = (ctx.elapsed(), true);
+                descriptor.commands.clear();
+                blocks.into_iter().for_each(|block| self.add_replica(from, block));
             }
-            Hdfs::Received(block) => self.has(from, block),
+            Hdfs::Received(block) => self.add_replica(from, block),
             Hdfs::StepDown => {
                 if self.is_active() {
                     ctx.notable(|| Text::new("hdfs-steps-down"));
@@ -280,18 +287,18 @@ impl Role<Member> for NameNode {
                 self.stop(state, ctx);
                 ctx.send(from, Envelope::Server(Hdfs::StandsBy));
             }
-            Hdfs::StandsBy => self.stands_by(from, ctx),
-            message => self.journal(from, message, ctx),
+            Hdfs::StandsBy => self.on_standby_confirmed(from, ctx),
+            message => self.handle_journal_reply(from, message, ctx),
         }
     }
 
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Member>) {
         match timer {
-            Timer::Monitor => self.monitor(ctx),
-            Timer::Recheck => self.recheck(ctx),
-            Timer::Claim(steps) => self.claim_timer(steps, ctx),
+            Timer::Monitor => self.run_redundancy_monitor(ctx),
+            Timer::Recheck => self.check_heartbeats(ctx),
+            Timer::Claim(step_number) => self.on_claim_timeout(step_number, ctx),
             Timer::Resources => self.check_resources(ctx),
-            Timer::Quorum => self.quorum_timer(ctx),
+            Timer::Quorum => self.on_quorum_timeout(ctx),
             _ => {}
         }
     }
@@ -304,7 +311,7 @@ impl Role<Member> for NameNode {
     }
 
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
-        self.stands_by(peer, ctx);
+        self.on_standby_confirmed(peer, ctx);
     }
 
     fn act(&mut self, action: &Action, ctx: &mut Ctx<'_, Member>) -> bool {
@@ -329,19 +336,24 @@ impl Role<Member> for NameNode {
     }
 
     fn digest(&self) -> u64 {
-        let holders = self.holders.iter().flat_map(|(id, all)| [*id, all.len() as u64]);
-        let state = self.state.place();
-        let counts = [self.epoch, self.steps, self.log.len() as u64, self.applied, self.draws, state];
-        Digest::new().all(counts).all(holders).add(u64::from(self.safe)).add(self.waiting.len() as u64).end()
+        let holders = self.holders.iter().flat_map(|(id, locations)| [*id, locations.len() as u64]);
+        let state = self.state.code();
+        let counts = [self.epoch, self.step_number, self.log.len() as u64, self.applied, self.draws, state];
+        Digest::new()
+            .all(counts)
+            .all(holders)
+            .add(u64::from(self.safe))
+            .add(self.pending_calls.len() as u64)
+            .end()
     }
 
     fn heap(&self) -> usize {
-        let holders: usize = self.holders.values().map(|all| 32 + 16 * all.len()).sum();
+        let holders: usize = self.holders.values().map(|locations| 32 + 16 * locations.len()).sum();
         let space = 40 * (self.space.files.len() + self.space.blocks.len()) + self.space.history.heap();
-        self.log.heap() + holders + space + 96 * (self.nodes.len() + self.waiting.len()) + 2_048
+        self.log.heap() + holders + space + 96 * (self.nodes.len() + self.pending_calls.len()) + 2_048
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::namenode(self, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        view::namenode(self, status, detail)
     }
 }

@@ -14,16 +14,16 @@ pub(super) const LEAVE_SAFE_MODE: &str = "leave_safe_mode";
 
 /// The step that the cluster needs, if it cannot recover without one.
 pub(super) fn remedy(nodes: &[(usize, &Member)], up: &[bool]) -> Option<Remedy> {
-    let running = || nodes.iter().filter(|(at, _)| up[*at]);
-    let namenodes = || running().filter_map(|(at, node)| Some((*at as u32, node.namenode()?)));
+    let running = || nodes.iter().filter(|(index, _)| up[*index]);
+    let namenodes = || running().filter_map(|(index, node)| Some((*index as u32, node.namenode()?)));
     let remedy = |text: &'static str, action, node: u32| Remedy {
         text: Text::new(text).with("node", NodeId(node)),
         action,
         node: Some(node),
     };
     let active = namenodes().filter(|(_, node)| node.is_active()).max_by_key(|(_, node)| node.epoch);
-    if let Some((at, node)) = active {
-        return safe_mode_cause(node, up).map(|text| remedy(text, LEAVE_SAFE_MODE, at));
+    if let Some((index, node)) = active {
+        return safe_mode_cause(node, up).map(|text| remedy(text, LEAVE_SAFE_MODE, index));
     }
     let taking_over =
         namenodes().any(|(_, node)| matches!(node.state, State::Fencing(_) | State::Claiming(_)));
@@ -35,8 +35,8 @@ pub(super) fn remedy(nodes: &[(usize, &Member)], up: &[bool]) -> Option<Remedy> 
     let standby =
         namenodes().filter(|(_, node)| node.state == State::Standby).min_by_key(|(_, node)| node.safe);
     match standby {
-        Some((at, _)) => Some(remedy("hdfs-remedy-failover", FAILOVER, at)),
-        None => namenodes().next().map(|(at, _)| remedy("hdfs-remedy-start", START, at)),
+        Some((index, _)) => Some(remedy("hdfs-remedy-failover", FAILOVER, index)),
+        None => namenodes().next().map(|(index, _)| remedy("hdfs-remedy-start", START, index)),
     }
 }
 
@@ -46,7 +46,7 @@ fn safe_mode_cause(node: &NameNode, up: &[bool]) -> Option<&'static str> {
         return (!node.disk_full).then_some("hdfs-remedy-disk-space");
     }
     // A DataNode that is running but has not reported yet may still have the missing blocks.
-    let reported = |datanode: &NodeId| node.nodes.get(datanode).is_some_and(|heard| heard.known);
+    let reported = |datanode: &NodeId| node.nodes.get(datanode).is_some_and(|descriptor| descriptor.known);
     let mut running = node.plan.datanodes.iter().filter(|datanode| up[datanode.index()]).peekable();
     let all_reported = running.peek().is_some() && running.all(reported);
     (node.safe && all_reported && !node.has_enough_blocks()).then_some("hdfs-remedy-missing-blocks")

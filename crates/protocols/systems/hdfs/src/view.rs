@@ -12,7 +12,7 @@ use netsplit_parts::measures;
 use netsplit_parts::names;
 
 /// The maximum number of blocks drawn on a DataNode.
-const CELLS: usize = 12;
+const VISIBLE_BLOCKS: usize = 12;
 
 measures! {
     /// Metrics from the active NameNode.
@@ -26,58 +26,59 @@ measures! {
     }
 }
 
-pub(super) fn datanode(me: &DataNode, _: &NodeStatus, detail: Detail) -> NodeView {
+pub(super) fn datanode(datanode: &DataNode, _: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Backend, "role-datanode");
     if detail == Detail::Dot {
         return view;
     }
-    let replicas = &me.held.replicas;
+    let replicas = &datanode.held.replicas;
     view.caption = localized("phrase-blocks", &[("number", &replicas.len())]);
-    let last = replicas.iter().skip(replicas.len().saturating_sub(CELLS));
+    let last = replicas.iter().skip(replicas.len().saturating_sub(VISIBLE_BLOCKS));
     let cell = |(id, replica): (&u64, &super::Replica)| Cell {
         label: id.to_string(),
         hue: *id as u32,
         solid: replica.whole,
     };
     view.items.push(Item::Cells("hdfs-blocks", last.map(cell).collect()));
-    view.items.push(Item::Fact("hdfs-pipelines", me.relays.len().to_string()));
+    view.items.push(Item::Fact("hdfs-pipelines", datanode.receivers.len().to_string()));
     view
 }
 
-pub(super) fn namenode(me: &NameNode, look: &NodeStatus, detail: Detail) -> NodeView {
-    let role = match me.state {
-        State::Active if me.safe => "role-safe-mode",
+pub(super) fn namenode(namenode: &NameNode, status: &NodeStatus, detail: Detail) -> NodeView {
+    let role = match namenode.state {
+        State::Active if namenode.safe => "role-safe-mode",
         State::Active => "role-active",
         State::Standby => "role-standby",
         State::Ended => "role-ended",
         _ => "role-takes-over",
     };
     let mut view = NodeView::new(Body::Balancer, role);
-    view.hue = me.epoch as u32;
-    view.mark = if me.is_active() { Mark::Leader } else { Mark::None };
+    view.hue = namenode.epoch as u32;
+    view.mark = if namenode.is_active() { Mark::Leader } else { Mark::None };
     if detail == Detail::Dot {
         return view;
     }
-    if !look.up {
-        view.caption = localized("phrase-edits", &[("number", &me.recalled_edits)]);
-        view.items.push(Item::Fact("hdfs-edits", me.recalled_edits.to_string()));
+    if !status.up {
+        view.caption = localized("phrase-edits", &[("number", &namenode.recalled_edits)]);
+        view.items.push(Item::Fact("hdfs-edits", namenode.recalled_edits.to_string()));
         return view;
     }
-    view.caption = localized("phrase-epoch", &[("epoch", &me.epoch)]);
-    view.items.push(Item::Fact("hdfs-files", me.space.files.len().to_string()));
-    let states = me.nodes.iter().map(|(node, heard)| {
-        let state = match heard {
-            heard if me.is_stale(heard, look.elapsed) => "phrase-stale",
-            heard if heard.known => "phrase-live",
+    view.caption = localized("phrase-epoch", &[("epoch", &namenode.epoch)]);
+    view.items.push(Item::Fact("hdfs-files", namenode.space.files.len().to_string()));
+    let states = namenode.nodes.iter().map(|(node, descriptor)| {
+        let state = match descriptor {
+            descriptor if namenode.is_stale(descriptor, status.elapsed) => "phrase-stale",
+            descriptor if descriptor.known => "phrase-live",
             _ => "phrase-dead",
         };
         (node.0, localized(state, &[]), u32::from(state != "phrase-live"))
     });
     view.items.push(Item::Matrix("hdfs-datanodes", states.collect()));
     if detail == Detail::Full {
-        let rows = me.space.files.iter().filter_map(|(file, id)| {
-            let block = me.space.block(*id)?;
-            let nodes: Vec<String> = me.replicas(block).map(|node| format!("n{}", node.0 + 1)).collect();
+        let rows = namenode.space.files.iter().filter_map(|(file, id)| {
+            let block = namenode.space.block(*id)?;
+            let nodes: Vec<String> =
+                namenode.replicas(block).map(|node| format!("n{}", node.0 + 1)).collect();
             Some((
                 names::format_key(*file),
                 localized("phrase-block-locations", &[("block", &id), ("nodes", &nodes.join(" "))]),
@@ -89,9 +90,9 @@ pub(super) fn namenode(me: &NameNode, look: &NodeStatus, detail: Detail) -> Node
     view
 }
 
-pub(super) fn journal(me: &JournalNode, detail: Detail) -> NodeView {
+pub(super) fn journal(journal_node: &JournalNode, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Ring, "role-journal");
-    let journal = &me.held.journal;
+    let journal = &journal_node.held.journal;
     view.hue = journal.promised as u32;
     if detail > Detail::Dot {
         view.caption = localized("phrase-epoch", &[("epoch", &journal.promised)]);
@@ -102,9 +103,12 @@ pub(super) fn journal(me: &JournalNode, detail: Detail) -> NodeView {
 }
 
 /// The running, active NameNode with the highest epoch.
-fn newest<'a>(nodes: &'a [(usize, &'a Member)], up: &[bool]) -> Option<(usize, &'a NameNode)> {
-    let all = nodes.iter().filter(|(at, _)| up[*at]).filter_map(|(at, node)| Some((*at, node.namenode()?)));
-    all.filter(|(_, node)| node.is_active()).max_by_key(|(_, node)| node.epoch)
+fn active_namenode<'a>(nodes: &'a [(usize, &'a Member)], up: &[bool]) -> Option<(usize, &'a NameNode)> {
+    let namenodes = nodes
+        .iter()
+        .filter(|(index, _)| up[*index])
+        .filter_map(|(index, node)| Some((*index, node.namenode()?)));
+    namenodes.filter(|(_, node)| node.is_active()).max_by_key(|(_, node)| node.epoch)
 }
 
 impl Overview for Member {
@@ -114,19 +118,21 @@ impl Overview for Member {
 
     fn overview(nodes: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         let mut view = ClusterView { remedy: operator::remedy(nodes, up), ..ClusterView::default() };
-        let all =
-            nodes.iter().filter(|(at, _)| up[*at]).filter_map(|(at, node)| Some((*at, node.namenode()?)));
-        for (at, node) in all.filter(|(_, node)| node.is_active()) {
+        let namenodes = nodes
+            .iter()
+            .filter(|(index, _)| up[*index])
+            .filter_map(|(index, node)| Some((*index, node.namenode()?)));
+        for (index, node) in namenodes.filter(|(_, node)| node.is_active()) {
             let first = nodes.iter().position(|(_, node)| node.namenode().is_some()).unwrap_or(0);
-            view.bands.push(("active", format!("nn{}", at - first + 1), node.epoch as u32));
+            view.bands.push(("active", format!("nn{}", index - first + 1), node.epoch as u32));
         }
-        let Some((_, node)) = newest(nodes, up) else { return view };
+        let Some((_, node)) = active_namenode(nodes, up) else { return view };
         let blocks = node.space.files.values().filter_map(|id| node.space.block(*id));
         let counts: Vec<usize> = blocks.map(|block| node.replicas(block).count()).collect();
         view.values = Measured {
-            lacking: counts.iter().filter(|count| **count < node.goal()).count() as f64,
+            lacking: counts.iter().filter(|count| **count < node.replication_factor()).count() as f64,
             missing: counts.iter().filter(|count| **count == 0).count() as f64,
-            alive: node.nodes.values().filter(|heard| heard.known).count() as f64,
+            alive: node.nodes.values().filter(|descriptor| descriptor.known).count() as f64,
         }
         .values();
         view
@@ -134,15 +140,18 @@ impl Overview for Member {
 
     /// The writes in rename order, except for current files whose block no DataNode has.
     fn data(nodes: &[(usize, &Self)], up: &[bool]) -> StoredData {
-        let Some((_, node)) = newest(nodes, up) else { return StoredData::default() };
-        let held = |block: Block| {
-            nodes.iter().filter_map(|(_, node)| node.datanode()).any(|node| node.whole(block).is_some())
+        let Some((_, node)) = active_namenode(nodes, up) else { return StoredData::default() };
+        let is_stored = |block: Block| {
+            nodes
+                .iter()
+                .filter_map(|(_, node)| node.datanode())
+                .any(|node| node.finalized_replica(block).is_some())
         };
-        let lost = |file: u64, id: u64| {
-            let present = node.space.files.get(&file) == Some(&id);
-            present && node.space.block(id).is_some_and(|block| !held(block))
+        let is_lost = |file: u64, id: u64| {
+            let is_current = node.space.files.get(&file) == Some(&id);
+            is_current && node.space.block(id).is_some_and(|block| !is_stored(block))
         };
-        let there = node.space.history.iter().filter(|(file, _, id)| !lost(*file, *id));
-        StoredData::from_writes(there.map(|(file, value, _)| (*file, *value)).collect())
+        let surviving = node.space.history.iter().filter(|(file, _, id)| !is_lost(*file, *id));
+        StoredData::from_writes(surviving.map(|(file, value, _)| (*file, *value)).collect())
     }
 }

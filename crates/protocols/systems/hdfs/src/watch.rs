@@ -11,7 +11,8 @@ use netsplit_parts::host::AsServer;
 /// Checks the invariants after each event, and reports each one at most once.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    told: [bool; 2],
+    has_reported_pipeline_full: bool,
+    has_reported_last_replica: bool,
 }
 
 impl<N: AsServer<Member>> watch::Watch<N> for Watch {
@@ -19,33 +20,39 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
     ///   pipeline has the whole block, unless it has failed since.
     /// - `last_replica`: no DataNode is told to delete the only current replica of a file. A block is
     ///   therefore lost only if all of its replicas are lost before one is copied.
-    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
+    fn after(&mut self, nodes: &[N], node_id: NodeId, up: &[bool]) -> Option<Violation> {
         let datanode = |node: NodeId| nodes[node.index()].server().and_then(Member::datanode);
-        let me = nodes[who.index()].server()?;
-        if let Some((block, pipeline)) = me.writer().and_then(|writer| writer.written.as_ref()) {
+        let member = nodes[node_id.index()].server()?;
+        if let Some((block, pipeline)) = member.writer().and_then(|writer| writer.acked_block.as_ref()) {
             // A DataNode that has restarted may have lost the replica, which is not a violation.
-            let lacks = |node: &&NodeId| {
-                let held = datanode(**node).and_then(|node| node.held.replicas.get(&block.id));
-                up[node.index()] && held.is_some_and(|held| held.stamp == block.stamp && !held.whole)
+            let is_incomplete = |node: &&NodeId| {
+                let replica = datanode(**node).and_then(|node| node.held.replicas.get(&block.id));
+                up[node.index()]
+                    && replica.is_some_and(|replica| replica.stamp == block.stamp && !replica.whole)
             };
-            let lacks = *pipeline.iter().find(lacks)?;
-            let text = Text::new("breach-hdfs-pipeline").with("node", lacks).with("block", block.id);
-            let told = std::mem::replace(&mut self.told[0], true);
-            return (!told).then(|| Violation::new("pipeline_full", &[who.index(), lacks.index()], text));
+            let incomplete = *pipeline.iter().find(is_incomplete)?;
+            let text = Text::new("breach-hdfs-pipeline").with("node", incomplete).with("block", block.id);
+            let was_reported = std::mem::replace(&mut self.has_reported_pipeline_full, true);
+            return (!was_reported)
+                .then(|| Violation::new("pipeline_full", &[node_id.index(), incomplete.index()], text));
         }
-        let block = me.datanode()?.deleted?;
+        let block = member.datanode()?.deleted?;
         let namenodes = nodes.iter().filter_map(|node| node.server()?.namenode());
         let newest = namenodes.filter(|node| node.is_active()).max_by_key(|node: &&NameNode| node.epoch)?;
-        let counts = newest.space.block(block.id) == Some(block)
+        let is_current = newest.space.block(block.id) == Some(block)
             && newest.space.files.values().any(|id| *id == block.id);
-        let has = |node: &DataNode| node.whole(block).is_some();
+        let has_replica = |node: &DataNode| node.finalized_replica(block).is_some();
         let all_up =
             nodes.iter().zip(up).all(|(node, up)| *up || node.server().and_then(Member::datanode).is_none());
-        let elsewhere = nodes.iter().filter_map(|node| node.server()?.datanode()).any(has);
-        if !counts || elsewhere || !all_up || std::mem::replace(&mut self.told[1], true) {
+        let has_other_replica = nodes.iter().filter_map(|node| node.server()?.datanode()).any(has_replica);
+        if !is_current
+            || has_other_replica
+            || !all_up
+            || std::mem::replace(&mut self.has_reported_last_replica, true)
+        {
             return None;
         }
-        let text = Text::new("breach-hdfs-last").with("node", who).with("block", block.id);
-        Some(Violation::new("last_replica", &[who.index()], text))
+        let text = Text::new("breach-hdfs-last").with("node", node_id).with("block", block.id);
+        Some(Violation::new("last_replica", &[node_id.index()], text))
     }
 }

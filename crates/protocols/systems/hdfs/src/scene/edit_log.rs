@@ -47,7 +47,7 @@ fn namenode_row(node: u32, namenode: &NameNode, start: usize) -> Track {
             false => span.fill(Fill::Pending).id("uncommitted"),
         });
     }
-    if has_aborted && !namenode.refused.is_empty() {
+    if has_aborted && !namenode.fenced_by.is_empty() {
         row.note = Note::new(text!("scene-hdfs-old-epoch", epoch = namenode.epoch), Tone::Bad);
     }
     row

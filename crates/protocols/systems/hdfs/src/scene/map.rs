@@ -43,7 +43,8 @@ pub(super) fn build(cluster: &Cluster<'_>, blocks: &[StoredBlock], centers_on_jo
             let state = text!("scene-hdfs-epoch", epoch = journal.held.journal.promised);
             let state = if centers_on_journal { state } else { String::new() };
             scene.labels.push(NodeLabel::new(node, "JournalNode".into()).state(state));
-        } else if let Some(operation) = member.writer().and_then(|writer| writer.open.values().next_back()) {
+        } else if let Some(operation) = member.writer().and_then(|writer| writer.pending.values().next_back())
+        {
             add_operation(&mut scene, cluster, node, operation);
         }
     }
@@ -68,7 +69,8 @@ pub(super) fn label_clients(scene: &mut Scene, clients: &[(usize, &Client)], con
 }
 
 fn rack(cluster: &Cluster<'_>, number: u32, nodes: Vec<u32>) -> Group {
-    let is_dead = |node: &u32| cluster.namenode.nodes.get(&NodeId(*node)).is_some_and(|heard| !heard.known);
+    let is_dead =
+        |node: &u32| cluster.namenode.nodes.get(&NodeId(*node)).is_some_and(|descriptor| !descriptor.known);
     let down: Vec<u32> = nodes.iter().copied().filter(|node| !cluster.context.is_up(*node)).collect();
     let has_no_power = nodes.iter().all(|node| cluster.context.core.nodes[*node as usize].silent);
     let note = match (down.len() == nodes.len(), down.iter().all(is_dead)) {
@@ -95,7 +97,7 @@ fn namenode_state(cluster: &Cluster<'_>, namenode: &NameNode) -> Note {
     let is_superseded = cluster.namenodes().any(|(_, other)| other.epoch > namenode.epoch);
     // The NameNode still counts these DataNodes as alive.
     let unnoticed =
-        namenode.nodes.iter().filter(|(node, heard)| heard.known && !cluster.context.is_up(node.0));
+        namenode.nodes.iter().filter(|(node, descriptor)| descriptor.known && !cluster.context.is_up(node.0));
     let (unnoticed, epoch) = (unnoticed.count(), namenode.epoch);
     match namenode.state {
         State::Active if is_superseded => {
@@ -105,7 +107,7 @@ fn namenode_state(cluster: &Cluster<'_>, namenode: &NameNode) -> Note {
         State::Active if unnoticed > 0 => {
             Note::new(text!("scene-hdfs-awaits", count = unnoticed), Tone::Waiting)
         }
-        State::Active if !namenode.copying.is_empty() => text!("scene-hdfs-repairs").into(),
+        State::Active if !namenode.reconstructions.is_empty() => text!("scene-hdfs-repairs").into(),
         State::Active => text!("scene-hdfs-active", epoch = epoch).into(),
         State::Standby => text!("scene-hdfs-standby").into(),
         State::Ended if is_superseded => Note::new(text!("scene-hdfs-fenced"), Tone::Bad),
@@ -125,7 +127,7 @@ fn copy_flows(cluster: &Cluster<'_>, blocks: &[StoredBlock]) -> Vec<Flow> {
 }
 
 fn copy_flow(cluster: &Cluster<'_>, block_id: u64) -> Option<Flow> {
-    let (from, to) = cluster.namenode.copying.get(&block_id)?.current_hop()?;
+    let (from, to) = cluster.namenode.reconstructions.get(&block_id)?.current_hop()?;
     Some(Flow::new(from.0, to.0).id(format!("copy-{block_id}")).kind(FlowKind::Pipe).hue(DATA_HUE))
 }
 
@@ -133,7 +135,7 @@ fn copy_flow(cluster: &Cluster<'_>, block_id: u64) -> Option<Flow> {
 fn add_operation(scene: &mut Scene, cluster: &Cluster<'_>, client: u32, operation: &Op) {
     let Some(NodeId(first)) = operation.nodes.first().copied() else { return };
     match operation.stage {
-        _ if operation.until <= cluster.context.status(client).elapsed => {}
+        _ if operation.deadline <= cluster.context.status(client).elapsed => {}
         Stage::Reading if !cluster.context.can_reach(client, first) => {
             let state = text!("scene-hdfs-no-reply", node = cluster.context.name(first));
             scene.labels.push(NodeLabel::new(client, String::new()).state(Note::new(state, Tone::Waiting)));

@@ -29,9 +29,9 @@ pub(super) struct StoredBlock {
 /// Returns the blocks of all files. Until a NameNode knows a file, returns the blocks on the DataNodes.
 pub(super) fn blocks(cluster: &Cluster<'_>) -> Vec<StoredBlock> {
     let describe = |block: Block, file: Option<u64>| {
-        let live = cluster
-            .datanodes()
-            .filter(|(node, datanode)| cluster.context.is_up(*node) && datanode.whole(block).is_some());
+        let live = cluster.datanodes().filter(|(node, datanode)| {
+            cluster.context.is_up(*node) && datanode.finalized_replica(block).is_some()
+        });
         StoredBlock { block, file, live_replicas: live.count() as u32 }
     };
     let space = &cluster.namenode.space;
@@ -51,7 +51,7 @@ pub(super) fn replica_chip(
     (node, datanode): (u32, &DataNode),
 ) -> Option<Chip> {
     let (id, context) = (stored.block.id, cluster.context);
-    let hop = cluster.namenode.copying.get(&id).and_then(|copy| copy.current_hop());
+    let hop = cluster.namenode.reconstructions.get(&id).and_then(|copy| copy.current_hop());
     let fill = match datanode.held.replicas.get(&id).filter(|replica| replica.stamp == stored.block.stamp) {
         Some(_) if !context.is_up(node) => Fill::Lost,
         Some(replica) if !replica.whole => ARRIVING,
@@ -101,7 +101,7 @@ fn table(cluster: &Cluster<'_>, blocks: &[StoredBlock]) -> Table {
         }
         let replicas = (stored.live_replicas, cluster.plan.config.replication);
         table.rows.push(Row::new(row_header(stored), cells).replicas(replicas));
-        let hop = cluster.namenode.copying.get(&stored.block.id).and_then(|copy| copy.current_hop());
+        let hop = cluster.namenode.reconstructions.get(&stored.block.id).and_then(|copy| copy.current_hop());
         let arrow = |(from, to)| Arrow::new((index, column_of(from)), (index, column_of(to))).hue(DATA_HUE);
         table.arrows.extend(hop.map(arrow));
     }

@@ -8,7 +8,7 @@ use netsplit_parts::chunked::Chunked;
 
 /// The NameNode's record of a block.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Known {
+pub struct BlockInfo {
     /// The current generation stamp.
     pub stamp: u64,
     /// Whether its file is complete.
@@ -19,25 +19,26 @@ pub struct Known {
 
 /// The namespace: all files and their blocks.
 #[derive(Clone, Debug, Default)]
-pub struct Space {
+pub struct Namespace {
     /// The block of each file.
     pub files: Map<u64, u64>,
     /// All blocks, by ID.
-    pub blocks: Map<u64, Known>,
+    pub blocks: Map<u64, BlockInfo>,
     /// The most recently allocated block ID and generation stamp.
     last: Block,
     /// Every version of every file, as file, content and block ID. Used only to check the run.
     pub history: Chunked<(u64, u64, u64)>,
 }
 
-impl Space {
+impl Namespace {
     /// Applies an edit and returns the affected block.
     pub fn apply(&mut self, edit: Edit) -> Block {
         match edit {
             Edit::Create(_) => Block::default(),
             Edit::AddBlock => {
                 self.last = Block { id: self.last.id + 1, stamp: self.last.stamp + 1 };
-                self.blocks.insert(self.last.id, Known { stamp: self.last.stamp, ..Known::default() });
+                self.blocks
+                    .insert(self.last.id, BlockInfo { stamp: self.last.stamp, ..BlockInfo::default() });
                 self.last
             }
             Edit::Stamp => {
@@ -45,22 +46,22 @@ impl Space {
                 self.last
             }
             Edit::Update(block) => {
-                if let Some(known) = self.blocks.get_mut(&block.id) {
-                    known.stamp = block.stamp;
+                if let Some(info) = self.blocks.get_mut(&block.id) {
+                    info.stamp = block.stamp;
                 }
                 block
             }
             Edit::Close(block) => {
-                if let Some(known) = self.blocks.get_mut(&block.id) {
-                    known.closed = true;
+                if let Some(info) = self.blocks.get_mut(&block.id) {
+                    info.closed = true;
                 }
                 block
             }
             Edit::Rename(file, id, value) => {
-                let Some(known) = self.blocks.get_mut(&id).filter(|known| !known.named) else {
+                let Some(info) = self.blocks.get_mut(&id).filter(|info| !info.named) else {
                     return Block::default();
                 };
-                known.named = true;
+                info.named = true;
                 self.history.push((file, value, id));
                 let old = self.files.insert(file, id).unwrap_or_default();
                 self.blocks.remove(&old);
@@ -73,7 +74,7 @@ impl Space {
     /// Returns the block with this ID and its current generation stamp.
     #[must_use]
     pub fn block(&self, id: u64) -> Option<Block> {
-        self.blocks.get(&id).map(|known| Block { id, stamp: known.stamp })
+        self.blocks.get(&id).map(|info| Block { id, stamp: info.stamp })
     }
 }
 
