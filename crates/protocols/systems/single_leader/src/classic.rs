@@ -9,10 +9,10 @@ use netsplit_sim::distribution::Distribution;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
-use super::message::Copy;
+use super::message::ReplicationMessage;
 use super::rules::Rules;
 use super::server::Server;
-use super::{Mistake, SINGLE_LEADER, view};
+use super::{PlantedBug, SINGLE_LEADER, view};
 use netsplit_parts::client::{REQUESTS, Route};
 use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, duration};
@@ -39,7 +39,10 @@ pub static SYNCHRONOUS: Algorithm = Algorithm {
     nodes: (1, 15, 3),
     params: Config::TABLE,
     leader: netsplit_parts::record::Leader::Marked("server"),
-    messages: &concat_kinds::<{ REQUESTS.len() + Copy::KINDS.len() }>(&[REQUESTS, Copy::KINDS]),
+    messages: &concat_kinds::<{ REQUESTS.len() + ReplicationMessage::KINDS.len() }>(&[
+        REQUESTS,
+        ReplicationMessage::KINDS,
+    ]),
     series: view::Measured::SERIES,
     lanes: &[("primaries", "")],
     promises: |_| promises(true),
@@ -55,7 +58,7 @@ parameters! {
         sync: Distribution = SYNC_TIME,
         service: Nanos = SERVICE_TIME,
         acks: Acks = Acks::OPTION,
-        broken: Mistake = Mistake::OPTION.in_group("broken"),
+        broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
     }
 }
 

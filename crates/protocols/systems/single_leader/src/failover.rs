@@ -8,21 +8,21 @@ use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 
 use super::Successor;
-use super::message::{Copy, Standing};
-use super::server::{Follower, Server, Sync};
+use super::message::{LogStatus, ReplicationMessage};
+use super::server::{AfterSync, Follower, Server};
 use netsplit_parts::host::Envelope;
 
 /// A poll in which a server collects the other servers' log positions.
 #[derive(Clone, Debug)]
 pub struct Poll {
     /// When the poll began (elapsed ns).
-    since: Nanos,
-    pub(super) by_hand: bool,
+    started_at: Nanos,
+    pub(super) is_manual: bool,
     /// The second round, in which the server has claimed its new epoch.
-    claimed: bool,
+    has_claimed_epoch: bool,
     /// The number of answers that ends the poll early.
-    expected: usize,
-    answers: Map<u32, Standing>,
+    expected_answers: usize,
+    answers: Map<u32, LogStatus>,
 }
 
 impl Server {
@@ -33,40 +33,44 @@ impl Server {
     }
 
     fn next_epoch(&self) -> u64 {
-        if self.rules.classic && !self.rules.claims_epoch {
+        if self.rules.is_classic && !self.rules.claims_epoch {
             return self.epoch + 1;
         }
         // Each server uses its own set of epoch numbers, so two leaders never share an epoch.
-        let (all, own) = (self.peers.len() as u64 + 1, u64::from(self.me.0));
-        self.epoch + 1 + (own + all - self.epoch % all) % all
+        let (server_count, own_index) = (self.peers.len() as u64 + 1, u64::from(self.me.0));
+        self.epoch + 1 + (own_index + server_count - self.epoch % server_count) % server_count
     }
 
     fn take_over(&mut self, ctx: &mut Ctx<'_, Self>) {
         let epoch = self.epoch;
         ctx.notable(|| Text::new("sl-takes-over").with("epoch", epoch));
-        self.lead(ctx);
+        self.become_leader(ctx);
     }
 
     /// Starts leading in the current epoch.
-    pub(super) fn lead(&mut self, ctx: &mut Ctx<'_, Self>) {
-        let classic = self.rules.classic;
+    pub(super) fn become_leader(&mut self, ctx: &mut Ctx<'_, Self>) {
+        let is_classic = self.rules.is_classic;
         self.leader = Some(self.me);
-        (self.led, self.waits, self.poll) = (true, true, None);
+        (self.was_leader, self.waits_for_followers, self.poll) = (true, true, None);
         self.durable = self.log.len() as u64;
         let next = self.durable + 1;
-        let follower = Follower { next, sent: if classic { next } else { 0 }, ..Follower::default() };
+        let follower = Follower {
+            next,
+            next_at_last_heartbeat: if is_classic { next } else { 0 },
+            ..Follower::default()
+        };
         self.followers = self.peers.iter().map(|peer| (peer.0, follower)).collect();
         let (epoch, keep) = (self.epoch, self.durable);
-        self.save(keep, &[], Sync::Own(epoch, keep), ctx);
-        self.beat(ctx);
-        if !classic {
-            (self.inherited, self.open) = (keep, keep);
+        self.save(keep, &[], AfterSync::LeaderDurable(epoch, keep), ctx);
+        self.send_heartbeats(ctx);
+        if !is_classic {
+            (self.inherited, self.visible) = (keep, keep);
             self.apply(ctx);
         }
     }
 
     /// Steps down after seeing a higher epoch whose leader is still unknown.
-    pub(super) fn give_way(&mut self, epoch: u64, ctx: &mut Ctx<'_, Self>) {
+    pub(super) fn step_down_for_epoch(&mut self, epoch: u64, ctx: &mut Ctx<'_, Self>) {
         if self.leads() {
             ctx.notable(|| Text::new("sl-gives-way").with("epoch", epoch));
         }
@@ -75,80 +79,103 @@ impl Server {
     }
 
     fn stop_leading(&mut self, ctx: &Ctx<'_, Self>) {
-        (self.leader, self.led, self.matched) = (None, false, 0);
-        self.heard = ctx.elapsed();
+        (self.leader, self.was_leader, self.matched) = (None, false, 0);
+        self.last_leader_contact = ctx.elapsed();
         self.followers.clear();
-        self.waiting.clear();
+        self.pending_writes.clear();
         self.canceled.clear();
     }
 
     /// Steps down for a manual switchover, and discards the entries that were never sent to a follower.
-    fn make_way(&mut self, ctx: &mut Ctx<'_, Self>) {
+    fn step_down_for_switchover(&mut self, ctx: &mut Ctx<'_, Self>) {
         ctx.notable(|| Text::new("sl-makes-way"));
-        if !self.rules.own_disk {
+        if !self.rules.waits_for_local_sync {
             self.send_remaining(ctx);
         }
         let keep = self.durable;
         self.stop_leading(ctx);
-        self.cut(keep, ctx);
-        self.save(keep, &[], Sync::Kept(self.epoch, keep), ctx);
+        self.truncate_log(keep, ctx);
+        self.save(keep, &[], AfterSync::FollowerDurable(self.epoch, keep), ctx);
     }
 
     /// Handles an operator's `promote` or `demote` action. Returns whether it applied.
-    pub(super) fn by_hand(&mut self, action: &str, ctx: &mut Ctx<'_, Self>) -> bool {
+    pub(super) fn handle_operator_action(&mut self, action: &str, ctx: &mut Ctx<'_, Self>) -> bool {
         match (action, self.leads(), self.rules.successor) {
-            ("demote", true, _) => self.make_way(ctx),
+            ("demote", true, _) => self.step_down_for_switchover(ctx),
             ("promote", false, Successor::Any) => self.promote(ctx),
-            ("promote", false, Successor::MostAdvanced) => self.ask(true, ctx),
+            ("promote", false, Successor::MostAdvanced) => self.poll_peers(true, ctx),
             _ => return false,
         }
         true
     }
 
-    pub(super) fn standing(&self) -> Standing {
-        let last = self.log.iter().next_back().map_or(0, |entry| entry.epoch);
-        Standing { epoch: self.epoch, last, length: self.log.len() as u64, leads: self.leads() }
+    pub(super) fn log_status(&self) -> LogStatus {
+        let last_epoch = self.log.iter().next_back().map_or(0, |entry| entry.epoch);
+        LogStatus { epoch: self.epoch, last: last_epoch, length: self.log.len() as u64, leads: self.leads() }
     }
 
     /// Polls all other servers for their log positions.
-    pub(super) fn ask(&mut self, by_hand: bool, ctx: &mut Ctx<'_, Self>) {
-        self.start_poll(by_hand, false, self.peers.len(), ctx);
+    pub(super) fn poll_peers(&mut self, is_manual: bool, ctx: &mut Ctx<'_, Self>) {
+        self.start_poll(is_manual, false, self.peers.len(), ctx);
     }
 
-    fn start_poll(&mut self, by_hand: bool, claimed: bool, expected: usize, ctx: &mut Ctx<'_, Self>) {
-        self.poll = Some(Poll { since: ctx.elapsed(), by_hand, claimed, expected, answers: Map::new() });
-        let ask = Envelope::Server(Copy::Ask(self.standing(), by_hand));
-        ctx.send_all(self.peers.iter().copied(), &ask);
+    fn start_poll(
+        &mut self,
+        is_manual: bool,
+        has_claimed_epoch: bool,
+        expected: usize,
+        ctx: &mut Ctx<'_, Self>,
+    ) {
+        self.poll = Some(Poll {
+            started_at: ctx.elapsed(),
+            is_manual,
+            has_claimed_epoch,
+            expected_answers: expected,
+            answers: Map::new(),
+        });
+        let request = Envelope::Server(ReplicationMessage::Ask(self.log_status(), is_manual));
+        ctx.send_all(self.peers.iter().copied(), &request);
         if expected == 0 {
-            self.decide(ctx);
+            self.finish_poll(ctx);
         }
     }
 
-    pub(super) fn asked(&mut self, from: NodeId, theirs: Standing, by_hand: bool, ctx: &mut Ctx<'_, Self>) {
-        if self.rules.claims_epoch && theirs.epoch > self.epoch {
+    pub(super) fn handle_poll(
+        &mut self,
+        from: NodeId,
+        peer_status: LogStatus,
+        is_manual: bool,
+        ctx: &mut Ctx<'_, Self>,
+    ) {
+        if self.rules.claims_epoch && peer_status.epoch > self.epoch {
             // From now on this server acknowledges nothing to the old primary, even after a restart.
-            self.give_way(theirs.epoch, ctx);
+            self.step_down_for_epoch(peer_status.epoch, ctx);
             self.poll = None;
-            self.save(self.log.len() as u64, &[], Sync::Tell(from), ctx);
+            self.save(self.log.len() as u64, &[], AfterSync::Tell(from), ctx);
             return;
         }
-        if by_hand && self.leads() {
-            self.make_way(ctx);
+        if is_manual && self.leads() {
+            self.step_down_for_switchover(ctx);
         }
-        ctx.send(from, Envelope::Server(Copy::Tell(self.standing())));
+        ctx.send(from, Envelope::Server(ReplicationMessage::Tell(self.log_status())));
         // The request contains the sender's position, so it also counts as an answer to this server's own
         // poll.
-        self.told(from, theirs, ctx);
+        self.handle_poll_answer(from, peer_status, ctx);
     }
 
-    pub(super) fn told(&mut self, from: NodeId, theirs: Standing, ctx: &mut Ctx<'_, Self>) {
+    pub(super) fn handle_poll_answer(
+        &mut self,
+        from: NodeId,
+        peer_status: LogStatus,
+        ctx: &mut Ctx<'_, Self>,
+    ) {
         let Some(poll) = &mut self.poll else { return };
-        if poll.claimed && theirs.epoch != self.epoch {
+        if poll.has_claimed_epoch && peer_status.epoch != self.epoch {
             return;
         }
-        poll.answers.insert(from.0, theirs);
-        if poll.answers.len() == poll.expected {
-            self.decide(ctx);
+        poll.answers.insert(from.0, peer_status);
+        if poll.answers.len() == poll.expected_answers {
+            self.finish_poll(ctx);
         }
     }
 
@@ -159,13 +186,13 @@ impl Server {
     }
 
     /// Ends a poll. An operator's promotion goes ahead whatever the answers are, as `pg_promote` does.
-    fn decide(&mut self, ctx: &mut Ctx<'_, Self>) {
-        let Some(Poll { by_hand, claimed, answers, .. }) = self.poll.take() else { return };
-        self.heard = ctx.elapsed();
-        if !by_hand && !self.wins(&answers, ctx) {
+    fn finish_poll(&mut self, ctx: &mut Ctx<'_, Self>) {
+        let Some(Poll { is_manual, has_claimed_epoch, answers, .. }) = self.poll.take() else { return };
+        self.last_leader_contact = ctx.elapsed();
+        if !is_manual && !self.has_won_poll(&answers, ctx) {
             return;
         }
-        if claimed {
+        if has_claimed_epoch {
             return self.take_over(ctx);
         }
         self.epoch = answers.values().map(|other| other.epoch).fold(self.epoch, u64::max);
@@ -178,52 +205,59 @@ impl Server {
     }
 
     /// Whether no other server leads, a quorum has answered, and no answer shows a more advanced log.
-    fn wins(&self, answers: &Map<u32, Standing>, ctx: &mut Ctx<'_, Self>) -> bool {
+    fn has_won_poll(&self, answers: &Map<u32, LogStatus>, ctx: &mut Ctx<'_, Self>) -> bool {
         if answers.values().any(|other| other.leads && other.epoch >= self.epoch) {
             return false;
         }
-        let (here, all) = (answers.len() + 1, self.peers.len() + 1);
-        if !self.is_quorum(here) {
-            ctx.note(|| Text::new("sl-too-few").with("here", here as u64).with("all", all as u64));
+        let (reachable, server_count) = (answers.len() + 1, self.peers.len() + 1);
+        if !self.is_quorum(reachable) {
+            ctx.note(|| {
+                Text::new("sl-too-few").with("here", reachable as u64).with("all", server_count as u64)
+            });
             return false;
         }
-        let rank = |node: u32, standing: &Standing| (standing.last, standing.length, Reverse(node));
+        let rank = |node: u32, log_status: &LogStatus| (log_status.last, log_status.length, Reverse(node));
         let best = answers.iter().map(|(node, other)| rank(*node, other)).max();
-        let ahead = best.filter(|best| *best > rank(self.me.0, &self.standing()));
-        if let Some((.., Reverse(node))) = ahead {
+        let more_advanced = best.filter(|best| *best > rank(self.me.0, &self.log_status()));
+        if let Some((.., Reverse(node))) = more_advanced {
             ctx.note(|| Text::new("sl-stands-back").with("node", NodeId(node)));
         }
-        ahead.is_none()
+        more_advanced.is_none()
     }
 
     /// How long this server waits before it takes over without a poll: one failover timeout for each place in
     /// line.
-    fn turn(&self) -> Nanos {
-        let line: Vec<NodeId> = {
-            let mut all = self.peers.clone();
-            all.push(self.me);
-            small::sort(&mut all);
-            all.into_iter().filter(|node| Some(*node) != self.leader).collect()
+    fn takeover_delay(&self) -> Nanos {
+        let succession: Vec<NodeId> = {
+            let mut servers = self.peers.clone();
+            servers.push(self.me);
+            small::sort(&mut servers);
+            servers.into_iter().filter(|node| Some(*node) != self.leader).collect()
         };
-        let place = line.iter().position(|node| *node == self.me).unwrap_or(0) as u64;
-        self.rules.patience.saturating_mul(place + 1)
+        let rank = succession.iter().position(|node| *node == self.me).unwrap_or(0) as u64;
+        self.rules.failover_timeout.saturating_mul(rank + 1)
     }
 
     /// The periodic check: drops expired reads, ends an overdue poll, and starts a failover if the leader is
     /// silent.
-    pub(super) fn look_after(&mut self, ctx: &mut Ctx<'_, Self>) {
+    pub(super) fn check_leader(&mut self, ctx: &mut Ctx<'_, Self>) {
         let now = ctx.elapsed();
-        self.readers.retain(|(_, until)| *until > now);
-        let silent = now.saturating_sub(self.heard);
+        self.waiting_reads.retain(|(_, deadline)| *deadline > now);
+        let silence = now.saturating_sub(self.last_leader_contact);
         // With `successor: any`, the next follower in line takes over without a poll.
-        let any = self.rules.successor == Successor::Any && !self.led;
+        let skips_poll = self.rules.successor == Successor::Any && !self.was_leader;
         match &self.poll {
             _ if self.leads() => {}
-            Some(poll) if now - poll.since >= self.rules.heartbeat => self.decide(ctx),
+            Some(poll) if now - poll.started_at >= self.rules.heartbeat => self.finish_poll(ctx),
             Some(_) => {}
-            None if any && self.rules.by_itself && silent >= self.turn() => self.promote(ctx),
-            None if !any && (self.rules.by_itself || self.led) && silent >= self.rules.patience => {
-                self.ask(false, ctx);
+            None if skips_poll && self.rules.auto_failover && silence >= self.takeover_delay() => {
+                self.promote(ctx)
+            }
+            None if !skips_poll
+                && (self.rules.auto_failover || self.was_leader)
+                && silence >= self.rules.failover_timeout =>
+            {
+                self.poll_peers(false, ctx);
             }
             None => {}
         }

@@ -20,9 +20,10 @@
 mod aliases;
 mod capabilities;
 mod classic;
+mod compat;
 mod failover;
-mod following;
-mod leading;
+mod follower;
+mod leader;
 mod message;
 mod presets;
 mod rules;
@@ -39,7 +40,8 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::CAPABILITIES;
-pub use message::{Copy, Entry, Standing};
+pub use compat::*;
+pub use message::{Entry, LogStatus, ReplicationMessage};
 pub use rules::Rules;
 pub use server::{Server, Timer};
 
@@ -72,9 +74,9 @@ pub static SINGLE_LEADER: Algorithm = Algorithm {
     products: &[("postgres", "postgres_local"), ("postgresql", "postgres_local"), ("mysql", "alone")],
     leader: netsplit_parts::record::Leader::Marked("server"),
     presets: presets::PRESETS,
-    messages: &concat_kinds::<{ REQUESTS.len() + Copy::KINDS.len() + 1 }>(&[
+    messages: &concat_kinds::<{ REQUESTS.len() + ReplicationMessage::KINDS.len() + 1 }>(&[
         REQUESTS,
-        Copy::KINDS,
+        ReplicationMessage::KINDS,
         &[CANCEL],
     ]),
     series: view::Measured::SERIES,
@@ -103,7 +105,7 @@ parameters! {
         replication: Replication = Replication::OPTION,
         confirmations: u32 = count(1, 1, 14),
         confirm: Confirm = Confirm::OPTION,
-        tells: Tells = Tells::OPTION,
+        tells: AckPolicy = AckPolicy::OPTION,
         standbys: Standbys = Standbys::OPTION,
         wal_sender_timeout: Nanos = duration(60 * SECOND, 0, 3600 * SECOND),
         fallback: Nanos = duration(10 * SECOND, 0, 3600 * SECOND),
@@ -121,7 +123,7 @@ parameters! {
         sync: Distribution = SYNC_TIME.in_group("machine"),
         full_disk: FullDisk = FullDisk::OPTION.in_group("machine"),
         service: Nanos = SERVICE_TIME.in_group("machine"),
-        broken: Mistake = Mistake::OPTION.in_group("broken"),
+        broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
     }
 }
 
@@ -151,7 +153,7 @@ choices! {
 
 choices! {
     /// How often a follower reports its position.
-    pub enum Tells {
+    pub enum AckPolicy {
         /// Once per write, at the step that the leader waits for.
         Awaited = "awaited",
         /// After receiving a write and again after syncing it, as in PostgreSQL.
@@ -239,7 +241,7 @@ choices! {
 
 choices! {
     /// A planted bug.
-    pub enum Mistake {
+    pub enum PlantedBug {
         /// No bug.
         Nothing = "none",
         /// The leader counts a write as replicated as soon as it is sent.
@@ -251,7 +253,7 @@ choices! {
 
 /// A failover loses nothing if a silent server is really down and no operator forces a promotion. A manual failover can lose
 /// commits even with synchronous replication (Patroni documentation, "Replication modes", "Synchronous mode").
-const ACCURATE: &[Condition] = &[
+const SAFE_FAILOVER: &[Condition] = &[
     Condition::NoDiskLost,
     Condition::DelaysBounded,
     Condition::NoMessageLost,
@@ -261,7 +263,7 @@ const ACCURATE: &[Condition] = &[
 
 /// Reads also need a primary that does not restart, because recovery exposes the commits that were still waiting for a standby
 /// (PostgreSQL manual, "Synchronous Replication", "Planning for High Availability").
-const ACCURATE_WITHOUT_RESTART: &[Condition] = &[
+const SAFE_FAILOVER_WITHOUT_RESTART: &[Condition] = &[
     Condition::NoDiskLost,
     Condition::DelaysBounded,
     Condition::NoMessageLost,
@@ -278,43 +280,45 @@ fn fallback_time(settings: &Settings) -> Nanos {
 
 fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);
-    let waits = config.replication != Replication::Asynchronous;
-    let stays = waits && (config.replication == Replication::Synchronous || config.fallback == 0);
-    let best = config.successor == Successor::MostAdvanced;
-    let on_disks = config.own_disk && config.confirm != Confirm::Received;
-    let why = match config.replication {
+    let waits_for_followers = config.replication != Replication::Asynchronous;
+    let never_falls_back =
+        waits_for_followers && (config.replication == Replication::Synchronous || config.fallback == 0);
+    let promotes_most_advanced = config.successor == Successor::MostAdvanced;
+    let syncs_to_disks = config.own_disk && config.confirm != Confirm::Received;
+    let durable_sentence = match config.replication {
         Replication::Asynchronous => "durable-asynchronous",
-        _ if !stays => "durable-fallback",
-        _ if !best => "durable-any",
-        _ if !on_disks => "durable-received",
+        _ if !never_falls_back => "durable-fallback",
+        _ if !promotes_most_advanced => "durable-any",
+        _ if !syncs_to_disks => "durable-received",
         _ => "durable",
     };
-    let survives = stays && best && on_disks;
+    let survives = never_falls_back && promotes_most_advanced && syncs_to_disks;
     let durable = Promise {
         id: "durable",
         aspect: Aspect::Durability,
         promised: survives,
-        assuming: if survives { ACCURATE } else { &[] },
-        sentence: why,
+        assuming: if survives { SAFE_FAILOVER } else { &[] },
+        sentence: durable_sentence,
     };
-    let early = !waits || config.commit == Commit::BeforeCopies;
+    let is_visible_early = !waits_for_followers || config.commit == Commit::BeforeCopies;
     // A canceled wait leaves the transaction committed locally (`SyncRepWaitForLSN` in `syncrep.c`). With `successor: any`, the
     // promoted standby may lack commits (Patroni documentation, "Replication modes", "PostgreSQL synchronous replication").
-    let reads_survive = stays && !early && best && !config.cancel_on_timeout;
+    let reads_survive =
+        never_falls_back && !is_visible_early && promotes_most_advanced && !config.cancel_on_timeout;
     let read = Promise {
         id: "read_lasts",
         aspect: Aspect::Durability,
         promised: reads_survive,
-        assuming: if reads_survive { ACCURATE_WITHOUT_RESTART } else { &[] },
-        sentence: match stays {
-            _ if early => "read-lasts-early",
+        assuming: if reads_survive { SAFE_FAILOVER_WITHOUT_RESTART } else { &[] },
+        sentence: match never_falls_back {
+            _ if is_visible_early => "read-lasts-early",
             false => "read-lasts-fallback",
             true if config.cancel_on_timeout => "read-lasts-cancel",
-            true if !best => "read-lasts-any",
+            true if !promotes_most_advanced => "read-lasts-any",
             true => "",
         },
     };
-    let own = Promise {
+    let read_your_writes = Promise {
         id: "read_your_writes",
         aspect: Aspect::Consistency,
         promised: config.reads != Reads::Followers,
@@ -335,19 +339,19 @@ fn promises(settings: &Settings) -> Vec<Promise> {
     let live = Promise {
         id: "live",
         aspect: Aspect::Liveness,
-        promised: !stays,
+        promised: !never_falls_back,
         assuming: &[Condition::PrimaryUp],
-        sentence: if stays { "live-synchronous" } else { "" },
+        sentence: if never_falls_back { "live-synchronous" } else { "" },
     };
     // Unlike a failover, waiting for followers does not depend on timing or on messages arriving.
-    let copied = survives.then_some(Promise {
+    let acknowledged_is_copied = survives.then_some(Promise {
         id: "acknowledged_is_copied",
         aspect: Aspect::Durability,
         promised: true,
         assuming: &[Condition::NoDiskLost],
         sentence: "",
     });
-    [linearizable, own, read, durable, live].into_iter().chain(copied).collect()
+    [linearizable, read_your_writes, read, durable, live].into_iter().chain(acknowledged_is_copied).collect()
 }
 
 /// Builds the cluster with its concrete type, so that tests can inspect the servers.

@@ -21,14 +21,14 @@ pub struct Entry {
 }
 
 impl Entry {
-    pub(super) fn word(&self) -> u64 {
+    pub(super) fn digest(&self) -> u64 {
         digest::of(&[self.epoch, u64::from(self.client.0), self.operation.key, self.operation.value])
     }
 }
 
 /// The position in the leader's log at which a message's entries start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Place {
+pub struct AppendPosition {
     /// The leader's epoch.
     pub epoch: u64,
     /// The number of preceding entries.
@@ -41,7 +41,7 @@ pub struct Place {
 
 /// A server's epoch and log position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Standing {
+pub struct LogStatus {
     /// The newest epoch that the server knows.
     pub epoch: u64,
     /// The epoch of its last entry.
@@ -55,11 +55,11 @@ pub struct Standing {
 messages! {
     /// Messages between servers.
     #[derive(PartialEq)]
-    pub enum Copy {
+    pub enum ReplicationMessage {
         /// From the leader: the next entries.
-        Replicate(Place, Arc<[Entry]>): Append Square,
+        Replicate(AppendPosition, Arc<[Entry]>): Append Square,
         /// From the leader: a heartbeat without entries.
-        Heartbeat(Place): Append HollowSquare,
+        Heartbeat(AppendPosition): Append HollowSquare,
         /// From a follower: its position, and whether the last message matched its log.
         Ack {
             /// The follower's epoch.
@@ -73,41 +73,44 @@ messages! {
         }: Append TickSquare,
         /// Polls a server for its position, and includes the sender's. The flag marks a manual promotion, for
         /// which the leader steps down.
-        Ask(Standing, bool): VoteRequest Diamond "Who leads?",
+        Ask(LogStatus, bool): VoteRequest Diamond "Who leads?",
         /// The answer to a poll.
-        Tell(Standing): Vote Triangle "Position",
+        Tell(LogStatus): Vote Triangle "Position",
     } by hand
 }
 
-impl Standing {
-    fn words(&self) -> [u64; 4] {
+impl LogStatus {
+    fn digest_fields(&self) -> [u64; 4] {
         [self.epoch, self.last, self.length, u64::from(self.leads)]
     }
 }
 
-impl Message for Copy {
+impl Message for ReplicationMessage {
     const CANCEL_KIND: u8 = Self::KINDS.len() as u8;
     fn kind(&self) -> u8 {
         self.place()
     }
     /// Written by hand to keep the trace hashes that predate derived message digests.
     fn digest(&self) -> u64 {
-        let log = |place: &Place, entries: &[Entry]| {
-            let digest =
-                Digest::new().add(place.epoch).add(place.after).add(place.after_epoch).add(place.total);
-            digest.all(entries.iter().map(Entry::word)).end()
+        let log = |position: &AppendPosition, entries: &[Entry]| {
+            let digest = Digest::new()
+                .add(position.epoch)
+                .add(position.after)
+                .add(position.after_epoch)
+                .add(position.total);
+            digest.all(entries.iter().map(Entry::digest)).end()
         };
         match self {
-            Self::Replicate(place, entries) => log(place, entries),
-            Self::Heartbeat(place) => log(place, &[]),
+            Self::Replicate(position, entries) => log(position, entries),
+            Self::Heartbeat(position) => log(position, &[]),
             Self::Ack { epoch, stored, gap, has } if has == stored => {
                 digest::of(&[*epoch, *stored, u64::from(*gap)])
             }
             Self::Ack { epoch, stored, gap, has } => digest::of(&[*epoch, *stored, u64::from(*gap), *has]),
-            Self::Ask(standing, by_hand) => {
-                Digest::new().all(standing.words()).add(u64::from(*by_hand)).end()
+            Self::Ask(log_status, is_manual) => {
+                Digest::new().all(log_status.digest_fields()).add(u64::from(*is_manual)).end()
             }
-            Self::Tell(standing) => Digest::new().all(standing.words()).end(),
+            Self::Tell(log_status) => Digest::new().all(log_status.digest_fields()).end(),
         }
     }
     fn bytes(&self) -> u32 {
@@ -120,7 +123,7 @@ impl Message for Copy {
 pub struct Disk {
     pub(super) epoch: u64,
     /// Whether the server was the leader in that epoch.
-    pub(super) leads: bool,
+    pub(super) was_leader: bool,
     pub(super) log: Chunked<Entry>,
 }
 
@@ -129,7 +132,7 @@ pub struct Disk {
 #[derive(Clone, Debug)]
 pub struct Write {
     pub(super) epoch: u64,
-    pub(super) leads: bool,
+    pub(super) was_leader: bool,
     pub(super) keep: u64,
     pub(super) entries: Vec<Entry>,
 }
@@ -138,7 +141,7 @@ impl Storage for Disk {
     const COUNTS_WHILE_DOWN: bool = true;
     type Write = Write;
     fn apply(&mut self, write: Write) {
-        (self.epoch, self.leads) = (write.epoch, write.leads);
+        (self.epoch, self.was_leader) = (write.epoch, write.was_leader);
         self.log.truncate(write.keep as usize);
         self.log.extend(&write.entries);
     }

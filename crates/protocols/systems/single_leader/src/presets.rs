@@ -14,15 +14,15 @@ const fn value(param: &'static str, value: Value, source: &'static str) -> Prese
     PresetValue { param, value, source }
 }
 
-const fn chosen(param: &'static str, option: &'static str, source: &'static str) -> PresetValue {
+const fn choice(param: &'static str, option: &'static str, source: &'static str) -> PresetValue {
     value(param, Value::Choice(option), source)
 }
 
-const BY_HAND: PresetValue = chosen("failover", "by_hand", "not stated, no failover of its own");
+const BY_HAND: PresetValue = choice("failover", "by_hand", "not stated, no failover of its own");
 const UNFENCED: PresetValue =
-    chosen("fencing", "none", "not stated, an old leader that starts again takes writes");
+    choice("fencing", "none", "not stated, an old leader that starts again takes writes");
 
-const SEMI_SYNC: PresetValue = chosen(
+const SEMI_SYNC: PresetValue = choice(
     "replication",
     "semi_synchronous",
     "rpl_semi_sync_source_enabled: ON; https://dev.mysql.com/doc/mysql/en/replication-semisync-interface.html",
@@ -31,7 +31,7 @@ const COUNT: PresetValue =
     value("confirmations", Value::Int(1), "rpl_semi_sync_source_wait_for_replica_count: 1");
 const TIMEOUT: PresetValue =
     value("fallback", Value::Duration(10 * SECOND), "rpl_semi_sync_source_timeout: 10000 ms");
-const RELAY_LOG: PresetValue = chosen(
+const RELAY_LOG: PresetValue = choice(
     "confirm",
     "received",
     "a replica answers when the event is in its relay log; sync_relay_log: 10000, so it is synced with every \
@@ -39,32 +39,32 @@ const RELAY_LOG: PresetValue = chosen(
 );
 /// `ReplSemiSyncMaster::updateSyncHeader`: the source requests a reply only for events that a commit is
 /// waiting on.
-const ASKED: PresetValue = chosen("tells", "asked", "plugin/semisync/semisync_source.cc, updateSyncHeader");
+const ASKED: PresetValue = choice("tells", "asked", "plugin/semisync/semisync_source.cc, updateSyncHeader");
 /// A PostgreSQL standby replies after writing the WAL that it received, and again after flushing it.
 const EACH_STEP: PresetValue =
-    chosen("tells", "each_step", "src/backend/replication/walreceiver.c, XLogWalRcvSendReply");
+    choice("tells", "each_step", "src/backend/replication/walreceiver.c, XLogWalRcvSendReply");
 const AFTER_SYNC: PresetValue =
-    chosen("commit", "after_copies", "rpl_semi_sync_source_wait_point: AFTER_SYNC, the default");
+    choice("commit", "after_copies", "rpl_semi_sync_source_wait_point: AFTER_SYNC, the default");
 const AFTER_COMMIT: PresetValue =
-    chosen("commit", "before_copies", "rpl_semi_sync_source_wait_point: AFTER_COMMIT, as before 5.7");
+    choice("commit", "before_copies", "rpl_semi_sync_source_wait_point: AFTER_COMMIT, as before 5.7");
 
-const ALONE: PresetValue = chosen(
+const ALONE: PresetValue = choice(
     "replication",
     "asynchronous",
     "rpl_semi_sync_source_enabled: OFF; synchronous_standby_names: '', or synchronous_commit: local",
 );
 const OFF: PresetValue = value("own_disk", Value::Bool(false), "synchronous_commit: off");
 /// A commit waits for one standby, without a timeout.
-const ANY: PresetValue = chosen("replication", "synchronous", "synchronous_standby_names: ANY 1 (*)");
-const FIRST: PresetValue = chosen("standbys", "first", "synchronous_standby_names: FIRST 1 (n2, n3)");
-const WRITE: PresetValue = chosen("confirm", "received", "synchronous_commit: remote_write");
-const FLUSH: PresetValue = chosen("confirm", "durable", "synchronous_commit: on, the default");
-const APPLY: PresetValue = chosen("confirm", "applied", "synchronous_commit: remote_apply");
+const ANY: PresetValue = choice("replication", "synchronous", "synchronous_standby_names: ANY 1 (*)");
+const FIRST: PresetValue = choice("standbys", "first", "synchronous_standby_names: FIRST 1 (n2, n3)");
+const WRITE: PresetValue = choice("confirm", "received", "synchronous_commit: remote_write");
+const FLUSH: PresetValue = choice("confirm", "durable", "synchronous_commit: on, the default");
+const APPLY: PresetValue = choice("confirm", "applied", "synchronous_commit: remote_apply");
 
 const PANIC: PresetValue =
-    chosen("full_disk", "panic", "not a setting; https://www.postgresql.org/docs/14/disk-full.html");
+    choice("full_disk", "panic", "not a setting; https://www.postgresql.org/docs/14/disk-full.html");
 const WAIT: PresetValue =
-    chosen("full_disk", "wait", "not a setting; MySQL Reference Manual, How MySQL Handles a Full Disk");
+    choice("full_disk", "wait", "not a setting; MySQL Reference Manual, How MySQL Handles a Full Disk");
 const WAL_WRITER: PresetValue =
     value("wal_writer_delay", Value::Duration(200 * MILLISECOND), "wal_writer_delay: 200ms");
 const WAL_SENDER: PresetValue =

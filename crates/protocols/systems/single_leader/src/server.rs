@@ -10,7 +10,7 @@ use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
 use super::failover::Poll;
-use super::message::{Copy, Disk, Entry};
+use super::message::{Disk, Entry, ReplicationMessage};
 use super::rules::Rules;
 use super::scene::Discarded;
 use super::{Commit, Confirm, Fencing, view};
@@ -38,30 +38,40 @@ pub enum Timer {
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Follower {
     /// The number of entries that the follower has confirmed.
-    pub(super) stored: u64,
+    pub(super) confirmed: u64,
     /// The number of entries that the follower has reported as received.
-    pub(super) has: u64,
+    pub(super) received: u64,
     /// The next entry to send.
     pub(super) next: u64,
     /// The value of `next` at the previous heartbeat.
-    pub(super) sent: u64,
+    pub(super) next_at_last_heartbeat: u64,
     /// Whether the follower is connected and has caught up since it connected.
-    pub(super) streams: bool,
+    pub(super) is_streaming: bool,
     /// When it last confirmed something new, or everything that it had received (ns of the elapsed time).
-    pub(super) progressed: Nanos,
+    pub(super) last_progress: Nanos,
 }
 
 /// The follow-up action for a finished sync.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Sync {
+pub(super) enum AfterSync {
     /// The epoch, and the position up to which the leader's log is now durable.
-    Own(u64, u64),
+    LeaderDurable(u64, u64),
     /// The epoch, and the position up to which a follower's log is now durable.
-    Kept(u64, u64),
+    FollowerDurable(u64, u64),
     /// A backup acknowledges a log position to its primary: the primary, the epoch and the position.
     Ack(NodeId, u64, u64),
     /// A backup has recorded a claimed epoch, and reports its position to the claimant.
     Tell(NodeId),
+}
+
+/// Acknowledged writes that a server discarded together.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Loss {
+    /// When they were discarded (elapsed ns).
+    pub(super) at: Nanos,
+    pub(super) count: u64,
+    /// The epoch of the last one.
+    pub(super) epoch: u64,
 }
 
 /// A server.
@@ -75,7 +85,7 @@ pub struct Server {
     pub(super) leader: Option<NodeId>,
     /// Whether the server was the last leader that it knows of. If so, it tries to lead again after a
     /// restart.
-    pub(super) led: bool,
+    pub(super) was_leader: bool,
     /// All writes, in the leader's order.
     pub log: Chunked<Entry>,
     /// The number of entries that are applied, and so visible to reads.
@@ -84,35 +94,34 @@ pub struct Server {
     /// Entries that were acknowledged to clients by this server.
     pub(super) acknowledged: Map<u64, Entry>,
     /// Entries that clients have read here before a follower was known to have them.
-    pub(super) glimpsed: Map<u64, Entry>,
+    pub(super) unconfirmed_reads: Map<u64, Entry>,
     /// The number of entries handed to the operating system. Later ones are only in this process's memory.
     pub(super) written: u64,
     pub(super) flush_scheduled: bool,
     pub(super) durable: u64,
     /// On a follower: the number of entries that match the leader's log.
     pub(super) matched: u64,
-    /// On the leader: the length of the log at takeover. `open` is the number of entries that reads may see.
+    /// On the leader: the length of the log at takeover.
     pub(super) inherited: u64,
-    pub(super) open: u64,
+    /// On the leader: the number of entries that reads may see.
+    pub(super) visible: u64,
     ticket: u64,
-    syncing: Vec<(u64, Sync)>,
+    syncing: Vec<(u64, AfterSync)>,
     pub(super) followers: Map<u32, Follower>,
-    pub(super) waiting: Map<u64, Request>,
+    pub(super) pending_writes: Map<u64, Request>,
     /// Waiting writes that their clients canceled. Reads see them although no follower has confirmed them.
     pub(super) canceled: Set<u64>,
     /// Reads that are waiting for a write to be applied, with their deadlines (elapsed ns).
-    pub(super) readers: Vec<(Request, Nanos)>,
+    pub(super) waiting_reads: Vec<(Request, Nanos)>,
     /// Whether writes wait for followers. False after a fallback to asynchronous replication.
-    pub(super) waits: bool,
+    pub(super) waits_for_followers: bool,
     pub(super) deadlines: Deadlines,
     pub(super) poll: Option<Poll>,
     applying: bool,
-    pub(super) heard: Nanos,
+    pub(super) last_leader_contact: Nanos,
     /// The number of acknowledged writes that this server has discarded.
     pub lost: u64,
-    /// The latest loss of acknowledged writes: its time (elapsed ns), their number, and the epoch of the last
-    /// one.
-    pub(super) given_up: Option<(Nanos, u64, u64)>,
+    pub(super) last_loss: Option<Loss>,
     /// The number of writes that this server discarded after a client had read them.
     pub vanished: u64,
     /// The entries that were last dropped from the log.
@@ -130,31 +139,31 @@ impl Server {
             peers: (0..nodes).map(NodeId).filter(|peer| *peer != me).collect(),
             epoch: 0,
             leader: None,
-            led: false,
+            was_leader: false,
             log: Chunked::default(),
             applied: 0,
             values: Map::new(),
             acknowledged: Map::new(),
-            glimpsed: Map::new(),
+            unconfirmed_reads: Map::new(),
             written: 0,
             flush_scheduled: false,
             durable: 0,
             matched: 0,
             inherited: 0,
-            open: 0,
+            visible: 0,
             ticket: 0,
             syncing: Vec::new(),
             followers: Map::new(),
-            waiting: Map::new(),
+            pending_writes: Map::new(),
             canceled: Set::new(),
-            readers: Vec::new(),
-            waits: true,
+            waiting_reads: Vec::new(),
+            waits_for_followers: true,
             deadlines: Deadlines::default(),
             poll: None,
             applying: false,
-            heard: 0,
+            last_leader_contact: 0,
             lost: 0,
-            given_up: None,
+            last_loss: None,
             vanished: 0,
             discarded: DisplayOnly(None),
             stale_read: DisplayOnly(None),
@@ -173,95 +182,103 @@ impl Server {
         self.leader == Some(self.me)
     }
 
-    pub(super) fn after_sync(&mut self, then: Sync, ctx: &mut Ctx<'_, Self>) {
+    pub(super) fn after_sync(&mut self, action: AfterSync, ctx: &mut Ctx<'_, Self>) {
         self.ticket += 1;
-        self.syncing.push((self.ticket, then));
+        self.syncing.push((self.ticket, action));
         ctx.sync(self.ticket);
     }
 
     /// Whether no sync is in progress.
-    pub(super) fn settled(&self) -> bool {
+    pub(super) fn is_fully_synced(&self) -> bool {
         self.syncing.is_empty()
     }
 
-    pub(super) fn run(&mut self, then: Sync, ctx: &mut Ctx<'_, Self>) {
-        match then {
-            Sync::Own(epoch, index) if epoch == self.epoch && self.leads() => self.kept(index, ctx),
-            Sync::Kept(epoch, index) if epoch == self.epoch && !self.leads() => {
+    pub(super) fn run_after_sync(&mut self, action: AfterSync, ctx: &mut Ctx<'_, Self>) {
+        match action {
+            AfterSync::LeaderDurable(epoch, index) if epoch == self.epoch && self.leads() => {
+                self.on_leader_durable(index, ctx)
+            }
+            AfterSync::FollowerDurable(epoch, index) if epoch == self.epoch && !self.leads() => {
                 self.durable = self.durable.max(index);
                 self.apply(ctx);
-                if self.rules.tells(Confirm::Durable) {
-                    self.confirm(ctx);
+                if self.rules.acks_after(Confirm::Durable) {
+                    self.send_ack(ctx);
                 }
             }
-            Sync::Ack(to, epoch, stored) if epoch == self.epoch => {
-                ctx.send(to, Envelope::Server(Copy::Ack { epoch, stored, gap: false, has: stored }));
+            AfterSync::Ack(to, epoch, stored) if epoch == self.epoch => {
+                ctx.send(
+                    to,
+                    Envelope::Server(ReplicationMessage::Ack { epoch, stored, gap: false, has: stored }),
+                );
             }
-            Sync::Tell(to) => ctx.send(to, Envelope::Server(Copy::Tell(self.standing()))),
+            AfterSync::Tell(to) => {
+                ctx.send(to, Envelope::Server(ReplicationMessage::Tell(self.log_status())))
+            }
             _ => {}
         }
     }
 
     /// The log position up to which entries may be applied.
-    fn goal(&self) -> u64 {
-        if self.leads() { self.inherited.max(self.open) } else { self.durable }
+    fn apply_limit(&self) -> u64 {
+        if self.leads() { self.inherited.max(self.visible) } else { self.durable }
     }
 
     /// Applies the entries that are ready. Each one takes time on a follower, and on a new leader that has a
     /// backlog.
     pub(super) fn apply(&mut self, ctx: &mut Ctx<'_, Self>) {
-        let goal = self.goal();
-        if self.applied >= goal {
+        let limit = self.apply_limit();
+        if self.applied >= limit {
             return;
         }
-        if self.rules.apply == 0 || self.leads() && self.applied >= self.inherited {
-            self.show(goal);
-            self.answer_readers(ctx);
+        if self.rules.apply_time == 0 || self.leads() && self.applied >= self.inherited {
+            self.make_visible(limit);
+            self.serve_waiting_reads(ctx);
             if self.rules.confirm == Confirm::Applied && !self.leads() {
-                self.confirm(ctx);
+                self.send_ack(ctx);
             }
         } else if !std::mem::replace(&mut self.applying, true) {
-            ctx.start_work(self.rules.apply, Timer::Applied);
+            ctx.start_work(self.rules.apply_time, Timer::Applied);
         }
     }
 
-    fn applied_one(&mut self, ctx: &mut Ctx<'_, Self>) {
+    fn on_entry_applied(&mut self, ctx: &mut Ctx<'_, Self>) {
         self.applying = false;
-        if self.applied < self.goal() {
-            self.show(self.applied + 1);
-            self.answer_readers(ctx);
+        if self.applied < self.apply_limit() {
+            self.make_visible(self.applied + 1);
+            self.serve_waiting_reads(ctx);
             if self.rules.confirm == Confirm::Applied && !self.leads() {
-                self.confirm(ctx);
+                self.send_ack(ctx);
             }
         }
         self.apply(ctx);
     }
 
-    /// Makes the entries up to `until` visible to reads.
-    pub(super) fn show(&mut self, until: u64) {
-        for at in self.applied..until {
-            if let Some(entry) = self.log.get(at as usize) {
+    /// Makes the entries up to `end` visible to reads.
+    pub(super) fn make_visible(&mut self, end: u64) {
+        for index in self.applied..end {
+            if let Some(entry) = self.log.get(index as usize) {
                 self.values.insert(entry.operation.key, entry.operation.value);
             }
         }
-        self.applied = self.applied.max(until);
+        self.applied = self.applied.max(end);
     }
 
     /// Truncates the log to `keep` entries, and reports the discarded writes that were acknowledged or read.
-    pub(super) fn cut(&mut self, keep: u64, ctx: &mut Ctx<'_, Self>) {
-        let gone = self.acknowledged.split_off(&(keep + 1));
-        if let Some(last) = gone.values().next_back() {
-            self.given_up = Some((ctx.elapsed(), gone.len() as u64, last.epoch));
+    pub(super) fn truncate_log(&mut self, keep: u64, ctx: &mut Ctx<'_, Self>) {
+        let lost_writes = self.acknowledged.split_off(&(keep + 1));
+        if let Some(last) = lost_writes.values().next_back() {
+            self.last_loss =
+                Some(Loss { at: ctx.elapsed(), count: lost_writes.len() as u64, epoch: last.epoch });
         }
-        for entry in gone.values() {
+        for entry in lost_writes.values() {
             self.lost += 1;
             ctx.notable(|| {
                 Text::new("sl-lost-write").with("client", entry.client).with("key", entry.operation.key)
             });
         }
-        for (index, entry) in self.glimpsed.split_off(&(keep + 1)) {
+        for (index, entry) in self.unconfirmed_reads.split_off(&(keep + 1)) {
             self.vanished += 1;
-            if !gone.contains_key(&index) {
+            if !lost_writes.contains_key(&index) {
                 ctx.notable(|| {
                     Text::new("sl-lost-read").with("client", entry.client).with("key", entry.operation.key)
                 });
@@ -269,28 +286,28 @@ impl Server {
         }
         if let Some(first) = self.log.get(keep as usize).copied() {
             let positions = keep..self.log.len() as u64;
-            let acknowledged = gone.len() as u64;
+            let acknowledged = lost_writes.len() as u64;
             self.discarded.0 = Some(Discarded { at: ctx.elapsed(), positions, first, acknowledged });
         }
         self.log.truncate(keep as usize);
         if keep < self.applied {
             self.applied = 0;
             self.values.clear();
-            self.show(keep);
+            self.make_visible(keep);
         }
-        if !self.rules.classic {
+        if !self.rules.is_classic {
             self.durable = self.durable.min(keep);
         }
     }
 }
 
 /// Packs a write's epoch and log position into the session token that the client keeps.
-pub(super) fn token(epoch: u64, index: u64) -> u64 {
+pub(super) fn session_token(epoch: u64, index: u64) -> u64 {
     epoch << 40 | index
 }
 
 /// Unpacks a session token into its epoch and log position.
-pub(super) fn remembered(token: u64) -> (u64, u64) {
+pub(super) fn parse_session_token(token: u64) -> (u64, u64) {
     (token >> 40, token & ((1 << 40) - 1))
 }
 
@@ -300,7 +317,7 @@ pub(super) fn reply(request: &Request, answer: Answer, session: u64, ctx: &mut C
 }
 
 impl Node for Server {
-    type Message = Envelope<Copy>;
+    type Message = Envelope<ReplicationMessage>;
     type Timer = Timer;
     type Disk = Disk;
     type Watch = super::watch::Watch;
@@ -314,13 +331,13 @@ impl Node for Server {
             self.promote(ctx);
         } else if ctx.incarnation() == 0 {
             self.leader = Some(NodeId(0));
-        } else if !self.rules.classic {
+        } else if !self.rules.is_classic {
             self.durable = self.log.len() as u64;
             match self.rules.fencing {
-                _ if !self.led => {}
+                _ if !self.was_leader => {}
                 // Without fencing, the old leader never learns that it was replaced.
-                Fencing::Nothing => self.lead(ctx),
-                Fencing::Followers | Fencing::Clients => self.ask(false, ctx),
+                Fencing::Nothing => self.become_leader(ctx),
+                Fencing::Followers | Fencing::Clients => self.poll_peers(false, ctx),
             }
         }
         ctx.set_timer(self.rules.heartbeat, Timer::Watch);
@@ -328,27 +345,35 @@ impl Node for Server {
 
     fn recall(&mut self, disk: &Disk) -> bool {
         self.epoch = disk.epoch;
-        self.led = disk.leads && !self.rules.classic;
+        self.was_leader = disk.was_leader && !self.rules.is_classic;
         self.log = disk.log.clone();
         self.written = self.log.len() as u64;
         self.applied = 0;
         self.values.clear();
-        self.show(self.log.len() as u64);
+        self.make_visible(self.log.len() as u64);
         true
     }
 
-    fn receive(&mut self, from: NodeId, message: Envelope<Copy>, ctx: &mut Ctx<'_, Self>) {
+    fn receive(&mut self, from: NodeId, message: Envelope<ReplicationMessage>, ctx: &mut Ctx<'_, Self>) {
         match message {
-            Envelope::Client(ClientMessage::Request(request)) => self.request(request, ctx),
+            Envelope::Client(ClientMessage::Request(request)) => self.handle_request(request, ctx),
             Envelope::Client(ClientMessage::Cancel(client, number, _)) => self.cancel(client, number, ctx),
             Envelope::Client(ClientMessage::Reply(_)) => {}
-            Envelope::Server(Copy::Replicate(place, entries)) => self.led_by(from, place, &entries, ctx),
-            Envelope::Server(Copy::Heartbeat(place)) => self.led_by(from, place, &[], ctx),
-            Envelope::Server(Copy::Ack { epoch, stored, gap, has }) => {
-                self.acked(from, (epoch, stored, has), gap, ctx);
+            Envelope::Server(ReplicationMessage::Replicate(position, entries)) => {
+                self.handle_leader_message(from, position, &entries, ctx)
             }
-            Envelope::Server(Copy::Ask(standing, by_hand)) => self.asked(from, standing, by_hand, ctx),
-            Envelope::Server(Copy::Tell(standing)) => self.told(from, standing, ctx),
+            Envelope::Server(ReplicationMessage::Heartbeat(position)) => {
+                self.handle_leader_message(from, position, &[], ctx)
+            }
+            Envelope::Server(ReplicationMessage::Ack { epoch, stored, gap, has }) => {
+                self.handle_ack(from, (epoch, stored, has), gap, ctx);
+            }
+            Envelope::Server(ReplicationMessage::Ask(log_status, is_manual)) => {
+                self.handle_poll(from, log_status, is_manual, ctx)
+            }
+            Envelope::Server(ReplicationMessage::Tell(log_status)) => {
+                self.handle_poll_answer(from, log_status, ctx)
+            }
         }
     }
 
@@ -356,26 +381,26 @@ impl Node for Server {
         match timer {
             Timer::Heartbeat(epoch) => {
                 if epoch == self.epoch && self.leads() {
-                    self.beat(ctx);
+                    self.send_heartbeats(ctx);
                 }
             }
             Timer::Watch => {
-                self.look_after(ctx);
-                ctx.set_timer(self.rules.heartbeat.min(self.rules.patience), Timer::Watch);
+                self.check_leader(ctx);
+                ctx.set_timer(self.rules.heartbeat.min(self.rules.failover_timeout), Timer::Watch);
             }
             Timer::Fallback => self.fall_back(ctx),
-            Timer::Applied => self.applied_one(ctx),
+            Timer::Applied => self.on_entry_applied(ctx),
             Timer::Flush => self.flush(ctx),
         }
     }
 
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Self>) {
-        let at = self.syncing.partition_point(|(number, _)| *number <= ticket);
-        let done: Vec<Sync> = self.syncing.drain(..at).map(|(_, then)| then).collect();
-        for then in done {
-            self.run(then, ctx);
+        let index = self.syncing.partition_point(|(number, _)| *number <= ticket);
+        let done: Vec<AfterSync> = self.syncing.drain(..index).map(|(_, action)| action).collect();
+        for action in done {
+            self.run_after_sync(action, ctx);
         }
-        if !self.rules.classic && !self.leads() && self.settled() {
+        if !self.rules.is_classic && !self.leads() && self.is_fully_synced() {
             // This includes entries from an earlier leader.
             self.durable = self.durable.max(self.written);
             self.apply(ctx);
@@ -383,23 +408,23 @@ impl Node for Server {
     }
 
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Self>) {
-        if let Some(follower) = self.followers.get_mut(&peer.0).filter(|_| self.rules.first) {
+        if let Some(follower) = self.followers.get_mut(&peer.0).filter(|_| self.rules.uses_priority) {
             // The next follower in priority order becomes synchronous.
-            follower.streams = false;
+            follower.is_streaming = false;
             self.acknowledge(ctx);
         }
     }
 
     fn act(&mut self, action: &Action, ctx: &mut Ctx<'_, Self>) -> bool {
-        self.by_hand(&action.id, ctx)
+        self.handle_operator_action(&action.id, ctx)
     }
 
-    fn demand(&self, _: NodeId, _: &Envelope<Copy>) -> Nanos {
+    fn demand(&self, _: NodeId, _: &Envelope<ReplicationMessage>) -> Nanos {
         self.rules.service
     }
 
     fn heap(&self) -> usize {
-        let entries = self.acknowledged.len() + self.glimpsed.len();
+        let entries = self.acknowledged.len() + self.unconfirmed_reads.len();
         // The log is held both in memory and on disk.
         2 * self.log.heap() + 16 * self.values.len() + entries * size_of::<(u64, Entry)>()
     }
@@ -410,22 +435,24 @@ impl Node for Server {
             .add(self.log.len() as u64)
             .add(self.durable)
             .add(self.lost)
-            .all(self.log.iter().rev().take(64).map(Entry::word));
-        if self.rules.classic {
+            .all(self.log.iter().rev().take(64).map(Entry::digest));
+        if self.rules.is_classic {
             return digest.end();
         }
-        let flags = u64::from(self.waits) << 2 | u64::from(self.led) << 1 | u64::from(self.poll.is_some());
-        digest.all([self.applied, self.matched, self.open, self.readers.len() as u64, flags]).end()
+        let flags = u64::from(self.waits_for_followers) << 2
+            | u64::from(self.was_leader) << 1
+            | u64::from(self.poll.is_some());
+        digest.all([self.applied, self.matched, self.visible, self.waiting_reads.len() as u64, flags]).end()
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::server(self, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        view::server(self, status, detail)
     }
 }
 
 impl Server {
     /// Whether a write is visible on the leader before followers have confirmed it.
-    pub(super) fn shows_early(&self) -> bool {
+    pub(super) fn is_visible_before_ack(&self) -> bool {
         self.rules.commit == Commit::BeforeCopies
     }
 }

@@ -16,14 +16,14 @@ use netsplit_sim::trace::Kind;
 use netsplit_testkit::faults::RandomFaults;
 use netsplit_testkit::{SetupBuilder, engine, seeds};
 
-use super::message::Place;
+use super::message::AppendPosition;
 use super::*;
 
-const TRIP: Nanos = 7 * MILLISECOND;
+const HOP: Nanos = 7 * MILLISECOND;
 const SYNC: Nanos = 2 * MILLISECOND;
 const APPLY: Nanos = 3 * MILLISECOND;
 
-type Chosen<'a> = &'a [(&'static str, Value)];
+type Params<'a> = &'a [(&'static str, Value)];
 
 fn choice(option: &'static str) -> Value {
     Value::Choice(option)
@@ -31,7 +31,7 @@ fn choice(option: &'static str) -> Value {
 
 /// A cluster with constant delays and no service time, so that latencies can be predicted exactly.
 fn baseline() -> SetupBuilder {
-    SetupBuilder::new(&SINGLE_LEADER).no_service_time().sync_time(SYNC).constant_latency(TRIP)
+    SetupBuilder::new(&SINGLE_LEADER).no_service_time().sync_time(SYNC).constant_latency(HOP)
 }
 
 /// Returns each write's latency and message count.
@@ -44,9 +44,9 @@ fn costs(mut setup: Setup) -> Vec<(Nanos, usize)> {
     let mut sim = cluster(&setup);
     sim.listen(true);
     sim.run(10 * SECOND + SECOND / 2, u64::MAX);
-    let (mut seen, mut began, mut all) = (Vec::new(), 0, Vec::new());
-    sim.drain(&mut seen);
-    for Observation { time, what, .. } in seen {
+    let (mut observations, mut began, mut all) = (Vec::new(), 0, Vec::new());
+    sim.drain(&mut observations);
+    for Observation { time, what, .. } in observations {
         match what {
             ObservationKind::Invoke(..) => began = time,
             ObservationKind::Complete(_, outcome, _) => {
@@ -63,55 +63,67 @@ fn costs(mut setup: Setup) -> Vec<(Nanos, usize)> {
 }
 
 #[test]
-fn a_write_takes_as_long_as_what_it_waits_for() {
-    let waits = ("replication", choice("synchronous"));
+fn write_latency_follows_the_durability_settings() {
+    let synchronous = ("replication", choice("synchronous"));
     let confirm = |what| ("confirm", choice(what));
     // A round trip to the leader plus its sync. Waiting for a follower adds a round trip and the follower's
     // work.
-    let alone = 2 * TRIP + SYNC;
-    let copied = alone + 2 * TRIP;
+    let alone = 2 * HOP + SYNC;
+    let copied = alone + 2 * HOP;
     for nodes in 2..=6 {
         let messages = 2 + 2 * (nodes as usize - 1);
-        let law = |chosen: Chosen<'_>, takes: Nanos| {
-            for cost in costs(baseline().nodes(nodes).params(chosen).build()) {
-                assert_eq!(cost, (takes, messages), "{nodes} servers, {chosen:?}");
+        let assert_cost = |params: Params<'_>, takes: Nanos| {
+            for cost in costs(baseline().nodes(nodes).params(params).build()) {
+                assert_eq!(cost, (takes, messages), "{nodes} servers, {params:?}");
             }
         };
-        law(&[], alone);
-        law(&[("own_disk", Value::Bool(false))], 2 * TRIP);
-        law(&[waits.clone(), confirm("received")], copied);
-        law(&[waits.clone(), confirm("durable")], copied + SYNC);
-        law(&[waits.clone(), confirm("durable"), ("standbys", choice("first"))], copied + SYNC);
-        law(&[waits.clone(), confirm("applied"), ("apply", Value::Duration(APPLY))], copied + SYNC + APPLY);
+        assert_cost(&[], alone);
+        assert_cost(&[("own_disk", Value::Bool(false))], 2 * HOP);
+        assert_cost(&[synchronous.clone(), confirm("received")], copied);
+        assert_cost(&[synchronous.clone(), confirm("durable")], copied + SYNC);
+        assert_cost(&[synchronous.clone(), confirm("durable"), ("standbys", choice("first"))], copied + SYNC);
+        assert_cost(
+            &[synchronous.clone(), confirm("applied"), ("apply", Value::Duration(APPLY))],
+            copied + SYNC + APPLY,
+        );
     }
 }
 
 #[test]
-fn followers_tell_as_often_as_the_products_do() {
-    let waits = ("replication", choice("synchronous"));
+fn followers_acknowledge_as_often_as_in_postgres_and_mysql() {
+    let synchronous = ("replication", choice("synchronous"));
     let (steps, asked) = (("tells", choice("each_step")), ("tells", choice("asked")));
-    let told = |chosen: Chosen<'_>| {
-        let all = costs(baseline().nodes(3).params(chosen).build());
-        assert!(all.iter().all(|cost| cost == &all[0]), "{chosen:?}: {all:?}");
+    let acks_per_write = |params: Params<'_>| {
+        let all = costs(baseline().nodes(3).params(params).build());
+        assert!(all.iter().all(|cost| cost == &all[0]), "{params:?}: {all:?}");
         // Subtract the request, the reply, and the entry sent to each of the two followers.
         (all[0].1 - 4) / 2
     };
-    assert_eq!([told(&[]), told(from_ref(&asked)), told(from_ref(&steps))], [1, 0, 2]);
-    assert_eq!([told(&[waits.clone(), asked]), told(&[waits.clone(), steps.clone()])], [1, 2]);
-    assert_eq!(told(&[waits, steps, ("confirm", choice("applied"))]), 3);
+    assert_eq!(
+        [acks_per_write(&[]), acks_per_write(from_ref(&asked)), acks_per_write(from_ref(&steps))],
+        [1, 0, 2]
+    );
+    assert_eq!(
+        [
+            acks_per_write(&[synchronous.clone(), asked]),
+            acks_per_write(&[synchronous.clone(), steps.clone()])
+        ],
+        [1, 2]
+    );
+    assert_eq!(acks_per_write(&[synchronous, steps, ("confirm", choice("applied"))]), 3);
 }
 
 #[test]
 fn a_write_waits_for_the_fastest_followers_or_for_the_first() {
     // n2 is far away.
     let takes = |count: i64, standbys: &'static str| {
-        let chosen = [
+        let params = [
             ("replication", choice("synchronous")),
             ("confirmations", Value::Int(count)),
             ("standbys", choice(standbys)),
         ];
-        let mut setup = baseline().nodes(4).params(&chosen).build();
-        let far = Profile::new(Distribution::Constant(5 * TRIP), Transport::Stream);
+        let mut setup = baseline().nodes(4).params(&params).build();
+        let far = Profile::new(Distribution::Constant(5 * HOP), Transport::Stream);
         setup.network.profiles.push(far);
         for link in [(0, 1), (1, 0)] {
             setup.network.by_link.insert(link, 1);
@@ -120,7 +132,7 @@ fn a_write_waits_for_the_fastest_followers_or_for_the_first() {
         assert!(all.iter().all(|cost| cost.0 == all[0].0), "{all:?}");
         all[0].0
     };
-    let (near, far) = (4 * TRIP + 2 * SYNC, 12 * TRIP + 2 * SYNC);
+    let (near, far) = (4 * HOP + 2 * SYNC, 12 * HOP + 2 * SYNC);
     assert_eq!([takes(1, "any"), takes(2, "any"), takes(3, "any")], [near, near, far]);
     assert_eq!(takes(1, "first"), far);
 }
@@ -128,7 +140,7 @@ fn a_write_waits_for_the_fastest_followers_or_for_the_first() {
 /// The outcome of a run under random faults: lost acknowledged writes, lost writes that had been read,
 /// failovers, successful operations after the last fault, and violated invariants.
 #[derive(Default, Debug)]
-struct Came {
+struct RunSummary {
     lost: usize,
     vanished: u64,
     failovers: usize,
@@ -136,13 +148,13 @@ struct Came {
     breaches: Vec<&'static str>,
 }
 
-fn storm(seed: u64, kinds: &[&str], chosen: Chosen<'_>) -> Came {
+fn run_with_random_faults(seed: u64, kinds: &[&str], params: Params<'_>) -> RunSummary {
     let workload = Workload { rate: 40.0, keys: 3, read_share: 0.4, ..Workload::default() };
     // Short timeouts cause many failovers.
     let quick =
         [("patience", Value::Duration(600 * MILLISECOND)), ("heartbeat", Value::Duration(100 * MILLISECOND))];
     let mut setup =
-        baseline().nodes(2 + (seed % 4) as u32).params(&[&quick, chosen].concat()).workload(workload).build();
+        baseline().nodes(2 + (seed % 4) as u32).params(&[&quick, params].concat()).workload(workload).build();
     setup.seed = seed;
     let latency = Distribution::Uniform { min: MILLISECOND, max: 20 * MILLISECOND };
     setup.network = Network::uniform(Profile::new(latency, Transport::Stream));
@@ -152,56 +164,57 @@ fn storm(seed: u64, kinds: &[&str], chosen: Chosen<'_>) -> Came {
         sim.schedule_fault(fault);
     }
     sim.run(40 * SECOND, u64::MAX);
-    let seen = engine::observations(&mut sim);
-    let (mut came, mut open, mut done) = (Came::default(), Set::new(), Vec::new());
+    let observations = engine::observations(&mut sim);
+    let (mut summary, mut open, mut done) = (RunSummary::default(), Set::new(), Vec::new());
     let mut writes: Vec<((u32, u64), u64)> = Vec::new();
     let mut last = None;
-    for Observation { time, node, what, .. } in seen {
+    for Observation { time, node, what, .. } in observations {
         match what {
             ObservationKind::Invoke(operation, _) if operation.function == Function::Write => {
                 writes.push(((node.0, operation.number), operation.value));
                 open.add((node.0, operation.number));
             }
             ObservationKind::Complete(number, Outcome::Ok(_), _) => {
-                came.answered += usize::from(time > 32 * SECOND);
+                summary.answered += usize::from(time > 32 * SECOND);
                 if open.contains(&(node.0, number)) {
                     done.push((node.0, number));
                 }
             }
             ObservationKind::Note(text, true) if text.id == "sl-takes-over" => {
-                came.failovers += usize::from(last != Some(node));
+                summary.failovers += usize::from(last != Some(node));
                 last = Some(node);
             }
-            ObservationKind::Breach(breach) => came.breaches.push(breach.invariant),
+            ObservationKind::Breach(violation) => summary.breaches.push(violation.invariant),
             _ => {}
         }
     }
     let servers = || sim.nodes().iter().filter_map(Hosted::server);
-    came.vanished = servers().map(|server| server.vanished).sum();
+    summary.vanished = servers().map(|server| server.vanished).sum();
     let leader =
         servers().filter(|server| server.leads()).max_by_key(|server| server.epoch).expect("one leads");
-    let there: Set<u64> = leader.log.iter().map(|entry| (entry.operation.value, ())).collect();
-    let gone = |write: &&((u32, u64), u64)| done.contains(&write.0) && !there.contains(&write.1);
-    came.lost = writes.iter().filter(gone).count();
-    came
+    let logged_values: Set<u64> = leader.log.iter().map(|entry| (entry.operation.value, ())).collect();
+    let is_lost = |write: &&((u32, u64), u64)| done.contains(&write.0) && !logged_values.contains(&write.1);
+    summary.lost = writes.iter().filter(is_lost).count();
+    summary
 }
 
 const SAFE: [(&str, Value); 1] = [("replication", Value::Choice("synchronous"))];
 
 #[test]
-fn crashes_take_nothing_that_was_confirmed_and_each_weaker_setting_loses_some() {
+fn crashes_lose_no_confirmed_write_but_each_weaker_setting_loses_some() {
     let seeds = seeds(40, 120);
     let runs = seeds.count;
-    let mut sum = Came::default();
+    let mut sum = RunSummary::default();
     // Every second seed uses slow disks.
     let slow = ("sync", Value::Law(Distribution::Constant(200 * MILLISECOND)));
-    let slowly = [SAFE[0].clone(), slow.clone()];
+    let slow_disks = [SAFE[0].clone(), slow.clone()];
     for seed in seeds {
-        let came = storm(seed, &["crash"], if seed & 1 == 0 { &SAFE } else { &slowly });
-        assert_eq!((came.lost, came.vanished), (0, 0), "seed {seed}: {came:?}");
-        assert!(came.answered > 50 && came.breaches.is_empty(), "seed {seed}: {came:?}");
-        sum.failovers += came.failovers - 1;
-        sum.answered += came.answered;
+        let summary =
+            run_with_random_faults(seed, &["crash"], if seed & 1 == 0 { &SAFE } else { &slow_disks });
+        assert_eq!((summary.lost, summary.vanished), (0, 0), "seed {seed}: {summary:?}");
+        assert!(summary.answered > 50 && summary.breaches.is_empty(), "seed {seed}: {summary:?}");
+        sum.failovers += summary.failovers - 1;
+        sum.answered += summary.answered;
     }
     println!("{runs} schedules of crashes: {} failovers, {} answers afterwards", sum.failovers, sum.answered);
     assert!(sum.failovers > seeds.scale(100));
@@ -215,18 +228,20 @@ fn crashes_take_nothing_that_was_confirmed_and_each_weaker_setting_loses_some() 
         ("received", vec![SAFE[0].clone(), ("confirm", choice("received")), slow]),
         ("own disk", vec![("own_disk", Value::Bool(false))]),
     ];
-    for (name, chosen) in weaker {
-        let first = (0..200).find(|seed| storm(*seed, &["crash", "unsynced_lost"], &chosen).lost > 0);
+    for (name, params) in weaker {
+        let first = (0..200)
+            .find(|seed| run_with_random_faults(*seed, &["crash", "unsynced_lost"], &params).lost > 0);
         println!("{name}: seed {first:?} loses acknowledged writes");
         assert!(first.is_some(), "{name}");
     }
 }
 
 #[test]
-fn what_is_read_before_it_is_copied_may_vanish() {
+fn a_write_that_is_read_before_it_is_replicated_may_be_lost() {
     let early = [SAFE[0].clone(), ("commit", choice("before_copies"))];
-    let vanishes =
-        |chosen: Chosen<'_>, seeds| (0..seeds).find(|seed| storm(*seed, &["partition"], chosen).vanished > 0);
+    let vanishes = |params: Params<'_>, seeds| {
+        (0..seeds).find(|seed| run_with_random_faults(*seed, &["partition"], params).vanished > 0)
+    };
     let first = vanishes(&early, 200);
     println!("seed {first:?} takes back what was read");
     assert!(first.is_some() && vanishes(&SAFE, seeds(20, 60).count).is_none());
@@ -236,18 +251,18 @@ fn what_is_read_before_it_is_copied_may_vanish() {
 #[test]
 fn a_client_reads_its_own_write_at_a_follower_if_that_waits_for_it() {
     for (reads, expected) in [("leader", Some(5)), ("followers", None), ("position", Some(5))] {
-        let chosen = [("reads", choice(reads)), ("apply", Value::Duration(50 * MILLISECOND))];
+        let params = [("reads", choice(reads)), ("apply", Value::Duration(50 * MILLISECOND))];
         let workload = Workload { clients: 1, start: 60 * SECOND, ..Workload::default() };
-        let mut sim = cluster(&baseline().nodes(3).params(&chosen).workload(workload).build());
+        let mut sim = cluster(&baseline().nodes(3).params(&params).workload(workload).build());
         let ask = |function: Function, value| {
-            let place = Function::ALL.iter().position(|known| *known == function).expect("known");
+            let place = Function::ALL.iter().position(|other| *other == function).expect("known");
             Action { id: "operation".to_owned(), node: Some(NodeId(3)), args: vec![place as u64, 1, value] }
         };
         sim.schedule_action(SECOND, ask(Function::Write, 5));
-        sim.schedule_action(SECOND + 2 * TRIP + SYNC + 1, ask(Function::Read, 0));
+        sim.schedule_action(SECOND + 2 * HOP + SYNC + 1, ask(Function::Read, 0));
         sim.run(2 * SECOND, u64::MAX);
-        let seen = engine::observations(&mut sim);
-        let answers = seen.iter().filter_map(|o| match &o.what {
+        let observations = engine::observations(&mut sim);
+        let answers = observations.iter().filter_map(|o| match &o.what {
             ObservationKind::Complete(_, Outcome::Ok(value), _) => Some(*value),
             _ => None,
         });
@@ -277,14 +292,14 @@ fn an_operator_promotes_a_follower_and_nothing_is_lost() {
 
 const CLIENT: NodeId = NodeId(3);
 
-fn write(number: u64) -> Envelope<Copy> {
+fn write(number: u64) -> Envelope<ReplicationMessage> {
     let operation = Operation { number, function: Function::Write, key: 1, value: 100 + number, expected: 0 };
     let request = Request { client: CLIENT, operation, attempt: 0, work: 0, session: 0, patience: 0 };
     Envelope::Client(ClientMessage::Request(request))
 }
 
-fn answers(sent: &[(NodeId, Envelope<Copy>)]) -> Vec<u64> {
-    let answered = |(_, message): &(NodeId, Envelope<Copy>)| match message {
+fn answers(sent: &[(NodeId, Envelope<ReplicationMessage>)]) -> Vec<u64> {
+    let answered = |(_, message): &(NodeId, Envelope<ReplicationMessage>)| match message {
         Envelope::Client(ClientMessage::Reply(reply)) if matches!(reply.answer, Answer::Ok(_)) => {
             Some(reply.number)
         }
@@ -294,14 +309,14 @@ fn answers(sent: &[(NodeId, Envelope<Copy>)]) -> Vec<u64> {
 }
 
 /// Server n1 of three, n4 is the only client.
-fn leader(chosen: Chosen<'_>) -> Bench<Server> {
-    let setup = baseline().nodes(3).params(chosen).build();
+fn leader(params: Params<'_>) -> Bench<Server> {
+    let setup = baseline().nodes(3).params(params).build();
     let server = Server::new(Rules::new(&Config::of(&setup.settings)), NodeId(0), 3);
     Bench::new(&server, NodeId(0), 4).0
 }
 
-fn ack(epoch: u64, stored: u64) -> Envelope<Copy> {
-    Envelope::Server(Copy::Ack { epoch, stored, gap: false, has: stored })
+fn ack(epoch: u64, stored: u64) -> Envelope<ReplicationMessage> {
+    Envelope::Server(ReplicationMessage::Ack { epoch, stored, gap: false, has: stored })
 }
 
 #[test]
@@ -309,11 +324,11 @@ fn a_leader_falls_back_and_waits_again_once_a_follower_has_the_last_write() {
     let mut bench = leader(&[("replication", choice("semi_synchronous"))]);
     bench.sync();
     assert!(bench.receive(CLIENT, write(1)).sent.is_empty(), "nobody gets what is not on disk");
-    let kept = bench.sync().expect("a sync is under way");
-    assert_eq!((kept.sent.len(), answers(&kept.sent)), (2, vec![]));
-    assert_eq!(kept.set, [(10 * SECOND, Timer::Fallback)]);
-    let tired = bench.fire(10 * SECOND, Timer::Fallback);
-    assert_eq!((answers(&tired.sent), tired.notes[0].id), (vec![1], "sl-falls-back"));
+    let after_sync = bench.sync().expect("a sync is under way");
+    assert_eq!((after_sync.sent.len(), answers(&after_sync.sent)), (2, vec![]));
+    assert_eq!(after_sync.set, [(10 * SECOND, Timer::Fallback)]);
+    let after_timeout = bench.fire(10 * SECOND, Timer::Fallback);
+    assert_eq!((answers(&after_timeout.sent), after_timeout.notes[0].id), (vec![1], "sl-falls-back"));
     bench.receive(CLIENT, write(2));
     assert_eq!(answers(&bench.sync().expect("one").sent), [2]);
     assert!(bench.receive(NodeId(1), ack(1, 1)).notes.is_empty(), "it lacks the last one");
@@ -324,18 +339,22 @@ fn a_leader_falls_back_and_waits_again_once_a_follower_has_the_last_write() {
 }
 
 #[test]
-fn an_old_leader_stops_where_followers_check_its_epoch() {
-    let newer = Place { epoch: 2, after: 0, after_epoch: 0, total: 0 };
+fn an_old_leader_steps_down_only_with_fencing() {
+    let newer = AppendPosition { epoch: 2, after: 0, after_epoch: 0, total: 0 };
     for (fencing, stops) in [("followers", true), ("none", false)] {
         let mut bench = leader(&[("fencing", choice(fencing))]);
         bench.sync();
         bench.receive(CLIENT, write(1));
         assert_eq!(answers(&bench.sync().expect("one").sent), [1]);
-        let refusal = Copy::Ack { epoch: 2, stored: 0, gap: true, has: 0 };
-        let told = bench.receive(NodeId(2), Envelope::Server(refusal));
-        assert_eq!((told.notes.len(), bench.node().leads()), (usize::from(stops), !stops), "{fencing}");
+        let refusal = ReplicationMessage::Ack { epoch: 2, stored: 0, gap: true, has: 0 };
+        let after_refusal = bench.receive(NodeId(2), Envelope::Server(refusal));
+        assert_eq!(
+            (after_refusal.notes.len(), bench.node().leads()),
+            (usize::from(stops), !stops),
+            "{fencing}"
+        );
         // Then a heartbeat arrives from the new leader, which lacks the write.
-        bench.receive(NodeId(1), Envelope::Server(Copy::Heartbeat(newer)));
+        bench.receive(NodeId(1), Envelope::Server(ReplicationMessage::Heartbeat(newer)));
         assert_eq!((bench.node().lost, bench.node().epoch), (u64::from(stops), 1 + u64::from(stops)));
     }
 }

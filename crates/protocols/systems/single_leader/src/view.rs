@@ -10,7 +10,7 @@ use netsplit_sim::view::{
     Body, Cell, ClusterView, Detail, Item, Mark, NodeView, Remedy, StoredData, Text, UnsafeWrites, localized,
 };
 
-use super::server::Server;
+use super::server::{Loss, Server};
 use super::{Fencing, Successor};
 use netsplit_parts::client::Client;
 use netsplit_parts::declare::gauge;
@@ -19,10 +19,10 @@ use netsplit_parts::measures;
 use netsplit_parts::names;
 
 /// The number of log entries that are displayed.
-const CELLS: usize = 8;
-/// How long discarded entries stay on display (ns). `GONE` is the maximum number shown.
-const NEWS: u64 = 5 * SECOND;
-const GONE: u64 = 4;
+const VISIBLE_ENTRIES: usize = 8;
+/// How long discarded entries stay on display (ns).
+const LOSS_VISIBLE_FOR: u64 = 5 * SECOND;
+const MAX_VISIBLE_LOST: u64 = 4;
 
 measures! {
     /// The cluster's metrics.
@@ -37,67 +37,68 @@ measures! {
 }
 
 /// Builds a server's view.
-pub(super) fn server(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
-    let (leads, classic) = (me.leads(), me.rules.classic);
-    let role = match (leads, classic) {
+pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> NodeView {
+    let (is_leader, is_classic) = (server.leads(), server.rules.is_classic);
+    let role = match (is_leader, is_classic) {
         (true, true) => "role-primary",
         (false, true) => "role-backup",
         (true, false) => "role-leader",
         (false, false) => "role-follower",
     };
     let mut view = NodeView::new(Body::Ring, role);
-    view.mark = if leads { Mark::Leader } else { Mark::None };
-    view.hue = me.epoch as u32;
+    view.mark = if is_leader { Mark::Leader } else { Mark::None };
+    view.hue = server.epoch as u32;
     if detail == Detail::Dot {
         return view;
     }
-    view.caption = localized("phrase-epoch", &[("epoch", &me.epoch)]);
-    let length = me.log.len();
+    view.caption = localized("phrase-epoch", &[("epoch", &server.epoch)]);
+    let length = server.log.len();
     // Solid cells are the acknowledged entries on the leader, and the durable entries on a follower.
-    let safe = match me.waiting.keys().next() {
-        Some(open) if leads => *open - 1,
-        _ if leads || classic || !look.up => length as u64,
-        _ => me.durable,
+    let solid_entries = match server.pending_writes.keys().next() {
+        Some(first_pending) if is_leader => *first_pending - 1,
+        _ if is_leader || is_classic || !status.up => length as u64,
+        _ => server.durable,
     };
-    let first = length.saturating_sub(CELLS);
-    let cells = me.log.iter().enumerate().skip(first).map(|(at, entry)| Cell {
+    let first = length.saturating_sub(VISIBLE_ENTRIES);
+    let cells = server.log.iter().enumerate().skip(first).map(|(index, entry)| Cell {
         label: entry.epoch.to_string(),
         hue: entry.epoch as u32,
-        solid: (at as u64) < safe,
+        solid: (index as u64) < solid_entries,
     });
     view.items.push(Item::Cells("log", cells.collect()));
-    if look.up {
-        view.items.push(Item::Told(told(me, look, safe)));
+    if status.up {
+        view.items.push(Item::Told(unsafe_writes(server, status, solid_entries)));
     }
     view.items.push(Item::Fact("sl-writes", length.to_string()));
-    if look.up && !classic {
-        view.items.push(Item::Fact("sl-applied", me.applied.to_string()));
-        if leads && me.needed() > 0 {
-            let needed = me.needed();
-            let waits = if me.waits {
-                localized("phrase-part-of-total", &[("part", &needed), ("total", &me.peers.len())])
+    if status.up && !is_classic {
+        view.items.push(Item::Fact("sl-applied", server.applied.to_string()));
+        if is_leader && server.needed() > 0 {
+            let needed = server.needed();
+            let awaited = if server.waits_for_followers {
+                localized("phrase-part-of-total", &[("part", &needed), ("total", &server.peers.len())])
             } else {
                 localized("phrase-no-longer-waits", &[])
             };
-            view.items.push(Item::Fact("sl-awaited", waits));
+            view.items.push(Item::Fact("sl-awaited", awaited));
         }
-        if !leads && me.rules.by_itself {
-            let silent = look.elapsed.saturating_sub(me.heard);
-            let left = me.rules.patience.saturating_sub(silent);
-            view.items.push(Item::Timer("failover", left, me.rules.patience));
+        if !is_leader && server.rules.auto_failover {
+            let silence = status.elapsed.saturating_sub(server.last_leader_contact);
+            let remaining = server.rules.failover_timeout.saturating_sub(silence);
+            view.items.push(Item::Timer("failover", remaining, server.rules.failover_timeout));
         }
     }
-    if look.up {
-        view.items.push(Item::Fact("sl-lost", me.lost.to_string()));
+    if status.up {
+        view.items.push(Item::Fact("sl-lost", server.lost.to_string()));
     }
     if detail == Detail::Full {
-        let rows = me
-            .followers
-            .iter()
-            .map(|(peer, of)| (*peer, localized("phrase-stored", &[("number", &of.stored)]), 0));
+        let rows = server.followers.iter().map(|(peer, follower)| {
+            (*peer, localized("phrase-stored", &[("number", &follower.confirmed)]), 0)
+        });
         view.items.push(Item::Matrix("sl-followers", rows.collect()));
-        let rows =
-            me.values.iter().map(|(key, value)| (names::format_key(*key), names::format_value(*value), 0));
+        let rows = server
+            .values
+            .iter()
+            .map(|(key, value)| (names::format_key(*key), names::format_value(*value), 0));
         view.items.push(Item::Table("values", rows.collect()));
     }
     view
@@ -105,40 +106,43 @@ pub(super) fn server(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView
 
 /// The acknowledged writes that are unreplicated or lost, given that the first `acknowledged` entries were
 /// acknowledged.
-fn told(me: &Server, look: &NodeStatus, acknowledged: u64) -> UnsafeWrites {
-    let copied = me.followers.values().map(|follower| follower.stored).fold(me.inherited, u64::max);
-    let alone = if me.leads() && !me.peers.is_empty() { acknowledged.saturating_sub(copied) } else { 0 };
-    let news = me.given_up.filter(|(at, ..)| look.elapsed.saturating_sub(*at) < NEWS);
-    let gone = |(_, count, epoch): (u64, u64, u64)| {
+fn unsafe_writes(server: &Server, status: &NodeStatus, acknowledged: u64) -> UnsafeWrites {
+    let replicated =
+        server.followers.values().map(|follower| follower.confirmed).fold(server.inherited, u64::max);
+    let alone =
+        if server.leads() && !server.peers.is_empty() { acknowledged.saturating_sub(replicated) } else { 0 };
+    let recent_loss =
+        server.last_loss.filter(|loss| status.elapsed.saturating_sub(loss.at) < LOSS_VISIBLE_FOR);
+    let lost_cells = |Loss { count, epoch, .. }| {
         let cell = Cell { label: epoch.to_string(), hue: epoch as u32, solid: true };
-        vec![cell; count.min(GONE) as usize]
+        vec![cell; count.min(MAX_VISIBLE_LOST) as usize]
     };
-    let after = (me.log.len() as u64).saturating_sub(acknowledged);
-    UnsafeWrites { alone, after, lost: me.lost, gone: news.map_or_else(Vec::new, gone) }
+    let after = (server.log.len() as u64).saturating_sub(acknowledged);
+    UnsafeWrites { alone, after, lost: server.lost, gone: recent_loss.map_or_else(Vec::new, lost_cells) }
 }
 
 impl Overview for Server {
     fn overview(servers: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         let mut view = ClusterView::default();
-        for (at, server) in servers {
-            if server.leads() && up[*at] {
+        for (index, server) in servers {
+            if server.leads() && up[*index] {
                 view.bands.push((
                     "primaries",
                     localized(
                         "phrase-node-epoch",
-                        &[("node", &format_args!("n{}", at + 1)), ("epoch", &server.epoch)],
+                        &[("node", &format_args!("n{}", index + 1)), ("epoch", &server.epoch)],
                     ),
                     server.epoch as u32,
                 ));
             }
         }
-        let most = servers.iter().map(|(_, server)| server.log.len() as u64).max().unwrap_or(0);
-        let least = servers.iter().map(|(_, server)| server.applied).min().unwrap_or(0);
+        let longest_log = servers.iter().map(|(_, server)| server.log.len() as u64).max().unwrap_or(0);
+        let least_applied = servers.iter().map(|(_, server)| server.applied).min().unwrap_or(0);
         let lost: u64 = servers.iter().map(|(_, server)| server.lost).sum();
         let primaries = view.bands.len() as f64;
-        let lag = most.saturating_sub(least) as f64;
+        let lag = longest_log.saturating_sub(least_applied) as f64;
         view.values = Measured { primaries, lag, lost_writes: lost as f64 }.values();
-        view.remedy = demotion(servers, up).or_else(|| remedy(servers, up));
+        view.remedy = demotion(servers, up).or_else(|| promotion(servers, up));
         view
     }
 
@@ -154,7 +158,7 @@ impl Overview for Server {
 /// The demotion that an operator has to make, if a leader without fencing ignores its successor.
 fn demotion(servers: &[(usize, &Server)], up: &[bool]) -> Option<Remedy> {
     let leaders =
-        || servers.iter().filter(|(at, server)| up[*at] && server.leads()).map(|(_, server)| *server);
+        || servers.iter().filter(|(index, server)| up[*index] && server.leads()).map(|(_, server)| *server);
     let newest = leaders().max_by_key(|server| server.epoch)?;
     let old =
         leaders().find(|server| server.epoch < newest.epoch && server.rules.fencing == Fencing::Nothing)?;
@@ -166,26 +170,26 @@ fn demotion(servers: &[(usize, &Server)], up: &[bool]) -> Option<Remedy> {
 }
 
 /// The promotion that an operator has to make, if no server leads and none will take over on its own.
-fn remedy(servers: &[(usize, &Server)], up: &[bool]) -> Option<Remedy> {
-    let running = || servers.iter().filter(|(at, _)| up[*at]).map(|(_, server)| *server);
+fn promotion(servers: &[(usize, &Server)], up: &[bool]) -> Option<Remedy> {
+    let running = || servers.iter().filter(|(index, _)| up[*index]).map(|(_, server)| *server);
     let epoch = running().map(|server| server.epoch).max()?;
-    let promoting = |server: &Server| server.poll.as_ref().is_some_and(|poll| poll.by_hand);
+    let promoting = |server: &Server| server.poll.as_ref().is_some_and(|poll| poll.is_manual);
     if running().any(|server| server.leads() && server.epoch == epoch || promoting(server)) {
         return None;
     }
     let best = running().filter(|server| !server.leads()).max_by_key(|server| {
-        let standing = server.standing();
-        (standing.last, standing.length, Reverse(server.me))
+        let log_status = server.log_status();
+        (log_status.last, log_status.length, Reverse(server.me))
     })?;
     let (rules, has_quorum) = (&best.rules, best.is_quorum(running().count()));
-    let recovers = if rules.by_itself {
+    let recovers = if rules.auto_failover {
         has_quorum || rules.successor == Successor::Any
     } else {
         // A restarted leader polls the others and then resumes.
-        best.led && has_quorum
+        best.was_leader && has_quorum
     };
-    let id = if rules.by_itself { "sl-remedy-no-quorum" } else { "sl-remedy-promote" };
-    (!recovers && !rules.classic).then(|| Remedy {
+    let id = if rules.auto_failover { "sl-remedy-no-quorum" } else { "sl-remedy-promote" };
+    (!recovers && !rules.is_classic).then(|| Remedy {
         text: Text::new(id).with("node", best.me),
         action: "promote",
         node: Some(best.me.0),
@@ -194,12 +198,12 @@ fn remedy(servers: &[(usize, &Server)], up: &[bool]) -> Option<Remedy> {
 
 /// The newest leader's log defines the order of writes. A leader that is down counts until it is replaced.
 fn data(servers: &[(usize, &Server)], up: &[bool]) -> StoredData {
-    let live = || servers.iter().filter(|(at, _)| up[*at]);
+    let live = || servers.iter().filter(|(index, _)| up[*index]);
     let newest = servers.iter().max_by_key(|(_, server)| {
-        let standing = server.standing();
+        let log_status = server.log_status();
         // Of two primaries in one epoch, the first in line wins.
-        let leader = server.led.then_some(Reverse(server.me));
-        (server.epoch, leader, standing.last, standing.length)
+        let leader = server.was_leader.then_some(Reverse(server.me));
+        (server.epoch, leader, log_status.last, log_status.length)
     });
     let Some((_, newest)) = newest else { return StoredData::default() };
     // A retried write appears in the log more than once, and its first entry counts.
@@ -212,7 +216,7 @@ fn data(servers: &[(usize, &Server)], up: &[bool]) -> StoredData {
             versions.get_or_insert_with(key, Vec::new).push(value);
         }
     }
-    let holds =
+    let contents =
         |(_, server): &(usize, &Server)| server.values.iter().map(|(key, value)| (*key, *value)).collect();
-    StoredData { versions: Some(versions.into_iter().collect()), replicas: live().map(holds).collect() }
+    StoredData { versions: Some(versions.into_iter().collect()), replicas: live().map(contents).collect() }
 }

@@ -6,29 +6,36 @@ use netsplit_sim::view::Text;
 
 use super::FullDisk;
 use super::message::{Entry, Write};
-use super::server::{Server, Sync, Timer};
+use super::server::{AfterSync, Server, Timer};
 
 /// Commits in one 8 kB page of WAL, at 128 bytes each.
-const PAGE: u64 = 64;
+const COMMITS_PER_PAGE: u64 = 64;
 /// MySQL checks this often whether a full disk has room again (ns).
 const FULL_DISK_RETRY: Nanos = 60 * SECOND;
 /// A supervisor restarts a server this long after it panicked (ns).
 const RESTART_DELAY: Nanos = 5 * SECOND;
 
 impl Server {
-    /// Makes the disk hold the first `keep` entries of the log followed by `entries`, and runs `then` after the sync.
+    /// Makes the disk hold the first `keep` entries of the log followed by `entries`, and runs `action` after the sync.
     /// Returns false, and writes nothing, if the disk is full.
-    pub(super) fn save(&mut self, keep: u64, entries: &[Entry], then: Sync, ctx: &mut Ctx<'_, Self>) -> bool {
+    pub(super) fn save(
+        &mut self,
+        keep: u64,
+        entries: &[Entry],
+        action: AfterSync,
+        ctx: &mut Ctx<'_, Self>,
+    ) -> bool {
         let from = keep.min(self.written);
-        let mut all = if from < keep { self.log.slice(from as usize, keep as usize) } else { Vec::new() };
-        all.extend(entries);
-        let write = Write { epoch: self.epoch, leads: self.leads(), keep: from, entries: all };
+        let mut to_write =
+            if from < keep { self.log.slice(from as usize, keep as usize) } else { Vec::new() };
+        to_write.extend(entries);
+        let write = Write { epoch: self.epoch, was_leader: self.leads(), keep: from, entries: to_write };
         if ctx.write(write).is_err() {
             self.panic_if_full(ctx);
             return false;
         }
         self.written = keep + entries.len() as u64;
-        self.after_sync(then, ctx);
+        self.after_sync(action, ctx);
         true
     }
 
@@ -48,7 +55,8 @@ impl Server {
             return;
         }
         let period = self.rules.wal_writer_delay;
-        let delay = if self.rules.own_disk { FULL_DISK_RETRY } else { period - ctx.elapsed() % period };
+        let delay =
+            if self.rules.waits_for_local_sync { FULL_DISK_RETRY } else { period - ctx.elapsed() % period };
         ctx.set_timer(delay, Timer::Flush);
     }
 
@@ -60,9 +68,13 @@ impl Server {
         if !self.leads() || self.written >= length {
             return;
         }
-        let pages = length - length % PAGE;
-        let until = if pages > self.written && !self.rules.own_disk { pages } else { length };
-        self.save(until, &[], Sync::Own(self.epoch, until), ctx);
+        let full_pages_end = length - length % COMMITS_PER_PAGE;
+        let end = if full_pages_end > self.written && !self.rules.waits_for_local_sync {
+            full_pages_end
+        } else {
+            length
+        };
+        self.save(end, &[], AfterSync::LeaderDurable(self.epoch, end), ctx);
         self.schedule_flush(ctx);
     }
 }

@@ -24,29 +24,34 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
     ///   number of followers have it.
     /// - `read_is_kept`: no server discards a write that a client read there before a follower had confirmed
     ///   it.
-    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
-        let leader = nodes.get(who.index())?.server()?;
-        if leader.vanished > self.vanished.insert(who.0, leader.vanished).unwrap_or(0) {
-            let text = Text::new("breach-read-is-kept").with("node", who);
-            return Some(Violation::new("read_is_kept", &[who.index()], text));
+    fn after(&mut self, nodes: &[N], node_id: NodeId, up: &[bool]) -> Option<Violation> {
+        let leader = nodes.get(node_id.index())?.server()?;
+        if leader.vanished > self.vanished.insert(node_id.0, leader.vanished).unwrap_or(0) {
+            let text = Text::new("breach-read-is-kept").with("node", node_id);
+            return Some(Violation::new("read_is_kept", &[node_id.index()], text));
         }
-        let waits = leader.waits && leader.needed() > 0;
-        let (index, entry) = leader.acknowledged.iter().next_back().filter(|_| waits)?;
-        if self.acknowledged.insert(who.0, *index) == Some(*index) {
+        let waits_for_followers = leader.waits_for_followers && leader.needed() > 0;
+        let (index, entry) = leader.acknowledged.iter().next_back().filter(|_| waits_for_followers)?;
+        if self.acknowledged.insert(node_id.0, *index) == Some(*index) {
             return None;
         }
         // Skip followers that are down, since only their disk can tell, and those that follow a newer leader,
         // since they may have discarded the write.
-        let lacks = |peer: &&NodeId| {
+        let lacks_write = |peer: &&NodeId| {
             let server = nodes.get(peer.index()).and_then(AsServer::server);
-            let knows = server.filter(|server| up[peer.index()] && server.epoch <= leader.epoch);
-            knows.is_some_and(|server| server.log.get(*index as usize - 1) != Some(entry))
+            let comparable = server.filter(|server| up[peer.index()] && server.epoch <= leader.epoch);
+            comparable.is_some_and(|server| server.log.get(*index as usize - 1) != Some(entry))
         };
-        let without = leader.peers.iter().filter(lacks).count();
-        (leader.peers.len() - without < leader.needed()).then(|| {
-            let text =
-                Text::new("breach-acknowledged-is-copied").with("node", who).with("key", entry.operation.key);
-            Violation::new("acknowledged_is_copied", &[who.index()], text.with("without", without as u64))
+        let lacking_count = leader.peers.iter().filter(lacks_write).count();
+        (leader.peers.len() - lacking_count < leader.needed()).then(|| {
+            let text = Text::new("breach-acknowledged-is-copied")
+                .with("node", node_id)
+                .with("key", entry.operation.key);
+            Violation::new(
+                "acknowledged_is_copied",
+                &[node_id.index()],
+                text.with("without", lacking_count as u64),
+            )
         })
     }
 }

@@ -102,7 +102,8 @@ fn entries(server: &Server, mut positions: Range<u64>, window: &Range<u64>) -> V
         let span = if window.end == SHORT_LOG {
             Span::cells(from, from + 1).label(describe(entry))
         } else {
-            let same_epoch = |at| server.log.get(at as usize).is_some_and(|next| next.epoch == entry.epoch);
+            let same_epoch =
+                |index| server.log.get(index as usize).is_some_and(|next| next.epoch == entry.epoch);
             Span::cells(from, first_mismatch(from + 1..positions.end, same_epoch))
                 .label(entry.epoch.to_string())
         };
@@ -139,7 +140,7 @@ fn discarded_row(
 /// Points out a leader's writes that are at risk, or else those that wait for followers.
 fn bracket(snapshot: &Snapshot<'_>, leader: &Server) -> Option<Bracket> {
     let Range { start, end } = uncopied(snapshot, leader);
-    let count = leader.waiting.len() as u64;
+    let count = leader.pending_writes.len() as u64;
     if start < end {
         let text = text!("scene-sl-only-on", count = end - start, node = snapshot.name(leader));
         Some(Bracket::new("uncopied", start, end, Note::new(text, Tone::Warning)))

@@ -43,12 +43,12 @@ fn replication_mode(server: &Server) -> String {
 
 fn server_label(snapshot: &Snapshot<'_>, server: &Server) -> NodeLabel {
     let is_down = !snapshot.context.is_up(server.me.0);
-    if !(server.leads() || is_down && server.led) {
+    if !(server.leads() || is_down && server.was_leader) {
         return NodeLabel::new(server.me.0, text!("scene-sl-follower"))
             .state(follower_state(snapshot, server));
     }
     let label = NodeLabel::new(server.me.0, text!("scene-sl-leader"));
-    if !server.waits {
+    if !server.waits_for_followers {
         label.state(Note::new(text!("scene-sl-fell-back"), Tone::Warning))
     } else if server.epoch < snapshot.newest.epoch {
         let state = Note::new(text!("scene-sl-old-leader", epoch = server.epoch), Tone::Warning);
@@ -59,7 +59,7 @@ fn server_label(snapshot: &Snapshot<'_>, server: &Server) -> NodeLabel {
 }
 
 fn follower_state(snapshot: &Snapshot<'_>, server: &Server) -> Note {
-    let silence = snapshot.context.status(server.me.0).elapsed.saturating_sub(server.heard);
+    let silence = snapshot.context.status(server.me.0).elapsed.saturating_sub(server.last_leader_contact);
     match server.leader {
         _ if server.poll.is_some() => Note::new(text!("scene-sl-polling"), Tone::Waiting),
         None => Note::new(text!("scene-sl-no-leader"), Tone::Waiting),
@@ -98,18 +98,19 @@ fn was_cut_off(snapshot: &Snapshot<'_>, server: &Server) -> bool {
 
 fn synchronous_followers(snapshot: &Snapshot<'_>) -> Option<Outline> {
     let leader = snapshot.newest;
-    if !snapshot.is_leader(leader) || !leader.waits || leader.needed() == 0 {
+    if !snapshot.is_leader(leader) || !leader.waits_for_followers || leader.needed() == 0 {
         return None;
     }
     let followers = leader.followers.iter();
-    let nodes: Vec<u32> = if leader.rules.first {
+    let nodes: Vec<u32> = if leader.rules.uses_priority {
         followers
-            .filter(|(_, follower)| follower.streams)
+            .filter(|(_, follower)| follower.is_streaming)
             .map(|(node, _)| *node)
             .take(leader.needed())
             .collect()
     } else {
-        let follows = |node: &u32| snapshot.servers.get(*node as usize).is_some_and(|server| !server.led);
+        let follows =
+            |node: &u32| snapshot.servers.get(*node as usize).is_some_and(|server| !server.was_leader);
         followers.map(|(node, _)| *node).filter(follows).collect()
     };
     Some(Outline::new("synchronous", text!("scene-sl-must-confirm", count = leader.needed()), nodes))
@@ -124,7 +125,7 @@ fn read_anomaly(snapshot: &Snapshot<'_>, node: NodeId, client: &Client) -> Optio
     let is_stale = snapshot.newest.values.get(&read.key) != Some(&value)
         && snapshot.servers.iter().any(|server| server.stale_read.0 == Some((node, read.number)));
     let is_dirty = snapshot.leaders().any(|leader| {
-        let mut writes = leader.waiting.values().map(|request| request.operation);
+        let mut writes = leader.pending_writes.values().map(|request| request.operation);
         writes.any(|write| (write.key, write.value) == (read.key, value))
     });
     let (key, value) = (format_key(read.key), format_value(value));

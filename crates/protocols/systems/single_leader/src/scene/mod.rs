@@ -74,8 +74,8 @@ pub(super) fn build(
     let mut scene = Scene::default();
     let servers: Vec<&Server> = servers.iter().map(|(_, server)| *server).collect();
     let newest = servers.iter().copied().max_by_key(|server| {
-        let standing = server.standing();
-        (server.epoch, server.led.then_some(Reverse(server.me)), standing.last, standing.length)
+        let log_status = server.log_status();
+        (server.epoch, server.was_leader.then_some(Reverse(server.me)), log_status.last, log_status.length)
     });
     let Some(newest) = newest else { return scene };
     let snapshot = Snapshot { servers, newest, context };
@@ -91,7 +91,7 @@ fn counters(snapshot: &Snapshot<'_>) -> Vec<Counter> {
         let lag = snapshot.servers.iter().map(|server| snapshot.lag(server)).max().unwrap_or(0);
         Counter::problem(text!("scene-sl-lag"), lag, Tone::Warning)
     } else if snapshot.newest.needed() > 0 {
-        let waiting = snapshot.leaders().map(|leader| leader.waiting.len() as u64).sum();
+        let waiting = snapshot.leaders().map(|leader| leader.pending_writes.len() as u64).sum();
         Counter::problem(text!("scene-sl-writes-waiting"), waiting, Tone::Waiting)
     } else {
         let leaders = snapshot.leaders().count() as u64;
@@ -122,14 +122,14 @@ fn lost_writes(snapshot: &Snapshot<'_>) -> Counter {
 
 /// The number of entries in a server's log that are not waiting to be acknowledged.
 fn acknowledged(server: &Server) -> u64 {
-    server.waiting.keys().next().map_or(server.log.len() as u64, |index| index - 1)
+    server.pending_writes.keys().next().map_or(server.log.len() as u64, |index| index - 1)
 }
 
 /// The positions of a leader's acknowledged writes that no other server has.
 fn uncopied(snapshot: &Snapshot<'_>, leader: &Server) -> Range<u64> {
     let end = acknowledged(leader);
     // A follower that is down still has what it confirmed, and one that is up may have more than it has confirmed.
-    let confirmed = leader.followers.values().map(|follower| follower.stored);
+    let confirmed = leader.followers.values().map(|follower| follower.confirmed);
     let others = snapshot.servers.iter().filter(|other| other.me != leader.me);
     let copied =
         others.map(|other| common_prefix(leader, other)).chain(confirmed).fold(leader.inherited, u64::max);
@@ -139,7 +139,7 @@ fn uncopied(snapshot: &Snapshot<'_>, leader: &Server) -> Range<u64> {
 /// The number of entries at the start of both logs that are equal.
 fn common_prefix(one: &Server, other: &Server) -> u64 {
     let shorter = one.log.len().min(other.log.len()) as u64;
-    first_mismatch(0..shorter, |at| one.log.get(at as usize) == other.log.get(at as usize))
+    first_mismatch(0..shorter, |index| one.log.get(index as usize) == other.log.get(index as usize))
 }
 
 /// Finds the first position that does not match by binary search, or the end of the range if all do.

@@ -35,19 +35,19 @@ fn cut_off_primary(id: &str, seed: u64) -> (f64, usize) {
     let groups = vec![vec![Selector::Node(NodeId(0)), Selector::Node(NodeId(3))]];
     sim.schedule_fault(faults::on_nodes(5 * SECOND, 10 * SECOND, FaultKind::Partition(groups), &[]));
     sim.run(25 * SECOND, u64::MAX);
-    let seen = engine::observations(&mut *sim);
-    let named = seen
+    let observations = engine::observations(&mut *sim);
+    let loss_notes = observations
         .iter()
         .filter(|o| matches!(&o.what, ObservationKind::Note(text, true) if text.id == "sl-lost-write"));
-    (engine::metric(&*sim, "lost_writes"), named.count())
+    (engine::metric(&*sim, "lost_writes"), loss_notes.count())
 }
 
 #[test]
 fn asynchronous_failover_loses_acknowledged_writes_and_names_each() {
     for seed in 0..10 {
-        let (lost, named) = cut_off_primary("async_primary_backup", seed);
+        let (lost, loss_notes) = cut_off_primary("async_primary_backup", seed);
         assert!(lost > 10.0, "seed {seed}: {lost}");
-        assert_eq!(lost as usize, named);
+        assert_eq!(lost as usize, loss_notes);
     }
 }
 
@@ -61,7 +61,7 @@ fn synchronous_failover_loses_none() {
 /// A synchronous write takes a client round trip plus the slower of the primary's sync and the slowest
 /// backup's round trip and sync.
 #[test]
-fn a_synchronous_write_takes_exactly_as_long_as_the_law_says() {
+fn a_synchronous_write_takes_exactly_the_predicted_time() {
     let algorithm = primary_backup("sync_primary_backup");
     let mut setup = mixed::baseline(algorithm)
         .spares(algorithm.spares)
@@ -88,7 +88,7 @@ fn a_synchronous_write_takes_exactly_as_long_as_the_law_says() {
     let operation = Action { id: "operation".to_owned(), node: Some(NodeId(3)), args: vec![1, 1, 5] };
     sim.schedule_action(2 * SECOND + 1, operation);
     sim.run(3 * SECOND, u64::MAX);
-    let seen = engine::observations(&mut *sim);
-    let end = seen.iter().find(|o| matches!(o.what, ObservationKind::Complete(_, Outcome::Ok(_), _)));
+    let observations = engine::observations(&mut *sim);
+    let end = observations.iter().find(|o| matches!(o.what, ObservationKind::Complete(_, Outcome::Ok(_), _)));
     assert_eq!(end.map(|o| o.time - 2 * SECOND - 1), Some((5 + 2 * 11 + 1 + 5) * MILLISECOND));
 }

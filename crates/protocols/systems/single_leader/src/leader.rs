@@ -7,25 +7,25 @@ use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::small;
 use netsplit_sim::view::{Arg, Text};
 
-use super::message::{Copy, Entry, Place};
-use super::server::{Follower, Server, Sync, Timer, remembered, reply, token};
-use super::{Fencing, FullDisk, Mistake, Reads};
+use super::message::{AppendPosition, Entry, ReplicationMessage};
+use super::server::{AfterSync, Follower, Server, Timer, parse_session_token, reply, session_token};
+use super::{Fencing, FullDisk, PlantedBug, Reads};
 use netsplit_parts::client::{Answer, Request};
 use netsplit_parts::host::Envelope;
 
 /// The maximum number of entries in one message.
-pub(super) const BATCH: usize = 64;
+pub(super) const MAX_BATCH: usize = 64;
 
 impl Server {
-    pub(super) fn request(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
+    pub(super) fn handle_request(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
         let op = request.operation;
-        let reads = matches!(op.function, Function::Read | Function::Call);
-        if reads && self.rules.reads != Reads::Leader {
-            return self.read(request, ctx);
+        let is_read = matches!(op.function, Function::Read | Function::Call);
+        if is_read && self.rules.reads != Reads::Leader {
+            return self.serve_follower_read(request, ctx);
         }
-        let (epoch, _) = remembered(request.session);
+        let (epoch, _) = parse_session_token(request.session);
         if self.rules.fencing == Fencing::Clients && epoch > self.epoch {
-            self.give_way(epoch, ctx);
+            self.step_down_for_epoch(epoch, ctx);
         }
         if !self.leads() {
             let answer = match self.leader {
@@ -40,7 +40,7 @@ impl Server {
                 reply(&request, Answer::Refused(Cause::Unavailable), 0, ctx)
             }
             Function::Read | Function::Call => self.answer_read(&request, ctx),
-            Function::Write => self.write(request, ctx),
+            Function::Write => self.append_write(request, ctx),
             _ => reply(&request, Answer::Refused(Cause::Unavailable), 0, ctx),
         }
     }
@@ -57,9 +57,9 @@ impl Server {
             match newest {
                 Some((index, entry)) => {
                     value = Some(entry.operation.value);
-                    self.glimpsed.insert(index, entry);
+                    self.unconfirmed_reads.insert(index, entry);
                 }
-                None => self.glimpse(key),
+                None => self.record_unconfirmed_read(key),
             }
         }
         reply(request, Answer::Ok(value), 0, ctx);
@@ -67,7 +67,7 @@ impl Server {
 
     /// A client cancels the wait for followers. The write cannot be rolled back, so it becomes visible.
     pub(super) fn cancel(&mut self, client: NodeId, number: u64, ctx: &mut Ctx<'_, Self>) {
-        let mut waiting = self.waiting.iter();
+        let mut waiting = self.pending_writes.iter();
         let found =
             waiting.find(|(_, request)| (request.client, request.operation.number) == (client, number));
         if let Some((index, request)) = found {
@@ -79,25 +79,26 @@ impl Server {
     }
 
     /// Records that a client has read a write that no follower has confirmed.
-    fn glimpse(&mut self, key: u64) {
-        if self.rules.classic {
+    fn record_unconfirmed_read(&mut self, key: u64) {
+        if self.rules.is_classic {
             return;
         }
-        let copied = self.followers.values().map(|follower| follower.stored).fold(self.inherited, u64::max);
-        for at in (copied..self.applied).rev() {
-            if let Some(entry) = self.log.get(at as usize).filter(|entry| entry.operation.key == key) {
-                self.glimpsed.insert(at + 1, *entry);
+        let replicated =
+            self.followers.values().map(|follower| follower.confirmed).fold(self.inherited, u64::max);
+        for index in (replicated..self.applied).rev() {
+            if let Some(entry) = self.log.get(index as usize).filter(|entry| entry.operation.key == key) {
+                self.unconfirmed_reads.insert(index + 1, *entry);
                 return;
             }
         }
     }
 
-    fn write(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
+    fn append_write(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
         let entry = Entry { epoch: self.epoch, client: request.client, operation: request.operation };
         let keep = self.log.len() as u64;
-        let classic = self.rules.classic;
-        let buffered = !self.rules.own_disk && !ctx.disk_is_full();
-        if !buffered && !self.save(keep, &[entry], Sync::Own(self.epoch, keep + 1), ctx) {
+        let is_classic = self.rules.is_classic;
+        let buffered = !self.rules.waits_for_local_sync && !ctx.disk_is_full();
+        if !buffered && !self.save(keep, &[entry], AfterSync::LeaderDurable(self.epoch, keep + 1), ctx) {
             match self.rules.full_disk {
                 FullDisk::Reject => return reply(&request, Answer::Refused(Cause::Error), 0, ctx),
                 FullDisk::Panic => return,
@@ -105,28 +106,28 @@ impl Server {
             }
         }
         self.log.push(entry);
-        self.waiting.insert(keep + 1, request);
+        self.pending_writes.insert(keep + 1, request);
         self.schedule_flush(ctx);
-        if classic {
-            self.show(keep + 1);
+        if is_classic {
+            self.make_visible(keep + 1);
             for peer in self.peers.clone() {
                 self.replicate(peer, ctx);
             }
-        } else if !self.rules.own_disk {
+        } else if !self.rules.waits_for_local_sync {
             self.acknowledge(ctx);
         }
     }
 
     /// Handles a finished sync: the entries up to `index` are on the leader's disk and can be replicated.
-    pub(super) fn kept(&mut self, index: u64, ctx: &mut Ctx<'_, Self>) {
+    pub(super) fn on_leader_durable(&mut self, index: u64, ctx: &mut Ctx<'_, Self>) {
         let before = self.durable;
         self.durable = before.max(index);
-        if !self.rules.classic {
-            if self.rules.fallback > 0 && self.waits {
-                let until = ctx.elapsed().saturating_add(self.rules.fallback);
+        if !self.rules.is_classic {
+            if self.rules.fallback > 0 && self.waits_for_followers {
+                let deadline = ctx.elapsed().saturating_add(self.rules.fallback);
                 (before + 1..=self.durable)
-                    .for_each(|write| self.deadlines.push(until, write, self.epoch as u32));
-                self.arm(ctx);
+                    .for_each(|write| self.deadlines.push(deadline, write, self.epoch as u32));
+                self.arm_fallback_timer(ctx);
             }
             for peer in self.peers.clone() {
                 if self.followers.get(&peer.0).is_some_and(|follower| follower.next <= self.durable) {
@@ -138,19 +139,19 @@ impl Server {
     }
 
     /// The number of entries that may be sent to followers.
-    fn end(&self) -> u64 {
-        if self.rules.classic { self.log.len() as u64 } else { self.durable }
+    fn replicable_end(&self) -> u64 {
+        if self.rules.is_classic { self.log.len() as u64 } else { self.durable }
     }
 
-    pub(super) fn beat(&mut self, ctx: &mut Ctx<'_, Self>) {
-        let told = !self.rules.silent();
+    pub(super) fn send_heartbeats(&mut self, ctx: &mut Ctx<'_, Self>) {
+        let expects_acks = !self.rules.acks_only_gaps();
         for peer in self.peers.clone() {
-            if let Some(follower) = self.followers.get_mut(&peer.0).filter(|_| told) {
+            if let Some(follower) = self.followers.get_mut(&peer.0).filter(|_| expects_acks) {
                 // Resend entries that were sent before the last heartbeat and are still unacknowledged.
-                if follower.has + 1 < follower.sent {
-                    follower.next = follower.has + 1;
+                if follower.received + 1 < follower.next_at_last_heartbeat {
+                    follower.next = follower.received + 1;
                 }
-                follower.sent = follower.next;
+                follower.next_at_last_heartbeat = follower.next;
             }
             self.replicate(peer, ctx);
         }
@@ -161,15 +162,15 @@ impl Server {
     /// Applies `wal_sender_timeout`, so that the next follower in order replaces a silent one.
     fn drop_silent_followers(&mut self, ctx: &mut Ctx<'_, Self>) {
         let timeout = self.rules.wal_sender_timeout;
-        if !self.rules.first || timeout == 0 || self.needed() == 0 {
+        if !self.rules.uses_priority || timeout == 0 || self.needed() == 0 {
             return;
         }
         // A healthy follower answers every heartbeat, but no more often than that.
         let limit = timeout.max(2 * self.rules.heartbeat);
         let mut dropped = false;
         for (peer, follower) in self.followers.iter_mut() {
-            if follower.streams && ctx.elapsed() - follower.progressed >= limit {
-                (follower.streams, dropped) = (false, true);
+            if follower.is_streaming && ctx.elapsed() - follower.last_progress >= limit {
+                (follower.is_streaming, dropped) = (false, true);
                 let node = NodeId(*peer);
                 ctx.notable(|| {
                     Text::new("sl-sender-timeout").with("node", node).with("time", Arg::Time(limit))
@@ -192,109 +193,118 @@ impl Server {
     }
 
     fn replicate(&mut self, to: NodeId, ctx: &mut Ctx<'_, Self>) {
-        let total = self.end();
+        let total = self.replicable_end();
         let Some(follower) = self.followers.get_mut(&to.0) else { return };
         let from = (follower.next - 1).min(total) as usize;
-        let until = (total as usize).min(from + BATCH);
-        let entries: Arc<[Entry]> = self.log.slice(from, until).into();
-        follower.next = until as u64 + 1;
+        let end = (total as usize).min(from + MAX_BATCH);
+        let entries: Arc<[Entry]> = self.log.slice(from, end).into();
+        follower.next = end as u64 + 1;
         let after_epoch = if from == 0 { 0 } else { self.log.get(from - 1).map_or(0, |entry| entry.epoch) };
-        let place = Place { epoch: self.epoch, after: from as u64, after_epoch, total };
-        let message =
-            if entries.is_empty() { Copy::Heartbeat(place) } else { Copy::Replicate(place, entries) };
+        let position = AppendPosition { epoch: self.epoch, after: from as u64, after_epoch, total };
+        let message = if entries.is_empty() {
+            ReplicationMessage::Heartbeat(position)
+        } else {
+            ReplicationMessage::Replicate(position, entries)
+        };
         ctx.send(to, Envelope::Server(message));
     }
 
     /// Handles a follower's acknowledgment, which has its epoch and its confirmed and received positions.
-    pub(super) fn acked(
+    pub(super) fn handle_ack(
         &mut self,
         from: NodeId,
-        (epoch, stored, has): (u64, u64, u64),
+        (epoch, stored, received): (u64, u64, u64),
         gap: bool,
         ctx: &mut Ctx<'_, Self>,
     ) {
-        let classic = self.rules.classic;
-        if epoch > self.epoch && !classic && self.leads() && self.rules.fencing != Fencing::Nothing {
-            return self.give_way(epoch, ctx);
+        let is_classic = self.rules.is_classic;
+        if epoch > self.epoch && !is_classic && self.leads() && self.rules.fencing != Fencing::Nothing {
+            return self.step_down_for_epoch(epoch, ctx);
         }
         if !self.leads() || epoch != self.epoch {
             return;
         }
-        let end = self.end();
+        let end = self.replicable_end();
         let Some(follower) = self.followers.get_mut(&from.0) else { return };
         // After a gap a backup steps back by half a batch at most. A lower position means that it lost its disk.
-        if gap && classic && stored > 0 && stored + BATCH as u64 / 2 >= follower.stored {
-            follower.next = (stored + 1).max(follower.stored + 1).min(follower.next);
+        if gap && is_classic && stored > 0 && stored + MAX_BATCH as u64 / 2 >= follower.confirmed {
+            follower.next = (stored + 1).max(follower.confirmed + 1).min(follower.next);
         } else if gap {
             // The follower may have lost unsynced entries.
             follower.next = (stored + 1).min(follower.next);
-            (follower.stored, follower.has) = (follower.stored.min(stored), follower.has.min(stored));
-            follower.streams = false;
+            (follower.confirmed, follower.received) =
+                (follower.confirmed.min(stored), follower.received.min(stored));
+            follower.is_streaming = false;
         } else {
             // A real standby whose disk hangs stops replying altogether.
-            let progresses = stored > follower.stored || stored >= has;
+            let progresses = stored > follower.confirmed || stored >= received;
             if progresses {
-                follower.progressed = ctx.elapsed();
+                follower.last_progress = ctx.elapsed();
             }
-            follower.stored = follower.stored.max(stored);
-            follower.has = follower.has.max(has);
-            follower.next = follower.next.max(has + 1);
-            follower.streams |= progresses && has >= end;
+            follower.confirmed = follower.confirmed.max(stored);
+            follower.received = follower.received.max(received);
+            follower.next = follower.next.max(received + 1);
+            follower.is_streaming |= progresses && received >= end;
         }
         if follower.next <= end {
             self.replicate(from, ctx);
         }
         // A follower that sends no acknowledgments must get all missing entries at once.
-        while self.rules.silent() && self.followers.get(&from.0).is_some_and(|follower| follower.next <= end)
+        while self.rules.acks_only_gaps()
+            && self.followers.get(&from.0).is_some_and(|follower| follower.next <= end)
         {
             self.replicate(from, ctx);
         }
-        if !self.waits && self.copied() >= self.log.len() as u64 {
-            self.waits = true;
+        if !self.waits_for_followers && self.replicated_index() >= self.log.len() as u64 {
+            self.waits_for_followers = true;
             ctx.notable(|| Text::new("sl-waits-again"));
         }
         self.acknowledge(ctx);
     }
 
     /// The highest log position that the required number of followers have confirmed.
-    fn copied(&self) -> u64 {
+    fn replicated_index(&self) -> u64 {
         let needed = self.needed();
         if needed == 0 {
             return u64::MAX;
         }
-        let early = self.rules.broken == Mistake::Early;
-        let has = |follower: &Follower| if early { follower.next - 1 } else { follower.stored };
-        if self.rules.first {
-            let first = self.followers.values().filter(|follower| follower.streams).take(needed).map(has);
-            return if first.clone().count() < needed { 0 } else { first.min().unwrap_or(0) };
+        let counts_sent_entries = self.rules.broken == PlantedBug::Early;
+        let confirmed =
+            |follower: &Follower| if counts_sent_entries { follower.next - 1 } else { follower.confirmed };
+        if self.rules.uses_priority {
+            let synchronous =
+                self.followers.values().filter(|follower| follower.is_streaming).take(needed).map(confirmed);
+            return if synchronous.clone().count() < needed { 0 } else { synchronous.min().unwrap_or(0) };
         }
-        let mut stored: Vec<u64> = self.followers.values().map(has).collect();
+        let mut stored: Vec<u64> = self.followers.values().map(confirmed).collect();
         small::sort(&mut stored);
-        stored.len().checked_sub(needed).map_or(0, |at| stored[at])
+        stored.len().checked_sub(needed).map_or(0, |index| stored[index])
     }
 
     /// Acknowledges every write that meets the durability settings, and makes writes visible to reads.
     pub(super) fn acknowledge(&mut self, ctx: &mut Ctx<'_, Self>) {
-        let own = if self.rules.own_disk { self.durable } else { self.log.len() as u64 };
-        let safe = if self.waits { own.min(self.copied()) } else { own };
-        if !self.rules.classic {
-            self.open = self.open.max(if self.shows_early() { own } else { safe });
+        let local_index = if self.rules.waits_for_local_sync { self.durable } else { self.log.len() as u64 };
+        let commit_index =
+            if self.waits_for_followers { local_index.min(self.replicated_index()) } else { local_index };
+        if !self.rules.is_classic {
+            self.visible =
+                self.visible.max(if self.is_visible_before_ack() { local_index } else { commit_index });
             self.apply(ctx);
         }
         if !self.canceled.is_empty() {
             self.canceled = self.canceled.split_off(&(self.applied + 1));
         }
-        let later = self.waiting.split_off(&(safe + 1));
-        for (index, request) in std::mem::replace(&mut self.waiting, later) {
+        let still_waiting = self.pending_writes.split_off(&(commit_index + 1));
+        for (index, request) in std::mem::replace(&mut self.pending_writes, still_waiting) {
             if let Some(entry) = self.log.get(index as usize - 1) {
                 self.acknowledged.insert(index, *entry);
             }
-            let session = if self.rules.classic { 0 } else { token(self.epoch, index) };
+            let session = if self.rules.is_classic { 0 } else { session_token(self.epoch, index) };
             reply(&request, Answer::Ok(None), session, ctx);
         }
     }
 
-    fn arm(&mut self, ctx: &mut Ctx<'_, Self>) {
+    fn arm_fallback_timer(&mut self, ctx: &mut Ctx<'_, Self>) {
         if let Some(delay) = self.deadlines.arm(ctx.elapsed()) {
             ctx.set_timer(delay, Timer::Fallback);
         }
@@ -303,16 +313,17 @@ impl Server {
     /// Falls back to asynchronous replication if a write has timed out, until the followers catch up.
     pub(super) fn fall_back(&mut self, ctx: &mut Ctx<'_, Self>) {
         self.deadlines.timer_fired();
-        let (waiting, epoch) = (&self.waiting, self.epoch as u32);
-        let due =
-            self.deadlines.pop_due(ctx.elapsed(), |write, of| of == epoch && waiting.contains_key(&write));
+        let (waiting, epoch) = (&self.pending_writes, self.epoch as u32);
+        let due = self.deadlines.pop_due(ctx.elapsed(), |write, write_epoch| {
+            write_epoch == epoch && waiting.contains_key(&write)
+        });
         if due.is_some() && self.leads() {
-            self.waits = false;
+            self.waits_for_followers = false;
             ctx.notable(|| Text::new("sl-falls-back").with("time", Arg::Time(self.rules.fallback)));
             self.acknowledge(ctx);
         }
-        let (waiting, epoch) = (&self.waiting, self.epoch as u32);
-        self.deadlines.trim(|write, of| of == epoch && waiting.contains_key(&write));
-        self.arm(ctx);
+        let (waiting, epoch) = (&self.pending_writes, self.epoch as u32);
+        self.deadlines.trim(|write, write_epoch| write_epoch == epoch && waiting.contains_key(&write));
+        self.arm_fallback_timer(ctx);
     }
 }
