@@ -24,6 +24,7 @@
 mod aliases;
 mod capabilities;
 mod channel;
+mod compat;
 mod scene;
 mod site;
 mod state;
@@ -37,8 +38,9 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::CAPABILITIES;
-pub use site::{Copy, Site, Timer};
-pub use state::{Change, State};
+pub use compat::*;
+pub use site::{ReplicationMessage, Site, Timer};
+pub use state::{Change, SiteState};
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
@@ -62,13 +64,16 @@ pub static MULTI_LEADER: Algorithm = Algorithm {
     id: "multi_leader",
     semantics: 2,
     also: &[EVENTUAL_CONSISTENCY],
-    nodes: (2, state::SITES as u32, 3),
+    nodes: (2, state::MAX_SITES as u32, 3),
     params: Config::TABLE,
     aliases: aliases::ALIASES,
     leader: Leader::InState(&["role-site"]),
     presets: &[MYSQL],
     operations: &[Object::CAS_REGISTERS],
-    messages: &concat_kinds::<{ REQUESTS.len() + Copy::KINDS.len() }>(&[REQUESTS, Copy::KINDS]),
+    messages: &concat_kinds::<{ REQUESTS.len() + ReplicationMessage::KINDS.len() }>(&[
+        REQUESTS,
+        ReplicationMessage::KINDS,
+    ]),
     former: &[("Got", "")],
     series: view::Measured::SERIES,
     lanes: &[("agreement", "")],
@@ -88,31 +93,31 @@ parameters! {
         silence: Nanos = duration(5 * SECOND, MILLISECOND, 3600 * SECOND),
         sync: Distribution = SYNC_TIME,
         service: Nanos = SERVICE_TIME,
-        broken: Mistake = Mistake::OPTION.in_group("broken"),
+        broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
     }
 }
 
 impl Config {
     /// The heartbeat period, which is half the network timeout.
-    fn beat(&self) -> Nanos {
+    fn heartbeat_period(&self) -> Nanos {
         (self.silence / 2).max(1)
     }
 }
 
-const fn lasts(param: &'static str, span: Nanos, source: &'static str) -> PresetValue {
-    PresetValue { param, value: Value::Duration(span), source }
+const fn duration_value(param: &'static str, duration_ns: Nanos, source: &'static str) -> PresetValue {
+    PresetValue { param, value: Value::Duration(duration_ns), source }
 }
 
 /// MySQL's default timeouts.
 const MYSQL: Preset = Preset {
     id: "mysql",
     values: &[
-        lasts(
+        duration_value(
             "again",
             60 * SECOND,
             "SOURCE_CONNECT_RETRY: 60; https://dev.mysql.com/doc/refman/8.4/en/change-replication-source-to.html",
         ),
-        lasts(
+        duration_value(
             "silence",
             60 * SECOND,
             "replica_net_timeout: 60; https://dev.mysql.com/doc/refman/8.4/en/replication-options-replica.html",
@@ -146,7 +151,7 @@ choices! {
 
 choices! {
     /// A planted bug.
-    pub enum Mistake {
+    pub enum PlantedBug {
         /// No bug.
         Nothing = "none",
         /// The last change to arrive wins, even if it is causally older.
@@ -157,24 +162,30 @@ choices! {
 }
 
 fn promises(settings: &Settings) -> Vec<Promise> {
-    let clocks = Config::of(settings).conflicts == Conflicts::LastWriter;
-    let kept = Config::of(settings).conflicts == Conflicts::Merge;
+    let uses_timestamps = Config::of(settings).conflicts == Conflicts::LastWriter;
+    let keeps_conflicts = Config::of(settings).conflicts == Conflicts::Merge;
     let promise =
         |id, aspect, promised, assuming, sentence| Promise { id, aspect, promised, assuming, sentence };
-    let agree: &[Condition] = if clocks {
+    let convergence_conditions: &[Condition] = if uses_timestamps {
         &[Condition::WritesStop, Condition::AllReachable, Condition::ClocksLeftAlone, Condition::SameRate]
     } else {
         &[Condition::WritesStop, Condition::AllReachable]
     };
     vec![
-        promise("eventual", Aspect::Consistency, true, agree, if clocks { "eventual-clocks" } else { "" }),
+        promise(
+            "eventual",
+            Aspect::Consistency,
+            true,
+            convergence_conditions,
+            if uses_timestamps { "eventual-clocks" } else { "" },
+        ),
         promise("linearizable", Aspect::Consistency, false, &[], ""),
         promise(
             "concurrent_kept",
             Aspect::Durability,
-            kept,
+            keeps_conflicts,
             &[Condition::NoDiskLost],
-            if kept { "" } else { "concurrent-dropped" },
+            if keeps_conflicts { "" } else { "concurrent-dropped" },
         ),
         promise("available", Aspect::Liveness, true, &[Condition::OneReachable], ""),
     ]

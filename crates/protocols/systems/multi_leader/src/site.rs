@@ -10,8 +10,8 @@ use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
 use super::channel::Channels;
-use super::state::{Change, SITES, State, Write};
-use super::{Config, Mistake, Topology, view};
+use super::state::{Change, MAX_SITES, SiteState, Write};
+use super::{Config, PlantedBug, Topology, view};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::durable::Durable;
 use netsplit_parts::host::Envelope;
@@ -20,7 +20,7 @@ use netsplit_parts::messages;
 messages! {
     /// A replication message.
     #[derive(PartialEq, Eq, Hash)]
-    pub enum Copy {
+    pub enum ReplicationMessage {
         /// The changes after this position in the sender's log.
         Changes(u64, Arc<[Change]>): Append Square,
         /// Asks a source to stream its log after this position (`COM_BINLOG_DUMP`).
@@ -32,7 +32,7 @@ messages! {
     } by hand
 }
 
-impl Message for Copy {
+impl Message for ReplicationMessage {
     fn kind(&self) -> u8 {
         self.place()
     }
@@ -57,7 +57,7 @@ pub enum Timer {
 
 /// An action that waits until all earlier writes are durable.
 #[derive(Clone, Copy, Debug)]
-enum Then {
+enum AfterSync {
     Answer(Request, Answer),
     /// Streams the log up to this position.
     Send(u64),
@@ -68,11 +68,11 @@ enum Then {
 pub struct Site {
     pub(super) config: Arc<Config>,
     me: NodeId,
-    pub(super) sites: u32,
+    pub(super) site_count: u32,
     /// The in-memory copy of the durable state.
-    pub state: State,
-    disk: Durable<Then, Write>,
-    pub(super) open: u64,
+    pub state: SiteState,
+    disk: Durable<AfterSync, Write>,
+    pub(super) durable_end: u64,
     pub(super) channels: Channels,
     /// The number of local writes that lost to a write that had not seen them.
     pub dropped: u64,
@@ -90,10 +90,10 @@ impl Site {
         Self {
             config: Arc::new(config),
             me,
-            sites,
-            state: State::default(),
+            site_count: sites,
+            state: SiteState::default(),
             disk: Durable::default(),
-            open: 0,
+            durable_end: 0,
             channels,
             dropped: 0,
             undone: 0,
@@ -103,7 +103,7 @@ impl Site {
     }
 
     /// Whether this site forwards the changes that it receives.
-    fn relays(&self) -> bool {
+    fn forwards_changes(&self) -> bool {
         match self.config.topology {
             Topology::AllToAll => false,
             Topology::Ring => true,
@@ -112,13 +112,13 @@ impl Site {
     }
 
     fn store(&mut self, write: Write, ctx: &mut Ctx<'_, Self>) {
-        let effect = self.state.take(&write);
+        let effect = self.state.apply_write(&write);
         self.disk.write(write, ctx);
         self.undone += u64::from(effect.undone);
         let Some(change) = write.change else { return };
-        let shown = self.state.shown(change.key).map_or(change.site, |shown| shown.site);
+        let winner_site = self.state.visible_version(change.key).map_or(change.site, |winner| winner.site);
         if let Some(lost) = effect.dropped {
-            self.last_conflict.0 = self.state.shown(change.key).map(|winner| (lost, *winner));
+            self.last_conflict.0 = self.state.visible_version(change.key).map(|winner| (lost, *winner));
         }
         match effect.dropped {
             // Report a lost write only once, at the site that accepted it.
@@ -128,111 +128,123 @@ impl Site {
                     Text::new("ml-drops")
                         .with("client", lost.client)
                         .with("key", lost.key)
-                        .with("site", NodeId(shown))
+                        .with("site", NodeId(winner_site))
                 });
             }
             _ if effect.conflict => {
-                ctx.note(|| Text::new("ml-conflict").with("key", change.key).with("site", NodeId(shown)));
+                ctx.note(|| {
+                    Text::new("ml-conflict").with("key", change.key).with("site", NodeId(winner_site))
+                });
             }
             _ => {}
         }
     }
 
-    fn accept(&mut self, request: &Request, ctx: &mut Ctx<'_, Self>) {
+    fn accept_write(&mut self, request: &Request, ctx: &mut Ctx<'_, Self>) {
         let (op, site) = (request.operation, self.me.0);
         let number = self.state.known[site as usize] + 1;
-        let (mut seen, mut depth) = ([0; SITES], 0);
-        for held in self.state.items.get(&op.key).into_iter().flatten() {
-            seen.iter_mut().zip(held.seen).for_each(|(mine, theirs)| *mine = theirs.max(*mine));
-            depth = held.depth.max(depth);
+        let (mut version_vector, mut depth) = ([0; MAX_SITES], 0);
+        for version in self.state.items.get(&op.key).into_iter().flatten() {
+            version_vector.iter_mut().zip(version.seen).for_each(|(mine, theirs)| *mine = theirs.max(*mine));
+            depth = version.depth.max(depth);
         }
-        seen[site as usize] = number;
+        version_vector[site as usize] = number;
         let (client, time) = (request.client, ctx.clock());
-        let change =
-            Change { site, number, client, key: op.key, value: op.value, seen, depth: depth + 1, time };
+        let change = Change {
+            site,
+            number,
+            client,
+            key: op.key,
+            value: op.value,
+            seen: version_vector,
+            depth: depth + 1,
+            time,
+        };
         let (rule, broken) = (self.config.conflicts, self.config.broken);
         let write = Write { change: Some(change), own: true, logged: true, from: None, rule, broken };
         self.store(write, ctx);
     }
 
-    fn request(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
+    fn handle_request(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
         let op = request.operation;
-        let shown = self.state.shown(op.key).map(|shown| shown.value);
+        let current_value = self.state.visible_version(op.key).map(|version| version.value);
         let answer = match op.function {
-            Function::Read | Function::Call => Answer::Ok(shown),
+            Function::Read | Function::Call => Answer::Ok(current_value),
             Function::Write => {
-                self.accept(&request, ctx);
+                self.accept_write(&request, ctx);
                 Answer::Ok(None)
             }
             Function::Cas => {
-                let holds = shown.unwrap_or(0) == op.expected;
-                if holds {
-                    self.accept(&request, ctx);
+                let matches_expected = current_value.unwrap_or(0) == op.expected;
+                if matches_expected {
+                    self.accept_write(&request, ctx);
                 }
-                Answer::Ok(Some(u64::from(holds)))
+                Answer::Ok(Some(u64::from(matches_expected)))
             }
             _ => Answer::Refused(Cause::Unavailable),
         };
-        self.then(Then::Answer(request, answer), ctx);
-        self.then(Then::Send(self.state.log.len() as u64), ctx);
+        self.after_sync(AfterSync::Answer(request, answer), ctx);
+        self.after_sync(AfterSync::Send(self.state.log.len() as u64), ctx);
     }
 
     /// Applies the changes that follow position `after` in a source's log.
-    fn changes(&mut self, from: NodeId, after: u64, changes: &[Change], ctx: &mut Ctx<'_, Self>) {
-        let place = self.state.places.get(&from.0).copied().unwrap_or(0);
-        if !self.channels.heard(from, after <= place, ctx.elapsed()) {
+    fn apply_changes(&mut self, from: NodeId, after: u64, changes: &[Change], ctx: &mut Ctx<'_, Self>) {
+        let position = self.state.places.get(&from.0).copied().unwrap_or(0);
+        if !self.channels.record_contact(from, after <= position, ctx.elapsed()) {
             return self.connect(from.0, ctx);
         }
-        if after <= place {
-            for (change, at) in changes.iter().zip(after + 1..).filter(|(_, at)| *at > place) {
-                let known =
+        if after <= position {
+            for (change, change_position) in
+                changes.iter().zip(after + 1..).filter(|(_, change_position)| *change_position > position)
+            {
+                let is_duplicate =
                     change.site == self.me.0 || change.number <= self.state.known[change.site as usize];
-                let takes = !known || self.config.broken == Mistake::Loop;
-                self.twice += u64::from(known && takes);
+                let applies = !is_duplicate || self.config.broken == PlantedBug::Loop;
+                self.twice += u64::from(is_duplicate && applies);
                 let write = Write {
-                    change: takes.then_some(*change),
+                    change: applies.then_some(*change),
                     own: false,
-                    logged: self.relays(),
-                    from: Some((from.0, at)),
+                    logged: self.forwards_changes(),
+                    from: Some((from.0, change_position)),
                     rule: self.config.conflicts,
                     broken: self.config.broken,
                 };
                 self.store(write, ctx);
             }
         }
-        self.then(Then::Send(self.state.log.len() as u64), ctx);
+        self.after_sync(AfterSync::Send(self.state.log.len() as u64), ctx);
     }
 
-    fn then(&mut self, then: Then, ctx: &mut Ctx<'_, Self>) {
-        if let Some(then) = self.disk.when_durable(then, ctx) {
-            self.run(then, ctx);
+    fn after_sync(&mut self, action: AfterSync, ctx: &mut Ctx<'_, Self>) {
+        if let Some(action) = self.disk.when_durable(action, ctx) {
+            self.run_after_sync(action, ctx);
         }
     }
 
-    fn run(&mut self, then: Then, ctx: &mut Ctx<'_, Self>) {
-        match then {
-            Then::Answer(request, answer) => {
+    fn run_after_sync(&mut self, action: AfterSync, ctx: &mut Ctx<'_, Self>) {
+        match action {
+            AfterSync::Answer(request, answer) => {
                 let (number, attempt) = (request.operation.number, request.attempt);
                 let reply = Reply { number, attempt, answer, session: 0 };
                 ctx.send(request.client, ClientMessage::Reply(reply).into());
             }
-            Then::Send(until) => {
-                self.open = self.open.max(until);
-                self.channels.send(&self.state.log, self.open, ctx);
+            AfterSync::Send(until) => {
+                self.durable_end = self.durable_end.max(until);
+                self.channels.send(&self.state.log, self.durable_end, ctx);
             }
         }
     }
 }
 
 impl Node for Site {
-    type Message = Envelope<Copy>;
+    type Message = Envelope<ReplicationMessage>;
     type Timer = Timer;
-    type Disk = State;
+    type Disk = SiteState;
     type Watch = super::watch::Watch;
 
-    fn start(&mut self, disk: &State, ctx: &mut Ctx<'_, Self>) {
+    fn start(&mut self, disk: &SiteState, ctx: &mut Ctx<'_, Self>) {
         self.recall(disk);
-        self.open = self.state.log.len() as u64;
+        self.durable_end = self.state.log.len() as u64;
         let sources: Vec<u32> = self.channels.sources().collect();
         for site in sources {
             self.connect(site, ctx);
@@ -240,68 +252,73 @@ impl Node for Site {
         }
     }
 
-    fn recall(&mut self, disk: &State) -> bool {
+    fn recall(&mut self, disk: &SiteState) -> bool {
         self.state = disk.clone();
         true
     }
 
-    fn receive(&mut self, from: NodeId, message: Envelope<Copy>, ctx: &mut Ctx<'_, Self>) {
+    fn receive(&mut self, from: NodeId, message: Envelope<ReplicationMessage>, ctx: &mut Ctx<'_, Self>) {
         self.disk.retry(ctx);
         match message {
-            Envelope::Client(ClientMessage::Request(request)) => self.request(request, ctx),
+            Envelope::Client(ClientMessage::Request(request)) => self.handle_request(request, ctx),
             Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
-            Envelope::Server(Copy::Changes(after, changes)) => self.changes(from, after, &changes, ctx),
-            Envelope::Server(Copy::Dump(place)) => self.dump(from, place, ctx),
-            Envelope::Server(Copy::Closed) => self.lost_source(from, ctx),
-            Envelope::Server(Copy::Heartbeat(end)) => self.changes(from, end, &[], ctx),
+            Envelope::Server(ReplicationMessage::Changes(after, changes)) => {
+                self.apply_changes(from, after, &changes, ctx)
+            }
+            Envelope::Server(ReplicationMessage::Dump(position)) => {
+                self.start_binlog_dump(from, position, ctx)
+            }
+            Envelope::Server(ReplicationMessage::Closed) => self.reconnect(from, ctx),
+            Envelope::Server(ReplicationMessage::Heartbeat(end)) => self.apply_changes(from, end, &[], ctx),
         }
     }
 
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Self>) {
         self.disk.retry(ctx);
         match timer {
-            Timer::Connect(site) => self.connect_again(site, ctx),
-            Timer::Listen(site) => self.listen(site, ctx),
-            Timer::Beat(to, number) => self.beat(to, number, ctx),
+            Timer::Connect(site) => self.retry_connect(site, ctx),
+            Timer::Listen(site) => self.check_source_timeout(site, ctx),
+            Timer::Beat(to, number) => self.send_heartbeat(to, number, ctx),
         }
     }
 
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Self>) {
         self.disk.retry(ctx);
-        self.broke(peer, ctx);
+        self.on_connection_reset(peer, ctx);
     }
 
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Self>) {
-        for then in self.disk.synced(ticket) {
-            self.run(then, ctx);
+        for action in self.disk.synced(ticket) {
+            self.run_after_sync(action, ctx);
         }
     }
 
-    fn demand(&self, _: NodeId, _: &Envelope<Copy>) -> Nanos {
+    fn demand(&self, _: NodeId, _: &Envelope<ReplicationMessage>) -> Nanos {
         self.config.service
     }
 
     fn heap(&self) -> usize {
         let versions: usize =
-            self.state.items.values().map(|held| 48 + held.len() * size_of::<Change>()).sum();
+            self.state.items.values().map(|stored| 48 + stored.len() * size_of::<Change>()).sum();
         // The state exists both in memory and on disk.
         2 * (self.state.log.heap() + versions) + 1_024
     }
 
     fn digest(&self) -> u64 {
-        let held = self.state.items.values().flatten();
-        let words = held.flat_map(|held| [held.key, held.value, held.time, u64::from(held.site)]);
-        let digest = Digest::new().all(words).all(self.state.known.map(u64::from));
+        let versions = self.state.items.values().flatten();
+        let fields =
+            versions.flat_map(|version| [version.key, version.value, version.time, u64::from(version.site)]);
+        let digest = Digest::new().all(fields).all(self.state.known.map(u64::from));
         digest
             .add(self.state.log.len() as u64)
-            .add(self.open)
-            .all(self.channels.words())
+            .add(self.durable_end)
+            .all(self.channels.digest_fields())
             .add(self.dropped)
-            .add(u64::from(self.sites))
+            .add(u64::from(self.site_count))
             .end()
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::site(self, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        view::site_view(self, status, detail)
     }
 }

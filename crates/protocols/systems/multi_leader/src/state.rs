@@ -4,11 +4,11 @@ use netsplit_sim::node::{NodeId, Storage};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 
-use super::{Conflicts, Mistake};
+use super::{Conflicts, PlantedBug};
 use netsplit_parts::chunked::Chunked;
 
 /// The maximum number of sites.
-pub const SITES: usize = 7;
+pub const MAX_SITES: usize = 7;
 
 /// A write in the replication log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -24,7 +24,7 @@ pub struct Change {
     /// Its new value.
     pub value: u64,
     /// The key's version vector, including this write.
-    pub seen: [u32; SITES],
+    pub seen: [u32; MAX_SITES],
     /// The length of the version's history, including this write.
     pub depth: u32,
     /// The timestamp from the accepting site's clock.
@@ -53,7 +53,7 @@ pub struct Write {
     /// The conflict resolution policy.
     pub rule: Conflicts,
     /// The planted bug, if any.
-    pub broken: Mistake,
+    pub broken: PlantedBug,
 }
 
 /// The outcome of applying a change.
@@ -69,74 +69,74 @@ pub struct Effect {
 
 /// A site's durable state.
 #[derive(Clone, Debug, Default)]
-pub struct State {
+pub struct SiteState {
     /// The stored versions of each key. Reads return the first.
     pub items: Map<u64, Vec<Change>>,
     /// The replication log.
     pub log: Chunked<Change>,
     /// The highest sequence number applied from each site.
-    pub known: [u32; SITES],
+    pub known: [u32; MAX_SITES],
     /// The position reached in each source's log.
     pub places: Map<u32, u64>,
 }
 
-impl State {
+impl SiteState {
     /// The version that reads return.
     #[must_use]
-    pub fn shown(&self, key: u64) -> Option<&Change> {
+    pub fn visible_version(&self, key: u64) -> Option<&Change> {
         self.items.get(&key)?.first()
     }
 
     /// Applies a write and resolves any conflict.
-    pub fn take(&mut self, write: &Write) -> Effect {
-        if let Some((site, place)) = write.from {
-            self.places.insert(site, place);
+    pub fn apply_write(&mut self, write: &Write) -> Effect {
+        if let Some((site, position)) = write.from {
+            self.places.insert(site, position);
         }
         let Some(change) = write.change else { return Effect::default() };
-        let known = &mut self.known[change.site as usize];
-        *known = (*known).max(change.number);
+        let highest_applied = &mut self.known[change.site as usize];
+        *highest_applied = (*highest_applied).max(change.number);
         if write.logged {
             self.log.push(change);
         }
-        let held = self.items.get_or_insert_with(change.key, Vec::new);
-        if held.contains(&change) {
+        let versions = self.items.get_or_insert_with(change.key, Vec::new);
+        if versions.contains(&change) {
             return Effect::default();
         }
-        if write.own || held.is_empty() || write.broken == Mistake::LastArrival {
-            let undone = held.iter().any(|other| other.covers(&change));
-            *held = vec![change];
+        if write.own || versions.is_empty() || write.broken == PlantedBug::LastArrival {
+            let undone = versions.iter().any(|other| other.covers(&change));
+            *versions = vec![change];
             return Effect { undone, ..Effect::default() };
         }
         if write.rule == Conflicts::LastWriter {
-            let old = held[0];
+            let old = versions[0];
             let conflict = !old.covers(&change) && !change.covers(&old);
             // The sequence number breaks ties between writes that one site accepted at the same instant.
-            let newer = (change.time, change.site, change.number) > (old.time, old.site, old.number);
-            let (kept, lost) = if newer { (change, old) } else { (old, change) };
-            held[0] = kept;
+            let is_newer = (change.time, change.site, change.number) > (old.time, old.site, old.number);
+            let (kept, lost) = if is_newer { (change, old) } else { (old, change) };
+            versions[0] = kept;
             return Effect { dropped: (!kept.covers(&lost)).then_some(lost), conflict, undone: false };
         }
-        if held.iter().any(|other| other.covers(&change)) {
+        if versions.iter().any(|other| other.covers(&change)) {
             return Effect::default();
         }
-        let shown = held[0];
-        held.retain(|other| !change.covers(other));
-        let conflict = !held.is_empty();
-        let ahead = |a: &Change, b: &Change| match write.rule {
+        let previous_winner = versions[0];
+        versions.retain(|other| !change.covers(other));
+        let conflict = !versions.is_empty();
+        let ranks_before = |a: &Change, b: &Change| match write.rule {
             Conflicts::Precedence => a.site > b.site,
             _ => (a.depth, a.value, a.site) > (b.depth, b.value, b.site),
         };
-        let at = held.iter().position(|other| ahead(&change, other)).unwrap_or(held.len());
-        held.insert(at, change);
-        let lost = if at == 0 { shown } else { change };
-        let hidden = write.rule == Conflicts::Precedence && conflict && !held[0].covers(&lost);
-        Effect { dropped: hidden.then_some(lost), conflict, undone: false }
+        let index = versions.iter().position(|other| ranks_before(&change, other)).unwrap_or(versions.len());
+        versions.insert(index, change);
+        let lost = if index == 0 { previous_winner } else { change };
+        let is_hidden = write.rule == Conflicts::Precedence && conflict && !versions[0].covers(&lost);
+        Effect { dropped: is_hidden.then_some(lost), conflict, undone: false }
     }
 }
 
-impl Storage for State {
+impl Storage for SiteState {
     type Write = Write;
     fn apply(&mut self, write: Write) {
-        self.take(&write);
+        self.apply_write(&write);
     }
 }

@@ -10,27 +10,27 @@ use netsplit_testkit::{SetupBuilder, engine, faults, seeds};
 
 use super::*;
 
-const TRIP: Nanos = 7 * MILLISECOND;
+const HOP: Nanos = 7 * MILLISECOND;
 const SYNC: Nanos = 2 * MILLISECOND;
 
 /// A cluster with constant delays and no service time, so that latencies can be predicted exactly.
 fn baseline() -> SetupBuilder {
-    SetupBuilder::new(&MULTI_LEADER).no_service_time().sync_time(SYNC).constant_latency(TRIP)
+    SetupBuilder::new(&MULTI_LEADER).no_service_time().sync_time(SYNC).constant_latency(HOP)
 }
 
 #[test]
-fn a_write_costs_what_its_way_costs() {
+fn the_cost_of_a_write_follows_the_topology() {
     for sites in 2..=7_u32 {
         // Client c1 writes at n1. In a ring the change returns to n1, and in a star n1 is the center.
-        let (others, around) = (sites as usize - 1, sites as usize);
+        let (others, site_count) = (sites as usize - 1, sites as usize);
         // Each row has the change messages, the hops to the last site, and the initial connections (two
         // messages each).
-        let laws = [
-            ("all_to_all", others, 1, others * around),
-            ("ring", around, u64::from(sites) - 1, around),
+        let expected_costs = [
+            ("all_to_all", others, 1, others * site_count),
+            ("ring", site_count, u64::from(sites) - 1, site_count),
             ("star", others, 1, 2 * others),
         ];
-        for (topology, changes, hops, connections) in laws {
+        for (topology, changes, hops, connections) in expected_costs {
             let think = Distribution::Constant(SECOND);
             let workload = Workload {
                 clients: 1,
@@ -44,7 +44,7 @@ fn a_write_costs_what_its_way_costs() {
             );
             sim.listen(true);
             sim.run(SECOND + 1, u64::MAX);
-            let there = |sim: &Cluster<Hosted<Site>>| {
+            let sites_with_write = |sim: &Cluster<Hosted<Site>>| {
                 sim.nodes()
                     .iter()
                     .filter_map(Hosted::server)
@@ -52,28 +52,30 @@ fn a_write_costs_what_its_way_costs() {
                     .count()
             };
             // Each site on the path syncs the change before forwarding it to the next.
-            let last = SECOND + TRIP + SYNC + hops * TRIP + (hops - 1) * SYNC;
+            let last = SECOND + HOP + SYNC + hops * HOP + (hops - 1) * SYNC;
             sim.run(last - 1, u64::MAX);
-            assert!(there(&sim) < sites as usize, "{sites} sites, {topology}");
+            assert!(sites_with_write(&sim) < sites as usize, "{sites} sites, {topology}");
             sim.run(last, u64::MAX);
-            assert_eq!(there(&sim), sites as usize, "{sites} sites, {topology}");
+            assert_eq!(sites_with_write(&sim), sites as usize, "{sites} sites, {topology}");
             sim.run(2 * SECOND - 1, u64::MAX);
             let arrived = sim.core().trace.iter().filter(|record| record.kind == Kind::Arrive).count();
             assert_eq!(arrived, 2 + changes + 2 * connections, "{sites} sites, {topology}");
-            let seen = engine::observations(&mut sim);
-            let done =
-                seen.iter().find(|o| matches!(o.what, ObservationKind::Complete(..))).expect("answered");
-            assert_eq!(done.time, SECOND + 2 * TRIP + SYNC);
+            let observations = engine::observations(&mut sim);
+            let done = observations
+                .iter()
+                .find(|o| matches!(o.what, ObservationKind::Complete(..)))
+                .expect("answered");
+            assert_eq!(done.time, SECOND + 2 * HOP + SYNC);
         }
     }
 }
 
 /// Runs eight seconds of faults and ten of writes. Returns the dropped writes, and whether the sites
 /// converged.
-fn storm(seed: u64, topology: &'static str, conflicts: &'static str) -> (u64, bool) {
+fn run_with_random_faults(seed: u64, topology: &'static str, conflicts: &'static str) -> (u64, bool) {
     let workload = Workload { rate: 60.0, keys: 4, stop: 10 * SECOND, ..Workload::default() };
-    let chosen = [("topology", topology), ("conflicts", conflicts)];
-    let mut setup = baseline().nodes(2 + (seed % 4) as u32).choices(&chosen).workload(workload).build();
+    let choices = [("topology", topology), ("conflicts", conflicts)];
+    let mut setup = baseline().nodes(2 + (seed % 4) as u32).choices(&choices).workload(workload).build();
     setup.seed = seed;
     let latency = Distribution::Uniform { min: MILLISECOND, max: 90 * MILLISECOND };
     setup.network = Network::uniform(Profile::new(latency, Transport::Stream));
@@ -84,30 +86,30 @@ fn storm(seed: u64, topology: &'static str, conflicts: &'static str) -> (u64, bo
         sim.schedule_fault(fault);
     }
     sim.run(30 * SECOND, u64::MAX);
-    let seen = engine::observations(&mut sim);
-    for Observation { what, .. } in seen {
-        if let ObservationKind::Breach(breach) = what {
+    let observations = engine::observations(&mut sim);
+    for Observation { what, .. } in observations {
+        if let ObservationKind::Breach(violation) = what {
             assert!(
-                breach.invariant == "no_write_dropped" && conflicts != "merge",
-                "seed {seed}: {breach:?}"
+                violation.invariant == "no_write_dropped" && conflicts != "merge",
+                "seed {seed}: {violation:?}"
             );
         }
     }
     let sites: Vec<&Site> = sim.nodes().iter().filter_map(Hosted::server).collect();
-    let shown = |site: &Site| -> Vec<(u64, u64)> {
-        site.state.items.iter().map(|(key, held)| (*key, held[0].value)).collect()
+    let visible_values = |site: &Site| -> Vec<(u64, u64)> {
+        site.state.items.iter().map(|(key, versions)| (*key, versions[0].value)).collect()
     };
-    let agree = sites.iter().all(|site| shown(site) == shown(sites[0]));
-    (sites.iter().map(|site| site.dropped).sum(), agree && !shown(sites[0]).is_empty())
+    let agree = sites.iter().all(|site| visible_values(site) == visible_values(sites[0]));
+    (sites.iter().map(|site| site.dropped).sum(), agree && !visible_values(sites[0]).is_empty())
 }
 
 #[test]
-fn sites_agree_in_the_end_and_keep_both_writes_where_they_promise_it() {
+fn sites_converge_and_only_merge_keeps_concurrent_writes() {
     for conflicts in ["last_writer", "precedence", "merge"] {
         let mut lost = 0;
         for topology in ["all_to_all", "ring", "star"] {
             for seed in seeds(12, 40) {
-                let (dropped, agree) = storm(seed, topology, conflicts);
+                let (dropped, agree) = run_with_random_faults(seed, topology, conflicts);
                 assert!(agree, "seed {seed}: {topology}, {conflicts}");
                 lost += dropped;
             }
@@ -118,7 +120,7 @@ fn sites_agree_in_the_end_and_keep_both_writes_where_they_promise_it() {
 }
 
 #[test]
-fn a_fast_clock_keeps_sites_apart_unless_versions_decide() {
+fn a_fast_clock_prevents_convergence_only_with_last_write_wins() {
     for (conflicts, agree) in [("last_writer", false), ("merge", true)] {
         let workload = Workload { rate: 20.0, keys: 2, stop: 5 * SECOND, ..Workload::default() };
         let mut sim =
@@ -127,8 +129,8 @@ fn a_fast_clock_keeps_sites_apart_unless_versions_decide() {
         let fault = faults::on(0, None, kind, from);
         sim.schedule_fault(fault);
         sim.run(20 * SECOND, u64::MAX);
-        let differ =
+        let divergent_keys =
             sim.overview().values.iter().find(|(id, _)| *id == "divergent_keys").map(|(_, keys)| *keys);
-        assert_eq!(differ == Some(0.0), agree, "{conflicts}: {differ:?}");
+        assert_eq!(divergent_keys == Some(0.0), agree, "{conflicts}: {divergent_keys:?}");
     }
 }

@@ -26,29 +26,38 @@ measures! {
     }
 }
 
+/// The state of one key across all sites.
+struct KeySummary {
+    /// The value at the first site that has the key.
+    value: u64,
+    sites_agree: bool,
+    site_count: usize,
+    has_conflict: bool,
+}
+
 /// Builds a site's node view.
-pub(super) fn site(me: &Site, look: &NodeStatus, detail: Detail) -> NodeView {
+pub(super) fn site_view(site_node: &Site, status: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Ring, "role-site");
     if detail == Detail::Dot {
         return view;
     }
-    let keys = me.state.items.len();
+    let keys = site_node.state.items.len();
     view.caption = localized(if keys == 1 { "phrase-one-key" } else { "phrase-keys" }, &[("number", &keys)]);
-    let open = me.state.items.values().filter(|held| held.len() > 1).count();
-    view.items.push(Item::Fact("ml-open", open.to_string()));
-    if look.up {
-        view.items.push(Item::Fact("ml-dropped", me.dropped.to_string()));
+    let conflicted = site_node.state.items.values().filter(|stored| stored.len() > 1).count();
+    view.items.push(Item::Fact("ml-open", conflicted.to_string()));
+    if status.up {
+        view.items.push(Item::Fact("ml-dropped", site_node.dropped.to_string()));
     }
     if detail == Detail::Full {
-        let place = |site: u32| me.state.places.get(&site).copied().unwrap_or(0);
-        let rows = me.channels.sources().map(|site| (site, place(site).to_string(), 0));
+        let position = |site: u32| site_node.state.places.get(&site).copied().unwrap_or(0);
+        let rows = site_node.channels.sources().map(|site| (site, position(site).to_string(), 0));
         view.items.push(Item::Matrix("ml-links", rows.collect()));
-        let told = |held: &Change| {
-            let (value, time) = (names::format_value(held.value), held.time / MILLISECOND);
-            format!("{value} of n{} at {time} ms", held.site + 1)
+        let describe = |version: &Change| {
+            let (value, time) = (names::format_value(version.value), version.time / MILLISECOND);
+            format!("{value} of n{} at {time} ms", version.site + 1)
         };
-        let rows = me.state.items.iter().map(|(key, held)| {
-            let versions = match &held[..] {
+        let rows = site_node.state.items.iter().map(|(key, stored)| {
+            let versions = match &stored[..] {
                 [only] => localized(
                     "phrase-site-version",
                     &[
@@ -58,9 +67,9 @@ pub(super) fn site(me: &Site, look: &NodeStatus, detail: Detail) -> NodeView {
                     ],
                 ),
                 // A list has no message, so it appears in English.
-                _ => held.iter().map(told).collect::<Vec<_>>().join(", and "),
+                _ => stored.iter().map(describe).collect::<Vec<_>>().join(", and "),
             };
-            (names::format_key(*key), versions, held[0].site + 1)
+            (names::format_key(*key), versions, stored[0].site + 1)
         });
         view.items.push(Item::Table("values", rows.collect()));
     }
@@ -73,31 +82,40 @@ impl Overview for Site {
     }
 
     fn overview(servers: &[(usize, &Self)], _: &[bool], _: ClientTotals) -> ClusterView {
-        let mut keys: Map<u64, (u64, bool, usize, bool)> = Map::new();
+        let mut keys: Map<u64, KeySummary> = Map::new();
         for (_, site) in servers {
-            for (key, held) in site.state.items.iter() {
-                let entry = keys.get_or_insert_with(*key, || (held[0].value, true, 0, false));
-                entry.1 &= entry.0 == held[0].value;
-                entry.2 += 1;
-                entry.3 |= held.len() > 1;
+            for (key, versions) in site.state.items.iter() {
+                let entry = keys.get_or_insert_with(*key, || KeySummary {
+                    value: versions[0].value,
+                    sites_agree: true,
+                    site_count: 0,
+                    has_conflict: false,
+                });
+                entry.sites_agree &= entry.value == versions[0].value;
+                entry.site_count += 1;
+                entry.has_conflict |= versions.len() > 1;
             }
         }
-        let differ = keys.values().filter(|(_, same, count, _)| !same || *count < servers.len()).count();
-        let open = keys.values().filter(|key| key.3).count();
+        let divergent =
+            keys.values().filter(|key| !key.sites_agree || key.site_count < servers.len()).count();
+        let conflicted = keys.values().filter(|key| key.has_conflict).count();
         let dropped: u64 = servers.iter().map(|(_, site)| site.dropped).sum();
-        let label = if differ == 0 { "phrase-all-agree" } else { "phrase-sites-differ" };
-        let (divergent_keys, conflicts) = (differ as f64, open as f64);
+        let label = if divergent == 0 { "phrase-all-agree" } else { "phrase-sites-differ" };
+        let (divergent_keys, conflicts) = (divergent as f64, conflicted as f64);
         ClusterView {
-            bands: vec![("agreement", localized(label, &[]), if differ == 0 { 3 } else { 2 })],
+            bands: vec![("agreement", localized(label, &[]), if divergent == 0 { 3 } else { 2 })],
             values: Measured { divergent_keys, conflicts, dropped: dropped as f64 }.values(),
             ..ClusterView::default()
         }
     }
 
     fn data(servers: &[(usize, &Self)], up: &[bool]) -> StoredData {
-        let holds = |(_, site): &(usize, &Self)| {
-            site.state.items.iter().map(|(key, held)| (*key, held[0].value)).collect()
+        let contents = |(_, site): &(usize, &Self)| {
+            site.state.items.iter().map(|(key, versions)| (*key, versions[0].value)).collect()
         };
-        StoredData { versions: None, replicas: servers.iter().filter(|(at, _)| up[*at]).map(holds).collect() }
+        StoredData {
+            versions: None,
+            replicas: servers.iter().filter(|(at, _)| up[*at]).map(contents).collect(),
+        }
     }
 }

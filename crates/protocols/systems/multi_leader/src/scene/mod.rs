@@ -100,7 +100,7 @@ fn lag(site: &Site, sites: &[&Site]) -> u64 {
 
 /// Returns whether two sites would answer all reads alike.
 fn agree(a: &Site, b: &Site) -> bool {
-    let value = |site: &Site, key: u64| site.state.shown(key).map(|change| change.value);
+    let value = |site: &Site, key: u64| site.state.visible_version(key).map(|change| change.value);
     a.state.items.len() == b.state.items.len()
         && a.state.items.keys().all(|key| value(a, *key) == value(b, *key))
 }
@@ -115,8 +115,8 @@ fn state(site: &Site, sites: &[&Site]) -> Note {
 }
 
 fn counters(sites: &[&Site]) -> Vec<Counter> {
-    let allies = |site: &&Site| sites.iter().filter(|other| agree(site, other)).count() as u64;
-    let agreeing = sites.iter().map(allies).max().unwrap_or(0);
+    let agreeing_with = |site: &&Site| sites.iter().filter(|other| agree(site, other)).count() as u64;
+    let agreeing = sites.iter().map(agreeing_with).max().unwrap_or(0);
     let writes = (0..sites.len()).map(|origin| accepted(origin, sites)).sum();
     vec![
         Counter::count(text!("scene-multi-leader-accepted"), writes),

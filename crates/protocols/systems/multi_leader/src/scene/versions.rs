@@ -51,7 +51,7 @@ fn visible_keys(sites: &[&Site]) -> Vec<u64> {
 /// Returns the write that a site dropped last, while it still serves the version that won.
 pub(super) fn dropped(site: &Site) -> Option<Change> {
     let (loser, winner) = site.last_conflict.0?;
-    (site.state.shown(loser.key) == Some(&winner)).then_some(loser)
+    (site.state.visible_version(loser.key) == Some(&winner)).then_some(loser)
 }
 
 fn cell(site: &Site, node: u32, key: u64, names_key: bool, context: &SceneContext<'_>) -> Vec<Chip> {
@@ -60,7 +60,7 @@ fn cell(site: &Site, node: u32, key: u64, names_key: bool, context: &SceneContex
             Conflicts::LastWriter => text!("scene-multi-leader-timestamp", time = time(change.time)),
             Conflicts::Precedence | Conflicts::Merge => {
                 let vector: Vec<String> =
-                    change.seen.iter().take(site.sites as usize).map(u32::to_string).collect();
+                    change.seen.iter().take(site.site_count as usize).map(u32::to_string).collect();
                 format!("[{}]", vector.join(", "))
             }
         };
@@ -70,8 +70,8 @@ fn cell(site: &Site, node: u32, key: u64, names_key: bool, context: &SceneContex
     };
     let id = format!("held-{}", context.name(node));
     let loser = dropped(site).filter(|loser| loser.key == key);
-    let held = site.state.items.get(&key).into_iter().flatten().filter(|change| Some(**change) != loser);
-    let mut chips: Vec<Chip> = held.map(|change| chip(change).id(id.clone())).collect();
+    let versions = site.state.items.get(&key).into_iter().flatten().filter(|change| Some(**change) != loser);
+    let mut chips: Vec<Chip> = versions.map(|change| chip(change).id(id.clone())).collect();
     if chips.is_empty() {
         chips.push(Chip::new(text!("scene-multi-leader-no-value")).fill(Fill::Missing).id(id));
     }
