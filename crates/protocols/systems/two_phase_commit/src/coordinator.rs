@@ -13,9 +13,9 @@ use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Body, Detail, Item, Mark, NodeView, Text, localized};
 
 use super::Config;
-use super::books::{Books, Record};
+use super::ledger::{Ledger, Record};
 use super::message::{Refusal, Task, TwoPhase, Txn};
-use super::server::{Context, Server, Timer, names};
+use super::server::{Context, Server, Timer, txn_names};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::declare::Role;
 use netsplit_parts::durable::Durable;
@@ -27,22 +27,22 @@ pub(super) enum Phase {
     /// Waiting for votes from these participants.
     Voting(Vec<NodeId>),
     /// Aborted by wait-die, and retried once this other transaction has finished.
-    Behind(Txn),
+    WaitingFor(Txn),
     /// All voted yes, and the commit record is being synced.
     Deciding,
 }
 
 /// A transaction whose client is waiting.
 #[derive(Clone, Debug, Hash)]
-pub(super) struct Open {
+pub(super) struct ActiveTxn {
     pub(super) txn: Txn,
     request: Request,
     pub(super) task: Task,
     pub(super) phase: Phase,
     /// The older transaction that last forced it to abort.
-    obstacle: Option<Txn>,
+    blocked_by: Option<Txn>,
     /// The balances read so far.
-    seen: Vec<(u64, u64)>,
+    balances: Vec<(u64, u64)>,
 }
 
 /// The coordinator.
@@ -51,12 +51,12 @@ pub struct Coordinator {
     config: Arc<Config>,
     participants: u32,
     /// The number of transactions started since the last restart.
-    count: u32,
+    started_count: u32,
     /// Active transactions, by age.
-    pub(super) open: Map<(u32, u32), Open>,
+    pub(super) active: Map<(u32, u32), ActiveTxn>,
     /// For each commit, the participants that have not acknowledged it.
-    missing: Map<Txn, Vec<NodeId>>,
-    pub(super) books: Books,
+    unacked: Map<Txn, Vec<NodeId>>,
+    pub(super) ledger: Ledger,
     durable: Durable<Txn, Record>,
 }
 
@@ -65,186 +65,195 @@ impl Coordinator {
         Self {
             config,
             participants,
-            count: 0,
-            open: Map::new(),
-            missing: Map::new(),
-            books: Books::default(),
+            started_count: 0,
+            active: Map::new(),
+            unacked: Map::new(),
+            ledger: Ledger::default(),
             durable: Durable::default(),
         }
     }
 
     fn write(&mut self, record: Record, ctx: &mut Context<'_>) {
-        self.books.apply(record.clone());
+        self.ledger.apply(record.clone());
         self.durable.write(record, ctx);
     }
 
-    fn request(&mut self, request: Request, ctx: &mut Context<'_>) {
-        let asked = request.operation;
-        let task = match asked.function {
-            Function::Transfer => Task::Transfer { from: asked.key, to: asked.expected, amount: asked.value },
+    fn handle_request(&mut self, request: Request, ctx: &mut Context<'_>) {
+        let operation = request.operation;
+        let task = match operation.function {
+            Function::Transfer => {
+                Task::Transfer { from: operation.key, to: operation.expected, amount: operation.value }
+            }
             Function::Balances => Task::Balances,
-            _ => return answer(&request, Answer::Refused(Cause::Error), ctx),
+            _ => return send_reply(&request, Answer::Refused(Cause::Error), ctx),
         };
-        self.count += 1;
-        let txn = Txn { life: ctx.incarnation(), number: self.count, attempt: 0 };
+        self.started_count += 1;
+        let txn = Txn { life: ctx.incarnation(), number: self.started_count, attempt: 0 };
         let phase = Phase::Voting(Vec::new());
-        self.open.insert(txn.age(), Open { txn, request, task, phase, obstacle: None, seen: Vec::new() });
+        self.active.insert(
+            txn.age(),
+            ActiveTxn { txn, request, task, phase, blocked_by: None, balances: Vec::new() },
+        );
         ctx.set_timer(self.config.timeout, Timer::Patience(txn));
         self.prepare(txn, ctx);
     }
 
     /// Starts phase 1 by asking for votes.
     fn prepare(&mut self, txn: Txn, ctx: &mut Context<'_>) {
-        let Some(open) = self.open.get_mut(&txn.age()) else { return };
-        let parts = open.task.parts(self.participants);
-        ctx.send_all(parts.iter().copied(), &Envelope::Server(TwoPhase::Prepare(txn, open.task)));
-        open.phase = Phase::Voting(parts);
+        let Some(active) = self.active.get_mut(&txn.age()) else { return };
+        let participants = active.task.parts(self.participants);
+        ctx.send_all(participants.iter().copied(), &Envelope::Server(TwoPhase::Prepare(txn, active.task)));
+        active.phase = Phase::Voting(participants);
     }
 
     /// The active transaction, if `txn` is its current attempt.
-    pub(super) fn under_way(&self, txn: Txn) -> Option<&Open> {
-        self.open.get(&txn.age()).filter(|open| open.txn == txn)
+    pub(super) fn active_attempt(&self, txn: Txn) -> Option<&ActiveTxn> {
+        self.active.get(&txn.age()).filter(|active| active.txn == txn)
     }
 
-    fn yes(&mut self, from: NodeId, txn: Txn, seen: Vec<(u64, u64)>, ctx: &mut Context<'_>) {
-        let Some(open) = self.open.get_mut(&txn.age()).filter(|open| open.txn == txn) else { return };
-        let Phase::Voting(missing) = &mut open.phase else { return };
+    fn handle_yes(&mut self, from: NodeId, txn: Txn, balances: Vec<(u64, u64)>, ctx: &mut Context<'_>) {
+        let Some(active) = self.active.get_mut(&txn.age()).filter(|active| active.txn == txn) else { return };
+        let Phase::Voting(missing) = &mut active.phase else { return };
         missing.retain(|node| *node != from);
-        open.seen.extend(seen);
+        active.balances.extend(balances);
         if !missing.is_empty() {
             return;
         }
-        let task = open.task;
+        let task = active.task;
         if task == Task::Balances {
-            let all: Map<u64, u64> = open.seen.drain(..).collect();
-            let all: Vec<u64> = all.iter().flat_map(|(account, has)| [*account, *has]).collect();
+            let by_account: Map<u64, u64> = active.balances.drain(..).collect();
+            let encoded: Vec<u64> =
+                by_account.iter().flat_map(|(account, balance)| [*account, *balance]).collect();
             // A read-only transaction needs no decision, so just release its locks.
-            let list = ctx.store_list(&all);
-            return self.end(txn, Answer::Ok(Some(list)), ctx);
+            let list = ctx.store_list(&encoded);
+            return self.finish(txn, Answer::Ok(Some(list)), ctx);
         }
-        open.phase = Phase::Deciding;
+        active.phase = Phase::Deciding;
         self.write(Record::Committed(txn, task), ctx);
         if let Some(txn) = self.durable.when_durable(txn, ctx) {
-            self.committed(txn, ctx);
+            self.on_commit_durable(txn, ctx);
         }
     }
 
     /// Starts phase 2, once the commit record is durable.
-    fn committed(&mut self, txn: Txn, ctx: &mut Context<'_>) {
+    fn on_commit_durable(&mut self, txn: Txn, ctx: &mut Context<'_>) {
         ctx.note(|| Text::new("two-phase-commits").with("txn", txn.name()));
-        if let Some(open) = self.open.remove(&txn.age()) {
-            answer(&open.request, Answer::Ok(Some(1)), ctx);
+        if let Some(active) = self.active.remove(&txn.age()) {
+            send_reply(&active.request, Answer::Ok(Some(1)), ctx);
         }
-        self.announce(txn, ctx);
-        self.over(txn, ctx);
+        self.send_commit(txn, ctx);
+        self.retry_waiting_for(txn, ctx);
     }
 
     /// Sends the commit to the participants, repeatedly until all have acknowledged it.
-    fn announce(&mut self, txn: Txn, ctx: &mut Context<'_>) {
-        let Some(task) = self.books.committed.get(&txn) else { return };
-        let parts = self.missing.get_or_insert_with(txn, || task.parts(self.participants));
-        ctx.send_all(parts.iter().copied(), &Envelope::Server(TwoPhase::Commit(txn)));
+    fn send_commit(&mut self, txn: Txn, ctx: &mut Context<'_>) {
+        let Some(task) = self.ledger.committed.get(&txn) else { return };
+        let participants = self.unacked.get_or_insert_with(txn, || task.parts(self.participants));
+        ctx.send_all(participants.iter().copied(), &Envelope::Server(TwoPhase::Commit(txn)));
         ctx.set_timer(self.config.patience, Timer::Doubt(txn));
     }
 
-    fn acknowledged(&mut self, from: NodeId, txn: Txn, ctx: &mut Context<'_>) {
-        let Some(missing) = self.missing.get_mut(&txn) else { return };
+    fn handle_ack(&mut self, from: NodeId, txn: Txn, ctx: &mut Context<'_>) {
+        let Some(missing) = self.unacked.get_mut(&txn) else { return };
         missing.retain(|node| *node != from);
         if missing.is_empty() {
-            self.missing.remove(&txn);
+            self.unacked.remove(&txn);
             // No participant will ask again. If this record is lost, the commit is simply resent.
             self.write(Record::Acknowledged(txn), ctx);
         }
     }
 
-    fn no(&mut self, from: NodeId, txn: Txn, why: Refusal, ctx: &mut Context<'_>) {
-        let Some(open) = self.under_way(txn).filter(|open| open.phase != Phase::Deciding) else { return };
-        let Refusal::Older(other) = why else {
-            let short = why == Refusal::Short;
-            let said = if short { Answer::Ok(Some(0)) } else { Answer::Refused(Cause::Unavailable) };
-            return self.end(txn, said, ctx);
+    fn handle_no(&mut self, from: NodeId, txn: Txn, reason: Refusal, ctx: &mut Context<'_>) {
+        let Some(active) = self.active_attempt(txn).filter(|active| active.phase != Phase::Deciding) else {
+            return;
         };
-        let others = open.task.parts(self.participants).into_iter().filter(|node| *node != from);
+        let Refusal::Older(blocker) = reason else {
+            let lacks_funds = reason == Refusal::Short;
+            let answer = if lacks_funds { Answer::Ok(Some(0)) } else { Answer::Refused(Cause::Unavailable) };
+            return self.finish(txn, answer, ctx);
+        };
+        let others = active.task.parts(self.participants).into_iter().filter(|node| *node != from);
         ctx.send_all(others, &Envelope::Server(TwoPhase::Abort(txn)));
-        let waits = self.under_way(other).is_some();
-        let Some(open) = self.open.get_mut(&txn.age()) else { return };
-        let again = open.obstacle.replace(other) == Some(other);
-        open.txn.attempt += 1;
-        open.seen.clear();
-        open.phase = Phase::Behind(other);
-        let next = open.txn;
-        if !waits {
+        let is_blocker_active = self.active_attempt(blocker).is_some();
+        let Some(active) = self.active.get_mut(&txn.age()) else { return };
+        let is_blocked_again = active.blocked_by.replace(blocker) == Some(blocker);
+        active.txn.attempt += 1;
+        active.balances.clear();
+        active.phase = Phase::WaitingFor(blocker);
+        let next = active.txn;
+        if !is_blocker_active {
             // The older transaction has finished. If it blocks this one a second time, its outcome was lost,
             // so resend it.
-            if again {
-                self.tell(from, other, ctx);
+            if is_blocked_again {
+                self.send_outcome(from, blocker, ctx);
             }
             self.prepare(next, ctx);
         }
-        self.over(txn, ctx);
+        self.retry_waiting_for(txn, ctx);
     }
 
     /// Ends a transaction without committing anything, and replies to its client.
-    fn end(&mut self, txn: Txn, said: Answer, ctx: &mut Context<'_>) {
-        let Some(open) = self.open.remove(&txn.age()) else { return };
-        if let Phase::Voting(_) = open.phase {
-            let read = matches!(said, Answer::Ok(Some(_))) && open.task == Task::Balances;
-            let over = if read { TwoPhase::Release(open.txn) } else { TwoPhase::Abort(open.txn) };
-            ctx.send_all(open.task.parts(self.participants), &Envelope::Server(over));
+    fn finish(&mut self, txn: Txn, answer: Answer, ctx: &mut Context<'_>) {
+        let Some(active) = self.active.remove(&txn.age()) else { return };
+        if let Phase::Voting(_) = active.phase {
+            let is_successful_read = matches!(answer, Answer::Ok(Some(_))) && active.task == Task::Balances;
+            let message =
+                if is_successful_read { TwoPhase::Release(active.txn) } else { TwoPhase::Abort(active.txn) };
+            ctx.send_all(active.task.parts(self.participants), &Envelope::Server(message));
         }
-        if let Answer::Refused(_) = said {
+        if let Answer::Refused(_) = answer {
             ctx.note(|| Text::new("two-phase-aborts").with("txn", txn.name()));
         }
-        answer(&open.request, said, ctx);
-        self.over(open.txn, ctx);
+        send_reply(&active.request, answer, ctx);
+        self.retry_waiting_for(active.txn, ctx);
     }
 
     /// Retries the transactions that were waiting for this one.
-    fn over(&mut self, txn: Txn, ctx: &mut Context<'_>) {
-        let behind = self.open.values().filter(|open| open.phase == Phase::Behind(txn));
-        let behind: Vec<Txn> = behind.map(|open| open.txn).collect();
-        for next in behind {
+    fn retry_waiting_for(&mut self, txn: Txn, ctx: &mut Context<'_>) {
+        let waiting = self.active.values().filter(|active| active.phase == Phase::WaitingFor(txn));
+        let waiting: Vec<Txn> = waiting.map(|active| active.txn).collect();
+        for next in waiting {
             self.prepare(next, ctx);
         }
     }
 
     /// Tells a participant a transaction's outcome, if it has one.
-    fn tell(&mut self, to: NodeId, txn: Txn, ctx: &mut Context<'_>) {
-        if self.under_way(txn).is_none() {
-            let done = self.books.committed.contains_key(&txn);
-            let said = if done { TwoPhase::Commit(txn) } else { TwoPhase::Abort(txn) };
-            ctx.send(to, Envelope::Server(said));
+    fn send_outcome(&mut self, to: NodeId, txn: Txn, ctx: &mut Context<'_>) {
+        if self.active_attempt(txn).is_none() {
+            let is_committed = self.ledger.committed.contains_key(&txn);
+            let outcome = if is_committed { TwoPhase::Commit(txn) } else { TwoPhase::Abort(txn) };
+            ctx.send(to, Envelope::Server(outcome));
         }
     }
 }
 
-fn answer(request: &Request, answer: Answer, ctx: &mut Context<'_>) {
+fn send_reply(request: &Request, answer: Answer, ctx: &mut Context<'_>) {
     let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
     ctx.send(request.client, ClientMessage::Reply(reply).into());
 }
 
 impl Role<Server> for Coordinator {
-    fn start(&mut self, disk: &Books, ctx: &mut Context<'_>) {
-        self.books = disk.clone();
-        let committed: Vec<Txn> = self.books.committed.keys().copied().collect();
+    fn start(&mut self, disk: &Ledger, ctx: &mut Context<'_>) {
+        self.ledger = disk.clone();
+        let committed: Vec<Txn> = self.ledger.committed.keys().copied().collect();
         for txn in committed {
-            self.announce(txn, ctx);
+            self.send_commit(txn, ctx);
         }
     }
 
-    fn recall(&mut self, disk: &Books) -> bool {
-        self.books = disk.clone();
+    fn recall(&mut self, disk: &Ledger) -> bool {
+        self.ledger = disk.clone();
         true
     }
 
     fn receive(&mut self, from: NodeId, message: Envelope<TwoPhase>, ctx: &mut Context<'_>) {
         self.durable.retry(ctx);
         match message {
-            Envelope::Client(ClientMessage::Request(request)) => self.request(request, ctx),
-            Envelope::Server(TwoPhase::Yes(txn, seen)) => self.yes(from, txn, seen, ctx),
-            Envelope::Server(TwoPhase::No(txn, why)) => self.no(from, txn, why, ctx),
-            Envelope::Server(TwoPhase::Ack(txn)) => self.acknowledged(from, txn, ctx),
-            Envelope::Server(TwoPhase::Ask(txn)) => self.tell(from, txn, ctx),
+            Envelope::Client(ClientMessage::Request(request)) => self.handle_request(request, ctx),
+            Envelope::Server(TwoPhase::Yes(txn, balances)) => self.handle_yes(from, txn, balances, ctx),
+            Envelope::Server(TwoPhase::No(txn, reason)) => self.handle_no(from, txn, reason, ctx),
+            Envelope::Server(TwoPhase::Ack(txn)) => self.handle_ack(from, txn, ctx),
+            Envelope::Server(TwoPhase::Ask(txn)) => self.send_outcome(from, txn, ctx),
             Envelope::Client(_) | Envelope::Server(_) => {}
         }
     }
@@ -253,27 +262,28 @@ impl Role<Server> for Coordinator {
         self.durable.retry(ctx);
         match timer {
             Timer::Patience(txn) => {
-                if self.open.get(&txn.age()).is_some_and(|open| open.phase != Phase::Deciding) {
-                    self.end(txn, Answer::Refused(Cause::Unavailable), ctx);
+                if self.active.get(&txn.age()).is_some_and(|active| active.phase != Phase::Deciding) {
+                    self.finish(txn, Answer::Refused(Cause::Unavailable), ctx);
                 }
             }
-            Timer::Doubt(txn) => self.announce(txn, ctx),
+            Timer::Doubt(txn) => self.send_commit(txn, ctx),
         }
     }
 
     fn synced(&mut self, ticket: u64, ctx: &mut Context<'_>) {
         self.durable.retry(ctx);
         for txn in self.durable.synced(ticket) {
-            self.committed(txn, ctx);
+            self.on_commit_durable(txn, ctx);
         }
     }
 
     /// Aborts transactions that need this peer's vote, because the prepare request may have been lost.
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Context<'_>) {
-        let lost = |open: &&Open| matches!(&open.phase, Phase::Voting(missing) if missing.contains(&peer));
-        let lost: Vec<Txn> = self.open.values().filter(lost).map(|open| open.txn).collect();
+        let awaits_peer =
+            |active: &&ActiveTxn| matches!(&active.phase, Phase::Voting(missing) if missing.contains(&peer));
+        let lost: Vec<Txn> = self.active.values().filter(awaits_peer).map(|active| active.txn).collect();
         for txn in lost {
-            self.end(txn, Answer::Refused(Cause::Unavailable), ctx);
+            self.finish(txn, Answer::Refused(Cause::Unavailable), ctx);
         }
     }
 
@@ -283,32 +293,34 @@ impl Role<Server> for Coordinator {
 
     fn digest(&self) -> u64 {
         Digest::new()
-            .add(u64::from(self.count))
-            .all(self.open.values().map(digest::hashed))
-            .all(self.missing.iter().map(|pair| digest::hashed(&pair)))
-            .add(self.books.digest())
+            .add(u64::from(self.started_count))
+            .all(self.active.values().map(digest::hashed))
+            .all(self.unacked.iter().map(|pair| digest::hashed(&pair)))
+            .add(self.ledger.digest())
             .end()
     }
 
     fn heap(&self) -> usize {
-        256 * self.open.len() + 48 * self.missing.len() + self.books.heap()
+        256 * self.active.len() + 48 * self.unacked.len() + self.ledger.heap()
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
         let mut view = NodeView::new(Body::Balancer, "role-coordinator");
         view.mark = Mark::Leader;
         if detail > Detail::Dot {
-            if !look.up {
-                let committed = names(self.books.committed.keys().copied());
-                let none = committed.is_empty();
-                view.caption = if none {
+            if !status.up {
+                let committed = txn_names(self.ledger.committed.keys().copied());
+                let is_empty = committed.is_empty();
+                view.caption = if is_empty {
                     localized("phrase-no-open-commit", &[])
                 } else {
                     localized("phrase-committed", &[("number", &committed)])
                 };
             }
-            view.items.push(Item::Fact("two-phase-open", names(self.open.values().map(|open| open.txn))));
-            view.items.push(Item::Fact("two-phase-decided", names(self.books.committed.keys().copied())));
+            view.items
+                .push(Item::Fact("two-phase-open", txn_names(self.active.values().map(|active| active.txn))));
+            view.items
+                .push(Item::Fact("two-phase-decided", txn_names(self.ledger.committed.keys().copied())));
         }
         view
     }

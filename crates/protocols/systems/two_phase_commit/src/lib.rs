@@ -8,9 +8,10 @@
 //!
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
-mod books;
 mod capabilities;
+mod compat;
 mod coordinator;
+mod ledger;
 mod message;
 mod participant;
 mod scene;
@@ -25,9 +26,10 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
-pub use books::Books;
 pub use capabilities::CAPABILITIES;
+pub use compat::*;
 pub use coordinator::Coordinator;
+pub use ledger::Ledger;
 pub use message::{Task, TwoPhase, Txn};
 pub use participant::Participant;
 pub use server::Server;
@@ -77,13 +79,13 @@ parameters! {
         cooperative: bool = switch(false),
         service: Nanos = SERVICE_TIME.in_group("machine"),
         sync: Distribution = SYNC_TIME.in_group("machine"),
-        broken: Mistake = Mistake::OPTION.in_group("broken"),
+        broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
     }
 }
 
 choices! {
     /// A planted bug.
-    pub enum Mistake {
+    pub enum PlantedBug {
         /// None.
         Nothing = "none",
         /// A participant votes before its prepare record is on disk.

@@ -30,7 +30,7 @@ impl Txn {
     pub fn name(self) -> String {
         match self.life {
             0 => format!("T{}", self.number),
-            life => format!("T{}.{}", life + 1, self.number),
+            incarnation => format!("T{}.{}", incarnation + 1, self.number),
         }
     }
 }
@@ -70,15 +70,15 @@ impl Task {
         }
     }
 
-    /// Whether two tasks need conflicting locks at a participant whose accounts satisfy `has`. A read takes
+    /// Whether two tasks need conflicting locks at a participant whose accounts satisfy `owns_account`. A read takes
     /// shared locks on all accounts, and a transfer takes exclusive locks on its two.
     #[must_use]
-    pub fn conflicts(self, other: Self, has: impl Fn(u64) -> bool) -> bool {
+    pub fn conflicts(self, other: Self, owns_account: impl Fn(u64) -> bool) -> bool {
         match (self, other) {
             (Self::Balances, Self::Balances) => false,
-            (Self::Transfer { from, to, .. }, Self::Transfer { from: source, to: target, .. }) => {
-                [from, to].into_iter().any(|account| has(account) && (account == source || account == target))
-            }
+            (Self::Transfer { from, to, .. }, Self::Transfer { from: source, to: target, .. }) => [from, to]
+                .into_iter()
+                .any(|account| owns_account(account) && (account == source || account == target)),
             _ => true,
         }
     }

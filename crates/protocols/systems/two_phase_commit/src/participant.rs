@@ -14,11 +14,11 @@ use netsplit_sim::small::{Map, Set};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Body, Detail, Item, Mark, NodeView, Text, localized};
 
-use super::books::{Books, Prepared, Record};
+use super::ledger::{Ledger, Prepared, Record};
 use super::message::{COORDINATOR, Refusal, Task, TwoPhase, Txn, owner};
 use super::scene::Recent;
-use super::server::{Context, Server, Timer, names};
-use super::{Config, Mistake};
+use super::server::{Context, Server, Timer, txn_names};
+use super::{Config, PlantedBug};
 use netsplit_parts::client::{Answer, ClientMessage, Reply};
 use netsplit_parts::declare::Role;
 use netsplit_parts::durable::Durable;
@@ -34,7 +34,7 @@ pub struct Participant {
     /// The number of accounts in the workload, across all participants.
     pub(super) accounts: u64,
     /// Its balances and prepared transactions.
-    pub books: Books,
+    pub books: Ledger,
     /// Transactions that wait for locks.
     pub(super) waiting: Map<Txn, Task>,
     /// In-doubt transactions: it voted yes, and has had to ask for the outcome.
@@ -53,7 +53,7 @@ impl Participant {
             me,
             participants,
             accounts,
-            books: Books::default(),
+            books: Ledger::default(),
             waiting: Map::new(),
             doubt: Set::new(),
             durable: Durable::default(),
@@ -68,7 +68,7 @@ impl Participant {
         self.waiting.len()
     }
 
-    pub(super) fn has(&self, account: u64) -> bool {
+    pub(super) fn owns(&self, account: u64) -> bool {
         owner(account, self.participants) == self.me
     }
 
@@ -78,23 +78,24 @@ impl Participant {
     }
 
     /// Sends a message once all earlier writes are durable.
-    fn say_after(&mut self, to: NodeId, message: TwoPhase, ctx: &mut Context<'_>) {
+    fn send_when_durable(&mut self, to: NodeId, message: TwoPhase, ctx: &mut Context<'_>) {
         if let Some((to, message)) = self.durable.when_durable((to, message), ctx) {
             ctx.send(to, Envelope::Server(message));
         }
     }
 
-    fn refuse(txn: Txn, why: Refusal, ctx: &mut Context<'_>) {
-        ctx.send(COORDINATOR, Envelope::Server(TwoPhase::No(txn, why)));
+    fn vote_no(txn: Txn, reason: Refusal, ctx: &mut Context<'_>) {
+        ctx.send(COORDINATOR, Envelope::Server(TwoPhase::No(txn, reason)));
     }
 
     /// The transactions that hold or await a conflicting lock.
-    fn in_the_way(&self, txn: Txn, task: Task) -> Vec<Txn> {
+    fn conflicting_txns(&self, txn: Txn, task: Task) -> Vec<Txn> {
         let held = self.books.prepared.iter().map(|(txn, prepared)| (*txn, prepared.task));
-        let all = held.chain(self.waiting.iter().map(|(txn, task)| (*txn, *task)));
-        let needs =
-            |(other, its): &(Txn, Task)| *other != txn && task.conflicts(*its, |account| self.has(account));
-        all.filter(needs).map(|(other, _)| other).collect()
+        let candidates = held.chain(self.waiting.iter().map(|(txn, task)| (*txn, *task)));
+        let conflicts = |(other, other_task): &(Txn, Task)| {
+            *other != txn && task.conflicts(*other_task, |account| self.owns(account))
+        };
+        candidates.filter(conflicts).map(|(other, _)| other).collect()
     }
 
     fn prepare(&mut self, txn: Txn, task: Task, ctx: &mut Context<'_>) {
@@ -102,90 +103,92 @@ impl Participant {
             self.recent.0.transfer = Some((txn, task));
         }
         if self.books.ended.contains_key(&txn) {
-            return Self::refuse(txn, Refusal::Ended, ctx);
+            return Self::vote_no(txn, Refusal::Ended, ctx);
         }
-        let others = self.in_the_way(txn, task);
+        let others = self.conflicting_txns(txn, task);
         if let Some(older) = others.iter().copied().find(|other| *other < txn) {
             ctx.note(|| Text::new("two-phase-dies").with("txn", txn.name()).with("older", older.name()));
-            Self::refuse(txn, Refusal::Older(older), ctx);
+            Self::vote_no(txn, Refusal::Older(older), ctx);
         } else if others.is_empty() {
             self.vote(txn, task, ctx);
         } else {
-            ctx.note(|| Text::new("two-phase-waits").with("txn", txn.name()).with("others", names(others)));
+            ctx.note(|| {
+                Text::new("two-phase-waits").with("txn", txn.name()).with("others", txn_names(others))
+            });
             self.waiting.insert(txn, task);
         }
     }
 
     /// Prepares and votes, once the transaction holds its locks.
     fn vote(&mut self, txn: Txn, task: Task, ctx: &mut Context<'_>) {
-        let (mut after, mut seen) = (Vec::new(), Vec::new());
+        let (mut new_balances, mut read_balances) = (Vec::new(), Vec::new());
         match task {
-            Task::Transfer { from, amount, .. } if self.has(from) && self.books.balance(from) < amount => {
-                return Self::refuse(txn, Refusal::Short, ctx);
+            Task::Transfer { from, amount, .. } if self.owns(from) && self.books.balance(from) < amount => {
+                return Self::vote_no(txn, Refusal::Short, ctx);
             }
             Task::Transfer { from, to, amount } if from != to => {
-                if self.has(from) {
-                    after.push((from, self.books.balance(from) - amount));
+                if self.owns(from) {
+                    new_balances.push((from, self.books.balance(from) - amount));
                 }
-                if self.has(to) {
-                    after.push((to, self.books.balance(to).saturating_add(amount)));
+                if self.owns(to) {
+                    new_balances.push((to, self.books.balance(to).saturating_add(amount)));
                 }
             }
             Task::Transfer { .. } => {}
-            Task::Balances => seen = self.all(),
+            Task::Balances => read_balances = self.balances(),
         }
-        self.write(Record::Prepared(txn, Prepared { task, after }), ctx);
+        self.write(Record::Prepared(txn, Prepared { task, after: new_balances }), ctx);
         if task != Task::Balances {
             self.recent.0.prepared = Some((txn, ctx.elapsed()));
         }
-        let yes = TwoPhase::Yes(txn, seen);
-        if self.config.broken == Mistake::Early {
+        let yes = TwoPhase::Yes(txn, read_balances);
+        if self.config.broken == PlantedBug::Early {
             ctx.send(COORDINATOR, Envelope::Server(yes));
         } else {
-            self.say_after(COORDINATOR, yes, ctx);
+            self.send_when_durable(COORDINATOR, yes, ctx);
         }
         ctx.set_timer(self.config.patience, Timer::Doubt(txn));
     }
 
     /// The balances of its accounts.
-    fn all(&self) -> Vec<(u64, u64)> {
-        let known = (0..self.accounts).filter(|account| self.has(*account));
+    fn balances(&self) -> Vec<(u64, u64)> {
+        let numbered = (0..self.accounts).filter(|account| self.owns(*account));
         let named = self.books.balances.range_from(&self.accounts).map(|(account, _)| *account);
-        known.chain(named).map(|account| (account, self.books.balance(account))).collect()
+        numbered.chain(named).map(|account| (account, self.books.balance(account))).collect()
     }
 
     fn commit(&mut self, txn: Txn, ctx: &mut Context<'_>) {
         if self.books.prepared.contains_key(&txn) {
-            self.end(txn, true, ctx);
+            self.record_outcome(txn, true, ctx);
         } else if !self.books.too_old(txn) {
             let ended = self.books.ended.get(&txn);
             if ended != Some(&true) {
                 self.torn = Some((txn, ended.is_some()));
             }
         }
-        self.say_after(COORDINATOR, TwoPhase::Ack(txn), ctx);
+        self.send_when_durable(COORDINATOR, TwoPhase::Ack(txn), ctx);
     }
 
     fn abort(&mut self, txn: Txn, ctx: &mut Context<'_>) {
         if self.books.prepared.contains_key(&txn) {
-            self.end(txn, false, ctx);
+            self.record_outcome(txn, false, ctx);
         } else if self.waiting.remove(&txn).is_some() {
-            self.release(ctx);
+            self.resume_waiting(ctx);
         }
     }
 
-    fn end(&mut self, txn: Txn, done: bool, ctx: &mut Context<'_>) {
-        self.write(Record::Ended(txn, done), ctx);
+    fn record_outcome(&mut self, txn: Txn, is_committed: bool, ctx: &mut Context<'_>) {
+        self.write(Record::Ended(txn, is_committed), ctx);
         self.doubt.remove(&txn);
-        self.release(ctx);
+        self.resume_waiting(ctx);
     }
 
     /// Resumes waiting transactions after locks are released. The youngest go first, so that none ends up
     /// waiting for an older one.
-    fn release(&mut self, ctx: &mut Context<'_>) {
+    fn resume_waiting(&mut self, ctx: &mut Context<'_>) {
         let waiting: Vec<(Txn, Task)> = self.waiting.iter().rev().map(|(txn, task)| (*txn, *task)).collect();
         for (txn, task) in waiting {
-            if self.in_the_way(txn, task).iter().all(|other| *other < txn) {
+            if self.conflicting_txns(txn, task).iter().all(|other| *other < txn) {
                 self.waiting.remove(&txn);
                 self.vote(txn, task, ctx);
             }
@@ -193,14 +196,14 @@ impl Participant {
     }
 
     /// Asks for the outcome of a prepared transaction after a timeout. It must not decide on its own.
-    fn ask(&mut self, txn: Txn, ctx: &mut Context<'_>) {
+    fn ask_for_outcome(&mut self, txn: Txn, ctx: &mut Context<'_>) {
         let Some(task) = self.books.prepared.get(&txn).map(|prepared| prepared.task) else { return };
-        if self.config.broken == Mistake::Alone {
+        if self.config.broken == PlantedBug::Alone {
             ctx.notable(|| Text::new("two-phase-alone").with("txn", txn.name()));
             if task != Task::Balances {
                 self.recent.0.aborted_alone = Some((txn, task));
             }
-            return self.end(txn, false, ctx);
+            return self.record_outcome(txn, false, ctx);
         }
         if self.doubt.add(txn) {
             ctx.notable(|| Text::new("two-phase-doubts").with("txn", txn.name()));
@@ -215,33 +218,33 @@ impl Participant {
     }
 
     /// Answers a participant that is in doubt. If this one has not voted yet, it can safely abort.
-    fn asked(&mut self, from: NodeId, txn: Txn, ctx: &mut Context<'_>) {
+    fn handle_outcome_query(&mut self, from: NodeId, txn: Txn, ctx: &mut Context<'_>) {
         if self.books.prepared.contains_key(&txn) || self.books.too_old(txn) {
             return;
         }
-        let known = self.books.ended.get(&txn).copied();
-        if known.is_none() {
+        let recorded = self.books.ended.get(&txn).copied();
+        if recorded.is_none() {
             self.write(Record::Ended(txn, false), ctx);
             if self.waiting.remove(&txn).is_some() {
-                Self::refuse(txn, Refusal::Ended, ctx);
-                self.release(ctx);
+                Self::vote_no(txn, Refusal::Ended, ctx);
+                self.resume_waiting(ctx);
             }
         }
-        let said = if known == Some(true) { TwoPhase::Commit(txn) } else { TwoPhase::Abort(txn) };
-        self.say_after(from, said, ctx);
+        let outcome = if recorded == Some(true) { TwoPhase::Commit(txn) } else { TwoPhase::Abort(txn) };
+        self.send_when_durable(from, outcome, ctx);
     }
 }
 
 impl Role<Server> for Participant {
-    fn start(&mut self, disk: &Books, ctx: &mut Context<'_>) {
+    fn start(&mut self, disk: &Ledger, ctx: &mut Context<'_>) {
         self.books = disk.clone();
         let prepared: Vec<Txn> = self.books.prepared.keys().copied().collect();
         for txn in prepared {
-            self.ask(txn, ctx);
+            self.ask_for_outcome(txn, ctx);
         }
     }
 
-    fn recall(&mut self, disk: &Books) -> bool {
+    fn recall(&mut self, disk: &Ledger) -> bool {
         self.books = disk.clone();
         true
     }
@@ -258,7 +261,7 @@ impl Role<Server> for Participant {
             Envelope::Server(TwoPhase::Prepare(txn, task)) => self.prepare(txn, task, ctx),
             Envelope::Server(TwoPhase::Commit(txn)) => self.commit(txn, ctx),
             Envelope::Server(TwoPhase::Abort(txn) | TwoPhase::Release(txn)) => self.abort(txn, ctx),
-            Envelope::Server(TwoPhase::Ask(txn)) => self.asked(from, txn, ctx),
+            Envelope::Server(TwoPhase::Ask(txn)) => self.handle_outcome_query(from, txn, ctx),
             Envelope::Client(_) | Envelope::Server(_) => {}
         }
     }
@@ -266,7 +269,7 @@ impl Role<Server> for Participant {
     fn timer(&mut self, timer: Timer, ctx: &mut Context<'_>) {
         self.durable.retry(ctx);
         if let Timer::Doubt(txn) = timer {
-            self.ask(txn, ctx);
+            self.ask_for_outcome(txn, ctx);
         }
     }
 
@@ -293,7 +296,7 @@ impl Role<Server> for Participant {
         256 + self.books.heap() + 48 * self.waiting.len()
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
         let (role, mark) = match (self.doubt.is_empty(), self.books.prepared.is_empty()) {
             (false, _) => ("role-in-doubt", Mark::LeaderInDoubt),
             (true, false) => ("role-prepared", Mark::Candidate),
@@ -304,26 +307,27 @@ impl Role<Server> for Participant {
         if detail == Detail::Dot {
             return view;
         }
-        view.caption = names(self.books.prepared.keys().copied());
+        view.caption = txn_names(self.books.prepared.keys().copied());
         view.items.push(Item::Fact("two-phase-locks", view.caption.clone()));
-        if !look.up {
+        if !status.up {
             let prepared = !self.books.prepared.is_empty();
-            let accounts = || localized("phrase-accounts", &[("number", &self.all().len())]);
+            let accounts = || localized("phrase-accounts", &[("number", &self.balances().len())]);
             view.caption = if prepared {
                 localized("phrase-prepared", &[("transactions", &view.caption)])
             } else {
                 accounts()
             };
         }
-        view.items.push(Item::Fact("two-phase-waiting", names(self.waiting.keys().copied())));
+        view.items.push(Item::Fact("two-phase-waiting", txn_names(self.waiting.keys().copied())));
         if detail == Detail::Full {
-            let locked = |account: &u64| {
-                let mut held = self.books.prepared.values();
-                held.any(|held| held.after.iter().any(|(changed, _)| changed == account))
+            let is_locked = |account: &u64| {
+                let mut records = self.books.prepared.values();
+                records.any(|record| record.after.iter().any(|(changed, _)| changed == account))
             };
-            let rows = self.all().into_iter();
-            let rows = rows
-                .map(|(account, has)| (names::format_key(account), has.to_string(), locked(&account).into()));
+            let rows = self.balances().into_iter();
+            let rows = rows.map(|(account, balance)| {
+                (names::format_key(account), balance.to_string(), is_locked(&account).into())
+            });
             view.items.push(Item::Table("two-phase-accounts", rows.collect()));
         }
         view

@@ -4,8 +4,8 @@ use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::view::ClusterView;
 
-use super::books::Books;
 use super::coordinator::Coordinator;
+use super::ledger::Ledger;
 use super::message::{TwoPhase, Txn};
 use super::participant::Participant;
 use super::watch::Watch;
@@ -28,7 +28,7 @@ pub enum Timer {
 
 roles! {
     /// A server.
-    pub enum Server(message: Envelope<TwoPhase>, timer: Timer, disk: Books, watch: Watch) {
+    pub enum Server(message: Envelope<TwoPhase>, timer: Timer, disk: Ledger, watch: Watch) {
         /// Decides each transaction's outcome.
         coordinator: Coordinator(Coordinator),
         /// Owns accounts.
@@ -55,13 +55,15 @@ impl Overview for Server {
 
     fn overview(servers: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         let (mut view, mut measured) = (ClusterView::default(), Measured::default());
-        let live = servers.iter().filter(|(at, _)| up[*at]);
-        for (at, participant) in live.filter_map(|(at, server)| Some((*at, server.participant()?))) {
+        let running = servers.iter().filter(|(index, _)| up[*index]);
+        for (index, participant) in
+            running.filter_map(|(index, server)| Some((*index, server.participant()?)))
+        {
             measured.prepared += participant.books.prepared.len() as f64;
             measured.in_doubt += participant.doubt.len() as f64;
             measured.waiting += participant.waits() as f64;
             if !participant.doubt.is_empty() {
-                view.bands.push(("in_doubt", name(NodeId(at as u32)), at as u32 + 1));
+                view.bands.push(("in_doubt", name(NodeId(index as u32)), index as u32 + 1));
             }
         }
         view.values = measured.values();
@@ -75,7 +77,7 @@ pub(super) fn name(node: NodeId) -> String {
 }
 
 /// Transactions by name: "T3, T5".
-pub(super) fn names(all: impl IntoIterator<Item = Txn>) -> String {
-    let names: Vec<String> = all.into_iter().map(Txn::name).collect();
+pub(super) fn txn_names(txns: impl IntoIterator<Item = Txn>) -> String {
+    let names: Vec<String> = txns.into_iter().map(Txn::name).collect();
     names.join(", ")
 }

@@ -39,7 +39,7 @@ fn n2(cooperative: bool) -> Bench<Server> {
 }
 
 /// The sent messages and their recipients, without envelopes.
-fn said(sent: Vec<(NodeId, Envelope<TwoPhase>)>) -> Vec<(NodeId, TwoPhase)> {
+fn server_messages(sent: Vec<(NodeId, Envelope<TwoPhase>)>) -> Vec<(NodeId, TwoPhase)> {
     let servers = sent.into_iter().filter_map(|(to, message)| match message {
         Envelope::Server(message) => Some((to, message)),
         Envelope::Client(_) => None,
@@ -48,81 +48,90 @@ fn said(sent: Vec<(NodeId, Envelope<TwoPhase>)>) -> Vec<(NodeId, TwoPhase)> {
 }
 
 #[test]
-fn a_vote_waits_for_the_disk_and_a_restart_asks() {
+fn a_vote_waits_for_the_disk_and_a_restarted_participant_asks_for_the_outcome() {
     let mut bench = n2(false);
-    let prepares = bench.receive(COORDINATOR, Envelope::Server(TwoPhase::Prepare(txn(1), TRANSFER)));
-    assert!(prepares.sent.is_empty() && prepares.syncs == 1);
-    let votes = bench.sync().expect("a sync is under way");
-    assert_eq!(said(votes.sent), [(COORDINATOR, TwoPhase::Yes(txn(1), Vec::new()))]);
+    let after_prepare = bench.receive(COORDINATOR, Envelope::Server(TwoPhase::Prepare(txn(1), TRANSFER)));
+    assert!(after_prepare.sent.is_empty() && after_prepare.syncs == 1);
+    let after_sync = bench.sync().expect("a sync is under way");
+    assert_eq!(server_messages(after_sync.sent), [(COORDINATOR, TwoPhase::Yes(txn(1), Vec::new()))]);
 
-    let asks = bench.restart();
-    assert_eq!(said(asks.sent), [(COORDINATOR, TwoPhase::Ask(txn(1)))]);
-    let commits = bench.receive(COORDINATOR, Envelope::Server(TwoPhase::Commit(txn(1))));
-    assert!(commits.sent.is_empty(), "an acknowledgement waits as well");
-    assert_eq!(said(bench.sync().expect("a sync").sent), [(COORDINATOR, TwoPhase::Ack(txn(1)))]);
+    let output = bench.restart();
+    assert_eq!(server_messages(output.sent), [(COORDINATOR, TwoPhase::Ask(txn(1)))]);
+    let after_commit = bench.receive(COORDINATOR, Envelope::Server(TwoPhase::Commit(txn(1))));
+    assert!(after_commit.sent.is_empty(), "an acknowledgement waits as well");
+    assert_eq!(server_messages(bench.sync().expect("a sync").sent), [(COORDINATOR, TwoPhase::Ack(txn(1)))]);
     assert_eq!((bench.disk().balance(0), bench.disk().balance(1)), (70, 100));
 }
 
 #[test]
-fn the_older_waits_and_the_younger_gives_up() {
+fn an_older_transaction_waits_and_a_younger_one_aborts() {
     let mut bench = n2(false);
     let mut ask =
         |number: u32| bench.receive(COORDINATOR, Envelope::Server(TwoPhase::Prepare(txn(number), TRANSFER)));
     assert_eq!(ask(5).syncs, 1);
-    assert_eq!(said(ask(7).sent), [(COORDINATOR, TwoPhase::No(txn(7), Refusal::Older(txn(5))))]);
-    let waits = ask(3);
-    assert!(waits.sent.is_empty() && waits.syncs == 0);
+    assert_eq!(server_messages(ask(7).sent), [(COORDINATOR, TwoPhase::No(txn(7), Refusal::Older(txn(5))))]);
+    let while_waiting = ask(3);
+    assert!(while_waiting.sent.is_empty() && while_waiting.syncs == 0);
     // A waiting transaction also blocks younger ones.
-    assert_eq!(said(ask(4).sent), [(COORDINATOR, TwoPhase::No(txn(4), Refusal::Older(txn(3))))]);
+    assert_eq!(server_messages(ask(4).sent), [(COORDINATOR, TwoPhase::No(txn(4), Refusal::Older(txn(3))))]);
     bench.sync();
-    let goes_on = bench.receive(COORDINATOR, Envelope::Server(TwoPhase::Abort(txn(5))));
-    assert_eq!(goes_on.syncs, 1);
-    assert_eq!(said(bench.sync().expect("a sync").sent), [(COORDINATOR, TwoPhase::Yes(txn(3), Vec::new()))]);
+    let after_abort = bench.receive(COORDINATOR, Envelope::Server(TwoPhase::Abort(txn(5))));
+    assert_eq!(after_abort.syncs, 1);
+    assert_eq!(
+        server_messages(bench.sync().expect("a sync").sent),
+        [(COORDINATOR, TwoPhase::Yes(txn(3), Vec::new()))]
+    );
 }
 
 #[test]
-fn who_has_not_voted_ends_the_doubt_of_others_and_never_votes_yes() {
+fn a_participant_that_is_asked_before_it_votes_aborts_for_good() {
     let mut bench = n2(true);
-    let asked = bench.receive(N3, Envelope::Server(TwoPhase::Ask(txn(1))));
-    assert!(asked.sent.is_empty(), "first it is on disk");
-    assert_eq!(said(bench.sync().expect("a sync").sent), [(N3, TwoPhase::Abort(txn(1)))]);
+    let after_query = bench.receive(N3, Envelope::Server(TwoPhase::Ask(txn(1))));
+    assert!(after_query.sent.is_empty(), "first it is on disk");
+    assert_eq!(server_messages(bench.sync().expect("a sync").sent), [(N3, TwoPhase::Abort(txn(1)))]);
     bench.restart();
     let late = bench.receive(COORDINATOR, Envelope::Server(TwoPhase::Prepare(txn(1), TRANSFER)));
-    assert_eq!(said(late.sent), [(COORDINATOR, TwoPhase::No(txn(1), Refusal::Ended))]);
+    assert_eq!(server_messages(late.sent), [(COORDINATOR, TwoPhase::No(txn(1), Refusal::Ended))]);
 
     // It is in doubt too, so it cannot help. It asks both of the others.
     bench.receive(COORDINATOR, Envelope::Server(TwoPhase::Prepare(txn(2), TRANSFER)));
     bench.sync();
     assert!(bench.receive(N3, Envelope::Server(TwoPhase::Ask(txn(2)))).sent.is_empty());
-    let doubts = bench.fire(300 * MILLISECOND, Timer::Doubt(txn(2)));
-    assert_eq!(said(doubts.sent), [COORDINATOR, N3].map(|node| (node, TwoPhase::Ask(txn(2)))));
+    let after_timeout = bench.fire(300 * MILLISECOND, Timer::Doubt(txn(2)));
+    assert_eq!(
+        server_messages(after_timeout.sent),
+        [COORDINATOR, N3].map(|node| (node, TwoPhase::Ask(txn(2))))
+    );
 }
 
 #[test]
-fn the_decision_is_on_disk_before_anybody_hears_it() {
+fn the_decision_is_on_disk_before_it_is_sent() {
     let config = Arc::new(Config::of(&settings(false)));
     let (mut bench, _) = Bench::new(&Server::Coordinator(Coordinator::new(config, 2)), COORDINATOR, 4);
     let operation = Operation { number: 0, function: Function::Transfer, key: 0, value: 30, expected: 1 };
     let request = Request { client: CLIENT, operation, attempt: 0, work: 0, session: 0, patience: 0 };
-    let asks = bench.receive(CLIENT, Envelope::Client(ClientMessage::Request(request)));
-    assert_eq!(said(asks.sent), [N2, N3].map(|node| (node, TwoPhase::Prepare(txn(1), TRANSFER))));
+    let output = bench.receive(CLIENT, Envelope::Client(ClientMessage::Request(request)));
+    assert_eq!(
+        server_messages(output.sent),
+        [N2, N3].map(|node| (node, TwoPhase::Prepare(txn(1), TRANSFER)))
+    );
     for node in [N2, N3] {
         assert!(bench.receive(node, Envelope::Server(TwoPhase::Yes(txn(1), Vec::new()))).sent.is_empty());
     }
     // It reveals nothing until the decision is durable.
     assert!(bench.receive(N2, Envelope::Server(TwoPhase::Ask(txn(1)))).sent.is_empty());
-    let tells = bench.sync().expect("a sync").sent;
+    let sent = bench.sync().expect("a sync").sent;
     let reply = |(to, message): &(NodeId, _)| {
         let Envelope::Client(ClientMessage::Reply(reply)) = message else { return false };
         *to == CLIENT && reply.answer == Answer::Ok(Some(1))
     };
-    assert!(tells.iter().any(reply));
-    assert_eq!(said(tells), [N2, N3].map(|node| (node, TwoPhase::Commit(txn(1)))));
+    assert!(sent.iter().any(reply));
+    assert_eq!(server_messages(sent), [N2, N3].map(|node| (node, TwoPhase::Commit(txn(1)))));
 
     // After a restart it knows its commits, and presumes that everything else aborted.
-    assert_eq!(said(bench.restart().sent), [N2, N3].map(|node| (node, TwoPhase::Commit(txn(1)))));
-    let told = bench.receive(N2, Envelope::Server(TwoPhase::Ask(txn(2))));
-    assert_eq!(said(told.sent), [(N2, TwoPhase::Abort(txn(2)))]);
+    assert_eq!(server_messages(bench.restart().sent), [N2, N3].map(|node| (node, TwoPhase::Commit(txn(1)))));
+    let after_query = bench.receive(N2, Envelope::Server(TwoPhase::Ask(txn(2))));
+    assert_eq!(server_messages(after_query.sent), [(N2, TwoPhase::Abort(txn(2)))]);
 }
 
 /// A coordinator and two participants, without cooperative termination.
@@ -146,25 +155,25 @@ fn cost(read_share: f64) -> (Vec<Nanos>, usize, u64, usize) {
     let mut cluster =
         cluster(&baseline().latency(Distribution::Constant(10 * MILLISECOND)).workload(workload).build());
     cluster.run(10 * SECOND, u64::MAX);
-    let seen = engine::observations(&mut cluster);
+    let observations = engine::observations(&mut cluster);
     let times = |wanted: fn(&ObservationKind) -> bool| {
-        seen.iter().filter(move |seen: &&Observation| wanted(&seen.what)).map(|seen| seen.time)
+        observations.iter().filter(move |event: &&Observation| wanted(&event.what)).map(|event| event.time)
     };
     let begun = times(|what| matches!(what, ObservationKind::Invoke(..)));
     let done = times(|what| matches!(what, ObservationKind::Complete(_, Outcome::Ok(_), _)));
-    let took = done.zip(begun).map(|(done, begun)| done - begun).collect();
+    let latencies = done.zip(begun).map(|(done, begun)| done - begun).collect();
     let events = |kind| cluster.core().trace.iter().filter(|record| record.kind == kind).count();
     let writes = (0..3).map(|node| cluster.core().write_counts(NodeId(node)).0).sum();
-    (took, events(Kind::Arrive), writes, events(Kind::Synced))
+    (latencies, events(Kind::Arrive), writes, events(Kind::Synced))
 }
 
 /// Presumed abort: a commit by n participants takes 4n messages and 2n + 1 forced writes (Mohan, Lindsay and Obermarck, 1986).
 #[test]
 fn a_transfer_takes_four_trips_and_two_syncs() {
-    let (took, messages, writes, syncs) = cost(0.0);
-    let count = took.len();
-    println!("{count} transfers: {took:?} ns, {messages} messages, {writes} writes, {syncs} syncs");
-    assert!(count > 5 && took.iter().all(|took| *took == (4 * 10 + 2) * MILLISECOND));
+    let (latencies, messages, writes, syncs) = cost(0.0);
+    let count = latencies.len();
+    println!("{count} transfers: {latencies:?} ns, {messages} messages, {writes} writes, {syncs} syncs");
+    assert!(count > 5 && latencies.iter().all(|latencies| *latencies == (4 * 10 + 2) * MILLISECOND));
     // The request and reply, plus prepare, vote, commit and acknowledgment for each of two participants.
     assert_eq!(messages, count * (2 + 4 * 2));
     // Each participant logs a prepare and a commit, and the coordinator logs its decision and an end record,
@@ -174,17 +183,17 @@ fn a_transfer_takes_four_trips_and_two_syncs() {
 
 #[test]
 fn reading_all_balances_takes_four_trips_and_one_sync() {
-    let (took, messages, writes, syncs) = cost(1.0);
-    let count = took.len();
-    println!("{count} reads: {took:?} ns, {messages} messages, {writes} writes, {syncs} syncs");
-    assert!(count > 5 && took.iter().all(|took| *took == (4 * 10 + 1) * MILLISECOND));
+    let (latencies, messages, writes, syncs) = cost(1.0);
+    let count = latencies.len();
+    println!("{count} reads: {latencies:?} ns, {messages} messages, {writes} writes, {syncs} syncs");
+    assert!(count > 5 && latencies.iter().all(|latencies| *latencies == (4 * 10 + 1) * MILLISECOND));
     assert_eq!(messages, count * (2 + 3 * 2));
     assert_eq!((writes, syncs), (count as u64 * 4, count * 2));
 }
 
 /// Under any faults, commits are atomic. Afterward no participant is in doubt, and the total is unchanged.
 #[test]
-fn no_money_is_lost_in_a_storm() {
+fn no_money_is_lost_under_random_faults() {
     let seeds = seeds(24, 60);
     let runs = seeds.count;
     let mut answered = 0;
@@ -205,10 +214,10 @@ fn no_money_is_lost_in_a_storm() {
             cluster.schedule_fault(fault);
         }
         cluster.run(20 * SECOND, u64::MAX);
-        let seen = engine::observations(&mut cluster);
-        for Observation { time, what, .. } in seen {
+        let observations = engine::observations(&mut cluster);
+        for Observation { time, what, .. } in observations {
             match what {
-                ObservationKind::Breach(breach) => panic!("seed {seed}, at {time} ns: {breach:?}"),
+                ObservationKind::Breach(violation) => panic!("seed {seed}, at {time} ns: {violation:?}"),
                 ObservationKind::Complete(_, Outcome::Ok(_), _) => answered += 1,
                 _ => {}
             }
@@ -217,12 +226,12 @@ fn no_money_is_lost_in_a_storm() {
             .map(|account| cluster.disk(message::owner(account, setup.nodes - 1)).balance(account))
             .sum();
         assert_eq!(sum, 600, "seed {seed}");
-        let promised = |node: &Hosted<Server>| {
+        let prepared_count = |node: &Hosted<Server>| {
             let participant = node.server().and_then(Server::participant);
             participant.map_or(0, |participant| participant.books.prepared.len())
         };
-        let promises: usize = cluster.nodes().iter().map(promised).sum();
-        assert_eq!(promises, 0, "seed {seed}: somebody is still in doubt");
+        let still_prepared: usize = cluster.nodes().iter().map(prepared_count).sum();
+        assert_eq!(still_prepared, 0, "seed {seed}: somebody is still in doubt");
     }
     println!("{answered} answers in {runs} storms");
     assert!(answered > seeds.scale(60 * 100), "{answered}");

@@ -14,16 +14,16 @@ use netsplit_parts::host::AsServer;
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
     /// The last violation reported for each participant.
-    told: Map<NodeId, Txn>,
+    reported: Map<NodeId, Txn>,
 }
 
 impl<N: AsServer<Server>> watch::Watch<N> for Watch {
     /// - `one_outcome`: no participant has aborted a transaction that the coordinator commits.
     /// - `commit_kept`: a participant that is told to commit still has its prepare record.
-    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
-        let node = nodes.get(who.index()).filter(|_| up[who.index()])?;
+    fn after(&mut self, nodes: &[N], node_id: NodeId, up: &[bool]) -> Option<Violation> {
+        let node = nodes.get(node_id.index()).filter(|_| up[node_id.index()])?;
         let (txn, aborted) = node.server()?.participant()?.torn?;
-        if self.told.insert(who, txn) == Some(txn) {
+        if self.reported.insert(node_id, txn) == Some(txn) {
             return None;
         }
         let (invariant, text) = if aborted {
@@ -31,6 +31,10 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
         } else {
             ("commit_kept", Text::new("breach-commit-kept"))
         };
-        Some(Violation::new(invariant, &[who.index()], text.with("node", who).with("txn", txn.name())))
+        Some(Violation::new(
+            invariant,
+            &[node_id.index()],
+            text.with("node", node_id).with("txn", txn.name()),
+        ))
     }
 }

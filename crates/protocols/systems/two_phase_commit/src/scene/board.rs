@@ -123,7 +123,7 @@ fn vote(participant: &Participant, transaction: &Transaction, progress: Progress
 /// The committed balances of the transfer's accounts on one participant.
 fn balance(participant: &Participant, task: Task) -> Option<Chip> {
     let Task::Transfer { from, to, .. } = task else { return None };
-    let accounts = [from, to].into_iter().filter(|account| participant.has(*account));
+    let accounts = [from, to].into_iter().filter(|account| participant.owns(*account));
     let balances: Vec<String> = accounts
         .map(|account| format!("{} = {}", format_key(account), participant.books.balance(account)))
         .collect();

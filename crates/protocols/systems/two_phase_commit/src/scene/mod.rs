@@ -18,8 +18,8 @@ use netsplit_sim::text;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Mark;
 
-use super::books::FIRST;
 use super::coordinator::Coordinator;
+use super::ledger::INITIAL_BALANCE;
 use super::message::{COORDINATOR, Task, Txn};
 use super::participant::Participant;
 use super::server::Server;
@@ -140,7 +140,7 @@ fn counters(snapshot: &Snapshot<'_>) -> Vec<Counter> {
     let prepared = participants().flat_map(|participant| participant.books.prepared.values());
     let locked = prepared.map(|prepared| prepared.after.len() as u64).sum();
     let accounts = participants().next().map_or(0, |participant| participant.accounts);
-    let initial = accounts * FIRST;
+    let initial = accounts * INITIAL_BALANCE;
     let total = initial.saturating_add_signed(participants().map(|it| net_change(snapshot, it)).sum());
     let money = Counter::part(text!("scene-two-phase-total", accounts = accounts), total, initial);
     vec![
@@ -153,9 +153,9 @@ fn counters(snapshot: &Snapshot<'_>) -> Vec<Counter> {
 /// The money that a participant's accounts have gained, including commits that it has yet to hear of.
 fn net_change(snapshot: &Snapshot<'_>, participant: &Participant) -> i64 {
     let books = &participant.books;
-    let applied = books.balances.values().map(|balance| balance.wrapping_sub(FIRST));
+    let applied = books.balances.values().map(|balance| balance.wrapping_sub(INITIAL_BALANCE));
     let decided =
-        books.prepared.iter().filter(|(id, _)| snapshot.coordinator.books.committed.contains_key(id));
+        books.prepared.iter().filter(|(id, _)| snapshot.coordinator.ledger.committed.contains_key(id));
     let pending = decided.flat_map(|(_, prepared)| &prepared.after);
     let pending = pending.map(|(account, balance)| balance.wrapping_sub(books.balance(*account)));
     applied.chain(pending).fold(0, u64::wrapping_add) as i64

@@ -46,14 +46,14 @@ impl Transaction {
         let violated = participants.clone().find_map(|participant| {
             let (id, task) = participant.recent.0.aborted_alone?;
             let was_committed =
-                participant.torn == Some((id, true)) || coordinator.books.committed.contains_key(&id);
+                participant.torn == Some((id, true)) || coordinator.ledger.committed.contains_key(&id);
             was_committed.then_some((id, task))
         });
         let blocked = participants.clone().filter_map(|participant| {
             let id = *participant.doubt.keys().next()?;
             Some((id, participant.books.prepared.get(&id)?.task))
         });
-        let open = coordinator.open.values().map(|open| (open.txn, open.task));
+        let open = coordinator.active.values().map(|open| (open.txn, open.task));
         let transfers = participants.filter_map(|participant| participant.recent.0.transfer).chain(open);
         let latest = transfers.filter(|(_, task)| *task != Task::Balances).max_by_key(|(id, _)| *id);
         let (id, task) = violated.or_else(|| blocked.min_by_key(|(id, _)| *id)).or(latest)?;
@@ -97,10 +97,10 @@ fn decision(snapshot: &Snapshot<'_>, id: Txn) -> Decision {
         participant.books.ended.get(&id) == Some(&true)
             || participant.torn.is_some_and(|(torn, _)| torn == id)
     });
-    match coordinator.under_way(id) {
+    match coordinator.active_attempt(id) {
         Some(open) if open.phase == Phase::Deciding => Decision::Logging,
         Some(_) => Decision::Voting,
-        None if was_announced || coordinator.books.committed.contains_key(&id) => Decision::Commit,
+        None if was_announced || coordinator.ledger.committed.contains_key(&id) => Decision::Commit,
         None if snapshot.context.is_up(COORDINATOR.0) => Decision::Abort,
         None => Decision::Unlogged,
     }

@@ -8,13 +8,13 @@ use super::message::{Task, Txn};
 use netsplit_parts::operations::{Model, Object};
 
 /// Each account's initial balance.
-pub const FIRST: u64 = match Object::ACCOUNTS.model {
+pub const INITIAL_BALANCE: u64 = match Object::ACCOUNTS.model {
     Model::Accounts(each) => each as u64,
     _ => 0,
 };
 
 /// The number of outcomes that a participant remembers for other participants.
-const KEPT: usize = 64;
+const MAX_OUTCOMES: usize = 64;
 
 /// A participant's prepare record.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -40,7 +40,7 @@ pub enum Record {
 
 /// The state that results from the log records.
 #[derive(Clone, Debug, Default)]
-pub struct Books {
+pub struct Ledger {
     /// The balances of the accounts that have changed.
     pub balances: Map<u64, u64>,
     /// Transactions that a participant voted yes on, and whose outcome it does not know.
@@ -51,18 +51,18 @@ pub struct Books {
     pub committed: Map<Txn, Task>,
 }
 
-impl Storage for Books {
+impl Storage for Ledger {
     type Write = Record;
 
     fn apply(&mut self, write: Record) {
         match write {
             Record::Prepared(txn, prepared) => drop(self.prepared.insert(txn, prepared)),
-            Record::Ended(txn, done) => {
-                if let Some(prepared) = self.prepared.remove(&txn).filter(|_| done) {
+            Record::Ended(txn, is_committed) => {
+                if let Some(prepared) = self.prepared.remove(&txn).filter(|_| is_committed) {
                     self.balances.extend(prepared.after);
                 }
-                self.ended.insert(txn, done);
-                if self.ended.len() > KEPT {
+                self.ended.insert(txn, is_committed);
+                if self.ended.len() > MAX_OUTCOMES {
                     self.ended.pop_first();
                 }
             }
@@ -72,24 +72,24 @@ impl Storage for Books {
     }
 }
 
-impl Books {
+impl Ledger {
     /// An account's balance.
     #[must_use]
     pub fn balance(&self, account: u64) -> u64 {
-        self.balances.get(&account).copied().unwrap_or(FIRST)
+        self.balances.get(&account).copied().unwrap_or(INITIAL_BALANCE)
     }
 
     /// Whether this transaction's outcome may have been forgotten.
     #[must_use]
     pub fn too_old(&self, txn: Txn) -> bool {
-        self.ended.len() >= KEPT && self.ended.keys().next().is_some_and(|first| txn < *first)
+        self.ended.len() >= MAX_OUTCOMES && self.ended.keys().next().is_some_and(|first| txn < *first)
     }
 
     /// Digest of the whole state.
     #[must_use]
     pub fn digest(&self) -> u64 {
         Digest::new()
-            .all(self.balances.iter().flat_map(|(account, has)| [*account, *has]))
+            .all(self.balances.iter().flat_map(|(account, balance)| [*account, *balance]))
             .all(self.prepared.iter().map(|pair| digest::hashed(&pair)))
             .all(self.ended.iter().map(|pair| digest::hashed(&pair)))
             .all(self.committed.iter().map(|pair| digest::hashed(&pair)))
