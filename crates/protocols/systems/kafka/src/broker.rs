@@ -10,25 +10,26 @@ use netsplit_sim::small::Map;
 use netsplit_sim::time::{MILLISECOND, Nanos};
 use netsplit_sim::view::{Detail, NodeView};
 
-use super::coordinator::{LOOK, Transaction};
+use super::coordinator::{TRANSACTION_CLEANUP_INTERVAL, Transaction};
 use super::disk::Disk;
-use super::fetches::{Parked, Whose};
+use super::fetches::{DelayedFetch, FetcherKind};
 use super::follower::Fetcher;
 use super::group::Group;
-use super::leader::{Delayed, Lead};
+use super::leader::{DelayedRequest, LeaderState};
 use super::log::Log;
 use super::message::Kafka;
 use super::metadata::{Entry, Image};
-use super::quorum::{RETRY, SILENCE};
+use super::offsets::PendingOffsets;
+use super::quorum::{FETCH_TIMEOUT, RETRY_BACKOFF};
 use super::scene::ReplicaHistory;
-use super::storage::CHECKPOINT;
-use super::verify::Held;
-use super::{Member, Plan, Timer, first_request_number, say, view};
+use super::storage::CHECKPOINT_INTERVAL;
+use super::verify::UnverifiedWrite;
+use super::{Member, Plan, Timer, envelope, first_request_number, view};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 
 /// How soon a fenced broker sends the next heartbeat (`BrokerLifecycleManager`).
-const SOON: Nanos = 10 * MILLISECOND;
+const FENCED_HEARTBEAT_INTERVAL: Nanos = 10 * MILLISECOND;
 
 /// A partition's replica on a broker.
 #[derive(Clone, Debug, Default)]
@@ -40,9 +41,9 @@ pub struct Replica {
     /// The leader epoch.
     pub epoch: u32,
     /// The leader state, if this broker leads the partition.
-    pub lead: Option<Box<Lead>>,
+    pub lead: Option<Box<LeaderState>>,
     /// The end of the fetch backoff (ns of elapsed time).
-    pub(super) rests: Nanos,
+    pub(super) backoff_until: Nanos,
     pub(super) history: DisplayOnly<ReplicaHistory>,
 }
 
@@ -50,17 +51,17 @@ pub struct Replica {
 #[derive(Clone, Debug)]
 pub struct Broker {
     pub(super) plan: Arc<Plan>,
-    pub(super) me: u32,
+    pub(super) id: u32,
     /// The broker's copy of the committed cluster metadata.
     pub image: Image,
     /// Fetched metadata records that are not yet known to be committed.
-    pub(super) tail: VecDeque<Entry>,
-    /// The epoch of the last metadata record before `tail`.
-    pub(super) last: u32,
+    pub(super) uncommitted_metadata: VecDeque<Entry>,
+    /// The epoch of the last metadata record before `uncommitted_metadata`.
+    pub(super) last_applied_epoch: u32,
     /// The latest controller epoch that the broker knows.
-    pub(super) quorum: u32,
+    pub(super) controller_epoch: u32,
     pub(super) controller: NodeId,
-    pub(super) heard: Nanos,
+    pub(super) last_controller_response: Nanos,
     /// The broker epoch, or `None` until the broker has registered.
     pub registration: Option<u64>,
     /// Whether the broker has caught up with the metadata log since it started, and so acts on it.
@@ -68,20 +69,20 @@ pub struct Broker {
     /// Whether the broker is fenced, according to the last heartbeat response. A restarted broker starts
     /// fenced.
     pub fenced: bool,
-    beats: u64,
+    heartbeat_timer_id: u64,
     /// The broker's replicas, by partition.
     pub replicas: Map<u32, Replica>,
     /// Partitions that changed in the latest event.
     pub touched: Vec<u32>,
     pub(super) fetchers: Map<u32, Fetcher>,
-    pub(super) parked: Vec<Parked>,
-    pub(super) delayed: Map<u64, Delayed>,
+    pub(super) delayed_fetches: Vec<DelayedFetch>,
+    pub(super) delayed_requests: Map<u64, DelayedRequest>,
     /// The last id given to an outgoing request or to a waiting incoming one.
-    pub(super) numbers: u64,
+    pub(super) last_request_id: u64,
     /// The id of the `AlterPartition` request in flight.
-    pub(super) altering: Option<u64>,
+    pub(super) alter_partition_request: Option<u64>,
     /// When that request was sent (ns of elapsed time).
-    pub(super) altering_since: Nanos,
+    pub(super) alter_partition_sent_at: Nanos,
     /// The consumer group, if this broker is its coordinator.
     pub group: Group,
     /// A committed offset that moved backward in the latest event: partition, old offset, new offset.
@@ -89,23 +90,23 @@ pub struct Broker {
     /// The group's committed offsets by partition, if this broker is its coordinator.
     pub offsets: Map<u32, u64>,
     /// Offsets that take effect when their transaction commits, by producer id and with the producer epoch.
-    pub(super) pending: Map<u64, (u32, Vec<(u32, u64)>)>,
+    pub(super) pending_offsets: PendingOffsets,
     /// The state of each producer's transaction, if this broker is the transaction coordinator.
     pub transactions: Map<u64, Transaction>,
     /// The producer epoch that the transaction coordinator has verified, by partition and producer id.
-    pub(super) granted: Map<(u32, u64), u32>,
+    pub(super) verified_epochs: Map<(u32, u64), u32>,
     /// Transactional writes that are waiting for that verification.
-    pub(super) held: Map<u64, Held>,
+    pub(super) unverified_writes: Map<u64, UnverifiedWrite>,
     /// The number of produce and fetch requests received from clients.
     pub served: u64,
     /// Whether the broker restarted with an empty disk.
-    blank: bool,
+    started_with_empty_disk: bool,
     /// Whether the broker has finished log recovery and may register.
     pub(super) recovered: bool,
     /// A write has failed, so the process ends after the current event.
     pub(super) exiting: bool,
     /// Partitions whose new state waits for the leader epoch checkpoint.
-    pub(super) unapplied: Vec<u32>,
+    pub(super) unapplied_partitions: Vec<u32>,
     /// The timer that expires the sessions of group members is running.
     pub(super) watches_sessions: bool,
     /// The timer that sends transaction markers again is running.
@@ -115,39 +116,39 @@ pub struct Broker {
 }
 
 impl Broker {
-    pub(super) fn new(plan: Arc<Plan>, me: u32) -> Self {
+    pub(super) fn new(plan: Arc<Plan>, id: u32) -> Self {
         Self {
-            me,
+            id,
             image: Image::clone(&plan.image),
-            tail: VecDeque::new(),
-            last: 0,
-            quorum: 0,
+            uncommitted_metadata: VecDeque::new(),
+            last_applied_epoch: 0,
+            controller_epoch: 0,
             controller: plan.controllers[0],
-            heard: 0,
+            last_controller_response: 0,
             registration: None,
             works: false,
             fenced: false,
-            beats: 0,
+            heartbeat_timer_id: 0,
             replicas: Map::new(),
             touched: Vec::new(),
             fetchers: Map::new(),
-            parked: Vec::new(),
-            delayed: Map::new(),
-            numbers: 0,
-            altering: None,
-            altering_since: 0,
+            delayed_fetches: Vec::new(),
+            delayed_requests: Map::new(),
+            last_request_id: 0,
+            alter_partition_request: None,
+            alter_partition_sent_at: 0,
             group: Group::default(),
             back: None,
             offsets: Map::new(),
-            pending: Map::new(),
+            pending_offsets: Map::new(),
             transactions: Map::new(),
-            granted: Map::new(),
-            held: Map::new(),
+            verified_epochs: Map::new(),
+            unverified_writes: Map::new(),
             served: 0,
-            blank: false,
+            started_with_empty_disk: false,
             recovered: false,
             exiting: false,
-            unapplied: Vec::new(),
+            unapplied_partitions: Vec::new(),
             watches_sessions: false,
             retries_markers: false,
             truncated: 0,
@@ -156,9 +157,9 @@ impl Broker {
     }
 
     /// Allocates a request id.
-    pub(super) fn number(&mut self) -> u64 {
-        self.numbers += 1;
-        self.numbers
+    pub(super) fn next_request_id(&mut self) -> u64 {
+        self.last_request_id += 1;
+        self.last_request_id
     }
 
     /// Whether this broker leads the partition.
@@ -169,40 +170,54 @@ impl Broker {
 
     fn register(&self, ctx: &mut Ctx<'_, Member>) {
         if self.recovered {
-            ctx.send(self.controller, say(Kafka::Register(ctx.incarnation(), self.blank)));
+            ctx.send(
+                self.controller,
+                envelope(Kafka::Register(ctx.incarnation(), self.started_with_empty_disk)),
+            );
         }
     }
 
     /// Sends a heartbeat, or a registration if the broker has none yet.
-    pub(super) fn beat(&mut self, ctx: &mut Ctx<'_, Member>) {
+    pub(super) fn send_heartbeat(&mut self, ctx: &mut Ctx<'_, Member>) {
         match self.registration {
-            Some(epoch) => ctx.send(self.controller, say(Kafka::Beat(epoch, self.image.next))),
+            Some(epoch) => ctx.send(self.controller, envelope(Kafka::Beat(epoch, self.image.next))),
             None => self.register(ctx),
         }
-        self.beat_in(self.plan.config.heartbeat(), ctx);
+        self.schedule_heartbeat(self.plan.config.heartbeat(), ctx);
     }
 
-    fn beat_in(&mut self, span: Nanos, ctx: &mut Ctx<'_, Member>) {
-        self.beats += 1;
-        ctx.set_timer(span, Timer::Beat(self.beats));
+    fn schedule_heartbeat(&mut self, delay: Nanos, ctx: &mut Ctx<'_, Member>) {
+        self.heartbeat_timer_id += 1;
+        ctx.set_timer(delay, Timer::Beat(self.heartbeat_timer_id));
     }
 
     /// Handles a `Produce` or `TxnOffsetCommit` request. A transaction's first write to a partition waits
     /// until the coordinator has added the partition.
-    pub(super) fn serve(&mut self, from: NodeId, request: Kafka, ctx: &mut Ctx<'_, Member>) {
+    pub(super) fn handle_write(&mut self, from: NodeId, request: Kafka, ctx: &mut Ctx<'_, Member>) {
         match &request {
-            Kafka::Produce(number, piles) => {
-                let first = piles.first().and_then(|pile| Some((pile.partition, pile.batches.first()?)));
-                let own = first.filter(|(_, batch)| batch.transactional());
-                let own = own.map(|(partition, batch)| (batch.producer, batch.life, partition));
-                if own.is_none_or(|own| self.knows(from, &request, own, ctx)) {
-                    self.produce(from, *number, piles, ctx);
+            Kafka::Produce(number, partition_records) => {
+                let first = partition_records
+                    .first()
+                    .and_then(|records| Some((records.partition, records.batches.first()?)));
+                let is_verified =
+                    first.filter(|(_, batch)| batch.transactional()).is_none_or(|(partition, batch)| {
+                        self.check_verified(from, &request, batch.producer, batch.life, partition, ctx)
+                    });
+                if is_verified {
+                    self.produce(from, *number, partition_records, ctx);
                 }
             }
             Kafka::TxnOffsetCommit { number, generation, producer, epoch, offsets } => {
-                let own = (*producer, *epoch);
-                if self.knows(from, &request, (own.0, own.1, self.plan.offsets()), ctx) {
-                    self.hold_offsets((from, *number), *generation, own, offsets, ctx);
+                let partition = self.plan.offsets_partition();
+                let is_verified = self.check_verified(from, &request, *producer, *epoch, partition, ctx);
+                if is_verified {
+                    self.handle_txn_offset_commit(
+                        (from, *number),
+                        *generation,
+                        (*producer, *epoch),
+                        offsets,
+                        ctx,
+                    );
                 }
             }
             _ => {}
@@ -213,31 +228,32 @@ impl Broker {
 impl Role<Member> for Broker {
     fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Member>) {
         self.recall(disk);
-        self.numbers = first_request_number(ctx);
+        self.last_request_id = first_request_number(ctx);
         if ctx.incarnation() == 0 {
             // A run starts with a cluster that is already set up.
             (self.registration, self.works) = (Some(0), true);
-            (0..self.image.partitions.len() as u32).for_each(|partition| self.take_part(partition, ctx));
+            (0..self.image.partitions.len() as u32)
+                .for_each(|partition| self.apply_partition_state(partition, ctx));
         } else {
-            (self.fenced, self.blank) = (true, !disk.formatted);
+            (self.fenced, self.started_with_empty_disk) = (true, !disk.formatted);
         }
         self.open_logs(disk, ctx);
-        self.beat(ctx);
-        self.observe_log(ctx);
-        ctx.set_timer(SILENCE, Timer::Observe);
+        self.send_heartbeat(ctx);
+        self.fetch_metadata_log(ctx);
+        ctx.set_timer(FETCH_TIMEOUT, Timer::Observe);
         ctx.set_timer(self.plan.config.lag / 2, Timer::Isr);
-        ctx.set_timer(CHECKPOINT, Timer::Checkpoint);
+        ctx.set_timer(CHECKPOINT_INTERVAL, Timer::Checkpoint);
         ctx.set_timer(self.plan.config.write_back, Timer::WriteBack);
         if self.plan.has_transactions() {
-            ctx.set_timer(LOOK, Timer::Transactions);
+            ctx.set_timer(TRANSACTION_CLEANUP_INTERVAL, Timer::Transactions);
         }
     }
 
     fn recall(&mut self, disk: &Disk) -> bool {
         for (partition, log) in disk.logs.iter() {
-            let saved = disk.highs.iter().find(|(known, _)| known == partition);
+            let checkpoint = disk.highs.iter().find(|(other, _)| other == partition);
             let mut log = log.clone();
-            log.high = saved.map_or(0, |(_, high)| *high).min(log.end());
+            log.high = checkpoint.map_or(0, |(_, high)| *high).min(log.end());
             let history = DisplayOnly(ReplicaHistory { flushed: log.end(), truncated: 0 });
             self.replicas.insert(*partition, Replica { log, history, ..Replica::default() });
         }
@@ -249,55 +265,65 @@ impl Role<Member> for Broker {
         self.back = None;
         let Envelope::Server(message) = message else { return };
         match message {
-            request @ (Kafka::Produce(..) | Kafka::TxnOffsetCommit { .. }) => self.serve(from, request, ctx),
-            Kafka::Fetch(number, epoch, places) => self.fetch(from, number, epoch, places, ctx),
-            Kafka::Fetched(number, pieces) => self.fetched(from, number, &pieces, ctx),
-            Kafka::Consume(number, places) => self.consume(from, number, places, Whose::Consumer, ctx),
-            Kafka::ConsumeCommitted(number, places) => {
-                self.consume(from, number, places, Whose::Committed, ctx);
+            request @ (Kafka::Produce(..) | Kafka::TxnOffsetCommit { .. }) => {
+                self.handle_write(from, request, ctx)
+            }
+            Kafka::Fetch(number, epoch, positions) => {
+                self.handle_follower_fetch(from, number, epoch, positions, ctx)
+            }
+            Kafka::Fetched(number, responses) => self.handle_fetch_response(from, number, &responses, ctx),
+            Kafka::Consume(number, positions) => {
+                self.handle_consumer_fetch(from, number, positions, FetcherKind::Consumer, ctx)
+            }
+            Kafka::ConsumeCommitted(number, positions) => {
+                self.handle_consumer_fetch(from, number, positions, FetcherKind::ReadCommitted, ctx);
             }
             Kafka::Metadata => {
                 let leader = |partition: &Arc<super::Partition>| (partition.leader, partition.leader_epoch);
-                ctx.send(from, say(Kafka::Leaders(self.image.partitions.iter().map(leader).collect())));
+                ctx.send(from, envelope(Kafka::Leaders(self.image.partitions.iter().map(leader).collect())));
             }
-            Kafka::ListOffsets(partitions) => self.list(from, &partitions, ctx),
-            Kafka::OffsetFetch(number) => self.offset_fetch(from, number, ctx),
+            Kafka::ListOffsets(partitions) => self.list_offsets(from, &partitions, ctx),
+            Kafka::OffsetFetch(number) => self.handle_offset_fetch(from, number, ctx),
             Kafka::StableOffsetFetch(number, partitions) => {
-                self.stable_offsets(from, number, &partitions, ctx)
+                self.handle_stable_offset_fetch(from, number, &partitions, ctx)
             }
-            Kafka::InitProducerId(number, producer) => self.begin_producer(from, number, producer, ctx),
+            Kafka::InitProducerId(number, producer) => self.init_producer_id(from, number, producer, ctx),
             Kafka::AddPartitionsToTxn(number, producer, epoch, partition) => {
                 self.add_partition((from, number), producer, epoch, partition, ctx);
             }
-            Kafka::Added(number, code) => self.verified(number, code, ctx),
+            Kafka::Added(number, code) => self.handle_verification_response(number, code, ctx),
             Kafka::EndTxn(number, producer, epoch, commit) => {
                 self.end_transaction((from, number), producer, epoch, commit, ctx);
             }
             Kafka::WriteTxnMarkers(producer, epoch, commit, partitions) => {
-                self.write_markers(from, (producer, epoch, commit), &partitions, ctx);
+                self.write_markers(from, producer, epoch, commit, &partitions, ctx);
             }
-            Kafka::Marked(producer, epoch, codes) => self.marked(producer, epoch, &codes, ctx),
-            Kafka::OffsetCommit(number, offsets) => self.offset_commit(from, number, &offsets, ctx),
-            Kafka::Told(epoch, tale) => self.told(from, epoch, tale, ctx),
-            Kafka::Registered(life, epoch) if life == ctx.incarnation() && self.registration.is_none() => {
+            Kafka::Marked(producer, epoch, codes) => {
+                self.handle_markers_response(producer, epoch, &codes, ctx)
+            }
+            Kafka::OffsetCommit(number, offsets) => self.handle_offset_commit(from, number, &offsets, ctx),
+            Kafka::Told(epoch, response) => self.handle_metadata_response(from, epoch, response, ctx),
+            Kafka::Registered(incarnation, epoch)
+                if incarnation == ctx.incarnation() && self.registration.is_none() =>
+            {
                 self.registration = Some(epoch);
-                self.learn(self.image.next, ctx);
-                self.beat(ctx);
+                self.apply_metadata(self.image.next, ctx);
+                self.send_heartbeat(ctx);
             }
             // The heartbeat timer repeats the registration.
             Kafka::DuplicateRegistration | Kafka::Registered(..) => {}
             Kafka::Beaten(fenced) => {
                 self.fenced = fenced;
                 if fenced {
-                    self.beat_in(SOON, ctx);
+                    self.schedule_heartbeat(FENCED_HEARTBEAT_INTERVAL, ctx);
                 }
             }
-            Kafka::Altered(number, answers) => self.altered(number, &answers, ctx),
+            Kafka::Altered(number, answers) => self.handle_alter_partition_response(number, &answers, ctx),
             Kafka::MemberCommit(number, generation, offsets) => match self.may_commit(from, generation) {
-                Ok(()) => self.offset_commit(from, number, &offsets, ctx),
-                Err(code) => ctx.send(from, say(Kafka::CommitDone(number, code))),
+                Ok(()) => self.handle_offset_commit(from, number, &offsets, ctx),
+                Err(code) => ctx.send(from, envelope(Kafka::CommitDone(number, code))),
             },
-            message => self.attend(from, message, ctx),
+            message => self.handle_group_request(from, message, ctx),
         }
     }
 
@@ -305,31 +331,31 @@ impl Role<Member> for Broker {
         self.touched.clear();
         self.back = None;
         match timer {
-            Timer::Beat(beat) if beat == self.beats => self.beat(ctx),
+            Timer::Beat(timer_id) if timer_id == self.heartbeat_timer_id => self.send_heartbeat(ctx),
             Timer::Observe => {
-                if ctx.elapsed() - self.heard >= SILENCE {
-                    self.turn(None, ctx);
-                    self.observe_log(ctx);
+                if ctx.elapsed() - self.last_controller_response >= FETCH_TIMEOUT {
+                    self.switch_controller(None, ctx);
+                    self.fetch_metadata_log(ctx);
                 }
                 self.expire_fetches(ctx);
-                self.expire_alter(ctx);
-                ctx.set_timer(SILENCE / 2, Timer::Observe);
+                self.expire_alter_partition(ctx);
+                ctx.set_timer(FETCH_TIMEOUT / 2, Timer::Observe);
             }
-            Timer::Ask => self.observe_log(ctx),
-            Timer::Alter => self.alter(ctx),
-            Timer::Isr => self.shrink(ctx),
-            Timer::Park(number) => self.unpark(number, ctx),
+            Timer::Ask => self.fetch_metadata_log(ctx),
+            Timer::Alter => self.send_alter_partition(ctx),
+            Timer::Isr => self.shrink_isr(ctx),
+            Timer::Park(number) => self.expire_delayed_fetch(number, ctx),
             Timer::Fetch(leader) => self.fetch_from(leader, ctx),
             Timer::Checkpoint => self.checkpoint(ctx),
             Timer::WriteBack => self.write_back(ctx),
-            Timer::Group(steps) => self.late(steps, ctx),
-            Timer::Members => self.look_for_members(ctx),
-            Timer::Verify(id) => self.verify(id, ctx),
+            Timer::Group(timer_id) => self.handle_rebalance_timeout(timer_id, ctx),
+            Timer::Members => self.expire_members(ctx),
+            Timer::Verify(id) => self.request_verification(id, ctx),
             Timer::Markers => {
                 self.retries_markers = false;
                 self.send_markers(ctx);
             }
-            Timer::Transactions => self.look_for_transactions(ctx),
+            Timer::Transactions => self.abort_timed_out_transactions(ctx),
             _ => {}
         }
     }
@@ -344,12 +370,12 @@ impl Role<Member> for Broker {
         self.touched.clear();
         // Waiting requests stay, because they may have come over a new connection from the peer's next process.
         if peer == self.controller {
-            self.turn(None, ctx);
-            ctx.set_timer(RETRY, Timer::Ask);
-            ctx.set_timer(RETRY, Timer::Alter);
+            self.switch_controller(None, ctx);
+            ctx.set_timer(RETRY_BACKOFF, Timer::Ask);
+            ctx.set_timer(RETRY_BACKOFF, Timer::Alter);
         }
-        self.fetch_broke(peer.0, ctx);
-        self.unverified(peer, ctx);
+        self.fail_fetch(peer.0, ctx);
+        self.retry_verifications(peer, ctx);
         self.retry_markers(ctx);
     }
 
@@ -358,15 +384,21 @@ impl Role<Member> for Broker {
     }
 
     fn digest(&self) -> u64 {
-        let of = |(partition, replica): (&u32, &Replica)| {
-            let led = replica.lead.as_ref().map_or(0, |lead| lead.isr.len() as u64);
+        let replica_fields = |(partition, replica): (&u32, &Replica)| {
+            let isr_size = replica.lead.as_ref().map_or(0, |leader_state| leader_state.isr.len() as u64);
             let log = &replica.log;
-            [u64::from(*partition), u64::from(replica.epoch) << 8 | led, log.end(), log.high]
+            [u64::from(*partition), u64::from(replica.epoch) << 8 | isr_size, log.end(), log.high]
         };
-        let counts = [self.image.next, self.numbers, self.beats, self.registration.unwrap_or(u64::MAX)];
+        let counts = [
+            self.image.next,
+            self.last_request_id,
+            self.heartbeat_timer_id,
+            self.registration.unwrap_or(u64::MAX),
+        ];
         let offsets = self.offsets.iter().map(|(_, offset)| *offset);
-        let waiting = self.parked.len() as u64 + self.delayed.len() as u64;
-        let digest = Digest::new().all(self.replicas.iter().flat_map(of)).all(counts).all(offsets);
+        let waiting = self.delayed_fetches.len() as u64 + self.delayed_requests.len() as u64;
+        let digest =
+            Digest::new().all(self.replicas.iter().flat_map(replica_fields)).all(counts).all(offsets);
         let members =
             self.group.members.iter().map(|(node, member)| u64::from(node.0) << 1 | u64::from(member.waits));
         let digest = match self.group.generation {
@@ -374,9 +406,12 @@ impl Role<Member> for Broker {
             generation => digest.add(u64::from(generation) << 8 | self.group.stage as u64).all(members),
         };
         let transactions = self.transactions.values();
-        let digest = digest.all(transactions.map(|it| u64::from(it.epoch) << 8 | it.partitions.len() as u64));
+        let digest = digest.all(
+            transactions
+                .map(|transaction| u64::from(transaction.epoch) << 8 | transaction.partitions.len() as u64),
+        );
         digest
-            .add(waiting + self.held.len() as u64)
+            .add(waiting + self.unverified_writes.len() as u64)
             .add(u64::from(self.works) << 1 | u64::from(self.fenced))
             .end()
     }
@@ -384,10 +419,14 @@ impl Role<Member> for Broker {
     fn heap(&self) -> usize {
         // Each log is stored twice: in memory and on disk.
         let replicas: usize = self.replicas.values().map(|replica| 256 + 2 * replica.log.heap()).sum();
-        replicas + 8 * self.image.partitions.len() + 96 * self.parked.len() + 128 * self.delayed.len() + 1_024
+        replicas
+            + 8 * self.image.partitions.len()
+            + 96 * self.delayed_fetches.len()
+            + 128 * self.delayed_requests.len()
+            + 1_024
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::broker(self, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        view::broker(self, status, detail)
     }
 }

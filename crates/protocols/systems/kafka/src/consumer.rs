@@ -10,30 +10,30 @@ use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::{Detail, NodeView, Text};
 
 use super::disk::{self, Disk, Spans, Write};
+use super::group_member::Membership;
 use super::handoff::Handoff;
 use super::isolation::Aborted;
-use super::known::{Known, TIMEOUT_CHECK};
-use super::message::{Code, Kafka, Piece, Place};
+use super::message::{Code, FetchPosition, FetchedPartition, Kafka};
+use super::metadata_cache::{MetadataCache, TIMEOUT_CHECK};
 use super::producer::BACKOFF;
-use super::seat::Seat;
 use super::writer::Writer;
-use super::{Commits, Config, Member, Plan, Sharing, Timer, first_request_number, say, view};
+use super::{Commits, Config, Member, Plan, Sharing, Timer, envelope, first_request_number, view};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 use netsplit_parts::names;
 
 /// auto.commit.interval.ms.
-const AUTO: Nanos = 5 * SECOND;
+const AUTO_COMMIT_INTERVAL: Nanos = 5 * SECOND;
 
 /// The consumer's position in one assigned partition.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Line {
+pub struct PartitionPosition {
     /// The next offset that a poll returns, or `None` until the starting offset is known.
     pub next: Option<u64>,
     /// The offset after the last fetched record.
     pub until: u64,
     /// The leader epoch of the last fetched record.
-    last: Option<u32>,
+    last_epoch: Option<u32>,
 }
 
 /// The current step of the poll loop.
@@ -49,10 +49,10 @@ pub enum Phase {
 
 /// Settings that can differ between consumers.
 #[derive(Clone, Copy, Debug)]
-struct Own {
-    processing: Nanos,
-    max_poll: u64,
-    join: Nanos,
+struct ConsumerSettings {
+    processing_time: Nanos,
+    max_poll_records: u64,
+    join_delay: Nanos,
 }
 
 /// A consumer.
@@ -60,28 +60,28 @@ struct Own {
 pub struct Consumer {
     pub(super) plan: Arc<Plan>,
     /// This consumer's own settings.
-    own: Own,
+    settings: ConsumerSettings,
     /// Its group membership, unless partitions are assigned manually.
-    pub seat: Option<Box<Seat>>,
+    pub seat: Option<Box<Membership>>,
     /// Its producer, if it writes results.
     pub writer: Option<Box<Writer>>,
-    pub(super) known: Known,
+    pub(super) metadata: MetadataCache,
     /// Its position in each assigned partition.
-    pub lines: Map<u32, Line>,
+    pub lines: Map<u32, PartitionPosition>,
     /// The current step of the poll loop.
     pub phase: Phase,
     /// The records being processed: partition, first offset, end offset.
     pub batch: Vec<(u32, u64, u64)>,
     /// The ids of the fetch requests in flight, by broker.
-    asked: Map<u32, u64>,
-    numbers: u64,
+    fetches_in_flight: Map<u32, u64>,
+    last_request_id: u64,
     /// The id of the latest `StableOffsetFetch` request, or the id that all `OffsetFetch` requests of this process share.
-    settles: u64,
+    offset_fetch_id: u64,
     /// The number of operations recorded in the history, which also identifies the current one.
-    operations: u64,
+    operation_count: u64,
     /// The id of the offset commit in flight.
-    commit: Option<u64>,
-    committed: Nanos,
+    commit_in_flight: Option<u64>,
+    last_commit_time: Nanos,
     /// The offset ranges that the consumer has processed, as stored on its disk.
     pub done: Spans,
     /// The fetches received in the latest event: partition, end offset, leader epoch of the last record.
@@ -93,26 +93,32 @@ pub struct Consumer {
 }
 
 impl Consumer {
-    pub(super) fn new(plan: Arc<Plan>, own: Config, index: u32) -> Self {
+    pub(super) fn new(plan: Arc<Plan>, consumer_config: Config, index: u32) -> Self {
         let config = &plan.config;
-        let shared = config.sharing != Sharing::Assigned;
-        let reads = |partition: &u32| !shared && partition % config.consumers == index;
-        let lines =
-            (0..config.partitions).filter(reads).map(|partition| (partition, Line::default())).collect();
+        let is_in_group = config.sharing != Sharing::Assigned;
+        let is_assigned = |partition: &u32| !is_in_group && partition % config.consumers == index;
+        let positions = (0..config.partitions)
+            .filter(is_assigned)
+            .map(|partition| (partition, PartitionPosition::default()))
+            .collect();
         Self {
-            own: Own { processing: own.processing, max_poll: u64::from(own.max_poll), join: own.join },
-            seat: shared.then(Box::default),
+            settings: ConsumerSettings {
+                processing_time: consumer_config.processing,
+                max_poll_records: u64::from(consumer_config.max_poll),
+                join_delay: consumer_config.join,
+            },
+            seat: is_in_group.then(Box::default),
             writer: config.results().then(Box::default),
-            known: Known::new(&plan),
-            lines,
+            metadata: MetadataCache::new(&plan),
+            lines: positions,
             phase: Phase::Idle,
             batch: Vec::new(),
-            asked: Map::new(),
-            numbers: 0,
-            settles: 0,
-            operations: 0,
-            commit: None,
-            committed: 0,
+            fetches_in_flight: Map::new(),
+            last_request_id: 0,
+            offset_fetch_id: 0,
+            operation_count: 0,
+            commit_in_flight: None,
+            last_commit_time: 0,
             done: Spans::new(),
             read: Vec::new(),
             vanished: 0,
@@ -123,86 +129,95 @@ impl Consumer {
 
     /// How long the consumer needs for one record.
     pub(super) fn processing_time(&self) -> Nanos {
-        self.own.processing
+        self.settings.processing_time
     }
 
-    pub(super) fn number(&mut self) -> u64 {
-        self.numbers += 1;
-        self.numbers
+    pub(super) fn next_request_id(&mut self) -> u64 {
+        self.last_request_id += 1;
+        self.last_request_id
     }
 
     /// Fetches the group's committed offsets if any partition has no position yet.
-    pub(super) fn settle(&mut self, ctx: &mut Ctx<'_, Member>) {
-        if self.lines.values().all(|line| line.next.is_some()) || !self.may_write() {
+    pub(super) fn fetch_committed_offsets(&mut self, ctx: &mut Ctx<'_, Member>) {
+        if self.lines.values().all(|position| position.next.is_some()) || !self.may_write() {
             return;
         }
         match self.coordinator() {
             Some(coordinator) if self.plan.config.transactional() => {
-                self.settles = self.number();
+                self.offset_fetch_id = self.next_request_id();
                 let partitions = self.lines.keys().copied().collect();
-                ctx.send(coordinator, say(Kafka::StableOffsetFetch(self.settles, partitions)));
+                ctx.send(coordinator, envelope(Kafka::StableOffsetFetch(self.offset_fetch_id, partitions)));
             }
-            Some(coordinator) => ctx.send(coordinator, say(Kafka::OffsetFetch(self.settles))),
-            None => self.known.refresh(&self.plan, ctx),
+            Some(coordinator) => ctx.send(coordinator, envelope(Kafka::OffsetFetch(self.offset_fetch_id))),
+            None => self.metadata.refresh(&self.plan, ctx),
         }
         ctx.set_timer(BACKOFF * 5, Timer::Settle);
     }
 
     /// Starts from the group's committed offsets. A partition without one starts at its end, or at its
     /// beginning if transactions are used (auto.offset.reset).
-    fn begin(&mut self, offsets: &[(u32, u64)], ctx: &mut Ctx<'_, Member>) {
-        let mut unknown: Map<u32, Vec<u32>> = Map::new();
-        for (partition, line) in self.lines.iter_mut().filter(|(_, line)| line.next.is_none()) {
-            if let Some((_, offset)) = offsets.iter().find(|(known, _)| known == partition) {
-                *line = Line { next: Some(*offset), until: *offset, last: None };
+    fn init_positions(&mut self, offsets: &[(u32, u64)], ctx: &mut Ctx<'_, Member>) {
+        let mut without_offset_by_leader: Map<u32, Vec<u32>> = Map::new();
+        for (partition, position) in self.lines.iter_mut().filter(|(_, position)| position.next.is_none()) {
+            if let Some((_, offset)) = offsets.iter().find(|(other, _)| other == partition) {
+                *position = PartitionPosition { next: Some(*offset), until: *offset, last_epoch: None };
             } else if self.plan.has_transactions() {
-                line.next = Some(0);
-            } else if let Some(leader) = self.known.leader(*partition) {
-                unknown.get_or_insert_with(leader, Vec::new).push(*partition);
+                position.next = Some(0);
+            } else if let Some(leader) = self.metadata.leader(*partition) {
+                without_offset_by_leader.get_or_insert_with(leader, Vec::new).push(*partition);
             }
         }
-        for (leader, partitions) in unknown {
-            ctx.send(NodeId(leader), say(Kafka::ListOffsets(partitions.into())));
+        for (leader, partitions) in without_offset_by_leader {
+            ctx.send(NodeId(leader), envelope(Kafka::ListOffsets(partitions.into())));
         }
-        self.go_on(ctx);
+        self.poll(ctx);
     }
 
     /// Fetches from the partitions that have no buffered records left.
     fn fetch(&mut self, ctx: &mut Ctx<'_, Member>) {
         for broker in 0..self.plan.brokers {
-            if self.asked.contains_key(&broker) {
+            if self.fetches_in_flight.contains_key(&broker) {
                 continue;
             }
-            let place = |(partition, line): (&u32, &Line)| {
-                let empty = line.next == Some(line.until) && self.known.leader(*partition) == Some(broker);
-                let epoch = self.known.epoch(*partition);
-                empty.then_some(Place { partition: *partition, epoch, offset: line.until, last: line.last })
+            let fetch_position = |(partition, position): (&u32, &PartitionPosition)| {
+                let needs_fetch =
+                    position.next == Some(position.until) && self.metadata.leader(*partition) == Some(broker);
+                let epoch = self.metadata.epoch(*partition);
+                needs_fetch.then_some(FetchPosition {
+                    partition: *partition,
+                    epoch,
+                    offset: position.until,
+                    last: position.last_epoch,
+                })
             };
-            let places: Arc<[Place]> = self.lines.iter().filter_map(place).collect();
-            if !places.is_empty() {
-                let number = self.number();
-                self.asked.insert(broker, number);
-                ctx.send(NodeId(broker), say(self.plan.consumer_isolation().fetch(number, places)));
+            let positions: Arc<[FetchPosition]> = self.lines.iter().filter_map(fetch_position).collect();
+            if !positions.is_empty() {
+                let number = self.next_request_id();
+                self.fetches_in_flight.insert(broker, number);
+                ctx.send(NodeId(broker), envelope(self.plan.consumer_isolation().fetch(number, positions)));
             }
         }
     }
 
     /// Polls, unless the consumer is busy.
-    pub(super) fn go_on(&mut self, ctx: &mut Ctx<'_, Member>) {
-        if self.phase != Phase::Idle || !self.may_write() || !self.attend(ctx) {
+    pub(super) fn poll(&mut self, ctx: &mut Ctx<'_, Member>) {
+        if self.phase != Phase::Idle || !self.may_write() || !self.update_membership(ctx) {
             return;
         }
         let now = ctx.elapsed();
-        let due = now - self.committed >= AUTO && !self.lines.is_empty();
-        if self.plan.config.commits == Commits::Auto && due {
-            self.note_offsets(ctx);
+        let is_commit_due = now - self.last_commit_time >= AUTO_COMMIT_INTERVAL && !self.lines.is_empty();
+        if self.plan.config.commits == Commits::Auto && is_commit_due {
+            self.commit_offsets(ctx);
         }
-        let mut left = self.own.max_poll;
-        for (partition, line) in self.lines.iter_mut() {
-            let Some(from) = line.next.filter(|next| left > 0 && *next < line.until) else { continue };
-            let to = line.until.min(from + left);
-            left -= to - from;
-            line.next = Some(to);
+        let mut remaining_records = self.settings.max_poll_records;
+        for (partition, position) in self.lines.iter_mut() {
+            let Some(from) = position.next.filter(|next| remaining_records > 0 && *next < position.until)
+            else {
+                continue;
+            };
+            let to = position.until.min(from + remaining_records);
+            remaining_records -= to - from;
+            position.next = Some(to);
             self.batch.push((*partition, from, to));
         }
         self.fetch(ctx);
@@ -211,169 +226,184 @@ impl Consumer {
         }
         if self.plan.config.commits == Commits::Before {
             self.phase = Phase::Commits;
-            self.note_offsets(ctx);
+            self.commit_offsets(ctx);
         } else {
-            self.work(ctx);
+            self.start_processing(ctx);
         }
     }
 
-    fn work(&mut self, ctx: &mut Ctx<'_, Member>) {
+    fn start_processing(&mut self, ctx: &mut Ctx<'_, Member>) {
         self.phase = Phase::Works;
-        let some = self.at_once();
-        let count: u64 = self.batch[..some].iter().map(|(_, from, to)| to - from).sum();
+        let range_count = self.ranges_per_step();
+        let count: u64 = self.batch[..range_count].iter().map(|(_, from, to)| to - from).sum();
         let &(partition, from, _) = &self.batch[0];
-        self.operations += 1;
+        self.operation_count += 1;
         let (number, key) =
-            (self.operation(ctx), names::pack(&self.plan.name(partition)).unwrap_or_default());
+            (self.operation_id(ctx), names::pack(&self.plan.name(partition)).unwrap_or_default());
         let operation = Operation { number, function: Function::Deliver, key, value: count, expected: from };
         ctx.invoke(operation, ctx.elapsed());
         if ctx.is_attached() {
-            self.handoff.start(&self.batch[..some], ctx);
+            self.handoff.start(&self.batch[..range_count], ctx);
         } else {
-            ctx.start_work(count * self.own.processing, Timer::Processed);
+            ctx.start_work(count * self.settings.processing_time, Timer::Processed);
         }
     }
 
-    fn operation(&self, ctx: &Ctx<'_, Member>) -> u64 {
-        Operation::FIRST_BACKGROUND | u64::from(ctx.incarnation() & 0xff) << 32 | self.operations
+    fn operation_id(&self, ctx: &Ctx<'_, Member>) -> u64 {
+        Operation::FIRST_BACKGROUND | u64::from(ctx.incarnation() & 0xff) << 32 | self.operation_count
     }
 
-    fn processed(&mut self, ctx: &mut Ctx<'_, Member>) {
+    fn finish_processing(&mut self, ctx: &mut Ctx<'_, Member>) {
         if ctx.is_attached() && !self.handoff.is_done(ctx) {
             return;
         }
         // The consumer's disk stands for the application's output. While it is full, the application retries.
-        let parts = &self.batch[..self.at_once()];
-        if parts.iter().any(|&(partition, from, to)| ctx.write(Write::Done(partition, from, to)).is_err()) {
+        let ranges = &self.batch[..self.ranges_per_step()];
+        if ranges.iter().any(|&(partition, from, to)| ctx.write(Write::Done(partition, from, to)).is_err()) {
             ctx.set_timer(BACKOFF, Timer::Processed);
             return;
         }
         ctx.sync(0);
-        ctx.complete(self.operation(ctx), Outcome::Ok(None), 1);
-        let done: Vec<(u32, u64, u64)> = self.batch.drain(..self.at_once()).collect();
-        for (partition, from, to) in done {
-            disk::extend(&mut self.done, partition, from, to);
+        ctx.complete(self.operation_id(ctx), Outcome::Ok(None), 1);
+        let processed_ranges: Vec<(u32, u64, u64)> = self.batch.drain(..self.ranges_per_step()).collect();
+        for (partition, from, to) in processed_ranges {
+            disk::add_span(&mut self.done, partition, from, to);
             self.write_result(partition, from, to, ctx);
         }
         if !self.batch.is_empty() {
-            self.work(ctx);
+            self.start_processing(ctx);
         } else if self.writer.is_some() {
             self.phase = Phase::Commits;
-            self.results_done(ctx);
+            self.commit_if_results_written(ctx);
         } else if self.plan.config.commits == Commits::After {
             self.phase = Phase::Commits;
-            self.note_offsets(ctx);
+            self.commit_offsets(ctx);
         } else {
             self.phase = Phase::Idle;
-            self.go_on(ctx);
+            self.poll(ctx);
         }
     }
 
     /// Commits the current positions to the group coordinator.
-    pub(super) fn note_offsets(&mut self, ctx: &mut Ctx<'_, Member>) {
+    pub(super) fn commit_offsets(&mut self, ctx: &mut Ctx<'_, Member>) {
         if self.plan.config.transactional() {
             // The transactions have already committed the offsets.
             return;
         }
         let offsets = self.offsets();
-        let number = self.number();
-        (self.commit, self.committed) = (Some(number), ctx.elapsed());
+        let number = self.next_request_id();
+        (self.commit_in_flight, self.last_commit_time) = (Some(number), ctx.elapsed());
         match self.coordinator() {
             Some(coordinator) => {
                 let message = match &self.seat {
-                    Some(seat) => Kafka::MemberCommit(number, seat.generation, offsets),
+                    Some(membership) => Kafka::MemberCommit(number, membership.generation, offsets),
                     None => Kafka::OffsetCommit(number, offsets),
                 };
-                ctx.send(coordinator, say(message));
+                ctx.send(coordinator, envelope(message));
             }
-            None => self.known.refresh(&self.plan, ctx),
+            None => self.metadata.refresh(&self.plan, ctx),
         }
         ctx.set_timer(BACKOFF * 50, Timer::Commit(number));
     }
 
-    fn noted(&mut self, number: u64, code: Code, ctx: &mut Ctx<'_, Member>) {
-        if self.commit != Some(number) {
+    fn handle_commit_response(&mut self, number: u64, code: Code, ctx: &mut Ctx<'_, Member>) {
+        if self.commit_in_flight != Some(number) {
             return;
         }
         if code == Code::OldGeneration {
             ctx.notable(|| Text::new("kafka-refused"));
             self.batch.clear();
-            (self.commit, self.phase) =
+            (self.commit_in_flight, self.phase) =
                 (None, if self.phase == Phase::Works { Phase::Works } else { Phase::Idle });
-            return self.expelled(ctx);
+            return self.handle_expulsion(ctx);
         }
         if !code.is_done() {
-            self.known.refresh(&self.plan, ctx);
+            self.metadata.refresh(&self.plan, ctx);
             ctx.set_timer(BACKOFF, Timer::Commit(number));
             return;
         }
-        self.commit = None;
+        self.commit_in_flight = None;
         match self.phase {
             Phase::Commits if self.batch.is_empty() => {
                 self.phase = Phase::Idle;
-                self.go_on(ctx);
+                self.poll(ctx);
             }
-            Phase::Commits => self.work(ctx),
+            Phase::Commits => self.start_processing(ctx),
             Phase::Idle | Phase::Works => {}
         }
     }
 
     /// Disconnects from brokers that have not answered a request in time.
     fn check_timeouts(&mut self, ctx: &mut Ctx<'_, Member>) {
-        let of_group = self.coordinator().map(|coordinator| coordinator.0);
-        let of_transaction = self.writer.as_ref().and_then(|writer| writer.awaited_coordinator());
-        for coordinator in of_group.into_iter().chain(of_transaction) {
-            self.known.check_coordinator(coordinator, &self.plan, ctx);
+        let group_coordinator = self.coordinator().map(|coordinator| coordinator.0);
+        let transaction_coordinator = self.writer.as_ref().and_then(|writer| writer.awaited_coordinator());
+        for coordinator in group_coordinator.into_iter().chain(transaction_coordinator) {
+            self.metadata.check_coordinator(coordinator, &self.plan, ctx);
         }
-        let fetches = self.asked.iter().map(|(broker, number)| (*broker, *number));
+        let fetches = self.fetches_in_flight.iter().map(|(broker, number)| (*broker, *number));
         let results = self.writer.iter().flat_map(|writer| writer.pending_results());
-        for broker in self.known.timed_out(fetches.chain(results), self.numbers, ctx) {
+        for broker in self.metadata.timed_out(fetches.chain(results), self.last_request_id, ctx) {
             self.connection_lost(broker, ctx);
         }
     }
 
     /// Handles a broker's response to a fetch.
-    fn consumed(&mut self, from: NodeId, pieces: &[Piece], aborted: &[Aborted], ctx: &mut Ctx<'_, Member>) {
-        self.asked.remove(&from.0);
-        let fails = |piece: &Piece| piece.code != Code::Done || piece.parts.is_some() && ctx.disk_is_full();
-        let wrong = pieces.iter().any(fails);
-        pieces.iter().for_each(|piece| self.take(piece, aborted, ctx));
-        if wrong {
+    fn handle_fetch_response(
+        &mut self,
+        from: NodeId,
+        responses: &[FetchedPartition],
+        aborted: &[Aborted],
+        ctx: &mut Ctx<'_, Member>,
+    ) {
+        self.fetches_in_flight.remove(&from.0);
+        let has_error = |response: &FetchedPartition| {
+            response.code != Code::Done || response.parts.is_some() && ctx.disk_is_full()
+        };
+        let must_back_off = responses.iter().any(has_error);
+        responses.iter().for_each(|response| self.buffer_records(response, aborted, ctx));
+        if must_back_off {
             ctx.set_timer(BACKOFF, Timer::Poll);
         } else {
             self.fetch(ctx);
-            self.go_on(ctx);
+            self.poll(ctx);
         }
     }
 
-    fn take(&mut self, piece: &Piece, aborted: &[Aborted], ctx: &mut Ctx<'_, Member>) {
-        let Some(line) = self.lines.get_mut(&piece.partition).filter(|line| line.until == piece.from) else {
+    fn buffer_records(
+        &mut self,
+        response: &FetchedPartition,
+        aborted: &[Aborted],
+        ctx: &mut Ctx<'_, Member>,
+    ) {
+        let Some(position) =
+            self.lines.get_mut(&response.partition).filter(|position| position.until == response.from)
+        else {
             return;
         };
-        if piece.code != Code::Done {
-            return self.known.refresh(&self.plan, ctx);
+        if response.code != Code::Done {
+            return self.metadata.refresh(&self.plan, ctx);
         }
-        if let Some((_, end)) = piece.parts {
-            let to = end.min(line.until);
-            if ctx.write(Write::Forget(piece.partition, to)).is_err() {
+        if let Some((_, end)) = response.parts {
+            let to = end.min(position.until);
+            if ctx.write(Write::Forget(response.partition, to)).is_err() {
                 // The next fetch finds the divergence again.
                 return;
             }
             ctx.sync(0);
-            self.vanished += line.until - to;
-            disk::forget(&mut self.done, piece.partition, to);
+            self.vanished += position.until - to;
+            disk::truncate_spans(&mut self.done, response.partition, to);
             ctx.notable(|| {
-                let text = Text::new("kafka-vanished").with("partition", self.plan.name(piece.partition));
-                text.with("end", to).with("count", line.until - to)
+                let text = Text::new("kafka-vanished").with("partition", self.plan.name(response.partition));
+                text.with("end", to).with("count", position.until - to)
             });
-            *line = Line { next: line.next.map(|_| to), until: to, last: None };
+            *position = PartitionPosition { next: position.next.map(|_| to), until: to, last_epoch: None };
             return;
         }
-        if let Some(last) = piece.batches.last() {
-            (line.until, line.last) = (last.end(), Some(last.epoch));
-            self.read.push((piece.partition, line.until, last.epoch));
+        if let Some(last_batch) = response.batches.last() {
+            (position.until, position.last_epoch) = (last_batch.end(), Some(last_batch.epoch));
+            self.read.push((response.partition, position.until, last_batch.epoch));
             if ctx.is_attached() {
-                self.handoff.fetched(piece, aborted);
+                self.handoff.store_fetched(response, aborted);
             }
         }
     }
@@ -382,14 +412,14 @@ impl Consumer {
 impl Role<Member> for Consumer {
     fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Member>) {
         self.recall(disk);
-        self.numbers = first_request_number(ctx);
-        self.settles = self.numbers;
+        self.last_request_id = first_request_number(ctx);
+        self.offset_fetch_id = self.last_request_id;
         ctx.set_timer(TIMEOUT_CHECK, Timer::Overdue);
         if self.seat.is_none() {
-            self.begin_writing(ctx);
-            return self.settle(ctx);
+            self.init_writer(ctx);
+            return self.fetch_committed_offsets(ctx);
         }
-        ctx.set_timer(if ctx.incarnation() == 0 { self.own.join } else { 0 }, Timer::Join);
+        ctx.set_timer(if ctx.incarnation() == 0 { self.settings.join_delay } else { 0 }, Timer::Join);
     }
 
     fn recall(&mut self, disk: &Disk) -> bool {
@@ -400,98 +430,106 @@ impl Role<Member> for Consumer {
     fn receive(&mut self, from: NodeId, message: Envelope<Kafka>, ctx: &mut Ctx<'_, Member>) {
         self.read.clear();
         let Envelope::Server(message) = message else { return };
-        self.known.hear(from, ctx.elapsed());
-        if let Some((number, pieces, aborted)) = message.fetched_records()
-            && self.asked.get(&from.0) == Some(&number)
+        self.metadata.record_response(from, ctx.elapsed());
+        if let Some((number, responses, aborted)) = message.fetched_records()
+            && self.fetches_in_flight.get(&from.0) == Some(&number)
         {
-            return self.consumed(from, pieces, aborted, ctx);
+            return self.handle_fetch_response(from, responses, aborted, ctx);
         }
         match message {
             Kafka::Leaders(leaders) => {
-                self.known.learn(from, &leaders);
-                self.known.look(self.lines.keys(), ctx);
+                self.metadata.update(from, &leaders);
+                self.metadata.refresh_later_if_leaderless(self.lines.keys(), ctx);
                 self.fetch(ctx);
             }
-            Kafka::Committed(number, Some(offsets)) if number == self.settles => self.begin(&offsets, ctx),
+            Kafka::Committed(number, Some(offsets)) if number == self.offset_fetch_id => {
+                self.init_positions(&offsets, ctx)
+            }
             Kafka::Committed(_, Some(_)) => {}
-            Kafka::Committed(_, None) => self.known.refresh(&self.plan, ctx),
+            Kafka::Committed(_, None) => self.metadata.refresh(&self.plan, ctx),
             Kafka::Offsets(ends) => {
                 for (partition, end) in ends.iter() {
-                    if let Some(line) = self.lines.get_mut(partition).filter(|line| line.next.is_none()) {
-                        *line = Line { next: Some(*end), until: *end, last: None };
+                    if let Some(position) =
+                        self.lines.get_mut(partition).filter(|position| position.next.is_none())
+                    {
+                        *position = PartitionPosition { next: Some(*end), until: *end, last_epoch: None };
                     }
                 }
-                self.go_on(ctx);
+                self.poll(ctx);
             }
             Kafka::CommitDone(number, code) if self.plan.config.transactional() => {
-                self.transacted(number, code, None, ctx);
+                self.handle_transaction_response(number, code, None, ctx);
             }
-            Kafka::CommitDone(number, code) => self.noted(number, code, ctx),
-            Kafka::Produced(number, codes) => self.written(number, &codes, ctx),
-            Kafka::Transacted(number, code, epoch) => self.transacted(number, code, Some(epoch), ctx),
-            message => self.seated(message, ctx),
+            Kafka::CommitDone(number, code) => self.handle_commit_response(number, code, ctx),
+            Kafka::Produced(number, codes) => self.handle_produce_response(number, &codes, ctx),
+            Kafka::Transacted(number, code, epoch) => {
+                self.handle_transaction_response(number, code, Some(epoch), ctx)
+            }
+            message => self.handle_group_response(message, ctx),
         }
     }
 
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Member>) {
         self.read.clear();
         match timer {
-            Timer::Processed => self.processed(ctx),
+            Timer::Processed => self.finish_processing(ctx),
             Timer::Poll => {
                 self.fetch(ctx);
-                self.go_on(ctx);
+                self.poll(ctx);
             }
             Timer::Join => {
-                self.begin_writing(ctx);
+                self.init_writer(ctx);
                 self.heartbeat(ctx);
-                self.go_on(ctx);
+                self.poll(ctx);
             }
             Timer::Overdue => self.check_timeouts(ctx),
             Timer::Seat => self.heartbeat(ctx),
             Timer::Settle => {
-                if self.lines.values().any(|line| line.next.is_none()) {
-                    self.known.refresh(&self.plan, ctx);
+                if self.lines.values().any(|position| position.next.is_none()) {
+                    self.metadata.refresh(&self.plan, ctx);
                 }
-                self.settle(ctx);
+                self.fetch_committed_offsets(ctx);
             }
-            Timer::Commit(number) if self.commit == Some(number) => self.note_offsets(ctx),
-            Timer::Metadata(number) => self.known.late(number, &self.plan, ctx),
-            Timer::Leaderless => self.known.refresh(&self.plan, ctx),
-            Timer::Transact(number) => self.ask_again(number, ctx),
-            Timer::Write => self.write_again(ctx),
+            Timer::Commit(number) if self.commit_in_flight == Some(number) => self.commit_offsets(ctx),
+            Timer::Metadata(number) => self.metadata.handle_timeout(number, &self.plan, ctx),
+            Timer::Leaderless => self.metadata.refresh(&self.plan, ctx),
+            Timer::Transact(number) => self.retry_transaction_request(number, ctx),
+            Timer::Write => self.resend_results(ctx),
             _ => {}
         }
     }
 
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
         self.read.clear();
-        self.known.broke(peer);
-        if self.asked.remove(&peer.0).is_some() {
-            self.known.refresh(&self.plan, ctx);
+        self.metadata.handle_disconnect(peer);
+        if self.fetches_in_flight.remove(&peer.0).is_some() {
+            self.metadata.refresh(&self.plan, ctx);
             ctx.set_timer(BACKOFF, Timer::Poll);
         }
-        self.left_alone(peer, ctx);
-        self.writes_lost(peer, ctx);
-        if let (Some(number), true) = (self.commit, self.coordinator() == Some(peer)) {
-            self.known.refresh(&self.plan, ctx);
+        self.handle_coordinator_disconnect(peer, ctx);
+        self.retry_writes_to(peer, ctx);
+        if let (Some(number), true) = (self.commit_in_flight, self.coordinator() == Some(peer)) {
+            self.metadata.refresh(&self.plan, ctx);
             ctx.set_timer(BACKOFF, Timer::Commit(number));
         }
     }
 
     fn digest(&self) -> u64 {
-        let line = |(partition, line): (&u32, &Line)| {
-            [u64::from(*partition), line.next.map_or(0, |next| next + 1), line.until]
+        let fields_of = |(partition, position): (&u32, &PartitionPosition)| {
+            [u64::from(*partition), position.next.map_or(0, |next| next + 1), position.until]
         };
-        let digest = Digest::new().all(self.lines.iter().flat_map(line)).add(self.numbers);
-        let digest = digest.add(self.phase as u64).add(self.operations).add(self.known.digest());
+        let digest = Digest::new().all(self.lines.iter().flat_map(fields_of)).add(self.last_request_id);
+        let digest = digest.add(self.phase as u64).add(self.operation_count).add(self.metadata.digest());
         let digest = self.writer.as_ref().map_or(digest, |writer| digest.add(writer.digest()));
         self.seat
             .as_ref()
-            .map_or(digest, |seat| digest.add(u64::from(seat.generation) << 4 | seat.place as u64))
+            .map_or(digest, |membership| {
+                digest.add(u64::from(membership.generation) << 4 | membership.place as u64)
+            })
             .end()
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::consumer(self, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        view::consumer(self, status, detail)
     }
 }

@@ -11,12 +11,12 @@ use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
 use super::disk::{Disk, Write};
-use super::message::{Kafka, Tale, Verdict, Wish};
+use super::message::{IsrProposal, IsrVerdict, Kafka, MetadataFetchResult};
 use super::metadata::{Entry, Image, Partition, Record};
-use super::quorum::{SILENCE, Votes};
+use super::quorum::{FETCH_TIMEOUT, Votes};
 use super::raft_thread::{Event, RaftThread};
 use super::storage::exit_on_full_disk;
-use super::{Member, Plan, Timer, say, view};
+use super::{Member, Plan, Timer, envelope, view};
 use netsplit_parts::declare::Role;
 use netsplit_parts::durable::Durable;
 use netsplit_parts::host::Envelope;
@@ -38,34 +38,42 @@ pub enum State {
 #[derive(Clone, Copy, Debug)]
 pub enum Effect {
     /// Request votes for this epoch.
-    Stand(u32),
+    RequestVotes(u32),
     /// Answer a vote request: candidate, epoch, and whether the vote is granted.
     Vote(NodeId, u32, bool),
     /// Record that the active controller of this epoch has this many records on its own disk.
-    Own(u32, u64),
+    LocalAppend(u32, u64),
     /// Fetch more records from the active controller of this epoch.
-    Next(u32),
+    FetchMore(u32),
 }
 
 /// A metadata fetch that is waiting for new records.
 #[derive(Clone, Debug)]
-pub(super) struct Parked {
+pub(super) struct DelayedMetadataFetch {
     pub(super) from: NodeId,
     pub(super) offset: u64,
-    pub(super) known: u64,
-    pub(super) until: Nanos,
+    pub(super) known_high_watermark: u64,
+    pub(super) deadline: Nanos,
+}
+
+/// A response that is sent once the metadata records before it are committed.
+#[derive(Clone, Debug)]
+pub(super) struct PendingResponse {
+    required_high_watermark: u64,
+    to: NodeId,
+    message: Kafka,
 }
 
 /// A controller.
 #[derive(Clone, Debug)]
 pub struct Controller {
     pub(super) plan: Arc<Plan>,
-    pub(super) me: NodeId,
+    pub(super) id: NodeId,
     /// The Raft state.
     pub state: State,
     /// The current Raft epoch.
     pub epoch: u32,
-    pub(super) voted: Option<NodeId>,
+    pub(super) voted_for: Option<NodeId>,
     /// The active controller, if known.
     pub leader: Option<NodeId>,
     pub(super) votes: Votes,
@@ -74,128 +82,146 @@ pub struct Controller {
     /// The high watermark: the number of committed records.
     pub high: u64,
     /// The number of records on this controller's disk. Tracked only while it is active.
-    pub(super) durable: u64,
+    pub(super) durable_end: u64,
     /// Each other voter's log end offset and the time of its last fetch (ns of elapsed time).
-    pub(super) heard: Map<NodeId, (u64, Nanos)>,
-    pub(super) parked: Vec<Parked>,
-    pub(super) timer: Option<TimerId>,
+    pub(super) voter_progress: Map<NodeId, (u64, Nanos)>,
+    pub(super) delayed_fetches: Vec<DelayedMetadataFetch>,
+    pub(super) election_timer: Option<TimerId>,
     pub(super) disk: Durable<Effect, Write>,
     pub(super) thread: RaftThread,
-    pub(super) draws: u64,
+    pub(super) draw_count: u64,
     /// The committed metadata.
     pub image: Image,
     /// The metadata including uncommitted records. Maintained only by the active controller.
-    pub(super) latest: Image,
+    pub(super) latest_image: Image,
     /// When each broker last sent a heartbeat (ns of elapsed time).
-    pub(super) contact: Vec<Nanos>,
-    /// Pending responses, each with the high watermark that it waits for.
-    pub(super) answers: VecDeque<(u64, NodeId, Kafka)>,
+    pub(super) last_heartbeats: Vec<Nanos>,
+    /// The responses that wait for records to be committed, oldest first.
+    pub(super) pending_responses: VecDeque<PendingResponse>,
 }
 
 impl Controller {
-    pub(super) fn new(plan: Arc<Plan>, me: NodeId) -> Self {
+    pub(super) fn new(plan: Arc<Plan>, id: NodeId) -> Self {
         Self {
-            me,
+            id,
             state: State::Follower,
             epoch: 0,
-            voted: None,
+            voted_for: None,
             leader: None,
             votes: Votes::new(),
             log: Vec::new(),
             high: 0,
-            durable: 0,
-            heard: Map::new(),
-            parked: Vec::new(),
-            timer: None,
+            durable_end: 0,
+            voter_progress: Map::new(),
+            delayed_fetches: Vec::new(),
+            election_timer: None,
             disk: Durable::default(),
             thread: RaftThread::default(),
-            draws: 0,
+            draw_count: 0,
             image: Image::clone(&plan.image),
-            latest: Image::default(),
-            contact: Vec::new(),
-            answers: VecDeque::new(),
+            latest_image: Image::default(),
+            last_heartbeats: Vec::new(),
+            pending_responses: VecDeque::new(),
             plan,
         }
     }
 
     /// Applies newly committed records and sends the responses that waited for them.
-    pub(super) fn commit(&mut self, ctx: &mut Ctx<'_, Member>) {
+    pub(super) fn apply_committed(&mut self, ctx: &mut Ctx<'_, Member>) {
         while self.image.next < self.high {
             let Some(entry) = self.log.get(self.image.next as usize) else { return };
             self.image.apply(&entry.record);
         }
-        while self.answers.front().is_some_and(|(needs, ..)| *needs <= self.high) {
-            if let Some((_, to, answer)) = self.answers.pop_front() {
-                ctx.send(to, say(answer));
+        while self
+            .pending_responses
+            .front()
+            .is_some_and(|response| response.required_high_watermark <= self.high)
+        {
+            if let Some(response) = self.pending_responses.pop_front() {
+                ctx.send(response.to, envelope(response.message));
             }
         }
     }
 
     /// Sends a response once every record appended so far is committed.
-    fn answer(&mut self, to: NodeId, answer: Kafka, ctx: &mut Ctx<'_, Member>) {
-        self.answers.push_back((self.log.len() as u64, to, answer));
-        self.commit(ctx);
+    fn respond_when_committed(&mut self, to: NodeId, message: Kafka, ctx: &mut Ctx<'_, Member>) {
+        let required_high_watermark = self.log.len() as u64;
+        self.pending_responses.push_back(PendingResponse { required_high_watermark, to, message });
+        self.apply_committed(ctx);
     }
 
-    fn works(&self, broker: u32) -> bool {
-        !self.latest.brokers[broker as usize].fenced
+    fn is_unfenced(&self, broker: u32) -> bool {
+        !self.latest_image.brokers[broker as usize].fenced
     }
 
     /// Builds the change records for the partitions to which `target` gives a new ISR.
-    fn changes(
+    fn partition_changes(
         &self,
         crashed: Option<u32>,
-        may: impl Fn(u32) -> bool,
+        can_lead: impl Fn(u32) -> bool,
         target: impl Fn(&Partition) -> Option<Vec<u32>>,
     ) -> Vec<Record> {
         let change = |(number, old): (u32, &Arc<Partition>)| {
             // The last known leader is elected as soon as it is unfenced, even with an empty disk
             // (`PartitionChangeBuilder.canElectLastKnownLeader`).
-            let new = self.plan.rules_of(number).change(old, target(old)?, crashed, &may, |_| true)?;
+            let new = self.plan.rules_of(number).change(old, target(old)?, crashed, &can_lead, |_| true)?;
             Some(Record::Partition(number, Arc::new(new)))
         };
-        (0..).zip(&self.latest.partitions).filter_map(change).collect()
+        (0..).zip(&self.latest_image.partitions).filter_map(change).collect()
     }
 
     /// A broker has restarted. It is refused while its old session lasts (`ClusterControlManager.registerBroker`). Afterwards it
     /// is in no ISR or ELR, because an unclean shutdown may have cost it records.
-    fn register(&mut self, from: NodeId, life: u32, blank: bool, ctx: &mut Ctx<'_, Member>) {
-        let (broker, known) = (from.0, self.latest.brokers[from.index()]);
-        if life < known.life {
+    fn handle_registration(
+        &mut self,
+        from: NodeId,
+        incarnation: u32,
+        is_disk_empty: bool,
+        ctx: &mut Ctx<'_, Member>,
+    ) {
+        let (broker, registration) = (from.0, self.latest_image.brokers[from.index()]);
+        if incarnation < registration.life {
             return;
         }
-        if life > known.life && !known.fenced {
+        if incarnation > registration.life && !registration.fenced {
             ctx.note(|| Text::new("kafka-duplicate").with("node", from));
-            return ctx.send(from, say(Kafka::DuplicateRegistration));
+            return ctx.send(from, envelope(Kafka::DuplicateRegistration));
         }
-        if life > known.life {
+        if incarnation > registration.life {
             let elr = self.plan.config.elr;
-            let without = |old: &Partition| {
-                let has = old.isr.contains(&broker) || elr && old.elr.contains(&broker);
-                has.then(|| old.isr.iter().copied().filter(|member| *member != broker).collect())
+            let isr_without_broker = |old: &Partition| {
+                let is_member = old.isr.contains(&broker) || elr && old.elr.contains(&broker);
+                is_member.then(|| old.isr.iter().copied().filter(|member| *member != broker).collect())
             };
-            let may = |other: u32| other != broker && self.works(other);
-            let mut records = self.changes(Some(broker).filter(|_| elr), may, without);
-            records.push(Record::Register(broker, life, blank));
+            let can_lead = |other: u32| other != broker && self.is_unfenced(other);
+            let mut records =
+                self.partition_changes(Some(broker).filter(|_| elr), can_lead, isr_without_broker);
+            records.push(Record::Register(broker, incarnation, is_disk_empty));
             self.append(records, ctx);
-            self.contact[from.index()] = ctx.elapsed();
+            self.last_heartbeats[from.index()] = ctx.elapsed();
         }
-        let epoch = self.latest.brokers[from.index()].epoch;
-        self.answer(from, Kafka::Registered(life, epoch), ctx);
+        let epoch = self.latest_image.brokers[from.index()].epoch;
+        self.respond_when_committed(from, Kafka::Registered(incarnation, epoch), ctx);
     }
 
-    fn beat(&mut self, from: NodeId, epoch: u64, known: u64, ctx: &mut Ctx<'_, Member>) {
-        let broker = self.latest.brokers[from.index()];
+    fn handle_heartbeat(
+        &mut self,
+        from: NodeId,
+        epoch: u64,
+        metadata_offset: u64,
+        ctx: &mut Ctx<'_, Member>,
+    ) {
+        let broker = self.latest_image.brokers[from.index()];
         if broker.epoch != epoch {
             return;
         }
-        self.contact[from.index()] = ctx.elapsed();
-        if broker.fenced && known > epoch {
+        self.last_heartbeats[from.index()] = ctx.elapsed();
+        if broker.fenced && metadata_offset > epoch {
             ctx.notable(|| Text::new("kafka-unfences").with("node", from));
-            let may = |other: u32| other == from.0 || self.works(other);
-            let leaderless = |old: &Partition| old.leader.is_none().then(|| old.isr.clone());
+            let can_lead = |other: u32| other == from.0 || self.is_unfenced(other);
+            let isr_if_leaderless = |old: &Partition| old.leader.is_none().then(|| old.isr.clone());
             let mut records = vec![Record::Unfence(from.0)];
-            records.extend(self.changes(None, may, leaderless));
+            records.extend(self.partition_changes(None, can_lead, isr_if_leaderless));
             for record in &records {
                 if let Record::Partition(partition, new) = record
                     && broker.blank
@@ -209,68 +235,96 @@ impl Controller {
             }
             self.append(records, ctx);
         }
-        let fenced = !self.works(from.0);
-        self.answer(from, Kafka::Beaten(fenced), ctx);
+        let fenced = !self.is_unfenced(from.0);
+        self.respond_when_committed(from, Kafka::Beaten(fenced), ctx);
     }
 
     /// Fences the brokers whose sessions have expired.
-    fn sessions(&mut self, ctx: &mut Ctx<'_, Member>) {
+    fn expire_sessions(&mut self, ctx: &mut Ctx<'_, Member>) {
         let (now, session) = (ctx.elapsed(), self.plan.config.session);
-        for broker in 0..self.contact.len() as u32 {
-            if self.contact[broker as usize] + session >= now || !self.works(broker) {
+        for broker in 0..self.last_heartbeats.len() as u32 {
+            if self.last_heartbeats[broker as usize] + session >= now || !self.is_unfenced(broker) {
                 continue;
             }
             ctx.notable(|| Text::new("kafka-fences").with("node", NodeId(broker)));
-            let may = |other: u32| other != broker && self.works(other);
-            let without = |old: &Partition| {
-                let rest = || old.isr.iter().copied().filter(|member| *member != broker).collect();
-                old.isr.contains(&broker).then(rest)
+            let can_lead = |other: u32| other != broker && self.is_unfenced(other);
+            let isr_without_broker = |old: &Partition| {
+                let remaining_isr = || old.isr.iter().copied().filter(|member| *member != broker).collect();
+                old.isr.contains(&broker).then(remaining_isr)
             };
-            let mut records = self.changes(None, may, without);
+            let mut records = self.partition_changes(None, can_lead, isr_without_broker);
             records.push(Record::Fence(broker));
             self.append(records, ctx);
         }
-        let live = (0..self.contact.len()).filter(|broker| self.works(*broker as u32));
-        let next = live.map(|broker| self.contact[broker] + session).min().unwrap_or(now + session);
-        ctx.set_timer(next.saturating_sub(now) + 1, Timer::Session(self.epoch));
+        let unfenced_brokers =
+            (0..self.last_heartbeats.len()).filter(|broker| self.is_unfenced(*broker as u32));
+        let next_expiry = unfenced_brokers
+            .map(|broker| self.last_heartbeats[broker] + session)
+            .min()
+            .unwrap_or(now + session);
+        ctx.set_timer(next_expiry.saturating_sub(now) + 1, Timer::Session(self.epoch));
     }
 
     /// Handles a leader's `AlterPartition` request to change ISRs.
-    fn alter(&mut self, from: NodeId, number: u64, epoch: u64, wishes: &[Wish], ctx: &mut Ctx<'_, Member>) {
-        let known = self.latest.brokers[from.index()].epoch == epoch;
-        let mut answers = Vec::new();
-        for wish in wishes {
-            let old = Arc::clone(&self.latest.partitions[wish.partition as usize]);
-            let newest = old.leader_epoch == wish.leader_epoch && old.epoch == wish.epoch;
-            let fits = known && newest && old.leader == Some(from.0);
-            if !fits || !wish.isr.iter().all(|member| self.works(*member)) {
-                answers.push((wish.partition, if fits { Verdict::Ineligible } else { Verdict::Stale }));
+    fn handle_alter_partition(
+        &mut self,
+        from: NodeId,
+        number: u64,
+        epoch: u64,
+        proposals: &[IsrProposal],
+        ctx: &mut Ctx<'_, Member>,
+    ) {
+        let is_registered = self.latest_image.brokers[from.index()].epoch == epoch;
+        let mut verdicts = Vec::new();
+        for proposal in proposals {
+            let old = Arc::clone(&self.latest_image.partitions[proposal.partition as usize]);
+            let has_current_epochs = old.leader_epoch == proposal.leader_epoch && old.epoch == proposal.epoch;
+            let is_valid = is_registered && has_current_epochs && old.leader == Some(from.0);
+            if !is_valid || !proposal.isr.iter().all(|member| self.is_unfenced(*member)) {
+                verdicts.push((
+                    proposal.partition,
+                    if is_valid { IsrVerdict::Ineligible } else { IsrVerdict::Stale },
+                ));
                 continue;
             }
-            let may = |other: u32| self.works(other);
-            let new = self.plan.rules_of(wish.partition).change(&old, wish.isr.clone(), None, may, |_| false);
+            let can_lead = |other: u32| self.is_unfenced(other);
+            let new = self.plan.rules_of(proposal.partition).change(
+                &old,
+                proposal.isr.clone(),
+                None,
+                can_lead,
+                |_| false,
+            );
             let new = new.map_or(old, Arc::new);
-            answers.push((wish.partition, Verdict::Granted(Arc::clone(&new))));
-            self.append(vec![Record::Partition(wish.partition, new)], ctx);
+            verdicts.push((proposal.partition, IsrVerdict::Granted(Arc::clone(&new))));
+            self.append(vec![Record::Partition(proposal.partition, new)], ctx);
         }
-        self.answer(from, Kafka::Altered(number, answers.into()), ctx);
+        self.respond_when_committed(from, Kafka::Altered(number, verdicts.into()), ctx);
     }
 
     pub(super) fn handle_message(&mut self, from: NodeId, message: Kafka, ctx: &mut Ctx<'_, Member>) {
         match message {
-            Kafka::Vote { pre, epoch, last } => self.asked(from, (pre, epoch), last, ctx),
-            Kafka::Voted { pre, epoch, granted } => self.voted(from, (pre, epoch), granted, ctx),
-            Kafka::BeginQuorumEpoch(epoch) => self.follow(from, epoch, ctx),
-            Kafka::FetchMetadata(epoch, offset, last, known) => {
-                self.serve(from, epoch, (offset, last, known), ctx);
+            Kafka::Vote { pre, epoch, last: last_record } => {
+                self.handle_vote_request(from, (pre, epoch), last_record, ctx)
             }
-            Kafka::Told(epoch, tale) => self.told(from, epoch, tale, ctx),
+            Kafka::Voted { pre, epoch, granted } => {
+                self.handle_vote_response(from, (pre, epoch), granted, ctx)
+            }
+            Kafka::BeginQuorumEpoch(epoch) => self.become_follower(from, epoch, ctx),
+            Kafka::FetchMetadata(epoch, offset, last_epoch, known_high_watermark) => {
+                self.handle_fetch(from, epoch, offset, last_epoch, known_high_watermark, ctx);
+            }
+            Kafka::Told(epoch, response) => self.handle_fetch_response(from, epoch, response, ctx),
             _ if self.state != State::Active => {
-                ctx.send(from, say(Kafka::Told(self.epoch, Tale::Ask(self.leader))));
+                ctx.send(from, envelope(Kafka::Told(self.epoch, MetadataFetchResult::Ask(self.leader))));
             }
-            Kafka::Register(life, blank) => self.register(from, life, blank, ctx),
-            Kafka::Beat(epoch, known) => self.beat(from, epoch, known, ctx),
-            Kafka::AlterPartition(number, epoch, wishes) => self.alter(from, number, epoch, &wishes, ctx),
+            Kafka::Register(incarnation, is_disk_empty) => {
+                self.handle_registration(from, incarnation, is_disk_empty, ctx)
+            }
+            Kafka::Beat(epoch, metadata_offset) => self.handle_heartbeat(from, epoch, metadata_offset, ctx),
+            Kafka::AlterPartition(number, epoch, proposals) => {
+                self.handle_alter_partition(from, number, epoch, &proposals, ctx)
+            }
             _ => {}
         }
     }
@@ -278,12 +332,14 @@ impl Controller {
     pub(super) fn handle_timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Member>) {
         match timer {
             Timer::Election => {
-                self.timer = None;
-                self.stand(ctx);
+                self.election_timer = None;
+                self.start_pre_vote(ctx);
             }
-            Timer::Lead(epoch) => self.check(epoch, ctx),
-            Timer::Session(epoch) if epoch == self.epoch && self.state == State::Active => self.sessions(ctx),
-            Timer::Park(_) => self.wake(ctx),
+            Timer::Lead(epoch) => self.check_quorum(epoch, ctx),
+            Timer::Session(epoch) if epoch == self.epoch && self.state == State::Active => {
+                self.expire_sessions(ctx)
+            }
+            Timer::Park(_) => self.complete_delayed_fetches(ctx),
             Timer::Ask => self.fetch(ctx),
             _ => {}
         }
@@ -295,15 +351,15 @@ impl Role<Member> for Controller {
         self.recall(disk);
         if ctx.disk_is_full() {
             exit_on_full_disk(ctx);
-        } else if ctx.incarnation() == 0 && self.plan.controllers.first() == Some(&self.me) {
-            self.campaign(ctx);
+        } else if ctx.incarnation() == 0 && self.plan.controllers.first() == Some(&self.id) {
+            self.start_election(ctx);
         } else {
-            self.expect(SILENCE, ctx);
+            self.reset_election_timer(FETCH_TIMEOUT, ctx);
         }
     }
 
     fn recall(&mut self, disk: &Disk) -> bool {
-        (self.epoch, self.voted) = disk.vote;
+        (self.epoch, self.voted_for) = disk.vote;
         self.log.clone_from(&disk.entries);
         true
     }
@@ -324,7 +380,7 @@ impl Role<Member> for Controller {
 
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
         if self.leader == Some(peer) {
-            ctx.set_timer(super::quorum::RETRY, Timer::Ask);
+            ctx.set_timer(super::quorum::RETRY_BACKOFF, Timer::Ask);
         }
     }
 
@@ -333,18 +389,21 @@ impl Role<Member> for Controller {
     }
 
     fn digest(&self) -> u64 {
-        let counts = [self.log.len() as u64, self.high, self.durable, self.draws, self.state as u64];
-        let heard = self.heard.iter().flat_map(|(node, (end, at))| [u64::from(node.0), *end, *at]);
-        let voted = self.voted.map_or(0, |node| u64::from(node.0) + 1);
-        Digest::new().all(counts).all(heard).add(u64::from(self.epoch)).add(voted).end()
+        let counts = [self.log.len() as u64, self.high, self.durable_end, self.draw_count, self.state as u64];
+        let voter_progress = self
+            .voter_progress
+            .iter()
+            .flat_map(|(node, (end, fetched_at))| [u64::from(node.0), *end, *fetched_at]);
+        let voted = self.voted_for.map_or(0, |node| u64::from(node.0) + 1);
+        Digest::new().all(counts).all(voter_progress).add(u64::from(self.epoch)).add(voted).end()
     }
 
     fn heap(&self) -> usize {
         let images = 24 * (self.image.partitions.len() + self.image.brokers.len()) * 2;
-        32 * self.log.len() + images + 64 * (self.parked.len() + self.thread.backlog.len()) + 1_024
+        32 * self.log.len() + images + 64 * (self.delayed_fetches.len() + self.thread.backlog.len()) + 1_024
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::controller(self, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        view::controller(self, status, detail)
     }
 }

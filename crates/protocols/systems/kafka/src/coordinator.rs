@@ -9,14 +9,14 @@ use netsplit_sim::view::Text;
 
 use super::broker::Broker;
 use super::connector::CONNECTOR;
-use super::leader::Then;
+use super::leader::OnCommit;
 use super::log::{Batch, TRANSACTIONAL};
-use super::message::{Code, Kafka, Pile};
+use super::message::{Code, Kafka, PartitionRecords};
 use super::producer::BACKOFF;
-use super::{Member, Timer, say};
+use super::{Member, Timer, envelope};
 
 /// transaction.abort.timed.out.transaction.cleanup.interval.ms.
-pub(super) const LOOK: Nanos = 10 * SECOND;
+pub(super) const TRANSACTION_CLEANUP_INTERVAL: Nanos = 10 * SECOND;
 
 /// The producer id that a consumer uses for its transactions.
 #[must_use]
@@ -32,7 +32,7 @@ pub fn node_of(producer: u64) -> NodeId {
 
 /// The state of a producer's transaction.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Stands {
+pub enum TransactionState {
     /// No transaction is open.
     #[default]
     Idle,
@@ -44,35 +44,35 @@ pub enum Stands {
 
 /// A record of the transaction log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Change {
+pub enum TransactionChange {
     /// The producer starts this epoch, with no open transaction.
-    Begins(u32),
+    InitProducer(u32),
     /// The transaction adds this partition.
-    Adds(u32),
+    AddPartition(u32),
     /// The transaction commits (`true`) or aborts, and the producer moves to this epoch.
-    Ends(u32, bool),
+    End(u32, bool),
     /// All partitions have the marker.
-    Done,
+    Complete,
 }
 
-impl Change {
+impl TransactionChange {
     /// Encodes the change as a record value.
-    fn value(self) -> u64 {
+    fn encode(self) -> u64 {
         match self {
-            Self::Begins(epoch) => u64::from(epoch) << 8,
-            Self::Adds(partition) => u64::from(partition) << 8 | 1,
-            Self::Ends(epoch, commit) => u64::from(epoch) << 8 | 2 | u64::from(commit),
-            Self::Done => 4,
+            Self::InitProducer(epoch) => u64::from(epoch) << 8,
+            Self::AddPartition(partition) => u64::from(partition) << 8 | 1,
+            Self::End(epoch, commit) => u64::from(epoch) << 8 | 2 | u64::from(commit),
+            Self::Complete => 4,
         }
     }
 
-    fn of(value: u64) -> Self {
-        let word = (value >> 8) as u32;
+    fn decode(value: u64) -> Self {
+        let payload = (value >> 8) as u32;
         match value & 0xff {
-            0 => Self::Begins(word),
-            1 => Self::Adds(word),
-            4 => Self::Done,
-            ends => Self::Ends(word, ends == 3),
+            0 => Self::InitProducer(payload),
+            1 => Self::AddPartition(payload),
+            4 => Self::Complete,
+            tag => Self::End(payload, tag == 3),
         }
     }
 }
@@ -83,35 +83,37 @@ pub struct Transaction {
     /// The producer's epoch.
     pub epoch: u32,
     /// The state of the current transaction.
-    pub stands: Stands,
+    pub stands: TransactionState,
     /// The partitions in the transaction. Once it is decided, only those that still lack a marker.
     pub partitions: Vec<u32>,
     /// When the transaction added its first partition (ns of elapsed time).
-    since: Nanos,
+    started_at: Nanos,
     /// Whether the previous transaction committed.
-    last: Option<bool>,
+    previous_committed: Option<bool>,
     /// Whether a change is waiting to be committed in the transaction log.
-    changes: bool,
+    has_pending_change: bool,
 }
 
 impl Transaction {
-    fn apply(&mut self, change: Change, now: Nanos) {
+    fn apply(&mut self, change: TransactionChange, now: Nanos) {
         match (change, self.stands) {
-            (Change::Begins(epoch), _) => *self = Self { epoch, ..Self::default() },
-            (Change::Adds(partition), _) => {
-                if self.stands != Stands::Open {
-                    (self.stands, self.since) = (Stands::Open, now);
+            (TransactionChange::InitProducer(epoch), _) => *self = Self { epoch, ..Self::default() },
+            (TransactionChange::AddPartition(partition), _) => {
+                if self.stands != TransactionState::Open {
+                    (self.stands, self.started_at) = (TransactionState::Open, now);
                 }
                 if !self.partitions.contains(&partition) {
                     self.partitions.push(partition);
                 }
             }
-            (Change::Ends(epoch, commit), _) => (self.epoch, self.stands) = (epoch, Stands::Ends(commit)),
-            (Change::Done, Stands::Ends(commit)) => {
-                (self.stands, self.last) = (Stands::Idle, Some(commit));
+            (TransactionChange::End(epoch, commit), _) => {
+                (self.epoch, self.stands) = (epoch, TransactionState::Ends(commit))
+            }
+            (TransactionChange::Complete, TransactionState::Ends(commit)) => {
+                (self.stands, self.previous_committed) = (TransactionState::Idle, Some(commit));
                 self.partitions.clear();
             }
-            (Change::Done, _) => {}
+            (TransactionChange::Complete, _) => {}
         }
     }
 }
@@ -120,68 +122,87 @@ impl Broker {
     /// Takes over as transaction coordinator by replaying the transaction log.
     pub(super) fn load_transactions(&mut self, ctx: &mut Ctx<'_, Member>) {
         let now = ctx.elapsed();
-        let mut all: Map<u64, Transaction> = Map::new();
-        let noted = self.replicas.get(&self.plan.transactions());
-        for batch in noted.into_iter().flat_map(|replica| replica.log.iter()) {
-            all.get_or_insert_with(batch.key, Transaction::default).apply(Change::of(batch.value), now);
+        let mut transactions: Map<u64, Transaction> = Map::new();
+        let replica = self.replicas.get(&self.plan.transaction_partition());
+        for batch in replica.into_iter().flat_map(|replica| replica.log.iter()) {
+            transactions
+                .get_or_insert_with(batch.key, Transaction::default)
+                .apply(TransactionChange::decode(batch.value), now);
         }
-        self.transactions = all;
+        self.transactions = transactions;
         self.send_markers(ctx);
     }
 
-    /// Appends a change to the transaction log, and answers `asker` once it is committed.
-    fn change(&mut self, asker: (NodeId, u64), producer: u64, change: Change, ctx: &mut Ctx<'_, Member>) {
-        let batch = Batch { count: 1, key: producer, value: change.value(), ..Batch::default() };
-        let pile = Pile { partition: self.plan.transactions(), batches: [batch].into() };
-        match self.append(&pile, true, ctx) {
+    /// Appends a change to the transaction log, and answers `requester` once it is committed.
+    fn append_transaction_change(
+        &mut self,
+        requester: (NodeId, u64),
+        producer: u64,
+        change: TransactionChange,
+        ctx: &mut Ctx<'_, Member>,
+    ) {
+        let batch = Batch { count: 1, key: producer, value: change.encode(), ..Batch::default() };
+        let records =
+            PartitionRecords { partition: self.plan.transaction_partition(), batches: [batch].into() };
+        match self.append(&records, true, ctx) {
             Ok(end) => {
                 if let Some(transaction) = self.transactions.get_mut(&producer) {
-                    transaction.changes = true;
+                    transaction.has_pending_change = true;
                 }
-                let waits = vec![(pile.partition, end)];
-                self.delay(asker, Vec::new(), waits, Then::Changes(producer, change), ctx);
+                let required_offsets = vec![(records.partition, end)];
+                self.respond_when_committed(
+                    requester,
+                    Vec::new(),
+                    required_offsets,
+                    OnCommit::ApplyTransactionChange(producer, change),
+                    ctx,
+                );
             }
-            Err(code) => self.changed(asker, producer, change, code, ctx),
+            Err(code) => self.finish_transaction_change(requester, producer, change, code, ctx),
         }
     }
 
     /// Handles the outcome of appending a change. Changes that the coordinator started itself have request
     /// number 0.
-    pub(super) fn changed(
+    pub(super) fn finish_transaction_change(
         &mut self,
         (to, number): (NodeId, u64),
         producer: u64,
-        change: Change,
+        change: TransactionChange,
         code: Code,
         ctx: &mut Ctx<'_, Member>,
     ) {
         if let Some(transaction) = self.transactions.get_mut(&producer) {
-            transaction.changes = false;
+            transaction.has_pending_change = false;
             if code.is_done() {
                 transaction.apply(change, ctx.elapsed());
             }
         }
         match change {
-            Change::Adds(_) => ctx.send(to, say(Kafka::Added(number, code))),
-            Change::Begins(epoch) | Change::Ends(epoch, _) if number > 0 => {
-                ctx.send(to, say(Kafka::Transacted(number, code, epoch)));
+            TransactionChange::AddPartition(_) => ctx.send(to, envelope(Kafka::Added(number, code))),
+            TransactionChange::InitProducer(epoch) | TransactionChange::End(epoch, _) if number > 0 => {
+                ctx.send(to, envelope(Kafka::Transacted(number, code, epoch)));
             }
-            Change::Begins(_) | Change::Ends(..) => {}
-            Change::Done if code.is_done() => {}
-            Change::Done => self.retry_markers(ctx),
+            TransactionChange::InitProducer(_) | TransactionChange::End(..) => {}
+            TransactionChange::Complete if code.is_done() => {}
+            TransactionChange::Complete => self.retry_markers(ctx),
         }
-        if code.is_done() && matches!(change, Change::Ends(..)) {
-            self.mark(producer, ctx);
+        if code.is_done() && matches!(change, TransactionChange::End(..)) {
+            self.send_markers_of(producer, ctx);
         }
     }
 
     /// Asks the partition leaders to write the transaction's markers, or logs its completion if none is
     /// missing.
-    fn mark(&mut self, producer: u64, ctx: &mut Ctx<'_, Member>) {
-        let Some(transaction) = self.transactions.get(&producer).filter(|it| !it.changes) else { return };
-        let (Stands::Ends(commit), epoch) = (transaction.stands, transaction.epoch) else { return };
+    fn send_markers_of(&mut self, producer: u64, ctx: &mut Ctx<'_, Member>) {
+        let Some(transaction) =
+            self.transactions.get(&producer).filter(|transaction| !transaction.has_pending_change)
+        else {
+            return;
+        };
+        let (TransactionState::Ends(commit), epoch) = (transaction.stands, transaction.epoch) else { return };
         if transaction.partitions.is_empty() {
-            return self.change((ctx.me(), 0), producer, Change::Done, ctx);
+            return self.append_transaction_change((ctx.me(), 0), producer, TransactionChange::Complete, ctx);
         }
         let mut leaders: Map<Option<u32>, Vec<u32>> = Map::new();
         for partition in &transaction.partitions {
@@ -192,7 +213,7 @@ impl Broker {
             match leader {
                 Some(leader) => {
                     let markers = Kafka::WriteTxnMarkers(producer, epoch, commit, partitions.into());
-                    ctx.send(NodeId(leader), say(markers));
+                    ctx.send(NodeId(leader), envelope(markers));
                 }
                 None => self.retry_markers(ctx),
             }
@@ -208,72 +229,101 @@ impl Broker {
 
     /// Sends the missing markers of all decided transactions.
     pub(super) fn send_markers(&mut self, ctx: &mut Ctx<'_, Member>) {
-        let ends = self.transactions.iter().filter(|(_, it)| matches!(it.stands, Stands::Ends(_)));
-        for producer in ends.map(|(producer, _)| *producer).collect::<Vec<_>>() {
-            self.mark(producer, ctx);
+        let decided = self
+            .transactions
+            .iter()
+            .filter(|(_, transaction)| matches!(transaction.stands, TransactionState::Ends(_)));
+        for producer in decided.map(|(producer, _)| *producer).collect::<Vec<_>>() {
+            self.send_markers_of(producer, ctx);
         }
     }
 
     /// Handles a leader's response to `WriteTxnMarkers`.
-    pub(super) fn marked(
+    pub(super) fn handle_markers_response(
         &mut self,
         producer: u64,
         epoch: u32,
         codes: &[(u32, Code)],
         ctx: &mut Ctx<'_, Member>,
     ) {
-        let same = |it: &&mut Transaction| it.epoch == epoch && matches!(it.stands, Stands::Ends(_));
-        let Some(transaction) = self.transactions.get_mut(&producer).filter(same) else { return };
+        let awaits_these_markers = |transaction: &&mut Transaction| {
+            transaction.epoch == epoch && matches!(transaction.stands, TransactionState::Ends(_))
+        };
+        let Some(transaction) = self.transactions.get_mut(&producer).filter(awaits_these_markers) else {
+            return;
+        };
         transaction.partitions.retain(|partition| !codes.contains(&(*partition, Code::Done)));
         if codes.iter().any(|(_, code)| !code.is_done()) {
             self.retry_markers(ctx);
         } else if transaction.partitions.is_empty() {
-            self.mark(producer, ctx);
+            self.send_markers_of(producer, ctx);
         }
     }
 
     /// Aborts transactions that have been open for too long.
-    pub(super) fn look_for_transactions(&mut self, ctx: &mut Ctx<'_, Member>) {
-        let (now, most) = (ctx.elapsed(), self.plan.config.transaction);
-        let late = |it: &Transaction| it.stands == Stands::Open && !it.changes && now - it.since >= most;
-        let late = self.transactions.iter().filter(|(_, it)| late(it));
-        for (producer, epoch) in late.map(|(producer, it)| (*producer, it.epoch)).collect::<Vec<_>>() {
+    pub(super) fn abort_timed_out_transactions(&mut self, ctx: &mut Ctx<'_, Member>) {
+        let (now, timeout) = (ctx.elapsed(), self.plan.config.transaction);
+        let has_timed_out = |transaction: &Transaction| {
+            transaction.stands == TransactionState::Open
+                && !transaction.has_pending_change
+                && now - transaction.started_at >= timeout
+        };
+        let timed_out = self.transactions.iter().filter(|(_, transaction)| has_timed_out(transaction));
+        for (producer, epoch) in
+            timed_out.map(|(producer, transaction)| (*producer, transaction.epoch)).collect::<Vec<_>>()
+        {
             ctx.notable(|| match producer & CONNECTOR {
                 0 => Text::new("kafka-aborts").with("node", node_of(producer)),
                 _ => Text::new("kafka-aborts-sink"),
             });
-            self.change((ctx.me(), 0), producer, Change::Ends(epoch + 2, false), ctx);
+            self.append_transaction_change(
+                (ctx.me(), 0),
+                producer,
+                TransactionChange::End(epoch + 2, false),
+                ctx,
+            );
         }
-        ctx.set_timer(LOOK, Timer::Transactions);
+        ctx.set_timer(TRANSACTION_CLEANUP_INTERVAL, Timer::Transactions);
     }
 
     /// Handles `InitProducerId`: bumps the producer epoch, after aborting any open transaction.
-    pub(super) fn begin_producer(
+    pub(super) fn init_producer_id(
         &mut self,
         from: NodeId,
         number: u64,
         producer: u64,
         ctx: &mut Ctx<'_, Member>,
     ) {
-        if !self.leads(self.plan.transactions()) {
-            return ctx.send(from, say(Kafka::Transacted(number, Code::NotLeader, 0)));
+        if !self.leads(self.plan.transaction_partition()) {
+            return ctx.send(from, envelope(Kafka::Transacted(number, Code::NotLeader, 0)));
         }
         if let Some(refusal) = self.plan.limits.refusal("kafka-refuses-timeout", &self.plan.config) {
             ctx.note(|| refusal);
             // Like INVALID_TRANSACTION_TIMEOUT, this code is fatal for a producer.
-            return ctx.send(from, say(Kafka::Transacted(number, Code::Fenced, 0)));
+            return ctx.send(from, envelope(Kafka::Transacted(number, Code::Fenced, 0)));
         }
-        let known = self.transactions.get_or_insert_with(producer, Transaction::default);
-        let (stands, epoch, changes) = (known.stands, known.epoch, known.changes);
-        if stands == Stands::Idle && !changes {
-            return self.change((from, number), producer, Change::Begins(epoch + 1), ctx);
+        let transaction = self.transactions.get_or_insert_with(producer, Transaction::default);
+        let (state, epoch, has_pending_change) =
+            (transaction.stands, transaction.epoch, transaction.has_pending_change);
+        if state == TransactionState::Idle && !has_pending_change {
+            return self.append_transaction_change(
+                (from, number),
+                producer,
+                TransactionChange::InitProducer(epoch + 1),
+                ctx,
+            );
         }
-        if stands == Stands::Open && !changes {
+        if state == TransactionState::Open && !has_pending_change {
             // Skip an epoch, because the fenced producer would mistake the next one for the result of its own
             // `EndTxn`.
-            self.change((ctx.me(), 0), producer, Change::Ends(epoch + 2, false), ctx);
+            self.append_transaction_change(
+                (ctx.me(), 0),
+                producer,
+                TransactionChange::End(epoch + 2, false),
+                ctx,
+            );
         }
-        ctx.send(from, say(Kafka::Transacted(number, Code::Concurrent, epoch)));
+        ctx.send(from, envelope(Kafka::Transacted(number, Code::Concurrent, epoch)));
     }
 
     /// Handles a leader's request to add a partition to a producer's transaction.
@@ -286,18 +336,23 @@ impl Broker {
         ctx: &mut Ctx<'_, Member>,
     ) {
         let code = match self.transactions.get(&producer) {
-            _ if !self.leads(self.plan.transactions()) => Code::NotLeader,
-            Some(known) if known.epoch == epoch => match known.stands {
-                _ if known.changes => Code::Concurrent,
-                Stands::Ends(_) => Code::Concurrent,
-                Stands::Open if known.partitions.contains(&partition) => Code::Done,
-                Stands::Idle | Stands::Open => {
-                    return self.change((from, number), producer, Change::Adds(partition), ctx);
+            _ if !self.leads(self.plan.transaction_partition()) => Code::NotLeader,
+            Some(transaction) if transaction.epoch == epoch => match transaction.stands {
+                _ if transaction.has_pending_change => Code::Concurrent,
+                TransactionState::Ends(_) => Code::Concurrent,
+                TransactionState::Open if transaction.partitions.contains(&partition) => Code::Done,
+                TransactionState::Idle | TransactionState::Open => {
+                    return self.append_transaction_change(
+                        (from, number),
+                        producer,
+                        TransactionChange::AddPartition(partition),
+                        ctx,
+                    );
                 }
             },
             _ => Code::Fenced,
         };
-        ctx.send(from, say(Kafka::Added(number, code)));
+        ctx.send(from, envelope(Kafka::Added(number, code)));
     }
 
     /// Handles a producer's request to commit or abort its transaction.
@@ -309,25 +364,34 @@ impl Broker {
         commit: bool,
         ctx: &mut Ctx<'_, Member>,
     ) {
-        let (code, now) = match self.transactions.get(&producer) {
-            _ if !self.leads(self.plan.transactions()) => (Code::NotLeader, 0),
+        let (code, current_epoch) = match self.transactions.get(&producer) {
+            _ if !self.leads(self.plan.transaction_partition()) => (Code::NotLeader, 0),
             // The producer is retrying because it got no response.
-            Some(known) if known.epoch == epoch + 1 => match known.stands {
-                Stands::Ends(same) if same == commit => (Code::Concurrent, known.epoch),
-                Stands::Idle if known.last == Some(commit) => (Code::Done, known.epoch),
-                _ => (Code::Fenced, known.epoch),
-            },
-            Some(known) if known.epoch == epoch => match known.stands {
-                _ if known.changes => (Code::Concurrent, epoch),
-                Stands::Idle if commit => (Code::Fenced, epoch),
-                Stands::Idle | Stands::Open => {
-                    return self.change((from, number), producer, Change::Ends(epoch + 1, commit), ctx);
+            Some(transaction) if transaction.epoch == epoch + 1 => match transaction.stands {
+                TransactionState::Ends(decided_commit) if decided_commit == commit => {
+                    (Code::Concurrent, transaction.epoch)
                 }
-                Stands::Ends(_) => (Code::Concurrent, epoch),
+                TransactionState::Idle if transaction.previous_committed == Some(commit) => {
+                    (Code::Done, transaction.epoch)
+                }
+                _ => (Code::Fenced, transaction.epoch),
+            },
+            Some(transaction) if transaction.epoch == epoch => match transaction.stands {
+                _ if transaction.has_pending_change => (Code::Concurrent, epoch),
+                TransactionState::Idle if commit => (Code::Fenced, epoch),
+                TransactionState::Idle | TransactionState::Open => {
+                    return self.append_transaction_change(
+                        (from, number),
+                        producer,
+                        TransactionChange::End(epoch + 1, commit),
+                        ctx,
+                    );
+                }
+                TransactionState::Ends(_) => (Code::Concurrent, epoch),
             },
             _ => (Code::Fenced, 0),
         };
-        ctx.send(from, say(Kafka::Transacted(number, code, now)));
+        ctx.send(from, envelope(Kafka::Transacted(number, code, current_epoch)));
     }
 }
 
@@ -336,21 +400,21 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_record_says_how_a_transaction_changed() {
-        let all = [
-            Change::Begins(3),
-            Change::Adds(7),
-            Change::Ends(4, true),
-            Change::Done,
-            Change::Adds(9),
-            Change::Ends(5, false),
+    fn transaction_changes_round_trip_and_apply_in_order() {
+        let changes = [
+            TransactionChange::InitProducer(3),
+            TransactionChange::AddPartition(7),
+            TransactionChange::End(4, true),
+            TransactionChange::Complete,
+            TransactionChange::AddPartition(9),
+            TransactionChange::End(5, false),
         ];
         let mut transaction = Transaction::default();
-        for change in all {
-            assert_eq!(Change::of(change.value()), change);
+        for change in changes {
+            assert_eq!(TransactionChange::decode(change.encode()), change);
             transaction.apply(change, 1);
         }
-        assert_eq!((transaction.epoch, transaction.stands), (5, Stands::Ends(false)));
-        assert_eq!((&transaction.partitions[..], transaction.last), (&[9][..], Some(true)));
+        assert_eq!((transaction.epoch, transaction.stands), (5, TransactionState::Ends(false)));
+        assert_eq!((&transaction.partitions[..], transaction.previous_committed), (&[9][..], Some(true)));
     }
 }

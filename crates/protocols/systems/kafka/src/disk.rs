@@ -55,19 +55,19 @@ pub enum Write {
 }
 
 /// Adds a span to those of a partition.
-pub fn extend(spans: &mut Spans, partition: u32, from: u64, to: u64) {
-    let all = spans.get_or_insert_with(partition, Vec::new);
-    match all.last_mut() {
+pub fn add_span(spans: &mut Spans, partition: u32, from: u64, to: u64) {
+    let ranges = spans.get_or_insert_with(partition, Vec::new);
+    match ranges.last_mut() {
         Some(last) if last.1 == from => last.1 = to,
-        _ => all.push((from, to)),
+        _ => ranges.push((from, to)),
     }
 }
 
 /// Discards the processed ranges from an offset on.
-pub fn forget(spans: &mut Spans, partition: u32, from: u64) {
-    let all = spans.get_or_insert_with(partition, Vec::new);
-    all.iter_mut().for_each(|span| span.1 = span.1.min(from));
-    all.retain(|(begin, end)| begin < end);
+pub fn truncate_spans(spans: &mut Spans, partition: u32, from: u64) {
+    let ranges = spans.get_or_insert_with(partition, Vec::new);
+    ranges.iter_mut().for_each(|range| range.1 = range.1.min(from));
+    ranges.retain(|(begin, end)| begin < end);
 }
 
 impl Storage for Disk {
@@ -88,8 +88,8 @@ impl Storage for Disk {
             Write::Entry(entry) => self.entries.push(entry),
             Write::Cut(keep) => self.entries.truncate(keep),
             Write::NoOp => {}
-            Write::Done(partition, from, to) => extend(&mut self.done, partition, from, to),
-            Write::Forget(partition, from) => forget(&mut self.done, partition, from),
+            Write::Done(partition, from, to) => add_span(&mut self.done, partition, from, to),
+            Write::Forget(partition, from) => truncate_spans(&mut self.done, partition, from),
         }
     }
 

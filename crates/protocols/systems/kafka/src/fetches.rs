@@ -6,57 +6,60 @@ use std::sync::Arc;
 use netsplit_sim::node::{Ctx, NodeId};
 
 use super::broker::{Broker, Replica};
+use super::isolation::Aborted;
 use super::log::{Batch, Log};
-use super::message::{Code, Kafka, Piece, Place};
-use super::quorum::WAIT;
-use super::{Member, Timer, say};
+use super::message::{Code, FetchPosition, FetchedPartition, Kafka};
+use super::quorum::FETCH_MAX_WAIT;
+use super::{Member, Timer, envelope};
 
 /// The maximum number of batches per partition in a fetch response. Stands in for replica.fetch.max.bytes.
-const MOST: usize = 1_000;
+const MAX_BATCHES: usize = 1_000;
 
 /// A fetch that waits for records.
 #[derive(Clone, Debug)]
-pub struct Parked {
+pub struct DelayedFetch {
     from: NodeId,
-    number: u64,
+    request_id: u64,
     id: u64,
-    places: Arc<[Place]>,
-    whose: Whose,
+    positions: Arc<[FetchPosition]>,
+    kind: FetcherKind,
 }
 
 /// The kind of fetcher, which determines how far it may read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Whose {
+pub enum FetcherKind {
     /// A follower reads up to the log end offset.
     Follower,
     /// A consumer reads up to the high watermark.
     Consumer,
     /// A `read_committed` consumer reads up to the last stable offset.
-    Committed,
+    ReadCommitted,
 }
 
-impl Whose {
-    fn until(self, log: &Log) -> u64 {
+impl FetcherKind {
+    fn readable_end(self, log: &Log) -> u64 {
         match self {
             Self::Follower => log.end(),
             Self::Consumer => log.high,
-            Self::Committed => log.stable(),
+            Self::ReadCommitted => log.last_stable_offset(),
         }
     }
 }
 
 impl Broker {
     /// Whether a fetch at this position gets an immediate response: records, a divergence or an error.
-    fn news(&self, place: &Place, whose: Whose) -> bool {
-        let Some(replica) = self.replicas.get(&place.partition) else { return true };
-        let leads = replica.lead.is_some() && replica.epoch == place.epoch;
-        !leads || place.offset < whose.until(&replica.log) || parts(replica, place).is_some()
+    fn can_respond_now(&self, position: &FetchPosition, kind: FetcherKind) -> bool {
+        let Some(replica) = self.replicas.get(&position.partition) else { return true };
+        let is_leader = replica.lead.is_some() && replica.epoch == position.epoch;
+        !is_leader
+            || position.offset < kind.readable_end(&replica.log)
+            || diverging_epoch(replica, position).is_some()
     }
 
-    fn pieces(&self, places: &[Place], whose: Whose) -> Arc<[Piece]> {
-        let piece = |place: &Place| {
-            let &Place { partition, offset: from, epoch, .. } = place;
-            let none = Piece {
+    fn read_partitions(&self, positions: &[FetchPosition], kind: FetcherKind) -> Arc<[FetchedPartition]> {
+        let read_partition = |position: &FetchPosition| {
+            let &FetchPosition { partition, offset: from, epoch, .. } = position;
+            let not_leader = FetchedPartition {
                 partition,
                 from,
                 code: Code::NotLeader,
@@ -64,125 +67,137 @@ impl Broker {
                 high: 0,
                 batches: Arc::default(),
             };
-            let leads = |replica: &&Replica| replica.lead.is_some() && replica.epoch == epoch;
-            let Some(replica) = self.replicas.get(&partition).filter(leads) else { return none };
-            let (high, parts) = (replica.log.high, parts(replica, place));
-            let until = if parts.is_some() { 0 } else { whose.until(&replica.log) };
+            let is_leader = |replica: &&Replica| replica.lead.is_some() && replica.epoch == epoch;
+            let Some(replica) = self.replicas.get(&partition).filter(is_leader) else { return not_leader };
+            let (high, divergence) = (replica.log.high, diverging_epoch(replica, position));
+            let until = if divergence.is_some() { 0 } else { kind.readable_end(&replica.log) };
             let batches = if from < until {
-                replica.log.read(from, until, MOST).copied().collect()
+                replica.log.read(from, until, MAX_BATCHES).copied().collect()
             } else {
                 Arc::default()
             };
-            Piece { code: Code::Done, parts, high, batches, ..none }
+            FetchedPartition { code: Code::Done, parts: divergence, high, batches, ..not_leader }
         };
-        places.iter().map(piece).collect()
+        positions.iter().map(read_partition).collect()
     }
 
     /// Handles a follower's fetch, whose offsets also acknowledge all earlier records.
-    pub(super) fn fetch(
+    pub(super) fn handle_follower_fetch(
         &mut self,
         from: NodeId,
         number: u64,
-        epoch: u64,
-        places: Arc<[Place]>,
+        broker_epoch: u64,
+        positions: Arc<[FetchPosition]>,
         ctx: &mut Ctx<'_, Member>,
     ) {
         // The response carries the high watermark from before this fetch, so the follower sees an increase
         // one fetch later.
-        let follower = Whose::Follower;
-        let news = places.iter().any(|place| self.news(place, follower));
-        let news = news.then(|| self.pieces(&places, follower));
-        for place in places.iter() {
-            self.follows(from.0, epoch, place, ctx);
+        let kind = FetcherKind::Follower;
+        let has_response = positions.iter().any(|position| self.can_respond_now(position, kind));
+        let responses = has_response.then(|| self.read_partitions(&positions, kind));
+        for position in positions.iter() {
+            self.update_follower_state(from.0, broker_epoch, position, ctx);
         }
-        match news {
-            Some(pieces) => ctx.send(from, say(Kafka::Fetched(number, pieces))),
-            None => self.park(from, number, places, follower, ctx),
+        match responses {
+            Some(responses) => ctx.send(from, envelope(Kafka::Fetched(number, responses))),
+            None => self.delay_fetch(from, number, positions, kind, ctx),
         }
     }
 
     /// Handles a consumer's fetch.
-    pub(super) fn consume(
+    pub(super) fn handle_consumer_fetch(
         &mut self,
         from: NodeId,
         number: u64,
-        places: Arc<[Place]>,
-        whose: Whose,
+        positions: Arc<[FetchPosition]>,
+        kind: FetcherKind,
         ctx: &mut Ctx<'_, Member>,
     ) {
         self.served += 1;
-        if places.iter().any(|place| self.news(place, whose)) {
-            self.reply(from, number, &places, whose, ctx);
+        if positions.iter().any(|position| self.can_respond_now(position, kind)) {
+            self.send_fetch_response(from, number, &positions, kind, ctx);
         } else {
-            self.park(from, number, places, whose, ctx);
+            self.delay_fetch(from, number, positions, kind, ctx);
         }
     }
 
     /// Answers `ListOffsets` with the high watermarks of the partitions that this broker leads.
-    pub(super) fn list(&mut self, from: NodeId, partitions: &[u32], ctx: &mut Ctx<'_, Member>) {
-        let led = partitions.iter().filter(|partition| self.leads(**partition));
-        let end = |partition: &u32| Some((*partition, self.replicas.get(partition)?.log.high));
-        ctx.send(from, say(Kafka::Offsets(led.filter_map(end).collect())));
+    pub(super) fn list_offsets(&mut self, from: NodeId, partitions: &[u32], ctx: &mut Ctx<'_, Member>) {
+        let led_partitions = partitions.iter().filter(|partition| self.leads(**partition));
+        let high_watermark = |partition: &u32| Some((*partition, self.replicas.get(partition)?.log.high));
+        ctx.send(from, envelope(Kafka::Offsets(led_partitions.filter_map(high_watermark).collect())));
     }
 
-    fn park(
+    fn delay_fetch(
         &mut self,
         from: NodeId,
-        number: u64,
-        places: Arc<[Place]>,
-        whose: Whose,
+        request_id: u64,
+        positions: Arc<[FetchPosition]>,
+        kind: FetcherKind,
         ctx: &mut Ctx<'_, Member>,
     ) {
-        let id = self.number();
-        self.parked.push(Parked { from, number, id, places, whose });
-        ctx.set_timer(WAIT, Timer::Park(id));
+        let id = self.next_request_id();
+        self.delayed_fetches.push(DelayedFetch { from, request_id, id, positions, kind });
+        ctx.set_timer(FETCH_MAX_WAIT, Timer::Park(id));
     }
 
     /// Answers a waiting fetch whose maximum wait has passed.
-    pub(super) fn unpark(&mut self, id: u64, ctx: &mut Ctx<'_, Member>) {
-        if let Some(at) = self.parked.iter().position(|parked| parked.id == id) {
-            let parked = self.parked.remove(at);
-            self.reply(parked.from, parked.number, &parked.places, parked.whose, ctx);
+    pub(super) fn expire_delayed_fetch(&mut self, id: u64, ctx: &mut Ctx<'_, Member>) {
+        if let Some(index) = self.delayed_fetches.iter().position(|fetch| fetch.id == id) {
+            let fetch = self.delayed_fetches.remove(index);
+            self.send_fetch_response(fetch.from, fetch.request_id, &fetch.positions, fetch.kind, ctx);
         }
     }
 
-    fn reply(&self, to: NodeId, number: u64, places: &[Place], whose: Whose, ctx: &mut Ctx<'_, Member>) {
-        let pieces = self.pieces(places, whose);
+    fn send_fetch_response(
+        &self,
+        to: NodeId,
+        number: u64,
+        positions: &[FetchPosition],
+        kind: FetcherKind,
+        ctx: &mut Ctx<'_, Member>,
+    ) {
+        let responses = self.read_partitions(positions, kind);
         ctx.send(
             to,
-            say(match whose {
-                Whose::Follower => Kafka::Fetched(number, pieces),
-                Whose::Consumer => Kafka::Consumed(number, pieces),
-                Whose::Committed => {
-                    let aborted = self.aborted(&pieces);
-                    Kafka::ConsumedCommitted(number, pieces, aborted)
+            envelope(match kind {
+                FetcherKind::Follower => Kafka::Fetched(number, responses),
+                FetcherKind::Consumer => Kafka::Consumed(number, responses),
+                FetcherKind::ReadCommitted => {
+                    let aborted = self.aborted_transactions(&responses);
+                    Kafka::ConsumedCommitted(number, responses, aborted)
                 }
             }),
         );
     }
 
-    /// The aborted transactions that overlap the fetched records: partition, producer id, first offset.
-    fn aborted(&self, pieces: &[Piece]) -> Arc<[(u32, u64, u64)]> {
-        let of = |piece: &Piece| {
-            let (partition, until) = (piece.partition, piece.batches.last().map_or(0, Batch::end));
+    /// The aborted transactions that overlap the fetched records.
+    fn aborted_transactions(&self, responses: &[FetchedPartition]) -> Arc<[Aborted]> {
+        let aborted_in = |response: &FetchedPartition| {
+            let (partition, until) = (response.partition, response.batches.last().map_or(0, Batch::end));
             let log = self.replicas.get(&partition).map(|replica| &replica.log);
-            let all = log.into_iter().flat_map(|log| log.transactions.aborted(piece.from));
-            let some = all.filter(|ended| ended.first < until);
-            some.map(|ended| (partition, ended.producer, ended.first)).collect::<Vec<_>>()
+            let aborted = log.into_iter().flat_map(|log| log.transactions.aborted(response.from));
+            let overlapping = aborted.filter(|ended| ended.first < until);
+            overlapping.map(|ended| (partition, ended.producer, ended.first)).collect::<Vec<_>>()
         };
-        pieces.iter().flat_map(of).collect()
+        responses.iter().flat_map(aborted_in).collect()
     }
 
     /// Answers the waiting fetches that now have something to return for this partition.
-    pub(super) fn wake(&mut self, partition: u32, ctx: &mut Ctx<'_, Member>) {
-        let mut at = 0;
-        while let Some(parked) = self.parked.get(at) {
-            let own = |place: &&Place| place.partition == partition;
-            if parked.places.iter().find(own).is_some_and(|place| self.news(place, parked.whose)) {
-                let parked = self.parked.remove(at);
-                self.reply(parked.from, parked.number, &parked.places, parked.whose, ctx);
+    pub(super) fn complete_delayed_fetches(&mut self, partition: u32, ctx: &mut Ctx<'_, Member>) {
+        let mut index = 0;
+        while let Some(fetch) = self.delayed_fetches.get(index) {
+            let is_for_partition = |position: &&FetchPosition| position.partition == partition;
+            if fetch
+                .positions
+                .iter()
+                .find(is_for_partition)
+                .is_some_and(|position| self.can_respond_now(position, fetch.kind))
+            {
+                let fetch = self.delayed_fetches.remove(index);
+                self.send_fetch_response(fetch.from, fetch.request_id, &fetch.positions, fetch.kind, ctx);
             } else {
-                at += 1;
+                index += 1;
             }
         }
     }
@@ -190,8 +205,8 @@ impl Broker {
 
 /// Checks whether the fetcher's log diverges from the leader's. If so, returns the leader's latest epoch that
 /// is not newer than the fetcher's, and the end offset of that epoch.
-pub(super) fn parts(replica: &Replica, place: &Place) -> Option<(u32, u64)> {
-    let last = place.last?;
-    let (own, end) = replica.log.end_of(last);
-    (own < Some(last) || end < place.offset).then_some((own.unwrap_or(0), end))
+pub(super) fn diverging_epoch(replica: &Replica, position: &FetchPosition) -> Option<(u32, u64)> {
+    let fetcher_epoch = position.last?;
+    let (leader_epoch, end) = replica.log.end_of_epoch(fetcher_epoch);
+    (leader_epoch < Some(fetcher_epoch) || end < position.offset).then_some((leader_epoch.unwrap_or(0), end))
 }

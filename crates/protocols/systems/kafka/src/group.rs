@@ -13,11 +13,11 @@ use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::Text;
 
 use super::broker::Broker;
-use super::message::{Code, Kafka, Owned, Standing};
-use super::{Member, Mistake, Sharing, Timer, say};
+use super::message::{Code, Kafka, MemberPartitions, MemberStatus};
+use super::{Member, Mistake, Sharing, Timer, envelope};
 
 /// group.initial.rebalance.delay.ms.
-const INITIAL: Nanos = 3 * SECOND;
+const INITIAL_REBALANCE_DELAY: Nanos = 3 * SECOND;
 
 /// The state of a group in the classic protocol.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -35,20 +35,25 @@ pub enum Stage {
 
 /// The coordinator's state for one member.
 #[derive(Clone, Debug, Default)]
-pub struct Seated {
+pub struct GroupMember {
     /// The partitions that the member owns.
     pub has: Arc<[u32]>,
     /// The partitions assigned to the member.
-    pub(super) gets: Arc<[u32]>,
+    pub(super) assigned_partitions: Arc<[u32]>,
     /// Whether the member is waiting for a `JoinGroup` or `SyncGroup` response.
     pub waits: bool,
-    heard: Nanos,
+    last_heartbeat: Nanos,
 }
 
-impl Seated {
+impl GroupMember {
     /// A member that has been assigned these partitions, and whose session starts now.
-    pub(super) fn assigned(share: Arc<[u32]>, now: Nanos) -> Self {
-        Self { has: Arc::clone(&share), gets: share, waits: false, heard: now }
+    pub(super) fn assigned(assignment: Arc<[u32]>, now: Nanos) -> Self {
+        Self {
+            has: Arc::clone(&assignment),
+            assigned_partitions: assignment,
+            waits: false,
+            last_heartbeat: now,
+        }
     }
 }
 
@@ -60,11 +65,11 @@ pub struct Group {
     /// The rebalance state.
     pub stage: Stage,
     /// The current members.
-    pub members: Map<NodeId, Seated>,
+    pub members: Map<NodeId, GroupMember>,
     /// The id of the current rebalance timer. Older timers are ignored.
-    steps: u64,
+    rebalance_timer_id: u64,
     /// Members whose process has restarted. The coordinator cannot know that, so it waits for their sessions to expire.
-    pub(super) dead: Vec<(NodeId, Seated)>,
+    pub(super) dead_members: Vec<(NodeId, GroupMember)>,
     /// The latest incarnation of each consumer that has restarted.
     incarnations: Map<NodeId, u32>,
     /// The offset after the group's latest snapshot.
@@ -73,48 +78,59 @@ pub struct Group {
 
 /// Assigns contiguous ranges of partitions, as evenly as possible (`RangeAssignor`).
 #[must_use]
-pub fn ranges(members: &[Owned], partitions: u32) -> Vec<Owned> {
+pub fn assign_ranges(members: &[MemberPartitions], partitions: u32) -> Vec<MemberPartitions> {
     let count = members.len().max(1) as u32;
-    let begin = |at: u32| at * (partitions / count) + at.min(partitions % count);
-    (0..).zip(members).map(|(at, (node, _))| (*node, (begin(at)..begin(at + 1)).collect())).collect()
+    let range_start = |index: u32| index * (partitions / count) + index.min(partitions % count);
+    (0..)
+        .zip(members)
+        .map(|(index, (node, _))| (*node, (range_start(index)..range_start(index + 1)).collect()))
+        .collect()
 }
 
 /// Lets each member keep its partitions up to a fair share, and gives the rest to the members with the
 /// fewest. A partition that another member still owns stays unassigned in this round
 /// (`CooperativeStickyAssignor`).
 #[must_use]
-pub fn sticky(members: &[Owned], partitions: u32) -> Vec<Owned> {
+pub fn assign_sticky(members: &[MemberPartitions], partitions: u32) -> Vec<MemberPartitions> {
     let count = members.len().max(1);
-    let (least, mut more) = (partitions as usize / count, partitions as usize % count);
-    let mut shares: Vec<(NodeId, Vec<u32>)> = Vec::new();
-    for (node, has) in members {
-        let larger = has.len() > least && more > 0;
-        more -= usize::from(larger);
-        shares.push((*node, has.iter().copied().take(least + usize::from(larger)).collect()));
+    let (min_quota, mut extra_partitions) = (partitions as usize / count, partitions as usize % count);
+    let mut assignments: Vec<(NodeId, Vec<u32>)> = Vec::new();
+    for (node, owned_partitions) in members {
+        let keeps_extra = owned_partitions.len() > min_quota && extra_partitions > 0;
+        extra_partitions -= usize::from(keeps_extra);
+        assignments.push((
+            *node,
+            owned_partitions.iter().copied().take(min_quota + usize::from(keeps_extra)).collect(),
+        ));
     }
     for partition in 0..partitions {
-        if shares.iter().any(|(_, share)| share.contains(&partition)) {
+        if assignments.iter().any(|(_, assignment)| assignment.contains(&partition)) {
             continue;
         }
-        let Some((_, share)) = shares.iter_mut().min_by_key(|(_, share)| share.len()) else { break };
-        share.push(partition);
+        let Some((_, assignment)) = assignments.iter_mut().min_by_key(|(_, assignment)| assignment.len())
+        else {
+            break;
+        };
+        assignment.push(partition);
     }
-    let free = |node: NodeId, partition: u32| {
-        members.iter().all(|(other, has)| *other == node || !has.contains(&partition))
+    let is_released = |node: NodeId, partition: u32| {
+        members
+            .iter()
+            .all(|(other, owned_partitions)| *other == node || !owned_partitions.contains(&partition))
     };
-    let given = |(node, share): (NodeId, Vec<u32>)| {
-        (node, share.into_iter().filter(|partition| free(node, *partition)).collect())
+    let released_only = |(node, assignment): (NodeId, Vec<u32>)| {
+        (node, assignment.into_iter().filter(|partition| is_released(node, *partition)).collect())
     };
-    shares.into_iter().map(given).collect()
+    assignments.into_iter().map(released_only).collect()
 }
 
 impl Group {
     /// A consumer has a new process, which cannot speak for the member that its old process was.
-    fn restarted(&mut self, node: NodeId, incarnation: u32) {
-        let known = self.incarnations.get_or_insert_with(node, || 0);
-        if *known < incarnation {
-            *known = incarnation;
-            self.dead.extend(self.members.remove(&node).map(|member| (node, member)));
+    fn record_restart(&mut self, node: NodeId, incarnation: u32) {
+        let latest_incarnation = self.incarnations.get_or_insert_with(node, || 0);
+        if *latest_incarnation < incarnation {
+            *latest_incarnation = incarnation;
+            self.dead_members.extend(self.members.remove(&node).map(|member| (node, member)));
         }
     }
 }
@@ -127,139 +143,146 @@ impl Broker {
         }
     }
 
-    pub(super) fn stand(&self, to: NodeId, standing: Standing, ctx: &mut Ctx<'_, Member>) {
-        ctx.send(to, say(Kafka::Stands(self.group.generation, standing)));
+    pub(super) fn send_member_status(&self, to: NodeId, status: MemberStatus, ctx: &mut Ctx<'_, Member>) {
+        ctx.send(to, envelope(Kafka::Stands(self.group.generation, status)));
     }
 
     /// Resigns as coordinator, and tells the waiting members to find the new one.
-    pub(super) fn disband(&mut self, ctx: &mut Ctx<'_, Member>) {
+    pub(super) fn resign_as_group_coordinator(&mut self, ctx: &mut Ctx<'_, Member>) {
         let group = std::mem::take(&mut self.group);
         let waiting = group.members.iter().filter(|(_, member)| member.waits);
         ctx.send_all(
             waiting.map(|(node, _)| *node),
-            &say(Kafka::Stands(group.generation, Standing::Elsewhere)),
+            &envelope(Kafka::Stands(group.generation, MemberStatus::Elsewhere)),
         );
     }
 
     /// Handles a group request from a current or prospective member.
-    pub(super) fn attend(&mut self, from: NodeId, message: Kafka, ctx: &mut Ctx<'_, Member>) {
-        if !self.leads(self.plan.offsets()) {
-            return self.stand(from, Standing::Elsewhere, ctx);
+    pub(super) fn handle_group_request(&mut self, from: NodeId, message: Kafka, ctx: &mut Ctx<'_, Member>) {
+        if !self.leads(self.plan.offsets_partition()) {
+            return self.send_member_status(from, MemberStatus::Elsewhere, ctx);
         }
         if let Kafka::NewMember(incarnation) = message {
-            return self.group.restarted(from, incarnation);
+            return self.group.record_restart(from, incarnation);
         }
         let now = ctx.elapsed();
         if let Some(member) = self.group.members.get_mut(&from) {
-            member.heard = now;
+            member.last_heartbeat = now;
         }
         match message {
-            Kafka::JoinGroup(has) => self.join(from, has, ctx),
-            Kafka::SyncGroup(generation, shares) => self.sync(from, generation, shares, ctx),
-            Kafka::GroupBeat(generation) => {
-                let known = self.group.members.contains_key(&from) && generation == self.group.generation;
-                let standing = match self.group.stage {
-                    _ if !known => Standing::Unknown,
-                    Stage::Prepares => Standing::Rebalances,
-                    _ => Standing::Stays,
-                };
-                self.stand(from, standing, ctx);
+            Kafka::JoinGroup(owned_partitions) => self.handle_join_group(from, owned_partitions, ctx),
+            Kafka::SyncGroup(generation, assignments) => {
+                self.handle_sync_group(from, generation, assignments, ctx)
             }
-            Kafka::LeaveGroup => self.leave(&[from], ctx),
-            Kafka::ServerBeat(has) => self.give(from, has, ctx),
+            Kafka::GroupBeat(generation) => {
+                let is_current_member =
+                    self.group.members.contains_key(&from) && generation == self.group.generation;
+                let status = match self.group.stage {
+                    _ if !is_current_member => MemberStatus::Unknown,
+                    Stage::Prepares => MemberStatus::Rebalances,
+                    _ => MemberStatus::Stays,
+                };
+                self.send_member_status(from, status, ctx);
+            }
+            Kafka::LeaveGroup => self.remove_members(&[from], ctx),
+            Kafka::ServerBeat(owned_partitions) => {
+                self.handle_consumer_heartbeat(from, owned_partitions, ctx)
+            }
             _ => {}
         }
     }
 
-    fn join(&mut self, from: NodeId, has: Arc<[u32]>, ctx: &mut Ctx<'_, Member>) {
-        let heard = ctx.elapsed();
-        let joins = Seated { has, waits: true, heard, ..Seated::default() };
+    fn handle_join_group(&mut self, from: NodeId, owned_partitions: Arc<[u32]>, ctx: &mut Ctx<'_, Member>) {
+        let now = ctx.elapsed();
+        let new_member =
+            GroupMember { has: owned_partitions, waits: true, last_heartbeat: now, ..GroupMember::default() };
         if matches!(self.group.stage, Stage::Empty | Stage::Prepares) {
-            self.group.members.insert(from, joins.clone());
+            self.group.members.insert(from, new_member.clone());
         }
         match self.group.stage {
-            Stage::Empty => self.prepare(INITIAL, ctx),
+            Stage::Empty => self.prepare_rebalance(INITIAL_REBALANCE_DELAY, ctx),
             Stage::Prepares => {}
             Stage::Completes | Stage::Stable => {
                 ctx.notable(|| Text::new("kafka-rebalances").with("node", from));
-                self.prepare(self.plan.config.poll_interval, ctx);
+                self.prepare_rebalance(self.plan.config.poll_interval, ctx);
                 // Only the member that triggered the rebalance has joined so far.
                 self.group.members.iter_mut().for_each(|(_, member)| member.waits = false);
-                self.group.members.insert(from, joins);
+                self.group.members.insert(from, new_member);
             }
         }
-        self.all_joined(ctx);
+        self.complete_join_if_ready(ctx);
     }
 
-    /// Starts a rebalance, which waits at most `most` for the members to rejoin.
-    fn prepare(&mut self, most: Nanos, ctx: &mut Ctx<'_, Member>) {
+    /// Starts a rebalance, which waits at most `timeout` for the members to rejoin.
+    fn prepare_rebalance(&mut self, timeout: Nanos, ctx: &mut Ctx<'_, Member>) {
         self.watch_sessions(ctx);
         if self.group.stage == Stage::Completes {
             // This generation will never get its assignment, so the waiting members must rejoin.
             let waiting = self.group.members.iter().filter(|(_, member)| member.waits);
             ctx.send_all(
                 waiting.map(|(node, _)| *node),
-                &say(Kafka::Stands(self.group.generation, Standing::Again)),
+                &envelope(Kafka::Stands(self.group.generation, MemberStatus::Again)),
             );
         }
         self.group.stage = Stage::Prepares;
-        self.group.steps = self.number();
-        ctx.set_timer(most, Timer::Group(self.group.steps));
+        self.group.rebalance_timer_id = self.next_request_id();
+        ctx.set_timer(timeout, Timer::Group(self.group.rebalance_timer_id));
     }
 
-    fn all_joined(&mut self, ctx: &mut Ctx<'_, Member>) {
-        let first = self.group.generation == 0;
-        let all = self.group.dead.is_empty() && self.group.members.values().all(|member| member.waits);
-        if self.group.stage == Stage::Prepares && all && !first {
-            self.form(ctx);
+    fn complete_join_if_ready(&mut self, ctx: &mut Ctx<'_, Member>) {
+        let is_first_rebalance = self.group.generation == 0;
+        let have_all_joined =
+            self.group.dead_members.is_empty() && self.group.members.values().all(|member| member.waits);
+        if self.group.stage == Stage::Prepares && have_all_joined && !is_first_rebalance {
+            self.start_generation(ctx);
         }
     }
 
     /// Starts a new generation with the members that have rejoined.
-    pub(super) fn form(&mut self, ctx: &mut Ctx<'_, Member>) {
+    pub(super) fn start_generation(&mut self, ctx: &mut Ctx<'_, Member>) {
         let now = ctx.elapsed();
         let group = &mut self.group;
         group.members.retain(|_, member| member.waits);
         group.generation += 1;
-        group.dead.clear();
+        group.dead_members.clear();
         group.stage = if group.members.is_empty() { Stage::Empty } else { Stage::Completes };
-        let all: Arc<[Owned]> =
+        let members: Arc<[MemberPartitions]> =
             group.members.iter().map(|(node, member)| (*node, Arc::clone(&member.has))).collect();
-        for (at, (node, member)) in group.members.iter_mut().enumerate() {
-            (member.waits, member.heard) = (false, now);
-            let shares = (at == 0).then(|| Arc::clone(&all));
-            ctx.send(*node, say(Kafka::Joined(group.generation, shares)));
+        for (index, (node, member)) in group.members.iter_mut().enumerate() {
+            (member.waits, member.last_heartbeat) = (false, now);
+            let members_for_leader = (index == 0).then(|| Arc::clone(&members));
+            ctx.send(*node, envelope(Kafka::Joined(group.generation, members_for_leader)));
         }
-        if all.is_empty() {
+        if members.is_empty() {
             self.store_group(ctx);
         }
     }
 
     /// Handles the rebalance timeout.
-    pub(super) fn late(&mut self, steps: u64, ctx: &mut Ctx<'_, Member>) {
-        if self.group.stage == Stage::Prepares && self.group.steps == steps {
-            self.form(ctx);
+    pub(super) fn handle_rebalance_timeout(&mut self, timer_id: u64, ctx: &mut Ctx<'_, Member>) {
+        if self.group.stage == Stage::Prepares && self.group.rebalance_timer_id == timer_id {
+            self.start_generation(ctx);
         }
     }
 
-    fn sync(
+    fn handle_sync_group(
         &mut self,
         from: NodeId,
         generation: u32,
-        shares: Option<Arc<[Owned]>>,
+        assignments: Option<Arc<[MemberPartitions]>>,
         ctx: &mut Ctx<'_, Member>,
     ) {
         if generation != self.group.generation || !self.group.members.contains_key(&from) {
-            return self.stand(from, Standing::Unknown, ctx);
+            return self.send_member_status(from, MemberStatus::Unknown, ctx);
         }
         if self.group.stage == Stage::Prepares {
-            return self.stand(from, Standing::Again, ctx);
+            return self.send_member_status(from, MemberStatus::Again, ctx);
         }
-        if let (Some(shares), Stage::Completes) = (shares, self.group.stage) {
+        if let (Some(assignments), Stage::Completes) = (assignments, self.group.stage) {
             self.group.stage = Stage::Stable;
-            for (node, share) in shares.iter() {
+            for (node, assignment) in assignments.iter() {
                 if let Some(member) = self.group.members.get_mut(node) {
-                    member.gets = Arc::clone(share);
+                    member.assigned_partitions = Arc::clone(assignment);
                 }
             }
             self.store_group(ctx);
@@ -268,90 +291,101 @@ impl Broker {
             member.waits = true;
         }
         if self.group.stage == Stage::Stable {
-            let mut shares = Vec::new();
+            let mut assignments = Vec::new();
             for (node, member) in self.group.members.iter_mut().filter(|(_, member)| member.waits) {
                 member.waits = false;
-                shares.push((*node, Arc::clone(&member.gets)));
+                assignments.push((*node, Arc::clone(&member.assigned_partitions)));
             }
-            shares.into_iter().for_each(|share| self.send_assignment(share, ctx));
+            assignments.into_iter().for_each(|assignment| self.send_assignment(assignment, ctx));
         }
     }
 
-    fn leave(&mut self, gone: &[NodeId], ctx: &mut Ctx<'_, Member>) {
-        self.group.members.retain(|node, _| !gone.contains(node));
+    fn remove_members(&mut self, leaving: &[NodeId], ctx: &mut Ctx<'_, Member>) {
+        self.group.members.retain(|node, _| !leaving.contains(node));
         if self.plan.config.sharing == Sharing::Server {
             self.group.generation += 1;
             self.store_group(ctx);
         }
         if matches!(self.group.stage, Stage::Completes | Stage::Stable) {
-            self.prepare(self.plan.config.poll_interval, ctx);
+            self.prepare_rebalance(self.plan.config.poll_interval, ctx);
             self.group.members.iter_mut().for_each(|(_, member)| member.waits = false);
         }
-        self.all_joined(ctx);
+        self.complete_join_if_ready(ctx);
     }
 
     /// Removes members whose sessions have expired. A member that is waiting for a response need not send
     /// heartbeats.
-    pub(super) fn look_for_members(&mut self, ctx: &mut Ctx<'_, Member>) {
+    pub(super) fn expire_members(&mut self, ctx: &mut Ctx<'_, Member>) {
         let (now, session) = (ctx.elapsed(), self.plan.config.member_session);
-        let silent = |member: &Seated| !member.waits && member.heard + session < now;
-        let gone = self.group.members.iter().filter(|(_, member)| silent(member));
-        let gone: Vec<NodeId> = gone.map(|(node, _)| *node).collect();
-        let expired = |(_, member): &mut (NodeId, Seated)| member.heard + session < now;
-        let dead: Vec<NodeId> = self.group.dead.extract_if(.., expired).map(|(node, _)| node).collect();
-        if !(gone.is_empty() && dead.is_empty()) && self.leads(self.plan.offsets()) {
-            for node in &gone {
+        let has_expired = |member: &GroupMember| !member.waits && member.last_heartbeat + session < now;
+        let expired = self.group.members.iter().filter(|(_, member)| has_expired(member));
+        let expired: Vec<NodeId> = expired.map(|(node, _)| *node).collect();
+        let has_dead_expired =
+            |(_, member): &mut (NodeId, GroupMember)| member.last_heartbeat + session < now;
+        let dead: Vec<NodeId> =
+            self.group.dead_members.extract_if(.., has_dead_expired).map(|(node, _)| node).collect();
+        if !(expired.is_empty() && dead.is_empty()) && self.leads(self.plan.offsets_partition()) {
+            for node in &expired {
                 ctx.notable(|| Text::new("kafka-expels").with("node", *node));
             }
             for node in dead {
                 ctx.notable(|| Text::new("kafka-expels-dead").with("node", node));
             }
-            self.leave(&gone, ctx);
+            self.remove_members(&expired, ctx);
         }
         ctx.set_timer(SECOND, Timer::Members);
     }
 
     /// Handles a heartbeat in the consumer protocol, where the coordinator computes the assignment.
-    fn give(&mut self, from: NodeId, has: Arc<[u32]>, ctx: &mut Ctx<'_, Member>) {
+    fn handle_consumer_heartbeat(
+        &mut self,
+        from: NodeId,
+        owned_partitions: Arc<[u32]>,
+        ctx: &mut Ctx<'_, Member>,
+    ) {
         self.watch_sessions(ctx);
-        let stored = self.group.members.get(&from).map(|member| Arc::clone(&member.gets));
-        if stored.is_none() {
+        let previous_assignment =
+            self.group.members.get(&from).map(|member| Arc::clone(&member.assigned_partitions));
+        if previous_assignment.is_none() {
             // The partitions of an unknown member may have been reassigned.
-            if !has.is_empty() {
-                return self.stand(from, Standing::Unknown, ctx);
+            if !owned_partitions.is_empty() {
+                return self.send_member_status(from, MemberStatus::Unknown, ctx);
             }
             self.group.generation += 1;
         }
-        self.group.members.insert(from, Seated::assigned(Arc::clone(&has), ctx.elapsed()));
-        let living = self.group.members.iter().map(|(node, member)| (*node, member));
+        self.group.members.insert(from, GroupMember::assigned(Arc::clone(&owned_partitions), ctx.elapsed()));
+        let live_members = self.group.members.iter().map(|(node, member)| (*node, member));
         // Dead members keep their partitions, under ids that no node has.
-        let dead = (0..).zip(&self.group.dead).map(|(at, (_, member))| (NodeId(u32::MAX - at), member));
-        let all: Vec<Owned> =
-            living.chain(dead).map(|(node, member)| (node, Arc::clone(&member.has))).collect();
+        let dead = (0..)
+            .zip(&self.group.dead_members)
+            .map(|(index, (_, member))| (NodeId(u32::MAX - index), member));
+        let members: Vec<MemberPartitions> =
+            live_members.chain(dead).map(|(node, member)| (node, Arc::clone(&member.has))).collect();
         let partitions = self.plan.config.partitions;
-        let share = sticky(&all, partitions).into_iter().find(|(node, _)| *node == from);
-        let share = share.map(|(_, share)| share).unwrap_or_default();
+        let assignment = assign_sticky(&members, partitions).into_iter().find(|(node, _)| *node == from);
+        let assignment = assignment.map(|(_, assignment)| assignment).unwrap_or_default();
         // A revoked partition is not reassigned until the member reports that it has released it.
         let owned: Arc<[u32]> = (0..partitions)
-            .filter(|partition| has.contains(partition) || share.contains(partition))
+            .filter(|partition| owned_partitions.contains(partition) || assignment.contains(partition))
             .collect();
-        let changed = stored.as_ref() != Some(&owned);
-        self.group.members.insert(from, Seated::assigned(owned, ctx.elapsed()));
+        let changed = previous_assignment.as_ref() != Some(&owned);
+        self.group.members.insert(from, GroupMember::assigned(owned, ctx.elapsed()));
         if changed {
             self.store_group(ctx);
         }
-        self.send_assignment((from, share), ctx);
+        self.send_assignment((from, assignment), ctx);
     }
 
     /// Checks whether a member of this generation may commit offsets.
     pub(super) fn may_commit(&self, from: NodeId, generation: u32) -> Result<(), Code> {
-        if !self.leads(self.plan.offsets()) {
+        if !self.leads(self.plan.offsets_partition()) {
             return Err(Code::NotLeader);
         }
-        let known = self.group.members.contains_key(&from);
-        let newest = generation == self.group.generation || self.plan.config.sharing == Sharing::Server;
-        let fits = known && newest || self.plan.config.broken == Mistake::OldCommits;
-        if fits { Ok(()) } else { Err(Code::OldGeneration) }
+        let is_member = self.group.members.contains_key(&from);
+        let is_current_generation =
+            generation == self.group.generation || self.plan.config.sharing == Sharing::Server;
+        let is_allowed = is_member && is_current_generation || self.plan.config.broken == Mistake::OldCommits;
+        if is_allowed { Ok(()) } else { Err(Code::OldGeneration) }
     }
 }
 
@@ -359,25 +393,28 @@ impl Broker {
 mod tests {
     use super::*;
 
-    fn members(has: &[&[u32]]) -> Vec<Owned> {
-        (0..).zip(has).map(|(at, has)| (NodeId(at), has.iter().copied().collect())).collect()
+    fn members(owned_partitions: &[&[u32]]) -> Vec<MemberPartitions> {
+        (0..)
+            .zip(owned_partitions)
+            .map(|(index, owned_partitions)| (NodeId(index), owned_partitions.iter().copied().collect()))
+            .collect()
     }
 
-    fn shares(of: &[Owned]) -> Vec<Vec<u32>> {
-        of.iter().map(|(_, share)| share.to_vec()).collect()
+    fn partitions_of(assignments: &[MemberPartitions]) -> Vec<Vec<u32>> {
+        assignments.iter().map(|(_, assignment)| assignment.to_vec()).collect()
     }
 
     #[test]
-    fn partitions_are_shared_fairly_and_given_away_only_once_they_are_free() {
+    fn assignors_balance_partitions_and_move_only_released_ones() {
         assert_eq!(
-            shares(&ranges(&members(&[&[], &[], &[]]), 8)),
+            partitions_of(&assign_ranges(&members(&[&[], &[], &[]]), 8)),
             [vec![0, 1, 2], vec![3, 4, 5], vec![6, 7]]
         );
-        assert_eq!(shares(&ranges(&members(&[&[], &[]]), 1)), [vec![0], vec![]]);
+        assert_eq!(partitions_of(&assign_ranges(&members(&[&[], &[]]), 1)), [vec![0], vec![]]);
         // The third member gets p3 only after the second has released it.
-        let first = sticky(&members(&[&[0, 1], &[2, 3], &[]]), 4);
-        assert_eq!(shares(&first), [vec![0, 1], vec![2], vec![]]);
-        let second = sticky(&members(&[&[0, 1], &[2], &[]]), 4);
-        assert_eq!(shares(&second), [vec![0, 1], vec![2], vec![3]]);
+        let first = assign_sticky(&members(&[&[0, 1], &[2, 3], &[]]), 4);
+        assert_eq!(partitions_of(&first), [vec![0, 1], vec![2], vec![]]);
+        let second = assign_sticky(&members(&[&[0, 1], &[2], &[]]), 4);
+        assert_eq!(partitions_of(&second), [vec![0, 1], vec![2], vec![3]]);
     }
 }

@@ -7,7 +7,7 @@ use netsplit_sim::node::Ctx;
 
 use super::isolation::{Aborted, visible_records};
 use super::log::Batch;
-use super::message::Piece;
+use super::message::FetchedPartition;
 use super::producer::BACKOFF;
 use super::{Member, Timer};
 
@@ -23,10 +23,11 @@ pub(super) struct Handoff {
 
 impl Handoff {
     /// Keeps the batches of a fetch response. They replace any from the same offsets that were fetched earlier.
-    pub(super) fn fetched(&mut self, piece: &Piece, aborted: &[Aborted]) {
-        self.fetched.retain(|(partition, batch)| *partition != piece.partition || batch.end() <= piece.from);
+    pub(super) fn store_fetched(&mut self, response: &FetchedPartition, aborted: &[Aborted]) {
         self.fetched
-            .extend(visible_records(piece, aborted).into_iter().map(|batch| (piece.partition, batch)));
+            .retain(|(partition, batch)| *partition != response.partition || batch.end() <= response.from);
+        self.fetched
+            .extend(visible_records(response, aborted).into_iter().map(|batch| (response.partition, batch)));
     }
 
     /// Hands over the records in these `(partition, first offset, end offset)` ranges.

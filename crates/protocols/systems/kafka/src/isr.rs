@@ -7,83 +7,112 @@ use netsplit_sim::node::Ctx;
 use netsplit_sim::view::Text;
 
 use super::broker::{Broker, Replica};
-use super::message::{Kafka, Verdict, Wish};
-use super::{Member, Mistake, REQUEST, Timer, say};
+use super::message::{IsrProposal, IsrVerdict, Kafka};
+use super::{Member, Mistake, REQUEST_TIMEOUT, Timer, envelope};
 
 impl Broker {
     /// Proposes removing the followers that have lagged for longer than replica.lag.time.max.ms.
-    pub(super) fn shrink(&mut self, ctx: &mut Ctx<'_, Member>) {
-        let (now, lag, me) = (ctx.elapsed(), self.plan.config.lag, self.me);
-        let mut early = Vec::new();
+    pub(super) fn shrink_isr(&mut self, ctx: &mut Ctx<'_, Member>) {
+        let (now, max_lag, leader_id) = (ctx.elapsed(), self.plan.config.lag, self.id);
+        let mut shrunk_early = Vec::new();
         for (partition, replica) in self.replicas.iter_mut() {
             let end = replica.log.end();
-            let Some(lead) = replica.lead.as_mut().filter(|lead| lead.wish.is_none()) else { continue };
-            let slow = |node: &u32| {
-                lead.remotes.iter().any(|remote| remote.node == *node && !remote.caught_up(end, now, lag))
+            let Some(leader_state) = replica.lead.as_mut().filter(|leader_state| leader_state.wish.is_none())
+            else {
+                continue;
             };
-            let rest: Vec<u32> = lead.isr.iter().copied().filter(|node| *node == me || !slow(node)).collect();
-            if rest.len() < lead.isr.len() {
+            let is_lagging = |node: &u32| {
+                leader_state
+                    .remotes
+                    .iter()
+                    .any(|follower| follower.node == *node && !follower.is_caught_up(end, now, max_lag))
+            };
+            let remaining_isr: Vec<u32> = leader_state
+                .isr
+                .iter()
+                .copied()
+                .filter(|node| *node == leader_id || !is_lagging(node))
+                .collect();
+            if remaining_isr.len() < leader_state.isr.len() {
                 ctx.notable(|| {
                     let text = Text::new("kafka-shrinks").with("partition", self.plan.name(*partition));
-                    text.with("isr", super::names(&rest))
+                    text.with("isr", super::format_brokers(&remaining_isr))
                 });
                 if self.plan.config.broken == Mistake::Shrinks {
-                    lead.isr.clone_from(&rest);
-                    early.push(*partition);
+                    leader_state.isr.clone_from(&remaining_isr);
+                    shrunk_early.push(*partition);
                 }
-                lead.wish = Some(rest);
+                leader_state.wish = Some(remaining_isr);
             }
         }
-        early.into_iter().for_each(|partition| self.risen(partition, ctx));
-        self.alter(ctx);
-        ctx.set_timer(lag / 2, Timer::Isr);
+        shrunk_early.into_iter().for_each(|partition| self.advance_high_watermark(partition, ctx));
+        self.send_alter_partition(ctx);
+        ctx.set_timer(max_lag / 2, Timer::Isr);
     }
 
     /// Sends the proposed ISRs to the controller, with at most one request in flight.
-    pub(super) fn alter(&mut self, ctx: &mut Ctx<'_, Member>) {
-        let (None, Some(epoch)) = (self.altering, self.registration) else { return };
-        let wish = |(partition, replica): (&u32, &mut Replica)| {
-            let lead = replica.lead.as_mut().filter(|lead| !lead.stale)?;
-            let isr = lead.wish.clone()?;
-            lead.asked_in = Some(lead.epoch);
-            Some(Wish { partition: *partition, leader_epoch: replica.epoch, epoch: lead.epoch, isr })
+    pub(super) fn send_alter_partition(&mut self, ctx: &mut Ctx<'_, Member>) {
+        let (None, Some(broker_epoch)) = (self.alter_partition_request, self.registration) else { return };
+        let proposal_for = |(partition, replica): (&u32, &mut Replica)| {
+            let leader_state = replica.lead.as_mut().filter(|leader_state| !leader_state.is_epoch_stale)?;
+            let isr = leader_state.wish.clone()?;
+            leader_state.requested_epoch = Some(leader_state.partition_epoch);
+            Some(IsrProposal {
+                partition: *partition,
+                leader_epoch: replica.epoch,
+                epoch: leader_state.partition_epoch,
+                isr,
+            })
         };
-        let wishes: Arc<[Wish]> = self.replicas.iter_mut().filter_map(wish).collect();
-        if !wishes.is_empty() {
-            let number = self.number();
-            (self.altering, self.altering_since) = (Some(number), ctx.elapsed());
-            ctx.send(self.controller, say(Kafka::AlterPartition(number, epoch, wishes)));
+        let proposals: Arc<[IsrProposal]> = self.replicas.iter_mut().filter_map(proposal_for).collect();
+        if !proposals.is_empty() {
+            let number = self.next_request_id();
+            (self.alter_partition_request, self.alter_partition_sent_at) = (Some(number), ctx.elapsed());
+            ctx.send(self.controller, envelope(Kafka::AlterPartition(number, broker_epoch, proposals)));
         }
     }
 
     /// Repeats an `AlterPartition` request that has had no response within the request timeout.
-    pub(super) fn expire_alter(&mut self, ctx: &mut Ctx<'_, Member>) {
-        if self.altering.is_some() && ctx.elapsed() - self.altering_since >= REQUEST {
-            self.altering = None;
-            self.alter(ctx);
+    pub(super) fn expire_alter_partition(&mut self, ctx: &mut Ctx<'_, Member>) {
+        if self.alter_partition_request.is_some()
+            && ctx.elapsed() - self.alter_partition_sent_at >= REQUEST_TIMEOUT
+        {
+            self.alter_partition_request = None;
+            self.send_alter_partition(ctx);
         }
     }
 
-    pub(super) fn altered(&mut self, number: u64, answers: &[(u32, Verdict)], ctx: &mut Ctx<'_, Member>) {
-        if self.altering != Some(number) {
+    pub(super) fn handle_alter_partition_response(
+        &mut self,
+        number: u64,
+        verdicts: &[(u32, IsrVerdict)],
+        ctx: &mut Ctx<'_, Member>,
+    ) {
+        if self.alter_partition_request != Some(number) {
             return;
         }
-        self.altering = None;
-        for (partition, answer) in answers {
-            let Some(lead) = self.replicas.get_mut(partition).and_then(|it| it.lead.as_mut()) else {
+        self.alter_partition_request = None;
+        for (partition, verdict) in verdicts {
+            let Some(leader_state) =
+                self.replicas.get_mut(partition).and_then(|replica| replica.lead.as_mut())
+            else {
                 continue;
             };
-            match answer {
-                Verdict::Granted(said) if said.epoch > lead.epoch => {
-                    (lead.epoch, lead.isr, lead.wish) = (said.epoch, said.isr.clone(), None);
+            match verdict {
+                IsrVerdict::Granted(metadata) if metadata.epoch > leader_state.partition_epoch => {
+                    (leader_state.partition_epoch, leader_state.isr, leader_state.wish) =
+                        (metadata.epoch, metadata.isr.clone(), None);
                 }
-                Verdict::Granted(_) | Verdict::Ineligible => lead.wish = None,
+                IsrVerdict::Granted(_) | IsrVerdict::Ineligible => leader_state.wish = None,
                 // An earlier request may have succeeded, so the proposed members still count until the newer
                 // state is known. That state may already have arrived through the metadata log.
-                Verdict::Stale => lead.stale = lead.asked_in == Some(lead.epoch),
+                IsrVerdict::Stale => {
+                    leader_state.is_epoch_stale =
+                        leader_state.requested_epoch == Some(leader_state.partition_epoch)
+                }
             }
-            self.risen(*partition, ctx);
+            self.advance_high_watermark(*partition, ctx);
         }
-        self.alter(ctx);
+        self.send_alter_partition(ctx);
     }
 }

@@ -10,358 +10,440 @@ use netsplit_sim::view::Text;
 
 use super::broker::{Broker, Replica};
 use super::connector::CONNECTOR;
-use super::coordinator::Change;
-use super::fetches::parts;
-use super::log::{Batch, Fits};
-use super::message::{Code, Kafka, Pile, Place, Standing};
+use super::coordinator::TransactionChange;
+use super::fetches::diverging_epoch;
+use super::log::{Batch, SequenceCheck};
+use super::message::{Code, FetchPosition, Kafka, MemberStatus, PartitionRecords};
 use super::metadata::{Image, Partition};
-use super::{Acks, Member, Mistake, say};
+use super::{Acks, Member, Mistake, envelope};
 
 /// The leader's view of one follower.
 #[derive(Clone, Debug)]
-pub struct Remote {
+pub struct FollowerState {
     /// The follower's broker index.
     pub node: u32,
     /// The follower's log end offset.
     pub end: u64,
     /// When the follower was last caught up (ns of elapsed time).
-    caught: Option<Nanos>,
+    last_caught_up: Option<Nanos>,
     /// The time of its last fetch, and the leader's log end offset at that time.
-    fetched: (Nanos, u64),
+    last_fetch: (Nanos, u64),
     /// Its broker epoch.
-    epoch: u64,
+    broker_epoch: u64,
 }
 
 /// The state that only a partition's leader keeps.
 #[derive(Clone, Debug)]
-pub struct Lead {
+pub struct LeaderState {
     /// The offset at which this leader epoch starts.
-    start: u64,
+    epoch_start_offset: u64,
     /// The ISR as confirmed by the controller.
     pub isr: Vec<u32>,
     /// The proposed ISR, while a change is pending.
     pub wish: Option<Vec<u32>>,
-    /// The partition epoch. `stale` is set if the controller has a newer one that has not arrived yet.
-    pub(super) epoch: u32,
-    pub(super) stale: bool,
+    /// The partition epoch.
+    pub(super) partition_epoch: u32,
+    /// Whether the controller has a newer partition epoch that has not arrived yet.
+    pub(super) is_epoch_stale: bool,
     /// The partition epoch in the latest `AlterPartition` request.
-    pub(super) asked_in: Option<u32>,
+    pub(super) requested_epoch: Option<u32>,
     /// The followers.
-    pub remotes: Vec<Remote>,
+    pub remotes: Vec<FollowerState>,
     /// Delayed requests, ordered by the high watermark that they need: offset and request id.
-    waiting: VecDeque<(u64, u64)>,
+    waiting_requests: VecDeque<(u64, u64)>,
 }
 
 /// The action to take once a request's records are committed.
 #[derive(Clone, Debug)]
-pub enum Then {
+pub enum OnCommit {
     /// Acknowledge the produce request.
-    Produced,
+    AckProduce,
     /// Apply these committed offsets.
-    Offsets(Arc<[(u32, u64)]>),
+    ApplyOffsets(Arc<[(u32, u64)]>),
     /// Respond with the group's committed offsets.
-    OffsetFetch,
+    SendOffsets,
     /// Acknowledge offsets that take effect when their transaction commits.
-    Pending,
+    AckPendingOffsets,
     /// Apply a change to this producer's transaction.
-    Changes(u64, Change),
-    /// Acknowledge transaction markers: producer id, epoch, and whether they commit.
-    Marks(u64, u32, bool),
+    ApplyTransactionChange(u64, TransactionChange),
+    /// Acknowledge transaction markers.
+    AckMarkers { producer: u64, epoch: u32, commit: bool },
     /// Send this assignment to a group member.
-    Assigns(Kafka),
+    SendAssignment(Kafka),
 }
 
 /// A request that waits until its records are committed.
 #[derive(Clone, Debug)]
-pub struct Delayed {
+pub struct DelayedRequest {
     to: NodeId,
-    number: u64,
+    request_id: u64,
     /// The number of partitions that the request is still waiting for.
-    left: usize,
+    remaining_partitions: usize,
     codes: Vec<(u32, Code)>,
-    then: Then,
+    on_commit: OnCommit,
 }
 
-impl Delayed {
+impl DelayedRequest {
     /// Whether the request commits offsets outside a transaction.
     pub(super) fn is_offset_commit(&self) -> bool {
-        matches!(self.then, Then::Offsets(_))
+        matches!(self.on_commit, OnCommit::ApplyOffsets(_))
     }
 }
 
-fn is_from_connector(pile: &Pile) -> bool {
-    pile.batches.first().is_some_and(|batch| batch.producer & CONNECTOR != 0)
+fn is_from_connector(records: &PartitionRecords) -> bool {
+    records.batches.first().is_some_and(|batch| batch.producer & CONNECTOR != 0)
 }
 
-impl Remote {
-    pub(super) fn caught_up(&self, end: u64, now: Nanos, lag: Nanos) -> bool {
-        self.end == end || self.caught.is_some_and(|at| now - at <= lag)
+impl FollowerState {
+    pub(super) fn is_caught_up(&self, end: u64, now: Nanos, max_lag: Nanos) -> bool {
+        self.end == end || self.last_caught_up.is_some_and(|time| now - time <= max_lag)
     }
 }
 
-impl Lead {
+impl LeaderState {
     /// Whether a follower is in the current or the proposed ISR, so that the high watermark waits for it.
-    fn counts(&self, node: u32) -> bool {
-        self.isr.contains(&node) || self.wish.as_ref().is_some_and(|wish| wish.contains(&node))
+    fn is_in_maximal_isr(&self, node: u32) -> bool {
+        self.isr.contains(&node) || self.wish.as_ref().is_some_and(|proposal| proposal.contains(&node))
     }
 }
 
 impl Replica {
     /// Advances the high watermark as far as possible, and returns whether it moved.
-    fn raise(&mut self, partition: u32, plan: &super::Plan, image: &Image, now: Nanos) -> bool {
-        let Some(lead) = &self.lead else { return false };
-        if lead.isr.len() < plan.minimum_of(partition) {
+    fn try_advance_high_watermark(
+        &mut self,
+        partition: u32,
+        plan: &super::Plan,
+        image: &Image,
+        now: Nanos,
+    ) -> bool {
+        let Some(leader_state) = &self.lead else { return false };
+        if leader_state.isr.len() < plan.min_isr_of(partition) {
             return false;
         }
         let end = self.log.end();
-        let eligible = |remote: &Remote| {
-            let known = image.brokers[remote.node as usize];
-            !known.fenced && known.epoch == remote.epoch
+        let is_eligible = |follower: &FollowerState| {
+            let registration = image.brokers[follower.node as usize];
+            !registration.fenced && registration.epoch == follower.broker_epoch
         };
-        let waits = |remote: &&Remote| {
-            lead.counts(remote.node) || remote.caught_up(end, now, plan.config.lag) && eligible(remote)
+        let must_wait_for = |follower: &&FollowerState| {
+            leader_state.is_in_maximal_isr(follower.node)
+                || follower.is_caught_up(end, now, plan.config.lag) && is_eligible(follower)
         };
-        let mut high = lead.remotes.iter().filter(waits).map(|remote| remote.end).fold(end, u64::min);
+        let mut high = leader_state
+            .remotes
+            .iter()
+            .filter(must_wait_for)
+            .map(|follower| follower.end)
+            .fold(end, u64::min);
         if plan.config.broken == Mistake::Majority {
-            let mut ends: Vec<u64> = lead.remotes.iter().map(|remote| remote.end).chain([end]).collect();
+            let mut ends: Vec<u64> =
+                leader_state.remotes.iter().map(|follower| follower.end).chain([end]).collect();
             netsplit_sim::small::sort(&mut ends);
             high = ends[(ends.len() - 1) / 2];
         }
-        let higher = high > self.log.high;
+        let has_advanced = high > self.log.high;
         self.log.high = self.log.high.max(high);
-        higher
+        has_advanced
     }
 }
 
 impl Broker {
     /// Becomes the partition's leader, or updates the ISR if the broker already leads in this epoch.
-    pub(super) fn take_lead(&mut self, partition: u32, said: &Partition, ctx: &mut Ctx<'_, Member>) {
+    pub(super) fn become_leader(&mut self, partition: u32, metadata: &Partition, ctx: &mut Ctx<'_, Member>) {
         let now = ctx.elapsed();
         let Some(replica) = self.replicas.get_mut(&partition) else { return };
-        let epoch = said.leader_epoch;
+        let epoch = metadata.leader_epoch;
         match &mut replica.lead {
-            Some(lead) if replica.epoch == epoch => {
-                if said.epoch > lead.epoch {
-                    (lead.epoch, lead.isr, lead.wish, lead.stale) =
-                        (said.epoch, said.isr.clone(), None, false);
+            Some(leader_state) if replica.epoch == epoch => {
+                if metadata.epoch > leader_state.partition_epoch {
+                    (
+                        leader_state.partition_epoch,
+                        leader_state.isr,
+                        leader_state.wish,
+                        leader_state.is_epoch_stale,
+                    ) = (metadata.epoch, metadata.isr.clone(), None, false);
                 }
             }
             _ => {
                 let end = replica.log.end();
-                let remote = |node: &u32| {
-                    let caught = said.isr.contains(node).then_some(now);
-                    Remote { node: *node, end: 0, caught, fetched: (0, end), epoch: u64::MAX }
+                let follower_state = |node: &u32| {
+                    let last_caught_up = metadata.isr.contains(node).then_some(now);
+                    FollowerState {
+                        node: *node,
+                        end: 0,
+                        last_caught_up,
+                        last_fetch: (0, end),
+                        broker_epoch: u64::MAX,
+                    }
                 };
-                let others = said.replicas.iter().filter(|node| **node != self.me);
-                let lead = Lead {
-                    start: end,
-                    isr: said.isr.clone(),
+                let followers = metadata.replicas.iter().filter(|node| **node != self.id);
+                let leader_state = LeaderState {
+                    epoch_start_offset: end,
+                    isr: metadata.isr.clone(),
                     wish: None,
-                    epoch: said.epoch,
-                    stale: false,
-                    asked_in: None,
-                    remotes: others.map(remote).collect(),
-                    waiting: VecDeque::new(),
+                    partition_epoch: metadata.epoch,
+                    is_epoch_stale: false,
+                    requested_epoch: None,
+                    remotes: followers.map(follower_state).collect(),
+                    waiting_requests: VecDeque::new(),
                 };
-                (replica.leader, replica.epoch, replica.lead) = (Some(self.me), epoch, Some(Box::new(lead)));
-                replica.log.assign(epoch);
+                (replica.leader, replica.epoch, replica.lead) =
+                    (Some(self.id), epoch, Some(Box::new(leader_state)));
+                replica.log.start_epoch(epoch);
                 if epoch > 0 {
                     ctx.notable(|| {
                         let text = Text::new("kafka-leads").with("partition", self.plan.name(partition));
-                        text.with("epoch", epoch).with("end", end).with("isr", super::names(&said.isr))
+                        text.with("epoch", epoch)
+                            .with("end", end)
+                            .with("isr", super::format_brokers(&metadata.isr))
                     });
                 }
                 if self.plan.config.broken == Mistake::Forgets {
-                    replica.log.forget();
+                    replica.log.clear_producers();
                 }
-                if partition == self.plan.offsets() {
+                if partition == self.plan.offsets_partition() {
                     self.load_offsets();
                     self.load_group(ctx);
-                } else if partition == self.plan.transactions() {
+                } else if partition == self.plan.transaction_partition() {
                     self.load_transactions(ctx);
                 }
             }
         }
-        self.risen(partition, ctx);
+        self.advance_high_watermark(partition, ctx);
     }
 
     /// Steps down as leader, and fails the requests that are waiting on the partition.
-    pub(super) fn let_go(&mut self, partition: u32, led: Lead, ctx: &mut Ctx<'_, Member>) {
-        for (_, id) in led.waiting {
-            self.settle(id, partition, Code::NotLeader, ctx);
+    pub(super) fn resign_leadership(
+        &mut self,
+        partition: u32,
+        leader_state: LeaderState,
+        ctx: &mut Ctx<'_, Member>,
+    ) {
+        for (_, id) in leader_state.waiting_requests {
+            self.complete_partition(id, partition, Code::NotLeader, ctx);
         }
-        self.granted.retain(|(known, _), _| *known != partition);
-        if partition == self.plan.offsets() {
-            self.disband(ctx);
-        } else if partition == self.plan.transactions() {
+        self.verified_epochs.retain(|(other, _), _| *other != partition);
+        if partition == self.plan.offsets_partition() {
+            self.resign_as_group_coordinator(ctx);
+        } else if partition == self.plan.transaction_partition() {
             self.transactions.clear();
         }
-        self.wake(partition, ctx);
+        self.complete_delayed_fetches(partition, ctx);
     }
 
     /// Advances the high watermark, and completes the requests that waited for it.
-    pub(super) fn risen(&mut self, partition: u32, ctx: &mut Ctx<'_, Member>) {
+    pub(super) fn advance_high_watermark(&mut self, partition: u32, ctx: &mut Ctx<'_, Member>) {
         let (plan, image) = (&self.plan, &self.image);
         let Some(replica) = self.replicas.get_mut(&partition) else { return };
-        if !replica.raise(partition, plan, image, ctx.elapsed()) {
+        if !replica.try_advance_high_watermark(partition, plan, image, ctx.elapsed()) {
             return;
         }
         self.touched.push(partition);
         loop {
             let Some(replica) = self.replicas.get_mut(&partition) else { return };
-            let (high, Some(lead)) = (replica.log.high, &mut replica.lead) else { return };
-            let Some((_, id)) = lead.waiting.front().copied().filter(|(offset, _)| *offset <= high) else {
+            let (high, Some(leader_state)) = (replica.log.high, &mut replica.lead) else { return };
+            let Some((_, id)) =
+                leader_state.waiting_requests.front().copied().filter(|(offset, _)| *offset <= high)
+            else {
                 break;
             };
-            lead.waiting.pop_front();
-            let enough = lead.isr.len() >= self.plan.minimum_of(partition);
-            self.settle(id, partition, if enough { Code::Done } else { Code::TooFewAfter }, ctx);
+            leader_state.waiting_requests.pop_front();
+            let has_min_isr = leader_state.isr.len() >= self.plan.min_isr_of(partition);
+            self.complete_partition(
+                id,
+                partition,
+                if has_min_isr { Code::Done } else { Code::TooFewAfter },
+                ctx,
+            );
         }
-        self.wake(partition, ctx);
+        self.complete_delayed_fetches(partition, ctx);
     }
 
     /// Records one partition's outcome for a delayed request, and completes the request after the last one.
-    fn settle(&mut self, id: u64, partition: u32, code: Code, ctx: &mut Ctx<'_, Member>) {
-        let Some(delayed) = self.delayed.get_mut(&id) else { return };
+    fn complete_partition(&mut self, id: u64, partition: u32, code: Code, ctx: &mut Ctx<'_, Member>) {
+        let Some(delayed) = self.delayed_requests.get_mut(&id) else { return };
         delayed.codes.push((partition, code));
-        delayed.left -= 1;
-        if delayed.left > 0 {
+        delayed.remaining_partitions -= 1;
+        if delayed.remaining_partitions > 0 {
             return;
         }
-        let Some(Delayed { to, number, codes, then, .. }) = self.delayed.remove(&id) else { return };
-        match then {
-            Then::Produced => ctx.send(to, say(Kafka::Produced(number, codes.into()))),
-            Then::Offsets(offsets) => {
+        let Some(DelayedRequest { to, request_id, codes, on_commit, .. }) = self.delayed_requests.remove(&id)
+        else {
+            return;
+        };
+        match on_commit {
+            OnCommit::AckProduce => ctx.send(to, envelope(Kafka::Produced(request_id, codes.into()))),
+            OnCommit::ApplyOffsets(offsets) => {
                 if code == Code::Done {
-                    self.count_offsets(&offsets);
+                    self.apply_offsets(&offsets);
                 }
-                ctx.send(to, say(Kafka::CommitDone(number, code)));
+                ctx.send(to, envelope(Kafka::CommitDone(request_id, code)));
             }
-            Then::OffsetFetch if code.is_done() => self.send_offsets(to, number, ctx),
-            Then::OffsetFetch => ctx.send(to, say(Kafka::Committed(number, None))),
-            Then::Pending => ctx.send(to, say(Kafka::CommitDone(number, code))),
-            Then::Assigns(assignment) if code.is_done() => ctx.send(to, say(assignment)),
-            Then::Assigns(_) => self.stand(to, Standing::Elsewhere, ctx),
-            Then::Changes(producer, change) => self.changed((to, number), producer, change, code, ctx),
-            Then::Marks(producer, epoch, commit) => {
-                if codes.contains(&(self.plan.offsets(), Code::Done)) {
-                    self.end_offsets(producer, epoch, commit);
+            OnCommit::SendOffsets if code.is_done() => self.send_offsets(to, request_id, ctx),
+            OnCommit::SendOffsets => ctx.send(to, envelope(Kafka::Committed(request_id, None))),
+            OnCommit::AckPendingOffsets => ctx.send(to, envelope(Kafka::CommitDone(request_id, code))),
+            OnCommit::SendAssignment(assignment) if code.is_done() => ctx.send(to, envelope(assignment)),
+            OnCommit::SendAssignment(_) => self.send_member_status(to, MemberStatus::Elsewhere, ctx),
+            OnCommit::ApplyTransactionChange(producer, change) => {
+                self.finish_transaction_change((to, request_id), producer, change, code, ctx)
+            }
+            OnCommit::AckMarkers { producer, epoch, commit } => {
+                if codes.contains(&(self.plan.offsets_partition(), Code::Done)) {
+                    self.finish_pending_offsets(producer, epoch, commit);
                 }
-                ctx.send(to, say(Kafka::Marked(producer, epoch, codes.into())));
+                ctx.send(to, envelope(Kafka::Marked(producer, epoch, codes.into())));
             }
         }
     }
 
     /// Handles a produce request.
-    pub(super) fn produce(&mut self, from: NodeId, number: u64, piles: &[Pile], ctx: &mut Ctx<'_, Member>) {
+    pub(super) fn produce(
+        &mut self,
+        from: NodeId,
+        number: u64,
+        partition_records: &[PartitionRecords],
+        ctx: &mut Ctx<'_, Member>,
+    ) {
         self.served += 1;
-        let (mut codes, mut waits) = (Vec::new(), Vec::new());
+        let (mut codes, mut required_offsets) = (Vec::new(), Vec::new());
         // Consumers and connectors always write their results with acks=all.
-        let results =
-            piles.iter().any(|pile| self.plan.source(pile.partition).is_some() || is_from_connector(pile));
-        let acks = if results { Acks::All } else { self.plan.config.acks };
-        for pile in piles {
-            match self.append(pile, acks == Acks::All, ctx) {
-                Ok(end) => waits.push((pile.partition, end)),
-                Err(code) => codes.push((pile.partition, code)),
+        let requires_acks_all = partition_records.iter().any(|records| {
+            self.plan.input_partition(records.partition).is_some() || is_from_connector(records)
+        });
+        let acks = if requires_acks_all { Acks::All } else { self.plan.config.acks };
+        for records in partition_records {
+            match self.append(records, acks == Acks::All, ctx) {
+                Ok(end) => required_offsets.push((records.partition, end)),
+                Err(code) => codes.push((records.partition, code)),
             }
         }
         match acks {
             Acks::None => {}
             Acks::Leader => {
-                codes.extend(waits.into_iter().map(|(partition, _)| (partition, Code::Done)));
-                ctx.send(from, say(Kafka::Produced(number, codes.into())));
+                codes.extend(required_offsets.into_iter().map(|(partition, _)| (partition, Code::Done)));
+                ctx.send(from, envelope(Kafka::Produced(number, codes.into())));
             }
-            Acks::All if waits.is_empty() => ctx.send(from, say(Kafka::Produced(number, codes.into()))),
-            Acks::All => self.delay((from, number), codes, waits, Then::Produced, ctx),
+            Acks::All if required_offsets.is_empty() => {
+                ctx.send(from, envelope(Kafka::Produced(number, codes.into())))
+            }
+            Acks::All => self.respond_when_committed(
+                (from, number),
+                codes,
+                required_offsets,
+                OnCommit::AckProduce,
+                ctx,
+            ),
         }
     }
 
     /// Delays a response until the records are committed.
-    pub(super) fn delay(
+    pub(super) fn respond_when_committed(
         &mut self,
-        (to, number): (NodeId, u64),
+        (to, request_id): (NodeId, u64),
         codes: Vec<(u32, Code)>,
-        waits: Vec<(u32, u64)>,
-        then: Then,
+        required_offsets: Vec<(u32, u64)>,
+        on_commit: OnCommit,
         ctx: &mut Ctx<'_, Member>,
     ) {
-        let id = self.number();
-        self.delayed.insert(id, Delayed { to, number, left: waits.len(), codes, then });
-        for (partition, end) in waits {
+        let id = self.next_request_id();
+        self.delayed_requests.insert(
+            id,
+            DelayedRequest { to, request_id, remaining_partitions: required_offsets.len(), codes, on_commit },
+        );
+        for (partition, end) in required_offsets {
             let replica = self.replicas.get_mut(&partition);
-            let Some((high, lead)) = replica.and_then(|it| Some((it.log.high, it.lead.as_mut()?))) else {
+            let Some((high, leader_state)) =
+                replica.and_then(|replica| Some((replica.log.high, replica.lead.as_mut()?)))
+            else {
                 continue;
             };
             if high >= end {
-                self.settle(id, partition, Code::Done, ctx);
+                self.complete_partition(id, partition, Code::Done, ctx);
             } else {
-                let at = lead.waiting.partition_point(|(other, _)| *other <= end);
-                lead.waiting.insert(at, (end, id));
+                let index = leader_state.waiting_requests.partition_point(|(other, _)| *other <= end);
+                leader_state.waiting_requests.insert(index, (end, id));
             }
         }
     }
 
-    /// Appends records to the log, and returns the high watermark at which they are committed. With `all`
-    /// (acks=all), the write is refused if the ISR is below the minimum.
-    pub(super) fn append(&mut self, pile: &Pile, all: bool, ctx: &mut Ctx<'_, Member>) -> Result<u64, Code> {
+    /// Appends records to the log, and returns the high watermark at which they are committed. With
+    /// `acks_all`, the write is refused if the ISR is below the minimum.
+    pub(super) fn append(
+        &mut self,
+        records: &PartitionRecords,
+        acks_all: bool,
+        ctx: &mut Ctx<'_, Member>,
+    ) -> Result<u64, Code> {
         let config = &self.plan.config;
-        let replica = self.replicas.get_mut(&pile.partition).ok_or(Code::NotLeader)?;
-        let lead = replica.lead.as_ref().ok_or(Code::NotLeader)?;
-        if all && lead.isr.len() < self.plan.minimum_of(pile.partition) {
+        let replica = self.replicas.get_mut(&records.partition).ok_or(Code::NotLeader)?;
+        let leader_state = replica.lead.as_ref().ok_or(Code::NotLeader)?;
+        if acks_all && leader_state.isr.len() < self.plan.min_isr_of(records.partition) {
             return Err(Code::TooFew);
         }
-        let checks = config.idempotent() || pile.partition >= config.partitions || is_from_connector(pile);
-        let first = pile.batches.first().filter(|first| checks && first.producer > 0);
-        match first.map(|first| replica.log.fits(first)) {
-            Some(Fits::Gap) => return Err(Code::OutOfOrder),
-            Some(Fits::Old) if config.broken != Mistake::Zombies => return Err(Code::Fenced),
-            Some(Fits::Again(end)) => return Ok(end),
-            Some(Fits::Next | Fits::Old) | None => {}
+        let checks_sequence =
+            config.idempotent() || records.partition >= config.partitions || is_from_connector(records);
+        let first_batch =
+            records.batches.first().filter(|first_batch| checks_sequence && first_batch.producer > 0);
+        match first_batch.map(|first_batch| replica.log.check_sequence(first_batch)) {
+            Some(SequenceCheck::Gap) => return Err(Code::OutOfOrder),
+            Some(SequenceCheck::Old) if config.broken != Mistake::Zombies => return Err(Code::Fenced),
+            Some(SequenceCheck::Again(end)) => return Ok(end),
+            Some(SequenceCheck::Next | SequenceCheck::Old) | None => {}
         }
         let mut end = replica.log.end();
-        let place = |batch: &Batch| {
+        let assign_offsets = |batch: &Batch| {
             let placed = Batch { base: end, epoch: replica.epoch, ..*batch };
             end = placed.end();
             placed
         };
-        let batches: Arc<[Batch]> = pile.batches.iter().map(place).collect();
-        if !self.append_to_log(pile.partition, &batches, ctx) {
+        let batches: Arc<[Batch]> = records.batches.iter().map(assign_offsets).collect();
+        if !self.append_to_log(records.partition, &batches, ctx) {
             // Clients treat `KAFKA_STORAGE_ERROR` like a leader change: they refresh their metadata and
             // retry.
             return Err(Code::NotLeader);
         }
-        self.touched.push(pile.partition);
-        self.risen(pile.partition, ctx);
-        self.wake(pile.partition, ctx);
+        self.touched.push(records.partition);
+        self.advance_high_watermark(records.partition, ctx);
+        self.complete_delayed_fetches(records.partition, ctx);
         Ok(end)
     }
 
     /// Records a follower's fetch position, and proposes adding the follower to the ISR if it has caught up.
-    pub(super) fn follows(&mut self, node: u32, epoch: u64, place: &Place, ctx: &mut Ctx<'_, Member>) {
+    pub(super) fn update_follower_state(
+        &mut self,
+        node: u32,
+        broker_epoch: u64,
+        position: &FetchPosition,
+        ctx: &mut Ctx<'_, Member>,
+    ) {
         let now = ctx.elapsed();
-        let Some(replica) = self.replicas.get_mut(&place.partition) else { return };
-        if replica.epoch != place.epoch || parts(replica, place).is_some() {
+        let Some(replica) = self.replicas.get_mut(&position.partition) else { return };
+        if replica.epoch != position.epoch || diverging_epoch(replica, position).is_some() {
             return;
         }
         let (end, high) = (replica.log.end(), replica.log.high);
-        let Some(lead) = &mut replica.lead else { return };
-        let Some(remote) = lead.remotes.iter_mut().find(|remote| remote.node == node) else { return };
-        if place.offset >= end {
-            remote.caught = Some(now);
-        } else if place.offset >= remote.fetched.1 {
-            remote.caught = remote.caught.max(Some(remote.fetched.0));
+        let Some(leader_state) = &mut replica.lead else { return };
+        let Some(follower) = leader_state.remotes.iter_mut().find(|follower| follower.node == node) else {
+            return;
+        };
+        if position.offset >= end {
+            follower.last_caught_up = Some(now);
+        } else if position.offset >= follower.last_fetch.1 {
+            follower.last_caught_up = follower.last_caught_up.max(Some(follower.last_fetch.0));
         }
-        (remote.end, remote.fetched, remote.epoch) = (place.offset, (now, end), epoch);
-        let known = self.image.brokers[node as usize];
-        let fits =
-            place.offset >= high && place.offset >= lead.start && !known.fenced && known.epoch == epoch;
-        if fits && lead.wish.is_none() && !lead.isr.contains(&node) {
-            let mut isr = lead.isr.clone();
+        (follower.end, follower.last_fetch, follower.broker_epoch) =
+            (position.offset, (now, end), broker_epoch);
+        let registration = self.image.brokers[node as usize];
+        let may_join_isr = position.offset >= high
+            && position.offset >= leader_state.epoch_start_offset
+            && !registration.fenced
+            && registration.epoch == broker_epoch;
+        if may_join_isr && leader_state.wish.is_none() && !leader_state.isr.contains(&node) {
+            let mut isr = leader_state.isr.clone();
             isr.push(node);
-            lead.wish = Some(isr);
-            self.alter(ctx);
+            leader_state.wish = Some(isr);
+            self.send_alter_partition(ctx);
         }
-        self.risen(place.partition, ctx);
+        self.advance_high_watermark(position.partition, ctx);
     }
 }

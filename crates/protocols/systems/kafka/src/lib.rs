@@ -15,10 +15,10 @@
 //!   their last records to find where their logs diverge from the new leader's, and truncate there.
 //! - The controllers (`quorum`) keep their decisions in a Raft log that followers pull. Brokers read that log too.
 //! - A consumer (`consumer`) polls, processes, and commits its offsets to the leader of the offsets partition (`offsets`).
-//! - Groups (`group`, `seat`, `membership`): that leader is the group's coordinator. In the classic protocol all members join, one
+//! - Groups (`group`, `group_member`, `membership`): that leader is the group's coordinator. In the classic protocol all members join, one
 //!   of them assigns the partitions, and then they send heartbeats. In the consumer protocol the coordinator assigns them. The
 //!   assignment is stored in the offsets partition, so it survives a change of coordinator.
-//! - Transactions (`writer`, `coordinator`, `verify`, `stable`): a consumer writes one result per record to a second topic and
+//! - Transactions (`writer`, `coordinator`, `verify`, `transaction_index`): a consumer writes one result per record to a second topic and
 //!   commits its offsets in the same transaction. Before a leader accepts the first record, it has the transaction coordinator
 //!   add the partition. The coordinator's commit record decides the outcome, and then a marker goes into each partition. A
 //!   read_committed reader (`reader`) stops before the first open transaction and skips aborted ones. Each transaction has a new
@@ -28,6 +28,7 @@
 mod aliases;
 mod broker;
 mod capabilities;
+mod compat;
 mod connector;
 mod consumer;
 mod controller;
@@ -36,15 +37,16 @@ mod disk;
 mod fetches;
 mod follower;
 mod group;
+mod group_member;
 mod handoff;
 mod isolation;
 mod isr;
-mod known;
 mod leader;
 mod log;
 mod membership;
 mod message;
 mod metadata;
+mod metadata_cache;
 mod observer;
 mod offsets;
 mod params;
@@ -53,10 +55,9 @@ mod quorum;
 mod raft_thread;
 mod reader;
 mod scene;
-mod seat;
-mod stable;
 mod storage;
 mod strip;
+mod transaction_index;
 mod verify;
 mod view;
 mod watch;
@@ -83,7 +84,7 @@ pub use metadata::{Image, Partition, Record, Rules};
 pub use params::{Acks, Commits, Config, Isolation, Mistake, Sharing};
 pub use producer::Producer;
 pub use reader::Reader;
-pub use stable::{Ended, Transactions};
+pub use transaction_index::{Ended, Transactions};
 pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
@@ -110,7 +111,7 @@ pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
         // A request to a broker that lost power ends only at the request timeout. That can overlap with two of the
         // three session timeouts in the recovery time.
         Dependency::liveness(&["broker", "controller"])
-            .with_extra_recovery(|settings| REQUEST.saturating_sub(2 * Config::of(settings).session)),
+            .with_extra_recovery(|settings| REQUEST_TIMEOUT.saturating_sub(2 * Config::of(settings).session)),
     ])
     .with_failure_timeout(&["session"]);
 
@@ -152,10 +153,10 @@ pub static KAFKA: Algorithm = Algorithm {
 };
 
 /// The request timeout, after which the connection is closed (request.timeout.ms, replica.socket.timeout.ms).
-const REQUEST: Nanos = 30 * SECOND;
+const REQUEST_TIMEOUT: Nanos = 30 * SECOND;
 
 /// The number of keys whose partitions are precomputed.
-const KEYS: u64 = 65_536;
+const PRECOMPUTED_KEYS: u64 = 65_536;
 
 /// The cluster's fixed layout and settings, shared by all nodes.
 #[derive(Debug)]
@@ -168,9 +169,9 @@ pub struct Plan {
     pub controllers: Vec<NodeId>,
     /// The metadata at the start of the run.
     pub image: Image,
-    /// The precomputed partition of each key. `keys` counts these keys per partition.
-    partitions: Vec<u32>,
-    keys: Vec<u64>,
+    /// The precomputed partition of each key.
+    partition_of_key: Vec<u32>,
+    keys_per_partition: Vec<u64>,
     connectors: Connectors,
     limits: params::Limits,
 }
@@ -178,13 +179,13 @@ pub struct Plan {
 impl Plan {
     /// The partition that stores the group's offsets (`__consumer_offsets`).
     #[must_use]
-    pub fn offsets(&self) -> u32 {
+    pub fn offsets_partition(&self) -> u32 {
         self.config.partitions
     }
 
     /// The partition of the transaction log, which exists only if consumers write results or connectors write records.
     #[must_use]
-    pub fn transactions(&self) -> u32 {
+    pub fn transaction_partition(&self) -> u32 {
         self.config.partitions + 1
     }
 
@@ -200,21 +201,22 @@ impl Plan {
 
     /// The output partition for the results of an input partition.
     #[must_use]
-    pub fn results(&self, source: u32) -> u32 {
+    pub fn result_partition(&self, source: u32) -> u32 {
         self.config.partitions + 2 + source
     }
 
     /// The input partition of an output partition, or `None` for any other partition.
     #[must_use]
-    pub fn source(&self, partition: u32) -> Option<u32> {
+    pub fn input_partition(&self, partition: u32) -> Option<u32> {
         partition.checked_sub(self.config.partitions + 2)
     }
 
     /// The partition of a key's records.
     #[must_use]
     pub fn partition(&self, key: u64) -> u32 {
-        let known = self.partitions.get(key as usize).copied();
-        known.unwrap_or_else(|| kafka_partition(names::format_key(key).as_bytes(), self.config.partitions))
+        let precomputed = self.partition_of_key.get(key as usize).copied();
+        precomputed
+            .unwrap_or_else(|| kafka_partition(names::format_key(key).as_bytes(), self.config.partitions))
     }
 
     /// A partition's display name.
@@ -231,19 +233,19 @@ impl Plan {
     /// The election rules of the main topic.
     #[must_use]
     pub fn rules(&self) -> Rules {
-        Rules { min: self.minimum(), elr: self.config.elr, unclean: self.config.unclean }
+        Rules { min: self.min_isr(), elr: self.config.elr, unclean: self.config.unclean }
     }
 
     /// The main topic's min.insync.replicas, capped at its number of replicas.
     #[must_use]
-    pub fn minimum(&self) -> usize {
+    pub fn min_isr(&self) -> usize {
         self.config.min_insync.min(self.config.replication).min(self.brokers) as usize
     }
 
     /// The minimum ISR size of any partition. The internal topics have their own replication factor, and the
     /// transaction log has its own minimum (transaction.state.log.min.isr).
-    fn minimum_of(&self, partition: u32) -> usize {
-        let is_transaction_log = partition == self.transactions();
+    fn min_isr_of(&self, partition: u32) -> usize {
+        let is_transaction_log = partition == self.transaction_partition();
         let wanted =
             if is_transaction_log { self.config.transaction_min_insync } else { self.config.min_insync };
         self.image.partitions[partition as usize].replicas.len().min(wanted as usize)
@@ -251,12 +253,12 @@ impl Plan {
 
     /// The election rules of any partition.
     fn rules_of(&self, partition: u32) -> Rules {
-        Rules { min: self.minimum_of(partition), ..self.rules() }
+        Rules { min: self.min_isr_of(partition), ..self.rules() }
     }
 }
 
 /// Formats a list of brokers, such as "b1 b3".
-fn names(brokers: &[u32]) -> String {
+fn format_brokers(brokers: &[u32]) -> String {
     brokers.iter().map(|broker| format!("b{}", broker + 1)).collect::<Vec<_>>().join(" ")
 }
 
@@ -267,7 +269,7 @@ fn first_request_number(ctx: &Ctx<'_, Member>) -> u64 {
 }
 
 /// Wraps a Kafka message in an envelope.
-fn say(message: Kafka) -> Envelope<Kafka> {
+fn envelope(message: Kafka) -> Envelope<Kafka> {
     Envelope::Server(message)
 }
 
@@ -354,7 +356,7 @@ roles! {
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let config = Config::of(&setup.settings);
-    let (brokers, first) = (setup.nodes, setup.nodes + config.controllers);
+    let (brokers, first_consumer_id) = (setup.nodes, setup.nodes + config.controllers);
     let mut image = Image::new(brokers, config.partitions, config.replication);
     // offsets.topic.replication.factor
     image.partitions.extend(Image::new(brokers, 1, 3).partitions);
@@ -366,48 +368,61 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     if config.results() {
         image.partitions.extend(Image::new(brokers, config.partitions, config.replication).partitions);
     }
-    let keys = 0..setup.workload.keys.min(KEYS);
-    let partitions: Vec<u32> =
-        keys.map(|key| kafka_partition(names::format_key(key).as_bytes(), config.partitions)).collect();
-    let mut keys = vec![0; config.partitions as usize];
-    partitions.iter().for_each(|partition| keys[*partition as usize] += 1);
-    let controllers = (brokers..first).map(NodeId).collect();
+    let keys_per_partition = 0..setup.workload.keys.min(PRECOMPUTED_KEYS);
+    let partition_of_key: Vec<u32> = keys_per_partition
+        .map(|key| kafka_partition(names::format_key(key).as_bytes(), config.partitions))
+        .collect();
+    let mut keys_per_partition = vec![0; config.partitions as usize];
+    partition_of_key.iter().for_each(|partition| keys_per_partition[*partition as usize] += 1);
+    let controllers = (brokers..first_consumer_id).map(NodeId).collect();
     let limits = params::Limits::of(&setup.settings);
-    let plan = Arc::new(Plan { config, brokers, controllers, image, partitions, keys, connectors, limits });
+    let plan = Arc::new(Plan {
+        config,
+        brokers,
+        controllers,
+        image,
+        partition_of_key,
+        keys_per_partition,
+        connectors,
+        limits,
+    });
     let meta = |prefix: &str, index: u32, role: u8, sync: &Distribution| {
         let meta = setup.meta(format!("{prefix}{}", index + 1), role);
-        let patience = (0..=3).map(|other| (other, REQUEST)).collect();
-        NodeMeta { workers: 1, sync: sync.clone(), patience, ..meta }
+        let timeouts = (0..=3).map(|other| (other, REQUEST_TIMEOUT)).collect();
+        NodeMeta { workers: 1, sync: sync.clone(), patience: timeouts, ..meta }
     };
-    let (sync, at_once) = (&plan.config.sync, &Distribution::Constant(0));
+    let (sync, instant_sync) = (&plan.config.sync, &Distribution::Constant(0));
     let mut nodes = Vec::new();
-    for at in 0..brokers {
-        nodes.push((meta("b", at, 0, sync), Member::Broker(Box::new(Broker::new(Arc::clone(&plan), at)))));
+    for index in 0..brokers {
+        nodes.push((
+            meta("b", index, 0, sync),
+            Member::Broker(Box::new(Broker::new(Arc::clone(&plan), index))),
+        ));
     }
-    for (at, node) in (0..).zip(&plan.controllers) {
+    for (index, node) in (0..).zip(&plan.controllers) {
         let controller = Controller::new(Arc::clone(&plan), *node);
-        nodes.push((meta("q", at, 1, sync), Member::Controller(Box::new(controller))));
+        nodes.push((meta("q", index, 1, sync), Member::Controller(Box::new(controller))));
     }
-    for at in 0..plan.config.consumers {
-        let own = Config::of(setup.settings_of(&format!("k{}", at + 1)));
-        let consumer = Consumer::new(Arc::clone(&plan), own, at);
-        nodes.push((meta("k", at, 2, at_once), Member::Consumer(Box::new(consumer))));
+    for index in 0..plan.config.consumers {
+        let node_config = Config::of(setup.settings_of(&format!("k{}", index + 1)));
+        let consumer = Consumer::new(Arc::clone(&plan), node_config, index);
+        nodes.push((meta("k", index, 2, instant_sync), Member::Consumer(Box::new(consumer))));
     }
-    for at in 0..plan.config.readers {
-        let own = Config::of(setup.settings_of(&format!("r{}", at + 1)));
-        let reader = Reader::new(Arc::clone(&plan), own.isolation);
-        nodes.push((meta("r", at, 4, at_once), Member::Reader(Box::new(reader))));
+    for index in 0..plan.config.readers {
+        let node_config = Config::of(setup.settings_of(&format!("r{}", index + 1)));
+        let reader = Reader::new(Arc::clone(&plan), node_config.isolation);
+        nodes.push((meta("r", index, 4, instant_sync), Member::Reader(Box::new(reader))));
     }
     for (prefix, count, direction) in [
         (Connectors::SOURCE_PREFIX, connectors.sources, Direction::Source),
         (Connectors::SINK_PREFIX, connectors.sinks, Direction::Sink),
     ] {
         let connector = || Member::Reader(Box::new(Reader::with_connector(Arc::clone(&plan), direction)));
-        nodes.extend((0..count).map(|at| (meta(prefix, at, 4, at_once), connector())));
+        nodes.extend((0..count).map(|index| (meta(prefix, index, 4, instant_sync), connector())));
     }
-    let all = (0..brokers).map(NodeId).collect();
+    let broker_ids = (0..brokers).map(NodeId).collect();
     let mut clients =
-        ClientConfig::new(setup.workload.clone(), all, Route::Own).with_objects(KAFKA.operations);
+        ClientConfig::new(setup.workload.clone(), broker_ids, Route::Own).with_objects(KAFKA.operations);
     (clients.careful, clients.tells_patience) = (true, true);
     library_cluster(setup, nodes, clients, 3, || Member::Producer(Box::new(Producer::new(Arc::clone(&plan)))))
 }

@@ -2,14 +2,14 @@
 
 use netsplit_sim::small::Map;
 
-use super::stable::Transactions;
+use super::transaction_index::Transactions;
 use netsplit_parts::chunked::Chunked;
 
 /// The bit that marks a producer id as transactional.
 pub const TRANSACTIONAL: u64 = 1 << 63;
 /// Reserved sequence numbers that identify a commit marker and an abort marker.
-const COMMIT: u32 = u32::MAX;
-const ABORT: u32 = u32::MAX - 1;
+const COMMIT_MARKER: u32 = u32::MAX;
+const ABORT_MARKER: u32 = u32::MAX - 1;
 
 /// The records of one client call, which have consecutive offsets.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -39,11 +39,11 @@ impl Batch {
         self.base + u64::from(self.count)
     }
 
-    /// A marker that commits or aborts a producer's transaction and starts the producer epoch `life`.
+    /// A marker that commits or aborts a producer's transaction and starts `producer_epoch`.
     #[must_use]
-    pub fn marks(producer: u64, life: u32, commit: bool) -> Self {
-        let sequence = if commit { COMMIT } else { ABORT };
-        Self { count: 1, producer, life, sequence, ..Self::default() }
+    pub fn new_marker(producer: u64, producer_epoch: u32, commit: bool) -> Self {
+        let sequence = if commit { COMMIT_MARKER } else { ABORT_MARKER };
+        Self { count: 1, producer, life: producer_epoch, sequence, ..Self::default() }
     }
 
     /// Whether it belongs to a transaction.
@@ -56,8 +56,8 @@ impl Batch {
     #[must_use]
     pub fn marker(&self) -> Option<bool> {
         match self.sequence {
-            COMMIT => Some(true),
-            ABORT => Some(false),
+            COMMIT_MARKER => Some(true),
+            ABORT_MARKER => Some(false),
             _ => None,
         }
     }
@@ -65,20 +65,20 @@ impl Batch {
 
 /// A producer's state, derived from its last batch in the log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Seen {
+pub struct ProducerState {
     /// The producer epoch.
-    pub life: u32,
+    pub epoch: u32,
     /// The lowest sequence number that the log has of this epoch. An unknown producer may start with any number.
-    first: u32,
+    first_sequence: u32,
     /// The next expected sequence number.
-    pub next: u32,
+    pub next_sequence: u32,
     /// The offset after its last record.
     pub end: u64,
 }
 
 /// The result of checking a batch's producer epoch and sequence number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fits {
+pub enum SequenceCheck {
     /// The batch is next in sequence.
     Next,
     /// The batch is a duplicate. The producer's last batch ends at this offset.
@@ -95,7 +95,7 @@ pub struct Log {
     batches: Chunked<Batch>,
     /// Each leader epoch with its start offset.
     epochs: Vec<(u32, u64)>,
-    producers: Map<u64, Seen>,
+    producers: Map<u64, ProducerState>,
     /// The transactions that have written to this log.
     pub transactions: Transactions,
     end: u64,
@@ -125,27 +125,27 @@ impl Log {
     /// The leader epoch of the record at an offset.
     #[must_use]
     pub fn epoch_at(&self, offset: u64) -> Option<u32> {
-        let of = self.epochs.iter().rev().find(|(_, start)| *start <= offset);
-        of.filter(|_| offset < self.end).map(|(epoch, _)| *epoch)
+        let entry = self.epochs.iter().rev().find(|(_, start)| *start <= offset);
+        entry.filter(|_| offset < self.end).map(|(epoch, _)| *epoch)
     }
 
     /// The latest epoch that is not newer than `epoch`, and its end offset.
     #[must_use]
-    pub fn end_of(&self, epoch: u32) -> (Option<u32>, u64) {
-        let after = self.epochs.partition_point(|(known, _)| *known <= epoch);
+    pub fn end_of_epoch(&self, epoch: u32) -> (Option<u32>, u64) {
+        let after = self.epochs.partition_point(|(other, _)| *other <= epoch);
         let end = self.epochs.get(after).map_or(self.end, |(_, start)| *start);
-        (after.checked_sub(1).map(|at| self.epochs[at].0), end)
+        (after.checked_sub(1).map(|index| self.epochs[index].0), end)
     }
 
     /// Starts a leader epoch at the end of the log.
-    pub fn assign(&mut self, epoch: u32) {
+    pub fn start_epoch(&mut self, epoch: u32) {
         if self.epochs.last().is_none_or(|(last, _)| *last < epoch) {
             self.epochs.push((epoch, self.end));
         }
     }
 
     /// The index of the batch that contains an offset.
-    fn place(&self, offset: u64) -> usize {
+    fn batch_index(&self, offset: u64) -> usize {
         let (mut low, mut high) = (0, self.batches.len());
         // If every batch has one record, the index equals the offset.
         if self.end == high as u64 {
@@ -168,61 +168,68 @@ impl Log {
         while self.epochs.last().is_some_and(|(epoch, start)| *epoch > batch.epoch && *start == self.end) {
             self.epochs.pop();
         }
-        self.assign(batch.epoch);
+        self.start_epoch(batch.epoch);
         self.end = batch.end();
-        self.learn(&batch);
+        self.update_producer_state(&batch);
         self.batches.push(batch);
     }
 
     /// Updates the producer and transaction state from a batch.
-    fn learn(&mut self, batch: &Batch) {
+    fn update_producer_state(&mut self, batch: &Batch) {
         if batch.producer > 0 {
-            let next = if batch.marker().is_some() { 0 } else { batch.sequence + batch.count };
-            let earlier = self.producers.get(&batch.producer).filter(|seen| seen.life == batch.life);
-            let first = earlier.map_or(batch.sequence, |seen| seen.first).min(next);
-            self.producers.insert(batch.producer, Seen { life: batch.life, first, next, end: batch.end() });
+            let next_sequence = if batch.marker().is_some() { 0 } else { batch.sequence + batch.count };
+            let earlier = self.producers.get(&batch.producer).filter(|state| state.epoch == batch.life);
+            let first_sequence =
+                earlier.map_or(batch.sequence, |state| state.first_sequence).min(next_sequence);
+            self.producers.insert(
+                batch.producer,
+                ProducerState { epoch: batch.life, first_sequence, next_sequence, end: batch.end() },
+            );
         }
         if batch.transactional() {
-            self.transactions.learn(batch);
+            self.transactions.apply(batch);
         }
     }
 
     /// A producer's state, if it has written to this log.
-    pub(super) fn producer(&self, id: u64) -> Option<&Seen> {
+    pub(super) fn producer(&self, id: u64) -> Option<&ProducerState> {
         self.producers.get(&id)
     }
 
     /// Discards the producers' sequence numbers, for a planted bug.
-    pub fn forget(&mut self) {
+    pub fn clear_producers(&mut self) {
         self.producers.clear();
     }
 
     /// The last stable offset: all transactions below are decided, and their markers committed.
     #[must_use]
-    pub fn stable(&self) -> u64 {
-        self.transactions.stable(self.high)
+    pub fn last_stable_offset(&self) -> u64 {
+        self.transactions.last_stable_offset(self.high)
     }
 
     /// Checks a batch against its producer's epoch and sequence number (`ProducerAppendInfo.checkSequence`). Only a
     /// batch that the log has is a duplicate (`ProducerStateEntry.findDuplicateBatch`).
     #[must_use]
-    pub fn fits(&self, batch: &Batch) -> Fits {
+    pub fn check_sequence(&self, batch: &Batch) -> SequenceCheck {
         match self.producers.get(&batch.producer) {
-            None => Fits::Next,
-            Some(seen) if batch.marker().is_some() => {
-                if batch.life > seen.life {
-                    Fits::Next
+            None => SequenceCheck::Next,
+            Some(state) if batch.marker().is_some() => {
+                if batch.life > state.epoch {
+                    SequenceCheck::Next
                 } else {
-                    Fits::Again(seen.end)
+                    SequenceCheck::Again(state.end)
                 }
             }
-            Some(seen) if batch.transactional() && batch.life < seen.life => Fits::Old,
-            Some(seen) if batch.life > seen.life && batch.sequence == 0 => Fits::Next,
-            Some(seen) if batch.life != seen.life || !(seen.first..=seen.next).contains(&batch.sequence) => {
-                Fits::Gap
+            Some(state) if batch.transactional() && batch.life < state.epoch => SequenceCheck::Old,
+            Some(state) if batch.life > state.epoch && batch.sequence == 0 => SequenceCheck::Next,
+            Some(state)
+                if batch.life != state.epoch
+                    || !(state.first_sequence..=state.next_sequence).contains(&batch.sequence) =>
+            {
+                SequenceCheck::Gap
             }
-            Some(seen) if batch.sequence == seen.next => Fits::Next,
-            Some(seen) => Fits::Again(seen.end),
+            Some(state) if batch.sequence == state.next_sequence => SequenceCheck::Next,
+            Some(state) => SequenceCheck::Again(state.end),
         }
     }
 
@@ -231,26 +238,26 @@ impl Log {
         if to >= self.end {
             return;
         }
-        let keep = self.place(to);
-        self.batches.truncate(keep);
-        self.end = keep.checked_sub(1).and_then(|last| self.batches.get(last)).map_or(0, Batch::end);
+        let kept_batches = self.batch_index(to);
+        self.batches.truncate(kept_batches);
+        self.end = kept_batches.checked_sub(1).and_then(|last| self.batches.get(last)).map_or(0, Batch::end);
         let end = self.end;
         self.epochs.retain(|(_, start)| *start < end);
         self.high = self.high.min(end);
         // Rebuild the producer and transaction state from the remaining batches.
         self.producers.clear();
         self.transactions = Transactions::default();
-        let all = std::mem::take(&mut self.batches);
-        all.iter().for_each(|batch| self.learn(batch));
-        self.batches = all;
+        let batches = std::mem::take(&mut self.batches);
+        batches.iter().for_each(|batch| self.update_producer_state(batch));
+        self.batches = batches;
     }
 
-    /// Up to `most` batches between the offsets `from` and `until`.
-    pub fn read(&self, from: u64, until: u64, most: usize) -> impl Iterator<Item = &Batch> {
-        let first = self.place(from);
-        let some =
-            (first..self.batches.len().min(first.saturating_add(most))).map_while(|at| self.batches.get(at));
-        some.take_while(move |batch| batch.end() <= until)
+    /// Up to `limit` batches between the offsets `from` and `until`.
+    pub fn read(&self, from: u64, until: u64, limit: usize) -> impl Iterator<Item = &Batch> {
+        let first = self.batch_index(from);
+        let batches = (first..self.batches.len().min(first.saturating_add(limit)))
+            .map_while(|index| self.batches.get(index));
+        batches.take_while(move |batch| batch.end() <= until)
     }
 
     /// All batches, in order.
@@ -274,32 +281,36 @@ mod tests {
     }
 
     #[test]
-    fn offsets_epochs_and_sequence_numbers_are_found_again() {
+    fn looks_up_offsets_epochs_and_sequence_numbers() {
         let mut log = Log::default();
-        for (at, epoch) in [(0, 0), (1, 0), (2, 1), (3, 3)] {
-            log.push(batch(at * 5, 5, epoch, at as u32 * 5));
+        for (index, epoch) in [(0, 0), (1, 0), (2, 1), (3, 3)] {
+            log.push(batch(index * 5, 5, epoch, index as u32 * 5));
         }
         assert_eq!((log.end(), log.last_epoch()), (20, Some(3)));
         assert_eq!(
-            (log.end_of(0), log.end_of(2), log.end_of(9)),
+            (log.end_of_epoch(0), log.end_of_epoch(2), log.end_of_epoch(9)),
             ((Some(0), 10), (Some(1), 15), (Some(3), 20))
         );
         assert_eq!((log.epoch_at(9), log.epoch_at(10), log.epoch_at(20)), (Some(0), Some(1), None));
-        let read = |log: &Log, from, until| log.read(from, until, 9).map(|it| it.base).collect::<Vec<_>>();
+        let read =
+            |log: &Log, from, until| log.read(from, until, 9).map(|batch| batch.base).collect::<Vec<_>>();
         assert_eq!((read(&log, 5, 15), read(&log, 20, 20)), (vec![5, 10], vec![]));
-        assert_eq!(log.fits(&batch(0, 5, 3, 20)), Fits::Next);
-        assert_eq!(log.fits(&batch(0, 5, 3, 15)), Fits::Again(20));
-        assert_eq!(log.fits(&batch(0, 5, 3, 25)), Fits::Gap);
+        assert_eq!(log.check_sequence(&batch(0, 5, 3, 20)), SequenceCheck::Next);
+        assert_eq!(log.check_sequence(&batch(0, 5, 3, 15)), SequenceCheck::Again(20));
+        assert_eq!(log.check_sequence(&batch(0, 5, 3, 25)), SequenceCheck::Gap);
         log.high = 20;
         log.truncate(13);
         assert_eq!((log.end(), log.high, log.last_epoch()), (10, 10, Some(0)));
-        assert_eq!(log.fits(&batch(0, 5, 4, 10)), Fits::Next);
+        assert_eq!(log.check_sequence(&batch(0, 5, 4, 10)), SequenceCheck::Next);
     }
 
     #[test]
     fn a_batch_from_before_the_producers_first_one_is_not_a_duplicate() {
         let mut log = Log::default();
         log.push(batch(0, 5, 0, 5));
-        assert_eq!([0, 5].map(|sequence| log.fits(&batch(0, 5, 0, sequence))), [Fits::Gap, Fits::Again(5)]);
+        assert_eq!(
+            [0, 5].map(|sequence| log.check_sequence(&batch(0, 5, 0, sequence))),
+            [SequenceCheck::Gap, SequenceCheck::Again(5)]
+        );
     }
 }

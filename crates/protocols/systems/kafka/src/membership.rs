@@ -4,10 +4,10 @@
 use netsplit_sim::node::{Ctx, NodeId};
 
 use super::broker::Broker;
-use super::group::{Group, Seated, Stage};
-use super::leader::Then;
+use super::group::{Group, GroupMember, Stage};
+use super::leader::OnCommit;
 use super::log::Batch;
-use super::message::{Kafka, Owned, Pile};
+use super::message::{Kafka, MemberPartitions, PartitionRecords};
 use super::{Member, Sharing};
 
 // These keys take the place of a partition number. A snapshot is its generation, each member followed by its partitions, and an
@@ -23,7 +23,7 @@ pub(super) fn describes_group(batch: &Batch) -> bool {
 }
 
 /// The generation and the members of the last complete snapshot among these records.
-fn last_snapshot<'a>(records: impl Iterator<Item = &'a Batch>) -> (u32, Vec<Owned>) {
+fn last_snapshot<'a>(records: impl Iterator<Item = &'a Batch>) -> (u32, Vec<MemberPartitions>) {
     let (mut complete, mut generation) = ((0, Vec::new()), 0);
     let mut members: Vec<(NodeId, Vec<u32>)> = Vec::new();
     for record in records {
@@ -49,29 +49,35 @@ impl Broker {
         let mut records = vec![record(GENERATION, self.group.generation)];
         for (node, member) in self.group.members.iter() {
             records.push(record(MEMBER, node.0));
-            records.extend(member.gets.iter().map(|partition| record(PARTITION, *partition)));
+            records.extend(member.assigned_partitions.iter().map(|partition| record(PARTITION, *partition)));
         }
         records.push(record(END, 0));
-        let pile = Pile { partition: self.plan.offsets(), batches: records.into() };
+        let records = PartitionRecords { partition: self.plan.offsets_partition(), batches: records.into() };
         // If the append fails, the process is about to exit, and no assignment may leave it before that.
-        self.group.stored_until = self.append(&pile, false, ctx).unwrap_or(u64::MAX);
+        self.group.stored_until = self.append(&records, false, ctx).unwrap_or(u64::MAX);
     }
 
     /// Sends a member its partitions once the latest snapshot is committed, so that the next coordinator knows of them.
-    pub(super) fn send_assignment(&mut self, (to, share): Owned, ctx: &mut Ctx<'_, Member>) {
-        let waits = vec![(self.plan.offsets(), self.group.stored_until)];
-        let assignment = Kafka::Synced(self.group.generation, share);
-        self.delay((to, 0), Vec::new(), waits, Then::Assigns(assignment), ctx);
+    pub(super) fn send_assignment(&mut self, (to, assignment): MemberPartitions, ctx: &mut Ctx<'_, Member>) {
+        let required_offsets = vec![(self.plan.offsets_partition(), self.group.stored_until)];
+        let assignment = Kafka::Synced(self.group.generation, assignment);
+        self.respond_when_committed(
+            (to, 0),
+            Vec::new(),
+            required_offsets,
+            OnCommit::SendAssignment(assignment),
+            ctx,
+        );
     }
 
     /// Takes over the group from the previous coordinator. Every member's session starts again.
     pub(super) fn load_group(&mut self, ctx: &mut Ctx<'_, Member>) {
-        let Some(replica) = self.replicas.get(&self.plan.offsets()) else { return };
+        let Some(replica) = self.replicas.get(&self.plan.offsets_partition()) else { return };
         let (generation, members) = last_snapshot(replica.log.iter());
         self.group = Group::default();
         (self.group.generation, self.group.stored_until) = (generation, replica.log.end());
-        for (node, share) in members {
-            self.group.members.insert(node, Seated::assigned(share, ctx.elapsed()));
+        for (node, assignment) in members {
+            self.group.members.insert(node, GroupMember::assigned(assignment, ctx.elapsed()));
         }
         if !self.group.members.is_empty() {
             self.watch_sessions(ctx);
@@ -90,8 +96,9 @@ mod tests {
     fn an_incomplete_snapshot_is_ignored() {
         let cut_off = [(GENERATION, 4), (MEMBER, 9), (PARTITION, 0)];
         let whole = [(GENERATION, 5), (MEMBER, 6), (PARTITION, 0), (PARTITION, 2), (MEMBER, 7), (END, 0)];
-        let all = cut_off.iter().chain(&whole).chain(&cut_off);
-        let records: Vec<Batch> = all.map(|&(key, value)| Batch { key, value, ..Batch::default() }).collect();
+        let entries = cut_off.iter().chain(&whole).chain(&cut_off);
+        let records: Vec<Batch> =
+            entries.map(|&(key, value)| Batch { key, value, ..Batch::default() }).collect();
         let members = vec![(NodeId(6), [0, 2].into()), (NodeId(7), [].into())];
         assert_eq!(last_snapshot(records.iter()), (5, members));
     }

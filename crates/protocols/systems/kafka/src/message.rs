@@ -30,11 +30,11 @@ pub enum Code {
 }
 
 /// A group member and its partitions.
-pub type Owned = (NodeId, Arc<[u32]>);
+pub type MemberPartitions = (NodeId, Arc<[u32]>);
 
 /// The status that the group coordinator reports to a member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Standing {
+pub enum MemberStatus {
     /// The member is still in the group.
     Stays,
     /// A rebalance is in progress, so the member must rejoin.
@@ -49,7 +49,7 @@ pub enum Standing {
 
 /// The part of a produce request for one partition.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Pile {
+pub struct PartitionRecords {
     /// The partition.
     pub partition: u32,
     /// The batches, in order.
@@ -58,7 +58,7 @@ pub struct Pile {
 
 /// A fetch position in one partition. From a follower, it also acknowledges all earlier records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Place {
+pub struct FetchPosition {
     /// The partition.
     pub partition: u32,
     /// The leader epoch that the fetcher expects.
@@ -71,7 +71,7 @@ pub struct Place {
 
 /// The part of a fetch response for one partition.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Piece {
+pub struct FetchedPartition {
     /// The partition.
     pub partition: u32,
     /// The offset that was asked for.
@@ -89,7 +89,7 @@ pub struct Piece {
 
 /// An ISR change that a leader proposes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Wish {
+pub struct IsrProposal {
     /// The partition.
     pub partition: u32,
     /// The leader's epoch.
@@ -102,7 +102,7 @@ pub struct Wish {
 
 /// The controller's response to a proposed ISR change.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Verdict {
+pub enum IsrVerdict {
     /// Accepted, with the partition's new state.
     Granted(Arc<Partition>),
     /// Rejected, because a proposed member is fenced.
@@ -113,7 +113,7 @@ pub enum Verdict {
 
 /// A controller's response to a metadata log fetch.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Tale {
+pub enum MetadataFetchResult {
     /// The start offset, the records and the high watermark.
     Records(u64, Arc<[Entry]>, u64),
     /// The logs diverge: the controller's latest epoch that is not newer than the fetcher's, and its end
@@ -127,17 +127,17 @@ messages! {
     /// A message between Kafka nodes. Most requests and responses start with a request id.
     pub enum Kafka {
         /// Sends a producer's records to a leader.
-        Produce(u64, Arc<[Pile]>): Client Square,
+        Produce(u64, Arc<[PartitionRecords]>): Client Square,
         /// The error code for each partition of a produce request.
         Produced(u64, Arc<[(u32, Code)]>): Client TickSquare "Produce answer",
         /// A follower's fetch: request id, broker epoch, positions.
-        Fetch(u64, u64, Arc<[Place]>): Append TickSquare,
+        Fetch(u64, u64, Arc<[FetchPosition]>): Append TickSquare,
         /// The response to a follower's fetch.
-        Fetched(u64, Arc<[Piece]>): Append Square "Fetch answer",
+        Fetched(u64, Arc<[FetchedPartition]>): Append Square "Fetch answer",
         /// A consumer's fetch.
-        Consume(u64, Arc<[Place]>): Client Circle "Consumer fetch",
+        Consume(u64, Arc<[FetchPosition]>): Client Circle "Consumer fetch",
         /// The response to a consumer's fetch.
-        Consumed(u64, Arc<[Piece]>): Client Pill "Consumer fetch answer",
+        Consumed(u64, Arc<[FetchedPartition]>): Client Pill "Consumer fetch answer",
         /// Requests the partition leaders.
         Metadata: Client Diamond,
         /// The leader and leader epoch of each partition.
@@ -164,14 +164,14 @@ messages! {
         /// The heartbeat response, which says whether the broker is fenced.
         Beaten(bool): Vote HollowCircle "BrokerHeartbeat answer",
         /// Proposes ISR changes: request id, broker epoch, proposals.
-        AlterPartition(u64, u64, Arc<[Wish]>): Vote Hexagon,
+        AlterPartition(u64, u64, Arc<[IsrProposal]>): Vote Hexagon,
         /// The outcome of each proposed ISR change.
-        Altered(u64, Arc<[(u32, Verdict)]>): Vote TickSquare "AlterPartition answer",
+        Altered(u64, Arc<[(u32, IsrVerdict)]>): Vote TickSquare "AlterPartition answer",
         /// Fetches the metadata log: controller epoch, offset, epoch of the previous record, and known high
         /// watermark.
         FetchMetadata(u32, u64, u32, u64): Data TickSquare "Metadata log fetch",
         /// The response to a metadata log fetch, or a redirect, with the controller's epoch.
-        Told(u32, Tale): Data Square "Metadata log",
+        Told(u32, MetadataFetchResult): Data Square "Metadata log",
         /// Requests a vote or a pre-vote.
         Vote{
             /// Whether this is a pre-vote.
@@ -196,16 +196,16 @@ messages! {
         JoinGroup(Arc<[u32]>): Gossip Diamond,
         /// Announces the new generation. The group leader also gets the member list, to compute the
         /// assignment.
-        Joined(u32, Option<Arc<[Owned]>>): Gossip HollowCircle "JoinGroup answer",
+        Joined(u32, Option<Arc<[MemberPartitions]>>): Gossip HollowCircle "JoinGroup answer",
         /// Requests the member's assignment for this generation. The group leader includes the whole
         /// assignment.
-        SyncGroup(u32, Option<Arc<[Owned]>>): Gossip Triangle,
+        SyncGroup(u32, Option<Arc<[MemberPartitions]>>): Gossip Triangle,
         /// The generation and the member's assigned partitions.
         Synced(u32, Arc<[u32]>): Gossip Pill "Share of the partitions",
         /// A member's heartbeat, with its generation.
         GroupBeat(u32): Gossip HollowSquare "Heartbeat",
         /// The group's generation and the member's status.
-        Stands(u32, Standing): Gossip HollowTriangle "Heartbeat answer",
+        Stands(u32, MemberStatus): Gossip HollowTriangle "Heartbeat answer",
         /// Removes the sender from the group.
         LeaveGroup: Gossip Hexagon,
         /// A heartbeat in the consumer protocol, with the partitions that the member owns. The response is
@@ -244,10 +244,11 @@ messages! {
         /// partitions.
         StableOffsetFetch(u64, Arc<[u32]>): Client HollowTriangle "OffsetFetch, stable",
         /// A `read_committed` fetch, which stops at the last stable offset.
-        ConsumeCommitted(u64, Arc<[Place]>): Client Circle "Consumer fetch, read_committed",
+        ConsumeCommitted(u64, Arc<[FetchPosition]>): Client Circle "Consumer fetch, read_committed",
         /// The fetched records, and the aborted transactions among them: partition, producer id, first
         /// offset.
-        ConsumedCommitted(u64, Arc<[Piece]>, Arc<[(u32, u64, u64)]>): Client Pill "Committed records",
+        ConsumedCommitted(u64, Arc<[FetchedPartition]>, Arc<[(u32, u64, u64)]>):
+            Client Pill "Committed records",
         /// A registration is refused, because the session of the broker's previous incarnation has not expired.
         DuplicateRegistration: Vote HollowTriangle "BrokerRegistration refused",
         /// This incarnation of a restarted consumer joins without a member ID, so the group counts it as a new member.

@@ -74,11 +74,12 @@ pub struct Image {
 }
 
 impl Image {
-    /// The initial metadata, with `copies` replicas of each partition placed round-robin on the brokers.
+    /// The initial metadata, with `replication` replicas of each partition placed round-robin on the brokers.
     #[must_use]
-    pub fn new(brokers: u32, partitions: u32, copies: u32) -> Self {
+    pub fn new(brokers: u32, partitions: u32, replication: u32) -> Self {
         let partition = |number: u32| {
-            let replicas: Vec<u32> = (0..copies.min(brokers)).map(|at| (number + at) % brokers).collect();
+            let replicas: Vec<u32> =
+                (0..replication.min(brokers)).map(|index| (number + index) % brokers).collect();
             let (isr, leader) = (replicas.clone(), replicas.first().copied());
             Arc::new(Partition { replicas, isr, leader, ..Partition::default() })
         };
@@ -93,9 +94,10 @@ impl Image {
     pub fn apply(&mut self, record: &Record) {
         match record {
             Record::LeaderChange => {}
-            Record::Register(broker, life, blank) => {
-                let (epoch, life, blank) = (self.next, *life, *blank);
-                self.brokers[*broker as usize] = Registration { epoch, life, fenced: true, blank };
+            Record::Register(broker, incarnation, is_disk_empty) => {
+                let (epoch, incarnation, is_disk_empty) = (self.next, *incarnation, *is_disk_empty);
+                self.brokers[*broker as usize] =
+                    Registration { epoch, life: incarnation, fenced: true, blank: is_disk_empty };
             }
             Record::Fence(broker) => self.brokers[*broker as usize].fenced = true,
             Record::Unfence(broker) => self.brokers[*broker as usize].fenced = false,
@@ -119,43 +121,47 @@ pub struct Rules {
 impl Rules {
     /// Computes a partition's new state for the ISR `target`, or `None` if nothing changes.
     ///
-    /// Only brokers that satisfy `may` can lead, and an unclean election also requires `may_lag`. `crashed`
-    /// is a broker that may have lost unflushed records, so it leaves the ELR.
+    /// Only brokers that satisfy `can_lead` can lead, and an unclean election also requires
+    /// `can_lead_unclean`. `crashed` is a broker that may have lost unflushed records, so it leaves the ELR.
     #[must_use]
     pub fn change(
         &self,
         old: &Partition,
         target: Vec<u32>,
         crashed: Option<u32>,
-        may: impl Fn(u32) -> bool,
-        may_lag: impl Fn(u32) -> bool,
+        can_lead: impl Fn(u32) -> bool,
+        can_lead_unclean: impl Fn(u32) -> bool,
     ) -> Option<Partition> {
         let (mut isr, mut elr) = (target, old.elr.clone());
         if self.elr {
-            let below = isr.len() < self.min.min(old.replicas.len());
-            let all = old.isr.iter().filter(|member| !old.elr.contains(member));
-            elr.extend(all);
-            elr.retain(|member| below && !isr.contains(member) && Some(*member) != crashed);
+            let is_below_minimum = isr.len() < self.min.min(old.replicas.len());
+            let former_isr = old.isr.iter().filter(|member| !old.elr.contains(member));
+            elr.extend(former_isr);
+            elr.retain(|member| is_below_minimum && !isr.contains(member) && Some(*member) != crashed);
         }
-        let valid =
-            |broker: &u32| (isr.contains(broker) || isr.is_empty() && elr.contains(broker)) && may(*broker);
-        let could = |broker: &u32| may(*broker) && may_lag(*broker);
-        let last = old.last.filter(|last| self.elr && isr.is_empty() && elr.is_empty() && could(last));
-        let stays = old.leader.filter(valid);
-        let clean = stays.or_else(|| old.replicas.iter().copied().find(valid));
-        let any = || old.replicas.iter().copied().find(|broker| self.unclean && could(broker));
-        let leader = clean.or(last).or_else(any);
-        let changes = leader != old.leader;
-        let unclean = changes && clean.is_none() && leader.is_some();
-        if let Some(leader) = leader.filter(|leader| changes && (unclean || elr.contains(leader))) {
+        let is_clean_candidate = |broker: &u32| {
+            (isr.contains(broker) || isr.is_empty() && elr.contains(broker)) && can_lead(*broker)
+        };
+        let is_unclean_candidate = |broker: &u32| can_lead(*broker) && can_lead_unclean(*broker);
+        let last_known_leader = old.last.filter(|last_known_leader| {
+            self.elr && isr.is_empty() && elr.is_empty() && is_unclean_candidate(last_known_leader)
+        });
+        let current_leader = old.leader.filter(is_clean_candidate);
+        let clean_leader = current_leader.or_else(|| old.replicas.iter().copied().find(is_clean_candidate));
+        let unclean_leader =
+            || old.replicas.iter().copied().find(|broker| self.unclean && is_unclean_candidate(broker));
+        let leader = clean_leader.or(last_known_leader).or_else(unclean_leader);
+        let leader_changes = leader != old.leader;
+        let is_unclean = leader_changes && clean_leader.is_none() && leader.is_some();
+        if let Some(leader) = leader.filter(|leader| leader_changes && (is_unclean || elr.contains(leader))) {
             isr = vec![leader];
-            elr.retain(|member| !unclean && *member != leader);
+            elr.retain(|member| !is_unclean && *member != leader);
         }
         if isr.is_empty() && !self.elr {
             isr.clone_from(&old.isr);
         }
-        let last = match leader {
-            None if self.elr && changes => old.last.or(old.leader),
+        let last_known_leader = match leader {
+            None if self.elr && leader_changes => old.last.or(old.leader),
             None => old.last,
             Some(_) => None,
         };
@@ -163,11 +169,11 @@ impl Rules {
             replicas: old.replicas.clone(),
             isr,
             elr,
-            last,
+            last: last_known_leader,
             leader,
-            leader_epoch: old.leader_epoch + u32::from(changes),
+            leader_epoch: old.leader_epoch + u32::from(leader_changes),
             epoch: old.epoch,
-            unclean: old.unclean + u32::from(unclean),
+            unclean: old.unclean + u32::from(is_unclean),
         };
         (new != *old).then(|| Partition { epoch: old.epoch + 1, ..new })
     }
@@ -177,41 +183,45 @@ impl Rules {
 mod tests {
     use super::*;
 
-    fn of(isr: &[u32], leader: Option<u32>) -> Partition {
+    fn partition_with(isr: &[u32], leader: Option<u32>) -> Partition {
         Partition { replicas: vec![0, 1, 2], isr: isr.to_vec(), leader, ..Partition::default() }
     }
 
     #[test]
-    fn a_leader_comes_from_the_isr_then_from_those_that_left_it_too_late() {
+    fn elects_from_the_isr_first_and_then_from_the_elr() {
         let rules = Rules { min: 2, elr: true, unclean: false };
-        let next =
-            rules.change(&of(&[0, 1, 2], Some(0)), vec![1, 2], None, |b| b != 0, |_| true).expect("changes");
+        let next = rules
+            .change(&partition_with(&[0, 1, 2], Some(0)), vec![1, 2], None, |b| b != 0, |_| true)
+            .expect("changes");
         assert_eq!((next.leader, next.leader_epoch, next.elr.len()), (Some(1), 1, 0));
         let next = rules.change(&next, vec![1], None, |b| b == 1, |_| true).expect("changes");
         assert_eq!((&next.isr[..], &next.elr[..], next.leader_epoch), (&[1][..], &[2][..], 1));
-        let gone = rules.change(&next, vec![], None, |_| false, |_| true).expect("changes");
-        assert_eq!((gone.leader, &gone.elr[..], gone.last), (None, &[2, 1][..], Some(1)));
-        let back = rules.change(&gone, vec![], None, |b| b == 2, |_| true).expect("changes");
+        let leaderless = rules.change(&next, vec![], None, |_| false, |_| true).expect("changes");
+        assert_eq!((leaderless.leader, &leaderless.elr[..], leaderless.last), (None, &[2, 1][..], Some(1)));
+        let recovered = rules.change(&leaderless, vec![], None, |b| b == 2, |_| true).expect("changes");
         assert_eq!(
-            (back.leader, &back.isr[..], &back.elr[..], back.unclean),
+            (recovered.leader, &recovered.isr[..], &recovered.elr[..], recovered.unclean),
             (Some(2), &[2][..], &[1][..], 0)
         );
-        let crashed = rules.change(&back, vec![], Some(2), |b| b == 1, |_| true).expect("changes");
+        let crashed = rules.change(&recovered, vec![], Some(2), |b| b == 1, |_| true).expect("changes");
         assert_eq!((crashed.leader, crashed.unclean), (Some(1), 0));
     }
 
     #[test]
-    fn without_any_of_them_the_last_leader_is_waited_for_unless_any_will_do() {
-        let alone = of(&[0], Some(0));
+    fn without_isr_and_elr_waits_for_the_last_leader_unless_unclean_election_is_on() {
+        let alone = partition_with(&[0], Some(0));
         for (elr, isr) in [(true, &[][..]), (false, &[0][..])] {
             let rules = Rules { min: 1, elr, unclean: false };
-            let gone = rules.change(&alone, vec![], Some(0), |_| false, |_| true).expect("changes");
-            assert_eq!((gone.leader, &gone.isr[..]), (None, isr));
-            assert_eq!(rules.change(&gone, gone.isr.clone(), None, |b| b == 1, |_| true), None);
-            let back = rules.change(&gone, gone.isr.clone(), None, |b| b == 0, |_| true).expect("changes");
-            assert_eq!((back.leader, back.unclean), (Some(0), u32::from(elr)));
+            let leaderless = rules.change(&alone, vec![], Some(0), |_| false, |_| true).expect("changes");
+            assert_eq!((leaderless.leader, &leaderless.isr[..]), (None, isr));
+            assert_eq!(rules.change(&leaderless, leaderless.isr.clone(), None, |b| b == 1, |_| true), None);
+            let recovered = rules
+                .change(&leaderless, leaderless.isr.clone(), None, |b| b == 0, |_| true)
+                .expect("changes");
+            assert_eq!((recovered.leader, recovered.unclean), (Some(0), u32::from(elr)));
             let any = Rules { unclean: true, ..rules };
-            let other = any.change(&gone, gone.isr.clone(), None, |b| b == 1, |_| true).expect("changes");
+            let other =
+                any.change(&leaderless, leaderless.isr.clone(), None, |b| b == 1, |_| true).expect("changes");
             assert_eq!((other.leader, &other.isr[..], other.unclean), (Some(1), &[1][..], 1));
         }
     }

@@ -7,14 +7,14 @@ use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::small::Map;
 
 use super::broker::Broker;
-use super::leader::{Delayed, Then};
+use super::leader::{DelayedRequest, OnCommit};
 use super::log::{Batch, Log};
 use super::membership::describes_group;
-use super::message::{Code, Kafka, Pile};
-use super::{Member, say};
+use super::message::{Code, Kafka, PartitionRecords};
+use super::{Member, envelope};
 
 /// The offsets of each producer's open transaction, with its epoch.
-type PendingOffsets = Map<u64, (u32, Vec<(u32, u64)>)>;
+pub(super) type PendingOffsets = Map<u64, (u32, Vec<(u32, u64)>)>;
 
 /// Returns each partition's committed offset and the pending offsets, according to a log of the offsets partition.
 pub(super) fn replay_offsets(log: Option<&Log>) -> (Map<u32, u64>, PendingOffsets) {
@@ -38,19 +38,25 @@ pub(super) fn replay_offsets(log: Option<&Log>) -> (Map<u32, u64>, PendingOffset
 impl Broker {
     /// Rebuilds the committed and pending offsets from the log when this broker becomes the coordinator.
     pub(super) fn load_offsets(&mut self) {
-        let log = self.replicas.get(&self.plan.offsets()).map(|replica| &replica.log);
-        (self.offsets, self.pending) = replay_offsets(log);
+        let log = self.replicas.get(&self.plan.offsets_partition()).map(|replica| &replica.log);
+        (self.offsets, self.pending_offsets) = replay_offsets(log);
     }
 
     /// Answers `OffsetFetch` once the offset commits in progress are replicated. Otherwise a restarted consumer
     /// could start behind its previous process's last commit, and then overwrite it with a lower offset. The Java
     /// client always asks for this wait (`requireStable` in `GroupCoordinatorService.fetchOffsets`).
-    pub(super) fn offset_fetch(&mut self, from: NodeId, number: u64, ctx: &mut Ctx<'_, Member>) {
-        let partition = self.plan.offsets();
+    pub(super) fn handle_offset_fetch(&mut self, from: NodeId, number: u64, ctx: &mut Ctx<'_, Member>) {
+        let partition = self.plan.offsets_partition();
         match self.replicas.get(&partition) {
-            Some(replica) if self.delayed.values().any(Delayed::is_offset_commit) => {
-                let waits = vec![(partition, replica.log.end())];
-                self.delay((from, number), Vec::new(), waits, Then::OffsetFetch, ctx);
+            Some(replica) if self.delayed_requests.values().any(DelayedRequest::is_offset_commit) => {
+                let required_offsets = vec![(partition, replica.log.end())];
+                self.respond_when_committed(
+                    (from, number),
+                    Vec::new(),
+                    required_offsets,
+                    OnCommit::SendOffsets,
+                    ctx,
+                );
             }
             _ => self.send_offsets(from, number, ctx),
         }
@@ -58,12 +64,12 @@ impl Broker {
 
     /// Responds with the committed offsets, or with `None` if this broker is not the coordinator.
     pub(super) fn send_offsets(&self, to: NodeId, number: u64, ctx: &mut Ctx<'_, Member>) {
-        let coordinates = self.leads(self.plan.offsets());
-        let all = || self.offsets.iter().map(|(partition, offset)| (*partition, *offset)).collect();
-        ctx.send(to, say(Kafka::Committed(number, coordinates.then(all))));
+        let is_coordinator = self.leads(self.plan.offsets_partition());
+        let offsets = || self.offsets.iter().map(|(partition, offset)| (*partition, *offset)).collect();
+        ctx.send(to, envelope(Kafka::Committed(number, is_coordinator.then(offsets))));
     }
 
-    pub(super) fn offset_commit(
+    pub(super) fn handle_offset_commit(
         &mut self,
         from: NodeId,
         number: u64,
@@ -76,18 +82,27 @@ impl Broker {
             value: *offset,
             ..Batch::default()
         };
-        let pile = Pile { partition: self.plan.offsets(), batches: offsets.iter().map(batch).collect() };
-        match self.append(&pile, true, ctx) {
+        let records = PartitionRecords {
+            partition: self.plan.offsets_partition(),
+            batches: offsets.iter().map(batch).collect(),
+        };
+        match self.append(&records, true, ctx) {
             Ok(end) => {
-                let waits = vec![(pile.partition, end)];
-                self.delay((from, number), Vec::new(), waits, Then::Offsets(Arc::clone(offsets)), ctx);
+                let required_offsets = vec![(records.partition, end)];
+                self.respond_when_committed(
+                    (from, number),
+                    Vec::new(),
+                    required_offsets,
+                    OnCommit::ApplyOffsets(Arc::clone(offsets)),
+                    ctx,
+                );
             }
-            Err(code) => ctx.send(from, say(Kafka::CommitDone(number, code))),
+            Err(code) => ctx.send(from, envelope(Kafka::CommitDone(number, code))),
         }
     }
 
     /// Applies committed offsets, and records any that move backward.
-    pub(super) fn count_offsets(&mut self, offsets: &[(u32, u64)]) {
+    pub(super) fn apply_offsets(&mut self, offsets: &[(u32, u64)]) {
         for (partition, offset) in offsets {
             let before = self.offsets.insert(*partition, *offset).unwrap_or(0);
             if *offset < before {
@@ -97,7 +112,7 @@ impl Broker {
     }
 
     /// Appends offsets that take effect only when the producer's transaction commits.
-    pub(super) fn hold_offsets(
+    pub(super) fn handle_txn_offset_commit(
         &mut self,
         (from, number): (NodeId, u64),
         generation: Option<u32>,
@@ -105,8 +120,8 @@ impl Broker {
         offsets: &[(u32, u64)],
         ctx: &mut Ctx<'_, Member>,
     ) {
-        let partition = self.plan.offsets();
-        let may = match generation {
+        let partition = self.plan.offsets_partition();
+        let permission = match generation {
             Some(generation) => self.may_commit(from, generation),
             None => Ok(()),
         };
@@ -120,40 +135,46 @@ impl Broker {
             ..Batch::default()
         };
         let batches = (0..).zip(offsets).map(batch).collect();
-        match may.and_then(|()| self.append(&Pile { partition, batches }, true, ctx)) {
+        match permission.and_then(|()| self.append(&PartitionRecords { partition, batches }, true, ctx)) {
             Ok(end) => {
-                self.pending.insert(producer, (epoch, offsets.to_vec()));
-                self.delay((from, number), Vec::new(), vec![(partition, end)], Then::Pending, ctx);
+                self.pending_offsets.insert(producer, (epoch, offsets.to_vec()));
+                self.respond_when_committed(
+                    (from, number),
+                    Vec::new(),
+                    vec![(partition, end)],
+                    OnCommit::AckPendingOffsets,
+                    ctx,
+                );
             }
-            Err(code) => ctx.send(from, say(Kafka::CommitDone(number, code))),
+            Err(code) => ctx.send(from, envelope(Kafka::CommitDone(number, code))),
         }
     }
 
     /// Applies or discards a transaction's pending offsets once its marker, which starts `epoch`, is
     /// committed.
-    pub(super) fn end_offsets(&mut self, producer: u64, epoch: u32, commit: bool) {
+    pub(super) fn finish_pending_offsets(&mut self, producer: u64, epoch: u32, commit: bool) {
         // A duplicate marker can arrive after the next transaction has begun.
-        if self.pending.get(&producer).is_none_or(|(known, _)| *known >= epoch) {
+        if self.pending_offsets.get(&producer).is_none_or(|(pending_epoch, _)| *pending_epoch >= epoch) {
             return;
         }
-        if let Some((_, offsets)) = self.pending.remove(&producer).filter(|_| commit) {
-            self.count_offsets(&offsets);
+        if let Some((_, offsets)) = self.pending_offsets.remove(&producer).filter(|_| commit) {
+            self.apply_offsets(&offsets);
         }
     }
 
     /// Responds with the committed offsets, or with `None` while a transaction has pending offsets for any of
     /// these partitions.
-    pub(super) fn stable_offsets(
+    pub(super) fn handle_stable_offset_fetch(
         &self,
         from: NodeId,
         number: u64,
         partitions: &[u32],
         ctx: &mut Ctx<'_, Member>,
     ) {
-        let mut open = self.pending.values().flat_map(|(_, offsets)| offsets);
-        let open = open.any(|(partition, _)| partitions.contains(partition));
-        if open {
-            ctx.send(from, say(Kafka::Committed(number, None)));
+        let mut pending_offsets = self.pending_offsets.values().flat_map(|(_, offsets)| offsets);
+        let has_pending = pending_offsets.any(|(partition, _)| partitions.contains(partition));
+        if has_pending {
+            ctx.send(from, envelope(Kafka::Committed(number, None)));
         } else {
             self.send_offsets(from, number, ctx);
         }

@@ -180,21 +180,21 @@ pub fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);
     // Brokers acknowledge what is in their page caches, which only a power failure or a lost disk destroys ("Log Flush Policy"
     // in Kafka's `server.properties`).
-    let kept = &[Condition::NoPowerLoss];
+    let no_power_loss = &[Condition::NoPowerLoss];
     // A restarted broker is refused until its old session expires (`ClusterControlManager.registerBroker`).
     let reachable = &[Condition::AllReachable, Condition::QuickBesideSession];
     let promise = |id, aspect, promised, assuming| Promise { id, aspect, promised, assuming, sentence: "" };
     let mut promises = vec![
-        promise("durable", Aspect::Durability, config.acks == Acks::All && !config.unclean, kept),
+        promise("durable", Aspect::Durability, config.acks == Acks::All && !config.unclean, no_power_loss),
         promise("in_sync", Aspect::Durability, true, &[]),
-        promise("reads_stay", Aspect::Consistency, !config.unclean, kept),
-        promise("offsets_rise", Aspect::Consistency, !config.unclean, kept),
+        promise("reads_stay", Aspect::Consistency, !config.unclean, no_power_loss),
+        promise("offsets_rise", Aspect::Consistency, !config.unclean, no_power_loss),
         promise("once", Aspect::Consistency, config.idempotent(), &[]),
         promise("live", Aspect::Liveness, true, reachable),
     ];
     if config.results() {
-        let exact = config.transactional() && !config.unclean;
-        promises.push(promise("exactly_once", Aspect::Consistency, exact, kept));
+        let is_exactly_once = config.transactional() && !config.unclean;
+        promises.push(promise("exactly_once", Aspect::Consistency, is_exactly_once, no_power_loss));
         let committed = config.isolation == Isolation::Committed;
         promises.push(promise("read_committed", Aspect::Consistency, committed, &[]));
         promises.push(promise("all_at_once", Aspect::Consistency, false, &[]));

@@ -12,10 +12,10 @@ use netsplit_sim::small::Map;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Body, Detail, Item, NodeView, Text};
 
-use super::known::Known;
 use super::log::{Batch, Log};
-use super::message::{Code, Kafka, Pile};
-use super::{Acks, Member, Plan, REQUEST, Timer, first_request_number, say};
+use super::message::{Code, Kafka, PartitionRecords};
+use super::metadata_cache::MetadataCache;
+use super::{Acks, Member, Plan, REQUEST_TIMEOUT, Timer, envelope, first_request_number};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
@@ -23,9 +23,9 @@ use netsplit_parts::host::Envelope;
 /// retry.backoff.ms.
 pub(super) const BACKOFF: Nanos = 100 * MILLISECOND;
 /// delivery.timeout.ms, which applies if the client has no timeout of its own.
-pub(super) const DELIVERY: Nanos = 120 * SECOND;
+pub(super) const DELIVERY_TIMEOUT: Nanos = 120 * SECOND;
 /// max.in.flight.requests.per.connection.
-const IN_FLIGHT: u32 = 5;
+const MAX_IN_FLIGHT: u32 = 5;
 
 /// A client's call.
 #[derive(Clone, Copy, Debug)]
@@ -35,12 +35,12 @@ struct Call {
     key: u64,
     value: u64,
     /// The client's deadline (ns of elapsed time).
-    until: Nanos,
+    deadline: Nanos,
 }
 
 /// Records that are sent together.
 #[derive(Clone, Debug)]
-struct Pack {
+struct ProducerBatch {
     partition: u32,
     batches: Arc<[Batch]>,
     calls: Vec<Call>,
@@ -50,34 +50,33 @@ struct Pack {
 
 /// The producer's state for one partition.
 #[derive(Clone, Debug, Default)]
-struct Line {
-    /// The producer epoch for this partition. `next` is the next sequence number.
-    life: u32,
-    next: u32,
+struct PartitionQueue {
+    producer_epoch: u32,
+    next_sequence: u32,
     /// The sequence number after the last acknowledged record.
-    acked: u32,
-    /// Calls that have not been sent yet. `since` is when the oldest was queued.
+    acked_sequence: u32,
+    /// Calls that have not been sent yet.
     queue: VecDeque<Call>,
-    since: Nanos,
-    /// Packs to retry, in sequence order. `rests` is the end of their backoff.
-    again: Vec<Pack>,
-    rests: Nanos,
-    /// The number of packs in flight.
-    flying: u32,
-    /// Whether a pack was abandoned and may be missing from the log. If so, a new epoch starts once nothing
+    oldest_queued_at: Nanos,
+    /// Batches to retry, in sequence order.
+    retries: Vec<ProducerBatch>,
+    backoff_until: Nanos,
+    /// The number of batches in flight.
+    in_flight: u32,
+    /// Whether a batch was abandoned and may be missing from the log. If so, a new epoch starts once nothing
     /// is in flight.
-    unsure: bool,
+    has_unresolved_sequence: bool,
     /// The leader has reported a gap in the sequence numbers since then, so nothing behind the gap is in its log.
     has_gap: bool,
 }
 
 /// A produce request in flight.
 #[derive(Clone, Debug)]
-struct Flight {
-    to: u32,
-    packs: Vec<Pack>,
+struct InFlightRequest {
+    broker: u32,
+    batches: Vec<ProducerBatch>,
     /// When the request times out (ns of elapsed time).
-    until: Nanos,
+    deadline: Nanos,
 }
 
 /// A producer.
@@ -85,32 +84,32 @@ struct Flight {
 pub struct Producer {
     plan: Arc<Plan>,
     id: u64,
-    pub(super) known: Known,
-    lines: Vec<Line>,
-    flights: Map<u64, Flight>,
-    numbers: u64,
+    pub(super) metadata: MetadataCache,
+    partitions: Vec<PartitionQueue>,
+    in_flight_requests: Map<u64, InFlightRequest>,
+    last_request_id: u64,
     /// When the next request to each broker is due. This is a scratch buffer for `send`.
-    dues: Vec<Option<Nanos>>,
-    armed: Nanos,
+    send_times: Vec<Option<Nanos>>,
+    linger_deadline: Nanos,
     /// Whether the timeout timer for the oldest request is running.
-    watched: bool,
+    is_timeout_timer_running: bool,
     /// The number of records acknowledged since this process started.
     pub acknowledged: u64,
 }
 
 impl Producer {
     pub(super) fn new(plan: Arc<Plan>) -> Self {
-        let lines = vec![Line::default(); plan.config.partitions as usize];
-        let known = Known::new(&plan);
+        let partitions = vec![PartitionQueue::default(); plan.config.partitions as usize];
+        let metadata = MetadataCache::new(&plan);
         Self {
             id: 0,
-            known,
-            lines,
-            flights: Map::new(),
-            numbers: 0,
-            dues: Vec::new(),
-            armed: 0,
-            watched: false,
+            metadata,
+            partitions,
+            in_flight_requests: Map::new(),
+            last_request_id: 0,
+            send_times: Vec::new(),
+            linger_deadline: 0,
+            is_timeout_timer_running: false,
             acknowledged: 0,
             plan,
         }
@@ -118,66 +117,79 @@ impl Producer {
 
     /// The number of this producer's records that are in a partition's log but not acknowledged yet.
     pub(super) fn unacknowledged_in(&self, partition: u32, log: &Log) -> u64 {
-        let line = &self.lines[partition as usize];
-        let stored = log.producer(self.id).filter(|stored| stored.life == line.life);
-        stored.map_or(0, |stored| stored.next.saturating_sub(line.acked).into())
+        let partition_queue = &self.partitions[partition as usize];
+        let stored = log.producer(self.id).filter(|stored| stored.epoch == partition_queue.producer_epoch);
+        stored.map_or(0, |stored| stored.next_sequence.saturating_sub(partition_queue.acked_sequence).into())
     }
 
-    fn call(&mut self, request: &Request, ctx: &mut Ctx<'_, Member>) {
-        let asked = request.operation;
-        let patience = if request.patience == 0 { DELIVERY } else { request.patience };
+    fn enqueue(&mut self, request: &Request, ctx: &mut Ctx<'_, Member>) {
+        let operation = request.operation;
+        let timeout = if request.patience == 0 { DELIVERY_TIMEOUT } else { request.patience };
         let now = ctx.elapsed();
-        let (number, attempt) = (asked.number, request.attempt);
-        let call = Call { number, attempt, key: asked.key, value: asked.value, until: now + patience };
-        if asked.function != Function::Publish {
+        let (number, attempt) = (operation.number, request.attempt);
+        let call =
+            Call { number, attempt, key: operation.key, value: operation.value, deadline: now + timeout };
+        if operation.function != Function::Publish {
             return reply(&call, Answer::Refused(Cause::Error), ctx);
         }
-        let line = &mut self.lines[self.plan.partition(asked.key) as usize];
-        if line.queue.is_empty() {
-            line.since = now;
+        let partition_queue = &mut self.partitions[self.plan.partition(operation.key) as usize];
+        if partition_queue.queue.is_empty() {
+            partition_queue.oldest_queued_at = now;
         }
-        line.queue.push_back(call);
+        partition_queue.queue.push_back(call);
         self.send(ctx);
     }
 
-    /// Takes the next pack that is ready to be sent to a partition.
-    fn pack(&mut self, partition: u32, now: Nanos) -> Option<Pack> {
-        let (config, line) = (&self.plan.config, &mut self.lines[partition as usize]);
-        let ordered = config.idempotent();
+    /// Takes the next batch that is ready to be sent to a partition.
+    fn next_batch(&mut self, partition: u32, now: Nanos) -> Option<ProducerBatch> {
+        let (config, partition_queue) = (&self.plan.config, &mut self.partitions[partition as usize]);
+        let is_idempotent = config.idempotent();
         // Retries keep their sequence numbers as long as they may be in the log, or they could be written twice.
-        if ordered && line.unsure && (line.again.is_empty() || line.has_gap) {
-            if line.flying > 0 {
+        if is_idempotent
+            && partition_queue.has_unresolved_sequence
+            && (partition_queue.retries.is_empty() || partition_queue.has_gap)
+        {
+            if partition_queue.in_flight > 0 {
                 return None;
             }
-            line.renew();
+            partition_queue.bump_epoch();
         }
-        if !line.again.is_empty() {
-            // An idempotent producer retries one pack at a time, to preserve their order.
-            let ready = line.rests <= now && !(ordered && line.flying > 0);
-            if ready || ordered {
-                return ready.then(|| line.again.remove(0));
+        if !partition_queue.retries.is_empty() {
+            // An idempotent producer retries one batch at a time, to preserve their order.
+            let is_ready =
+                partition_queue.backoff_until <= now && !(is_idempotent && partition_queue.in_flight > 0);
+            if is_ready || is_idempotent {
+                return is_ready.then(|| partition_queue.retries.remove(0));
             }
         }
-        line.queue.retain(|call| call.until > now);
-        if line.queue.is_empty() {
+        partition_queue.queue.retain(|call| call.deadline > now);
+        if partition_queue.queue.is_empty() {
             return None;
         }
-        let calls: Vec<Call> = line.queue.drain(..).collect();
+        let calls: Vec<Call> = partition_queue.queue.drain(..).collect();
         let batch = |call: &Call| {
-            let sequence = line.next;
-            line.next += config.records;
-            let (count, producer, life) = (config.records, self.id, line.life);
-            Batch { count, producer, life, sequence, key: call.key, value: call.value, ..Batch::default() }
+            let sequence = partition_queue.next_sequence;
+            partition_queue.next_sequence += config.records;
+            let (count, producer, producer_epoch) = (config.records, self.id, partition_queue.producer_epoch);
+            Batch {
+                count,
+                producer,
+                life: producer_epoch,
+                sequence,
+                key: call.key,
+                value: call.value,
+                ..Batch::default()
+            }
         };
         let batches = calls.iter().map(batch).collect();
-        Some(Pack { partition, batches, calls, may_be_written: false })
+        Some(ProducerBatch { partition, batches, calls, may_be_written: false })
     }
 
     /// When the partition's linger time or retry backoff ends, or `None` if it has nothing to send.
-    fn due(&self, line: &Line) -> Option<Nanos> {
-        match (line.again.is_empty(), line.queue.is_empty()) {
-            (false, _) => Some(line.rests),
-            (true, false) => Some(line.since + self.plan.config.linger),
+    fn send_time(&self, partition_queue: &PartitionQueue) -> Option<Nanos> {
+        match (partition_queue.retries.is_empty(), partition_queue.queue.is_empty()) {
+            (false, _) => Some(partition_queue.backoff_until),
+            (true, false) => Some(partition_queue.oldest_queued_at + self.plan.config.linger),
             (true, true) => None,
         }
     }
@@ -186,151 +198,181 @@ impl Producer {
     /// broker.
     fn send(&mut self, ctx: &mut Ctx<'_, Member>) {
         let now = ctx.elapsed();
-        let mut next = Nanos::MAX;
-        let mut dues = std::mem::take(&mut self.dues);
-        dues.clear();
-        dues.resize(self.plan.brokers as usize, None);
-        for (partition, line) in (0..).zip(&self.lines) {
-            if let Some((due, leader)) = self.due(line).zip(self.known.leader(partition)) {
-                let known = &mut dues[leader as usize];
-                *known = Some(known.map_or(due, |known: Nanos| known.min(due)));
+        let mut next_wakeup = Nanos::MAX;
+        let mut send_times = std::mem::take(&mut self.send_times);
+        send_times.clear();
+        send_times.resize(self.plan.brokers as usize, None);
+        for (partition, partition_queue) in (0..).zip(&self.partitions) {
+            if let Some((due, leader)) = self.send_time(partition_queue).zip(self.metadata.leader(partition))
+            {
+                let earliest = &mut send_times[leader as usize];
+                *earliest = Some(earliest.map_or(due, |earliest: Nanos| earliest.min(due)));
             }
         }
-        for (broker, due) in (0..).zip(&dues) {
+        for (broker, due) in (0..).zip(&send_times) {
             let Some(due) = *due else { continue };
-            let flying = self.flights.values().filter(|flight| flight.to == broker).count() as u32;
+            let in_flight =
+                self.in_flight_requests.values().filter(|request| request.broker == broker).count() as u32;
             if due > now {
-                next = next.min(due);
+                next_wakeup = next_wakeup.min(due);
             }
-            if due > now || flying >= IN_FLIGHT {
+            if due > now || in_flight >= MAX_IN_FLIGHT {
                 continue;
             }
-            let mut packs: Vec<Pack> = Vec::new();
+            let mut producer_batches: Vec<ProducerBatch> = Vec::new();
             for partition in 0..self.plan.config.partitions {
-                if self.known.leader(partition) == Some(broker) {
-                    packs.extend(self.pack(partition, now));
+                if self.metadata.leader(partition) == Some(broker) {
+                    producer_batches.extend(self.next_batch(partition, now));
                 }
             }
-            if !packs.is_empty() {
-                self.fly(broker, packs, ctx);
+            if !producer_batches.is_empty() {
+                self.send_request(broker, producer_batches, ctx);
             }
         }
-        self.dues = dues;
-        let stranded = |(partition, line): (u32, &Line)| {
-            self.known.leader(partition).is_none() && self.due(line).is_some_and(|due| due <= now)
+        self.send_times = send_times;
+        let lacks_leader = |(partition, partition_queue): (u32, &PartitionQueue)| {
+            self.metadata.leader(partition).is_none()
+                && self.send_time(partition_queue).is_some_and(|due| due <= now)
         };
-        if (0..).zip(&self.lines).any(stranded) {
-            self.known.refresh(&self.plan, ctx);
-            next = next.min(now + BACKOFF);
+        if (0..).zip(&self.partitions).any(lacks_leader) {
+            self.metadata.refresh(&self.plan, ctx);
+            next_wakeup = next_wakeup.min(now + BACKOFF);
         }
         // Records that are blocked by requests in flight need no timer, because the next response sends them.
-        let armed = self.armed > now && self.armed <= next;
-        if next < Nanos::MAX && !armed {
-            self.armed = next;
-            ctx.set_timer(next - now, Timer::Linger);
+        let is_timer_set = self.linger_deadline > now && self.linger_deadline <= next_wakeup;
+        if next_wakeup < Nanos::MAX && !is_timer_set {
+            self.linger_deadline = next_wakeup;
+            ctx.set_timer(next_wakeup - now, Timer::Linger);
         }
     }
 
-    fn fly(&mut self, to: u32, packs: Vec<Pack>, ctx: &mut Ctx<'_, Member>) {
-        self.numbers += 1;
-        let pile = |pack: &Pack| Pile { partition: pack.partition, batches: Arc::clone(&pack.batches) };
-        let piles: Arc<[Pile]> = packs.iter().map(pile).collect();
-        ctx.send(NodeId(to), say(Kafka::Produce(self.numbers, piles)));
+    fn send_request(&mut self, broker: u32, producer_batches: Vec<ProducerBatch>, ctx: &mut Ctx<'_, Member>) {
+        self.last_request_id += 1;
+        let to_records = |producer_batch: &ProducerBatch| PartitionRecords {
+            partition: producer_batch.partition,
+            batches: Arc::clone(&producer_batch.batches),
+        };
+        let partition_records: Arc<[PartitionRecords]> = producer_batches.iter().map(to_records).collect();
+        ctx.send(NodeId(broker), envelope(Kafka::Produce(self.last_request_id, partition_records)));
         if self.plan.config.acks == Acks::None {
-            return packs.iter().for_each(|pack| self.done(pack, ctx));
+            return producer_batches.iter().for_each(|producer_batch| self.acknowledge(producer_batch, ctx));
         }
-        packs.iter().for_each(|pack| self.lines[pack.partition as usize].flying += 1);
-        self.flights.insert(self.numbers, Flight { to, packs, until: ctx.elapsed() + REQUEST });
-        if !std::mem::replace(&mut self.watched, true) {
-            ctx.set_timer(REQUEST, Timer::Overdue);
+        producer_batches
+            .iter()
+            .for_each(|producer_batch| self.partitions[producer_batch.partition as usize].in_flight += 1);
+        self.in_flight_requests.insert(
+            self.last_request_id,
+            InFlightRequest { broker, batches: producer_batches, deadline: ctx.elapsed() + REQUEST_TIMEOUT },
+        );
+        if !std::mem::replace(&mut self.is_timeout_timer_running, true) {
+            ctx.set_timer(REQUEST_TIMEOUT, Timer::Overdue);
         }
     }
 
-    fn done(&mut self, pack: &Pack, ctx: &mut Ctx<'_, Member>) {
-        let line = &mut self.lines[pack.partition as usize];
-        if let Some(last) = pack.batches.last().filter(|last| last.life == line.life) {
-            line.acked = line.acked.max(last.sequence + last.count);
+    fn acknowledge(&mut self, producer_batch: &ProducerBatch, ctx: &mut Ctx<'_, Member>) {
+        let partition_queue = &mut self.partitions[producer_batch.partition as usize];
+        if let Some(last) =
+            producer_batch.batches.last().filter(|last| last.life == partition_queue.producer_epoch)
+        {
+            partition_queue.acked_sequence = partition_queue.acked_sequence.max(last.sequence + last.count);
         }
-        self.acknowledged += pack.batches.iter().map(|batch| u64::from(batch.count)).sum::<u64>();
-        pack.calls.iter().for_each(|call| reply(call, Answer::Ok(None), ctx));
+        self.acknowledged += producer_batch.batches.iter().map(|batch| u64::from(batch.count)).sum::<u64>();
+        producer_batch.calls.iter().for_each(|call| reply(call, Answer::Ok(None), ctx));
     }
 
-    fn produced(&mut self, number: u64, codes: &[(u32, Code)], ctx: &mut Ctx<'_, Member>) {
-        let Some(flight) = self.flights.remove(&number) else { return };
-        for pack in flight.packs {
-            let code = codes.iter().find(|(partition, _)| *partition == pack.partition);
-            self.lines[pack.partition as usize].flying -= 1;
+    fn handle_produce_response(&mut self, number: u64, codes: &[(u32, Code)], ctx: &mut Ctx<'_, Member>) {
+        let Some(request) = self.in_flight_requests.remove(&number) else { return };
+        for producer_batch in request.batches {
+            let code = codes.iter().find(|(partition, _)| *partition == producer_batch.partition);
+            self.partitions[producer_batch.partition as usize].in_flight -= 1;
             match code.map_or(Code::NotLeader, |(_, code)| *code) {
-                Code::Done => self.done(&pack, ctx),
-                code => self.failed(pack, Some(code), ctx),
+                Code::Done => self.acknowledge(&producer_batch, ctx),
+                code => self.retry_or_fail(producer_batch, Some(code), ctx),
             }
         }
         self.send(ctx);
     }
 
-    /// Schedules a retry of a failed pack, unless its clients will have timed out by then.
-    fn failed(&mut self, mut pack: Pack, code: Option<Code>, ctx: &mut Ctx<'_, Member>) {
+    /// Schedules a retry of a failed batch, unless its clients will have timed out by then.
+    fn retry_or_fail(
+        &mut self,
+        mut producer_batch: ProducerBatch,
+        code: Option<Code>,
+        ctx: &mut Ctx<'_, Member>,
+    ) {
         let now = ctx.elapsed();
         if matches!(code, None | Some(Code::NotLeader)) {
-            self.known.refresh(&self.plan, ctx);
+            self.metadata.refresh(&self.plan, ctx);
         }
-        let line = &mut self.lines[pack.partition as usize];
-        let first = pack.batches.first().map_or(0, |first| first.sequence);
-        let lost = code == Some(Code::OutOfOrder) && first == line.acked;
-        line.has_gap |= code == Some(Code::OutOfOrder) && (line.unsure || lost);
-        pack.may_be_written |= code != Some(Code::TooFew);
-        let late = pack.calls.iter().all(|call| call.until <= now + BACKOFF);
-        if late || lost {
-            ctx.note(|| Text::new("kafka-gives-up").with("partition", self.plan.name(pack.partition)));
+        let partition_queue = &mut self.partitions[producer_batch.partition as usize];
+        let first_sequence = producer_batch.batches.first().map_or(0, |batch| batch.sequence);
+        let is_sequence_lost =
+            code == Some(Code::OutOfOrder) && first_sequence == partition_queue.acked_sequence;
+        partition_queue.has_gap |=
+            code == Some(Code::OutOfOrder) && (partition_queue.has_unresolved_sequence || is_sequence_lost);
+        producer_batch.may_be_written |= code != Some(Code::TooFew);
+        let has_expired = producer_batch.calls.iter().all(|call| call.deadline <= now + BACKOFF);
+        if has_expired || is_sequence_lost {
+            ctx.note(|| {
+                Text::new("kafka-gives-up").with("partition", self.plan.name(producer_batch.partition))
+            });
             let answer = match code {
-                Some(Code::TooFew) if !pack.may_be_written => Answer::Refused(Cause::Unavailable),
-                _ => Answer::Unsure(if lost { Cause::Error } else { Cause::Timeout }),
+                Some(Code::TooFew) if !producer_batch.may_be_written => Answer::Refused(Cause::Unavailable),
+                _ => Answer::Unsure(if is_sequence_lost { Cause::Error } else { Cause::Timeout }),
             };
-            pack.calls.iter().for_each(|call| reply(call, answer, ctx));
-            line.unsure = true;
+            producer_batch.calls.iter().for_each(|call| reply(call, answer, ctx));
+            partition_queue.has_unresolved_sequence = true;
             return;
         }
-        if line.again.is_empty() {
-            line.rests = now + BACKOFF;
+        if partition_queue.retries.is_empty() {
+            partition_queue.backoff_until = now + BACKOFF;
         }
-        let sequence =
-            |pack: &Pack| pack.batches.first().map_or((0, 0), |first| (first.life, first.sequence));
-        let at = line.again.partition_point(|other| sequence(other) < sequence(&pack));
-        pack.calls.retain(|call| call.until > now);
-        line.again.insert(at, pack);
+        let sequence = |producer_batch: &ProducerBatch| {
+            producer_batch
+                .batches
+                .first()
+                .map_or((0, 0), |first_batch| (first_batch.life, first_batch.sequence))
+        };
+        let index =
+            partition_queue.retries.partition_point(|other| sequence(other) < sequence(&producer_batch));
+        producer_batch.calls.retain(|call| call.deadline > now);
+        partition_queue.retries.insert(index, producer_batch);
     }
 
     /// Fails all requests in flight to a broker after a disconnect or a timeout.
-    fn broke(&mut self, broker: u32, ctx: &mut Ctx<'_, Member>) {
+    fn fail_requests_to(&mut self, broker: u32, ctx: &mut Ctx<'_, Member>) {
         let lost: Vec<u64> = self
-            .flights
+            .in_flight_requests
             .iter()
-            .filter(|(_, flight)| flight.to == broker)
+            .filter(|(_, request)| request.broker == broker)
             .map(|(number, _)| *number)
             .collect();
-        for flight in lost.into_iter().filter_map(|number| self.flights.remove(&number)).collect::<Vec<_>>() {
-            for pack in flight.packs {
-                self.lines[pack.partition as usize].flying -= 1;
-                self.failed(pack, None, ctx);
+        for request in
+            lost.into_iter().filter_map(|number| self.in_flight_requests.remove(&number)).collect::<Vec<_>>()
+        {
+            for producer_batch in request.batches {
+                self.partitions[producer_batch.partition as usize].in_flight -= 1;
+                self.retry_or_fail(producer_batch, None, ctx);
             }
         }
         self.send(ctx);
     }
 }
 
-impl Line {
-    /// Bumps the producer epoch and restarts the sequence numbers, which also renumbers the packs that await
-    /// a retry.
-    fn renew(&mut self) {
-        (self.life, self.next, self.acked, self.unsure) = (self.life + 1, 0, 0, false);
+impl PartitionQueue {
+    /// Bumps the producer epoch and restarts the sequence numbers, which also renumbers the batches that
+    /// await a retry.
+    fn bump_epoch(&mut self) {
+        (self.producer_epoch, self.next_sequence, self.acked_sequence, self.has_unresolved_sequence) =
+            (self.producer_epoch + 1, 0, 0, false);
         self.has_gap = false;
-        for pack in &mut self.again {
+        for producer_batch in &mut self.retries {
             let batch = |batch: &Batch| {
-                let sequence = self.next;
-                self.next += batch.count;
-                Batch { life: self.life, sequence, ..*batch }
+                let sequence = self.next_sequence;
+                self.next_sequence += batch.count;
+                Batch { life: self.producer_epoch, sequence, ..*batch }
             };
-            pack.batches = pack.batches.iter().map(batch).collect();
+            producer_batch.batches = producer_batch.batches.iter().map(batch).collect();
         }
     }
 }
@@ -344,15 +386,17 @@ impl Role<Member> for Producer {
     fn start(&mut self, _: &super::Disk, ctx: &mut Ctx<'_, Member>) {
         // Every producer process gets a unique id (`InitProducerId`).
         self.id = (u64::from(ctx.me().0) + 1) << 32 | u64::from(ctx.incarnation());
-        self.numbers = first_request_number(ctx);
+        self.last_request_id = first_request_number(ctx);
     }
 
     fn receive(&mut self, from: NodeId, message: Envelope<Kafka>, ctx: &mut Ctx<'_, Member>) {
         match message {
-            Envelope::Client(ClientMessage::Request(request)) => self.call(&request, ctx),
-            Envelope::Server(Kafka::Produced(number, codes)) => self.produced(number, &codes, ctx),
+            Envelope::Client(ClientMessage::Request(request)) => self.enqueue(&request, ctx),
+            Envelope::Server(Kafka::Produced(number, codes)) => {
+                self.handle_produce_response(number, &codes, ctx)
+            }
             Envelope::Server(Kafka::Leaders(leaders)) => {
-                self.known.learn(from, &leaders);
+                self.metadata.update(from, &leaders);
                 self.send(ctx);
             }
             _ => {}
@@ -364,42 +408,48 @@ impl Role<Member> for Producer {
             Timer::Linger => self.send(ctx),
             Timer::Overdue => {
                 let now = ctx.elapsed();
-                let late = |flight: &&Flight| flight.until <= now;
-                while let Some(broker) = { self.flights.values().find(late).map(|flight| flight.to) } {
-                    self.broke(broker, ctx);
+                let has_timed_out = |request: &&InFlightRequest| request.deadline <= now;
+                while let Some(broker) =
+                    { self.in_flight_requests.values().find(has_timed_out).map(|request| request.broker) }
+                {
+                    self.fail_requests_to(broker, ctx);
                 }
-                let next = self.flights.values().next().map(|oldest| oldest.until - now);
-                self.watched = next.is_some();
-                next.into_iter().for_each(|span| _ = ctx.set_timer(span, Timer::Overdue));
+                let next = self.in_flight_requests.values().next().map(|oldest| oldest.deadline - now);
+                self.is_timeout_timer_running = next.is_some();
+                next.into_iter().for_each(|delay| _ = ctx.set_timer(delay, Timer::Overdue));
             }
-            Timer::Metadata(number) => self.known.late(number, &self.plan, ctx),
+            Timer::Metadata(number) => self.metadata.handle_timeout(number, &self.plan, ctx),
             _ => {}
         }
     }
 
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
-        self.known.broke(peer);
-        self.broke(peer.0, ctx);
+        self.metadata.handle_disconnect(peer);
+        self.fail_requests_to(peer.0, ctx);
     }
 
     fn digest(&self) -> u64 {
-        let line = |line: &Line| {
-            let waiting = line.queue.len() + line.again.len();
-            [u64::from(line.life) << 32 | u64::from(line.next), waiting as u64, u64::from(line.flying)]
+        let fields_of = |queue: &PartitionQueue| {
+            let waiting = queue.queue.len() + queue.retries.len();
+            [
+                u64::from(queue.producer_epoch) << 32 | u64::from(queue.next_sequence),
+                waiting as u64,
+                u64::from(queue.in_flight),
+            ]
         };
-        let digest = Digest::new().all(self.lines.iter().flat_map(line)).add(self.numbers);
-        digest.add(self.known.digest()).add(self.acknowledged).end()
+        let digest = Digest::new().all(self.partitions.iter().flat_map(fields_of)).add(self.last_request_id);
+        digest.add(self.metadata.digest()).add(self.acknowledged).end()
     }
 
     fn heap(&self) -> usize {
-        size_of::<Line>() * self.lines.len() + 256 * self.flights.len() + 1_024
+        size_of::<PartitionQueue>() * self.partitions.len() + 256 * self.in_flight_requests.len() + 1_024
     }
 
     fn observe(&self, _: &NodeStatus, detail: Detail) -> NodeView {
         let mut view = NodeView::new(Body::Client, "role-client");
         if detail == Detail::Full {
-            let flying = self.flights.len().to_string();
-            view.items.push(Item::Fact("kafka-requests", flying));
+            let in_flight = self.in_flight_requests.len().to_string();
+            view.items.push(Item::Fact("kafka-requests", in_flight));
         }
         view
     }

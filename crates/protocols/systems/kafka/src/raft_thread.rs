@@ -22,7 +22,7 @@ pub(super) enum Event {
 #[derive(Clone, Debug, Default)]
 pub(super) struct RaftThread {
     /// The number of effects that wait for a sync. The thread is blocked while there are any.
-    awaited: usize,
+    pending_effects: usize,
     /// Events that arrived while it was blocked, oldest first.
     pub(super) backlog: VecDeque<Event>,
 }
@@ -35,7 +35,7 @@ impl Controller {
     }
 
     fn work_off_backlog(&mut self, ctx: &mut Ctx<'_, Member>) {
-        while self.thread.awaited == 0 && self.disk.refused_writes() == 0 {
+        while self.thread.pending_effects == 0 && self.disk.refused_writes() == 0 {
             match self.thread.backlog.pop_front() {
                 Some(Event::Message(from, message)) => self.handle_message(from, message, ctx),
                 Some(Event::Timer(timer)) => self.handle_timer(timer, ctx),
@@ -53,18 +53,18 @@ impl Controller {
     }
 
     /// Carries out an effect as soon as all earlier writes are durable.
-    pub(super) fn later(&mut self, effect: Effect, ctx: &mut Ctx<'_, Member>) {
+    pub(super) fn run_when_durable(&mut self, effect: Effect, ctx: &mut Ctx<'_, Member>) {
         match self.disk.when_durable(effect, ctx) {
-            Some(effect) => self.now(effect, ctx),
-            None => self.thread.awaited += 1,
+            Some(effect) => self.run_effect(effect, ctx),
+            None => self.thread.pending_effects += 1,
         }
     }
 
     /// Carries out the effects that waited for a sync, and then handles what has queued up.
     pub(super) fn after_sync(&mut self, ticket: u64, ctx: &mut Ctx<'_, Member>) {
         for effect in self.disk.synced(ticket) {
-            self.thread.awaited -= 1;
-            self.now(effect, ctx);
+            self.thread.pending_effects -= 1;
+            self.run_effect(effect, ctx);
         }
         self.work_off_backlog(ctx);
     }

@@ -11,24 +11,26 @@ use netsplit_sim::small::{Map, Set};
 use netsplit_sim::view::{Detail, NodeView};
 
 use super::connector::{Connector, Direction};
-use super::known::{Known, TIMEOUT_CHECK};
+use super::isolation::Aborted;
 use super::log::Batch;
-use super::message::{Code, Kafka, Piece, Place};
+use super::message::{Code, FetchPosition, FetchedPartition, Kafka};
+use super::metadata_cache::{MetadataCache, TIMEOUT_CHECK};
 use super::producer::BACKOFF;
-use super::{Isolation, Member, Plan, Timer, first_request_number, say, view};
+use super::{Isolation, Member, Plan, Timer, envelope, first_request_number, view};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 
 /// The reader's position in one result partition.
 #[derive(Clone, Debug, Default)]
-struct Line {
-    /// The next offset to fetch. `last` is the leader epoch of the record before it.
-    until: u64,
-    last: Option<u32>,
+struct PartitionPosition {
+    /// The next offset to fetch.
+    next_offset: u64,
+    /// The leader epoch of the record before it.
+    last_epoch: Option<u32>,
     /// Producers whose records are skipped until their abort marker.
-    aborted: Set<u64>,
+    aborted_producers: Set<u64>,
     /// The input offset after the furthest record whose result has been read.
-    done: Option<u64>,
+    input_end: Option<u64>,
 }
 
 /// A reader.
@@ -37,11 +39,11 @@ pub struct Reader {
     plan: Arc<Plan>,
     /// The reader's isolation level.
     pub isolation: Isolation,
-    known: Known,
-    lines: Map<u32, Line>,
+    metadata: MetadataCache,
+    positions: Map<u32, PartitionPosition>,
     /// The ids of the fetch requests in flight, by broker.
-    asked: Map<u32, u64>,
-    numbers: u64,
+    fetches_in_flight: Map<u32, u64>,
+    last_request_id: u64,
     /// The number of results read since this process started.
     pub got: u64,
     /// How many of those results were duplicates for the same input record.
@@ -54,14 +56,16 @@ pub struct Reader {
 
 impl Reader {
     pub(super) fn new(plan: Arc<Plan>, isolation: Isolation) -> Self {
-        let known = Known::new(&plan);
+        let metadata = MetadataCache::new(&plan);
         let partitions = 0..plan.config.partitions;
         Self {
             isolation,
-            known,
-            lines: partitions.map(|source| (plan.results(source), Line::default())).collect(),
-            asked: Map::new(),
-            numbers: 0,
+            metadata,
+            positions: partitions
+                .map(|source| (plan.result_partition(source), PartitionPosition::default()))
+                .collect(),
+            fetches_in_flight: Map::new(),
+            last_request_id: 0,
             got: 0,
             again: 0,
             latest: Vec::new(),
@@ -77,75 +81,85 @@ impl Reader {
 
     /// The partitions of the results.
     pub(super) fn partitions(&self) -> impl Iterator<Item = u32> {
-        self.lines.keys().copied()
+        self.positions.keys().copied()
     }
 
     /// Fetches from each leader that has no request in flight.
     fn fetch(&mut self, ctx: &mut Ctx<'_, Member>) {
         for broker in 0..self.plan.brokers {
-            if self.asked.contains_key(&broker) {
+            if self.fetches_in_flight.contains_key(&broker) {
                 continue;
             }
-            let led = |(partition, _): &(&u32, &Line)| self.known.leader(**partition) == Some(broker);
-            let place = |(partition, line): (&u32, &Line)| Place {
-                partition: *partition,
-                epoch: self.known.epoch(*partition),
-                offset: line.until,
-                last: line.last,
+            let is_led_by_broker = |(partition, _): &(&u32, &PartitionPosition)| {
+                self.metadata.leader(**partition) == Some(broker)
             };
-            let places: Arc<[Place]> = self.lines.iter().filter(led).map(place).collect();
-            if places.is_empty() {
+            let fetch_position = |(partition, position): (&u32, &PartitionPosition)| FetchPosition {
+                partition: *partition,
+                epoch: self.metadata.epoch(*partition),
+                offset: position.next_offset,
+                last: position.last_epoch,
+            };
+            let positions: Arc<[FetchPosition]> =
+                self.positions.iter().filter(is_led_by_broker).map(fetch_position).collect();
+            if positions.is_empty() {
                 continue;
             }
-            self.numbers += 1;
-            self.asked.insert(broker, self.numbers);
-            ctx.send(NodeId(broker), say(self.isolation.fetch(self.numbers, places)));
+            self.last_request_id += 1;
+            self.fetches_in_flight.insert(broker, self.last_request_id);
+            ctx.send(NodeId(broker), envelope(self.isolation.fetch(self.last_request_id, positions)));
         }
     }
 
-    fn consumed(
+    fn handle_fetch_response(
         &mut self,
         from: NodeId,
-        pieces: &[Piece],
-        aborted: &[(u32, u64, u64)],
+        responses: &[FetchedPartition],
+        aborted: &[Aborted],
         ctx: &mut Ctx<'_, Member>,
     ) {
-        self.asked.remove(&from.0);
-        pieces.iter().for_each(|piece| self.take(piece, aborted));
-        if pieces.iter().any(|piece| piece.code != Code::Done) {
-            self.known.refresh(&self.plan, ctx);
+        self.fetches_in_flight.remove(&from.0);
+        responses.iter().for_each(|response| self.read_records(response, aborted));
+        if responses.iter().any(|response| response.code != Code::Done) {
+            self.metadata.refresh(&self.plan, ctx);
             ctx.set_timer(BACKOFF, Timer::Poll);
         } else {
             self.fetch(ctx);
         }
     }
 
-    fn take(&mut self, piece: &Piece, aborted: &[(u32, u64, u64)]) {
-        let partition = piece.partition;
-        let Some(line) = self.lines.get_mut(&partition).filter(|line| line.until == piece.from) else {
+    fn read_records(&mut self, response: &FetchedPartition, aborted: &[Aborted]) {
+        let partition = response.partition;
+        let Some(position) =
+            self.positions.get_mut(&partition).filter(|position| position.next_offset == response.from)
+        else {
             return;
         };
-        if let Some((_, end)) = piece.parts {
+        if let Some((_, end)) = response.parts {
             // The leader's log has lost records that were already read.
-            *line = Line { until: end.min(line.until), done: line.done, ..Line::default() };
+            *position = PartitionPosition {
+                next_offset: end.min(position.next_offset),
+                input_end: position.input_end,
+                ..PartitionPosition::default()
+            };
             return;
         }
-        for batch in piece.batches.iter() {
-            (line.until, line.last) = (batch.end(), Some(batch.epoch));
+        for batch in response.batches.iter() {
+            (position.next_offset, position.last_epoch) = (batch.end(), Some(batch.epoch));
             if batch.marker().is_some() {
-                line.aborted.remove(&batch.producer);
+                position.aborted_producers.remove(&batch.producer);
                 continue;
             }
             if aborted.contains(&(partition, batch.producer, batch.base)) {
-                line.aborted.add(batch.producer);
+                position.aborted_producers.add(batch.producer);
             }
-            if line.aborted.contains(&batch.producer) {
+            if position.aborted_producers.contains(&batch.producer) {
                 continue;
             }
             let end = batch.value + u64::from(batch.count);
             self.got += u64::from(batch.count);
-            self.again += line.done.map_or(0, |done| done.min(end).saturating_sub(batch.value));
-            line.done = line.done.max(Some(end));
+            self.again +=
+                position.input_end.map_or(0, |input_end| input_end.min(end).saturating_sub(batch.value));
+            position.input_end = position.input_end.max(Some(end));
             self.latest.push((partition, *batch));
         }
     }
@@ -160,7 +174,7 @@ impl Role<Member> for Reader {
         if let Some(connector) = &mut self.connector {
             return connector.start(disk, ctx);
         }
-        self.numbers = first_request_number(ctx);
+        self.last_request_id = first_request_number(ctx);
         self.fetch(ctx);
         ctx.set_timer(TIMEOUT_CHECK, Timer::Overdue);
     }
@@ -172,15 +186,17 @@ impl Role<Member> for Reader {
         self.latest.clear();
         let Envelope::Server(message) = message else { return };
         match message {
-            Kafka::Consumed(number, pieces) if self.asked.get(&from.0) == Some(&number) => {
-                self.consumed(from, &pieces, &[], ctx);
+            Kafka::Consumed(number, responses) if self.fetches_in_flight.get(&from.0) == Some(&number) => {
+                self.handle_fetch_response(from, &responses, &[], ctx);
             }
-            Kafka::ConsumedCommitted(number, pieces, aborted) if self.asked.get(&from.0) == Some(&number) => {
-                self.consumed(from, &pieces, &aborted, ctx);
+            Kafka::ConsumedCommitted(number, responses, aborted)
+                if self.fetches_in_flight.get(&from.0) == Some(&number) =>
+            {
+                self.handle_fetch_response(from, &responses, &aborted, ctx);
             }
             Kafka::Leaders(leaders) => {
-                self.known.learn(from, &leaders);
-                self.known.look(self.lines.keys(), ctx);
+                self.metadata.update(from, &leaders);
+                self.metadata.refresh_later_if_leaderless(self.positions.keys(), ctx);
                 self.fetch(ctx);
             }
             _ => {}
@@ -195,13 +211,13 @@ impl Role<Member> for Reader {
         match timer {
             Timer::Poll => self.fetch(ctx),
             Timer::Overdue => {
-                let fetches = self.asked.iter().map(|(broker, number)| (*broker, *number));
-                for broker in self.known.timed_out(fetches, self.numbers, ctx) {
+                let fetches = self.fetches_in_flight.iter().map(|(broker, number)| (*broker, *number));
+                for broker in self.metadata.timed_out(fetches, self.last_request_id, ctx) {
                     self.connection_lost(broker, ctx);
                 }
             }
-            Timer::Metadata(number) => self.known.late(number, &self.plan, ctx),
-            Timer::Leaderless => self.known.refresh(&self.plan, ctx),
+            Timer::Metadata(number) => self.metadata.handle_timeout(number, &self.plan, ctx),
+            Timer::Leaderless => self.metadata.refresh(&self.plan, ctx),
             _ => {}
         }
     }
@@ -211,9 +227,9 @@ impl Role<Member> for Reader {
             return connector.connection_lost(peer, ctx);
         }
         self.latest.clear();
-        self.known.broke(peer);
-        if self.asked.remove(&peer.0).is_some() {
-            self.known.refresh(&self.plan, ctx);
+        self.metadata.handle_disconnect(peer);
+        if self.fetches_in_flight.remove(&peer.0).is_some() {
+            self.metadata.refresh(&self.plan, ctx);
             ctx.set_timer(BACKOFF, Timer::Poll);
         }
     }
@@ -222,18 +238,22 @@ impl Role<Member> for Reader {
         if let Some(connector) = &self.connector {
             return connector.digest();
         }
-        let lines = self.lines.values().map(|line| line.until);
-        Digest::new().all(lines).all([self.numbers, self.got, self.again]).add(self.known.digest()).end()
+        let offsets = self.positions.values().map(|position| position.next_offset);
+        Digest::new()
+            .all(offsets)
+            .all([self.last_request_id, self.got, self.again])
+            .add(self.metadata.digest())
+            .end()
     }
 
     fn heap(&self) -> usize {
-        96 * self.lines.len() + 1_024 + self.connector.as_ref().map_or(0, Role::heap)
+        96 * self.positions.len() + 1_024 + self.connector.as_ref().map_or(0, Role::heap)
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
         if let Some(connector) = &self.connector {
-            return connector.observe(look, detail);
+            return connector.observe(status, detail);
         }
-        view::reader(self, look, detail)
+        view::reader(self, status, detail)
     }
 }

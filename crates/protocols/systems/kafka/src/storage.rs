@@ -13,18 +13,18 @@ use super::log::Batch;
 use super::{Member, Timer};
 
 /// replica.high.watermark.checkpoint.interval.ms.
-pub(super) const CHECKPOINT: Nanos = 5 * SECOND;
+pub(super) const CHECKPOINT_INTERVAL: Nanos = 5 * SECOND;
 /// How long a supervisor waits before it restarts a broker or controller that has exited.
 const RESTART_DELAY: Nanos = 2 * SECOND;
 
 /// The ticket of the operating system's write-back, for which the broker does not wait.
-const WRITE_BACK: u64 = 0;
+const WRITE_BACK_TICKET: u64 = 0;
 /// The ticket of the sync that ends log recovery.
-const RECOVERY: u64 = 1;
+const RECOVERY_TICKET: u64 = 1;
 /// The ticket of a new leader's epoch checkpoint.
-pub(super) const LEADER_EPOCH: u64 = 2;
+pub(super) const LEADER_EPOCH_TICKET: u64 = 2;
 /// The ticket of a follower's epoch checkpoint is this number plus the leader's index.
-pub(super) const FOLLOWER_EPOCH: u64 = 3;
+pub(super) const FOLLOWER_EPOCH_TICKET: u64 = 3;
 
 /// Ends the process because its disk is full. A broker halts when its only log directory fails
 /// (`LogManager.handleLogDirFailure`), and a controller when its Raft thread fails (KAFKA-14644).
@@ -78,9 +78,9 @@ impl Broker {
             return;
         }
         if disk.formatted {
-            ctx.sync_other_file(RECOVERY);
+            ctx.sync_other_file(RECOVERY_TICKET);
         } else {
-            ctx.sync(RECOVERY);
+            ctx.sync(RECOVERY_TICKET);
         }
     }
 
@@ -89,29 +89,30 @@ impl Broker {
         for (_, replica) in self.replicas.iter_mut() {
             replica.history.0.flushed = replica.log.end();
         }
-        ctx.sync(WRITE_BACK);
+        ctx.sync(WRITE_BACK_TICKET);
         ctx.set_timer(self.plan.config.write_back, Timer::WriteBack);
     }
 
     /// Saves the high watermarks. A background thread does this, so no request waits for it.
     pub(super) fn checkpoint(&mut self, ctx: &mut Ctx<'_, Member>) {
-        let highs = self.replicas.iter().map(|(partition, replica)| (*partition, replica.log.high)).collect();
-        self.write(Write::Highs(highs), ctx);
-        ctx.set_timer(CHECKPOINT, Timer::Checkpoint);
+        let high_watermarks =
+            self.replicas.iter().map(|(partition, replica)| (*partition, replica.log.high)).collect();
+        self.write(Write::Highs(high_watermarks), ctx);
+        ctx.set_timer(CHECKPOINT_INTERVAL, Timer::Checkpoint);
     }
 
     /// Continues whatever waited for a sync.
     pub(super) fn after_sync(&mut self, ticket: u64, ctx: &mut Ctx<'_, Member>) {
         match ticket {
-            WRITE_BACK => {}
-            RECOVERY => {
+            WRITE_BACK_TICKET => {}
+            RECOVERY_TICKET => {
                 self.recovered = true;
                 if self.registration.is_none() {
-                    self.beat(ctx);
+                    self.send_heartbeat(ctx);
                 }
             }
-            LEADER_EPOCH => self.apply_changes(ctx),
-            _ => self.resume_fetching((ticket - FOLLOWER_EPOCH) as u32, ctx),
+            LEADER_EPOCH_TICKET => self.apply_changes(ctx),
+            _ => self.resume_fetching((ticket - FOLLOWER_EPOCH_TICKET) as u32, ctx),
         }
     }
 }

@@ -9,13 +9,14 @@ use super::Log;
 const WINDOW: u64 = 500;
 
 /// The tail of a log, split at each leader epoch, at the high watermark, and at the group's committed offset
-/// `done` if that is known. Uncommitted records are dashed.
+/// if that is known. Uncommitted records are dashed.
 #[must_use]
-pub fn replica(log: &Log, done: Option<u64>) -> Vec<KeyRange> {
+pub fn replica(log: &Log, committed: Option<u64>) -> Vec<KeyRange> {
     let (end, high) = (log.end(), log.high);
     let from = end.saturating_sub(WINDOW);
     let epochs = log.epochs().iter().map(|(_, start)| *start);
-    let mut cuts: Vec<u64> = epochs.chain(done).chain([from, high, end]).filter(|at| *at >= from).collect();
+    let mut cuts: Vec<u64> =
+        epochs.chain(committed).chain([from, high, end]).filter(|offset| *offset >= from).collect();
     small::sort(&mut cuts);
     let part = |pair: &[u64]| KeyRange {
         label: format!("{}–{}", pair[0], pair[1] - 1),
@@ -29,7 +30,7 @@ pub fn replica(log: &Log, done: Option<u64>) -> Vec<KeyRange> {
 /// The latest records that a consumer has fetched, up to `until`. Those from `next` on have not been polled
 /// yet, and are dashed.
 #[must_use]
-pub fn read(next: u64, until: u64, hue: u32) -> Vec<KeyRange> {
+pub fn consumer(next: u64, until: u64, hue: u32) -> Vec<KeyRange> {
     let from = until.saturating_sub(WINDOW).min(next);
     let part = |from: u64, to: u64, solid: bool| {
         (from < to).then(|| KeyRange {
@@ -48,15 +49,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn it_is_cut_by_epochs_the_high_watermark_and_the_groups_offset() {
+    fn a_strip_splits_at_epochs_the_high_watermark_and_the_committed_offset() {
         let mut log = Log::default();
         for (base, epoch) in [(0, 0), (300, 0), (600, 2)] {
             log.push(Batch { base, count: 300, epoch, ..Batch::default() });
         }
         log.high = 700;
-        let parts = |done| {
-            let all = replica(&log, done).into_iter();
-            all.map(|part| (part.label, part.width, part.hue, part.solid)).collect::<Vec<_>>()
+        let parts = |committed| {
+            let ranges = replica(&log, committed).into_iter();
+            ranges.map(|part| (part.label, part.width, part.hue, part.solid)).collect::<Vec<_>>()
         };
         let part = |label: &str, width, hue, solid| (label.to_owned(), width, hue, solid);
         let last = [part("600–699", 100, 2, true), part("700–899", 200, 2, false)];
@@ -64,9 +65,9 @@ mod tests {
         let cut = [part("400–549", 150, 0, true), part("550–599", 50, 0, true)];
         assert_eq!(parts(Some(550)), [&cut[..], &last].concat());
         assert_eq!(
-            read(20, 50, 1).iter().map(|part| (part.width, part.solid)).collect::<Vec<_>>(),
+            consumer(20, 50, 1).iter().map(|part| (part.width, part.solid)).collect::<Vec<_>>(),
             [(20, true), (30, false)]
         );
-        assert!(replica(&Log::default(), None).is_empty() && read(0, 0, 1).is_empty());
+        assert!(replica(&Log::default(), None).is_empty() && consumer(0, 0, 1).is_empty());
     }
 }

@@ -15,14 +15,14 @@ use super::*;
 mod settings;
 mod transactions;
 
-const TRIP: Nanos = 10 * MILLISECOND;
+const ONE_WAY: Nanos = 10 * MILLISECOND;
 
 /// A cluster with constant delays and no service time, so that latencies can be predicted exactly.
 fn baseline() -> SetupBuilder {
-    SetupBuilder::new(&KAFKA).no_service_time().constant_latency(TRIP)
+    SetupBuilder::new(&KAFKA).no_service_time().constant_latency(ONE_WAY)
 }
 
-fn calm() -> Workload {
+fn occasional_writes() -> Workload {
     // Longer than a fetch's maximum wait and not a multiple of it, so that a follower's fetch is waiting when
     // a record arrives.
     let think = Distribution::Constant(700 * MILLISECOND);
@@ -34,76 +34,88 @@ fn steady(rate: f64) -> Workload {
     Workload { clients: 2, arrivals: Arrivals::Open, rate, timeout: 5 * SECOND, ..Workload::default() }
 }
 
-/// Each write's latency and whether it was acknowledged, the ids of notable events, and the violated
-/// invariants.
-fn seen(sim: &mut Cluster<Hosted<Member>>) -> (Vec<(Nanos, bool)>, Vec<&'static str>, Vec<&'static str>) {
-    let (mut all, mut began, mut took) = (Vec::new(), Vec::new(), Vec::new());
-    let (mut notes, mut breaches) = (Vec::new(), Vec::new());
-    sim.drain(&mut all);
-    for Observation { time, node, what, .. } in all {
+/// What happened in a run.
+struct Summary {
+    /// Each write's latency, and whether it was acknowledged.
+    writes: Vec<(Nanos, bool)>,
+    /// The ids of notable events.
+    notes: Vec<&'static str>,
+    /// The violated invariants.
+    violations: Vec<&'static str>,
+}
+
+fn summarize(sim: &mut Cluster<Hosted<Member>>) -> Summary {
+    let (mut observations, mut started, mut writes) = (Vec::new(), Vec::new(), Vec::new());
+    let (mut notes, mut violations) = (Vec::new(), Vec::new());
+    sim.drain(&mut observations);
+    for Observation { time, node, what, .. } in observations {
         match what {
             ObservationKind::Invoke(operation, _) if operation.function == Function::Publish => {
-                began.push((node, operation.number, time));
+                started.push((node, operation.number, time));
             }
             ObservationKind::Complete(number, outcome, _) if number < Operation::FIRST_BACKGROUND => {
-                let of = began.iter().find(|(client, known, _)| (*client, *known) == (node, number));
-                took.push((time - of.expect("begun").2, matches!(outcome, Outcome::Ok(_))));
+                let invocation =
+                    started.iter().find(|(client, other, _)| (*client, *other) == (node, number));
+                writes.push((time - invocation.expect("begun").2, matches!(outcome, Outcome::Ok(_))));
             }
             ObservationKind::Note(text, true) => notes.push(text.id),
-            ObservationKind::Breach(breach) => breaches.push(breach.invariant),
+            ObservationKind::Breach(violation) => violations.push(violation.invariant),
             _ => {}
         }
     }
-    (took, notes, breaches)
+    Summary { writes, notes, violations }
 }
 
 #[test]
-fn a_write_costs_the_clients_hop_and_the_way_to_the_slowest_in_sync_replica() {
+fn a_write_takes_the_client_round_trip_plus_that_to_the_slowest_in_sync_replica() {
     let linger = 5 * MILLISECOND;
-    for (acks, trips, messages) in [("all", 4, 2 + 2 * 2), ("1", 2, 2 + 2 * 2), ("0", 0, 1 + 2 * 2)] {
+    for (acks, hops, messages) in [("all", 4, 2 + 2 * 2), ("1", 2, 2 + 2 * 2), ("0", 0, 1 + 2 * 2)] {
         let setup = baseline()
             .nodes(3)
             .params(&[("acks", Value::Choice(acks)), ("consumers", Value::Int(0))])
-            .workload(calm())
+            .workload(occasional_writes())
             .build();
         let mut sim = engine::run_with_faults(cluster(&setup), &[], 9 * SECOND);
-        let (took, _, breaches) = seen(&mut sim);
-        println!("acks={acks}: {took:?}");
-        assert!(took.len() > 5 && took.iter().all(|took| *took == (linger + trips * TRIP, true)), "{took:?}");
-        assert!(breaches.is_empty());
+        let Summary { writes, violations, .. } = summarize(&mut sim);
+        println!("acks={acks}: {writes:?}");
+        assert!(
+            writes.len() > 5 && writes.iter().all(|write| *write == (linger + hops * ONE_WAY, true)),
+            "{writes:?}"
+        );
+        assert!(violations.is_empty());
         // Count the produce requests and responses, but not the two followers' fetches and responses.
         let first = REQUESTS.len() as u8;
         let label = |label: u8| label.checked_sub(first).map_or("", |at| Kafka::KINDS[usize::from(at)].label);
         let counted = ["Produce", "Produce answer"];
-        let of = |labels: &[&str]| {
+        let count_messages = |labels: &[&str]| {
             let arrived = sim.core().trace.iter().filter(|record| record.kind == Kind::Arrive);
             arrived.filter(|record| labels.contains(&label(record.label))).count()
         };
-        assert_eq!(of(&counted), took.len() * (messages - 4), "acks={acks}");
+        assert_eq!(count_messages(&counted), writes.len() * (messages - 4), "acks={acks}");
     }
     // A follower with a round trip that is 200 ms longer delays every write, but stays in the ISR.
     let mut setup = baseline()
         .nodes(3)
         .params(&[("consumers", Value::Int(0)), ("partitions", Value::Int(1))])
-        .workload(calm())
+        .workload(occasional_writes())
         .build();
     setup
         .network
         .profiles
-        .push(Profile::new(Distribution::Constant(TRIP + 100 * MILLISECOND), Transport::Stream));
-    for way in [(0, 2), (2, 0)] {
-        setup.network.by_link.insert(way, 1);
+        .push(Profile::new(Distribution::Constant(ONE_WAY + 100 * MILLISECOND), Transport::Stream));
+    for link in [(0, 2), (2, 0)] {
+        setup.network.by_link.insert(link, 1);
     }
     let mut sim = engine::run_with_faults(cluster(&setup), &[], 60 * SECOND);
-    let (took, ..) = seen(&mut sim);
-    let slow = linger + 4 * TRIP + 200 * MILLISECOND;
+    let Summary { writes, .. } = summarize(&mut sim);
+    let slow = linger + 4 * ONE_WAY + 200 * MILLISECOND;
     // The first record arrives before that follower's first fetch.
-    assert!(took.len() > 40 && took[1..].iter().all(|took| *took == (slow, true)), "{took:?}");
+    assert!(writes.len() > 40 && writes[1..].iter().all(|write| *write == (slow, true)), "{writes:?}");
     assert!((engine::metric(&sim, "smallest_isr") - 3.0).abs() < 0.1);
 }
 
 #[test]
-fn another_leader_stands_within_the_session_and_nothing_acknowledged_is_lost() {
+fn a_new_leader_is_elected_after_the_session_timeout_without_losing_writes() {
     for seed in seeds(6, 20) {
         let mut setup =
             baseline().nodes(3).params(&[("min_insync", Value::Int(2))]).workload(steady(50.0)).build();
@@ -115,13 +127,13 @@ fn another_leader_stands_within_the_session_and_nothing_acknowledged_is_lost() {
             &[0],
         );
         let mut sim = engine::run_with_faults(cluster(&setup), &[crash], 40 * SECOND);
-        let (took, notes, breaches) = seen(&mut sim);
-        let longest = took.iter().map(|took| took.0).max().unwrap_or(0);
+        let Summary { writes, notes, violations } = summarize(&mut sim);
+        let longest = writes.iter().map(|write| write.0).max().unwrap_or(0);
         let count = |id: &str| notes.iter().filter(|note| **note == id).count();
         if seed == 0 {
-            println!("{} records, the longest took {longest} ns; {notes:?}", took.len());
+            println!("{} records, the longest took {longest} ns; {notes:?}", writes.len());
         }
-        assert!(took.len() > 1_500 && breaches.is_empty(), "{seed}: {breaches:?}");
+        assert!(writes.len() > 1_500 && violations.is_empty(), "{seed}: {violations:?}");
         assert!(
             count("kafka-fences") == 1 && count("kafka-unfences") == 1 && count("kafka-leads") >= 1,
             "{notes:?}"
@@ -133,42 +145,43 @@ fn another_leader_stands_within_the_session_and_nothing_acknowledged_is_lost() {
 
 /// A group of three consumers on four partitions. A fourth joins at 10 s, while the second is busy with a
 /// slow record.
-fn busy(sharing: &'static str) -> Setup {
+fn busy_group(sharing: &'static str) -> Setup {
     let params =
         [("sharing", Value::Choice(sharing)), ("partitions", Value::Int(4)), ("consumers", Value::Int(4))];
     let mut setup =
         baseline().nodes(3).params(&params).workload(Workload { keys: 100, ..steady(100.0) }).build();
-    let own = |params: &[(&str, Value)]| {
-        let mut own = setup.settings.clone();
-        params.iter().for_each(|(id, value)| own.set(id, value.clone()).expect("declared"));
-        own
+    let settings_with = |params: &[(&str, Value)]| {
+        let mut settings = setup.settings.clone();
+        params.iter().for_each(|(id, value)| settings.set(id, value.clone()).expect("declared"));
+        settings
     };
-    let works = own(&[("processing", Value::Duration(40 * SECOND)), ("max_poll", Value::Int(1))]);
-    let late = own(&[("join", Value::Duration(10 * SECOND))]);
-    setup.overrides = vec![("k2".to_owned(), works), ("k4".to_owned(), late)];
+    let slow_consumer =
+        settings_with(&[("processing", Value::Duration(40 * SECOND)), ("max_poll", Value::Int(1))]);
+    let late_joiner = settings_with(&[("join", Value::Duration(10 * SECOND))]);
+    setup.overrides = vec![("k2".to_owned(), slow_consumer), ("k4".to_owned(), late_joiner)];
     setup
 }
 
 #[test]
-fn one_busy_member_stops_an_eager_group_and_no_other() {
-    for (sharing, least, most) in
+fn a_busy_member_stalls_only_an_eager_rebalance() {
+    for (sharing, min, max) in
         [("eager", 0.0, 0.0), ("cooperative", 1_000.0, 2_100.0), ("consumer", 1_000.0, 2_100.0)]
     {
-        let mut sim = engine::run_with_faults(cluster(&busy(sharing)), &[], 15 * SECOND);
+        let mut sim = engine::run_with_faults(cluster(&busy_group(sharing)), &[], 15 * SECOND);
         let before = engine::metric(&sim, "processed");
         sim.run(40 * SECOND, u64::MAX);
         let between = engine::metric(&sim, "processed") - before;
         sim.run(60 * SECOND, u64::MAX);
         let after = engine::metric(&sim, "processed") - before - between;
-        let (.., breaches) = seen(&mut sim);
+        let Summary { violations, .. } = summarize(&mut sim);
         println!("{sharing}: {before} processed by 15 s, {between} by 40 s, {after} by 60 s");
-        assert!(breaches.is_empty() && before > 100.0, "{sharing}: {breaches:?}");
-        assert!((least..=most).contains(&between) && after > 500.0, "{sharing}: {between}, {after}");
+        assert!(violations.is_empty() && before > 100.0, "{sharing}: {violations:?}");
+        assert!((min..=max).contains(&between) && after > 500.0, "{sharing}: {between}, {after}");
     }
 }
 
 #[test]
-fn groups_stay_consistent_whatever_becomes_of_their_members() {
+fn groups_stay_consistent_under_random_faults() {
     for seed in seeds(18, 60) {
         let sharing = ["eager", "cooperative", "consumer"][seed as usize % 3];
         let params = [
@@ -188,42 +201,42 @@ fn groups_stay_consistent_whatever_becomes_of_their_members() {
         let mut sim = engine::run_with_faults(cluster(&setup), &faults, 30 * SECOND);
         let before = engine::metric(&sim, "processed");
         sim.run(50 * SECOND, u64::MAX);
-        let (.., breaches) = seen(&mut sim);
+        let Summary { violations, .. } = summarize(&mut sim);
         let loses_power = faults.iter().any(|fault| fault.kind == FaultKind::Crash { host: true });
-        let is_excused = |breach: &&str| loses_power && ["reads_stay", "offsets_rise"].contains(breach);
-        assert!(breaches.iter().all(is_excused), "{sharing}, {seed}: {breaches:?}");
+        let is_excused = |violation: &&str| loses_power && ["reads_stay", "offsets_rise"].contains(violation);
+        assert!(violations.iter().all(is_excused), "{sharing}, {seed}: {violations:?}");
         let after = engine::metric(&sim, "processed") - before;
         assert!(after > 500.0, "{sharing}, {seed}: {after} processed after the storm");
     }
 }
 
 /// Runs random faults, and returns the number of acknowledged records and the violated invariants.
-fn storm(seed: u64, params: &[(&str, Value)]) -> (usize, Vec<&'static str>) {
-    let all = [("lag", Value::Duration(2 * SECOND)), ("session", Value::Duration(2 * SECOND))];
-    let params: Vec<(&str, Value)> = all.into_iter().chain(params.iter().cloned()).collect();
+fn run_random_faults(seed: u64, params: &[(&str, Value)]) -> (usize, Vec<&'static str>) {
+    let short_timeouts = [("lag", Value::Duration(2 * SECOND)), ("session", Value::Duration(2 * SECOND))];
+    let params: Vec<(&str, Value)> = short_timeouts.into_iter().chain(params.iter().cloned()).collect();
     let mut setup = baseline().nodes(3 + (seed % 3) as u32).params(&params).workload(steady(60.0)).build();
     setup.seed = seed;
     let kinds = ["crash", "pause", "partition", "cut", "one_way", "latency", "slow", "unsynced_lost"];
     let chaos = RandomFaults { kinds: &kinds, rate: 1.0, max_at_once: 2, period: SECOND..25 * SECOND };
     let faults = chaos.generate(seed, 0..setup.nodes + 3);
     let mut sim = engine::run_with_faults(cluster(&setup), &faults, 40 * SECOND);
-    let (took, _, breaches) = seen(&mut sim);
+    let Summary { writes, violations, .. } = summarize(&mut sim);
     // The watch compares sequence numbers, so it would miss a record that is sent again in a new producer epoch.
     for (key, mut values) in sim.data().versions.unwrap_or_default() {
         values.sort_unstable();
         assert!(values.windows(2).all(|pair| pair[0] != pair[1]), "{seed}: key {key} has a duplicate");
     }
-    (took.iter().filter(|took| took.1).count(), breaches)
+    (writes.iter().filter(|write| write.1).count(), violations)
 }
 
 #[test]
-fn random_schedules_keep_what_is_promised() {
+fn guarantees_hold_under_random_schedules() {
     let seeds = seeds(36, 150);
     let mut answered = 0;
     for seed in seeds {
-        let (count, breaches) = storm(seed, &[("write_back", Value::Duration(SECOND))]);
-        let wrong = breaches.iter().any(|breach| *breach != "reads_stay");
-        assert!(!wrong, "{seed}: {breaches:?}");
+        let (count, violations) = run_random_faults(seed, &[("write_back", Value::Duration(SECOND))]);
+        let has_unexpected_violation = violations.iter().any(|violation| *violation != "reads_stay");
+        assert!(!has_unexpected_violation, "{seed}: {violations:?}");
         answered += count;
     }
     println!("{answered} records acknowledged");

@@ -10,12 +10,12 @@ use netsplit_sim::view::{
 
 use super::connector::Connector;
 use super::group::Stage;
+use super::group_member::MembershipState;
 use super::offsets::replay_offsets;
-use super::seat::Place;
-use super::watch::newest;
+use super::watch::newest_image;
 use super::{
-    Broker, Consumer, Controller, Image, Isolation, Log, Member, Phase, Plan, Reader, State, names, scene,
-    strip,
+    Broker, Consumer, Controller, Image, Isolation, Log, Member, Phase, Plan, Reader, State, format_brokers,
+    scene, strip,
 };
 use netsplit_parts::client::Client;
 use netsplit_parts::declare::{gauge, total};
@@ -25,11 +25,11 @@ use netsplit_parts::measures;
 use netsplit_parts::names::{format_key, parse_key};
 
 /// The number of most recent batches drawn for a log.
-const CELLS: usize = 10;
+const MAX_CELLS: usize = 10;
 /// The labels of the partitions that brokers and consumers show as strips.
-const LOGS: [&str; 6] = ["kafka-p0", "kafka-p1", "kafka-p2", "kafka-p3", "kafka-p4", "kafka-p5"];
+const LOG_LABELS: [&str; 6] = ["kafka-p0", "kafka-p1", "kafka-p2", "kafka-p3", "kafka-p4", "kafka-p5"];
 /// The number of partitions that get a band on the timeline.
-const BANDS: usize = 4;
+const MAX_BANDS: usize = 4;
 
 measures! {
     /// The cluster-wide metrics.
@@ -64,7 +64,7 @@ fn cells(log: &Log) -> Vec<Cell> {
     let mut last: Vec<Cell> = log
         .iter()
         .rev()
-        .take(CELLS)
+        .take(MAX_CELLS)
         .map(|batch| Cell {
             label: batch.epoch.to_string(),
             hue: batch.epoch,
@@ -75,32 +75,40 @@ fn cells(log: &Log) -> Vec<Cell> {
     last
 }
 
-pub(super) fn broker(me: &Broker, look: &NodeStatus, detail: Detail) -> NodeView {
-    let leads = me.replicas.values().filter(|replica| replica.lead.is_some()).count();
-    let role = if me.fenced && look.up { "role-kafka-fenced" } else { "role-kafka-broker" };
+pub(super) fn broker(broker: &Broker, status: &NodeStatus, detail: Detail) -> NodeView {
+    let led_count = broker.replicas.values().filter(|replica| replica.lead.is_some()).count();
+    let role = if broker.fenced && status.up { "role-kafka-fenced" } else { "role-kafka-broker" };
     let mut view = NodeView::new(Body::Ring, role);
-    view.mark = if leads > 0 { Mark::Leader } else { Mark::None };
+    view.mark = if led_count > 0 { Mark::Leader } else { Mark::None };
     if detail == Detail::Dot {
         return view;
     }
-    view.caption = localized("phrase-leads", &[("partitions", &leads)]);
+    view.caption = localized("phrase-leads", &[("partitions", &led_count)]);
     // The stage has room for only one log, so show the first.
-    if let Some((_, replica)) = me.replicas.iter().next().filter(|(first, _)| **first < me.plan.offsets()) {
+    if let Some((_, replica)) =
+        broker.replicas.iter().next().filter(|(first, _)| **first < broker.plan.config.partitions)
+    {
         view.items.push(Item::Cells("kafka-log", cells(&replica.log)));
     }
     if detail == Detail::Full {
-        for (partition, replica) in me.replicas.iter() {
-            if let Some(label) = LOGS.get(*partition as usize).filter(|_| *partition < me.plan.offsets()) {
-                let done = me.offsets.get(partition).copied();
-                view.items.push(Item::Strip(label, strip::replica(&replica.log, done)));
+        for (partition, replica) in broker.replicas.iter() {
+            if let Some(label) =
+                LOG_LABELS.get(*partition as usize).filter(|_| *partition < broker.plan.config.partitions)
+            {
+                let committed = broker.offsets.get(partition).copied();
+                view.items.push(Item::Strip(label, strip::replica(&replica.log, committed)));
             }
         }
-        let rows = me.replicas.iter().map(|(partition, replica)| {
-            let (log, name) = (&replica.log, me.plan.name(*partition));
+        let rows = broker.replicas.iter().map(|(partition, replica)| {
+            let (log, name) = (&replica.log, broker.plan.name(*partition));
             let state = match (&replica.lead, replica.leader) {
-                (Some(lead), _) => localized(
+                (Some(leader_state), _) => localized(
                     "phrase-leader-log",
-                    &[("isr", &names(&lead.isr)), ("committed", &log.high), ("end", &log.end())],
+                    &[
+                        ("isr", &format_brokers(&leader_state.isr)),
+                        ("committed", &log.high),
+                        ("end", &log.end()),
+                    ],
                 ),
                 (None, Some(leader)) => localized(
                     "phrase-follower-log",
@@ -117,25 +125,27 @@ pub(super) fn broker(me: &Broker, look: &NodeStatus, detail: Detail) -> NodeView
             (name, state, replica.epoch)
         });
         view.items.push(Item::Table("kafka-replicas", rows.collect()));
-        let noted =
-            me.offsets.iter().map(|(partition, offset)| (me.plan.name(*partition), offset.to_string(), 0));
-        if me.leads(me.plan.offsets()) && look.up {
-            view.items.push(Item::Table("kafka-offsets", noted.collect()));
+        let committed_offsets = broker
+            .offsets
+            .iter()
+            .map(|(partition, offset)| (broker.plan.name(*partition), offset.to_string(), 0));
+        if broker.leads(broker.plan.offsets_partition()) && status.up {
+            view.items.push(Item::Table("kafka-offsets", committed_offsets.collect()));
         }
-        view.items.push(Item::Fact("kafka-truncated", me.truncated.to_string()));
+        view.items.push(Item::Fact("kafka-truncated", broker.truncated.to_string()));
     }
     view
 }
 
-pub(super) fn controller(me: &Controller, look: &NodeStatus, detail: Detail) -> NodeView {
-    let role = match me.state {
+pub(super) fn controller(controller: &Controller, status: &NodeStatus, detail: Detail) -> NodeView {
+    let role = match controller.state {
         State::Active => "role-kafka-active",
         State::Prospective | State::Candidate => "role-kafka-candidate",
         State::Follower => "role-kafka-controller",
     };
     let mut view = NodeView::new(Body::Balancer, role);
-    view.hue = me.epoch;
-    view.mark = match me.state {
+    view.hue = controller.epoch;
+    view.mark = match controller.state {
         State::Active => Mark::Leader,
         State::Prospective | State::Candidate => Mark::Candidate,
         State::Follower => Mark::None,
@@ -143,14 +153,14 @@ pub(super) fn controller(me: &Controller, look: &NodeStatus, detail: Detail) -> 
     if detail == Detail::Dot {
         return view;
     }
-    view.caption = localized("phrase-epoch", &[("epoch", &me.epoch)]);
+    view.caption = localized("phrase-epoch", &[("epoch", &controller.epoch)]);
     view.items.push(Item::Fact(
         "kafka-metadata",
-        localized("phrase-part-of-total", &[("part", &me.high), ("total", &me.log.len())]),
+        localized("phrase-part-of-total", &[("part", &controller.high), ("total", &controller.log.len())]),
     ));
-    if detail == Detail::Full && look.up {
-        let rows = (0..).zip(&me.image.partitions).map(|(number, partition)| {
-            let isr = names(&partition.isr);
+    if detail == Detail::Full && status.up {
+        let rows = (0..).zip(&controller.image.partitions).map(|(number, partition)| {
+            let isr = format_brokers(&partition.isr);
             let state = match partition.leader {
                 Some(leader) => localized(
                     "phrase-leader-and-isr",
@@ -158,40 +168,47 @@ pub(super) fn controller(me: &Controller, look: &NodeStatus, detail: Detail) -> 
                 ),
                 None => localized("phrase-leaderless-isr", &[("isr", &isr)]),
             };
-            (me.plan.name(number), state, partition.leader_epoch)
+            (controller.plan.name(number), state, partition.leader_epoch)
         });
         view.items.push(Item::Table("kafka-partitions", rows.collect()));
-        let brokers = (0..).zip(&me.image.brokers).map(|(node, broker)| {
-            let state = if broker.fenced { "phrase-fenced" } else { "phrase-works" };
-            (node, localized(state, &[]), u32::from(broker.fenced))
+        let brokers = (0..).zip(&controller.image.brokers).map(|(node, registration)| {
+            let state = if registration.fenced { "phrase-fenced" } else { "phrase-works" };
+            (node, localized(state, &[]), u32::from(registration.fenced))
         });
         view.items.push(Item::Matrix("kafka-brokers", brokers.collect()));
     }
     view
 }
 
-pub(super) fn consumer(me: &Consumer, look: &NodeStatus, detail: Detail) -> NodeView {
+pub(super) fn consumer(consumer: &Consumer, status: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Client, "role-kafka-consumer");
     if detail == Detail::Dot {
         return view;
     }
-    if !look.up {
-        let spans = me.done.iter().flat_map(|(_, spans)| spans);
-        let done: u64 = spans.map(|(from, to)| to - from).sum();
-        view.caption = localized("phrase-processed", &[("number", &done)]);
-        view.items.push(Item::Fact("kafka-processed", done.to_string()));
+    if !status.up {
+        let spans = consumer.done.iter().flat_map(|(_, spans)| spans);
+        let processed: u64 = spans.map(|(from, to)| to - from).sum();
+        view.caption = localized("phrase-processed", &[("number", &processed)]);
+        view.items.push(Item::Fact("kafka-processed", processed.to_string()));
         return view;
     }
-    let count: u64 = me.batch.iter().map(|(_, from, to)| to - from).sum();
-    view.caption = match me.phase {
+    let count: u64 = consumer.batch.iter().map(|(_, from, to)| to - from).sum();
+    view.caption = match consumer.phase {
         Phase::Works => localized("phrase-works-on", &[("work", &count)]),
         Phase::Commits => localized("phrase-commits", &[]),
-        Phase::Idle if me.seat.as_ref().is_some_and(|seat| seat.place == Place::Joins) => {
+        Phase::Idle
+            if consumer
+                .seat
+                .as_ref()
+                .is_some_and(|membership| membership.place == MembershipState::Joins) =>
+        {
             localized("phrase-joins", &[])
         }
         Phase::Idle => localized("phrase-waits", &[]),
     };
-    if let Some(writer) = me.writer.as_ref().filter(|writer| writer.open && me.plan.config.transactional()) {
+    if let Some(writer) =
+        consumer.writer.as_ref().filter(|writer| writer.open && consumer.plan.config.transactional())
+    {
         let (text, hue) = (Text::new("kafka-open"), writer.epoch);
         view.items.push(Item::Lasting(TimelineInterval {
             form: IntervalStyle::Lock,
@@ -200,54 +217,61 @@ pub(super) fn consumer(me: &Consumer, look: &NodeStatus, detail: Detail) -> Node
             until: None,
         }));
     }
-    if let Some(seat) = &me.seat {
-        view.hue = seat.generation;
-        view.items.push(Item::Fact("kafka-generation", seat.generation.to_string()));
+    if let Some(membership) = &consumer.seat {
+        view.hue = membership.generation;
+        view.items.push(Item::Fact("kafka-generation", membership.generation.to_string()));
     }
-    let rows = me.lines.iter().map(|(partition, line)| {
-        let at = line.next.map_or_else(
+    let rows = consumer.lines.iter().map(|(partition, position)| {
+        let label = position.next.map_or_else(
             || localized("phrase-not-known-yet", &[]),
-            |next| localized("phrase-consumer-position", &[("next", &next), ("fetched", &line.until)]),
+            |next| localized("phrase-consumer-position", &[("next", &next), ("fetched", &position.until)]),
         );
-        (format!("p{partition}"), at, partition + 1)
+        (format!("p{partition}"), label, partition + 1)
     });
     if detail == Detail::Full {
         view.items.push(Item::Table("kafka-reads", rows.collect()));
-        for (partition, line) in me.lines.iter() {
-            if let Some((label, next)) = LOGS.get(*partition as usize).zip(line.next) {
-                view.items.push(Item::Strip(label, strip::read(next, line.until, partition + 1)));
+        for (partition, position) in consumer.lines.iter() {
+            if let Some((label, next)) = LOG_LABELS.get(*partition as usize).zip(position.next) {
+                view.items.push(Item::Strip(label, strip::consumer(next, position.until, partition + 1)));
             }
         }
     }
     view
 }
 
-pub(super) fn reader(me: &Reader, look: &NodeStatus, detail: Detail) -> NodeView {
-    let role = match me.isolation {
+pub(super) fn reader(reader: &Reader, status: &NodeStatus, detail: Detail) -> NodeView {
+    let role = match reader.isolation {
         Isolation::Committed => "role-kafka-reader-committed",
         Isolation::Uncommitted => "role-kafka-reader",
     };
     let mut view = NodeView::new(Body::Client, role);
-    if detail == Detail::Dot || !look.up {
+    if detail == Detail::Dot || !status.up {
         return view;
     }
-    view.caption = localized("phrase-kafka-results", &[("number", &me.got)]);
-    view.items.push(Item::Fact("kafka-results", me.got.to_string()));
-    view.items.push(Item::Fact("kafka-results-again", me.again.to_string()));
+    view.caption = localized("phrase-kafka-results", &[("number", &reader.got)]);
+    view.items.push(Item::Fact("kafka-results", reader.got.to_string()));
+    view.items.push(Item::Fact("kafka-results-again", reader.again.to_string()));
     view
 }
 
+/// How many of a partition's records were processed in total, more than once, and never.
+struct ProcessingCounts {
+    total: u64,
+    duplicates: u64,
+    skipped: u64,
+}
+
 /// All nodes, with the newest metadata that any of them has.
-pub(super) struct Seen<'a> {
+pub(super) struct ClusterState<'a> {
     pub nodes: &'a [(usize, &'a Member)],
     up: &'a [bool],
     pub image: &'a Image,
     pub plan: &'a Plan,
 }
 
-impl<'a> Seen<'a> {
+impl<'a> ClusterState<'a> {
     pub fn new(nodes: &'a [(usize, &'a Member)], up: &'a [bool]) -> Option<Self> {
-        let image = newest(nodes.iter().map(|(_, member)| *member))?;
+        let image = newest_image(nodes.iter().map(|(_, member)| *member))?;
         let plan = &nodes.iter().find_map(|(_, member)| member.broker())?.plan;
         Some(Self { nodes, up, image, plan })
     }
@@ -269,52 +293,58 @@ impl<'a> Seen<'a> {
     }
 
     /// Whether a partition has a running leader.
-    pub fn led(&self, partition: u32) -> bool {
-        self.brokers().any(|broker| self.stands(broker, partition))
+    pub fn has_leader(&self, partition: u32) -> bool {
+        self.brokers().any(|broker| self.is_live_leader(broker, partition))
     }
 
-    fn stands(&self, broker: &Broker, partition: u32) -> bool {
+    fn is_live_leader(&self, broker: &Broker, partition: u32) -> bool {
         let leader = self.image.partitions[partition as usize].leader;
-        leader == Some(broker.me) && self.up[broker.me as usize] && broker.stands(self.image)
+        leader == Some(broker.id) && self.up[broker.id as usize] && broker.is_registered_in(self.image)
     }
 
     /// A partition's authoritative log: the leader's, or else the most up-to-date replica's.
     pub fn log(&self, partition: u32) -> Option<&'a Log> {
-        let stands = |broker: &&Broker| self.stands(broker, partition);
-        let of = |broker: &'a Broker| broker.replicas.get(&partition).map(|replica| &replica.log);
-        let all = || self.brokers().filter_map(of).max_by_key(|log| (log.last_epoch(), log.end()));
-        self.brokers().find(stands).and_then(of).or_else(all)
+        let is_leader = |broker: &&Broker| self.is_live_leader(broker, partition);
+        let log_of = |broker: &'a Broker| broker.replicas.get(&partition).map(|replica| &replica.log);
+        let most_recent_log =
+            || self.brokers().filter_map(log_of).max_by_key(|log| (log.last_epoch(), log.end()));
+        self.brokers().find(is_leader).and_then(log_of).or_else(most_recent_log)
     }
 
     /// The running group coordinator with the highest leader epoch.
     pub fn coordinator(&self) -> Option<&'a Broker> {
-        let offsets = self.plan.offsets();
-        let leads = |broker: &&Broker| self.up[broker.me as usize] && broker.leads(offsets);
+        let offsets = self.plan.offsets_partition();
+        let is_live_leader = |broker: &&Broker| self.up[broker.id as usize] && broker.leads(offsets);
         let epoch = |broker: &&Broker| broker.replicas.get(&offsets).map(|replica| replica.epoch);
-        self.brokers().filter(leads).max_by_key(epoch)
+        self.brokers().filter(is_live_leader).max_by_key(epoch)
     }
 
     /// Each partition's committed offset. Without a coordinator, they are read from the offsets partition's log.
     pub fn committed_offsets(&self) -> small::Map<u32, u64> {
-        let from_log = || replay_offsets(self.log(self.plan.offsets())).0;
+        let from_log = || replay_offsets(self.log(self.plan.offsets_partition())).0;
         self.coordinator().map_or_else(from_log, |broker| broker.offsets.clone())
     }
 
     /// Adds the group's assignment to the view, and the members that a rebalance is waiting for.
-    fn group(&self, view: &mut ClusterView) {
+    fn add_group(&self, view: &mut ClusterView) {
         let Some(group) = self.coordinator().map(|broker| &broker.group).filter(|group| group.generation > 0)
         else {
             return;
         };
-        let first =
-            self.nodes.iter().find(|(_, member)| member.consumer().is_some()).map_or(0, |(at, _)| *at as u32);
-        let name = |node: u32| format!("k{}", node + 1 - first);
-        let reads = |(at, member): &(usize, &Member)| {
-            let consumer = member.consumer().filter(|it| self.up[*at] && !it.lines.is_empty())?;
-            let lines: Vec<String> = consumer.lines.keys().map(|partition| format!("p{partition}")).collect();
-            Some((name(*at as u32), lines.join(" ")))
+        let first_consumer = self
+            .nodes
+            .iter()
+            .find(|(_, member)| member.consumer().is_some())
+            .map_or(0, |(index, _)| *index as u32);
+        let name = |node: u32| format!("k{}", node + 1 - first_consumer);
+        let assignment_of = |(index, member): &(usize, &Member)| {
+            let consumer =
+                member.consumer().filter(|consumer| self.up[*index] && !consumer.lines.is_empty())?;
+            let partitions: Vec<String> =
+                consumer.lines.keys().map(|partition| format!("p{partition}")).collect();
+            Some((name(*index as u32), partitions.join(" ")))
         };
-        let readers: Vec<(String, String)> = self.nodes.iter().filter_map(reads).collect();
+        let readers: Vec<(String, String)> = self.nodes.iter().filter_map(assignment_of).collect();
         let label = match &readers[..] {
             [] => localized("phrase-nobody-reads", &[]),
             [(consumer, partitions)] => {
@@ -329,10 +359,15 @@ impl<'a> Seen<'a> {
         };
         view.bands.push(("group", label, group.generation));
         if group.stage == Stage::Prepares {
-            let names = |waits: bool| {
-                let some = group.members.iter().filter(|(_, member)| member.waits == waits);
-                let dead = group.dead.iter().map(|(node, _)| node).filter(|_| !waits);
-                some.map(|(node, _)| node).chain(dead).map(|node| name(node.0)).collect::<Vec<_>>().join(" ")
+            let names = |has_joined: bool| {
+                let members = group.members.iter().filter(|(_, member)| member.waits == has_joined);
+                let dead = group.dead_members.iter().map(|(node, _)| node).filter(|_| !has_joined);
+                members
+                    .map(|(node, _)| node)
+                    .chain(dead)
+                    .map(|node| name(node.0))
+                    .collect::<Vec<_>>()
+                    .join(" ")
             };
             view.line =
                 Some(Text::new("kafka-waits").with("ready", names(true)).with("others", names(false)));
@@ -340,7 +375,7 @@ impl<'a> Seen<'a> {
     }
 
     /// Fills in the metrics about results, if consumers write any.
-    fn results(&self, measured: &mut Measured) {
+    fn measure_results(&self, measured: &mut Measured) {
         if !self.plan.config.results() {
             return;
         }
@@ -348,83 +383,87 @@ impl<'a> Seen<'a> {
             measured.results += reader.got as f64;
             measured.results_again += reader.again as f64;
         }
-        let logs = (0..self.plan.offsets()).filter_map(|source| self.log(self.plan.results(source)));
-        measured.undecided = logs.map(|log| (log.high - log.stable()) as f64).sum();
+        let logs = (0..self.plan.config.partitions)
+            .filter_map(|source| self.log(self.plan.result_partition(source)));
+        measured.undecided = logs.map(|log| (log.high - log.last_stable_offset()) as f64).sum();
     }
 
-    /// Counts a partition's records that were processed, processed again, and skipped below the offset
-    /// `before`.
-    fn processed(&self, partition: u32, before: u64) -> (u64, u64, u64) {
+    /// Counts how often a partition's records were processed. Only gaps below the offset `before` count as
+    /// skipped.
+    fn processing_counts(&self, partition: u32, before: u64) -> ProcessingCounts {
         let consumers = self.nodes.iter().filter_map(|(_, member)| member.consumer());
         let spans = consumers.filter_map(|consumer| consumer.done.get(&partition));
         let mut spans: Vec<(u64, u64)> = spans.flatten().copied().collect();
         small::sort_by_key(&mut spans, |span| span.0);
-        let (mut all, mut again, mut skipped, mut end) =
+        let (mut total, mut duplicates, mut skipped, mut end) =
             (0, 0, 0, spans.first().map_or(before, |span| span.0));
         for (from, to) in spans {
-            all += to - from;
-            again += to.min(end).saturating_sub(from);
+            total += to - from;
+            duplicates += to.min(end).saturating_sub(from);
             skipped += from.min(before).saturating_sub(end);
             end = end.max(to);
         }
-        (all, again, skipped)
+        ProcessingCounts { total, duplicates, skipped }
     }
 }
 
 impl Overview for Member {
     fn overview(nodes: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         let mut view = ClusterView::default();
-        let Some(seen) = Seen::new(nodes, up) else { return view };
-        seen.group(&mut view);
-        let committed = seen.committed_offsets();
+        let Some(cluster) = ClusterState::new(nodes, up) else { return view };
+        cluster.add_group(&mut view);
+        let committed = cluster.committed_offsets();
         let mut measured = Measured { smallest_isr: f64::MAX, ..Measured::default() };
-        let count = seen.plan.offsets() as usize;
-        for (number, said) in (0..).zip(&seen.image.partitions[..count]) {
-            let log = seen.log(number);
+        let count = cluster.plan.config.partitions as usize;
+        for (number, metadata) in (0..).zip(&cluster.image.partitions[..count]) {
+            let log = cluster.log(number);
             let (end, high) = log.map_or((0, 0), |log| (log.end(), log.high));
             let offset = committed.get(&number).copied().unwrap_or(0);
-            let (all, again, skipped) = seen.processed(number, offset);
-            measured.lag += end.saturating_sub(seen.source_position(number).unwrap_or(offset)) as f64;
+            let counts = cluster.processing_counts(number, offset);
+            measured.lag += end.saturating_sub(cluster.source_position(number).unwrap_or(offset)) as f64;
             measured.uncommitted += (end - high) as f64;
-            measured.smallest_isr = measured.smallest_isr.min(said.isr.len() as f64);
-            measured.offline += f64::from(said.leader.is_none());
-            measured.processed += all as f64;
-            measured.again += again as f64;
-            measured.skipped += skipped as f64;
-            if (number as usize) < BANDS {
-                let label = match said.leader {
+            measured.smallest_isr = measured.smallest_isr.min(metadata.isr.len() as f64);
+            measured.offline += f64::from(metadata.leader.is_none());
+            measured.processed += counts.total as f64;
+            measured.again += counts.duplicates as f64;
+            measured.skipped += counts.skipped as f64;
+            if (number as usize) < MAX_BANDS {
+                let label = match metadata.leader {
                     Some(leader) => localized(
                         "phrase-partition-epoch",
                         &[
                             ("partition", &format_args!("p{}", number)),
                             ("leader", &format_args!("b{}", leader + 1)),
-                            ("epoch", &said.leader_epoch),
+                            ("epoch", &metadata.leader_epoch),
                         ],
                     ),
                     None => localized(
                         "phrase-leaderless-partition-epoch",
-                        &[("partition", &format_args!("p{}", number)), ("epoch", &said.leader_epoch)],
+                        &[("partition", &format_args!("p{}", number)), ("epoch", &metadata.leader_epoch)],
                     ),
                 };
-                view.bands.push(("partitions", label, said.leader_epoch));
+                view.bands.push(("partitions", label, metadata.leader_epoch));
             }
             view.split.map.push(KeyRange {
                 label: format!("p{number}"),
                 width: 1,
-                hue: said.leader.map_or(0, |leader| leader + 1),
-                solid: said.leader.is_some(),
+                hue: metadata.leader.map_or(0, |leader| leader + 1),
+                solid: metadata.leader.is_some(),
             });
         }
-        seen.results(&mut measured);
+        cluster.measure_results(&mut measured);
         let producers = nodes.iter().filter_map(|(_, member)| member.producer());
         measured.acknowledged = producers.map(|producer| producer.acknowledged as f64).sum();
         view.values = measured.values();
-        view.split.shares = seen
+        view.split.shares = cluster
             .brokers()
             .map(|broker| {
-                let all = seen.image.partitions.iter().zip(&seen.plan.keys);
-                let keys = all.filter(|(said, _)| said.leader == Some(broker.me)).map(|(_, keys)| keys).sum();
-                ServerShare { node: broker.me, keys, requests: broker.served }
+                let partitions = cluster.image.partitions.iter().zip(&cluster.plan.keys_per_partition);
+                let keys = partitions
+                    .filter(|(metadata, _)| metadata.leader == Some(broker.id))
+                    .map(|(_, keys)| keys)
+                    .sum();
+                ServerShare { node: broker.id, keys, requests: broker.served }
             })
             .collect();
         view
@@ -435,21 +474,26 @@ impl Overview for Member {
     }
 
     fn find(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<KeyLocation> {
-        let seen = Seen::new(nodes, up)?;
-        let plan = seen.plan;
+        let cluster = ClusterState::new(nodes, up)?;
+        let plan = cluster.plan;
         let key = parse_key(key);
         let partition = plan.partition(key);
-        let said = &seen.image.partitions[partition as usize];
+        let metadata = &cluster.image.partitions[partition as usize];
         let hash = kafka_murmur2(format_key(key).as_bytes());
-        let way = match said.leader {
+        let route = match metadata.leader {
             Some(leader) => Text::new("kafka-way").with("owner", NodeId(leader)),
             None => Text::new("kafka-way-nobody"),
         };
         Some(KeyLocation {
             hash: vec![("kafka-murmur2", hash.to_string()), ("kafka-partition", plan.name(partition))],
-            owner: said.leader,
-            replicas: said.replicas.iter().copied().filter(|node| Some(*node) != said.leader).collect(),
-            way: vec![way.with("partition", plan.name(partition))],
+            owner: metadata.leader,
+            replicas: metadata
+                .replicas
+                .iter()
+                .copied()
+                .filter(|node| Some(*node) != metadata.leader)
+                .collect(),
+            way: vec![route.with("partition", plan.name(partition))],
             ..KeyLocation::default()
         })
     }
@@ -458,30 +502,30 @@ impl Overview for Member {
     /// record is reported as a separate replica, because it may still be truncated. Reports nothing while a
     /// partition has no leader and a broker is down, because that broker's disk may hold more records.
     fn data(nodes: &[(usize, &Self)], up: &[bool]) -> StoredData {
-        let Some(seen) = Seen::new(nodes, up) else { return StoredData::default() };
-        let down = seen.brokers().any(|broker| !up[broker.me as usize]);
-        let (mut writes, mut parted) = (Vec::new(), Vec::new());
-        for partition in 0..seen.plan.offsets() {
-            if down && !seen.led(partition) {
+        let Some(cluster) = ClusterState::new(nodes, up) else { return StoredData::default() };
+        let is_any_broker_down = cluster.brokers().any(|broker| !up[broker.id as usize]);
+        let (mut writes, mut diverged_records) = (Vec::new(), Vec::new());
+        for partition in 0..cluster.plan.config.partitions {
+            if is_any_broker_down && !cluster.has_leader(partition) {
                 return StoredData::default();
             }
-            let Some(log) = seen.log(partition) else { continue };
+            let Some(log) = cluster.log(partition) else { continue };
             writes.extend(
                 log.iter().filter(|batch| batch.marker().is_none()).map(|batch| (batch.key, batch.value)),
             );
-            for broker in seen.brokers().filter(|broker| up[broker.me as usize]) {
+            for broker in cluster.brokers().filter(|broker| up[broker.id as usize]) {
                 let Some(other) = broker.replicas.get(&partition).map(|replica| &replica.log) else {
                     continue;
                 };
-                let Some(last) = other.last_epoch() else { continue };
-                let (own, end) = log.end_of(last);
-                if own != Some(last) || other.end() > end {
-                    parted.extend(other.iter().next_back().map(|batch| (batch.key, batch.value)));
+                let Some(last_epoch) = other.last_epoch() else { continue };
+                let (leader_epoch, end) = log.end_of_epoch(last_epoch);
+                if leader_epoch != Some(last_epoch) || other.end() > end {
+                    diverged_records.extend(other.iter().next_back().map(|batch| (batch.key, batch.value)));
                 }
             }
         }
         let mut data = StoredData::from_writes(writes);
-        data.replicas.extend((!parted.is_empty()).then_some(parted));
+        data.replicas.extend((!diverged_records.is_empty()).then_some(diverged_records));
         data
     }
 }

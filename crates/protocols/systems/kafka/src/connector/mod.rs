@@ -20,8 +20,8 @@ use netsplit_sim::node::{Action, Ctx, NodeId, NodeStatus};
 use netsplit_sim::small::Map;
 use netsplit_sim::view::{Body, Detail, Item, NodeView};
 
-use super::known::TIMEOUT_CHECK;
 use super::message::Kafka;
+use super::metadata_cache::TIMEOUT_CHECK;
 use super::{Disk, Member, Plan, Timer, first_request_number};
 use network::{Call, Network};
 use sink::Sink;
@@ -107,7 +107,8 @@ impl Connector {
 
     fn check_timeouts(&mut self, ctx: &mut Ctx<'_, Member>) {
         let pending: Vec<(u32, u64)> = self.calls().filter_map(|call| call.in_flight()).collect();
-        for broker in self.network.known.timed_out(pending.into_iter(), self.network.numbers, ctx) {
+        for broker in self.network.metadata.timed_out(pending.into_iter(), self.network.last_request_id, ctx)
+        {
             self.connection_lost(broker, ctx);
         }
         self.sinks.iter_mut().for_each(|(_, sink)| sink.expire(ctx));
@@ -116,7 +117,7 @@ impl Connector {
 
 impl Role<Member> for Connector {
     fn start(&mut self, _: &Disk, ctx: &mut Ctx<'_, Member>) {
-        self.network.numbers = first_request_number(ctx);
+        self.network.last_request_id = first_request_number(ctx);
         ctx.set_timer(TIMEOUT_CHECK, Timer::Overdue);
     }
 
@@ -129,7 +130,7 @@ impl Role<Member> for Connector {
     fn receive(&mut self, from: NodeId, message: Envelope<Kafka>, ctx: &mut Ctx<'_, Member>) {
         let Envelope::Server(message) = message else { return };
         if let Kafka::Leaders(leaders) = &message {
-            return self.network.known.learn(from, leaders);
+            return self.network.metadata.update(from, leaders);
         }
         for (_, cursor) in self.cursors.iter_mut() {
             self.records += cursor.receive(&message, &mut self.network, ctx);
@@ -146,14 +147,14 @@ impl Role<Member> for Connector {
                 self.calls().filter(|call| **call == Call::Paused).for_each(|call| *call = Call::Ready);
             }
             Timer::Overdue => self.check_timeouts(ctx),
-            Timer::Metadata(number) => self.network.known.late(number, &self.network.plan, ctx),
+            Timer::Metadata(number) => self.network.metadata.handle_timeout(number, &self.network.plan, ctx),
             _ => {}
         }
         self.send(ctx);
     }
 
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
-        self.network.known.broke(peer);
+        self.network.metadata.handle_disconnect(peer);
         let is_lost = |call: &&mut Call| call.in_flight().is_some_and(|(broker, _)| broker == peer.0);
         if self.calls().filter(is_lost).map(|call| *call = Call::Paused).count() > 0 {
             self.network.back_off(true, ctx);
@@ -163,7 +164,7 @@ impl Role<Member> for Connector {
     fn digest(&self) -> u64 {
         let digest = Digest::new().all(self.cursors.values().map(|cursor| cursor.offset));
         let digest = digest.all(self.sinks.values().map(Sink::digest));
-        digest.all([self.network.numbers, self.records, self.network.known.digest()]).end()
+        digest.all([self.network.last_request_id, self.records, self.network.metadata.digest()]).end()
     }
 
     fn heap(&self) -> usize {

@@ -4,10 +4,10 @@ use std::sync::Arc;
 
 use netsplit_sim::node::{Ctx, NodeId};
 
-use crate::known::Known;
 use crate::message::{Code, Kafka};
+use crate::metadata_cache::MetadataCache;
 use crate::producer::BACKOFF;
-use crate::{Member, Plan, Timer, say};
+use crate::{Member, Plan, Timer, envelope};
 
 /// The state of a request that is repeated until it gets a final answer.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -41,16 +41,16 @@ impl Call {
 #[derive(Clone, Debug)]
 pub(super) struct Network {
     pub plan: Arc<Plan>,
-    pub known: Known,
+    pub metadata: MetadataCache,
     /// The number of the latest request.
-    pub numbers: u64,
+    pub last_request_id: u64,
     /// Whether the timer that resumes paused calls is running.
     pub is_backing_off: bool,
 }
 
 impl Network {
     pub(super) fn new(plan: Arc<Plan>) -> Self {
-        Self { known: Known::new(&plan), plan, numbers: 0, is_backing_off: false }
+        Self { metadata: MetadataCache::new(&plan), plan, last_request_id: 0, is_backing_off: false }
     }
 
     /// Sends a call to a partition's leader, if it is ready. `request` gets its number.
@@ -64,12 +64,12 @@ impl Network {
         if *call != Call::Ready {
             return;
         }
-        let Some(broker) = self.known.leader(partition) else {
+        let Some(broker) = self.metadata.leader(partition) else {
             return self.retry(call, Code::NotLeader, ctx);
         };
-        self.numbers += 1;
-        *call = Call::Sent { broker, number: self.numbers };
-        ctx.send(NodeId(broker), say(request(self.numbers)));
+        self.last_request_id += 1;
+        *call = Call::Sent { broker, number: self.last_request_id };
+        ctx.send(NodeId(broker), envelope(request(self.last_request_id)));
     }
 
     /// Pauses a call after a retriable error.
@@ -81,7 +81,7 @@ impl Network {
     /// Starts the retry backoff, during which it refreshes the metadata if a leader may have changed.
     pub(super) fn back_off(&mut self, is_metadata_stale: bool, ctx: &mut Ctx<'_, Member>) {
         if is_metadata_stale {
-            self.known.refresh(&self.plan, ctx);
+            self.metadata.refresh(&self.plan, ctx);
         }
         if !std::mem::replace(&mut self.is_backing_off, true) {
             ctx.set_timer(BACKOFF, Timer::Poll);

@@ -16,8 +16,8 @@ use super::CONNECTOR;
 use super::network::{Call, Network};
 use crate::Member;
 use crate::log::{Batch, TRANSACTIONAL};
-use crate::message::{Code, Kafka, Pile};
-use crate::producer::DELIVERY;
+use crate::message::{Code, Kafka, PartitionRecords};
+use crate::producer::DELIVERY_TIMEOUT;
 
 /// The epoch that `InitProducerId` returns for a transactional id that was never used.
 const FIRST_EPOCH: u32 = 1;
@@ -29,16 +29,16 @@ fn producer_id(transactional_id: u64) -> u64 {
 /// The unacknowledged records for one partition. Only one request is in flight, which keeps them in order.
 #[derive(Clone, Debug, Default)]
 struct Outbox {
-    waiting: Vec<Batch>,
+    queued_batches: Vec<Batch>,
     /// The records of the current request, and when it was first sent.
-    sending: Option<(Arc<[Batch]>, Nanos)>,
+    current_request: Option<(Arc<[Batch]>, Nanos)>,
     call: Call,
     next_sequence: u32,
 }
 
 impl Outbox {
     fn is_empty(&self) -> bool {
-        self.waiting.is_empty() && self.sending.is_none()
+        self.queued_batches.is_empty() && self.current_request.is_none()
     }
 }
 
@@ -64,8 +64,8 @@ pub(super) struct Sink {
 impl Sink {
     pub(super) fn new(client: u64, network: &mut Network, ctx: &Ctx<'_, Member>) -> Self {
         // Without transactions, every producer gets a new id.
-        network.numbers += 1;
-        let producer = CONNECTOR | u64::from(ctx.me().0) << 52 | network.numbers;
+        network.last_request_id += 1;
+        let producer = CONNECTOR | u64::from(ctx.me().0) << 52 | network.last_request_id;
         Self { client, producer, ..Self::default() }
     }
 
@@ -90,15 +90,17 @@ impl Sink {
         self.run_steps(network, ctx);
         for (&partition, outbox) in self.outboxes.iter_mut().filter(|(_, outbox)| !outbox.is_empty()) {
             let now = ctx.elapsed();
-            let (batches, _) =
-                outbox.sending.get_or_insert_with(|| (outbox.waiting.drain(..).collect(), now));
-            let request =
-                |number| Kafka::Produce(number, [Pile { partition, batches: Arc::clone(batches) }].into());
+            let (batches, _) = outbox
+                .current_request
+                .get_or_insert_with(|| (outbox.queued_batches.drain(..).collect(), now));
+            let request = |number| {
+                Kafka::Produce(number, [PartitionRecords { partition, batches: Arc::clone(batches) }].into())
+            };
             network.send(&mut outbox.call, partition, &request, ctx);
         }
         if let Some(&Committable { id, epoch }) = self.commits.front() {
             let request = |number| Kafka::EndTxn(number, producer_id(id), epoch, true);
-            network.send(&mut self.commit_call, network.plan.transactions(), &request, ctx);
+            network.send(&mut self.commit_call, network.plan.transaction_partition(), &request, ctx);
         }
     }
 
@@ -109,7 +111,12 @@ impl Sink {
                 Request::Write(output) => self.write(output, network.plan.partition(output.key)),
                 Request::AbortFrom(id) | Request::Begin(id) => {
                     let request = |number| Kafka::InitProducerId(number, producer_id(id));
-                    return network.send(&mut self.init_call, network.plan.transactions(), &request, ctx);
+                    return network.send(
+                        &mut self.init_call,
+                        network.plan.transaction_partition(),
+                        &request,
+                        ctx,
+                    );
                 }
                 _ if !self.outboxes.values().all(Outbox::is_empty) => return,
                 _ => {
@@ -127,8 +134,16 @@ impl Sink {
 
     fn write(&mut self, Output { key, token: value, .. }: Output, partition: u32) {
         let outbox = self.outboxes.get_or_insert_with(partition, Outbox::default);
-        let (producer, life, sequence) = (self.producer, self.epoch, outbox.next_sequence);
-        outbox.waiting.push(Batch { count: 1, producer, life, sequence, key, value, ..Batch::default() });
+        let (producer, producer_epoch, sequence) = (self.producer, self.epoch, outbox.next_sequence);
+        outbox.queued_batches.push(Batch {
+            count: 1,
+            producer,
+            life: producer_epoch,
+            sequence,
+            key,
+            value,
+            ..Batch::default()
+        });
         outbox.next_sequence += 1;
         self.has_records = true;
     }
@@ -137,10 +152,10 @@ impl Sink {
         match *message {
             Kafka::Produced(number, ref codes) => {
                 let code = codes.first().map_or(Code::NotLeader, |(_, code)| *code);
-                self.produced(number, code, network, ctx);
+                self.handle_produce_response(number, code, network, ctx);
             }
             Kafka::Transacted(number, code, epoch) if self.init_call.take_response(number) => match code {
-                Code::Done => self.initialized(epoch),
+                Code::Done => self.finish_init_step(epoch),
                 Code::Fenced => self.fail(ctx),
                 _ => network.retry(&mut self.init_call, code, ctx),
             },
@@ -158,7 +173,13 @@ impl Sink {
         }
     }
 
-    fn produced(&mut self, number: u64, code: Code, network: &mut Network, ctx: &mut Ctx<'_, Member>) {
+    fn handle_produce_response(
+        &mut self,
+        number: u64,
+        code: Code,
+        network: &mut Network,
+        ctx: &mut Ctx<'_, Member>,
+    ) {
         let mut outboxes = self.outboxes.iter_mut().map(|(_, outbox)| outbox);
         let Some(outbox) = outboxes.find_map(|outbox| outbox.call.take_response(number).then_some(outbox))
         else {
@@ -166,14 +187,14 @@ impl Sink {
         };
         drop(outboxes);
         match code {
-            Code::Done => outbox.sending = None,
+            Code::Done => outbox.current_request = None,
             Code::Fenced | Code::OutOfOrder => self.fail(ctx),
             _ => network.retry(&mut outbox.call, code, ctx),
         }
     }
 
     /// Finishes the step whose `InitProducerId` has succeeded.
-    fn initialized(&mut self, epoch: u32) {
+    fn finish_init_step(&mut self, epoch: u32) {
         match self.steps.pop_front() {
             Some(Request::Begin(id)) => {
                 (self.producer, self.epoch, self.transaction) = (producer_id(id), epoch, Some(id));
@@ -190,7 +211,11 @@ impl Sink {
     /// Fails if a write has not been acknowledged within delivery.timeout.ms.
     pub(super) fn expire(&mut self, ctx: &mut Ctx<'_, Member>) {
         let now = ctx.elapsed();
-        if self.outboxes.values().flat_map(|outbox| &outbox.sending).any(|(_, since)| now - since >= DELIVERY)
+        if self
+            .outboxes
+            .values()
+            .flat_map(|outbox| &outbox.current_request)
+            .any(|(_, since)| now - since >= DELIVERY_TIMEOUT)
         {
             self.fail(ctx);
         }
@@ -207,7 +232,7 @@ impl Sink {
     pub(super) fn abort(&mut self, network: &mut Network, ctx: &mut Ctx<'_, Member>) {
         if self.transaction.is_some() && self.has_records {
             let request = |number| Kafka::EndTxn(number, self.producer, self.epoch, false);
-            network.send(&mut Call::Ready, network.plan.transactions(), &request, ctx);
+            network.send(&mut Call::Ready, network.plan.transaction_partition(), &request, ctx);
         }
     }
 
@@ -223,7 +248,7 @@ impl Sink {
     }
 
     pub(super) fn heap(&self) -> usize {
-        let outbox = |outbox: &Outbox| size_of::<Outbox>() + outbox.waiting.len() * size_of::<Batch>();
+        let outbox = |outbox: &Outbox| size_of::<Outbox>() + outbox.queued_batches.len() * size_of::<Batch>();
         size_of::<Self>()
             + self.steps.len() * size_of::<Request>()
             + self.outboxes.values().map(outbox).sum::<usize>()

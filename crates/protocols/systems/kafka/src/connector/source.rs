@@ -6,7 +6,7 @@ use netsplit_sim::node::Ctx;
 use super::network::{Call, Network};
 use crate::Member;
 use crate::isolation::visible_records;
-use crate::message::{Code, Kafka, Place};
+use crate::message::{Code, FetchPosition, Kafka};
 
 /// One task's position in one partition.
 #[derive(Clone, Debug)]
@@ -33,12 +33,13 @@ impl Cursor {
     }
 
     pub(super) fn send(&mut self, network: &mut Network, ctx: &mut Ctx<'_, Member>) {
-        let Self { partition, offset, last_epoch: last, call: Some(ref mut call), .. } = *self else {
+        let Self { partition, offset, last_epoch, call: Some(ref mut call), .. } = *self else {
             return;
         };
-        let place = Place { partition, epoch: network.known.epoch(partition), offset, last };
+        let position =
+            FetchPosition { partition, epoch: network.metadata.epoch(partition), offset, last: last_epoch };
         let isolation = network.plan.config.isolation;
-        network.send(call, partition, &|number| isolation.fetch(number, [place].into()), ctx);
+        network.send(call, partition, &|number| isolation.fetch(number, [position].into()), ctx);
     }
 
     /// Passes the records in a message on to the task, if it answers this fetch. Returns their number.
@@ -48,31 +49,33 @@ impl Cursor {
         network: &mut Network,
         ctx: &mut Ctx<'_, Member>,
     ) -> u64 {
-        let (Some((number, [piece], aborted)), Some(call)) = (message.fetched_records(), &mut self.call)
+        let (Some((number, [response], aborted)), Some(call)) = (message.fetched_records(), &mut self.call)
         else {
             return 0;
         };
         if !call.take_response(number) {
             return 0;
         }
-        match (piece.parts, piece.batches.last()) {
-            _ if piece.code != Code::Done => network.retry(call, piece.code, ctx),
+        match (response.parts, response.batches.last()) {
+            _ if response.code != Code::Done => network.retry(call, response.code, ctx),
             // The leader has lost records that were already read, so continue where its log diverges.
             (Some((_, end)), _) => (self.offset, self.last_epoch) = (end.min(self.offset), None),
-            (None, Some(last)) => (self.offset, self.last_epoch) = (last.end(), Some(last.epoch)),
+            (None, Some(last_batch)) => {
+                (self.offset, self.last_epoch) = (last_batch.end(), Some(last_batch.epoch))
+            }
             (None, None) => {}
         }
-        if self.offset == piece.from {
+        if self.offset == response.from {
             return 0;
         }
         self.call = None;
-        let batches = visible_records(piece, aborted);
+        let batches = visible_records(response, aborted);
         for batch in &batches {
             // The model's records have no timestamp. The host knows when each one was created.
             let record = Record { offset: batch.base, key: batch.key, time: 0, token: batch.value };
             ctx.signal_host(Response::Record(self.partition, record).encode(self.client));
         }
-        let fetched = Response::Fetched { partition: self.partition, next: self.offset, end: piece.high };
+        let fetched = Response::Fetched { partition: self.partition, next: self.offset, end: response.high };
         ctx.signal_host(fetched.encode(self.client));
         batches.len() as u64
     }

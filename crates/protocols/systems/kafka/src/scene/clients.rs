@@ -7,21 +7,22 @@ use netsplit_sim::time::SECOND;
 
 use super::Snapshot;
 use crate::group::Stage;
-use crate::seat::Place;
+use crate::group_member::MembershipState;
 use crate::{Acks, Consumer, Phase, Reader, Sharing};
 
 /// More partitions than this are counted instead of listed.
 const MAX_LISTED: usize = 3;
 
 pub(super) fn draw_producers(snapshot: &Snapshot<'_>, clients: &[(usize, &Client)], scene: &mut Scene) {
-    let config = &snapshot.seen.plan.config;
+    let config = &snapshot.cluster.plan.config;
     let acks = match config.acks {
         Acks::All => "all",
         Acks::Leader => "1",
         Acks::None => "0",
     };
     for (index, client) in clients {
-        let Some(producer) = snapshot.seen.nodes.get(*index).and_then(|(_, member)| member.producer()) else {
+        let Some(producer) = snapshot.cluster.nodes.get(*index).and_then(|(_, member)| member.producer())
+        else {
             continue;
         };
         let node = *index as u32;
@@ -34,19 +35,19 @@ pub(super) fn draw_producers(snapshot: &Snapshot<'_>, clients: &[(usize, &Client
             _ => activity,
         };
         scene.labels.push(NodeLabel::new(node, text!("scene-kafka-producer")).state(state));
-        if let Some(leader) = producer.known.leader(0).filter(|_| config.partitions == 1) {
+        if let Some(leader) = producer.metadata.leader(0).filter(|_| config.partitions == 1) {
             scene.flows.push(Flow::new(node, leader).label(format!("acks={acks}")));
         }
     }
 }
 
 pub(super) fn draw_consumers(snapshot: &Snapshot<'_>, scene: &mut Scene) {
-    let config = &snapshot.seen.plan.config;
+    let config = &snapshot.cluster.plan.config;
     for (node, consumer) in snapshot.consumers() {
         let label = NodeLabel::new(node, text!("scene-kafka-consumer")).card(true);
         scene.labels.push(label.state(consumer_state(snapshot, consumer)).hue(snapshot.consumer_hue(node)));
         if let Some(leader) =
-            consumer.known.leader(0).filter(|_| config.partitions == 1 && !consumer.lines.is_empty())
+            consumer.metadata.leader(0).filter(|_| config.partitions == 1 && !consumer.lines.is_empty())
         {
             scene.flows.push(Flow::new(leader, node));
         }
@@ -60,7 +61,7 @@ pub(super) fn draw_consumers(snapshot: &Snapshot<'_>, scene: &mut Scene) {
     }
 
     let mut readers = Group::default().column();
-    for (node, member) in snapshot.seen.nodes {
+    for (node, member) in snapshot.cluster.nodes {
         let Some(reader) = member.reader().filter(|reader| reader.connector.is_none()) else { continue };
         readers.nodes.push(*node as u32);
         let label = NodeLabel::new(*node as u32, text!("scene-kafka-reader")).card(true);
@@ -72,7 +73,7 @@ pub(super) fn draw_consumers(snapshot: &Snapshot<'_>, scene: &mut Scene) {
 }
 
 fn group_state(snapshot: &Snapshot<'_>) -> Note {
-    match snapshot.seen.coordinator().map(|broker| broker.group.stage) {
+    match snapshot.cluster.coordinator().map(|broker| broker.group.stage) {
         Some(Stage::Prepares | Stage::Completes) => {
             Note::new(text!("scene-kafka-rebalancing"), Tone::Warning)
         }
@@ -82,22 +83,22 @@ fn group_state(snapshot: &Snapshot<'_>) -> Note {
 }
 
 fn consumer_state(snapshot: &Snapshot<'_>, consumer: &Consumer) -> Note {
-    let Some(seat) = &consumer.seat else {
+    let Some(membership) = &consumer.seat else {
         let processed: u64 = consumer.done.values().flatten().map(|(from, to)| to - from).sum();
         return Note::new(text!("scene-kafka-records-read", count = count(processed)), Tone::Good);
     };
     let records: u64 = consumer.batch.iter().map(|(_, from, to)| to - from).sum();
     let is_busy =
         consumer.phase == Phase::Works && records.saturating_mul(consumer.processing_time()) >= SECOND;
-    match (seat.place, consumer.lines.len()) {
-        (Place::Out, _) if seat.generation == 0 => text!("scene-kafka-not-joined").into(),
-        (Place::Out, _) => Note::new(text!("scene-kafka-expelled"), Tone::Bad),
+    match (membership.place, consumer.lines.len()) {
+        (MembershipState::Out, _) if membership.generation == 0 => text!("scene-kafka-not-joined").into(),
+        (MembershipState::Out, _) => Note::new(text!("scene-kafka-expelled"), Tone::Bad),
         _ if is_busy => Note::new(text!("scene-kafka-busy", count = records), Tone::Warning),
-        (Place::Joins, 0) => Note::new(text!("scene-kafka-joining"), Tone::Waiting),
+        (MembershipState::Joins, 0) => Note::new(text!("scene-kafka-joining"), Tone::Waiting),
         (_, 0) => text!("scene-kafka-standby").into(),
         (_, 1..=MAX_LISTED) => {
             let names: Vec<String> =
-                consumer.lines.keys().map(|number| snapshot.seen.plan.name(*number)).collect();
+                consumer.lines.keys().map(|number| snapshot.cluster.plan.name(*number)).collect();
             Note::new(text!("scene-kafka-reads", partitions = names.join(" ")), Tone::Good)
         }
         (_, assigned) => Note::new(text!("scene-kafka-partitions", count = assigned), Tone::Good),

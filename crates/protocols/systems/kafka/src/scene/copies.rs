@@ -6,10 +6,18 @@ use crate::{Acks, Log};
 /// Returns the offset up to which two logs hold the same records.
 pub(super) fn common_prefix(one: &Log, other: &Log) -> u64 {
     let shared_end = |(epoch, _): &(u32, u64)| {
-        let (found, end) = other.end_of(*epoch);
-        (found == Some(*epoch)).then(|| end.min(one.end_of(*epoch).1))
+        let (found, end) = other.end_of_epoch(*epoch);
+        (found == Some(*epoch)).then(|| end.min(one.end_of_epoch(*epoch).1))
     };
     one.epochs().iter().rev().find_map(shared_end).unwrap_or(0)
+}
+
+/// A range of offsets that only one broker has.
+#[derive(Clone, Copy)]
+pub(super) struct SingleCopy {
+    pub broker: u32,
+    pub from: u64,
+    pub to: u64,
 }
 
 impl<'a> Snapshot<'a> {
@@ -19,24 +27,30 @@ impl<'a> Snapshot<'a> {
         self.partition(partition).replicas.iter().filter_map(log)
     }
 
-    /// Returns the longest range of offsets that only one broker has, as `(broker, from, to)`.
-    pub(super) fn single_copy(&self, partition: u32) -> Option<(u32, u64, u64)> {
+    /// Returns the longest range of offsets that only one broker has.
+    pub(super) fn single_copy(&self, partition: u32) -> Option<SingleCopy> {
         let exclusive = |(node, log): (u32, &Log)| {
             let others = self.logs(partition).filter(|(other, _)| *other != node);
-            (node, others.map(|(_, other)| common_prefix(log, other)).max().unwrap_or(0), log.end())
+            let from = others.map(|(_, other)| common_prefix(log, other)).max().unwrap_or(0);
+            SingleCopy { broker: node, from, to: log.end() }
         };
-        self.logs(partition).map(exclusive).max_by_key(|(_, from, to)| to.saturating_sub(*from))
+        self.logs(partition).map(exclusive).max_by_key(|range| range.to.saturating_sub(range.from))
     }
 
     /// Returns the longest range of offsets that a replica has but the authoritative log does not.
     pub(super) fn diverged(&self, partition: u32) -> Option<(u64, u64)> {
-        let authority = self.seen.log(partition)?;
+        let authority = self.cluster.log(partition)?;
         let ranges = self.logs(partition).map(|(_, log)| (common_prefix(log, authority), log.end()));
         ranges.filter(|(from, to)| from < to).max_by_key(|(from, to)| to - from)
     }
 
     pub(super) fn acknowledged(&self) -> u64 {
-        self.seen.nodes.iter().filter_map(|(_, member)| member.producer()).map(|it| it.acknowledged).sum()
+        self.cluster
+            .nodes
+            .iter()
+            .filter_map(|(_, member)| member.producer())
+            .map(|producer| producer.acknowledged)
+            .sum()
     }
 
     /// Returns the number of acknowledged records that no broker has. Until the clients' history confirms a loss, it is
@@ -45,22 +59,22 @@ impl<'a> Snapshot<'a> {
         if self.context.lost_writes > 0 {
             return self.context.lost_writes;
         }
-        let partitions = 0..self.seen.plan.offsets();
+        let partitions = 0..self.cluster.plan.config.partitions;
         let stored = |partition: u32| {
-            self.seen.log(partition).map_or(0, Log::end)
+            self.cluster.log(partition).map_or(0, Log::end)
                 + self.diverged(partition).map_or(0, |(from, to)| to - from)
         };
         let missing = self.acknowledged().saturating_sub(partitions.clone().map(stored).sum());
         // With acks=0, a record counts as acknowledged while it is still on its way.
-        if missing == 0 || self.seen.plan.config.acks == Acks::None {
+        if missing == 0 || self.cluster.plan.config.acks == Acks::None {
             return 0;
         }
         // Stored records that await their acknowledgment must not hide lost ones.
         let unacknowledged = |(partition, log): (u32, &Log)| -> u64 {
-            let producers = self.seen.nodes.iter().filter_map(|(_, member)| member.producer());
+            let producers = self.cluster.nodes.iter().filter_map(|(_, member)| member.producer());
             producers.map(|producer| producer.unacknowledged_in(partition, log)).sum()
         };
-        let logs = partitions.filter_map(|partition| Some((partition, self.seen.log(partition)?)));
+        let logs = partitions.filter_map(|partition| Some((partition, self.cluster.log(partition)?)));
         missing + logs.map(unacknowledged).sum::<u64>()
     }
 }

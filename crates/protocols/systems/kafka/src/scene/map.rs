@@ -13,7 +13,7 @@ const MAX_STRIPES: u32 = 4;
 const MAX_STRIPED_BROKERS: u32 = 6;
 
 pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
-    for (node, member) in snapshot.seen.nodes {
+    for (node, member) in snapshot.cluster.nodes {
         let Some(controller) = member.controller() else { continue };
         let state = match controller.state {
             State::Active => text!("scene-kafka-active"),
@@ -23,7 +23,7 @@ pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
         scene.control.push(*node as u32);
         scene.labels.push(NodeLabel::new(*node as u32, text!("scene-kafka-controller")).state(state));
     }
-    if snapshot.seen.plan.offsets() == 1 {
+    if snapshot.cluster.plan.config.partitions == 1 {
         draw_single_partition(snapshot, scene);
     } else {
         draw_partitions(snapshot, scene);
@@ -34,20 +34,20 @@ fn draw_single_partition(snapshot: &Snapshot<'_>, scene: &mut Scene) {
     let partition = snapshot.partition(0);
     let group = Group::boxed("brokers", text!("scene-kafka-partition", number = 0))
         .note(text!("scene-kafka-replicas", count = partition.replicas.len()));
-    scene.columns.push(group.nodes(0..snapshot.seen.plan.brokers).circle());
+    scene.columns.push(group.nodes(0..snapshot.cluster.plan.brokers).circle());
     if !partition.isr.is_empty() {
         scene
             .outlines
             .push(Outline::new("isr", text!("scene-kafka-isr"), partition.isr.clone()).hue(FIRST_HUE));
     }
-    for broker in snapshot.seen.brokers() {
-        let mark = match (broker.leads(0), partition.leader == Some(broker.me)) {
+    for broker in snapshot.cluster.brokers() {
+        let mark = match (broker.leads(0), partition.leader == Some(broker.id)) {
             (true, true) => Mark::Leader,
             (true, false) => Mark::LeaderInDoubt,
             (false, _) => Mark::None,
         };
         let epoch = broker.replicas.get(&0).map_or(0, |replica| replica.epoch);
-        let label = NodeLabel::new(broker.me, text!("scene-kafka-broker")).hue(FIRST_HUE + epoch);
+        let label = NodeLabel::new(broker.id, text!("scene-kafka-broker")).hue(FIRST_HUE + epoch);
         scene.labels.push(label.state(role(snapshot, broker, 0)).mark(mark));
     }
     if let Some(leader) = partition.leader {
@@ -57,21 +57,23 @@ fn draw_single_partition(snapshot: &Snapshot<'_>, scene: &mut Scene) {
 }
 
 fn draw_partitions(snapshot: &Snapshot<'_>, scene: &mut Scene) {
-    let plan = snapshot.seen.plan;
+    let plan = snapshot.cluster.plan;
     let mut group = Group::boxed("brokers", text!("scene-kafka-brokers"))
-        .note(text!("scene-kafka-partitions", count = plan.offsets()))
+        .note(text!("scene-kafka-partitions", count = plan.config.partitions))
         .nodes(0..plan.brokers);
     if plan.brokers <= MAX_STRIPED_BROKERS {
-        group.stripes = (0..plan.offsets().min(MAX_STRIPES)).map(|number| stripe(snapshot, number)).collect();
+        group.stripes =
+            (0..plan.config.partitions.min(MAX_STRIPES)).map(|number| stripe(snapshot, number)).collect();
     }
-    for broker in snapshot.seen.brokers() {
-        let led = (0..plan.offsets()).filter(|partition| broker.leads(*partition)).count();
-        let state = match (snapshot.seen.image.brokers[broker.me as usize].fenced, group.stripes.is_empty()) {
-            (true, _) => Note::new(text!("scene-kafka-fenced"), Tone::Warning),
-            (false, true) => text!("scene-kafka-leads", count = led).into(),
-            (false, false) => Note::default(),
-        };
-        let label = NodeLabel::new(broker.me, text!("scene-kafka-broker"));
+    for broker in snapshot.cluster.brokers() {
+        let led = (0..plan.config.partitions).filter(|partition| broker.leads(*partition)).count();
+        let state =
+            match (snapshot.cluster.image.brokers[broker.id as usize].fenced, group.stripes.is_empty()) {
+                (true, _) => Note::new(text!("scene-kafka-fenced"), Tone::Warning),
+                (false, true) => text!("scene-kafka-leads", count = led).into(),
+                (false, false) => Note::default(),
+            };
+        let label = NodeLabel::new(broker.id, text!("scene-kafka-broker"));
         scene.labels.push(label.state(state).hue(FIRST_HUE).mark(Mark::None));
     }
     scene.columns.push(group);
@@ -81,26 +83,26 @@ fn stripe(snapshot: &Snapshot<'_>, number: u32) -> Stripe {
     let partition = snapshot.partition(number);
     let brokers = partition.replicas.iter().filter_map(|node| snapshot.broker(*node));
     let cell =
-        |broker: &Broker| StripeCell::new(broker.me, broker.leads(number), role(snapshot, broker, number));
-    let name = snapshot.seen.plan.name(number);
+        |broker: &Broker| StripeCell::new(broker.id, broker.leads(number), role(snapshot, broker, number));
+    let name = snapshot.cluster.plan.name(number);
     Stripe::new(name.clone(), name, FIRST_HUE, brokers.map(cell).collect())
 }
 
 /// Describes a broker's part in a partition.
 pub(super) fn role(snapshot: &Snapshot<'_>, broker: &Broker, number: u32) -> Note {
     let partition = snapshot.partition(number);
-    let is_leader = partition.leader == Some(broker.me);
-    if !partition.replicas.contains(&broker.me) {
+    let is_leader = partition.leader == Some(broker.id);
+    if !partition.replicas.contains(&broker.id) {
         text!("scene-kafka-no-replica").into()
     } else if broker.leads(number) && !is_leader {
         Note::new(text!("scene-kafka-stale-leader"), Tone::Bad)
     } else if broker.leads(number) {
         text!("scene-kafka-leader").into()
-    } else if !snapshot.context.is_up(broker.me) && partition.isr.contains(&broker.me) {
+    } else if !snapshot.context.is_up(broker.id) && partition.isr.contains(&broker.id) {
         Note::new(text!("scene-kafka-still-in-isr"), Tone::Warning)
-    } else if snapshot.context.is_up(broker.me) && !broker.works {
+    } else if snapshot.context.is_up(broker.id) && !broker.works {
         Note::new(text!("scene-kafka-restarted"), Tone::Waiting)
-    } else if partition.isr.contains(&broker.me) {
+    } else if partition.isr.contains(&broker.id) {
         text!("scene-kafka-follower").into()
     } else {
         Note::new(text!("scene-kafka-out-of-isr"), Tone::Warning)

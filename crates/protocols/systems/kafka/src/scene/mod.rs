@@ -23,7 +23,7 @@ use netsplit_parts::connector::Connectors;
 use netsplit_sim::scene::{Scene, SceneContext};
 
 use super::connector::Direction;
-use super::view::Seen;
+use super::view::ClusterState;
 use super::{Broker, Consumer, Member, Partition, Sharing};
 
 /// The color of records from the first leader epoch, and of the first consumer.
@@ -42,7 +42,7 @@ pub(super) struct ReplicaHistory {
 
 /// The state from which the scene is drawn.
 struct Snapshot<'a> {
-    seen: Seen<'a>,
+    cluster: ClusterState<'a>,
     context: &'a SceneContext<'a>,
 }
 
@@ -53,15 +53,15 @@ pub(super) fn build(
 ) -> Scene {
     let mut scene = Scene::default();
     let up: Vec<bool> = (0..nodes.len() as u32).map(|node| context.is_up(node)).collect();
-    let Some(seen) = Seen::new(nodes, &up) else { return scene };
-    let config = &seen.plan.config;
-    let snapshot = Snapshot { seen, context };
+    let Some(cluster) = ClusterState::new(nodes, &up) else { return scene };
+    let config = &cluster.plan.config;
+    let snapshot = Snapshot { cluster, context };
     clients::draw_producers(&snapshot, clients, &mut scene);
     topic::draw_connectors(&snapshot, Direction::Sink, &mut scene);
     map::draw(&snapshot, &mut scene);
     clients::draw_consumers(&snapshot, &mut scene);
     topic::draw_connectors(&snapshot, Direction::Source, &mut scene);
-    if snapshot.seen.plan.connectors != Connectors::default() {
+    if snapshot.cluster.plan.connectors != Connectors::default() {
         topic::draw(&snapshot, &mut scene);
     } else if config.transactional() {
         results::draw(&snapshot, &mut scene);
@@ -76,27 +76,27 @@ pub(super) fn build(
 impl<'a> Snapshot<'a> {
     /// Returns a partition's entry in the newest metadata.
     fn partition(&self, partition: u32) -> &'a Partition {
-        &self.seen.image.partitions[partition as usize]
+        &self.cluster.image.partitions[partition as usize]
     }
 
     fn broker(&self, node: u32) -> Option<&'a Broker> {
-        self.seen.nodes.get(node as usize)?.1.broker()
+        self.cluster.nodes.get(node as usize)?.1.broker()
     }
 
     /// Returns the consumers with their node numbers.
     fn consumers(&self) -> impl Iterator<Item = (u32, &'a Consumer)> + Clone {
-        self.seen.nodes.iter().filter_map(|(node, member)| Some((*node as u32, member.consumer()?)))
+        self.cluster.nodes.iter().filter_map(|(node, member)| Some((*node as u32, member.consumer()?)))
     }
 
     fn consumer_hue(&self, node: u32) -> u32 {
-        FIRST_HUE + node - self.seen.plan.brokers - self.seen.plan.config.controllers
+        FIRST_HUE + node - self.cluster.plan.brokers - self.cluster.plan.config.controllers
     }
 
     /// Returns the partition in the spotlight, or else the first one.
     fn featured_partition(&self) -> u32 {
-        let named = |subject: &String| subject.strip_prefix('p')?.parse::<u32>().ok();
-        let mut partitions = self.context.subjects.iter().filter_map(named);
-        partitions.find(|partition| *partition < self.seen.plan.offsets()).unwrap_or(0)
+        let parse_partition = |subject: &String| subject.strip_prefix('p')?.parse::<u32>().ok();
+        let mut partitions = self.context.subjects.iter().filter_map(parse_partition);
+        partitions.find(|partition| *partition < self.cluster.plan.config.partitions).unwrap_or(0)
     }
 }
 

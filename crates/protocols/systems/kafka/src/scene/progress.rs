@@ -6,7 +6,7 @@ use netsplit_sim::scene::{
 use netsplit_sim::{small, text};
 
 use super::{FIRST_HUE, MAX_ROWS, Snapshot, axis};
-use crate::seat::Place;
+use crate::group_member::MembershipState;
 use crate::{Consumer, Log};
 
 /// The axis shows a backlog up to this multiple of what has been processed, and cuts off the rest.
@@ -25,17 +25,17 @@ struct Progress {
     /// The running consumer to which the partition is assigned.
     owner: Option<u32>,
     /// The ranges that were processed twice, and those that were passed over.
-    twice: Vec<(u64, u64)>,
+    processed_twice: Vec<(u64, u64)>,
     skipped: Vec<(u64, u64)>,
 }
 
 pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
-    let all: Vec<Progress> =
-        (0..snapshot.seen.plan.offsets()).map(|number| Progress::of(snapshot, number)).collect();
-    let listed = &all[..all.len().min(MAX_ROWS as usize)];
-    let first = listed.iter().map(|it| it.first).min().unwrap_or(0);
-    let reached = listed.iter().map(|it| it.reached).max().unwrap_or(0);
-    let end = listed.iter().map(|it| it.end).max().unwrap_or(0);
+    let partitions: Vec<Progress> =
+        (0..snapshot.cluster.plan.config.partitions).map(|number| Progress::of(snapshot, number)).collect();
+    let listed = &partitions[..partitions.len().min(MAX_ROWS as usize)];
+    let first = listed.iter().map(|progress| progress.first).min().unwrap_or(0);
+    let reached = listed.iter().map(|progress| progress.reached).max().unwrap_or(0);
+    let end = listed.iter().map(|progress| progress.end).max().unwrap_or(0);
     let (from, to) = axis(first, end.min(reached + MAX_BACKLOG * (reached - first).max(100)));
     let mut board = Tracks::new(text!("scene-kafka-progress"), from, to)
         .axis(text!("scene-kafka-offset"))
@@ -44,7 +44,7 @@ pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
         [only] => only.draw_by_consumer(snapshot, &mut board),
         _ => board.rows = listed.iter().map(|progress| progress.row(snapshot)).collect(),
     }
-    if let Some((from, to)) = listed.iter().find_map(|progress| progress.twice.last()) {
+    if let Some((from, to)) = listed.iter().find_map(|progress| progress.processed_twice.last()) {
         let note = Note::new(text!("scene-kafka-twice-note", count = count(to - from)), Tone::Bad);
         board.brackets.push(Bracket::new("twice", *from, *to, note));
     }
@@ -55,7 +55,7 @@ pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
         Chip::new(text!("scene-kafka-legend-in-progress")).hue(FIRST_HUE).fill(Fill::Hatched),
         Chip::new(text!("scene-kafka-legend-waiting")).fill(Fill::Pending),
     ];
-    scene.counters = counters(&all);
+    scene.counters = counters(&partitions);
 }
 
 fn processed(consumer: &Consumer, partition: u32) -> impl Iterator<Item = (u64, u64)> {
@@ -63,7 +63,7 @@ fn processed(consumer: &Consumer, partition: u32) -> impl Iterator<Item = (u64, 
 }
 
 fn in_progress(consumer: &Consumer, partition: u32) -> impl Iterator<Item = (u64, u64)> {
-    consumer.batch.iter().filter(move |(of, ..)| *of == partition).map(|(_, from, to)| (*from, *to))
+    consumer.batch.iter().filter(move |(other, ..)| *other == partition).map(|(_, from, to)| (*from, *to))
 }
 
 fn total(ranges: &[(u64, u64)]) -> u64 {
@@ -73,27 +73,44 @@ fn total(ranges: &[(u64, u64)]) -> u64 {
 impl Progress {
     fn of(snapshot: &Snapshot<'_>, partition: u32) -> Self {
         let consumers = snapshot.consumers();
-        let mut done: Vec<(u64, u64)> =
-            consumers.clone().flat_map(|(_, it)| processed(it, partition)).collect();
-        small::sort_by_key(&mut done, |range| range.0);
-        let taken =
-            || done.iter().copied().chain(consumers.clone().flat_map(|(_, it)| in_progress(it, partition)));
+        let mut processed_ranges: Vec<(u64, u64)> =
+            consumers.clone().flat_map(|(_, consumer)| processed(consumer, partition)).collect();
+        small::sort_by_key(&mut processed_ranges, |range| range.0);
+        let taken = || {
+            processed_ranges
+                .iter()
+                .copied()
+                .chain(consumers.clone().flat_map(|(_, consumer)| in_progress(consumer, partition)))
+        };
         let first = taken().map(|(from, _)| from).min().unwrap_or(0);
         let reached = taken().map(|(_, to)| to).max().unwrap_or(0);
-        let committed = snapshot.seen.committed_offsets().get(&partition).copied();
-        let is_member =
-            |consumer: &Consumer| consumer.seat.as_ref().is_some_and(|seat| seat.place != Place::Out);
-        let owner = consumers.clone().find(|(_, it)| it.lines.contains_key(&partition) && is_member(it));
+        let committed = snapshot.cluster.committed_offsets().get(&partition).copied();
+        let is_member = |consumer: &Consumer| {
+            consumer.seat.as_ref().is_some_and(|membership| membership.place != MembershipState::Out)
+        };
+        let owner = consumers
+            .clone()
+            .find(|(_, consumer)| consumer.lines.contains_key(&partition) && is_member(consumer));
 
-        let (mut twice, mut skipped) = (Vec::new(), Vec::new());
-        let mut covered = done.first().map_or(0, |(from, _)| *from);
-        for (from, to) in done.iter().copied() {
-            twice.extend((from < covered).then_some((from, to.min(covered))));
+        let (mut processed_twice, mut skipped) = (Vec::new(), Vec::new());
+        let mut covered = processed_ranges.first().map_or(0, |(from, _)| *from);
+        for (from, to) in processed_ranges.iter().copied() {
+            processed_twice.extend((from < covered).then_some((from, to.min(covered))));
             skipped.extend((from > covered && committed >= Some(from)).then_some((covered, from)));
             covered = covered.max(to);
         }
-        let (committed, end) = (committed.unwrap_or(first), snapshot.seen.log(partition).map_or(0, Log::end));
-        Self { partition, first, reached, committed, end, owner: owner.map(|(node, _)| node), twice, skipped }
+        let (committed, end) =
+            (committed.unwrap_or(first), snapshot.cluster.log(partition).map_or(0, Log::end));
+        Self {
+            partition,
+            first,
+            reached,
+            committed,
+            end,
+            owner: owner.map(|(node, _)| node),
+            processed_twice,
+            skipped,
+        }
     }
 
     fn lag(&self) -> u64 {
@@ -102,7 +119,7 @@ impl Progress {
 
     fn header(&self, snapshot: &Snapshot<'_>) -> Header {
         let header = Header::new(text!("scene-kafka-partition", number = self.partition));
-        let header = header.id(snapshot.seen.plan.name(self.partition));
+        let header = header.id(snapshot.cluster.plan.name(self.partition));
         match self.owner {
             Some(node) => header.note(snapshot.context.name(node).to_owned()),
             None => header.note(Note::new(text!("scene-kafka-no-consumer"), Tone::Warning)),
@@ -145,7 +162,7 @@ impl Progress {
             self.push_work(&mut row, consumer, snapshot.consumer_hue(node));
         }
         row.push(self.backlog());
-        for (from, to) in &self.twice {
+        for (from, to) in &self.processed_twice {
             row.push(Span::bar(*from, *to).tone(Tone::Bad));
         }
         self.push_skipped(&mut row);
@@ -170,19 +187,19 @@ impl Progress {
     }
 }
 
-fn counters(all: &[Progress]) -> Vec<Counter> {
-    let assigned = all.iter().filter(|progress| progress.owner.is_some()).count() as u64;
-    let mistakes = match all.iter().map(|progress| total(&progress.skipped)).sum() {
+fn counters(partitions: &[Progress]) -> Vec<Counter> {
+    let assigned = partitions.iter().filter(|progress| progress.owner.is_some()).count() as u64;
+    let problem_counter = match partitions.iter().map(|progress| total(&progress.skipped)).sum() {
         0 => Counter::problem(
             text!("scene-kafka-twice"),
-            all.iter().map(|it| total(&it.twice)).sum(),
+            partitions.iter().map(|progress| total(&progress.processed_twice)).sum(),
             Tone::Bad,
         ),
         skipped => Counter::problem(text!("scene-kafka-skipped"), skipped, Tone::Bad),
     };
     vec![
-        Counter::part(text!("scene-kafka-assigned"), assigned, all.len() as u64),
-        Counter::count(text!("scene-kafka-lag"), all.iter().map(Progress::lag).sum()),
-        mistakes,
+        Counter::part(text!("scene-kafka-assigned"), assigned, partitions.len() as u64),
+        Counter::count(text!("scene-kafka-lag"), partitions.iter().map(Progress::lag).sum()),
+        problem_counter,
     ]
 }

@@ -5,7 +5,7 @@ use netsplit_sim::scene::{
 };
 use netsplit_sim::text;
 
-use super::copies::common_prefix;
+use super::copies::{SingleCopy, common_prefix};
 use super::{FIRST_HUE, Snapshot, axis, map};
 use crate::{Acks, Broker, Log, Replica};
 
@@ -18,7 +18,8 @@ pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
     let partition = snapshot.featured_partition();
     let lost = snapshot.lost();
     // The producers do not count per partition, so the loss can only be located if there is just one.
-    let lost_row = (lost > 0 && snapshot.seen.plan.offsets() == 1).then(|| lost_row(snapshot, lost));
+    let lost_row =
+        (lost > 0 && snapshot.cluster.plan.config.partitions == 1).then(|| lost_row(snapshot, lost));
     let ends = snapshot.logs(partition).map(|(_, log)| log.end());
     let (from, to) = axis(
         0,
@@ -29,17 +30,19 @@ pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
     let mut board = Tracks::new(text!("scene-kafka-log", number = partition), from, to)
         .axis(text!("scene-kafka-offset"))
         .scale("scene-kafka-scale");
-    if snapshot.seen.plan.config.acks == Acks::All {
+    if snapshot.cluster.plan.config.acks == Acks::All {
         board.subtitle = text!("scene-kafka-acks-all");
     }
-    let brokers =
-        snapshot.seen.brokers().filter(|it| snapshot.partition(partition).replicas.contains(&it.me));
+    let brokers = snapshot
+        .cluster
+        .brokers()
+        .filter(|broker| snapshot.partition(partition).replicas.contains(&broker.id));
     board.rows = brokers.map(|broker| replica_row(snapshot, broker, partition, noticeable)).collect();
     board.rows.extend(lost_row);
     board.markers = markers(snapshot, partition);
-    let single_copy = snapshot.single_copy(partition).filter(|(_, from, to)| *to >= from + noticeable);
+    let single_copy = snapshot.single_copy(partition).filter(|range| range.to >= range.from + noticeable);
     board.brackets.extend(match single_copy {
-        Some((node, from, to)) => {
+        Some(SingleCopy { broker: node, from, to }) => {
             let note =
                 Note::new(text!("scene-kafka-only-on", broker = snapshot.context.name(node)), Tone::Warning);
             Some(Bracket::new("single-copy", from, to, note))
@@ -48,11 +51,12 @@ pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
     });
     scene.board = Some(Board::Logs(board));
     scene.legend = legend(snapshot, partition);
-    scene.counters = counters(snapshot, partition, lost, single_copy.map_or(0, |(_, from, to)| to - from));
+    scene.counters =
+        counters(snapshot, partition, lost, single_copy.map_or(0, |range| range.to - range.from));
 }
 
 fn markers(snapshot: &Snapshot<'_>, partition: u32) -> Vec<Marker> {
-    let led_log = snapshot.seen.log(partition).filter(|_| snapshot.seen.led(partition));
+    let led_log = snapshot.cluster.log(partition).filter(|_| snapshot.cluster.has_leader(partition));
     let high_watermark =
         led_log.map(|log| Marker::line(log.high, text!("scene-kafka-high-watermark")).id("high-watermark"));
     let position = snapshot.consumers().find_map(|(node, consumer)| {
@@ -63,15 +67,18 @@ fn markers(snapshot: &Snapshot<'_>, partition: u32) -> Vec<Marker> {
 }
 
 fn replica_row(snapshot: &Snapshot<'_>, broker: &Broker, partition: u32, noticeable: u64) -> Track {
-    let mut row = Track::new(Header::node(broker.me).note(map::role(snapshot, broker, partition)));
-    let (Some(replica), Some(authority)) = (broker.replicas.get(&partition), snapshot.seen.log(partition))
+    let mut row = Track::new(Header::node(broker.id).note(map::role(snapshot, broker, partition)));
+    let (Some(replica), Some(authority)) = (broker.replicas.get(&partition), snapshot.cluster.log(partition))
     else {
         return row.note(Note::new(text!("scene-kafka-empty-disk"), Tone::Bad));
     };
     let (end, shared) = (replica.log.end(), common_prefix(&replica.log, authority));
     // A follower learns the high watermark late, and a restarted broker has only its checkpoint.
-    let committed =
-        if snapshot.seen.led(partition) { replica.log.high.max(authority.high.min(shared)) } else { end };
+    let committed = if snapshot.cluster.has_leader(partition) {
+        replica.log.high.max(authority.high.min(shared))
+    } else {
+        end
+    };
     if shared == end && authority.end() >= end + noticeable {
         let label = text!("scene-kafka-ends-at", offset = count(end));
         row.push(Span::cells(end, authority.end()).fill(Fill::Missing).label(label));
@@ -91,7 +98,7 @@ fn push_records(row: &mut Track, replica: &Replica, committed: u64, shared: u64)
     let (log, flushed) = (&replica.log, replica.history.0.flushed);
     let mut from = 0;
     while let Some(epoch) = log.epoch_at(from) {
-        let cuts = [log.end_of(epoch).1, committed, flushed, shared];
+        let cuts = [log.end_of_epoch(epoch).1, committed, flushed, shared];
         let to = cuts.into_iter().filter(|cut| *cut > from).fold(log.end(), u64::min);
         let fill = match (from < committed, from < flushed) {
             (false, _) => Fill::Pending,
@@ -107,10 +114,10 @@ fn push_records(row: &mut Track, replica: &Replica, committed: u64, shared: u64)
 /// Draws the lost records at the offsets that they had: after what survives of the earlier leader epochs.
 fn lost_row(snapshot: &Snapshot<'_>, lost: u64) -> Track {
     let survived = |log: &Log| match log.epochs().last() {
-        Some((_, start)) if snapshot.seen.led(0) => *start,
+        Some((_, start)) if snapshot.cluster.has_leader(0) => *start,
         _ => log.end(),
     };
-    let from = snapshot.diverged(0).map(|(_, to)| to).or(snapshot.seen.log(0).map(survived)).unwrap_or(0);
+    let from = snapshot.diverged(0).map(|(_, to)| to).or(snapshot.cluster.log(0).map(survived)).unwrap_or(0);
     Track::new(Header::new(text!("scene-kafka-lost-row")))
         .with(Span::cells(from, from + lost).id("lost").fill(Fill::Lost))
         .note(Note::new(text!("scene-kafka-lost-note", count = count(lost)), Tone::Bad))
@@ -122,12 +129,12 @@ fn page_cache(snapshot: &Snapshot<'_>, partition: u32) -> Option<Bracket> {
     if !snapshot.context.subjects.is_empty() && !snapshot.context.is_subject("page-cache") {
         return None;
     }
-    let replicas = snapshot.seen.brokers().filter_map(|broker| broker.replicas.get(&partition));
+    let replicas = snapshot.cluster.brokers().filter_map(|broker| broker.replicas.get(&partition));
     let flushed = replicas.map(|replica| replica.history.0.flushed).max()?;
     Some(Bracket::new(
         "page-cache",
         flushed,
-        snapshot.seen.log(partition)?.end(),
+        snapshot.cluster.log(partition)?.end(),
         text!("scene-kafka-not-on-disk"),
     ))
 }
@@ -138,7 +145,8 @@ fn legend(snapshot: &Snapshot<'_>, partition: u32) -> Vec<Chip> {
         Chip::new(text!("scene-kafka-legend-cache")).hue(FIRST_HUE).fill(Fill::Tinted),
         Chip::new(text!("scene-uncommitted")).hue(FIRST_HUE).fill(Fill::Pending),
     ];
-    let latest_epoch = snapshot.seen.log(partition).and_then(|log| log.epoch_at(log.end().checked_sub(1)?));
+    let latest_epoch =
+        snapshot.cluster.log(partition).and_then(|log| log.epoch_at(log.end().checked_sub(1)?));
     if let Some(epoch) = latest_epoch.filter(|epoch| *epoch > 0) {
         legend.push(Chip::new(text!("scene-kafka-legend-epoch")).hue(FIRST_HUE + epoch));
     }

@@ -14,13 +14,13 @@ const BACKLOG: u64 = 50;
 
 /// Returns the log of each results partition, with the number of its input partition.
 fn logs<'a>(snapshot: &Snapshot<'a>) -> impl Iterator<Item = (u32, &'a Log)> {
-    let plan = snapshot.seen.plan;
-    let sources = (0..plan.offsets()).filter(|_| plan.config.results());
-    sources.filter_map(|source| Some((source, snapshot.seen.log(plan.results(source))?)))
+    let plan = snapshot.cluster.plan;
+    let sources = (0..plan.config.partitions).filter(|_| plan.config.results());
+    sources.filter_map(|source| Some((source, snapshot.cluster.log(plan.result_partition(source))?)))
 }
 
 fn held_back(log: &Log) -> u64 {
-    log.high.saturating_sub(log.stable())
+    log.high.saturating_sub(log.last_stable_offset())
 }
 
 /// Whether an open transaction keeps this reader from a noticeable number of results.
@@ -39,9 +39,10 @@ pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
     let blocked =
         logs(snapshot).filter(|(_, log)| held_back(log) >= BACKLOG).max_by_key(|(_, log)| held_back(log));
     if let Some((_, log)) = blocked {
-        board
-            .markers
-            .push(Marker::line(log.stable(), text!("scene-kafka-stable-offset")).id("last-stable-offset"));
+        board.markers.push(
+            Marker::line(log.last_stable_offset(), text!("scene-kafka-stable-offset"))
+                .id("last-stable-offset"),
+        );
     }
     scene.board = Some(Board::Logs(board));
     scene.legend = vec![
@@ -50,7 +51,7 @@ pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
         Chip::new(text!("scene-kafka-legend-aborted")).fill(Fill::Lost),
     ];
 
-    let readers = || snapshot.seen.nodes.iter().filter_map(|(_, member)| member.reader());
+    let readers = || snapshot.cluster.nodes.iter().filter_map(|(_, member)| member.reader());
     let tone = if blocked.is_some() { Tone::Warning } else { Tone::Normal };
     scene.counters = vec![
         Counter::count(text!("scene-kafka-results-total"), readers().map(|reader| reader.got).sum()),
@@ -65,10 +66,11 @@ pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
 }
 
 fn row(snapshot: &Snapshot<'_>, source: u32, log: &Log, visible_from: u64) -> Track {
-    let plan = snapshot.seen.plan;
-    let mut row = Track::new(Header::new(plan.name(plan.results(source))));
-    row.push(Span::cells(0, log.stable()).id("results").hue(FIRST_HUE));
-    let hidden = Span::bar(log.stable(), log.end()).id("held-back").hue(FIRST_HUE).fill(Fill::Hatched);
+    let plan = snapshot.cluster.plan;
+    let mut row = Track::new(Header::new(plan.name(plan.result_partition(source))));
+    row.push(Span::cells(0, log.last_stable_offset()).id("results").hue(FIRST_HUE));
+    let hidden =
+        Span::bar(log.last_stable_offset(), log.end()).id("held-back").hue(FIRST_HUE).fill(Fill::Hatched);
     let label = text!("scene-kafka-held-note", count = count(held_back(log)));
     row.push(if held_back(log) >= BACKLOG { hidden.tone(Tone::Warning).label(label) } else { hidden });
 

@@ -18,7 +18,7 @@ pub(super) fn draw_connectors(snapshot: &Snapshot<'_>, direction: Direction, sce
     };
     let mut group = Group::boxed(id, title).column();
     for (node, connector) in
-        snapshot.seen.connectors().filter(|(_, connector)| connector.direction == direction)
+        snapshot.cluster.connectors().filter(|(_, connector)| connector.direction == direction)
     {
         let records = count(connector.records);
         let state = match direction {
@@ -35,9 +35,11 @@ pub(super) fn draw_connectors(snapshot: &Snapshot<'_>, direction: Direction, sce
 }
 
 pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
-    let plan = snapshot.seen.plan;
-    let logs =
-        || (0..plan.offsets()).filter_map(|partition| Some((partition, snapshot.seen.log(partition)?)));
+    let plan = snapshot.cluster.plan;
+    let logs = || {
+        (0..plan.config.partitions)
+            .filter_map(|partition| Some((partition, snapshot.cluster.log(partition)?)))
+    };
     let (from, to) = axis(0, logs().map(|(_, log)| log.end()).max().unwrap_or(0));
     let mut board = Tracks::new(text!("scene-kafka-topic"), from, to)
         .axis(text!("scene-kafka-offset"))
@@ -56,7 +58,7 @@ pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
             Chip::new(text!("scene-kafka-legend-held-back")).hue(FIRST_HUE).fill(Fill::Hatched),
             Chip::new(text!("scene-kafka-legend-aborted")).fill(Fill::Lost),
         ]);
-        let held_back = logs().map(|(_, log)| log.high - log.stable()).sum();
+        let held_back = logs().map(|(_, log)| log.high - log.last_stable_offset()).sum();
         scene.counters.push(Counter::count(text!("scene-kafka-held-back"), held_back));
     }
 }
@@ -64,25 +66,29 @@ pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
 /// Returns the offset up to which a connector or a consumer has fetched a partition.
 fn position(snapshot: &Snapshot<'_>, partition: u32) -> u64 {
     let of_consumers = snapshot.consumers().filter_map(|(_, consumer)| consumer.lines.get(&partition)?.next);
-    of_consumers.chain(snapshot.seen.source_position(partition)).max().unwrap_or(0)
+    of_consumers.chain(snapshot.cluster.source_position(partition)).max().unwrap_or(0)
 }
 
 fn row(snapshot: &Snapshot<'_>, partition: u32, log: &Log, visible_from: u64) -> Track {
     let header = Header::new(text!("scene-kafka-partition", number = partition));
-    let mut row = Track::new(header.id(snapshot.seen.plan.name(partition)));
-    let read = position(snapshot, partition).min(log.end());
-    let open = if log.stable() < log.high { log.stable().max(read) } else { log.end() };
-    let mut shown = 0;
-    for (from, to) in aborted_ranges(log, visible_from, open) {
-        row.push(Span::cells(shown, from.min(read)).hue(FIRST_HUE));
-        row.push(Span::bar(shown.max(read), from).id("lag").fill(Fill::Pending));
+    let mut row = Track::new(header.id(snapshot.cluster.plan.name(partition)));
+    let read_until = position(snapshot, partition).min(log.end());
+    let held_from = if log.last_stable_offset() < log.high {
+        log.last_stable_offset().max(read_until)
+    } else {
+        log.end()
+    };
+    let mut drawn_until = 0;
+    for (from, to) in aborted_ranges(log, visible_from, held_from) {
+        row.push(Span::cells(drawn_until, from.min(read_until)).hue(FIRST_HUE));
+        row.push(Span::bar(drawn_until.max(read_until), from).id("lag").fill(Fill::Pending));
         row.push(Span::bar(from, to).id("aborted").fill(Fill::Lost));
         row.note = Note::new(text!("scene-kafka-legend-aborted"), Tone::Bad);
-        shown = to;
+        drawn_until = to;
     }
-    row.push(Span::cells(shown, read).hue(FIRST_HUE));
-    row.push(Span::bar(shown.max(read), open).id("lag").fill(Fill::Pending));
-    let held_back = Span::bar(open, log.end()).id("held-back").hue(FIRST_HUE).fill(Fill::Hatched);
+    row.push(Span::cells(drawn_until, read_until).hue(FIRST_HUE));
+    row.push(Span::bar(drawn_until.max(read_until), held_from).id("lag").fill(Fill::Pending));
+    let held_back = Span::bar(held_from, log.end()).id("held-back").hue(FIRST_HUE).fill(Fill::Hatched);
     row.push(held_back.label(text!("scene-kafka-uncommitted")));
     row
 }

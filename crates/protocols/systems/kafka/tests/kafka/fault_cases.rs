@@ -25,59 +25,65 @@ fn story_document(id: &str) -> Value {
     serde_json::from_str(entry.json).expect("JSON")
 }
 
-fn lost_writes(x: &Experiment) -> u64 {
-    results::verdict(x, "durable").number
+fn lost_writes(experiment: &Experiment) -> u64 {
+    results::verdict(experiment, "durable").number
 }
 
-/// The second and the node of each note that contains these words.
-fn notes(x: &Experiment, words: &str) -> Vec<(u64, String)> {
-    let entries =
-        x.event_log().entries(0, usize::MAX).into_iter().filter(|entry| entry.sentence.contains(words));
+/// The second and the node of each note that contains this phrase.
+fn notes(experiment: &Experiment, phrase: &str) -> Vec<(u64, String)> {
+    let entries = experiment
+        .event_log()
+        .entries(0, usize::MAX)
+        .into_iter()
+        .filter(|entry| entry.sentence.contains(phrase));
     entries.map(|entry| (entry.time / SECOND, entry.node)).collect()
 }
 
 /// How much a metric grows within a period, given in seconds.
 fn growth(document: &Value, id: &str, seconds: Range<u64>) -> u64 {
-    let mut x = documents::open(document);
-    documents::advance(&mut x, seconds.start * SECOND);
-    let before = results::counter(&x, id);
-    documents::advance(&mut x, seconds.end * SECOND);
-    results::counter(&x, id) - before
+    let mut experiment = documents::open(document);
+    documents::advance(&mut experiment, seconds.start * SECOND);
+    let before = results::counter(&experiment, id);
+    documents::advance(&mut experiment, seconds.end * SECOND);
+    results::counter(&experiment, id) - before
 }
 
 #[test]
 fn killing_all_brokers_loses_nothing_but_a_power_failure_does() {
     let mut document = documents::load("kafka", "kafka-kill-processes");
     for seed in 1..4 {
-        let x = documents::run_seed(&document, seed);
-        assert_eq!((results::verdict(&x, "durable").verdict.as_str(), lost_writes(&x)), ("kept", 0));
-        assert!(results::successes(&x, 35..45) > 400);
+        let experiment = documents::run_seed(&document, seed);
+        assert_eq!(
+            (results::verdict(&experiment, "durable").verdict.as_str(), lost_writes(&experiment)),
+            ("kept", 0)
+        );
+        assert!(results::successes(&experiment, 35..45) > 400);
     }
     document["faults"][0]["host"] = json!(true);
-    let x = documents::run(&document);
-    assert_eq!(results::verdict(&x, "durable").verdict, "assumption_broken");
-    assert!((900..1_100).contains(&lost_writes(&x)), "{}", lost_writes(&x));
+    let experiment = documents::run(&document);
+    assert_eq!(results::verdict(&experiment, "durable").verdict, "assumption_broken");
+    assert!((900..1_100).contains(&lost_writes(&experiment)), "{}", lost_writes(&experiment));
 }
 
 #[test]
 fn neither_a_restart_nor_an_election_flushes_the_page_cache() {
-    let x = run_with_faults(json!([
+    let experiment = run_with_faults(json!([
         {"at": "10s", "for": "1s", "kind": "crash", "role": "broker"},
         {"at": "27s", "for": "1s", "kind": "crash", "role": "broker", "host": true},
     ]));
-    assert!(results::successes(&x, 21..27) > 200);
-    assert_eq!(lost_writes(&x) as usize, results::successes(&x, 0..28));
+    assert!(results::successes(&experiment, 21..27) > 200);
+    assert_eq!(lost_writes(&experiment) as usize, results::successes(&experiment, 0..28));
 }
 
 #[test]
 fn a_restarted_broker_is_refused_until_its_session_expires() {
     // The last heartbeat is at 4 s.
-    let x = documents::run(&documents::load("kafka", "kafka-quick-restart"));
-    let refusals: Vec<u64> = notes(&x, "refuses to register b1").iter().map(|note| note.0).collect();
+    let experiment = documents::run(&documents::load("kafka", "kafka-quick-restart"));
+    let refusals: Vec<u64> = notes(&experiment, "refuses to register b1").iter().map(|note| note.0).collect();
     assert_eq!((refusals.first(), refusals.last()), (Some(&6), Some(&12)));
-    assert_eq!(notes(&x, "leads p0 from"), [(13, "b2".to_owned())]);
-    assert_eq!(results::successes(&x, 6..13), 0);
-    assert_eq!((results::counter(&x, "smallest_isr"), lost_writes(&x)), (3, 0));
+    assert_eq!(notes(&experiment, "leads p0 from"), [(13, "b2".to_owned())]);
+    assert_eq!(results::successes(&experiment, 6..13), 0);
+    assert_eq!((results::counter(&experiment, "smallest_isr"), lost_writes(&experiment)), (3, 0));
 
     let late = run_with_faults(json!([{"at": "5s", "for": "10s", "kind": "crash", "node": "b1"}]));
     assert_eq!(notes(&late, "refuses to register"), []);
@@ -106,12 +112,12 @@ fn a_new_coordinator_keeps_the_members_of_its_group() {
     for sharing in ["eager", "cooperative", "consumer"] {
         for (faults, commits) in [(&kill, "auto"), (&restart, "after")] {
             let params = json!({"sharing": sharing, "commits": commits});
-            let x = documents::run(&variation("kafka-coordinator-moves", &params, faults.clone()));
-            assert_eq!(results::counter(&x, "again"), 0, "{sharing}, {faults}");
+            let experiment = documents::run(&variation("kafka-coordinator-moves", &params, faults.clone()));
+            assert_eq!(results::counter(&experiment, "again"), 0, "{sharing}, {faults}");
             assert!(
-                results::counter(&x, "processed") > 3_800,
+                results::counter(&experiment, "processed") > 3_800,
                 "{sharing}, {faults}: {}",
-                results::counter(&x, "processed")
+                results::counter(&experiment, "processed")
             );
         }
     }
@@ -131,7 +137,7 @@ fn a_restarted_consumer_waits_until_its_old_session_expires() {
 #[test]
 fn a_restarted_consumer_waits_for_the_last_commit_of_its_previous_process() {
     // k1 commits offset 1 at 15.3 s and then restarts. The commit waits until 19 s, when b2 leaves the ISR.
-    let x = documents::run(&json!({
+    let experiment = documents::run(&json!({
         "version": 1, "seed": 3551, "duration": "30s",
         "system": {"pattern": "replication", "algorithm": "kafka"},
         "workload": {"clients": 1, "start": "30s"},
@@ -141,8 +147,8 @@ fn a_restarted_consumer_waits_for_the_last_commit_of_its_previous_process() {
             {"at": "15700ms", "for": "4ms", "kind": "crash", "nodes": ["k1", "b3"]},
         ],
     }));
-    assert_eq!(results::verdict(&x, "offsets_rise").verdict, "kept");
-    assert_eq!((results::counter(&x, "processed"), results::counter(&x, "again")), (1, 0));
+    assert_eq!(results::verdict(&experiment, "offsets_rise").verdict, "kept");
+    assert_eq!((results::counter(&experiment, "processed"), results::counter(&experiment, "again")), (1, 0));
 }
 
 #[test]
@@ -160,8 +166,9 @@ fn a_restarted_producer_ignores_responses_to_its_previous_process() {
         {"at": "0s", "for": "10s", "kind": "latency", "link": "b1<>b2", "add": "1500ms"},
         {"at": "1s", "for": "600ms", "kind": "crash", "node": "c1"},
     ]);
-    let x = run_with_faults(faults);
-    let first = results::completed(&x, 0..45 * SECOND).into_iter().find(Completed::is_ok).expect("a write");
+    let experiment = run_with_faults(faults);
+    let first =
+        results::completed(&experiment, 0..45 * SECOND).into_iter().find(Completed::is_ok).expect("a write");
     assert!(first.ended > 7 * SECOND, "{}", first.ended);
 }
 
@@ -172,9 +179,9 @@ fn a_follower_that_restarts_behind_a_cut_link_stays_in_sync() {
         {"at": "2s", "for": "3s", "kind": "cut", "link": "b1<>b3"},
         {"at": "3s", "for": "1s", "kind": "crash", "node": "b3"},
     ]);
-    let x = documents::run(&variation("kafka-kill-processes", &json!({"lag": "4s"}), faults));
-    assert_eq!(results::counter(&x, "smallest_isr"), 3);
-    assert!(results::successes(&x, 30..45) > 700);
+    let experiment = documents::run(&variation("kafka-kill-processes", &json!({"lag": "4s"}), faults));
+    assert_eq!(results::counter(&experiment, "smallest_isr"), 3);
+    assert!(results::successes(&experiment, 30..45) > 700);
 }
 
 #[test]
@@ -193,62 +200,63 @@ fn followers_and_consumers_catch_up_after_random_faults() {
     // With seed 62, a partition's new state reaches its leader before the refusal of an outdated ISR change.
     for (seed, min_insync) in [(2, 1), (62, 2)] {
         document["system"]["params"]["min_insync"] = json!(min_insync);
-        let x = documents::run_seed(&document, seed);
+        let experiment = documents::run_seed(&document, seed);
         assert_eq!(
-            (results::counter(&x, "smallest_isr"), results::counter(&x, "results_again")),
+            (results::counter(&experiment, "smallest_isr"), results::counter(&experiment, "results_again")),
             (3, 0),
             "seed {seed}"
         );
-        assert!(results::counter(&x, "lag") < 30, "seed {seed}");
+        assert!(results::counter(&experiment, "lag") < 30, "seed {seed}");
     }
 }
 
 #[test]
 fn a_broker_exits_when_its_disk_is_full() {
-    let x = run_with_faults(json!([{"at": "5s", "for": "20s", "kind": "disk_full", "node": "b1"}]));
-    assert_eq!(notes(&x, "disk is full")[0], (5, "b1".to_owned()));
-    assert_eq!(notes(&x, "leads p0 from"), [(13, "b2".to_owned())]);
-    assert_eq!((results::counter(&x, "smallest_isr"), lost_writes(&x)), (3, 0));
+    let experiment = run_with_faults(json!([{"at": "5s", "for": "20s", "kind": "disk_full", "node": "b1"}]));
+    assert_eq!(notes(&experiment, "disk is full")[0], (5, "b1".to_owned()));
+    assert_eq!(notes(&experiment, "leads p0 from"), [(13, "b2".to_owned())]);
+    assert_eq!((results::counter(&experiment, "smallest_isr"), lost_writes(&experiment)), (3, 0));
 
     for acks in ["all", "1"] {
         let faults = json!([{"at": "5s", "for": "20s", "kind": "disk_full", "role": "broker"}]);
-        let x = documents::run(&variation("kafka-kill-processes", &json!({"acks": acks}), faults));
-        assert_eq!(results::successes(&x, 6..25), 0, "acks={acks}");
-        assert!(results::successes(&x, 35..45) > 400, "acks={acks}");
+        let experiment = documents::run(&variation("kafka-kill-processes", &json!({"acks": acks}), faults));
+        assert_eq!(results::successes(&experiment, 6..25), 0, "acks={acks}");
+        assert!(results::successes(&experiment, 35..45) > 400, "acks={acks}");
     }
 }
 
 #[test]
 fn a_hung_disk_stops_a_broker_only_at_a_new_epoch_or_a_restart() {
     let hung = |node: &str| json!({"at": "2s", "for": "28s", "kind": "disk_stalled", "node": node});
-    let x = run_with_faults(json!([hung("b1")]));
-    assert!(results::successes(&x, 5..25) > 900);
+    let experiment = run_with_faults(json!([hung("b1")]));
+    assert!(results::successes(&experiment, 5..25) > 900);
 
     // Neither the next leader nor its only follower gets past the leader epoch checkpoint.
     for node in ["b2", "b3"] {
-        let x = run_with_faults(json!([hung(node), {"at": "5s", "kind": "crash", "node": "b1"}]));
-        assert_eq!(results::successes(&x, 6..30), 0, "{node}");
-        assert!(results::successes(&x, 35..45) > 400, "{node}");
+        let experiment = run_with_faults(json!([hung(node), {"at": "5s", "kind": "crash", "node": "b1"}]));
+        assert_eq!(results::successes(&experiment, 6..30), 0, "{node}");
+        assert!(results::successes(&experiment, 35..45) > 400, "{node}");
     }
 
-    let x = run_with_faults(json!([hung("b3"), {"at": "5s", "for": "10s", "kind": "crash", "node": "b3"}]));
-    assert_eq!(notes(&x, "unfences b3"), [(30, "q1".to_owned())]);
+    let experiment =
+        run_with_faults(json!([hung("b3"), {"at": "5s", "for": "10s", "kind": "crash", "node": "b3"}]));
+    assert_eq!(notes(&experiment, "unfences b3"), [(30, "q1".to_owned())]);
 }
 
 #[test]
 fn the_active_controller_is_replaced_when_its_disk_is_full_or_hangs() {
     for kind in ["disk_full", "disk_stalled"] {
-        let x = run_with_faults(json!([{"at": "5s", "for": "20s", "kind": kind, "node": "q1"}]));
-        let elections = notes(&x, "becomes the active controller");
+        let experiment = run_with_faults(json!([{"at": "5s", "for": "20s", "kind": kind, "node": "q1"}]));
+        let elections = notes(&experiment, "becomes the active controller");
         assert!(matches!(&elections[..], [_, (6..=11, node)] if node != "q1"), "{kind}: {elections:?}");
-        assert!(results::successes(&x, 5..25) > 900, "{kind}");
+        assert!(results::successes(&experiment, 5..25) > 900, "{kind}");
 
-        let x = run_with_faults(json!([
+        let experiment = run_with_faults(json!([
             {"at": "2s", "for": "23s", "kind": kind, "role": "controller"},
             {"at": "5s", "kind": "crash", "node": "b1"},
         ]));
-        assert_eq!(results::successes(&x, 6..25), 0, "{kind}: no failover without a quorum");
-        assert!(results::successes(&x, 42..45) > 100, "{kind}");
+        assert_eq!(results::successes(&experiment, 6..25), 0, "{kind}: no failover without a quorum");
+        assert!(results::successes(&experiment, 42..45) > 100, "{kind}");
     }
 }
 
@@ -265,21 +273,21 @@ fn a_consumer_with_a_full_disk_skips_no_record() {
 
 #[test]
 fn after_a_power_failure_the_broker_that_was_fenced_last_leads() {
-    let x = documents::run(&story_document("kafka-no-disk"));
-    assert_eq!(notes(&x, "leads p0 from"), [(24, "b3".to_owned())]);
-    assert!((450..550).contains(&lost_writes(&x)), "{}", lost_writes(&x));
+    let experiment = documents::run(&story_document("kafka-no-disk"));
+    assert_eq!(notes(&experiment, "leads p0 from"), [(24, "b3".to_owned())]);
+    assert!((450..550).contains(&lost_writes(&experiment)), "{}", lost_writes(&experiment));
 }
 
 #[test]
 fn the_last_known_leader_is_elected_even_with_an_empty_disk() {
     let mut document = story_document("kafka-three-copies");
-    let x = documents::run(&document);
-    assert_eq!(notes(&x, "leads p0 from offset 0 "), [(38, "b1".to_owned())]);
-    assert_eq!(lost_writes(&x) as usize, results::successes(&x, 0..31));
+    let experiment = documents::run(&document);
+    assert_eq!(notes(&experiment, "leads p0 from offset 0 "), [(38, "b1".to_owned())]);
+    assert_eq!(lost_writes(&experiment) as usize, results::successes(&experiment, 0..31));
     document["system"]["params"]["min_insync"] = json!(2);
-    let x = documents::run(&document);
-    assert_eq!(lost_writes(&x), 0);
-    assert!(results::successes(&x, 44..48) > 300);
+    let experiment = documents::run(&document);
+    assert_eq!(lost_writes(&experiment), 0);
+    assert!(results::successes(&experiment, 44..48) > 300);
 }
 
 #[test]
@@ -296,7 +304,7 @@ fn a_minimum_above_the_replication_factor_gets_a_warning() {
 /// The producer's first batch goes to a deposed leader, and its second reaches the new leader before the retry does.
 #[test]
 fn a_batch_that_was_overtaken_is_not_acknowledged_as_a_duplicate() {
-    let x = documents::run(&json!({"duration": "11s", "systems": [
+    let experiment = documents::run(&json!({"duration": "11s", "systems": [
         {"name": "users", "system": "users", "params": {"rate": 20, "write_share": 0.5}, "calls": "app"},
         {"name": "app", "system": "service", "steps": [
             {"do": "look_aside", "to": "cache"},
@@ -309,29 +317,32 @@ fn a_batch_that_was_overtaken_is_not_acknowledged_as_a_duplicate() {
         "faults": [
             {"at": "20ms", "for": "8200ms", "kind": "partition", "groups": [["queue.q1", "queue.q3", "app.n1"]]},
             {"at": "2s", "for": "100ms", "kind": "latency", "link": "queue.q1<>queue.leader", "add": "120ms"}]}));
-    assert_eq!(notes(&x, "discarding 6 records").len(), 1);
-    let verdicts = x.report().verdicts;
-    assert_eq!(verdicts.iter().find(|it| it.promise == "queue.durable").map(|it| it.number), Some(0));
+    assert_eq!(notes(&experiment, "discarding 6 records").len(), 1);
+    let verdicts = experiment.report().verdicts;
+    assert_eq!(
+        verdicts.iter().find(|verdict| verdict.promise == "queue.durable").map(|verdict| verdict.number),
+        Some(0)
+    );
 }
 
 #[test]
 fn consumer_lag_does_not_jump_when_the_coordinator_crashes() {
     let faults = json!([{"at": "10s", "kind": "crash", "nodes": ["b1", "b2", "b3"]}]);
-    let mut x = documents::open(&variation("kafka-kill-processes", &json!({}), faults));
+    let mut experiment = documents::open(&variation("kafka-kill-processes", &json!({}), faults));
     let [before, after] = [10 * SECOND - 1, 10 * SECOND + 1].map(|time| {
-        documents::advance(&mut x, time);
-        results::counter(&x, "lag")
+        documents::advance(&mut experiment, time);
+        results::counter(&experiment, "lag")
     });
-    assert!(before < results::counter(&x, "acknowledged") && before == after, "{before} {after}");
+    assert!(before < results::counter(&experiment, "acknowledged") && before == after, "{before} {after}");
 }
 
 #[test]
 fn the_picture_and_the_metric_count_a_crashed_broker_until_it_leaves_the_isr() {
-    let mut x = documents::open(&story_document("kafka-failover"));
+    let mut experiment = documents::open(&story_document("kafka-failover"));
     for (second, size) in [(7, 3), (16, 2), (23, 3)] {
-        documents::advance(&mut x, second * SECOND);
-        let counters = x.stage_snapshot(&x.frame(), None, &[]).scene.counters;
+        documents::advance(&mut experiment, second * SECOND);
+        let counters = experiment.stage_snapshot(&experiment.frame(), None, &[]).scene.counters;
         assert_eq!(counters[1].value, netsplit_sim::scene::count(size), "at {second} s");
-        assert_eq!(results::counter(&x, "smallest_isr"), size, "at {second} s");
+        assert_eq!(results::counter(&experiment, "smallest_isr"), size, "at {second} s");
     }
 }

@@ -30,7 +30,7 @@ pub struct Transactions {
 
 impl Transactions {
     /// Applies the next transactional batch or marker.
-    pub(super) fn learn(&mut self, batch: &Batch) {
+    pub(super) fn apply(&mut self, batch: &Batch) {
         let producer = batch.producer;
         let Some(commit) = batch.marker() else {
             self.open.get_or_insert_with(producer, || (batch.base, batch.life));
@@ -42,7 +42,7 @@ impl Transactions {
     }
 
     /// The last stable offset for this high watermark.
-    pub(super) fn stable(&self, high: u64) -> u64 {
+    pub(super) fn last_stable_offset(&self, high: u64) -> u64 {
         let recent =
             self.ended.iter().rev().take_while(|ended| ended.marker >= high).map(|ended| ended.first);
         self.open.values().map(|(first, _)| *first).chain(recent).fold(high, u64::min)
@@ -53,7 +53,7 @@ impl Transactions {
     #[must_use]
     pub fn withholds(&self, producer: u64, epoch: u32, high: u64) -> bool {
         let mut recent = self.ended.iter().rev().take_while(|ended| ended.marker >= high);
-        self.open.get(&producer).is_some_and(|(_, known)| *known == epoch)
+        self.open.get(&producer).is_some_and(|(_, open_epoch)| *open_epoch == epoch)
             || recent.any(|ended| ended.producer == producer)
     }
 
@@ -65,13 +65,13 @@ impl Transactions {
     /// Whether a batch's transaction committed, or `None` while it is open. A batch outside any transaction
     /// counts as committed.
     #[must_use]
-    pub fn fate(&self, batch: &Batch) -> Option<bool> {
+    pub fn is_committed(&self, batch: &Batch) -> Option<bool> {
         if !batch.transactional() {
             return Some(true);
         }
         let mut later = self.ended.iter().rev().take_while(|ended| ended.marker > batch.base);
-        let own = later.find(|ended| ended.producer == batch.producer && ended.first <= batch.base);
-        own.map(|ended| ended.commit)
+        let transaction = later.find(|ended| ended.producer == batch.producer && ended.first <= batch.base);
+        transaction.map(|ended| ended.commit)
     }
 
     /// The approximate size of a clone, in bytes.
@@ -88,29 +88,30 @@ mod tests {
     #[test]
     fn readers_of_committed_records_stop_before_the_first_open_transaction() {
         let (one, two) = (TRANSACTIONAL | 1, TRANSACTIONAL | 2);
-        let record = |producer, life| Batch { count: 1, producer, life, ..Batch::default() };
+        let record =
+            |producer, producer_epoch| Batch { count: 1, producer, life: producer_epoch, ..Batch::default() };
         let mut log = Log::default();
-        let all = [
+        let batches = [
             record(one, 1),
             record(two, 1),
-            Batch::marks(two, 2, true),
+            Batch::new_marker(two, 2, true),
             record(0, 0),
-            Batch::marks(one, 2, false),
+            Batch::new_marker(one, 2, false),
         ];
         let mut stable = Vec::new();
-        for (base, batch) in (0..).zip(all) {
+        for (base, batch) in (0..).zip(batches) {
             log.push(Batch { base, ..batch });
             log.high = log.end();
-            stable.push(log.stable());
+            stable.push(log.last_stable_offset());
         }
         assert_eq!(stable, [0, 0, 0, 0, 5]);
-        let fates: Vec<_> = log.iter().map(|batch| log.transactions.fate(batch)).collect();
-        assert_eq!((fates[0], fates[1], fates[3]), (Some(false), Some(true), Some(true)));
+        let outcomes: Vec<_> = log.iter().map(|batch| log.transactions.is_committed(batch)).collect();
+        assert_eq!((outcomes[0], outcomes[1], outcomes[3]), (Some(false), Some(true), Some(true)));
         assert!(log.transactions.aborted(0).map(|ended| (ended.producer, ended.first)).eq([(one, 0)]));
         // A transaction counts as open until its marker is below the high watermark.
         log.high = 4;
-        assert_eq!(log.stable(), 0);
+        assert_eq!(log.last_stable_offset(), 0);
         log.truncate(3);
-        assert_eq!((log.stable(), log.transactions.open.len()), (0, 1));
+        assert_eq!((log.last_stable_offset(), log.transactions.open.len()), (0, 1));
     }
 }

@@ -7,39 +7,44 @@ use netsplit_sim::time::{Nanos, SECOND};
 
 use super::message::Kafka;
 use super::producer::BACKOFF;
-use super::{Member, Plan, REQUEST, Timer, say};
+use super::{Member, Plan, REQUEST_TIMEOUT, Timer, envelope};
 
 /// socket.connection.setup.timeout.ms: how long a metadata request waits before the client tries another
 /// broker.
-const SILENT: Nanos = 10 * SECOND;
+const METADATA_TIMEOUT: Nanos = 10 * SECOND;
 
 /// How often consumers and readers check for requests that have timed out.
 pub(super) const TIMEOUT_CHECK: Nanos = 5 * SECOND;
 
 /// The cached leader and leader epoch of each partition.
 #[derive(Clone, Debug)]
-pub struct Known {
+pub struct MetadataCache {
     leaders: Vec<(Option<u32>, u32)>,
     /// The broker to which a metadata request is in flight.
-    asked: Option<u32>,
-    whom: u32,
-    number: u32,
+    request_in_flight_to: Option<u32>,
+    last_asked_broker: u32,
+    last_request_id: u32,
     /// The number of the latest request at each of the recent timeout checks, oldest first.
-    issued: [u64; (REQUEST / TIMEOUT_CHECK) as usize],
+    request_ids_at_checks: [u64; (REQUEST_TIMEOUT / TIMEOUT_CHECK) as usize],
     /// When each broker last responded or timed out (ns of elapsed time).
-    responded: Vec<Nanos>,
+    last_response_times: Vec<Nanos>,
 }
 
-impl Known {
+impl MetadataCache {
     pub(super) fn new(plan: &Plan) -> Self {
-        let leaders = plan.image.partitions.iter().map(|it| (it.leader, it.leader_epoch)).collect();
+        let leaders = plan
+            .image
+            .partitions
+            .iter()
+            .map(|partition| (partition.leader, partition.leader_epoch))
+            .collect();
         Self {
             leaders,
-            asked: None,
-            whom: 0,
-            number: 0,
-            issued: Default::default(),
-            responded: vec![0; plan.brokers as usize],
+            request_in_flight_to: None,
+            last_asked_broker: 0,
+            last_request_id: 0,
+            request_ids_at_checks: Default::default(),
+            last_response_times: vec![0; plan.brokers as usize],
         }
     }
 
@@ -55,42 +60,47 @@ impl Known {
 
     /// Requests metadata from the next broker, unless a request is in flight.
     pub(super) fn refresh(&mut self, plan: &Plan, ctx: &mut Ctx<'_, Member>) {
-        if self.asked.is_none() {
-            self.whom = (self.whom + 1) % plan.brokers;
-            (self.asked, self.number) = (Some(self.whom), self.number + 1);
-            ctx.send(NodeId(self.whom), say(Kafka::Metadata));
-            ctx.set_timer(SILENT, Timer::Metadata(self.number));
+        if self.request_in_flight_to.is_none() {
+            self.last_asked_broker = (self.last_asked_broker + 1) % plan.brokers;
+            (self.request_in_flight_to, self.last_request_id) =
+                (Some(self.last_asked_broker), self.last_request_id + 1);
+            ctx.send(NodeId(self.last_asked_broker), envelope(Kafka::Metadata));
+            ctx.set_timer(METADATA_TIMEOUT, Timer::Metadata(self.last_request_id));
         }
     }
 
     /// Schedules another refresh if any of these partitions has no leader.
-    pub(super) fn look<'a>(&self, mut partitions: impl Iterator<Item = &'a u32>, ctx: &mut Ctx<'_, Member>) {
+    pub(super) fn refresh_later_if_leaderless<'a>(
+        &self,
+        mut partitions: impl Iterator<Item = &'a u32>,
+        ctx: &mut Ctx<'_, Member>,
+    ) {
         if partitions.any(|partition| self.leader(*partition).is_none()) {
             ctx.set_timer(BACKOFF, Timer::Leaderless);
         }
     }
 
     /// Applies a metadata response, ignoring entries with an older leader epoch.
-    pub(super) fn learn(&mut self, from: NodeId, leaders: &[(Option<u32>, u32)]) {
-        if self.asked == Some(from.0) {
-            self.asked = None;
+    pub(super) fn update(&mut self, from: NodeId, leaders: &[(Option<u32>, u32)]) {
+        if self.request_in_flight_to == Some(from.0) {
+            self.request_in_flight_to = None;
         }
-        for (known, said) in self.leaders.iter_mut().zip(leaders) {
-            if said.1 >= known.1 {
-                *known = *said;
+        for (cached, received) in self.leaders.iter_mut().zip(leaders) {
+            if received.1 >= cached.1 {
+                *cached = *received;
             }
         }
     }
 
-    pub(super) fn late(&mut self, number: u32, plan: &Plan, ctx: &mut Ctx<'_, Member>) {
-        if self.number == number && self.asked.take().is_some() {
+    pub(super) fn handle_timeout(&mut self, number: u32, plan: &Plan, ctx: &mut Ctx<'_, Member>) {
+        if self.last_request_id == number && self.request_in_flight_to.take().is_some() {
             self.refresh(plan, ctx);
         }
     }
 
     /// Records a response from a broker.
-    pub(super) fn hear(&mut self, from: NodeId, now: Nanos) {
-        if let Some(responded) = self.responded.get_mut(from.index()) {
+    pub(super) fn record_response(&mut self, from: NodeId, now: Nanos) {
+        if let Some(responded) = self.last_response_times.get_mut(from.index()) {
             *responded = now;
         }
     }
@@ -98,8 +108,8 @@ impl Known {
     /// Refreshes the metadata if a coordinator has been silent for request.timeout.ms. A frozen broker keeps its connections
     /// open, so nothing else tells a client to look for its successor.
     pub(super) fn check_coordinator(&mut self, broker: u32, plan: &Plan, ctx: &mut Ctx<'_, Member>) {
-        if ctx.elapsed() - self.responded[broker as usize] >= REQUEST {
-            self.responded[broker as usize] = ctx.elapsed();
+        if ctx.elapsed() - self.last_response_times[broker as usize] >= REQUEST_TIMEOUT {
+            self.last_response_times[broker as usize] = ctx.elapsed();
             self.refresh(plan, ctx);
         }
     }
@@ -112,21 +122,21 @@ impl Known {
         latest: u64,
         ctx: &mut Ctx<'_, Member>,
     ) -> Vec<NodeId> {
-        let overdue = std::mem::replace(&mut self.issued[0], latest);
-        self.issued.rotate_left(1);
+        let overdue = std::mem::replace(&mut self.request_ids_at_checks[0], latest);
+        self.request_ids_at_checks.rotate_left(1);
         ctx.set_timer(TIMEOUT_CHECK, Timer::Overdue);
         pending.filter(|(_, number)| *number <= overdue).map(|(broker, _)| NodeId(broker)).collect()
     }
 
     /// Drops the metadata request to a disconnected broker, so that the next refresh asks another one.
-    pub(super) fn broke(&mut self, peer: NodeId) {
-        self.asked = self.asked.filter(|asked| *asked != peer.0);
+    pub(super) fn handle_disconnect(&mut self, peer: NodeId) {
+        self.request_in_flight_to = self.request_in_flight_to.filter(|broker| *broker != peer.0);
     }
 
     pub(super) fn digest(&self) -> u64 {
         let leaders = self.leaders.iter().map(|(leader, epoch)| {
             u64::from(*epoch) << 32 | leader.map_or(0, |leader| u64::from(leader) + 1)
         });
-        Digest::new().all(leaders).add(u64::from(self.number)).end()
+        Digest::new().all(leaders).add(u64::from(self.last_request_id)).end()
     }
 }

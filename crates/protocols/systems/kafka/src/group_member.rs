@@ -1,0 +1,261 @@
+//! The consumer's side of group membership. It joins during a poll, and sends heartbeats in the background
+//! while it processes records (`ConsumerCoordinator`).
+
+use std::sync::Arc;
+
+use netsplit_sim::node::{Ctx, NodeId};
+use netsplit_sim::time::{Nanos, SECOND};
+use netsplit_sim::view::Text;
+
+use super::consumer::{Consumer, PartitionPosition, Phase};
+use super::group::{assign_ranges, assign_sticky};
+use super::message::{Kafka, MemberPartitions, MemberStatus};
+use super::producer::BACKOFF;
+use super::{Member, REQUEST_TIMEOUT, Sharing, Timer, envelope};
+
+/// A `JoinGroup` request times out this long after the longest possible rebalance, max.poll.interval.ms.
+const JOIN_GRACE: Nanos = 5 * SECOND;
+
+/// A consumer's membership state.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MembershipState {
+    /// Not a member, so any earlier assignment is void.
+    Out,
+    /// Waiting for an assignment.
+    Joins,
+    /// A member of the group.
+    In,
+}
+
+/// A consumer's group membership.
+#[derive(Clone, Debug)]
+pub struct Membership {
+    /// The latest generation that the consumer has joined.
+    pub generation: u32,
+    /// The generation of the partitions that it reads. It lags behind `generation` during a rebalance.
+    pub(super) assignment_generation: u32,
+    /// The membership state.
+    pub place: MembershipState,
+    /// Whether the consumer must rejoin at its next poll.
+    needs_rejoin: bool,
+    /// The broker that got the last group request.
+    last_coordinator: NodeId,
+    /// A new assignment, which takes effect at the next poll.
+    pending_assignment: Option<Arc<[u32]>>,
+    /// When it last polled (ns of elapsed time).
+    last_poll_time: Nanos,
+    /// When it last asked to join (ns of elapsed time).
+    join_sent_at: Nanos,
+}
+
+impl Default for Membership {
+    fn default() -> Self {
+        Self {
+            generation: 0,
+            assignment_generation: 0,
+            place: MembershipState::Out,
+            needs_rejoin: true,
+            last_coordinator: NodeId::default(),
+            pending_assignment: None,
+            last_poll_time: 0,
+            join_sent_at: 0,
+        }
+    }
+}
+
+impl Consumer {
+    fn send_to_coordinator(&mut self, message: Kafka, ctx: &mut Ctx<'_, Member>) {
+        match self.coordinator() {
+            Some(coordinator) => {
+                if let Some(membership) = &mut self.seat {
+                    membership.last_coordinator = coordinator;
+                }
+                ctx.send(coordinator, envelope(message));
+            }
+            None => self.rediscover_coordinator(ctx),
+        }
+    }
+
+    /// Handles a lost connection to a broker, which may be the coordinator.
+    pub(super) fn handle_coordinator_disconnect(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
+        if self.seat.as_ref().is_some_and(|membership| membership.last_coordinator == peer) {
+            self.rediscover_coordinator(ctx);
+        }
+    }
+
+    fn owned_partitions(&self) -> Arc<[u32]> {
+        self.lines.keys().copied().collect()
+    }
+
+    /// Applies a new assignment and rejoins if necessary, before a poll. Returns whether the consumer may
+    /// keep reading.
+    pub(super) fn update_membership(&mut self, ctx: &mut Ctx<'_, Member>) -> bool {
+        let now = ctx.elapsed();
+        let Some(membership) = &mut self.seat else { return true };
+        membership.last_poll_time = now;
+        if let Some(assignment) = membership.pending_assignment.take() {
+            self.apply_assignment(&assignment, ctx);
+        }
+        let sharing = self.plan.config.sharing;
+        let Some(membership) = self.seat.as_mut().filter(|membership| membership.needs_rejoin) else {
+            return self.may_read();
+        };
+        (membership.needs_rejoin, membership.join_sent_at) = (false, now);
+        let was_outside_group =
+            std::mem::replace(&mut membership.place, MembershipState::Joins) == MembershipState::Out;
+        if membership.generation == 0 && ctx.incarnation() > 0 {
+            self.send_to_coordinator(Kafka::NewMember(ctx.incarnation()), ctx);
+        }
+        if sharing == Sharing::Server {
+            if was_outside_group {
+                self.lines.clear();
+            }
+            self.send_to_coordinator(Kafka::ServerBeat(self.owned_partitions()), ctx);
+            return self.may_read();
+        }
+        // Commit now, because this generation's commits are rejected once all members have rejoined.
+        if !was_outside_group && !self.lines.is_empty() {
+            self.commit_offsets(ctx);
+        }
+        if was_outside_group || sharing == Sharing::Eager {
+            self.lines.clear();
+        }
+        self.send_to_coordinator(Kafka::JoinGroup(self.owned_partitions()), ctx);
+        self.may_read()
+    }
+
+    /// Whether the consumer may read. In the eager protocol, it may not while it is rejoining.
+    fn may_read(&self) -> bool {
+        let is_joining =
+            self.seat.as_ref().is_some_and(|membership| membership.place == MembershipState::Joins);
+        !(is_joining && self.plan.config.sharing == Sharing::Eager)
+    }
+
+    /// Switches to a new assignment.
+    fn apply_assignment(&mut self, assignment: &[u32], ctx: &mut Ctx<'_, Member>) {
+        let has_revoked = self.lines.keys().any(|partition| !assignment.contains(partition));
+        if has_revoked {
+            self.commit_offsets(ctx);
+            self.lines.retain(|partition, _| assignment.contains(partition));
+        }
+        let added_count = assignment.iter().filter(|partition| !self.lines.contains_key(partition)).count();
+        for partition in assignment {
+            self.lines.get_or_insert_with(*partition, PartitionPosition::default);
+        }
+        if added_count > 0 {
+            self.fetch_committed_offsets(ctx);
+        }
+        // Rejoin to report the revoked partitions, so that they can be reassigned.
+        if let Some(membership) =
+            self.seat.as_mut().filter(|_| has_revoked && self.plan.config.sharing != Sharing::Eager)
+        {
+            membership.needs_rejoin = true;
+        }
+    }
+
+    /// Handles a response from the group coordinator.
+    pub(super) fn handle_group_response(&mut self, message: Kafka, ctx: &mut Ctx<'_, Member>) {
+        let Some(membership) = &mut self.seat else { return };
+        match message {
+            Kafka::Joined(generation, members) if membership.place == MembershipState::Joins => {
+                membership.generation = generation;
+                let partitions = self.plan.config.partitions;
+                let eager = self.plan.config.sharing == Sharing::Eager;
+                let assign = |members: Arc<[MemberPartitions]>| {
+                    if eager {
+                        assign_ranges(&members, partitions)
+                    } else {
+                        assign_sticky(&members, partitions)
+                    }
+                };
+                self.send_to_coordinator(
+                    Kafka::SyncGroup(generation, members.map(|members| assign(members).into())),
+                    ctx,
+                );
+            }
+            Kafka::Synced(generation, assignment) if membership.place != MembershipState::Out => {
+                membership.assignment_generation = generation;
+                (membership.generation, membership.place, membership.pending_assignment) =
+                    (generation, MembershipState::In, Some(assignment));
+                self.poll(ctx);
+            }
+            Kafka::Stands(_, MemberStatus::Rebalances) if membership.place == MembershipState::In => {
+                membership.needs_rejoin = true;
+                self.poll(ctx);
+            }
+            Kafka::Stands(_, MemberStatus::Again) if membership.place == MembershipState::Joins => {
+                (membership.place, membership.needs_rejoin) = (MembershipState::In, true);
+                self.poll(ctx);
+            }
+            Kafka::Stands(_, MemberStatus::Unknown) => self.handle_expulsion(ctx),
+            Kafka::Stands(_, MemberStatus::Elsewhere) => self.rediscover_coordinator(ctx),
+            _ => {}
+        }
+    }
+
+    /// Handles being removed from the group: the assignment is void, and the consumer must rejoin.
+    pub(super) fn handle_expulsion(&mut self, ctx: &mut Ctx<'_, Member>) {
+        if let Some(membership) = &mut self.seat {
+            (membership.place, membership.needs_rejoin, membership.pending_assignment) =
+                (MembershipState::Out, true, None);
+            self.poll(ctx);
+        }
+    }
+
+    /// Looks up the coordinator again because it has failed or moved, and retries a pending join.
+    pub(super) fn rediscover_coordinator(&mut self, ctx: &mut Ctx<'_, Member>) {
+        self.metadata.refresh(&self.plan, ctx);
+        if let Some(membership) =
+            self.seat.as_mut().filter(|membership| membership.place == MembershipState::Joins)
+        {
+            (membership.place, membership.needs_rejoin) = (MembershipState::In, true);
+            ctx.set_timer(BACKOFF, Timer::Poll);
+        }
+    }
+
+    /// Sends a heartbeat, independently of polling. A consumer that has exceeded max.poll.interval.ms leaves
+    /// the group instead.
+    pub(super) fn heartbeat(&mut self, ctx: &mut Ctx<'_, Member>) {
+        let (now, config) = (ctx.elapsed(), &self.plan.config);
+        let uses_consumer_protocol = config.sharing == Sharing::Server;
+        // heartbeat.interval.ms, or group.consumer.heartbeat.interval.ms.
+        let interval = if uses_consumer_protocol { 5 * SECOND } else { config.member_session / 15 };
+        ctx.set_timer(interval, Timer::Seat);
+        let max_poll_interval = config.poll_interval;
+        let Some(membership) = &mut self.seat else { return };
+        if self.phase != Phase::Idle
+            && now - membership.last_poll_time > max_poll_interval
+            && membership.place != MembershipState::Out
+        {
+            ctx.notable(|| Text::new("kafka-slow"));
+            (membership.place, membership.needs_rejoin, membership.pending_assignment) =
+                (MembershipState::Out, true, None);
+            return self.send_to_coordinator(Kafka::LeaveGroup, ctx);
+        }
+        if membership.place == MembershipState::Joins
+            && Some(membership.last_coordinator)
+                != self.metadata.leader(self.plan.offsets_partition()).map(NodeId)
+        {
+            // The coordinator has moved to another broker.
+            return self.rediscover_coordinator(ctx);
+        }
+        if membership.place == MembershipState::Joins
+            && now - membership.join_sent_at > REQUEST_TIMEOUT.max(max_poll_interval + JOIN_GRACE)
+        {
+            return self.rediscover_coordinator(ctx);
+        }
+        if membership.place == MembershipState::In {
+            let message = if uses_consumer_protocol {
+                Kafka::ServerBeat(self.owned_partitions())
+            } else {
+                Kafka::GroupBeat(membership.generation)
+            };
+            self.send_to_coordinator(message, ctx);
+        }
+    }
+
+    /// The group coordinator, according to the cached metadata.
+    pub(super) fn coordinator(&self) -> Option<NodeId> {
+        self.metadata.leader(self.plan.offsets_partition()).map(NodeId)
+    }
+}
