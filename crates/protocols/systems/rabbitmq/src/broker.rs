@@ -14,17 +14,17 @@ use netsplit_sim::small::Set;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Detail, NodeView, Text};
 
+use super::alarm::{Alarms, Capacity};
+use super::back_pressure::Gate;
+use super::command::{CommandKind, Settlement};
 use super::credit::Credit;
 use super::detector::{self, Detector};
 use super::fifo::{Effect, Fifo};
-use super::gate::Gate;
-use super::home::Union;
-use super::line::{Line, Origin};
+use super::fifo_client::{FifoClient, Origin};
 use super::message::{Rabbit, Talk};
-use super::order::{Order, Verdict};
 use super::params::Mistake;
-use super::room::{Full, Room};
-use super::{DEAD, Disk, MAIN, Member, Plan, QUEUES, Timer, Write, remedy, say, view};
+use super::partition::PartitionState;
+use super::{DEAD, Disk, MAIN, Member, Plan, QUEUES, Timer, Write, envelope, remedy, view};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
@@ -41,7 +41,7 @@ pub struct Queue {
     pub applied: u64,
     /// The number of entries that were on disk when this process started. Replaying them must not repeat
     /// their side effects.
-    pub(super) replayed: u64,
+    pub(super) entries_at_start: u64,
     /// Whether the replica holds back its writes until the sync in progress completes.
     is_batching: bool,
 }
@@ -72,25 +72,25 @@ pub struct Broker {
     pub(super) plan: Arc<Plan>,
     /// The broker's index.
     pub me: u32,
-    pub(super) life: u32,
+    pub(super) incarnation: u32,
     /// Its replicas of the main queue and the dead-letter queue.
     pub queues: Vec<Queue>,
     /// Its pending commands for each queue.
-    pub(super) lines: Vec<Line>,
+    pub(super) fifo_clients: Vec<FifoClient>,
     /// The failure detector for the other brokers.
     pub peers: Detector,
     /// The consumer sessions that are open on this broker.
     pub sessions: Set<u64>,
     /// The ids of the dead letters that this broker is forwarding to the dead-letter queue.
-    pub(super) burying: Set<u64>,
+    pub(super) dead_letters_in_flight: Set<u64>,
     /// Its memory and disk capacity.
-    pub(super) room: Room,
+    pub(super) capacity: Capacity,
     /// The active alarms and blocked connections.
     pub gate: Gate,
     /// The publishers' credit for a classic queue.
     pub credit: Credit,
     /// Its view of partitions in the cluster.
-    pub union: Union,
+    pub union: PartitionState,
     /// The number of events that it has handled.
     pub events: u64,
     /// The entries applied in the latest event.
@@ -101,10 +101,14 @@ pub struct Broker {
 
 /// Runs Raft code in a context that is scoped to one queue. Notes from the dead-letter queue are labeled as
 /// such.
-pub(super) fn within<R>(queue: u32, ctx: &mut Ctx<'_, Member>, run: impl FnOnce(&mut RaftCtx<'_>) -> R) -> R {
+pub(super) fn in_queue_scope<R>(
+    queue: u32,
+    ctx: &mut Ctx<'_, Member>,
+    run: impl FnOnce(&mut RaftCtx<'_>) -> R,
+) -> R {
     ctx.scoped(
         u64::from(queue),
-        &move |message: Raft| say(Rabbit::Raft(queue, message)),
+        &move |message: Raft| envelope(Rabbit::Raft(queue, message)),
         &move |timer| Timer::Raft(queue, timer),
         &move |write| Write::Log(queue, write),
         |ctx| if queue == DEAD { ctx.labeled("rabbitmq-dead-letter-queue", run) } else { run(ctx) },
@@ -112,41 +116,43 @@ pub(super) fn within<R>(queue: u32, ctx: &mut Ctx<'_, Member>, run: impl FnOnce(
 }
 
 /// How often a broker checks alarms, timeouts and partitions (ns).
-const LOOK: Nanos = SECOND;
+const CHECK_INTERVAL: Nanos = SECOND;
 const POLL_PHASE: Purpose = Purpose::named("rabbitmq.poll");
 
 /// The election timeouts after the leader's heartbeats stop, and after the connection to it breaks (`long`
 /// and `short` in `election_timeout_action`, with a broadcast time of 100 ms). The first is longer than the
 /// poll interval, so that the next poll can cancel a false alarm.
-const SILENT: Distribution = Distribution::Uniform { min: detector::POLL, max: detector::POLL + SECOND };
-const BROKEN: Distribution = Distribution::Uniform { min: 100 * MILLISECOND, max: 600 * MILLISECOND };
+const LONG_ELECTION_TIMEOUT: Distribution =
+    Distribution::Uniform { min: detector::POLL_INTERVAL, max: detector::POLL_INTERVAL + SECOND };
+const SHORT_ELECTION_TIMEOUT: Distribution =
+    Distribution::Uniform { min: 100 * MILLISECOND, max: 600 * MILLISECOND };
 
 impl Broker {
-    pub(super) fn new(plan: Arc<Plan>, me: u32, room: Room) -> Self {
-        let rules = Arc::new(super::params::rules());
-        let queue = |number: u32| {
-            let replica = Replica::new(NodeId(me), Arc::clone(&rules), plan.members(number));
-            let waiting = if number == MAIN { plan.config.waiting } else { 0 };
+    pub(super) fn new(plan: Arc<Plan>, id: u32, capacity: Capacity) -> Self {
+        let rules = Arc::new(super::params::raft_config());
+        let new_queue = |queue: u32| {
+            let replica = Replica::new(NodeId(id), Arc::clone(&rules), plan.members(queue));
+            let waiting = if queue == MAIN { plan.config.waiting } else { 0 };
             Queue {
-                replica: replica.with_detector().in_group(number, raft::Roster::default()),
+                replica: replica.with_detector().in_group(queue, raft::Roster::default()),
                 fifo: Fifo::new(&plan.config, waiting, plan.keys),
                 applied: 0,
-                replayed: 0,
+                entries_at_start: 0,
                 is_batching: false,
             }
         };
         Self {
-            me,
-            life: 0,
-            queues: (0..QUEUES).map(queue).collect(),
-            lines: (0..QUEUES).map(|_| Line::default()).collect(),
+            me: id,
+            incarnation: 0,
+            queues: (0..QUEUES).map(new_queue).collect(),
+            fifo_clients: (0..QUEUES).map(|_| FifoClient::default()).collect(),
             peers: Detector::default(),
             sessions: Set::new(),
-            burying: Set::new(),
-            room,
+            dead_letters_in_flight: Set::new(),
+            capacity,
             gate: Gate::default(),
             credit: Credit::default(),
-            union: Union::default(),
+            union: PartitionState::default(),
             events: 0,
             fresh: Vec::new(),
             effects: Vec::new(),
@@ -157,35 +163,35 @@ impl Broker {
     /// Whether this broker leads a quorum queue, or hosts a classic one.
     #[must_use]
     pub fn leads(&self, queue: u32) -> bool {
-        if self.is_raft(queue) {
+        if self.is_quorum_queue(queue) {
             self.queues[queue as usize].replica.role == raft::Role::Leader
         } else {
-            self.plan.has(self.me, queue)
+            self.plan.has_replica(self.me, queue)
         }
     }
 
     /// Whether a queue is a quorum queue.
-    pub(super) fn is_raft(&self, queue: u32) -> bool {
+    pub(super) fn is_quorum_queue(&self, queue: u32) -> bool {
         queue != MAIN || !self.is_classic()
     }
 
-    fn begin(&mut self) {
+    fn begin_event(&mut self) {
         self.events += 1;
         self.fresh.clear();
         self.effects.clear();
-        self.queues.iter_mut().for_each(|own| own.replica.begin_event());
+        self.queues.iter_mut().for_each(|local_queue| local_queue.replica.begin_event());
     }
 
     /// Finishes an event: applies committed entries, resends commands to new leaders, forwards dead letters
     /// and reads from unblocked connections.
-    fn settle(&mut self, ctx: &mut Ctx<'_, Member>) {
+    fn finish_event(&mut self, ctx: &mut Ctx<'_, Member>) {
         loop {
             for queue in 0..QUEUES {
                 self.apply(queue, ctx);
             }
-            self.find_leaders(ctx);
-            self.bury(ctx);
-            self.read_on(ctx);
+            self.update_leaders(ctx);
+            self.forward_dead_letters(ctx);
+            self.read_unblocked(ctx);
             // A classic queue commits immediately, so these steps may have produced more entries to apply.
             let main = &self.queues[MAIN as usize];
             if !self.is_classic() || main.applied == main.replica.commit {
@@ -195,85 +201,95 @@ impl Broker {
         self.queues.iter_mut().for_each(Queue::batch_while_syncing);
     }
 
-    fn talk(&mut self, from: NodeId, talk: Talk, ctx: &mut Ctx<'_, Member>) {
-        match talk {
-            Talk::Beat(start, clients) => {
-                self.hear_of(from, start, clients, ctx);
-                if self.peers.heard(from, ctx.elapsed()) {
-                    if let Some(full) = self.gate.full.get(&self.me) {
-                        ctx.send(from, say(Rabbit::Talk(Talk::Alarm(*full))));
+    fn handle_message(&mut self, from: NodeId, message: Talk, ctx: &mut Ctx<'_, Member>) {
+        match message {
+            Talk::Beat(incarnation, clients) => {
+                self.handle_heartbeat(from, incarnation, clients, ctx);
+                if self.peers.record_heartbeat(from, ctx.elapsed()) {
+                    if let Some(alarms) = self.gate.full.get(&self.me) {
+                        ctx.send(from, envelope(Rabbit::Talk(Talk::Alarm(*alarms))));
                     }
                     for queue in 0..QUEUES {
-                        within(queue, ctx, |ctx| {
+                        in_queue_scope(queue, ctx, |ctx| {
                             self.queues[queue as usize].replica.send_heartbeat(from, ctx)
                         });
                     }
-                    self.look_after(ctx);
+                    self.check_consumers(ctx);
                 }
             }
-            Talk::Alarm(full) => self.alarm(from.0, full),
+            Talk::Alarm(alarms) => self.set_alarms(from.0, alarms),
             Talk::Order(queue, command) => self.propose(queue, command, ctx),
-            Talk::Ordered(queue, life, done) => self.ordered(queue, life, done, ctx),
-            Talk::Credit(publisher) => self.renew(publisher),
-            Talk::Consume(session, _) if self.is_classic() && self.home().is_none() => {
-                ctx.send(from, say(Rabbit::Talk(Talk::Close(session))));
+            Talk::Ordered(queue, incarnation, last_applied) => {
+                self.handle_applied(queue, incarnation, last_applied, ctx)
+            }
+            Talk::Credit(publisher) => self.grant_credit(publisher),
+            Talk::Consume(session, _) if self.is_classic() && self.reachable_home().is_none() => {
+                ctx.send(from, envelope(Rabbit::Talk(Talk::Close(session))));
             }
             Talk::Consume(session, prefetch) => {
                 self.sessions.add(session);
-                self.order(MAIN, Order::Checkout(session, prefetch), Origin::Nobody, ctx);
+                self.send_command(MAIN, CommandKind::Checkout(session, prefetch), Origin::Internal, ctx);
             }
-            Talk::Settle(session, place, verdict) if self.sessions.contains(&session) => {
-                self.settle_for(session, place, verdict, ctx);
+            Talk::Settle(session, message_id, verdict) if self.sessions.contains(&session) => {
+                self.handle_settlement(session, message_id, verdict, ctx);
             }
-            Talk::Close(newest) => {
+            Talk::Close(newest_session) => {
                 // Canceled sessions share the connection.
-                let is_closed = |session: &u64| node_of(*session) == from && *session <= newest;
+                let is_closed = |session: &u64| node_of(*session) == from && *session <= newest_session;
                 for session in self.sessions.keys().copied().filter(is_closed).collect::<Vec<_>>() {
-                    self.close(session, ctx);
+                    self.close_session(session, ctx);
                 }
             }
             Talk::Deliver(session, _) | Talk::Cancel(session) if self.sessions.contains(&session) => {
-                ctx.send(node_of(session), say(Rabbit::Talk(talk)));
+                ctx.send(node_of(session), envelope(Rabbit::Talk(message)));
             }
             // Consumers' replies go to an exchange that has no queue.
             Talk::Publish(_) | Talk::Settle(..) | Talk::Deliver(..) | Talk::Cancel(_) => {}
         }
     }
 
-    fn settle_for(&mut self, session: u64, place: u64, verdict: Verdict, ctx: &mut Ctx<'_, Member>) {
+    fn handle_settlement(
+        &mut self,
+        session: u64,
+        message_id: u64,
+        verdict: Settlement,
+        ctx: &mut Ctx<'_, Member>,
+    ) {
         let consumer = self.queues[MAIN as usize].fifo.consumers.get(&session);
-        if self.is_raft(MAIN) && consumer.is_none_or(|it| it.canceled && !it.held.contains_key(&place)) {
+        if self.is_quorum_queue(MAIN)
+            && consumer.is_none_or(|consumer| consumer.canceled && !consumer.held.contains_key(&message_id))
+        {
             let text = || Text::new("rabbitmq-late-ack").with("consumer", node_of(session));
-            return ctx.note(|| text().with("place", place));
+            return ctx.note(|| text().with("place", message_id));
         }
-        let order = Order::Settle(session, place, verdict);
+        let settle = CommandKind::Settle(session, message_id, verdict);
         if self.plan.config.broken == Mistake::OwnAck && !self.leads(MAIN) {
-            self.queues[MAIN as usize].fifo.apply(&order.command(Default::default()));
-            self.follow(MAIN, true, ctx);
+            self.queues[MAIN as usize].fifo.apply(&settle.encode(Default::default()));
+            self.run_effects(MAIN, true, ctx);
         } else {
-            self.order(MAIN, order, Origin::Nobody, ctx);
+            self.send_command(MAIN, settle, Origin::Internal, ctx);
         }
     }
 
-    pub(super) fn close(&mut self, session: u64, ctx: &mut Ctx<'_, Member>) {
+    pub(super) fn close_session(&mut self, session: u64, ctx: &mut Ctx<'_, Member>) {
         if self.sessions.remove(&session).is_some() {
-            self.order(MAIN, Order::Down(session), Origin::Nobody, ctx);
+            self.send_command(MAIN, CommandKind::Down(session), Origin::Internal, ctx);
         }
     }
 
     fn publish(&mut self, request: Request, ctx: &mut Ctx<'_, Member>) {
-        let asked = request.operation;
+        let operation = request.operation;
         if self.union.paused {
             reply(&request, Answer::Refused(Cause::Unavailable), ctx);
-        } else if self.is_classic() && self.union.lost.contains(&self.plan.first(MAIN)) {
+        } else if self.is_classic() && self.union.lost.contains(&self.plan.declaring_broker(MAIN)) {
             // A `basic.nack` leaves the connection open.
             reply(&request, Answer::Refused(Cause::Error), ctx);
-        } else if asked.function == Function::Publish {
+        } else if operation.function == Function::Publish {
             if self.is_classic() {
-                self.spend(request.client, asked.value, ctx);
+                self.spend_credit(request.client, operation.value, ctx);
             }
-            let order = Order::Enqueue(asked.key, asked.value);
-            self.order(MAIN, order, Origin::Client(request), ctx);
+            let enqueue = CommandKind::Enqueue(operation.key, operation.value);
+            self.send_command(MAIN, enqueue, Origin::Publisher(request), ctx);
         } else {
             reply(&request, Answer::Refused(Cause::Error), ctx);
         }
@@ -281,44 +297,46 @@ impl Broker {
 
     /// Schedules an election in each queue that this peer led, because its process is gone.
     pub(super) fn suspect_dead_leader(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
-        for (queue, own) in (0..).zip(&mut self.queues).filter(|(_, own)| own.replica.leader == Some(peer)) {
-            within(queue, ctx, |ctx| own.replica.suspect(&BROKEN, ctx));
+        for (queue, local_queue) in
+            (0..).zip(&mut self.queues).filter(|(_, local_queue)| local_queue.replica.leader == Some(peer))
+        {
+            in_queue_scope(queue, ctx, |ctx| local_queue.replica.suspect(&SHORT_ELECTION_TIMEOUT, ctx));
         }
     }
 
     /// Polls the failure detector, and tells each replica if its leader has fallen silent or is back.
-    fn poll(&mut self, ctx: &mut Ctx<'_, Member>) {
-        for (peer, alive) in self.peers.look(ctx.elapsed()) {
+    fn poll_detector(&mut self, ctx: &mut Ctx<'_, Member>) {
+        for (peer, alive) in self.peers.poll(ctx.elapsed()) {
             for queue in 0..QUEUES {
                 let replica = &mut self.queues[queue as usize].replica;
                 if replica.leader != Some(peer) {
                     continue;
                 }
                 if alive {
-                    within(queue, ctx, |ctx| replica.trust(ctx));
+                    in_queue_scope(queue, ctx, |ctx| replica.trust(ctx));
                 } else {
-                    within(queue, ctx, |ctx| replica.suspect(&SILENT, ctx));
+                    in_queue_scope(queue, ctx, |ctx| replica.suspect(&LONG_ELECTION_TIMEOUT, ctx));
                 }
             }
         }
     }
 
-    fn look(&mut self, ctx: &mut Ctx<'_, Member>) {
-        self.look_after(ctx);
-        self.look_at_room(ctx);
-        self.look_at_cluster(ctx);
-        self.order_again(ctx);
+    fn run_periodic_checks(&mut self, ctx: &mut Ctx<'_, Member>) {
+        self.check_consumers(ctx);
+        self.check_alarms(ctx);
+        self.handle_partitions(ctx);
+        self.resend_stalled(ctx);
     }
 
-    pub(super) fn read(&mut self, from: NodeId, message: Envelope<Rabbit>, ctx: &mut Ctx<'_, Member>) {
+    pub(super) fn dispatch(&mut self, from: NodeId, message: Envelope<Rabbit>, ctx: &mut Ctx<'_, Member>) {
         match message {
             Envelope::Client(ClientMessage::Request(request)) => self.publish(request, ctx),
             Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
             Envelope::Server(Rabbit::Raft(queue, message)) => {
                 let replica = &mut self.queues[queue as usize].replica;
-                within(queue, ctx, |ctx| replica.receive(from, message, ctx));
+                in_queue_scope(queue, ctx, |ctx| replica.receive(from, message, ctx));
             }
-            Envelope::Server(Rabbit::Talk(talk)) => self.talk(from, talk, ctx),
+            Envelope::Server(Rabbit::Talk(message)) => self.handle_message(from, message, ctx),
         }
     }
 }
@@ -336,106 +354,109 @@ pub(super) fn reply(request: &Request, answer: Answer, ctx: &mut Ctx<'_, Member>
 
 impl Role<Member> for Broker {
     fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Member>) {
-        self.begin();
-        self.life = ctx.incarnation();
+        self.begin_event();
+        self.incarnation = ctx.incarnation();
         for queue in 0..QUEUES {
-            if self.plan.has(self.me, queue) {
+            if self.plan.has_replica(self.me, queue) {
                 self.start_queue(queue, disk.log(queue), ctx);
             }
         }
-        if self.life > 0 {
-            self.order(MAIN, Order::Reborn, Origin::Nobody, ctx);
+        if self.incarnation > 0 {
+            self.send_command(MAIN, CommandKind::BrokerRestarted, Origin::Internal, ctx);
             if ctx.disk_is_full() {
-                self.look_at_room(ctx);
+                self.check_alarms(ctx);
             }
         }
         ctx.set_timer(0, Timer::Beat);
-        ctx.set_timer(LOOK, Timer::Look);
+        ctx.set_timer(CHECK_INTERVAL, Timer::Look);
         // Brokers do not boot at the same instant, so their polls are out of phase.
-        ctx.set_timer(ctx.draw(POLL_PHASE, u64::from(self.life)) % detector::POLL, Timer::Poll);
-        self.settle(ctx);
+        ctx.set_timer(
+            ctx.draw(POLL_PHASE, u64::from(self.incarnation)) % detector::POLL_INTERVAL,
+            Timer::Poll,
+        );
+        self.finish_event(ctx);
     }
 
     fn recall(&mut self, disk: &Disk) -> bool {
-        for (queue, own) in (0..).zip(&mut self.queues) {
-            own.replica.recall(disk.log(queue));
+        for (queue, local_queue) in (0..).zip(&mut self.queues) {
+            local_queue.replica.recall(disk.log(queue));
         }
         true
     }
 
     fn receive(&mut self, from: NodeId, message: Envelope<Rabbit>, ctx: &mut Ctx<'_, Member>) {
-        self.begin();
+        self.begin_event();
         if from.0 < self.plan.brokers {
-            self.read(from, message, ctx);
+            self.dispatch(from, message, ctx);
         } else {
-            self.count(from, true);
-            self.hear(from, message, ctx);
+            self.set_client_connected(from, true);
+            self.receive_from_client(from, message, ctx);
         }
-        self.settle(ctx);
+        self.finish_event(ctx);
     }
 
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Member>) {
-        self.begin();
+        self.begin_event();
         match timer {
             Timer::Raft(queue, timer) => {
                 let replica = &mut self.queues[queue as usize].replica;
-                within(queue, ctx, |ctx| replica.timer(timer, ctx));
+                in_queue_scope(queue, ctx, |ctx| replica.timer(timer, ctx));
             }
             Timer::Beat => {
                 for peer in (0..self.plan.brokers).filter(|peer| *peer != self.me) {
-                    ctx.send(NodeId(peer), say(Rabbit::Talk(self.beat())));
+                    ctx.send(NodeId(peer), envelope(Rabbit::Talk(self.heartbeat())));
                 }
-                ctx.set_timer(detector::BEAT, Timer::Beat);
+                ctx.set_timer(detector::HEARTBEAT_INTERVAL, Timer::Beat);
             }
             Timer::Look => {
-                self.look(ctx);
-                ctx.set_timer(LOOK, Timer::Look);
+                self.run_periodic_checks(ctx);
+                ctx.set_timer(CHECK_INTERVAL, Timer::Look);
             }
             Timer::Poll => {
-                self.poll(ctx);
-                ctx.set_timer(detector::POLL, Timer::Poll);
+                self.poll_detector(ctx);
+                ctx.set_timer(detector::POLL_INTERVAL, Timer::Poll);
             }
             Timer::Subscribe | Timer::Processed => {}
         }
-        self.settle(ctx);
+        self.finish_event(ctx);
     }
 
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Member>) {
-        self.begin();
-        for (queue, own) in (0..).zip(&mut self.queues) {
-            within(queue, ctx, |ctx| own.synced(ticket, ctx));
+        self.begin_event();
+        for (queue, local_queue) in (0..).zip(&mut self.queues) {
+            in_queue_scope(queue, ctx, |ctx| local_queue.synced(ticket, ctx));
         }
-        self.settle(ctx);
+        self.finish_event(ctx);
     }
 
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
-        self.begin();
+        self.begin_event();
         if peer.0 < self.plan.brokers {
-            self.peers.lost(peer);
-            self.alarm(peer.0, Full::default());
-            self.lose(peer, ctx);
+            self.peers.record_disconnect(peer);
+            self.set_alarms(peer.0, Alarms::default());
+            self.handle_peer_loss(peer, ctx);
             self.suspect_dead_leader(peer, ctx);
-            self.look_after(ctx);
+            self.check_consumers(ctx);
         } else {
-            self.count(peer, false);
-            self.hung_up(peer);
+            self.set_client_connected(peer, false);
+            self.forget_connection(peer);
             let open: Vec<u64> =
                 self.sessions.keys().copied().filter(|session| node_of(*session) == peer).collect();
             for session in open {
-                self.close(session, ctx);
+                self.close_session(session, ctx);
                 // The consumer may have reconnected in the meantime, and must then subscribe again.
-                ctx.send(peer, say(Rabbit::Talk(Talk::Close(session))));
+                ctx.send(peer, envelope(Rabbit::Talk(Talk::Close(session))));
             }
         }
-        self.settle(ctx);
+        self.finish_event(ctx);
     }
 
     fn act(&mut self, action: &Action, ctx: &mut Ctx<'_, Member>) -> bool {
-        self.begin();
-        let done = match action.id.as_str() {
+        self.begin_event();
+        let was_handled = match action.id.as_str() {
             "transfer_leadership" => {
                 let replica = &mut self.queues[MAIN as usize].replica;
-                within(MAIN, ctx, |ctx| replica.transfer_leadership(ctx))
+                in_queue_scope(MAIN, ctx, |ctx| replica.transfer_leadership(ctx))
             }
             remedy::RESTART if self.is_classic() => {
                 self.rejoin(ctx);
@@ -448,8 +469,8 @@ impl Role<Member> for Broker {
             remedy::ADD_CAPACITY => self.add_capacity(ctx),
             _ => false,
         };
-        self.settle(ctx);
-        done
+        self.finish_event(ctx);
+        was_handled
     }
 
     fn demand(&self, _: NodeId, _: &Envelope<Rabbit>) -> Nanos {
@@ -457,10 +478,11 @@ impl Role<Member> for Broker {
     }
 
     fn digest(&self) -> u64 {
-        let queue = |own: &Queue| [own.replica.digest(), own.fifo.print, own.applied];
-        let pending = self.lines.iter().map(Line::digest);
+        let queue_fields =
+            |local_queue: &Queue| [local_queue.replica.digest(), local_queue.fifo.print, local_queue.applied];
+        let pending = self.fifo_clients.iter().map(FifoClient::digest);
         Digest::new()
-            .all(self.queues.iter().flat_map(queue))
+            .all(self.queues.iter().flat_map(queue_fields))
             .all(pending)
             .add(self.sessions.len() as u64)
             .end()
@@ -468,31 +490,39 @@ impl Role<Member> for Broker {
 
     fn heap(&self) -> usize {
         // The log is in memory and on disk.
-        let queue = |own: &Queue| size_of::<Queue>() + 2 * own.replica.log.heap() + own.fifo.heap();
-        let lines = self.lines.iter().map(Line::heap).sum::<usize>();
-        size_of::<Self>() + self.queues.iter().map(queue).sum::<usize>() + lines + self.peers.heap()
+        let queue_size = |local_queue: &Queue| {
+            size_of::<Queue>() + 2 * local_queue.replica.log.heap() + local_queue.fifo.heap()
+        };
+        let pending_size = self.fifo_clients.iter().map(FifoClient::heap).sum::<usize>();
+        size_of::<Self>()
+            + self.queues.iter().map(queue_size).sum::<usize>()
+            + pending_size
+            + self.peers.heap()
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::broker(self, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        view::broker(self, status, detail)
     }
 }
 
 impl Broker {
     fn start_queue(&mut self, queue: u32, disk: &raft::Disk, ctx: &mut Ctx<'_, Member>) {
-        let (is_raft, declares) = (self.is_raft(queue), self.plan.first(queue) == self.me && self.life == 0);
-        let own = &mut self.queues[queue as usize];
-        own.replayed = disk.log.last_index();
-        if !is_raft {
-            own.replica.recall(disk);
+        let (is_quorum_queue, is_declaring_broker) = (
+            self.is_quorum_queue(queue),
+            self.plan.declaring_broker(queue) == self.me && self.incarnation == 0,
+        );
+        let local_queue = &mut self.queues[queue as usize];
+        local_queue.entries_at_start = disk.log.last_index();
+        if !is_quorum_queue {
+            local_queue.replica.recall(disk);
             return self.recover_classic(ctx);
         }
-        within(queue, ctx, |ctx| {
-            own.replica.start(disk, ctx);
-            if declares {
+        in_queue_scope(queue, ctx, |ctx| {
+            local_queue.replica.start(disk, ctx);
+            if is_declaring_broker {
                 // The replica on the broker that declares a queue is its first leader.
-                let term = own.replica.term;
-                own.replica.receive(NodeId(self.me), Raft::TimeoutNow { term }, ctx);
+                let term = local_queue.replica.term;
+                local_queue.replica.receive(NodeId(self.me), Raft::TimeoutNow { term }, ctx);
             }
         });
     }
@@ -504,21 +534,21 @@ impl Broker {
             return;
         }
         command.operation.expected = ctx.clock();
-        if self.is_raft(queue) {
+        if self.is_quorum_queue(queue) {
             let replica = &mut self.queues[queue as usize].replica;
-            within(queue, ctx, |ctx| replica.propose(Payload::Command(command), ctx));
-        } else if self.journal(command, ctx).is_err() {
+            in_queue_scope(queue, ctx, |ctx| replica.propose(Payload::Command(command), ctx));
+        } else if self.append_to_journal(command, ctx).is_err() {
             return;
         }
-        let (order, writer) = Order::of(&command);
-        if let Order::Enqueue(_, content) = order
+        let (command_kind, sender) = CommandKind::decode(&command);
+        if let CommandKind::Enqueue(_, payload) = command_kind
             && queue == MAIN
             && self.is_classic()
         {
-            self.take(writer.broker, content, ctx);
+            self.count_accepted(sender.broker, payload, ctx);
         }
-        if self.plan.config.broken == Mistake::EarlyConfirm && writer.broker == self.me {
-            self.confirm_early(queue, writer.number, ctx);
+        if self.plan.config.broken == Mistake::EarlyConfirm && sender.broker == self.me {
+            self.confirm_early(queue, sender.number, ctx);
         }
     }
 }

@@ -8,7 +8,7 @@ use netsplit_sim::node::{Ctx, DiskFull};
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::Text;
 
-use super::order::{Order, Writer};
+use super::command::{CommandKind, Sender};
 use super::params::Delivery;
 use super::{Broker, MAIN, Member, Write};
 use netsplit_parts::raft::{self, Command, Entry, Payload};
@@ -23,12 +23,12 @@ impl Broker {
     pub(super) fn recover_classic(&mut self, ctx: &mut Ctx<'_, Member>) {
         let is_new = self.queues[MAIN as usize].replica.log.last_index() == 0;
         let steps = [
-            (is_new && self.life > 0, Order::Anew),
-            (true, Order::Recover),
-            (!is_new && self.plan.config.delivery_mode == Delivery::Transient, Order::Restart),
+            (is_new && self.incarnation > 0, CommandKind::DiskLost),
+            (true, CommandKind::Recover),
+            (!is_new && self.plan.config.delivery_mode == Delivery::Transient, CommandKind::DropTransient),
         ];
-        for (_, order) in steps.into_iter().filter(|(applies, _)| *applies) {
-            self.propose(MAIN, order.command(Writer::default()), ctx);
+        for (_, command_kind) in steps.into_iter().filter(|(applies, _)| *applies) {
+            self.propose(MAIN, command_kind.encode(Sender::default()), ctx);
         }
         if is_new {
             ctx.sync(DECLARATION_TICKET);
@@ -39,19 +39,23 @@ impl Broker {
     ///
     /// If the disk has no space for a persistent message, the broker crashes. Other commands need no new disk
     /// space in RabbitMQ, so they take effect anyway and are written later.
-    pub(super) fn journal(&mut self, command: Command, ctx: &mut Ctx<'_, Member>) -> Result<(), DiskFull> {
+    pub(super) fn append_to_journal(
+        &mut self,
+        command: Command,
+        ctx: &mut Ctx<'_, Member>,
+    ) -> Result<(), DiskFull> {
         let replica = &mut self.queues[MAIN as usize].replica;
         let entry = Entry { term: 0, payload: Payload::Command(command) };
         let mut unwritten = replica.log.slice(replica.stable, replica.log.last_index());
         unwritten.push(entry);
-        let needs_space = matches!(Order::of(&command).0, Order::Enqueue(..))
+        let needs_space = matches!(CommandKind::decode(&command).0, CommandKind::Enqueue(..))
             && self.plan.config.delivery_mode == Delivery::Persistent;
         match ctx.write(Write::Log(MAIN, raft::Write::Log(replica.stable, unwritten))) {
             Ok(()) => replica.stable = replica.log.last_index() + 1,
-            Err(full) if needs_space => {
+            Err(error) if needs_space => {
                 ctx.notable(|| Text::new("rabbitmq-write-failed"));
                 ctx.exit(RESTART_DELAY);
-                return Err(full);
+                return Err(error);
             }
             Err(DiskFull) => {}
         }

@@ -14,11 +14,11 @@ use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
+use super::command::Settlement;
 use super::fifo::Message;
 use super::message::{Rabbit, Talk};
-use super::order::Verdict;
 use super::params::{Answers, Config, Kind, Trouble};
-use super::{Disk, Member, Plan, Timer, say, view};
+use super::{Disk, Member, Plan, Timer, envelope, view};
 use netsplit_parts::chunked::Chunked;
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
@@ -26,32 +26,32 @@ use netsplit_parts::names;
 
 /// Settings that can differ between consumers.
 #[derive(Clone, Copy, Debug)]
-struct Own {
-    processing: Nanos,
+struct ConsumerSettings {
+    processing_time: Nanos,
     prefetch: u32,
-    join: Nanos,
+    join_delay: Nanos,
 }
 
 /// A consumer.
 #[derive(Clone, Debug)]
 pub struct Consumer {
     plan: Arc<Plan>,
-    own: Own,
+    settings: ConsumerSettings,
     /// The broker that the consumer connects to.
     pub broker: u32,
     /// The number of sessions (subscriptions) opened since this process started.
-    opened: u64,
+    session_count: u64,
     /// The current session.
     pub session: Option<u64>,
     /// Prefetched messages that are waiting to be processed.
     pub held: VecDeque<Message>,
     /// Prefetched messages from canceled sessions, which are processed before `held`.
-    pub(super) leftovers: VecDeque<(u64, Message)>,
+    pub(super) canceled_prefetch: VecDeque<(u64, Message)>,
     /// The first session of the current connection. Deliveries of earlier sessions cannot be acknowledged.
     first_session: Option<u64>,
     /// The key and value of each message from a classic queue that was processed. A power failure at the
     /// broker cannot lose these.
-    pub(super) finished: Chunked<(u64, u64)>,
+    pub(super) processed_messages: Chunked<(u64, u64)>,
     /// The message being processed, with the session that delivered it.
     pub work: Option<(u64, Message)>,
     /// Whether a message arrived in the latest event.
@@ -63,16 +63,20 @@ pub struct Consumer {
 }
 
 impl Consumer {
-    pub(super) fn new(plan: Arc<Plan>, own: &Config, index: u32) -> Self {
+    pub(super) fn new(plan: Arc<Plan>, config: &Config, index: u32) -> Self {
         Self {
-            own: Own { processing: own.processing, prefetch: own.prefetch, join: own.join },
+            settings: ConsumerSettings {
+                processing_time: config.processing,
+                prefetch: config.prefetch,
+                join_delay: config.join,
+            },
             broker: index % plan.brokers,
-            opened: 0,
+            session_count: 0,
             session: None,
             held: VecDeque::new(),
-            leftovers: VecDeque::new(),
+            canceled_prefetch: VecDeque::new(),
             first_session: None,
-            finished: Chunked::default(),
+            processed_messages: Chunked::default(),
             work: None,
             got: false,
             processed: 0,
@@ -89,129 +93,134 @@ impl Consumer {
 
     /// The prefetch limit that the consumer asks for, or 0 for none.
     pub(super) fn prefetch(&self) -> u32 {
-        self.own.prefetch
+        self.settings.prefetch
     }
 
     /// How long the consumer waits before it first subscribes.
     pub(super) fn join_delay(&self) -> Nanos {
-        self.own.join
+        self.settings.join_delay
     }
 
     /// The effective prefetch limit.
     #[must_use]
-    pub fn most(&self) -> usize {
-        (if self.own.prefetch == 0 { self.plan.config.unlimited_prefetch() } else { self.own.prefetch })
-            as usize
+    pub fn prefetch_limit(&self) -> usize {
+        (if self.settings.prefetch == 0 {
+            self.plan.config.unlimited_prefetch()
+        } else {
+            self.settings.prefetch
+        }) as usize
     }
 
     /// Whether the consumer holds this message unacknowledged in its current session.
     #[must_use]
-    pub fn has(&self, place: u64) -> bool {
-        let works = self.work.is_some_and(|(by, message)| self.session == Some(by) && message.place == place);
-        works || self.held.iter().any(|message| message.place == place)
+    pub fn holds_message(&self, message_id: u64) -> bool {
+        let is_processing = self
+            .work
+            .is_some_and(|(session, message)| self.session == Some(session) && message.place == message_id);
+        is_processing || self.held.iter().any(|message| message.place == message_id)
     }
 
     /// How long the consumer needs for one message.
     pub(super) fn processing_time(&self) -> Nanos {
-        self.own.processing
+        self.settings.processing_time
     }
 
-    fn say(&self, talk: Talk, ctx: &mut Ctx<'_, Member>) {
-        ctx.send(NodeId(self.broker), say(Rabbit::Talk(talk)));
+    fn send_to_broker(&self, message: Talk, ctx: &mut Ctx<'_, Member>) {
+        ctx.send(NodeId(self.broker), envelope(Rabbit::Talk(message)));
     }
 
     fn subscribe(&mut self, ctx: &mut Ctx<'_, Member>) {
         if self.session.is_some() {
             return;
         }
-        self.opened += 1;
+        self.session_count += 1;
         self.crashed_on.0 = None;
-        let life = u64::from(ctx.incarnation() & 0xff);
-        let session = u64::from(ctx.me().0) << 32 | life << 24 | self.opened;
+        let incarnation = u64::from(ctx.incarnation() & 0xff);
+        let session = u64::from(ctx.me().0) << 32 | incarnation << 24 | self.session_count;
         self.session = Some(session);
         self.first_session.get_or_insert(session);
-        self.say(Talk::Consume(session, self.own.prefetch), ctx);
+        self.send_to_broker(Talk::Consume(session, self.settings.prefetch), ctx);
     }
 
-    fn operation(&self, ctx: &Ctx<'_, Member>) -> u64 {
+    fn operation_id(&self, ctx: &Ctx<'_, Member>) -> u64 {
         Operation::FIRST_BACKGROUND | u64::from(ctx.incarnation() & 0xff) << 32 | self.processed
     }
 
     /// Starts processing the next message, unless the consumer is busy or disconnected.
-    fn go_on(&mut self, ctx: &mut Ctx<'_, Member>) {
+    fn process_next(&mut self, ctx: &mut Ctx<'_, Member>) {
         let (None, Some(session)) = (self.work, self.session) else { return };
-        let next = self.leftovers.pop_front().or_else(|| Some((session, self.held.pop_front()?)));
+        let next = self.canceled_prefetch.pop_front().or_else(|| Some((session, self.held.pop_front()?)));
         let Some((session, message)) = next else { return };
         self.work = Some((session, message));
-        let (number, key) = (self.operation(ctx), names::pack("queue").unwrap_or_default());
+        let (number, key) = (self.operation_id(ctx), names::pack("queue").unwrap_or_default());
         let operation =
             Operation { number, function: Function::Deliver, key, value: 1, expected: message.place };
         ctx.invoke(operation, ctx.elapsed());
         if ctx.is_attached() {
             ctx.delegate(message.value, Timer::Processed);
         } else {
-            ctx.start_work(self.own.processing, Timer::Processed);
+            ctx.start_work(self.settings.processing_time, Timer::Processed);
         }
     }
 
-    fn processed(&mut self, ctx: &mut Ctx<'_, Member>) {
+    fn finish_processing(&mut self, ctx: &mut Ctx<'_, Member>) {
         let Some((session, message)) = self.work.take() else { return };
-        let (number, place) = (self.operation(ctx), message.place);
+        let (number, message_id) = (self.operation_id(ctx), message.place);
         self.processed += 1;
         let config = &self.plan.config;
-        let poison = u64::from(config.poison) == place;
+        let is_poison = u64::from(config.poison) == message_id;
         // In a design, the service that processes the message can fail.
         let service_failed = ctx.finished_job().is_some_and(|job| !job.succeeded);
-        let failed = poison || service_failed;
+        let failed = is_poison || service_failed;
         let verdict = match config.trouble {
-            _ if service_failed => Verdict::Requeue,
-            Trouble::Crashes if poison => {
+            _ if service_failed => Settlement::Requeue,
+            Trouble::Crashes if is_poison => {
                 ctx.complete(number, Outcome::Fail(Cause::ClientCrash), 1);
-                return self.crash(place, ctx);
+                return self.crash(message_id, ctx);
             }
-            Trouble::Requeues if poison => Verdict::Requeue,
-            Trouble::Rejects if poison => Verdict::Reject,
-            _ => Verdict::Done,
+            Trouble::Requeues if is_poison => Settlement::Requeue,
+            Trouble::Rejects if is_poison => Settlement::Reject,
+            _ => Settlement::Done,
         };
         ctx.complete(number, if failed { Outcome::Fail(Cause::Error) } else { Outcome::Ok(None) }, 1);
         if config.kind == Kind::Classic && !failed {
-            self.finished.push((message.key, message.value));
+            self.processed_messages.push((message.key, message.value));
         }
         if config.answers != Answers::Never {
-            self.say(Talk::Publish(config.answers == Answers::Shared), ctx);
+            self.send_to_broker(Talk::Publish(config.answers == Answers::Shared), ctx);
         }
         if self.first_session.is_some_and(|first| first <= session) {
-            self.say(Talk::Settle(session, place, verdict), ctx);
+            self.send_to_broker(Talk::Settle(session, message_id, verdict), ctx);
         } else {
-            ctx.note(|| Text::new("rabbitmq-too-late").with("place", place));
+            ctx.note(|| Text::new("rabbitmq-too-late").with("place", message_id));
         }
-        self.go_on(ctx);
+        self.process_next(ctx);
     }
 
     /// Simulates a crash on the poison message: closes the connection, and reconnects later.
-    fn crash(&mut self, place: u64, ctx: &mut Ctx<'_, Member>) {
-        self.crashed_on.0 = Some(place);
-        let lost = (self.leftovers.len() + self.held.len()) as u64;
-        ctx.notable(|| Text::new("rabbitmq-crashes").with("place", place).with("count", lost));
+    fn crash(&mut self, message_id: u64, ctx: &mut Ctx<'_, Member>) {
+        self.crashed_on.0 = Some(message_id);
+        let lost = (self.canceled_prefetch.len() + self.held.len()) as u64;
+        ctx.notable(|| Text::new("rabbitmq-crashes").with("place", message_id).with("count", lost));
         if let Some(session) = self.session {
-            self.say(Talk::Close(session), ctx);
+            self.send_to_broker(Talk::Close(session), ctx);
         }
-        self.disconnected(ctx);
+        self.handle_disconnect(ctx);
     }
 
     /// Discards the prefetched messages, and schedules a reconnect.
-    fn disconnected(&mut self, ctx: &mut Ctx<'_, Member>) {
+    fn handle_disconnect(&mut self, ctx: &mut Ctx<'_, Member>) {
         (self.session, self.first_session) = (None, None);
         self.held.clear();
-        self.leftovers.clear();
+        self.canceled_prefetch.clear();
         ctx.set_timer(self.plan.config.recovery, Timer::Subscribe);
     }
 }
 
 impl Role<Member> for Consumer {
     fn start(&mut self, _: &Disk, ctx: &mut Ctx<'_, Member>) {
-        let wait = if ctx.incarnation() == 0 { self.own.join } else { 0 };
-        ctx.set_timer(wait, Timer::Subscribe);
+        let delay = if ctx.incarnation() == 0 { self.settings.join_delay } else { 0 };
+        ctx.set_timer(delay, Timer::Subscribe);
     }
 
     fn receive(&mut self, _: NodeId, message: Envelope<Rabbit>, ctx: &mut Ctx<'_, Member>) {
@@ -222,16 +231,16 @@ impl Role<Member> for Consumer {
             {
                 self.got = true;
                 self.held.push_back(message);
-                self.go_on(ctx);
+                self.process_next(ctx);
             }
             Envelope::Server(Rabbit::Talk(Talk::Cancel(session))) if self.session == Some(session) => {
                 ctx.notable(|| Text::new("rabbitmq-cancelled").with("broker", NodeId(self.broker)));
                 self.session = None;
-                self.leftovers.extend(self.held.drain(..).map(|message| (session, message)));
+                self.canceled_prefetch.extend(self.held.drain(..).map(|message| (session, message)));
                 self.subscribe(ctx);
             }
             Envelope::Server(Rabbit::Talk(Talk::Close(session))) if self.session == Some(session) => {
-                self.disconnected(ctx);
+                self.handle_disconnect(ctx);
             }
             _ => {}
         }
@@ -241,7 +250,7 @@ impl Role<Member> for Consumer {
         self.got = false;
         match timer {
             Timer::Subscribe => self.subscribe(ctx),
-            Timer::Processed => self.processed(ctx),
+            Timer::Processed => self.finish_processing(ctx),
             Timer::Raft(..) | Timer::Beat | Timer::Look | Timer::Poll => {}
         }
     }
@@ -250,7 +259,7 @@ impl Role<Member> for Consumer {
         self.got = false;
         if peer.0 == self.broker && self.session.is_some() {
             self.broker = (self.broker + 1) % self.plan.brokers;
-            self.disconnected(ctx);
+            self.handle_disconnect(ctx);
         }
     }
 
@@ -260,8 +269,8 @@ impl Role<Member> for Consumer {
     }
 
     fn heap(&self) -> usize {
-        let messages = self.held.len() + self.leftovers.len();
-        size_of::<Self>() + messages * size_of::<Message>() + self.finished.heap()
+        let messages = self.held.len() + self.canceled_prefetch.len();
+        size_of::<Self>() + messages * size_of::<Message>() + self.processed_messages.heap()
     }
 
     fn observe(&self, _: &NodeStatus, detail: Detail) -> NodeView {

@@ -10,12 +10,12 @@ use netsplit_sim::digest;
 use netsplit_sim::small::{Map, Set};
 use netsplit_sim::time::Nanos;
 
-use super::order::{Order, Verdict};
+use super::command::{CommandKind, Settlement};
 use super::params::{Config, Letters};
 use netsplit_parts::raft::Command;
 
 /// The prefetch that a quorum queue uses for a consumer without a limit (`UNLIMITED_PREFETCH_COUNT`).
-pub const UNLIMITED: u32 = 2_000;
+pub const UNLIMITED_PREFETCH: u32 = 2_000;
 
 /// A message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -76,21 +76,21 @@ pub enum Effect {
 /// The message numbers seen from one publisher. Used only to count duplicates; a real queue does not track
 /// this.
 #[derive(Clone, Debug, Default)]
-struct Seen {
+struct SeenNumbers {
     next: u64,
     missing: Set<u64>,
 }
 
-impl Seen {
+impl SeenNumbers {
     /// The longest gap that is tracked. Values that jump further are not taken to be sequence numbers.
-    const GAP: u64 = 10_000;
+    const MAX_GAP: u64 = 10_000;
 
     /// Records a number, and returns whether it is new.
     fn add(&mut self, number: u64) -> bool {
         if number < self.next {
             return self.missing.remove(&number).is_some();
         }
-        if number - self.next < Self::GAP {
+        if number - self.next < Self::MAX_GAP {
             (self.next..number).for_each(|skipped| _ = self.missing.add(skipped));
         }
         self.next = number + 1;
@@ -124,10 +124,10 @@ pub struct Counts {
 /// The state of a queue.
 #[derive(Clone, Debug)]
 pub struct Fifo {
-    limit: Option<u32>,
+    delivery_limit: Option<u32>,
     unlimited_prefetch: u32,
     ack_timeout: Nanos,
-    letters: Letters,
+    dead_letter_strategy: Letters,
     /// Messages awaiting their first delivery, in order.
     pub ready: VecDeque<Message>,
     /// Requeued messages, which are delivered before `ready`.
@@ -135,17 +135,17 @@ pub struct Fifo {
     /// The consumers, by session.
     pub consumers: Map<u64, Consumer>,
     /// The sessions that can take another message, in round-robin order.
-    turn: VecDeque<u64>,
+    service_queue: VecDeque<u64>,
     /// Dead letters that stay here until the dead-letter queue confirms them, by id.
     pub dying: Map<u64, Message>,
     /// The next expected command number, by broker and incarnation.
-    writers: Map<(u32, u32), u64>,
+    next_command_numbers: Map<(u32, u32), u64>,
     /// Whether a broker's first command is accepted with any number, because a recovered classic queue does
     /// not know the earlier ones.
-    anew: bool,
-    seen: Map<u64, Seen>,
+    accepts_any_first_number: bool,
+    seen_by_publisher: Map<u64, SeenNumbers>,
     /// The highest message id delivered, by key.
-    last: Map<u64, u64>,
+    last_delivered_by_key: Map<u64, u64>,
     /// The key and value of each lost transient message.
     pub lost: Set<(u64, u64)>,
     /// The counters.
@@ -160,27 +160,27 @@ impl Fifo {
     /// A queue that starts with `waiting` messages.
     #[must_use]
     pub fn new(config: &Config, waiting: u32, keys: u64) -> Self {
-        let message = |place: u64| Message {
-            place,
-            key: (place - 1) % keys.max(1),
-            value: place,
+        let message = |message_id: u64| Message {
+            place: message_id,
+            key: (message_id - 1) % keys.max(1),
+            value: message_id,
             failed: 0,
             again: false,
         };
         Self {
-            limit: config.failure_limit(),
+            delivery_limit: config.failure_limit(),
             unlimited_prefetch: config.unlimited_prefetch(),
             ack_timeout: config.ack_timeout,
-            letters: config.dead_lettering(),
+            dead_letter_strategy: config.dead_lettering(),
             ready: (1..=u64::from(waiting)).map(message).collect(),
             returned: VecDeque::new(),
             consumers: Map::new(),
-            turn: VecDeque::new(),
+            service_queue: VecDeque::new(),
             dying: Map::new(),
-            writers: Map::new(),
-            anew: false,
-            seen: Map::new(),
-            last: Map::new(),
+            next_command_numbers: Map::new(),
+            accepts_any_first_number: false,
+            seen_by_publisher: Map::new(),
+            last_delivered_by_key: Map::new(),
             lost: Set::new(),
             counts: Counts { entered: u64::from(waiting), ..Counts::default() },
             effects: Vec::new(),
@@ -202,7 +202,7 @@ impl Fifo {
 
     /// The number of stored messages: ready, unacknowledged, or waiting to be dead-lettered.
     #[must_use]
-    pub fn kept(&self) -> usize {
+    pub fn stored_count(&self) -> usize {
         self.waiting() + self.unacknowledged() + self.dying.len()
     }
 
@@ -215,66 +215,70 @@ impl Fifo {
 
     /// The number of the last command applied for this incarnation of a broker.
     #[must_use]
-    pub fn done_of(&self, broker: u32, life: u32) -> u64 {
-        self.writers.get(&(broker, life)).map_or(0, |next| next - 1)
+    pub fn last_applied_command(&self, broker: u32, incarnation: u32) -> u64 {
+        self.next_command_numbers.get(&(broker, incarnation)).map_or(0, |next| next - 1)
     }
 
     /// Applies a command, and adds its effects to `effects`. Duplicate and out-of-order commands are ignored.
     pub fn apply(&mut self, command: &Command) {
-        let (order, writer) = Order::of(command);
-        if writer.number > 0 {
-            let first = if self.anew { writer.number } else { 1 };
-            let next = self.writers.get_or_insert_with((writer.broker, writer.life), || first);
-            if writer.number != *next {
+        let (command_kind, sender) = CommandKind::decode(command);
+        if sender.number > 0 {
+            let first_number = if self.accepts_any_first_number { sender.number } else { 1 };
+            let next_number = self
+                .next_command_numbers
+                .get_or_insert_with((sender.broker, sender.incarnation), || first_number);
+            if sender.number != *next_number {
                 return;
             }
-            *next += 1;
+            *next_number += 1;
         }
         let now = command.operation.expected;
-        match order {
-            Order::Enqueue(key, value) => self.enqueue(key, value),
-            Order::Checkout(session, prefetch) => {
+        match command_kind {
+            CommandKind::Enqueue(key, value) => self.enqueue(key, value),
+            CommandKind::Checkout(session, prefetch) => {
                 let prefetch = if prefetch == 0 { self.unlimited_prefetch } else { prefetch };
-                let broker = (writer.broker, writer.life);
+                let broker = (sender.broker, sender.incarnation);
                 let consumer = Consumer { broker, prefetch, held: Map::new(), away: None, canceled: false };
                 self.consumers.insert(session, consumer);
-                self.wake(session);
+                self.enqueue_if_ready(session);
             }
-            Order::Settle(session, place, verdict) => self.settle(session, place, verdict),
-            Order::Down(session) => self.leave(session, true),
-            Order::Reborn => {
-                let gone = |consumer: &Consumer| {
-                    consumer.broker.0 == writer.broker && consumer.broker.1 < writer.life
+            CommandKind::Settle(session, message_id, verdict) => self.settle(session, message_id, verdict),
+            CommandKind::Down(session) => self.remove_consumer(session, true),
+            CommandKind::BrokerRestarted => {
+                let is_gone = |consumer: &Consumer| {
+                    consumer.broker.0 == sender.broker && consumer.broker.1 < sender.incarnation
                 };
-                self.leave_all(gone, true);
-                self.writers.retain(|(broker, life), _| *broker != writer.broker || *life >= writer.life);
+                self.remove_consumers(is_gone, true);
+                self.next_command_numbers.retain(|(broker, incarnation), _| {
+                    *broker != sender.broker || *incarnation >= sender.incarnation
+                });
             }
-            Order::Away(broker) => self.reach(broker, Some(now)),
-            Order::Back(broker) => self.reach(broker, None),
-            Order::Expire(session) => {
+            CommandKind::NodeDown(broker) => self.set_unreachable_since(broker, Some(now)),
+            CommandKind::NodeUp(broker) => self.set_unreachable_since(broker, None),
+            CommandKind::Expire(session) => {
                 self.cancel(session);
-                self.leave(session, false);
+                self.remove_consumer(session, false);
             }
-            Order::Timeout(session) => self.time_out(session, now),
-            Order::Buried(place) => {
-                if let Some(message) = self.dying.remove(&place) {
-                    self.tell(Effect::Buried(message));
+            CommandKind::Timeout(session) => self.time_out(session, now),
+            CommandKind::DeadLetterConfirmed(message_id) => {
+                if let Some(message) = self.dying.remove(&message_id) {
+                    self.emit(Effect::Buried(message));
                 }
             }
-            Order::Restart => self.lose_all(),
-            Order::Anew => self.ready.clear(),
-            Order::Recover => {
-                self.anew = true;
-                self.writers.clear();
-                self.leave_all(|_| true, true);
+            CommandKind::DropTransient => self.lose_all(),
+            CommandKind::DiskLost => self.ready.clear(),
+            CommandKind::Recover => {
+                self.accepts_any_first_number = true;
+                self.next_command_numbers.clear();
+                self.remove_consumers(|_| true, true);
             }
-            Order::Nothing => {}
+            CommandKind::NoOp => {}
         }
         self.deliver(now);
     }
 
-    fn tell(&mut self, effect: Effect) {
-        let words = match effect {
+    fn emit(&mut self, effect: Effect) {
+        let fields = match effect {
             Effect::Entered(message) => [1, 0, message.place],
             Effect::Deliver(session, message) => [2, session, message.place],
             Effect::Dead(message) => [3, 0, message.place],
@@ -283,135 +287,140 @@ impl Fifo {
             Effect::Cancel(session) => [6, session, 0],
             Effect::Lost(message) => [8, 0, message.place],
         };
-        self.print = digest::of(&[self.print, words[0], words[1], words[2]]);
+        self.print = digest::of(&[self.print, fields[0], fields[1], fields[2]]);
         self.effects.push(effect);
     }
 
     fn enqueue(&mut self, key: u64, value: u64) {
         self.counts.entered += 1;
-        let new = self.seen.get_or_insert_with(value >> 24, Seen::default).add(value & 0xff_ffff);
-        self.counts.repeated += u64::from(!new);
+        let is_new = self
+            .seen_by_publisher
+            .get_or_insert_with(value >> 24, SeenNumbers::default)
+            .add(value & 0xff_ffff);
+        self.counts.repeated += u64::from(!is_new);
         let message = Message { place: self.counts.entered, key, value, failed: 0, again: false };
         self.lost.remove(&(key, value));
         self.ready.push_back(message);
-        self.tell(Effect::Entered(message));
+        self.emit(Effect::Entered(message));
     }
 
-    fn settle(&mut self, session: u64, place: u64, verdict: Verdict) {
-        let held = self.consumers.get_mut(&session).and_then(|consumer| consumer.held.remove(&place));
+    fn settle(&mut self, session: u64, message_id: u64, verdict: Settlement) {
+        let held = self.consumers.get_mut(&session).and_then(|consumer| consumer.held.remove(&message_id));
         let Some((message, _)) = held else { return };
         match verdict {
-            Verdict::Done => {
+            Settlement::Done => {
                 self.counts.done += 1;
-                self.print = digest::of(&[self.print, 7, session, place]);
+                self.print = digest::of(&[self.print, 7, session, message_id]);
             }
-            Verdict::Requeue => self.give_back(message, false),
-            Verdict::Reject => self.discard(message),
+            Settlement::Requeue => self.requeue(message, false),
+            Settlement::Reject => self.discard(message),
         }
-        self.wake(session);
+        self.enqueue_if_ready(session);
         self.remove_if_drained(session);
     }
 
     fn cancel(&mut self, session: u64) {
         if let Some(consumer) = self.consumers.get_mut(&session).filter(|consumer| !consumer.canceled) {
             consumer.canceled = true;
-            self.tell(Effect::Cancel(session));
+            self.emit(Effect::Cancel(session));
         }
     }
 
     /// Returns a consumer's overdue messages to the queue. The others stay with it until they are acknowledged or overdue too.
     fn time_out(&mut self, session: u64, now: Nanos) {
         let Some(consumer) = self.consumers.get_mut(&session) else { return };
-        let is_overdue = |since: Nanos| now >= since.saturating_add(self.ack_timeout);
-        let overdue = consumer.held.values().filter(|(_, since)| is_overdue(*since));
+        let is_overdue = |delivered_at: Nanos| now >= delivered_at.saturating_add(self.ack_timeout);
+        let overdue = consumer.held.values().filter(|(_, delivered_at)| is_overdue(*delivered_at));
         let overdue: Vec<Message> = overdue.map(|(message, _)| *message).collect();
         if overdue.is_empty() {
             return;
         }
-        consumer.held.retain(|_, (_, since)| !is_overdue(*since));
+        consumer.held.retain(|_, (_, delivered_at)| !is_overdue(*delivered_at));
         self.cancel(session);
-        overdue.into_iter().for_each(|message| self.give_back(message, false));
+        overdue.into_iter().for_each(|message| self.requeue(message, false));
         self.remove_if_drained(session);
     }
 
     fn remove_if_drained(&mut self, session: u64) {
         if self.consumers.get(&session).is_some_and(|consumer| consumer.canceled && consumer.held.is_empty())
         {
-            self.leave(session, false);
+            self.remove_consumer(session, false);
         }
     }
 
     /// Removes a consumer and requeues its messages. `failed` says whether that counts toward the delivery
     /// limit.
-    fn leave(&mut self, session: u64, failed: bool) {
+    fn remove_consumer(&mut self, session: u64, failed: bool) {
         let Some(consumer) = self.consumers.remove(&session) else { return };
-        self.turn.retain(|other| *other != session);
+        self.service_queue.retain(|other| *other != session);
         for (_, (message, _)) in consumer.held {
-            self.give_back(message, failed);
+            self.requeue(message, failed);
         }
     }
 
-    fn leave_all(&mut self, gone: impl Fn(&Consumer) -> bool, failed: bool) {
-        let sessions = self.consumers.iter().filter(|(_, consumer)| gone(consumer));
+    fn remove_consumers(&mut self, is_gone: impl Fn(&Consumer) -> bool, failed: bool) {
+        let sessions = self.consumers.iter().filter(|(_, consumer)| is_gone(consumer));
         let sessions: Vec<u64> = sessions.map(|(session, _)| *session).collect();
-        sessions.into_iter().for_each(|session| self.leave(session, failed));
+        sessions.into_iter().for_each(|session| self.remove_consumer(session, failed));
     }
 
-    fn give_back(&mut self, message: Message, failed: bool) {
+    fn requeue(&mut self, message: Message, failed: bool) {
         let message = Message { failed: message.failed + u32::from(failed), again: true, ..message };
-        if self.limit.is_some_and(|limit| message.failed > limit) {
+        if self.delivery_limit.is_some_and(|limit| message.failed > limit) {
             self.discard(message);
         } else {
             self.returned.push_back(message);
         }
     }
 
-    /// Discards all messages. This follows `Order::Recover`, so no consumer holds any.
+    /// Discards all messages. This follows `CommandKind::Recover`, so no consumer holds any.
     fn lose_all(&mut self) {
-        let mut all: Vec<Message> = self.returned.drain(..).chain(self.ready.drain(..)).collect();
-        all.extend(std::mem::take(&mut self.dying).into_iter().map(|(_, message)| message));
-        self.counts.lost += all.len() as u64;
-        for message in all {
+        let mut messages: Vec<Message> = self.returned.drain(..).chain(self.ready.drain(..)).collect();
+        messages.extend(std::mem::take(&mut self.dying).into_iter().map(|(_, message)| message));
+        self.counts.lost += messages.len() as u64;
+        for message in messages {
             self.lost.add((message.key, message.value));
-            self.tell(Effect::Lost(message));
+            self.emit(Effect::Lost(message));
         }
     }
 
     fn discard(&mut self, message: Message) {
-        match self.letters {
+        match self.dead_letter_strategy {
             Letters::Dropped => {
                 self.counts.dropped += 1;
-                return self.tell(Effect::Dropped(message));
+                return self.emit(Effect::Dropped(message));
             }
             Letters::AtMostOnce => {}
             Letters::AtLeastOnce => _ = self.dying.insert(message.place, message),
         }
         self.counts.dead += 1;
-        self.tell(Effect::Dead(message));
+        self.emit(Effect::Dead(message));
     }
 
-    fn reach(&mut self, broker: u32, away: Option<Nanos>) {
-        let of = self.consumers.iter_mut().filter(|(_, consumer)| consumer.broker.0 == broker);
-        let sessions: Vec<u64> = of
+    fn set_unreachable_since(&mut self, broker: u32, since: Option<Nanos>) {
+        let consumers = self.consumers.iter_mut().filter(|(_, consumer)| consumer.broker.0 == broker);
+        let sessions: Vec<u64> = consumers
             .map(|(session, consumer)| {
-                consumer.away = away;
+                consumer.away = since;
                 *session
             })
             .collect();
-        sessions.into_iter().for_each(|session| self.wake(session));
+        sessions.into_iter().for_each(|session| self.enqueue_if_ready(session));
     }
 
     /// Puts a consumer back into the rotation if it can take another message.
-    fn wake(&mut self, session: u64) {
-        if self.consumers.get(&session).is_some_and(Consumer::is_ready) && !self.turn.contains(&session) {
-            self.turn.push_back(session);
+    fn enqueue_if_ready(&mut self, session: u64) {
+        if self.consumers.get(&session).is_some_and(Consumer::is_ready)
+            && !self.service_queue.contains(&session)
+        {
+            self.service_queue.push_back(session);
         }
     }
 
     /// Delivers ready messages to the consumers that can take them.
     fn deliver(&mut self, now: Nanos) {
         while self.waiting() > 0
-            && let Some(session) = self.turn.pop_front()
+            && let Some(session) = self.service_queue.pop_front()
         {
             let Some(consumer) = self.consumers.get_mut(&session) else { continue };
             if !consumer.is_ready() {
@@ -420,14 +429,14 @@ impl Fifo {
             let Some(message) = self.returned.pop_front().or_else(|| self.ready.pop_front()) else { return };
             consumer.held.insert(message.place, (message, now));
             if consumer.held.len() < consumer.prefetch as usize {
-                self.turn.push_back(session);
+                self.service_queue.push_back(session);
             }
-            let last = self.last.get_or_insert_with(message.key, || 0);
-            self.counts.disordered += u64::from(message.place < *last);
-            *last = message.place.max(*last);
+            let last_delivered = self.last_delivered_by_key.get_or_insert_with(message.key, || 0);
+            self.counts.disordered += u64::from(message.place < *last_delivered);
+            *last_delivered = message.place.max(*last_delivered);
             self.counts.delivered += 1;
             self.counts.redelivered += u64::from(message.again);
-            self.tell(Effect::Deliver(session, message));
+            self.emit(Effect::Deliver(session, message));
         }
     }
 
@@ -437,7 +446,12 @@ impl Fifo {
         let message = size_of::<Message>();
         let consumers = self.consumers.len() * size_of::<(u64, Consumer)>();
         let held = self.unacknowledged() * (message + 16);
-        let seen = self.seen.values().map(|seen| 64 + 8 * seen.missing.len()).sum::<usize>();
-        self.waiting() * message + consumers + held + seen + 16 * (self.last.len() + self.lost.len())
+        let seen_size =
+            self.seen_by_publisher.values().map(|seen| 64 + 8 * seen.missing.len()).sum::<usize>();
+        self.waiting() * message
+            + consumers
+            + held
+            + seen_size
+            + 16 * (self.last_delivered_by_key.len() + self.lost.len())
     }
 }

@@ -1,7 +1,7 @@
 //! RabbitMQ 4.3: queues with publisher confirms and consumer acknowledgements.
 //!
-//! - A publisher sends a message to any broker. That broker forwards it to the queue's leader (`line`) and confirms it once the leader
-//!   has applied it. A publisher that misses a confirm may send the message again, and then the queue holds it twice.
+//! - A publisher sends a message to any broker. That broker forwards it to the queue's leader (`fifo_client`) and confirms it once
+//!   the leader has applied it. A publisher that misses a confirm may send the message again, and then the queue holds it twice.
 //! - A quorum queue (`fifo`) is the state machine of a Raft log, which also records deliveries and acknowledgements. A confirm means
 //!   that a majority has synced the message. Each broker delivers to its own consumers from its own replica.
 //! - When a consumer's connection breaks, its unacknowledged messages return to the head of the queue, marked as redelivered. That
@@ -10,31 +10,32 @@
 //!   is canceled. Neither case counts as a failure.
 //! - Followers do not wait for heartbeats from their leader. Brokers monitor each other (`detector`), and a follower starts a pre-vote
 //!   only if the leader's broker falls silent or its connection breaks. A leader never steps down on its own.
-//! - Back-pressure (`gate`): a broker stops reading from a publishing connection while any broker has a memory or disk alarm (`room`),
-//!   or while too many of the connection's messages are in flight.
+//! - Back-pressure (`back_pressure`): a broker stops reading from a publishing connection while any broker has a memory or disk
+//!   alarm (`alarm`), or while too many of the connection's messages are in flight.
 //! - Dead letters go to a second quorum queue with its own leader, either at most once or at least once.
-//! - A classic queue lives on one broker and confirms without fsync (`classic`). `home` handles partitions between that broker and the
+//! - A classic queue lives on one broker and confirms without fsync (`classic`). `partition` handles partitions between that broker and the
 //!   others, and `remedy` finds the situations that need an operator.
 //!
 //! `fidelity.json` lists the sources, assumptions and omissions.
 
+mod alarm;
 mod aliases;
 mod apply;
+mod back_pressure;
 mod broker;
 mod capabilities;
 mod classic;
+mod command;
+mod compat;
 mod consumer;
 mod credit;
 mod detector;
 mod fifo;
-mod gate;
-mod home;
-mod line;
+mod fifo_client;
 mod message;
-mod order;
 mod params;
+mod partition;
 mod remedy;
-mod room;
 mod scene;
 mod view;
 mod watch;
@@ -49,18 +50,20 @@ use netsplit_sim::node::{NodeId, Storage};
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
+pub use alarm::{Alarms, Capacity};
+pub use back_pressure::Gate;
 pub use broker::{Broker, Queue};
 pub use capabilities::CAPABILITIES;
+#[doc(hidden)]
+pub use compat::{Full, Line, Room, Union};
 pub use consumer::Consumer;
 pub use credit::Credit;
 pub use detector::Detector;
 pub use fifo::Fifo;
-pub use gate::Gate;
-pub use home::Union;
-pub use line::Line;
+pub use fifo_client::FifoClient;
 pub use message::Rabbit;
 pub use params::{Answers, Config, Delivery, Kind, Letters, Mistake, Partitions, Trouble};
-pub use room::{Full, Room};
+pub use partition::PartitionState;
 pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
@@ -80,7 +83,9 @@ pub static RECORDS: &[&Algorithm] = &[&RABBITMQ];
 /// command only after a while.
 pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT.depending_on(&[
     Dependency::disks(&["server"]),
-    Dependency::liveness(&["server"]).tolerating(params::spare_brokers).with_extra_recovery(|_| line::AGAIN),
+    Dependency::liveness(&["server"])
+        .tolerating(params::spare_brokers)
+        .with_extra_recovery(|_| fifo_client::RESEND_TIMEOUT),
     Dependency::liveness(&["consumer"]),
 ]);
 
@@ -131,7 +136,7 @@ pub const DEAD: u32 = 1;
 pub const QUEUES: u32 = 2;
 
 /// How long a connection can be silent before it is closed (ns).
-const SILENCE: Nanos = 60 * SECOND;
+const NET_TICK_TIME: Nanos = 60 * SECOND;
 
 /// The cluster's fixed layout and settings, shared by all nodes.
 #[derive(Debug)]
@@ -147,16 +152,16 @@ pub struct Plan {
 impl Plan {
     /// The broker that declares a queue and is its first leader.
     #[must_use]
-    pub fn first(&self, queue: u32) -> u32 {
+    pub fn declaring_broker(&self, queue: u32) -> u32 {
         queue % self.brokers
     }
 
     /// Whether a broker has a replica of a queue. A classic queue is on one broker, and the dead-letter queue exists only if dead
     /// letters are kept.
     #[must_use]
-    pub fn has(&self, broker: u32, queue: u32) -> bool {
+    pub fn has_replica(&self, broker: u32, queue: u32) -> bool {
         match queue {
-            MAIN => self.config.kind == Kind::Quorum || broker == self.first(MAIN),
+            MAIN => self.config.kind == Kind::Quorum || broker == self.declaring_broker(MAIN),
             _ => self.config.letters != Letters::Dropped,
         }
     }
@@ -164,7 +169,7 @@ impl Plan {
     /// The replicas of a queue.
     #[must_use]
     pub fn members(&self, queue: u32) -> Members {
-        Members::of((0..self.brokers).filter(|broker| self.has(*broker, queue)).map(NodeId))
+        Members::of((0..self.brokers).filter(|broker| self.has_replica(*broker, queue)).map(NodeId))
     }
 }
 
@@ -217,7 +222,7 @@ pub enum Timer {
 }
 
 /// Wraps a RabbitMQ message in an envelope.
-fn say(message: Rabbit) -> Envelope<Rabbit> {
+fn envelope(message: Rabbit) -> Envelope<Rabbit> {
     Envelope::Server(message)
 }
 
@@ -241,20 +246,20 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         keys: setup.workload.keys,
     });
     let meta = |name: String, role: u8, sync: &Distribution| {
-        let patience = (0..=2).map(|other| (other, SILENCE)).collect();
-        NodeMeta { workers: 1, sync: sync.clone(), patience, ..setup.meta(name, role) }
+        let timeouts = (0..=2).map(|other| (other, NET_TICK_TIME)).collect();
+        NodeMeta { workers: 1, sync: sync.clone(), patience: timeouts, ..setup.meta(name, role) }
     };
     let mut nodes = Vec::new();
     for broker in &brokers {
         let name = format!("n{}", broker.0 + 1);
-        let room = Room::new(&Config::of(setup.settings_of(&name)));
-        let node = Member::Broker(Box::new(Broker::new(Arc::clone(&plan), broker.0, room)));
+        let capacity = Capacity::new(&Config::of(setup.settings_of(&name)));
+        let node = Member::Broker(Box::new(Broker::new(Arc::clone(&plan), broker.0, capacity)));
         nodes.push((meta(name, 0, &plan.config.sync), node));
     }
     for index in 0..plan.config.consumers {
         let name = format!("k{}", index + 1);
-        let own = Config::of(setup.settings_of(&name));
-        let node = Member::Consumer(Box::new(Consumer::new(Arc::clone(&plan), &own, index)));
+        let consumer_config = Config::of(setup.settings_of(&name));
+        let node = Member::Consumer(Box::new(Consumer::new(Arc::clone(&plan), &consumer_config, index)));
         nodes.push((meta(name, 1, &Distribution::Constant(0)), node));
     }
     let clients = ClientConfig::new(setup.workload.clone(), brokers, Route::Leader);

@@ -2,9 +2,9 @@
 
 use netsplit_sim::digest;
 
+use super::alarm::Alarms;
+use super::command::Settlement;
 use super::fifo::Message;
-use super::order::Verdict;
-use super::room::Full;
 use netsplit_parts::messages;
 use netsplit_parts::raft::{Command, Raft};
 
@@ -15,7 +15,7 @@ messages! {
         /// clients.
         Beat(u32, u32): Gossip HollowCircle "Node heartbeat",
         /// A broker has raised or cleared a memory or disk alarm.
-        Alarm(Full): Gossip Hexagon "Resource alarm",
+        Alarm(Alarms): Gossip Hexagon "Resource alarm",
         /// Forwards a command to the leader of this queue.
         Order(u32, Command): Append Hexagon "Queue command",
         /// Reports applied commands: queue, the receiving broker's incarnation, and the last command number.
@@ -25,7 +25,7 @@ messages! {
         /// Delivers a message to a session.
         Deliver(u64, Message): Data Square "basic.deliver",
         /// Acknowledges, requeues or rejects a message: session, message id, outcome.
-        Settle(u64, u64, Verdict): Client Triangle "basic.ack",
+        Settle(u64, u64, Settlement): Client Triangle "basic.ack",
         /// A consumer publishes a reply. True if it uses the connection on which it consumes.
         Publish(bool): Client Circle "basic.publish",
         /// Closes a session's connection, because the consumer crashed or the broker has dropped the session.
@@ -55,7 +55,7 @@ impl netsplit_sim::node::Message for Rabbit {
     fn digest(&self) -> u64 {
         match self {
             Self::Raft(queue, message) => digest::of(&[u64::from(*queue), message.digest()]),
-            Self::Talk(talk) => talk.digest(),
+            Self::Talk(message) => message.digest(),
         }
     }
 

@@ -142,7 +142,7 @@ impl Config {
 
     /// The prefetch in effect for a consumer that sets no limit.
     pub(super) fn unlimited_prefetch(&self) -> u32 {
-        if self.kind == Kind::Quorum { super::fifo::UNLIMITED } else { u32::MAX }
+        if self.kind == Kind::Quorum { super::fifo::UNLIMITED_PREFETCH } else { u32::MAX }
     }
 }
 
@@ -150,8 +150,8 @@ impl Config {
 pub(super) fn warnings(setup: &Setup) -> Vec<Text> {
     let config = Config::of(&setup.settings);
     let has_no_space = |broker: u32| {
-        let own = Config::of(setup.settings_of(&format!("n{}", broker + 1)));
-        own.disk > 0 && own.disk < own.disk_free_limit
+        let broker_config = Config::of(setup.settings_of(&format!("n{}", broker + 1)));
+        broker_config.disk > 0 && broker_config.disk < broker_config.disk_free_limit
     };
     let checks = [
         (config.dead_lettering() != config.letters, "rabbitmq-warning-classic-letters"),
@@ -163,7 +163,7 @@ pub(super) fn warnings(setup: &Setup) -> Vec<Text> {
 /// The Raft settings of a quorum queue. Followers that have a leader run no election timer. The leader checks
 /// for lagging followers once a second (`tick_timeout`), and a failed election is retried after 1 to 2 s
 /// (`election_timeout_action`).
-pub(super) fn rules() -> RaftConfig {
+pub(super) fn raft_config() -> RaftConfig {
     RaftConfig {
         election_min: SECOND,
         election_max: 2 * SECOND,
@@ -196,25 +196,25 @@ pub(super) fn spare_brokers(settings: &Settings, brokers: u32) -> u32 {
 pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);
     let promise = |id, aspect, promised, assuming| Promise { id, aspect, promised, assuming, sentence: "" };
-    let (rejects, classic) =
+    let (rejects, is_classic) =
         (config.poison > 0 && config.trouble == Trouble::Rejects, config.kind == Kind::Classic);
-    let endless = config.failure_limit().is_none() && !rejects;
+    let retries_forever = config.failure_limit().is_none() && !rejects;
     // A classic queue confirms without fsync, so a power failure can lose confirmed messages (RabbitMQ blog, "How Are The
     // Messages Stored? Not in Memory!", and `sync` in `rabbit_classic_queue_index_v2.erl`).
-    let storage: &[Condition] = if classic { &[Condition::NoPowerLoss] } else { &[] };
+    let storage: &[Condition] = if is_classic { &[Condition::NoPowerLoss] } else { &[] };
     // A classic queue loses its transient messages when its broker restarts.
-    let kept = !classic || config.delivery_mode == Delivery::Persistent;
-    let durable = if classic {
-        Promise { promised: kept, assuming: storage, sentence: "durable-classic", ..DURABLE }
+    let keeps_messages = !is_classic || config.delivery_mode == Delivery::Persistent;
+    let durable = if is_classic {
+        Promise { promised: keeps_messages, assuming: storage, sentence: "durable-classic", ..DURABLE }
     } else {
         DURABLE
     };
     // Liveness is not promised if an alarm can block publishers, or if a partition lasts until an operator
     // steps in.
-    let heals = !classic || config.partitions != Partitions::Ignore;
-    let room = config.memory == 0 && config.disk == 0;
-    let handled = kept && (endless || config.dead_lettering() == Letters::AtLeastOnce);
-    let (live, assuming): (_, &[Condition]) = if classic {
+    let heals = !is_classic || config.partitions != Partitions::Ignore;
+    let has_unlimited_capacity = config.memory == 0 && config.disk == 0;
+    let handled = keeps_messages && (retries_forever || config.dead_lettering() == Letters::AtLeastOnce);
+    let (live_sentence, assuming): (_, &[Condition]) = if is_classic {
         ("live-classic", &[Condition::AllReachable])
     } else {
         ("", &[Condition::MajorityConnected, Condition::QuickBesideTimeout])
@@ -224,6 +224,9 @@ pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
         promise("handled", Aspect::Durability, handled, storage),
         promise("delivered_once", Aspect::Consistency, false, &[]),
         promise("in_order", Aspect::Consistency, false, &[]),
-        Promise { sentence: live, ..promise("live", Aspect::Liveness, heals && room, assuming) },
+        Promise {
+            sentence: live_sentence,
+            ..promise("live", Aspect::Liveness, heals && has_unlimited_capacity, assuming)
+        },
     ]
 }

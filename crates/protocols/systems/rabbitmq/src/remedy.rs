@@ -19,12 +19,15 @@ pub(super) fn find(brokers: &[&Broker]) -> Option<Remedy> {
         action,
         node: Some(broker.me),
     };
-    let split = partitioned(brokers).map(|broker| remedy("rabbitmq-remedy-partition", RESTART, broker));
-    split.or_else(|| stuck_alarm(brokers).map(|broker| remedy("rabbitmq-remedy-alarm", ADD_CAPACITY, broker)))
+    let partition_remedy =
+        partitioned_broker(brokers).map(|broker| remedy("rabbitmq-remedy-partition", RESTART, broker));
+    partition_remedy.or_else(|| {
+        broker_with_stuck_alarm(brokers).map(|broker| remedy("rabbitmq-remedy-alarm", ADD_CAPACITY, broker))
+    })
 }
 
 /// A broker that can reach the classic queue's broker again, but that Mnesia keeps partitioned from it.
-fn partitioned<'a>(brokers: &[&'a Broker]) -> Option<&'a Broker> {
+fn partitioned_broker<'a>(brokers: &[&'a Broker]) -> Option<&'a Broker> {
     let home =
         brokers.iter().find(|broker| broker.is_classic() && broker.leads(MAIN) && !broker.union.paused)?;
     if home.plan.config.partitions == Partitions::Autoheal {
@@ -37,12 +40,12 @@ fn partitioned<'a>(brokers: &[&'a Broker]) -> Option<&'a Broker> {
 }
 
 /// A broker whose alarm cannot clear, because there are no consumers or the alarm itself blocks their acknowledgements.
-fn stuck_alarm<'a>(brokers: &[&'a Broker]) -> Option<&'a Broker> {
-    let full = brokers.iter().copied().find(|broker| broker.is_over_capacity())?;
+fn broker_with_stuck_alarm<'a>(brokers: &[&'a Broker]) -> Option<&'a Broker> {
+    let alarmed_broker = brokers.iter().copied().find(|broker| broker.is_over_capacity())?;
     let leader = brokers.iter().find(|broker| broker.leads(MAIN))?;
     let fifo = &leader.queues[MAIN as usize].fifo;
     let is_blocked = |session: u64| brokers.iter().any(|broker| broker.gate.blocks(node_of(session)));
     let mut busy = fifo.consumers.iter().filter(|(_, consumer)| !consumer.held.is_empty());
     let is_deadlocked = fifo.unacknowledged() > 0 && busy.all(|(session, _)| is_blocked(*session));
-    (leader.plan.config.consumers == 0 || is_deadlocked).then_some(full)
+    (leader.plan.config.consumers == 0 || is_deadlocked).then_some(alarmed_broker)
 }

@@ -14,9 +14,9 @@ use super::*;
 
 mod flow_control;
 
-const TRIP: Nanos = 10 * MILLISECOND;
+const ONE_WAY: Nanos = 10 * MILLISECOND;
 
-fn quiet() -> Workload {
+fn no_publishers() -> Workload {
     Workload { clients: 0, ..Workload::default() }
 }
 
@@ -27,31 +27,33 @@ fn steady(rate: f64) -> Workload {
 
 /// A cluster in which only the network takes time.
 fn baseline() -> SetupBuilder {
-    SetupBuilder::new(&RABBITMQ).no_service_time().sync_time(0).constant_latency(TRIP)
+    SetupBuilder::new(&RABBITMQ).no_service_time().sync_time(0).constant_latency(ONE_WAY)
 }
 
 /// The latency of each confirm, and the violated invariants.
-fn seen(sim: &mut Cluster<Hosted<Member>>) -> (Vec<Nanos>, Vec<&'static str>) {
-    let (mut all, mut began, mut took, mut breaches) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
-    sim.drain(&mut all);
-    for Observation { time, node, what, .. } in all {
+fn summarize(sim: &mut Cluster<Hosted<Member>>) -> (Vec<Nanos>, Vec<&'static str>) {
+    let (mut observations, mut started, mut latencies, mut violations) =
+        (Vec::new(), Vec::new(), Vec::new(), Vec::new());
+    sim.drain(&mut observations);
+    for Observation { time, node, what, .. } in observations {
         match what {
-            ObservationKind::Invoke(operation, _) => began.push((node, operation.number, time)),
+            ObservationKind::Invoke(operation, _) => started.push((node, operation.number, time)),
             ObservationKind::Complete(number, Outcome::Ok(_), _) if number < Operation::FIRST_BACKGROUND => {
-                let of = began.iter().rev().find(|(client, known, _)| (*client, *known) == (node, number));
-                took.push(time - of.expect("begun").2);
+                let invocation =
+                    started.iter().rev().find(|(client, other, _)| (*client, *other) == (node, number));
+                latencies.push(time - invocation.expect("begun").2);
             }
-            ObservationKind::Breach(breach) => breaches.push(breach.invariant),
+            ObservationKind::Breach(violation) => violations.push(violation.invariant),
             _ => {}
         }
     }
-    (took, breaches)
+    (latencies, violations)
 }
 
 /// Keeps only violations of the invariants that must hold under any fault.
-fn grave(breaches: &[&'static str]) -> Vec<&'static str> {
-    let mild = ["handled", "delivered_once", "in_order"];
-    breaches.iter().copied().filter(|breach| !mild.contains(breach)).collect()
+fn safety_violations(violations: &[&'static str]) -> Vec<&'static str> {
+    let weak_invariants = ["handled", "delivered_once", "in_order"];
+    violations.iter().copied().filter(|violation| !weak_invariants.contains(violation)).collect()
 }
 
 /// The number of messages processed in ten seconds.
@@ -59,24 +61,24 @@ fn processed(setup: &Setup) -> f64 {
     let mut sim = engine::run_with_faults(cluster(setup), &[], 2 * SECOND);
     let before = engine::metric(&sim, "done");
     sim.run(12 * SECOND, u64::MAX);
-    assert_eq!(seen(&mut sim).1, [""; 0]);
+    assert_eq!(summarize(&mut sim).1, [""; 0]);
     engine::metric(&sim, "done") - before
 }
 
 #[test]
 fn a_consumers_throughput_follows_prefetch() {
-    let work = 5 * MILLISECOND;
+    let processing_time = 5 * MILLISECOND;
     for (prefetch, rate) in [(1, 20.0), (2, 40.0), (10, 200.0), (1_000, 200.0)] {
         let params = [
             ("prefetch", Value::Int(prefetch)),
-            ("processing", Value::Duration(work)),
+            ("processing", Value::Duration(processing_time)),
             ("waiting", Value::Int(5_000)),
             ("consumers", Value::Int(1)),
         ];
         // With a single broker, the only round trip is that of the consumer's connection.
-        let mut setup = baseline().nodes(1).params(&params).workload(quiet()).build();
-        let trip = Distribution::Constant(22_500 * MICROSECOND);
-        setup.network = Network::uniform(Profile::new(trip, Transport::Stream));
+        let mut setup = baseline().nodes(1).params(&params).workload(no_publishers()).build();
+        let one_way = Distribution::Constant(22_500 * MICROSECOND);
+        setup.network = Network::uniform(Profile::new(one_way, Transport::Stream));
         let done = processed(&setup);
         println!("prefetch {prefetch}: {} a second", done / 10.0);
         assert!((done - 10.0 * rate).abs() < 0.1, "{prefetch}: {done}");
@@ -91,63 +93,66 @@ fn an_acknowledgement_goes_through_the_log_before_the_next_delivery() {
         ("waiting", Value::Int(5_000)),
         ("consumers", Value::Int(1)),
     ];
-    let mut one = baseline().nodes(3).params(&params).workload(quiet()).build();
+    let mut setup = baseline().nodes(3).params(&params).workload(no_publishers()).build();
     // Four hops: to the leader, to its followers, back, and to the consumer.
-    assert!((processed(&one) - 10_000.0 / 45.0).abs() < 1.0);
+    assert!((processed(&setup) - 10_000.0 / 45.0).abs() < 1.0);
     // A consumer on a follower needs two more hops: from its broker to the leader, and back.
-    let home = baseline()
+    let late_join = baseline()
         .nodes(3)
         .params(&[("consumers", Value::Int(2)), ("join", Value::Duration(3_000 * SECOND))])
-        .workload(quiet())
+        .workload(no_publishers())
         .build();
-    one.settings.set("consumers", Value::Int(2)).expect("declared");
-    let mut late = one.settings.clone();
-    late.set("join", home.settings.get("join").expect("declared").clone()).expect("declared");
-    one.overrides = vec![("k1".to_owned(), late)];
-    assert!((processed(&one) - 10_000.0 / 65.0).abs() < 1.0);
+    setup.settings.set("consumers", Value::Int(2)).expect("declared");
+    let mut late = setup.settings.clone();
+    late.set("join", late_join.settings.get("join").expect("declared").clone()).expect("declared");
+    setup.overrides = vec![("k1".to_owned(), late)];
+    assert!((processed(&setup) - 10_000.0 / 65.0).abs() < 1.0);
 }
 
 #[test]
-fn a_confirm_costs_the_clients_way_and_that_to_a_majority() {
+fn a_confirm_takes_the_client_round_trip_plus_that_to_a_majority() {
     let think = Distribution::Constant(700 * MILLISECOND);
-    let calm = Workload { clients: 1, arrivals: Arrivals::Closed, think, ..Workload::default() };
+    let workload = Workload { clients: 1, arrivals: Arrivals::Closed, think, ..Workload::default() };
     let sync = Value::Law(Distribution::Constant(3 * MILLISECOND));
     let mut sim = engine::run_with_faults(
-        cluster(&baseline().nodes(3).params(&[("sync", sync)]).workload(calm).build()),
+        cluster(&baseline().nodes(3).params(&[("sync", sync)]).workload(workload).build()),
         &[],
         20 * SECOND,
     );
-    let (took, breaches) = seen(&mut sim);
-    assert!(took.len() > 20 && took.iter().all(|took| *took == 4 * TRIP + 3 * MILLISECOND), "{took:?}");
-    assert_eq!(breaches, [""; 0]);
+    let (latencies, violations) = summarize(&mut sim);
+    assert!(
+        latencies.len() > 20 && latencies.iter().all(|latency| *latency == 4 * ONE_WAY + 3 * MILLISECOND),
+        "{latencies:?}"
+    );
+    assert_eq!(violations, [""; 0]);
 }
 
 #[test]
 fn a_greedy_consumer_leaves_nothing_for_the_others() {
-    for (prefetch, least, most) in [(0, 99.0, 102.0), (10, 9.0, 12.0)] {
+    for (prefetch, min, max) in [(0, 99.0, 102.0), (10, 9.0, 12.0)] {
         let params = [("waiting", Value::Int(1_000)), ("prefetch", Value::Int(prefetch))];
-        let mut setup = baseline().nodes(3).params(&params).workload(quiet()).build();
-        let own = |processing: Nanos, join: Nanos| {
-            let mut own = setup.settings.clone();
-            own.set("processing", Value::Duration(processing)).expect("declared");
-            own.set("join", Value::Duration(join)).expect("declared");
-            own
+        let mut setup = baseline().nodes(3).params(&params).workload(no_publishers()).build();
+        let with_timing = |processing: Nanos, join: Nanos| {
+            let mut settings = setup.settings.clone();
+            settings.set("processing", Value::Duration(processing)).expect("declared");
+            settings.set("join", Value::Duration(join)).expect("declared");
+            settings
         };
-        let both = [own(100 * MILLISECOND, 0), own(TRIP, SECOND)];
+        let both = [with_timing(100 * MILLISECOND, 0), with_timing(ONE_WAY, SECOND)];
         setup.overrides = ["k1", "k2"].map(str::to_owned).into_iter().zip(both).collect();
-        let (mut sim, mut at) = (engine::run_with_faults(cluster(&setup), &[], 0), 0);
-        while engine::metric(&sim, "done") < 1_000.0 && at < 200 * SECOND {
-            at += 100 * MILLISECOND;
-            sim.run(at, u64::MAX);
+        let (mut sim, mut now) = (engine::run_with_faults(cluster(&setup), &[], 0), 0);
+        while engine::metric(&sim, "done") < 1_000.0 && now < 200 * SECOND {
+            now += 100 * MILLISECOND;
+            sim.run(now, u64::MAX);
         }
-        let took = at as f64 / 1e9;
-        println!("prefetch {prefetch}: all is done after {took} s");
-        assert!((least..most).contains(&took), "{prefetch}: {took}");
+        let seconds = now as f64 / 1e9;
+        println!("prefetch {prefetch}: all is done after {seconds} s");
+        assert!((min..max).contains(&seconds), "{prefetch}: {seconds}");
     }
 }
 
 #[test]
-fn a_poison_message_takes_all_with_it_that_its_consumer_has() {
+fn a_poison_message_gets_the_whole_prefetch_buffer_dropped() {
     for (prefetch, dropped) in [(100, 100.0), (1, 1.0)] {
         let params = [
             ("waiting", Value::Int(150)),
@@ -157,18 +162,21 @@ fn a_poison_message_takes_all_with_it_that_its_consumer_has() {
             ("recovery", Value::Duration(SECOND)),
         ];
         let mut sim = engine::run_with_faults(
-            cluster(&baseline().nodes(3).params(&params).workload(quiet()).build()),
+            cluster(&baseline().nodes(3).params(&params).workload(no_publishers()).build()),
             &[],
             20 * SECOND,
         );
         assert!(engine::metric(&sim, "dropped") < 0.1);
         sim.run(40 * SECOND, u64::MAX);
-        let (_, breaches) = seen(&mut sim);
+        let (_, violations) = summarize(&mut sim);
         assert_eq!(
             (engine::metric(&sim, "dropped"), engine::metric(&sim, "done")),
             (dropped, 150.0 - dropped)
         );
-        assert!(grave(&breaches).is_empty() && breaches.contains(&"handled"), "{breaches:?}");
+        assert!(
+            safety_violations(&violations).is_empty() && violations.contains(&"handled"),
+            "{violations:?}"
+        );
     }
     // A dead-letter queue keeps the message, and rejecting it avoids any redelivery.
     for letters in ["at_most_once", "at_least_once"] {
@@ -179,47 +187,54 @@ fn a_poison_message_takes_all_with_it_that_its_consumer_has() {
             ("trouble", Value::Choice("rejects")),
         ];
         let mut sim = engine::run_with_faults(
-            cluster(&baseline().nodes(3).params(&params).workload(quiet()).build()),
+            cluster(&baseline().nodes(3).params(&params).workload(no_publishers()).build()),
             &[],
             20 * SECOND,
         );
-        let (_, breaches) = seen(&mut sim);
+        let (_, violations) = summarize(&mut sim);
         assert_eq!((engine::metric(&sim, "dead"), engine::metric(&sim, "done")), (1.0, 49.0), "{letters}");
-        assert_eq!(breaches, [""; 0]);
+        assert_eq!(violations, [""; 0]);
     }
 }
 
 #[test]
-fn another_leader_stands_within_seconds_and_nothing_confirmed_is_lost() {
-    let (mut gaps, host) = (Vec::new(), |silent| FaultKind::Crash { host: silent });
+fn a_new_leader_is_elected_within_seconds_without_losing_confirmed_messages() {
+    let (mut longest_latencies, crash_kind) = (Vec::new(), |silent| FaultKind::Crash { host: silent });
     for seed in seeds(8, 20) {
         let mut setup =
             baseline().nodes(3).workload(Workload { timeout: 15 * SECOND, ..steady(50.0) }).build();
         setup.seed = seed;
-        let at = 5 * SECOND + seed * 37 * MILLISECOND;
-        let (kind, from) = (host(seed % 2 == 1), vec![Selector::Node(NodeId(0))]);
-        let crash = faults::on(at, 10 * SECOND, kind, from);
+        let crash_time = 5 * SECOND + seed * 37 * MILLISECOND;
+        let (kind, from) = (crash_kind(seed % 2 == 1), vec![Selector::Node(NodeId(0))]);
+        let crash = faults::on(crash_time, 10 * SECOND, kind, from);
         let mut sim = engine::run_with_faults(cluster(&setup), &[crash], 30 * SECOND);
-        let (took, breaches) = seen(&mut sim);
+        let (latencies, violations) = summarize(&mut sim);
         // Of about 1,500 messages, only those fail that one publisher sends to the dead broker in 10 s.
-        assert!(grave(&breaches).is_empty() && took.len() > 1_100, "{seed}: {breaches:?}, {}", took.len());
-        gaps.push(took.iter().max().copied().unwrap_or(0) / MILLISECOND);
+        assert!(
+            safety_violations(&violations).is_empty() && latencies.len() > 1_100,
+            "{seed}: {violations:?}, {}",
+            latencies.len()
+        );
+        longest_latencies.push(latencies.iter().max().copied().unwrap_or(0) / MILLISECOND);
     }
-    println!("the longest confirm of each run took so many ms: {gaps:?}");
+    println!("the longest confirm of each run took so many ms: {longest_latencies:?}");
     // A killed process resets its connections. A machine without power is silent, and only the failure detector notices.
-    assert!(gaps.chunks(2).all(|pair| pair[0] < 3_000 && (5_000..13_000).contains(&pair[1])), "{gaps:?}");
+    assert!(
+        longest_latencies.chunks(2).all(|pair| pair[0] < 3_000 && (5_000..13_000).contains(&pair[1])),
+        "{longest_latencies:?}"
+    );
 }
 
 /// Runs random faults, and returns the number of confirmed messages and the number left in the queue at the
 /// end.
-fn storm(seed: u64, params: &[(&str, Value)]) -> (usize, f64) {
-    let all = [
+fn run_random_faults(seed: u64, params: &[(&str, Value)]) -> (usize, f64) {
+    let defaults = [
         ("away_timeout", Value::Duration(5 * SECOND)),
         ("recovery", Value::Duration(SECOND)),
         ("consumers", Value::Int(4)),
         ("prefetch", Value::Int(1 + seed as i64 % 20)),
     ];
-    let params: Vec<(&str, Value)> = all.into_iter().chain(params.iter().cloned()).collect();
+    let params: Vec<(&str, Value)> = defaults.into_iter().chain(params.iter().cloned()).collect();
     let mut setup = baseline()
         .nodes(3 + seed as u32 % 3)
         .params(&params)
@@ -229,20 +244,20 @@ fn storm(seed: u64, params: &[(&str, Value)]) -> (usize, f64) {
     let chaos = RandomFaults { kinds: chaos::KINDS, rate: 1.0, max_at_once: 2, period: SECOND..25 * SECOND };
     let mut sim =
         engine::run_with_faults(cluster(&setup), &chaos.generate(seed, 0..setup.nodes + 4), 90 * SECOND);
-    let (took, breaches) = seen(&mut sim);
-    assert_eq!(grave(&breaches), [""; 0], "{seed}");
+    let (latencies, violations) = summarize(&mut sim);
+    assert_eq!(safety_violations(&violations), [""; 0], "{seed}");
     let left = engine::metric(&sim, "ready") + engine::metric(&sim, "unacknowledged");
     // Every consumer that thinks it is subscribed must be known to the queue.
     let queue = &sim.nodes()[0].server().and_then(Member::broker).expect("a broker").queues[0];
     for consumer in sim.nodes().iter().filter_map(|node| node.server()?.consumer()) {
-        let known = consumer.session.is_none_or(|session| queue.fifo.consumers.contains_key(&session));
-        assert!(known, "{seed}: {:?}", consumer.session);
+        let is_known = consumer.session.is_none_or(|session| queue.fifo.consumers.contains_key(&session));
+        assert!(is_known, "{seed}: {:?}", consumer.session);
     }
-    (took.len(), left)
+    (latencies.len(), left)
 }
 
 #[test]
-fn random_schedules_keep_what_is_promised_and_leave_nothing_behind() {
+fn guarantees_hold_and_the_queue_drains_under_random_schedules() {
     let seeds = seeds(24, 100);
     let mut confirmed = 0;
     for seed in seeds {
@@ -254,7 +269,7 @@ fn random_schedules_keep_what_is_promised_and_leave_nothing_behind() {
             ("poison", Value::Int(50)),
             ("delivery_limit", Value::Int(3)),
         ];
-        let (count, left) = storm(seed, &params);
+        let (count, left) = run_random_faults(seed, &params);
         assert!(left < 0.1, "{seed}: {left} messages are left");
         confirmed += count;
     }
@@ -264,7 +279,7 @@ fn random_schedules_keep_what_is_promised_and_leave_nothing_behind() {
 
 /// Messages arrive faster than the consumer processes them, and one broker raises its memory alarm at 100
 /// messages.
-fn crowded(answers: &'static str) -> Setup {
+fn overloaded(answers: &'static str) -> Setup {
     let params = [
         ("consumers", Value::Int(1)),
         ("processing", Value::Duration(20 * MILLISECOND)),
@@ -278,21 +293,20 @@ fn crowded(answers: &'static str) -> Setup {
 }
 
 #[test]
-fn an_alarm_clears_unless_acknowledgements_wait_with_what_is_published() {
-    for (answers, least, most) in
-        [("shared", 0.0, 1.0), ("own", 1_400.0, 1_510.0), ("never", 1_400.0, 1_510.0)]
+fn an_alarm_clears_unless_acknowledgements_share_the_blocked_connection() {
+    for (answers, min, max) in [("shared", 0.0, 1.0), ("own", 1_400.0, 1_510.0), ("never", 1_400.0, 1_510.0)]
     {
-        let mut sim = engine::run_with_faults(cluster(&crowded(answers)), &[], 10 * SECOND);
+        let mut sim = engine::run_with_faults(cluster(&overloaded(answers)), &[], 10 * SECOND);
         let before = engine::metric(&sim, "done");
         sim.run(40 * SECOND, u64::MAX);
-        let (done, breaches) = (engine::metric(&sim, "done") - before, seen(&mut sim).1);
+        let (done, violations) = (engine::metric(&sim, "done") - before, summarize(&mut sim).1);
         println!("{answers}: {done} processed from 10 s to 40 s, {} wait", engine::metric(&sim, "ready"));
-        assert!((least..most).contains(&done) && breaches.is_empty(), "{answers}: {done}, {breaches:?}");
+        assert!((min..max).contains(&done) && violations.is_empty(), "{answers}: {done}, {violations:?}");
     }
 }
 
 #[test]
-fn a_publisher_has_32_messages_on_their_way_at_most() {
+fn a_publisher_has_at_most_32_messages_in_flight() {
     let many = Workload { clients: 1, arrivals: Arrivals::Open, rate: 4_000.0, ..steady(0.0) };
     let mut sim = engine::run_with_faults(
         cluster(&baseline().nodes(3).params(&[("consumers", Value::Int(0))]).workload(many).build()),
@@ -305,28 +319,28 @@ fn a_publisher_has_32_messages_on_their_way_at_most() {
     let rate = (engine::metric(&sim, "entered") - before) / 2.0;
     println!("{rate} a second");
     assert!((rate - 32.0 / 0.02).abs() < 20.0, "{rate}");
-    assert_eq!(seen(&mut sim).1, [""; 0]);
+    assert_eq!(summarize(&mut sim).1, [""; 0]);
 }
 
 /// Partitions a classic queue's cluster for 75 s. Counts the publishers that get confirms in four windows of
 /// 10 s: before, during and after the partition, and after the queue's broker has restarted.
-fn parted(partitions: &'static str) -> [usize; 4] {
+fn publishers_served_around_partition(partitions: &'static str) -> [usize; 4] {
     let params = [("kind", Value::Choice("classic")), ("partitions", Value::Choice(partitions))];
     let think = Distribution::Constant(500 * MILLISECOND);
-    let calm = Workload { arrivals: Arrivals::Closed, think, clients: 3, ..steady(1.0) };
+    let workload = Workload { arrivals: Arrivals::Closed, think, clients: 3, ..steady(1.0) };
     // n1, k1 and c1 are on one side, and all other nodes on the other.
     let sides = vec![faults::select([0, 3, 5]), faults::select([1, 2, 4, 6, 7])];
     let cut = faults::on_nodes(10 * SECOND, 75 * SECOND, FaultKind::Partition(sides), &[]);
     let crash = faults::on_nodes(130 * SECOND, SECOND, FaultKind::Crash { host: false }, &[0]);
     let mut sim = engine::run_with_faults(
-        cluster(&baseline().nodes(3).params(&params).workload(calm).build()),
+        cluster(&baseline().nodes(3).params(&params).workload(workload).build()),
         &[cut, crash],
         160 * SECOND,
     );
-    let (mut all, mut answered) = (Vec::new(), [0; 4]);
-    sim.drain(&mut all);
+    let (mut observations, mut answered) = (Vec::new(), [0; 4]);
+    sim.drain(&mut observations);
     let mut served = [(); 4].map(|()| Vec::new());
-    for Observation { time, node, what, .. } in all {
+    for Observation { time, node, what, .. } in observations {
         match what {
             ObservationKind::Complete(number, Outcome::Ok(_), _) if number < Operation::FIRST_BACKGROUND => {
                 let spans = [(0, 10), (75, 85), (110, 120), (145, 155)];
@@ -336,7 +350,9 @@ fn parted(partitions: &'static str) -> [usize; 4] {
                     }
                 }
             }
-            ObservationKind::Breach(breach) => assert!(grave(&[breach.invariant]).is_empty(), "{breach:?}"),
+            ObservationKind::Breach(violation) => {
+                assert!(safety_violations(&[violation.invariant]).is_empty(), "{violation:?}")
+            }
             _ => {}
         }
     }
@@ -345,14 +361,14 @@ fn parted(partitions: &'static str) -> [usize; 4] {
 }
 
 #[test]
-fn a_cluster_with_a_classic_queue_heals_as_its_setting_says() {
+fn a_classic_queue_recovers_according_to_the_partition_handling_strategy() {
     for (partitions, expected) in [
         ("khepri", [3, 1, 3, 3]),
         ("ignore", [3, 1, 1, 3]),
         ("pause_minority", [3, 0, 3, 3]),
         ("autoheal", [3, 1, 3, 3]),
     ] {
-        let found = parted(partitions);
+        let found = publishers_served_around_partition(partitions);
         println!("{partitions}: {found:?}");
         assert_eq!(found, expected, "{partitions}");
     }

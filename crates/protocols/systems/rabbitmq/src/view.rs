@@ -4,10 +4,10 @@ use netsplit_sim::node::{NodeId, NodeStatus};
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData, localized};
 
+use super::alarm::Alarms;
 use super::broker::node_of;
+use super::command::CommandKind;
 use super::fifo::{Counts, Fifo, Message};
-use super::order::Order;
-use super::room::Full;
 use super::{Broker, Consumer, DEAD, MAIN, Member, Queue, remedy, scene};
 use netsplit_parts::client::Client;
 use netsplit_parts::declare::{gauge, total};
@@ -16,7 +16,7 @@ use netsplit_parts::measures;
 use netsplit_parts::raft::{Payload, Role, views};
 
 /// The number of messages drawn for a queue.
-const CELLS: usize = 8;
+const MAX_CELLS: usize = 8;
 
 measures! {
     /// The cluster-wide metrics.
@@ -48,23 +48,28 @@ measures! {
 
 /// Adds a numeric fact to a view. Not inlined, to keep the code small.
 #[inline(never)]
-fn fact(view: &mut NodeView, label: &'static str, number: usize) {
+fn add_fact(view: &mut NodeView, label: &'static str, number: usize) {
     view.items.push(Item::Fact(label, number.to_string()));
 }
 
 /// A node's display name.
-fn name(me: &Broker, node: u32) -> String {
-    let (brokers, consumers) = (me.plan.brokers, me.plan.config.consumers);
+fn node_name(broker: &Broker, node: u32) -> String {
+    let (brokers, consumers) = (broker.plan.brokers, broker.plan.config.consumers);
     match node.checked_sub(brokers) {
         None => format!("n{}", node + 1),
-        Some(at) if at < consumers => format!("k{}", at + 1),
-        Some(at) => format!("c{}", at - consumers + 1),
+        Some(index) if index < consumers => format!("k{}", index + 1),
+        Some(index) => format!("c{}", index - consumers + 1),
     }
 }
 
 /// Adds a fact that lists nodes, unless there are none.
-fn nodes(view: &mut NodeView, me: &Broker, label: &'static str, nodes: impl Iterator<Item = u32>) {
-    let names: Vec<String> = nodes.map(|node| name(me, node)).collect();
+fn add_node_list(
+    view: &mut NodeView,
+    broker: &Broker,
+    label: &'static str,
+    nodes: impl Iterator<Item = u32>,
+) {
+    let names: Vec<String> = nodes.map(|node| node_name(broker, node)).collect();
     if !names.is_empty() {
         view.items.push(Item::Fact(label, names.join(" ")));
     }
@@ -77,82 +82,83 @@ fn cells(fifo: &Fifo) -> Vec<Cell> {
         hue: message.key as u32 + 1,
         solid: !message.again,
     };
-    fifo.returned.iter().chain(&fifo.ready).take(CELLS).map(cell).collect()
+    fifo.returned.iter().chain(&fifo.ready).take(MAX_CELLS).map(cell).collect()
 }
 
 /// The key and value of every message in a queue's log.
 fn stored_messages(queue: &Queue) -> impl Iterator<Item = (u64, u64)> {
     queue.replica.log.iter().filter_map(|(_, entry)| match &entry.payload {
-        Payload::Command(command) => match Order::of(command).0 {
-            Order::Enqueue(key, value) => Some((key, value)),
+        Payload::Command(command) => match CommandKind::decode(command).0 {
+            CommandKind::Enqueue(key, value) => Some((key, value)),
             _ => None,
         },
         _ => None,
     })
 }
 
-pub(super) fn broker(me: &Broker, look: &NodeStatus, detail: Detail) -> NodeView {
-    let own = &me.queues[MAIN as usize];
-    let (replica, fifo) = (&own.replica, &own.fifo);
-    let mut view = views::node_view(replica, look, Detail::Dot);
-    let others = (0..me.plan.brokers).filter(|peer| *peer != me.me && me.peers.alive(*peer)).count();
-    if me.is_classic() {
-        let home = me.plan.has(me.me, MAIN);
-        view.mark = if home && look.up { Mark::Leader } else { Mark::None };
+pub(super) fn broker(broker: &Broker, status: &NodeStatus, detail: Detail) -> NodeView {
+    let main_queue = &broker.queues[MAIN as usize];
+    let (replica, fifo) = (&main_queue.replica, &main_queue.fifo);
+    let mut view = views::node_view(replica, status, Detail::Dot);
+    let live_peers =
+        (0..broker.plan.brokers).filter(|peer| *peer != broker.me && broker.peers.alive(*peer)).count();
+    if broker.is_classic() {
+        let is_home = broker.plan.has_replica(broker.me, MAIN);
+        view.mark = if is_home && status.up { Mark::Leader } else { Mark::None };
         view.role = match () {
-            () if me.union.paused => "role-rabbitmq-paused",
-            () if home => "role-rabbitmq-home",
+            () if broker.union.paused => "role-rabbitmq-paused",
+            () if is_home => "role-rabbitmq-home",
             () => "role-rabbitmq-broker",
         };
-    } else if replica.role == Role::Leader && (others + 1) * 2 <= me.plan.brokers as usize {
+    } else if replica.role == Role::Leader && (live_peers + 1) * 2 <= broker.plan.brokers as usize {
         view.mark = Mark::LeaderInDoubt;
     }
     if detail == Detail::Dot {
         return view;
     }
-    if !look.up {
-        view.caption = if me.is_classic() {
-            localized("phrase-stored", &[("number", &stored_messages(own).count())])
+    if !status.up {
+        view.caption = if broker.is_classic() {
+            localized("phrase-stored", &[("number", &stored_messages(main_queue).count())])
         } else {
             localized("phrase-term", &[("term", &replica.term)])
         };
-        fact(&mut view, "entries", replica.log.last_index() as usize);
+        add_fact(&mut view, "entries", replica.log.last_index() as usize);
         return view;
     }
-    if me.plan.has(me.me, MAIN) {
+    if broker.plan.has_replica(broker.me, MAIN) {
         view.caption = localized("phrase-ready", &[("number", &fifo.waiting())]);
     }
-    let full = |which: fn(&Full) -> bool| {
-        me.gate.full.iter().filter(move |(_, full)| which(full)).map(|(broker, _)| *broker)
+    let brokers_with_alarm = |has_alarm: fn(&Alarms) -> bool| {
+        broker.gate.full.iter().filter(move |(_, alarms)| has_alarm(alarms)).map(|(broker, _)| *broker)
     };
-    nodes(&mut view, me, "rabbitmq-memory", full(|full| full.memory));
-    nodes(&mut view, me, "rabbitmq-disk", full(|full| full.disk));
-    if let Some(free) = me.free() {
+    add_node_list(&mut view, broker, "rabbitmq-memory", brokers_with_alarm(|alarms| alarms.memory));
+    add_node_list(&mut view, broker, "rabbitmq-disk", brokers_with_alarm(|alarms| alarms.disk));
+    if let Some(free) = broker.free_disk_mb() {
         view.items.push(Item::Fact("rabbitmq-free", format!("{free} MB")));
     }
-    let shut = me.gate.shut();
-    if !shut.is_empty() {
-        nodes(&mut view, me, "rabbitmq-shut", shut.keys().copied());
-        fact(&mut view, "rabbitmq-unread", me.gate.unread());
+    let blocked = broker.gate.blocked_nodes();
+    if !blocked.is_empty() {
+        add_node_list(&mut view, broker, "rabbitmq-shut", blocked.keys().copied());
+        add_fact(&mut view, "rabbitmq-unread", broker.gate.unread());
     }
     if replica.election_span > 0 {
-        let waited = look.elapsed.saturating_sub(replica.election_started);
-        let left = replica.election_span.saturating_sub(waited);
-        view.items.push(Item::Timer("election", left, replica.election_span));
+        let waited = status.elapsed.saturating_sub(replica.election_started);
+        let remaining = replica.election_span.saturating_sub(waited);
+        view.items.push(Item::Timer("election", remaining, replica.election_span));
     }
     view.items.push(Item::Cells("rabbitmq-next", cells(fifo)));
-    fact(&mut view, "rabbitmq-unacknowledged", fifo.unacknowledged());
-    fact(&mut view, "rabbitmq-dead", me.queues[DEAD as usize].fifo.waiting());
+    add_fact(&mut view, "rabbitmq-unacknowledged", fifo.unacknowledged());
+    add_fact(&mut view, "rabbitmq-dead", broker.queues[DEAD as usize].fifo.waiting());
     if detail < Detail::Full {
         return view;
     }
-    fact(&mut view, "rabbitmq-pending", me.lines.iter().map(super::Line::waiting).sum());
+    add_fact(&mut view, "rabbitmq-pending", broker.fifo_clients.iter().map(super::FifoClient::waiting).sum());
     let rows = fifo.consumers.iter().map(|(session, consumer)| {
         let id =
             if consumer.away.is_some() { "phrase-unreachable-consumer" } else { "phrase-consumer-prefetch" };
         let limit =
             if consumer.prefetch == u32::MAX { "∞".to_owned() } else { consumer.prefetch.to_string() };
-        let said = localized(
+        let description = localized(
             id,
             &[
                 ("unacked", &consumer.held.len()),
@@ -160,51 +166,51 @@ pub(super) fn broker(me: &Broker, look: &NodeStatus, detail: Detail) -> NodeView
                 ("broker", &format_args!("n{}", consumer.broker.0 + 1)),
             ],
         );
-        (name(me, node_of(*session).0), said, 0)
+        (node_name(broker, node_of(*session).0), description, 0)
     });
     view.items.push(Item::Table("rabbitmq-consumers", rows.collect()));
-    let peers = (0..me.plan.brokers).filter(|peer| *peer != me.me).map(|peer| {
-        let state = match (me.peers.connected(peer), me.peers.alive(peer)) {
+    let peers = (0..broker.plan.brokers).filter(|peer| *peer != broker.me).map(|peer| {
+        let state = match (broker.peers.connected(peer), broker.peers.alive(peer)) {
             (false, _) => "phrase-not-connected",
             (true, false) => "phrase-silent",
             (true, true) => "phrase-alive",
         };
-        (peer, localized(state, &[]), u32::from(!me.peers.alive(peer)))
+        (peer, localized(state, &[]), u32::from(!broker.peers.alive(peer)))
     });
     view.items.push(Item::Matrix("rabbitmq-peers", peers.collect()));
     views::add_follower_table(replica, &mut view);
     view
 }
 
-pub(super) fn consumer(me: &Consumer, detail: Detail) -> NodeView {
+pub(super) fn consumer(consumer: &Consumer, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Client, "role-rabbitmq-consumer");
     if detail == Detail::Dot {
         return view;
     }
-    view.caption = match (&me.work, me.session) {
+    view.caption = match (&consumer.work, consumer.session) {
         (Some((_, message)), _) => localized("phrase-works-on", &[("work", &message.place)]),
         (None, Some(_)) => localized("phrase-waits", &[]),
         (None, None) => localized("phrase-not-connected", &[]),
     };
     view.items.push(Item::Queue(
-        u32::from(me.work.is_some()),
-        (me.leftovers.len() + me.held.len()) as u32,
+        u32::from(consumer.work.is_some()),
+        (consumer.canceled_prefetch.len() + consumer.held.len()) as u32,
         0,
     ));
-    fact(&mut view, "rabbitmq-processed", me.processed as usize);
-    if me.session.is_some() {
-        view.items.push(Item::Fact("rabbitmq-broker", views::node_name(NodeId(me.broker))));
+    add_fact(&mut view, "rabbitmq-processed", consumer.processed as usize);
+    if consumer.session.is_some() {
+        view.items.push(Item::Fact("rabbitmq-broker", views::node_name(NodeId(consumer.broker))));
     }
     view
 }
 
 impl Overview for Member {
     fn overview(members: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
-        let brokers = || members.iter().filter_map(|(at, member)| Some((*at, member.broker()?)));
+        let brokers = || members.iter().filter_map(|(index, member)| Some((*index, member.broker()?)));
         let mut view = ClusterView::default();
-        for (at, broker) in brokers().filter(|(at, broker)| up[*at] && broker.leads(MAIN)) {
+        for (index, broker) in brokers().filter(|(index, broker)| up[*index] && broker.leads(MAIN)) {
             let term = broker.queues[MAIN as usize].replica.term;
-            let name = views::node_name(NodeId(at as u32));
+            let name = views::node_name(NodeId(index as u32));
             let label = if broker.is_classic() {
                 name
             } else {
@@ -212,10 +218,12 @@ impl Overview for Member {
             };
             view.bands.push(("leaders", label, term.max(1) as u32));
         }
-        let running: Vec<&Broker> = brokers().filter(|(at, _)| up[*at]).map(|(_, broker)| broker).collect();
+        let running: Vec<&Broker> =
+            brokers().filter(|(index, _)| up[*index]).map(|(_, broker)| broker).collect();
         view.remedy = remedy::find(&running);
         let newest = |queue: u32| {
-            let live = brokers().filter(|(at, _)| up[*at]).map(|(_, broker)| &broker.queues[queue as usize]);
+            let live =
+                brokers().filter(|(index, _)| up[*index]).map(|(_, broker)| &broker.queues[queue as usize]);
             live.max_by_key(|queue| queue.applied).map(|queue| &queue.fifo)
         };
         let (main, dead) = (newest(MAIN), newest(DEAD));
@@ -232,8 +240,8 @@ impl Overview for Member {
             dropped: counts.dropped as f64,
             lost: counts.lost as f64,
             shut: brokers()
-                .filter(|(at, _)| up[*at])
-                .map(|(_, broker)| broker.gate.shut().len())
+                .filter(|(index, _)| up[*index])
+                .map(|(_, broker)| broker.gate.blocked_nodes().len())
                 .sum::<usize>() as f64,
         };
         view.values = measured.values();
@@ -248,19 +256,24 @@ impl Overview for Member {
     /// processed from a classic queue, minus lost transient messages. Whether they are eventually processed
     /// is checked by a separate promise.
     fn data(members: &[(usize, &Self)], up: &[bool]) -> StoredData {
-        let brokers = || members.iter().filter_map(|(at, member)| Some((*at, member.broker()?)));
-        let live: Vec<_> =
-            brokers().filter(|(at, _)| up[*at]).map(|(_, broker)| &broker.queues[MAIN as usize]).collect();
-        let most = live.iter().max_by_key(|own| (own.replica.log.last_term(), own.replica.log.last_index()));
+        let brokers = || members.iter().filter_map(|(index, member)| Some((*index, member.broker()?)));
+        let live: Vec<_> = brokers()
+            .filter(|(index, _)| up[*index])
+            .map(|(_, broker)| &broker.queues[MAIN as usize])
+            .collect();
+        let newest_queue =
+            live.iter().max_by_key(|queue| (queue.replica.log.last_term(), queue.replica.log.last_index()));
         // A classic queue is on one broker.
-        let away =
-            brokers().any(|(at, broker)| !up[at] && broker.is_classic() && broker.plan.has(broker.me, MAIN));
+        let is_home_down = brokers().any(|(index, broker)| {
+            !up[index] && broker.is_classic() && broker.plan.has_replica(broker.me, MAIN)
+        });
         let is_classic = brokers().any(|(_, broker)| broker.is_classic());
-        let enough = if is_classic { !away } else { live.len() * 2 > brokers().count() };
-        let Some(own) = most.filter(|_| enough) else { return StoredData::default() };
+        let is_available = if is_classic { !is_home_down } else { live.len() * 2 > brokers().count() };
+        let Some(queue) = newest_queue.filter(|_| is_available) else { return StoredData::default() };
         let consumers = members.iter().filter_map(|(_, member)| member.consumer());
-        let finished = consumers.flat_map(|consumer| consumer.finished.iter().copied());
-        let writes = finished.chain(stored_messages(own)).filter(|message| !own.fifo.lost.contains(message));
+        let finished = consumers.flat_map(|consumer| consumer.processed_messages.iter().copied());
+        let writes =
+            finished.chain(stored_messages(queue)).filter(|message| !queue.fifo.lost.contains(message));
         StoredData::from_writes(writes.collect())
     }
 }

@@ -15,31 +15,39 @@ use netsplit_parts::host::AsServer;
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
     /// By queue: the digest of effects after each log entry, from the first broker that applied it.
-    prints: [Chunked<u64>; QUEUES as usize],
+    effect_digests: [Chunked<u64>; QUEUES as usize],
     /// The key and value of each message in the dead-letter queue.
-    buried: Set<(u64, u64)>,
+    dead_letters: Set<(u64, u64)>,
     /// The incarnation of a classic queue's broker, and the id of its newest unsettled message.
-    classic: Option<(u32, u64)>,
-    told: Set<&'static str>,
+    last_classic_state: Option<(u32, u64)>,
+    reported: Set<&'static str>,
 }
 
-fn breach(invariant: &'static str, id: &'static str, nodes: &[usize], place: u64) -> Option<Violation> {
-    Some(Violation::new(invariant, nodes, Text::new(id).with("place", place)))
+fn violation_for(
+    invariant: &'static str,
+    id: &'static str,
+    nodes: &[usize],
+    message_id: u64,
+) -> Option<Violation> {
+    Some(Violation::new(invariant, nodes, Text::new(id).with("place", message_id)))
 }
 
 impl Watch {
     /// `same_queue`: all replicas of a queue have produced the same effects after the same log entry.
     fn same_queue(&mut self, broker: &Broker) -> Option<Violation> {
-        let mut wrong = None;
-        for (queue, index, print) in broker.fresh.iter().filter(|(queue, ..)| broker.is_raft(*queue)) {
-            let known = &mut self.prints[*queue as usize];
-            match known.get(*index as usize - 1) {
-                Some(other) if other == print => {}
-                None => known.push(*print),
-                Some(_) => _ = wrong.get_or_insert(*index),
+        let mut first_mismatch = None;
+        for (queue, index, digest) in broker.fresh.iter().filter(|(queue, ..)| broker.is_quorum_queue(*queue))
+        {
+            let digests = &mut self.effect_digests[*queue as usize];
+            match digests.get(*index as usize - 1) {
+                Some(other) if other == digest => {}
+                None => digests.push(*digest),
+                Some(_) => _ = first_mismatch.get_or_insert(*index),
             }
         }
-        let text = Text::new("breach-rabbitmq-differs").with("node", NodeId(broker.me)).with("index", wrong?);
+        let text = Text::new("breach-rabbitmq-differs")
+            .with("node", NodeId(broker.me))
+            .with("index", first_mismatch?);
         Some(Violation::new("same_queue", &[broker.me as usize], text))
     }
 
@@ -49,90 +57,123 @@ impl Watch {
             return None;
         }
         let fifo = &broker.queues[MAIN as usize].fifo;
-        let (life, newest) = self.classic.replace((broker.life, fifo.newest_unsettled().unwrap_or(0)))?;
-        if life == broker.life || newest <= fifo.counts.entered {
+        let (incarnation, newest) =
+            self.last_classic_state.replace((broker.incarnation, fifo.newest_unsettled().unwrap_or(0)))?;
+        if incarnation == broker.incarnation || newest <= fifo.counts.entered {
             return None;
         }
-        breach("handled", "breach-rabbitmq-unsynced", &[broker.me as usize], newest)
+        violation_for("handled", "breach-rabbitmq-unsynced", &[broker.me as usize], newest)
     }
 
     /// Checks the queues' effects for `handled`, `delivered_once`, `in_order` and `letters_kept`. The last
     /// requires that a dead letter is removed only once it is in the dead-letter queue.
-    fn effects(&mut self, broker: &Broker) -> Vec<Option<Violation>> {
-        let me = [broker.me as usize];
-        let (mut found, mut mild) = (Vec::new(), Vec::new());
+    fn check_effects(&mut self, broker: &Broker) -> Vec<Option<Violation>> {
+        let involved = [broker.me as usize];
+        let (mut violations, mut minor_violations) = (Vec::new(), Vec::new());
         for (queue, effect) in &broker.effects {
             match effect {
-                Effect::Entered(letter) if *queue == DEAD => _ = self.buried.add((letter.key, letter.value)),
+                Effect::Entered(letter) if *queue == DEAD => {
+                    _ = self.dead_letters.add((letter.key, letter.value))
+                }
                 Effect::Dropped(message) => {
-                    found.push(breach("handled", "breach-rabbitmq-dropped", &me, message.place));
+                    violations.push(violation_for(
+                        "handled",
+                        "breach-rabbitmq-dropped",
+                        &involved,
+                        message.place,
+                    ));
                 }
                 Effect::Lost(message) => {
-                    found.push(breach("handled", "breach-rabbitmq-lost", &me, message.place));
+                    violations.push(violation_for(
+                        "handled",
+                        "breach-rabbitmq-lost",
+                        &involved,
+                        message.place,
+                    ));
                 }
-                Effect::Buried(Message { key, value, place, .. })
-                    if !self.buried.contains(&(*key, *value)) =>
+                Effect::Buried(Message { key, value, place: message_id, .. })
+                    if !self.dead_letters.contains(&(*key, *value)) =>
                 {
-                    found.push(breach("letters_kept", "breach-rabbitmq-letter", &me, *place));
+                    violations.push(violation_for(
+                        "letters_kept",
+                        "breach-rabbitmq-letter",
+                        &involved,
+                        *message_id,
+                    ));
                 }
                 Effect::Deliver(_, message) if message.again => {
-                    mild.push(breach("delivered_once", "breach-rabbitmq-again", &me, message.place));
+                    minor_violations.push(violation_for(
+                        "delivered_once",
+                        "breach-rabbitmq-again",
+                        &involved,
+                        message.place,
+                    ));
                 }
                 _ => {}
             }
         }
         if broker.queues[MAIN as usize].fifo.counts.disordered > 0 {
-            mild.push(breach("in_order", "breach-rabbitmq-order", &me, 0));
+            minor_violations.push(violation_for("in_order", "breach-rabbitmq-order", &involved, 0));
         }
-        found.append(&mut mild);
-        found
+        violations.append(&mut minor_violations);
+        violations
     }
 
     /// `prefetch`: a consumer never exceeds its prefetch limit. `one_consumer`: no two consumers hold the
     /// same message, except after a lost connection or a timeout.
-    fn consumer<N: AsServer<Member>>(
-        who: NodeId,
-        me: &Consumer,
+    fn check_consumer<N: AsServer<Member>>(
+        node_id: NodeId,
+        receiver: &Consumer,
         nodes: &[N],
         up: &[bool],
     ) -> Option<Violation> {
-        let got = me.held.back().copied().or(me.work.map(|(_, message)| message))?;
-        if me.unacknowledged() > me.most() {
-            return breach("prefetch", "breach-rabbitmq-prefetch", &[who.index()], got.place);
+        let delivered = receiver.held.back().copied().or(receiver.work.map(|(_, message)| message))?;
+        if receiver.unacknowledged() > receiver.prefetch_limit() {
+            return violation_for(
+                "prefetch",
+                "breach-rabbitmq-prefetch",
+                &[node_id.index()],
+                delivered.place,
+            );
         }
         let brokers = nodes.iter().filter_map(|node| node.server()?.broker());
         let newest = brokers.map(|broker| &broker.queues[MAIN as usize]).max_by_key(|queue| queue.applied)?;
-        let stands = |consumer: &Consumer| {
-            let known = consumer.session.and_then(|session| newest.fifo.consumers.get(&session));
-            known.is_some_and(|known| known.away.is_none())
+        let is_reachable = |consumer: &Consumer| {
+            let queue_entry = consumer.session.and_then(|session| newest.fifo.consumers.get(&session));
+            queue_entry.is_some_and(|queue_entry| queue_entry.away.is_none())
         };
-        let other = nodes.iter().enumerate().position(|(at, node)| {
-            let other = node.server().and_then(Member::consumer).filter(|_| at != who.index() && up[at]);
-            other.is_some_and(|other| other.has(got.place) && stands(other) && stands(me))
+        let other = nodes.iter().enumerate().position(|(index, node)| {
+            let other =
+                node.server().and_then(Member::consumer).filter(|_| index != node_id.index() && up[index]);
+            other.is_some_and(|other| {
+                other.holds_message(delivered.place) && is_reachable(other) && is_reachable(receiver)
+            })
         })?;
-        let text = Text::new("breach-rabbitmq-two").with("node", who).with("other", NodeId(other as u32));
-        Some(Violation::new("one_consumer", &[who.index(), other], text.with("place", got.place)))
+        let text = Text::new("breach-rabbitmq-two").with("node", node_id).with("other", NodeId(other as u32));
+        Some(Violation::new("one_consumer", &[node_id.index(), other], text.with("place", delivered.place)))
     }
 }
 
 impl<N: AsServer<Member>> watch::Watch<N> for Watch {
-    fn after(&mut self, nodes: &[N], who: NodeId, up: &[bool]) -> Option<Violation> {
-        let found = match nodes.get(who.index())?.server()? {
+    fn after(&mut self, nodes: &[N], node_id: NodeId, up: &[bool]) -> Option<Violation> {
+        let violations = match nodes.get(node_id.index())?.server()? {
             Member::Broker(broker) if broker.fresh.is_empty() => return None,
             Member::Broker(broker) => {
-                let differs = self.same_queue(broker);
-                let mut found = self.effects(broker);
-                found.splice(0..0, [differs, self.survives_restart(broker)]);
-                found
+                let mismatch = self.same_queue(broker);
+                let mut violations = self.check_effects(broker);
+                violations.splice(0..0, [mismatch, self.survives_restart(broker)]);
+                violations
             }
-            Member::Consumer(consumer) if consumer.got => vec![Self::consumer(who, consumer, nodes, up)],
+            Member::Consumer(consumer) if consumer.got => {
+                vec![Self::check_consumer(node_id, consumer, nodes, up)]
+            }
             Member::Consumer(_) => return None,
         };
         // Report only the first violation of each invariant.
-        found.into_iter().flatten().find(|breach| self.told.add(breach.invariant))
+        violations.into_iter().flatten().find(|violation| self.reported.add(violation.invariant))
     }
 
     fn heap(&self) -> usize {
-        self.prints.iter().map(Chunked::heap).sum::<usize>() + 16 * self.buried.len()
+        self.effect_digests.iter().map(Chunked::heap).sum::<usize>() + 16 * self.dead_letters.len()
     }
 }

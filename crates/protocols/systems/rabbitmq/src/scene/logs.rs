@@ -6,7 +6,7 @@ use netsplit_sim::small::Set;
 use netsplit_sim::text;
 
 use super::{HUE, Snapshot, map};
-use crate::order::Order;
+use crate::command::CommandKind;
 use crate::{Broker, MAIN};
 
 /// The board shows between `MIN_WINDOW` and `MAX_WINDOW` entries, and its axis moves in steps of `STEP`.
@@ -19,8 +19,9 @@ fn replica(broker: &Broker) -> &Replica {
 }
 
 pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
-    let hosts = || snapshot.brokers.iter().filter(|broker| snapshot.plan.has(broker.me, MAIN));
-    let commits = || hosts().filter(|it| snapshot.context.is_up(it.me)).map(|it| replica(it).commit);
+    let hosts = || snapshot.brokers.iter().filter(|broker| snapshot.plan.has_replica(broker.me, MAIN));
+    let commits =
+        || hosts().filter(|broker| snapshot.context.is_up(broker.me)).map(|broker| replica(broker).commit);
     let last = hosts().map(|broker| replica(broker).log.last_index()).max().unwrap_or(0);
     let to = (last + 1).next_multiple_of(STEP).max(MIN_WINDOW);
     let slowest = commits().min().unwrap_or(last).saturating_sub(STEP / 2) / STEP * STEP;
@@ -49,7 +50,7 @@ fn row(snapshot: &Snapshot<'_>, broker: &Broker, from: u64) -> Track {
         let Some(entry) = replica.log.get(index) else { continue };
         let mut cell = Span::cells(index - 1, index).hue(map::hue_of_term(entry.term)).fill(Fill::Faded);
         if let Payload::Command(command) = &entry.payload
-            && let (Order::Enqueue(key, value), _) = Order::of(command)
+            && let (CommandKind::Enqueue(key, value), _) = CommandKind::decode(command)
         {
             cell = cell.fill(Fill::Solid).label("m");
             if !messages.add((key, value)) {

@@ -17,7 +17,7 @@ pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
         let label = NodeLabel::new(broker.me, text!("scene-rabbitmq-broker"));
         let label = label.state(broker_state(snapshot, broker));
         scene.labels.push(label.hue(hue_of_term(broker.queues[MAIN as usize].replica.term)));
-        let host = snapshot.plan.first(MAIN);
+        let host = snapshot.plan.declaring_broker(MAIN);
         if broker.is_classic() && broker.union.lost.contains(&host) {
             scene.flows.push(Flow::new(broker.me, host).kind(FlowKind::Stopped).tone(Tone::Bad));
         }
@@ -68,7 +68,7 @@ fn consumer_box(snapshot: &Snapshot<'_>) -> Group {
 }
 
 fn broker_state(snapshot: &Snapshot<'_>, broker: &Broker) -> Note {
-    match (broker.gate.full.get(&broker.me), broker.free()) {
+    match (broker.gate.full.get(&broker.me), broker.free_disk_mb()) {
         (Some(alarm), _) if alarm.memory => Note::new(text!("scene-rabbitmq-memory-alarm"), Tone::Bad),
         (Some(_), Some(free)) => {
             Note::new(text!("scene-rabbitmq-disk-alarm-free", free = count(free)), Tone::Bad)
@@ -83,7 +83,7 @@ fn broker_state(snapshot: &Snapshot<'_>, broker: &Broker) -> Note {
 pub(super) fn role(snapshot: &Snapshot<'_>, broker: &Broker) -> Note {
     let context = snapshot.context;
     if broker.is_classic() {
-        let host = snapshot.plan.first(MAIN);
+        let host = snapshot.plan.declaring_broker(MAIN);
         return match (broker.me == host, broker.union.lost.contains(&host)) {
             _ if broker.union.paused => Note::new(text!("scene-rabbitmq-self-paused"), Tone::Warning),
             (true, _) => text!("scene-rabbitmq-host").into(),

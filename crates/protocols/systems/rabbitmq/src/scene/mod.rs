@@ -21,7 +21,7 @@ use super::{Broker, Consumer, Fifo, MAIN, Member, Plan};
 /// The color of messages.
 const HUE: u32 = 2;
 /// A consumer that holds this much work, in more than one message, is hoarding.
-const HOARD: Nanos = 5 * SECOND;
+const HOARDING_THRESHOLD: Nanos = 5 * SECOND;
 
 /// The state from which the scene is drawn.
 struct Snapshot<'a> {
@@ -46,7 +46,7 @@ pub(super) fn build(
     let consumers =
         nodes.iter().filter_map(|(node, member)| Some((*node as u32, member.consumer()?))).collect();
     let mut snapshot = Snapshot { plan, brokers, consumers, publishers, fifo: None, context };
-    snapshot.fifo = snapshot.newest(MAIN);
+    snapshot.fifo = snapshot.newest_fifo(MAIN);
     map::draw(&snapshot, &mut scene);
     if context.wants(BoardKind::Logs) {
         logs::draw(&snapshot, &mut scene);
@@ -58,22 +58,29 @@ pub(super) fn build(
 }
 
 impl<'a> Snapshot<'a> {
-    fn newest(&self, queue: u32) -> Option<&'a Fifo> {
-        let hosts = self.brokers.iter().filter(|it| self.context.is_up(it.me) && self.plan.has(it.me, queue));
-        hosts.map(|broker| &broker.queues[queue as usize]).max_by_key(|it| it.applied).map(|it| &it.fifo)
+    fn newest_fifo(&self, queue: u32) -> Option<&'a Fifo> {
+        let hosts = self
+            .brokers
+            .iter()
+            .filter(|broker| self.context.is_up(broker.me) && self.plan.has_replica(broker.me, queue));
+        hosts
+            .map(|broker| &broker.queues[queue as usize])
+            .max_by_key(|replica| replica.applied)
+            .map(|replica| &replica.fifo)
     }
 
     /// Returns the messages that the queue has delivered to a consumer and that are not acknowledged yet.
     fn held_by(&self, node: u32) -> impl Iterator<Item = &'a Message> {
         let sessions = self.fifo.into_iter().flat_map(|fifo| fifo.consumers.iter());
-        let own = sessions.filter(move |(session, _)| node_of(**session).0 == node);
-        own.flat_map(|(_, consumer)| consumer.held.values().map(|(message, _)| message))
+        let node_sessions = sessions.filter(move |(session, _)| node_of(**session).0 == node);
+        node_sessions.flat_map(|(_, consumer)| consumer.held.values().map(|(message, _)| message))
     }
 
     /// Returns how long a consumer needs for its messages, if it is hoarding.
     fn hoarded_work(&self, node: u32, consumer: &Consumer) -> Option<Nanos> {
         let held = self.held_by(node).count() as u64;
-        Some(held.saturating_mul(consumer.processing_time())).filter(|work| held > 1 && *work >= HOARD)
+        Some(held.saturating_mul(consumer.processing_time()))
+            .filter(|work| held > 1 && *work >= HOARDING_THRESHOLD)
     }
 
     /// Returns the prefetch limit, if all consumers have the same. 0 stands for none.
@@ -99,7 +106,7 @@ fn unavailable(snapshot: &Snapshot<'_>) -> Vec<Counter> {
 
 /// Shows the worst problem that the queue has had, or else how the work is shared.
 fn counters(snapshot: &Snapshot<'_>, fifo: &Fifo) -> Vec<Counter> {
-    let blocked = snapshot.brokers.iter().map(|broker| broker.gate.shut().len() as u64).sum();
+    let blocked = snapshot.brokers.iter().map(|broker| broker.gate.blocked_nodes().len() as u64).sum();
     let problems = [
         (text!("scene-rabbitmq-lost-total"), snapshot.context.lost_writes, Tone::Bad),
         (text!("scene-rabbitmq-dropped-total"), fifo.counts.dropped, Tone::Bad),

@@ -46,8 +46,10 @@ fn unconfirmed(snapshot: &Snapshot<'_>) -> Phase<Tray> {
     let mut tray = Tray::default().with(messages, HUE, Fill::Tinted);
     if snapshot.publishers.iter().any(|(node, _)| snapshot.blocked_at(*node as u32).is_some()) {
         tray.note = Note::new(text!("scene-rabbitmq-blocked"), Tone::Bad);
-    } else if snapshot.brokers.iter().any(|it| {
-        it.is_classic() && snapshot.context.is_up(it.me) && it.union.lost.contains(&snapshot.plan.first(MAIN))
+    } else if snapshot.brokers.iter().any(|broker| {
+        broker.is_classic()
+            && snapshot.context.is_up(broker.me)
+            && broker.union.lost.contains(&snapshot.plan.declaring_broker(MAIN))
     }) {
         tray.note = Note::new(text!("scene-rabbitmq-rejected"), Tone::Bad);
     }
@@ -80,7 +82,7 @@ fn delivered(snapshot: &Snapshot<'_>) -> Phase<Tray> {
 fn consumer_tray(snapshot: &Snapshot<'_>, node: u32, consumer: &Consumer) -> Tray {
     let name = snapshot.context.name(node);
     let held = snapshot.held_by(node).count() as u64;
-    let again = snapshot.held_by(node).filter(|message| message.again).count() as u64;
+    let redelivered = snapshot.held_by(node).filter(|message| message.again).count() as u64;
     let pace = duration(consumer.processing_time());
     let note = match snapshot.held_by(node).next() {
         _ if snapshot.blocked_at(node).is_some() => Note::new(text!("scene-rabbitmq-acks-unread"), Tone::Bad),
@@ -100,7 +102,7 @@ fn consumer_tray(snapshot: &Snapshot<'_>, node: u32, consumer: &Consumer) -> Tra
         None => text!("scene-rabbitmq-holds-nothing", time = pace).into(),
     };
     let tray = Tray::new(Header::node(node).label(name).id(format!("held-by-{name}"))).note(note);
-    tray.with(again, REDELIVERED_HUE, Fill::Solid).with(held - again, HUE, Fill::Solid)
+    tray.with(redelivered, REDELIVERED_HUE, Fill::Solid).with(held - redelivered, HUE, Fill::Solid)
 }
 
 fn finished(snapshot: &Snapshot<'_>) -> Phase<Tray> {

@@ -6,7 +6,7 @@ use netsplit_testkit::{engine, faults, seeds};
 use super::*;
 
 /// The number of messages enqueued in each second of a run.
-fn by_second(sim: &mut Cluster<Hosted<Member>>, seconds: u64) -> Vec<u64> {
+fn enqueued_per_second(sim: &mut Cluster<Hosted<Member>>, seconds: u64) -> Vec<u64> {
     let mut before = engine::metric(sim, "entered");
     let next = |second| {
         sim.run(second * SECOND, u64::MAX);
@@ -18,33 +18,33 @@ fn by_second(sim: &mut Cluster<Hosted<Member>>, seconds: u64) -> Vec<u64> {
 
 /// Publishers that send their next message 10 ms after each response.
 fn busy() -> Workload {
-    let think = Distribution::Constant(TRIP);
+    let think = Distribution::Constant(ONE_WAY);
     Workload { arrivals: Arrivals::Closed, think, timeout: 30 * SECOND, ..steady(0.0) }
 }
 
 #[test]
-fn the_smallest_disk_stops_all_publishers_until_it_is_looked_at_again() {
+fn the_smallest_disk_blocks_all_publishers_until_the_next_disk_check() {
     // The 10 MB above the limit hold 100 messages.
-    let said = [
+    let params = [
         ("consumers", Value::Int(1)),
         ("processing", Value::Duration(30 * MILLISECOND)),
         ("message_size", Value::Int(100)),
         ("disk", Value::Int(100_000)),
     ];
-    let mut setup = baseline().nodes(3).params(&said).workload(busy()).build();
+    let mut setup = baseline().nodes(3).params(&params).workload(busy()).build();
     let mut small = setup.settings.clone();
     small.set("disk", Value::Int(60)).expect("declared");
     setup.overrides = vec![("n3".to_owned(), small)];
     let mut sim = engine::run_with_faults(cluster(&setup), &[], 0);
-    let came = by_second(&mut sim, 60);
-    println!("{came:?}");
+    let enqueued = enqueued_per_second(&mut sim, 60);
+    println!("{enqueued:?}");
     // The queue drains within 4 s, but the next disk check comes only after 10 s.
-    let mut waits: Vec<usize> = came.split(|count| *count > 0).map(<[u64]>::len).collect();
+    let mut pauses: Vec<usize> = enqueued.split(|count| *count > 0).map(<[u64]>::len).collect();
     // The last pause is cut short by the end of the run.
-    waits.pop();
-    waits.retain(|length| *length > 0);
-    assert_eq!(waits, [10; 3]);
-    assert_eq!(seen(&mut sim).1, [""; 0]);
+    pauses.pop();
+    pauses.retain(|length| *length > 0);
+    assert_eq!(pauses, [10; 3]);
+    assert_eq!(summarize(&mut sim).1, [""; 0]);
 }
 
 #[test]
@@ -54,12 +54,12 @@ fn a_full_disk_raises_the_alarm_though_a_majority_could_go_on() {
         &[faults::on_nodes(5 * SECOND, 20 * SECOND, FaultKind::FillDisk, &[2])],
         0,
     );
-    let came = by_second(&mut sim, 40);
-    println!("{came:?}");
+    let enqueued = enqueued_per_second(&mut sim, 40);
+    println!("{enqueued:?}");
     // The disk is checked every 10 s, so the alarm is raised at 11 s and clears at 31 s.
-    assert!(came[5..10].iter().all(|count| *count > 20), "{came:?}");
-    assert!(came[12..30].iter().all(|count| *count == 0), "{came:?}");
-    assert!(came[32..].iter().all(|count| *count > 20), "{came:?}");
+    assert!(enqueued[5..10].iter().all(|count| *count > 20), "{enqueued:?}");
+    assert!(enqueued[12..30].iter().all(|count| *count == 0), "{enqueued:?}");
+    assert!(enqueued[32..].iter().all(|count| *count > 20), "{enqueued:?}");
 }
 
 #[test]
@@ -73,9 +73,9 @@ fn a_publisher_is_400_messages_ahead_of_a_classic_queue_at_most() {
     let far = Distribution::Constant(250 * MILLISECOND);
     setup.network = Network::uniform(Profile::new(far, Transport::Stream));
     let mut sim = engine::run_with_faults(cluster(&setup), &[], 7 * SECOND);
-    let (mut all, mut answers) = (Vec::new(), [0, 0]);
-    sim.drain(&mut all);
-    for Observation { time, node, what, .. } in all {
+    let (mut observations, mut answers) = (Vec::new(), [0, 0]);
+    sim.drain(&mut observations);
+    for Observation { time, node, what, .. } in observations {
         if time >= 3 * SECOND
             && let ObservationKind::Complete(_, Outcome::Ok(_), _) = what
         {
@@ -89,15 +89,15 @@ fn a_publisher_is_400_messages_ahead_of_a_classic_queue_at_most() {
 }
 
 #[test]
-fn who_starts_again_has_lost_transient_messages_and_no_others() {
+fn a_restart_loses_only_transient_messages() {
     let think = Distribution::Constant(500 * MILLISECOND);
-    let calm = Workload { arrivals: Arrivals::Closed, think, ..steady(0.0) };
+    let workload = Workload { arrivals: Arrivals::Closed, think, ..steady(0.0) };
     let nodes = |nodes: &[u32]| nodes.iter().map(|node| Selector::Node(NodeId(*node))).collect::<Vec<_>>();
     // n1 and c1 are on one side, and all other nodes on the other.
     let sides = vec![nodes(&[0, 3]), nodes(&[1, 2, 4, 5])];
-    for (partitions, again) in [("ignore", false), ("pause_minority", true), ("autoheal", true)] {
+    for (partitions, restarts) in [("ignore", false), ("pause_minority", true), ("autoheal", true)] {
         for mode in ["persistent", "transient"] {
-            let said = [
+            let params = [
                 ("kind", Value::Choice("classic")),
                 ("partitions", Value::Choice(partitions)),
                 ("delivery_mode", Value::Choice(mode)),
@@ -109,39 +109,39 @@ fn who_starts_again_has_lost_transient_messages_and_no_others() {
                 faults::on_nodes(110 * SECOND, SECOND, FaultKind::Crash { host: false }, &[0]),
             ];
             let mut sim = engine::run_with_faults(
-                cluster(&baseline().nodes(3).params(&said).workload(calm.clone()).build()),
+                cluster(&baseline().nodes(3).params(&params).workload(workload.clone()).build()),
                 &faults,
                 109 * SECOND,
             );
             let healed = engine::metric(&sim, "lost");
             sim.run(130 * SECOND, u64::MAX);
-            let (gone, came) = (engine::metric(&sim, "lost"), engine::metric(&sim, "entered"));
-            println!("{partitions}, {mode}: {healed}, and with a crash {gone} of {came}");
+            let (lost, enqueued) = (engine::metric(&sim, "lost"), engine::metric(&sim, "entered"));
+            println!("{partitions}, {mode}: {healed}, and with a crash {lost} of {enqueued}");
             let transient = mode == "transient";
-            assert_eq!((healed > 100.0, gone > 100.0), (transient && again, transient));
+            assert_eq!((healed > 100.0, lost > 100.0), (transient && restarts, transient));
             // The stored data must include every published message except the lost ones.
             let versions = sim.data().versions.expect("the queue's broker is up");
             let kept = versions.iter().map(|(_, values)| values.len()).sum::<usize>() as f64;
             let first = if transient { 0.0 } else { 100.0 };
-            assert!((kept - (came - gone - first)).abs() < 1.0, "{kept}");
-            assert_eq!(grave(&seen(&mut sim).1), [""; 0]);
+            assert!((kept - (enqueued - lost - first)).abs() < 1.0, "{kept}");
+            assert_eq!(safety_violations(&summarize(&mut sim).1), [""; 0]);
         }
     }
 }
 
 #[test]
-fn a_classic_queue_serves_all_again_once_its_broker_has_started_again_at_once() {
+fn a_classic_queue_serves_all_publishers_after_an_instant_restart() {
     for (kind, kept) in [(FaultKind::Restart, true), (FaultKind::LoseDisk, false)] {
-        let said = [("kind", Value::Choice("classic")), ("consumers", Value::Int(0))];
+        let params = [("kind", Value::Choice("classic")), ("consumers", Value::Int(0))];
         let mut sim = engine::run_with_faults(
-            cluster(&baseline().nodes(3).params(&said).workload(busy()).build()),
+            cluster(&baseline().nodes(3).params(&params).workload(busy()).build()),
             &[faults::on_nodes(5 * SECOND, None, kind.clone(), &[0])],
             0,
         );
-        let before: u64 = by_second(&mut sim, 5).iter().sum();
+        let before: u64 = enqueued_per_second(&mut sim, 5).iter().sum();
         sim.run(6 * SECOND, u64::MAX);
         assert_eq!(engine::metric(&sim, "entered") >= before as f64, kept, "{kind:?}");
-        let served = by_second(&mut sim, 30);
+        let served = enqueued_per_second(&mut sim, 30);
         println!("{kind:?}: {before}, then {served:?}");
         // All three publishers are served. One that is not on the queue's broker gets 20 confirms per second.
         assert!(served[20..].iter().all(|count| *count >= 60), "{kind:?}: {served:?}");
@@ -149,28 +149,30 @@ fn a_classic_queue_serves_all_again_once_its_broker_has_started_again_at_once() 
 }
 
 #[test]
-fn publishers_to_a_classic_queue_are_served_after_any_storm() {
+fn publishers_to_a_classic_queue_are_served_after_random_faults() {
     let chaos = RandomFaults { kinds: chaos::KINDS, rate: 1.0, max_at_once: 2, period: SECOND..25 * SECOND };
     for seed in seeds(10, 40) {
         let mode = ["persistent", "transient"][seed as usize % 2];
-        let said = [
+        let params = [
             ("kind", Value::Choice("classic")),
             ("partitions", Value::Choice("autoheal")),
             ("delivery_mode", Value::Choice(mode)),
         ];
-        let mut setup = baseline().nodes(3).params(&said).workload(steady(90.0)).build();
+        let mut setup = baseline().nodes(3).params(&params).workload(steady(90.0)).build();
         setup.seed = seed;
         let mut sim = engine::run_with_faults(cluster(&setup), &chaos.generate(seed, 0..8), 110 * SECOND);
-        let (mut all, mut answers) = (Vec::new(), [0; 3]);
-        sim.drain(&mut all);
-        for Observation { time, node, what, .. } in all {
+        let (mut observations, mut answers) = (Vec::new(), [0; 3]);
+        sim.drain(&mut observations);
+        for Observation { time, node, what, .. } in observations {
             match what {
                 ObservationKind::Complete(number, Outcome::Ok(_), _)
                     if number < Operation::FIRST_BACKGROUND && time > 100 * SECOND =>
                 {
                     answers[node.index() - 5] += 1;
                 }
-                ObservationKind::Breach(breach) => assert_eq!(grave(&[breach.invariant]), [""; 0], "{seed}"),
+                ObservationKind::Breach(violation) => {
+                    assert_eq!(safety_violations(&[violation.invariant]), [""; 0], "{seed}")
+                }
                 _ => {}
             }
         }

@@ -9,22 +9,22 @@ use serde_json::{Value, json};
 
 /// Runs a document until it asks for an operator, takes that action, and runs to the end.
 fn run_with_remedy(document: &Value, at: u64, action: &str) -> Experiment {
-    let mut x = documents::open(document);
-    documents::advance(&mut x, at * SECOND);
-    let remedy = x.remedy().expect("a remedy");
+    let mut experiment = documents::open(document);
+    documents::advance(&mut experiment, at * SECOND);
+    let remedy = experiment.remedy().expect("a remedy");
     assert_eq!(remedy.action, action);
-    x.inject_action(remedy.to_action()).expect("accepted");
-    documents::advance(&mut x, u64::MAX);
-    x
+    experiment.inject_action(remedy.to_action()).expect("accepted");
+    documents::advance(&mut experiment, u64::MAX);
+    experiment
 }
 
 #[test]
 fn a_classic_queue_confirms_again_after_a_restart() {
     let timed_out = |publish: &&Completed| matches!(publish.outcome, Outcome::Unknown(Cause::Timeout));
-    let x = documents::run(&documents::load("rabbitmq", "rabbit-classic-restart"));
-    assert_eq!(results::completed(&x, 0..u64::MAX).iter().filter(timed_out).count(), 0);
-    assert!(results::successes(&x, 7..60) > 10 * results::successes(&x, 0..4));
-    assert_eq!(results::verdict(&x, "durable").verdict, "kept");
+    let experiment = documents::run(&documents::load("rabbitmq", "rabbit-classic-restart"));
+    assert_eq!(results::completed(&experiment, 0..u64::MAX).iter().filter(timed_out).count(), 0);
+    assert!(results::successes(&experiment, 7..60) > 10 * results::successes(&experiment, 0..4));
+    assert_eq!(results::verdict(&experiment, "durable").verdict, "kept");
 }
 
 #[test]
@@ -46,26 +46,29 @@ fn every_publisher_and_consumer_recovers_from_any_restart_of_a_classic_queue() {
         document["faults"] = json!([fault]);
         (document["system"]["nodes"], document["workload"]) =
             (json!(3), json!({"clients": 3, "stop": "55s"}));
-        let x = documents::run_seed(&document, seed);
-        let late = results::completed(&x, 45 * SECOND..u64::MAX);
+        let experiment = documents::run_seed(&document, seed);
+        let late = results::completed(&experiment, 45 * SECOND..u64::MAX);
         assert!(late.len() > 30 && late.iter().all(Completed::is_ok), "{document}");
         assert_eq!(
-            (results::counter(&x, "ready"), results::counter(&x, "unacknowledged")),
+            (results::counter(&experiment, "ready"), results::counter(&experiment, "unacknowledged")),
             (0, 0),
             "{document}"
         );
-        assert!(x.report().verdicts.iter().all(|verdict| verdict.verdict != "broken"), "{document}");
+        assert!(experiment.report().verdicts.iter().all(|verdict| verdict.verdict != "broken"), "{document}");
     }
 }
 
 #[test]
 fn a_classic_queue_loses_confirmed_messages_in_a_power_failure() {
-    let x = documents::run(&documents::load("rabbitmq", "rabbit-classic-power"));
-    let durable = results::verdict(&x, "durable");
+    let experiment = documents::run(&documents::load("rabbitmq", "rabbit-classic-power"));
+    let durable = results::verdict(&experiment, "durable");
     assert_eq!(durable.verdict, "assumption_broken");
     assert!(durable.number > 900, "{}", durable.number);
-    assert_eq!((durable.number as usize, results::counter(&x, "ready")), (results::successes(&x, 0..30), 0));
-    assert_eq!(results::verdict(&x, "handled").verdict, "assumption_broken");
+    assert_eq!(
+        (durable.number as usize, results::counter(&experiment, "ready")),
+        (results::successes(&experiment, 0..30), 0)
+    );
+    assert_eq!(results::verdict(&experiment, "handled").verdict, "assumption_broken");
 }
 
 #[test]
@@ -79,9 +82,9 @@ fn confirmed_messages_survive_a_killed_process_a_write_back_or_a_quorum_queue() 
         &json!({"kind": "quorum"}),
     );
     for document in [killed, written_back, quorum] {
-        let x = documents::run(&document);
-        assert_eq!(results::verdict(&x, "durable").verdict, "kept", "{document}");
-        assert!(results::counter(&x, "ready") > 900, "{document}");
+        let experiment = documents::run(&document);
+        assert_eq!(results::verdict(&experiment, "durable").verdict, "kept", "{document}");
+        assert!(results::counter(&experiment, "ready") > 900, "{document}");
     }
 }
 
@@ -90,9 +93,9 @@ fn a_power_failure_does_not_lose_what_consumers_have_already_processed() {
     let mut document =
         documents::with_params(documents::load("rabbitmq", "rabbit-classic-power"), &json!({"consumers": 2}));
     document["workload"]["stop"] = json!("8s");
-    let x = documents::run(&document);
+    let experiment = documents::run(&document);
     for promise in ["durable", "handled"] {
-        assert_eq!(results::verdict(&x, promise).verdict, "kept", "{promise}");
+        assert_eq!(results::verdict(&experiment, promise).verdict, "kept", "{promise}");
     }
 }
 
@@ -109,10 +112,10 @@ fn a_full_disk_stops_both_queue_types_and_a_hung_disk_only_a_quorum_queue() {
             &json!({"kind": kind}),
         );
         document["faults"] = json!([{"at": "5s", "for": "15s", "kind": fault, "node": "n1"}]);
-        let x = documents::run(&document);
-        assert_eq!(results::successes(&x, 6..20) > 0, keeps_confirming, "{kind}, {fault}");
-        assert!(results::successes(&x, 35..60) > 20, "{kind}, {fault}");
-        assert_eq!(results::verdict(&x, "durable").verdict, "kept", "{kind}, {fault}");
+        let experiment = documents::run(&document);
+        assert_eq!(results::successes(&experiment, 6..20) > 0, keeps_confirming, "{kind}, {fault}");
+        assert!(results::successes(&experiment, 35..60) > 20, "{kind}, {fault}");
+        assert_eq!(results::verdict(&experiment, "durable").verdict, "kept", "{kind}, {fault}");
     }
 }
 
@@ -151,23 +154,27 @@ fn followers_notice_a_leader_that_is_back_at_once_without_its_disk() {
 #[test]
 fn the_delivery_limit_counts_failures_and_minus_one_disables_it() {
     for (limit, redelivered) in [(0, 0), (1, 1), (5, 5)] {
-        let x = documents::run(&documents::with_params(
+        let experiment = documents::run(&documents::with_params(
             documents::load("rabbitmq", "rabbit-limit-zero"),
             &json!({"delivery_limit": limit}),
         ));
         assert_eq!(
-            (results::counter(&x, "dropped"), results::counter(&x, "redelivered")),
+            (results::counter(&experiment, "dropped"), results::counter(&experiment, "redelivered")),
             (1, redelivered),
             "{limit}"
         );
-        assert_eq!(results::verdict(&x, "handled").verdict, "never_promised");
+        assert_eq!(results::verdict(&experiment, "handled").verdict, "never_promised");
     }
     for params in [json!({"delivery_limit": -1}), json!({"kind": "classic"})] {
         let mut document = documents::with_params(documents::load("rabbitmq", "rabbit-limit-zero"), &params);
         document["duration"] = json!("40s");
-        let x = documents::run(&document);
-        assert!(results::counter(&x, "dropped") == 0 && results::counter(&x, "redelivered") > 30, "{params}");
-        assert_eq!(results::verdict(&x, "handled").verdict, "kept");
+        let experiment = documents::run(&document);
+        assert!(
+            results::counter(&experiment, "dropped") == 0
+                && results::counter(&experiment, "redelivered") > 30,
+            "{params}"
+        );
+        assert_eq!(results::verdict(&experiment, "handled").verdict, "kept");
     }
 }
 
@@ -176,21 +183,21 @@ fn only_a_quorum_queue_caps_unlimited_prefetch() {
     for (kind, prefetch, unacknowledged) in
         [("classic", 0, 5_000), ("quorum", 0, 2_000), ("classic", 10, 10), ("quorum", 3_000, 3_000)]
     {
-        let x = documents::run(&documents::with_params(
+        let experiment = documents::run(&documents::with_params(
             documents::load("rabbitmq", "rabbit-prefetch-classic"),
             &json!({"kind": kind, "prefetch": prefetch}),
         ));
-        assert_eq!(results::counter(&x, "unacknowledged"), unacknowledged, "{kind}, {prefetch}");
+        assert_eq!(results::counter(&experiment, "unacknowledged"), unacknowledged, "{kind}, {prefetch}");
     }
 }
 
 #[test]
 fn a_consumer_timeout_returns_only_the_overdue_messages() {
     let mut document = documents::load("rabbitmq", "rabbit-timeout-all");
-    let x = documents::run(&document);
-    let newer = results::successes(&x, 0..70) as u64;
+    let experiment = documents::run(&document);
+    let newer = results::successes(&experiment, 0..70) as u64;
     assert!(newer > 3);
-    assert_eq!(results::counter(&x, "redelivered"), 1);
+    assert_eq!(results::counter(&experiment, "redelivered"), 1);
     // The newer messages time out 60 s after their own delivery.
     document["duration"] = json!("115s");
     assert_eq!(results::counter(&documents::run(&document), "redelivered"), 1 + newer);
@@ -206,8 +213,8 @@ fn a_canceled_consumer_can_acknowledge_the_messages_that_it_kept() {
     document["operations"] = json!([{"at": "55s", "client": "c1", "f": "publish", "key": "x", "value": 9}]);
     document["duration"] = json!("110s");
     // Message 2 times out at 60 s, so its acknowledgement at 70 s is ignored. Message 3 is acknowledged in time at 105 s.
-    let x = documents::run(&document);
-    assert_eq!((results::counter(&x, "done"), results::counter(&x, "redelivered")), (2, 1));
+    let experiment = documents::run(&document);
+    assert_eq!((results::counter(&experiment, "done"), results::counter(&experiment, "redelivered")), (2, 1));
 }
 
 #[test]
@@ -217,8 +224,9 @@ fn only_mnesia_needs_an_operator_after_a_partition() {
     document["workload"] = json!({"clients": 2, "think": "1s", "timeout": "100s"});
     document["faults"] = json!([{"at": "5s", "for": "70s", "kind": "cut", "link": "n1<>n2"}]);
     document["duration"] = json!("100s");
-    let is_served =
-        |x: &Experiment| results::completed(x, 90 * SECOND..u64::MAX).iter().all(Completed::is_ok);
+    let is_served = |experiment: &Experiment| {
+        results::completed(experiment, 90 * SECOND..u64::MAX).iter().all(Completed::is_ok)
+    };
     let khepri = documents::run(&document);
     assert!(is_served(&khepri) && khepri.remedy().is_none());
     document["system"]["params"]["partitions"] = json!("ignore");
@@ -239,11 +247,11 @@ fn an_alarm_that_cannot_clear_asks_for_capacity() {
 #[test]
 fn the_log_names_the_dead_letter_queue_in_its_elections() {
     for (letters, named) in [("dropped", 0), ("at_most_once", 1)] {
-        let x = documents::run(&documents::with_params(
+        let experiment = documents::run(&documents::with_params(
             documents::load("rabbitmq", "rabbit-limit-zero"),
             &json!({"letters": letters}),
         ));
-        let log = x.event_log().entries(0, usize::MAX);
+        let log = experiment.event_log().entries(0, usize::MAX);
         let elections: Vec<_> =
             log.iter().filter(|entry| entry.sentence.contains("leader of term")).collect();
         let of_dead_letters = elections.iter().filter(|entry| entry.sentence.contains("dead-letter queue"));
@@ -254,6 +262,6 @@ fn the_log_names_the_dead_letter_queue_in_its_elections() {
 #[test]
 fn a_leader_that_loses_power_after_its_first_heartbeat_is_replaced() {
     let faults = json!([{"at": "100ms", "kind": "crash", "node": "n1", "host": true}]);
-    let x = documents::run(&json!({"duration": "10s", "system": "rabbitmq", "faults": faults}));
-    assert!(results::successes(&x, 8..10) > 0);
+    let experiment = documents::run(&json!({"duration": "10s", "system": "rabbitmq", "faults": faults}));
+    assert!(results::successes(&experiment, 8..10) > 0);
 }

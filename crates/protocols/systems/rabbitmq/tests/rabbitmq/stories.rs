@@ -10,12 +10,12 @@ use netsplit_testkit::stories::{alternative, run_until, story};
 fn the_smallest_disk_of_rabbitmq_stops_publishers_as_long_as_its_story_says() {
     let id = "rabbitmq-full-disk";
     let scenario = story(id);
-    let at = |second: u64| {
-        let x = run_until(&scenario, second);
-        (results::counter(&x, "entered"), results::counter(&x, "done"))
+    let counts_at = |second: u64| {
+        let experiment = run_until(&scenario, second);
+        (results::counter(&experiment, "entered"), results::counter(&experiment, "done"))
     };
-    let [one, three, five, nine, thirteen] = [1, 3, 5, 9, 13].map(at);
-    let [fifteen, eighteen, nineteen, later] = [15, 18, 19, 27].map(at);
+    let [one, three, five, nine, thirteen] = [1, 3, 5, 9, 13].map(counts_at);
+    let [fifteen, eighteen, nineteen, later] = [15, 18, 19, 27].map(counts_at);
     println!("{one:?} {three:?} {five:?} {nine:?} {thirteen:?} {eighteen:?} {nineteen:?} {later:?}");
     // 50 messages arrive per second, and 25 are processed.
     assert!((98..=106).contains(&(three.0 - one.0)) && (49..=51).contains(&(three.1 - one.1)));
@@ -29,10 +29,10 @@ fn the_smallest_disk_of_rabbitmq_stops_publishers_as_long_as_its_story_says() {
 fn rabbitmq_loses_as_many_transient_messages_as_its_story_says() {
     let id = "rabbitmq-transient";
     let durable = |scenario: &Scenario| {
-        let x = run_until(scenario, u64::MAX);
-        let verdicts = report::all_verdicts(&x, promises::DEFAULT_STEP_BUDGET);
+        let experiment = run_until(scenario, u64::MAX);
+        let verdicts = report::all_verdicts(&experiment, promises::DEFAULT_STEP_BUDGET);
         let durable = verdicts.into_iter().find(|verdict| verdict.promise == "durable").expect("judged");
-        (results::counter(&x, "lost"), durable.number, durable.verdict)
+        (results::counter(&experiment, "lost"), durable.number, durable.verdict)
     };
     let (transient, persistent) = (durable(&story(id)), durable(&alternative(id)));
     println!("{transient:?}, {persistent:?}");

@@ -15,25 +15,25 @@ use netsplit_sim::small::{Map, Set};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 
-use super::line::Origin;
+use super::fifo_client::Origin;
 use super::message::{Rabbit, Talk};
 use super::params::{Kind, Partitions};
-use super::{Broker, MAIN, Member, SILENCE, say};
+use super::{Broker, MAIN, Member, NET_TICK_TIME, envelope};
 use netsplit_parts::client::Answer;
 
 /// Another broker, as its heartbeats describe it.
 #[derive(Clone, Copy, Debug)]
-struct Other {
+struct PeerStatus {
     /// Changes whenever that broker restarts.
     incarnation: u32,
     /// When this incarnation was first heard (ns of elapsed time).
-    since: Nanos,
+    first_heard_at: Nanos,
     clients: u32,
 }
 
 /// A broker's view of partitions in the cluster.
 #[derive(Clone, Debug, Default)]
-pub struct Union {
+pub struct PartitionState {
     /// How often the broker has restarted within its current process.
     pub starts: u32,
     /// Whether the broker has paused because it is in a minority.
@@ -44,7 +44,7 @@ pub struct Union {
     partitioned: Set<u32>,
     /// The publishers and consumers that are connected to this broker.
     clients: Set<u32>,
-    others: Map<u32, Other>,
+    peers: Map<u32, PeerStatus>,
 }
 
 impl Broker {
@@ -55,43 +55,43 @@ impl Broker {
     }
 
     /// The broker that hosts the classic queue, if this broker can reach it.
-    pub(super) fn home(&self) -> Option<NodeId> {
-        let home = self.plan.first(MAIN);
-        let there = home == self.me || self.peers.connected(home) && !self.union.lost.contains(&home);
-        (there && !self.union.paused).then_some(NodeId(home))
+    pub(super) fn reachable_home(&self) -> Option<NodeId> {
+        let home = self.plan.declaring_broker(MAIN);
+        let is_reachable = home == self.me || self.peers.connected(home) && !self.union.lost.contains(&home);
+        (is_reachable && !self.union.paused).then_some(NodeId(home))
     }
 
     /// Whether the given broker hosts a classic queue.
-    fn queue_is_at(&self, broker: u32) -> bool {
-        self.is_classic() && self.plan.first(MAIN) == broker
+    fn hosts_classic_queue(&self, broker: u32) -> bool {
+        self.is_classic() && self.plan.declaring_broker(MAIN) == broker
     }
 
     /// This broker's heartbeat, with its incarnation, restart count and number of clients.
-    pub(super) fn beat(&self) -> Talk {
-        Talk::Beat(self.life << 16 | self.union.starts, self.union.clients.len() as u32)
+    pub(super) fn heartbeat(&self) -> Talk {
+        Talk::Beat(self.incarnation << 16 | self.union.starts, self.union.clients.len() as u32)
     }
 
     /// Handles another broker's heartbeat.
-    pub(super) fn hear_of(
+    pub(super) fn handle_heartbeat(
         &mut self,
         peer: NodeId,
         incarnation: u32,
         clients: u32,
         ctx: &mut Ctx<'_, Member>,
     ) {
-        let latest = Other { incarnation, since: ctx.elapsed(), clients };
-        let other = self.union.others.get_or_insert_with(peer.0, || latest);
-        other.clients = clients;
-        if other.incarnation != incarnation {
-            let is_new_process = other.incarnation >> 16 != incarnation >> 16;
-            *other = latest;
+        let latest = PeerStatus { incarnation, first_heard_at: ctx.elapsed(), clients };
+        let status = self.union.peers.get_or_insert_with(peer.0, || latest);
+        status.clients = clients;
+        if status.incarnation != incarnation {
+            let is_new_process = status.incarnation >> 16 != incarnation >> 16;
+            *status = latest;
             if is_new_process {
                 // A last message from the old process may have arrived after the reset, and called off the election.
                 self.suspect_dead_leader(peer, ctx);
             }
             self.union.partitioned.remove(&peer.0);
-            if self.queue_is_at(peer.0) {
-                self.hang_up(Cause::Error, ctx);
+            if self.hosts_classic_queue(peer.0) {
+                self.fail_clients(Cause::Error, ctx);
             }
         }
         if !self.union.partitioned.contains(&peer.0) {
@@ -100,7 +100,7 @@ impl Broker {
     }
 
     /// Records that a publisher or consumer has connected or disconnected.
-    pub(super) fn count(&mut self, client: NodeId, connected: bool) {
+    pub(super) fn set_client_connected(&mut self, client: NodeId, connected: bool) {
         if connected {
             self.union.clients.add(client.0);
         } else {
@@ -109,34 +109,34 @@ impl Broker {
     }
 
     /// Handles the loss of the connection to another broker.
-    pub(super) fn lose(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
+    pub(super) fn handle_peer_loss(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
         if !self.is_classic() {
             return;
         }
         self.union.lost.add(peer.0);
         // A connection to an incarnation this young cannot have timed out: the reset belongs to the previous one.
-        let is_established = |other: &Other| ctx.elapsed() - other.since >= SILENCE / 2;
+        let is_established = |status: &PeerStatus| ctx.elapsed() - status.first_heard_at >= NET_TICK_TIME / 2;
         let uses_mnesia = self.plan.config.partitions != Partitions::Khepri;
-        if uses_mnesia && self.union.others.get(&peer.0).is_some_and(is_established) {
+        if uses_mnesia && self.union.peers.get(&peer.0).is_some_and(is_established) {
             self.union.partitioned.add(peer.0);
         }
         self.credit.forget(peer);
-        if self.queue_is_at(peer.0) {
-            self.hang_up(Cause::Error, ctx);
+        if self.hosts_classic_queue(peer.0) {
+            self.fail_clients(Cause::Error, ctx);
         }
     }
 
     /// Fails the pending publishes and closes the consumer sessions, because the queue is unavailable.
-    fn hang_up(&mut self, cause: Cause, ctx: &mut Ctx<'_, Member>) {
-        self.credit.renew_all();
-        for origin in self.lines[MAIN as usize].abandon() {
-            if let Origin::Client(request) = origin {
+    fn fail_clients(&mut self, cause: Cause, ctx: &mut Ctx<'_, Member>) {
+        self.credit.reset_all();
+        for origin in self.fifo_clients[MAIN as usize].abandon() {
+            if let Origin::Publisher(request) = origin {
                 super::broker::reply(&request, Answer::Unsure(cause), ctx);
             }
         }
         for session in self.sessions.keys().copied().collect::<Vec<_>>() {
-            self.close(session, ctx);
-            ctx.send(super::broker::node_of(session), say(Rabbit::Talk(Talk::Close(session))));
+            self.close_session(session, ctx);
+            ctx.send(super::broker::node_of(session), envelope(Rabbit::Talk(Talk::Close(session))));
         }
     }
 
@@ -145,42 +145,43 @@ impl Broker {
         self.union.starts += 1;
         self.union.lost.retain(|peer, ()| !self.peers.connected(*peer));
         self.union.partitioned.clear();
-        self.hang_up(Cause::Refused, ctx);
+        self.fail_clients(Cause::Refused, ctx);
         ctx.notable(|| Text::new("rabbitmq-rejoins"));
-        if self.queue_is_at(self.me) {
+        if self.hosts_classic_queue(self.me) {
             self.recover_classic(ctx);
         }
     }
 
     /// Applies the partition handling strategy.
-    pub(super) fn look_at_cluster(&mut self, ctx: &mut Ctx<'_, Member>) {
+    pub(super) fn handle_partitions(&mut self, ctx: &mut Ctx<'_, Member>) {
         let others = || (0..self.plan.brokers).filter(|peer| *peer != self.me);
-        let reached = others().filter(|peer| self.peers.connected(*peer)).count() as u32 + 1;
-        let majority = reached * 2 > self.plan.brokers;
+        let reachable_count = others().filter(|peer| self.peers.connected(*peer)).count() as u32 + 1;
+        let has_majority = reachable_count * 2 > self.plan.brokers;
         match self.plan.config.partitions {
             _ if !self.is_classic() => {}
             Partitions::Khepri | Partitions::Ignore => {}
-            Partitions::PauseMinority if majority == self.union.paused => {
-                self.union.paused = !majority;
-                if majority {
+            Partitions::PauseMinority if has_majority == self.union.paused => {
+                self.union.paused = !has_majority;
+                if has_majority {
                     return self.rejoin(ctx);
                 }
                 ctx.notable(|| Text::new("rabbitmq-pauses"));
-                self.hang_up(Cause::Unavailable, ctx);
+                self.fail_clients(Cause::Unavailable, ctx);
             }
-            Partitions::Autoheal if !self.union.lost.is_empty() && reached == self.plan.brokers => {
+            Partitions::Autoheal if !self.union.lost.is_empty() && reachable_count == self.plan.brokers => {
                 // The side with more clients wins, then the side with more brokers. This model breaks a
                 // remaining tie by the lowest broker index.
-                let side = |lost: bool| {
-                    let of = |peer: &u32| self.union.lost.contains(peer) == lost;
-                    let clients = |peer: u32| self.union.others.get(&peer).map_or(0, |other| other.clients);
-                    let own = if lost { 0 } else { self.union.clients.len() as u32 };
-                    let members = || others().chain([self.me]).filter(of);
-                    let first = members().min().unwrap_or(u32::MAX);
-                    let clients = others().filter(of).map(clients).sum::<u32>() + own;
-                    (clients, members().count(), u32::MAX - first)
+                let side_rank = |is_lost_side: bool| {
+                    let is_on_side = |peer: &u32| self.union.lost.contains(peer) == is_lost_side;
+                    let clients_of =
+                        |peer: u32| self.union.peers.get(&peer).map_or(0, |status| status.clients);
+                    let local_clients = if is_lost_side { 0 } else { self.union.clients.len() as u32 };
+                    let members = || others().chain([self.me]).filter(is_on_side);
+                    let lowest_index = members().min().unwrap_or(u32::MAX);
+                    let clients = others().filter(is_on_side).map(clients_of).sum::<u32>() + local_clients;
+                    (clients, members().count(), u32::MAX - lowest_index)
                 };
-                if side(false) < side(true) {
+                if side_rank(false) < side_rank(true) {
                     self.rejoin(ctx);
                 }
             }

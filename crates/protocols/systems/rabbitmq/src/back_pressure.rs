@@ -10,25 +10,25 @@ use std::collections::VecDeque;
 use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::small::{Map, Set};
 
-use super::line::Origin;
+use super::alarm::Alarms;
+use super::fifo_client::Origin;
 use super::message::{Rabbit, Talk};
-use super::room::Full;
 use super::{Broker, MAIN, Member};
 use netsplit_parts::client::ClientMessage;
 use netsplit_parts::host::Envelope;
 
 /// The maximum number of unconfirmed messages per publisher to a quorum queue (`quorum_commands_soft_limit`).
-const UNCONFIRMED: usize = 32;
+const MAX_UNCONFIRMED: usize = 32;
 
 /// A broker's blocked connections, and the alarms that it knows of.
 #[derive(Clone, Debug, Default)]
 pub struct Gate {
     /// The nodes that have published since the last alarm cleared.
-    publishing: Set<u32>,
+    publishing_nodes: Set<u32>,
     /// Messages that arrived on blocked connections, in order.
     unread: VecDeque<(NodeId, Envelope<Rabbit>)>,
     /// The active alarms, by broker.
-    pub full: Map<u32, Full>,
+    pub full: Map<u32, Alarms>,
 }
 
 impl Gate {
@@ -40,7 +40,7 @@ impl Gate {
 
     /// The nodes whose blocked connections have messages waiting.
     #[must_use]
-    pub fn shut(&self) -> Set<u32> {
+    pub fn blocked_nodes(&self) -> Set<u32> {
         self.unread.iter().map(|(from, _)| (from.0, ())).collect()
     }
 
@@ -50,12 +50,12 @@ impl Gate {
     }
 
     /// Resets which connections count as publishing, after the last alarm has cleared.
-    pub(super) fn reopen(&mut self) {
-        self.publishing.clear();
+    pub(super) fn reset_publishers(&mut self) {
+        self.publishing_nodes.clear();
     }
 }
 
-fn publishes(message: &Envelope<Rabbit>) -> bool {
+fn is_publish(message: &Envelope<Rabbit>) -> bool {
     matches!(
         message,
         Envelope::Client(ClientMessage::Request(_)) | Envelope::Server(Rabbit::Talk(Talk::Publish(true)))
@@ -63,53 +63,60 @@ fn publishes(message: &Envelope<Rabbit>) -> bool {
 }
 
 impl Broker {
-    fn is_shut(&self, from: NodeId) -> bool {
-        let own = |origin: &Origin| matches!(origin, Origin::Client(request) if request.client == from);
-        let ahead = || {
+    fn must_block(&self, from: NodeId) -> bool {
+        let is_from_client =
+            |origin: &Origin| matches!(origin, Origin::Publisher(request) if request.client == from);
+        let has_too_many_in_flight = || {
             if self.is_classic() {
                 self.credit.is_spent(from)
             } else {
-                self.lines[MAIN as usize].waiting_for(own) >= UNCONFIRMED
+                self.fifo_clients[MAIN as usize].count_pending(is_from_client) >= MAX_UNCONFIRMED
             }
         };
-        self.gate.publishing.contains(&from.0) && (!self.gate.full.is_empty() || ahead())
+        self.gate.publishing_nodes.contains(&from.0)
+            && (!self.gate.full.is_empty() || has_too_many_in_flight())
     }
 
     /// Reads a message from a client connection, or buffers it if the connection is blocked.
-    pub(super) fn hear(&mut self, from: NodeId, message: Envelope<Rabbit>, ctx: &mut Ctx<'_, Member>) {
-        if publishes(&message) {
-            self.gate.publishing.add(from.0);
+    pub(super) fn receive_from_client(
+        &mut self,
+        from: NodeId,
+        message: Envelope<Rabbit>,
+        ctx: &mut Ctx<'_, Member>,
+    ) {
+        if is_publish(&message) {
+            self.gate.publishing_nodes.add(from.0);
         }
-        if self.gate.blocks(from) || self.is_shut(from) {
+        if self.gate.blocks(from) || self.must_block(from) {
             self.gate.unread.push_back((from, message));
         } else {
-            self.read(from, message, ctx);
+            self.dispatch(from, message, ctx);
         }
     }
 
     /// Reads the buffered messages of connections that are no longer blocked.
-    pub(super) fn read_on(&mut self, ctx: &mut Ctx<'_, Member>) {
+    pub(super) fn read_unblocked(&mut self, ctx: &mut Ctx<'_, Member>) {
         if self.gate.unread.is_empty() || !self.gate.full.is_empty() {
             return;
         }
-        let (mut at, mut shut) = (0, Set::new());
-        while let Some((from, message)) = self.gate.unread.get(at) {
+        let (mut index, mut blocked) = (0, Set::new());
+        while let Some((from, message)) = self.gate.unread.get(index) {
             let from = *from;
-            if publishes(message) {
-                self.gate.publishing.add(from.0);
+            if is_publish(message) {
+                self.gate.publishing_nodes.add(from.0);
             }
-            if shut.contains(&from.0) || self.is_shut(from) {
-                shut.add(from.0);
-                at += 1;
-            } else if let Some((from, message)) = self.gate.unread.remove(at) {
-                self.read(from, message, ctx);
+            if blocked.contains(&from.0) || self.must_block(from) {
+                blocked.add(from.0);
+                index += 1;
+            } else if let Some((from, message)) = self.gate.unread.remove(index) {
+                self.dispatch(from, message, ctx);
             }
         }
     }
 
     /// Discards the state and the unread messages of a closed connection.
-    pub(super) fn hung_up(&mut self, peer: NodeId) {
-        self.gate.publishing.remove(&peer.0);
+    pub(super) fn forget_connection(&mut self, peer: NodeId) {
+        self.gate.publishing_nodes.remove(&peer.0);
         self.credit.forget(peer);
         self.gate.unread.retain(|(from, _)| *from != peer);
     }
