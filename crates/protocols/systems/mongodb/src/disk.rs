@@ -18,8 +18,8 @@ pub struct Snapshot {
 }
 
 impl Hash for Snapshot {
-    fn hash<H: Hasher>(&self, into: &mut H) {
-        (self.last, self.data.digest()).hash(into);
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        (self.last, self.data.digest()).hash(state);
     }
 }
 
@@ -59,19 +59,19 @@ impl Storage for Disk {
             Write::Vote(term, candidate) => self.vote = Some((term, candidate)),
             Write::Entries(entries) => self.oplog.extend(&entries),
             Write::Cut(keep) => {
-                self.oplog.cut(keep);
+                self.oplog.truncate_after(keep);
                 self.rollbacks += 1;
             }
             Write::Forget(until) => {
                 for (_, entry) in self.oplog.iter().take_while(|(at, _)| *at <= until) {
                     entry.apply(&mut self.data);
                 }
-                self.oplog.forget(until);
+                self.oplog.drop_until(until);
             }
-            Write::Copy(copy) => {
+            Write::Copy(snapshot) => {
                 self.rollbacks += 1;
-                self.data = copy.data.clone();
-                self.oplog = Oplog::after(copy.last);
+                self.data = snapshot.data.clone();
+                self.oplog = Oplog::after(snapshot.last);
             }
         }
     }

@@ -7,7 +7,7 @@ use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 
 use super::disk::Write;
-use super::message::{Ballot, Mongo, State, Vote};
+use super::message::{Mongo, State, VoteRequest, VoteResponse};
 use super::oplog::{Noop, Op, OpTime};
 use super::params::Broken;
 use super::server::{Effect, Server, ServerCtx, Timer};
@@ -15,11 +15,11 @@ use super::server::{Effect, Server, ServerCtx, Timer};
 const ELECTION: Purpose = Purpose::named("mongodb.election");
 
 /// The maximum number of entries that a member may lag behind and still attempt a priority takeover.
-const NEARLY: u64 = 1000;
+const MAX_TAKEOVER_LAG: u64 = 1000;
 
 /// Why a member stands for election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Why {
+pub enum ElectionReason {
     /// The election timeout expired without contact with a primary.
     Silence,
     /// Priority takeover: the member's priority is higher than the primary's.
@@ -39,7 +39,7 @@ pub struct Candidacy {
     pub dry: bool,
     /// The members that voted yes.
     pub votes: Vec<NodeId>,
-    refused: Vec<NodeId>,
+    refused_by: Vec<NodeId>,
     /// In a catch-up takeover, the primary whose vote is required.
     primary: Option<NodeId>,
 }
@@ -47,48 +47,57 @@ pub struct Candidacy {
 impl Server {
     /// A random offset for the election timeout, which makes split votes rare
     /// (`electionTimeoutOffsetLimitFraction`).
-    fn offset(&mut self, ctx: &ServerCtx<'_>) -> Nanos {
-        self.elections += 1;
-        let most = u32::try_from(self.config.election / 100 * 15).unwrap_or(u32::MAX);
-        u64::from(draw::below(ctx.draw(ELECTION, self.elections), most.max(1)))
+    fn election_offset(&mut self, ctx: &ServerCtx<'_>) -> Nanos {
+        self.election_draws += 1;
+        let limit = u32::try_from(self.config.election / 100 * 15).unwrap_or(u32::MAX);
+        u64::from(draw::below(ctx.draw(ELECTION, self.election_draws), limit.max(1)))
     }
 
     /// Resets the election timeout, or stops it if this member is not an electable secondary.
-    pub(super) fn postpone_election(&mut self, ctx: &mut ServerCtx<'_>) {
-        if self.state == State::Secondary && self.seat().electable() {
-            let due = ctx.elapsed() + self.config.election + self.offset(ctx);
-            self.election.at(due, Timer::Election, ctx);
+    pub(super) fn reset_election_timeout(&mut self, ctx: &mut ServerCtx<'_>) {
+        if self.state == State::Secondary && self.member_config().electable() {
+            let due = ctx.elapsed() + self.config.election + self.election_offset(ctx);
+            self.election_timeout.set(due, Timer::Election, ctx);
         } else {
-            self.election.stop();
+            self.election_timeout.clear();
         }
     }
 
     pub(super) fn election_timer(&mut self, ctx: &mut ServerCtx<'_>) {
-        if self.election.fired(Timer::Election, ctx) {
+        if self.election_timeout.fired(Timer::Election, ctx) {
             // Abandon the previous election, whose missing votes have timed out.
             self.candidacy = None;
-            self.stand(Why::Silence, ctx);
+            self.start_dry_run(ElectionReason::Silence, ctx);
         }
     }
 
-    /// The message id of the reason why this member cannot stand now, if any. `why` adds the checks for a
-    /// takeover.
-    pub(super) fn hindrance(&self, why: Option<Why>, now: Nanos) -> Option<&'static str> {
-        let others = self.peers.iter().filter(|peer| peer.up).map(|peer| peer.beat);
-        let (mine, latest) = (self.applied(), others.max().unwrap_or_default().max(self.applied()));
-        let primary = self.primary.and_then(|primary| self.knows(primary)).map(|peer| peer.applied);
-        if !self.seat().electable() {
+    /// The message id of the reason why this member cannot stand now, if any. `reason` adds the checks
+    /// for a takeover.
+    pub(super) fn reason_not_to_stand(
+        &self,
+        reason: Option<ElectionReason>,
+        now: Nanos,
+    ) -> Option<&'static str> {
+        let peer_optimes = self.peers.iter().filter(|peer| peer.up).map(|peer| peer.beat);
+        let (local_last, latest) =
+            (self.applied(), peer_optimes.max().unwrap_or_default().max(self.applied()));
+        let primary_optime = self.primary.and_then(|primary| self.peer(primary)).map(|peer| peer.applied);
+        if !self.member_config().electable() {
             Some("mongodb-hindered-priority")
         } else if self.state != State::Secondary {
             Some("mongodb-hindered-state")
         } else if !self.sees_majority() {
             Some("mongodb-hindered-majority")
-        } else if self.frozen > now {
+        } else if self.frozen_until > now {
             Some("mongodb-hindered-frozen")
-        } else if why == Some(Why::Priority) && (mine.term != latest.term || mine.at + NEARLY < latest.at) {
+        } else if reason == Some(ElectionReason::Priority)
+            && (local_last.term != latest.term || local_last.at + MAX_TAKEOVER_LAG < latest.at)
+        {
             Some("mongodb-hindered-behind")
-        } else if why == Some(Why::Fresher)
-            && (mine < latest || primary.is_none_or(|primary| mine <= primary) || mine.term >= self.term)
+        } else if reason == Some(ElectionReason::Fresher)
+            && (local_last < latest
+                || primary_optime.is_none_or(|optime| local_last <= optime)
+                || local_last.term >= self.term)
         {
             Some("mongodb-hindered-caught-up")
         } else {
@@ -97,53 +106,62 @@ impl Server {
     }
 
     /// Starts a dry-run election if this member is eligible. Returns whether it did.
-    pub(super) fn stand(&mut self, why: Why, ctx: &mut ServerCtx<'_>) -> bool {
-        self.takeover.stop();
-        self.postpone_election(ctx);
+    pub(super) fn start_dry_run(&mut self, reason: ElectionReason, ctx: &mut ServerCtx<'_>) -> bool {
+        self.takeover.clear();
+        self.reset_election_timeout(ctx);
         if self.candidacy.is_some() {
             return false;
         }
-        if let Some(hindrance) = self.hindrance(Some(why), ctx.elapsed()) {
-            ctx.note(|| Text::new(hindrance));
+        if let Some(message_id) = self.reason_not_to_stand(Some(reason), ctx.elapsed()) {
+            ctx.note(|| Text::new(message_id));
             return false;
         }
         let term = self.term;
         ctx.note(|| {
-            let id = match why {
-                Why::Silence => "mongodb-asks-silence",
-                Why::Priority => "mongodb-asks-priority",
-                Why::Fresher => "mongodb-asks-fresher",
-                Why::Asked => "mongodb-asks-asked",
+            let id = match reason {
+                ElectionReason::Silence => "mongodb-asks-silence",
+                ElectionReason::Priority => "mongodb-asks-priority",
+                ElectionReason::Fresher => "mongodb-asks-fresher",
+                ElectionReason::Asked => "mongodb-asks-asked",
             };
             Text::new(id).with("term", term)
         });
-        let primary = self.primary.filter(|_| why == Why::Fresher);
+        let primary = self.primary.filter(|_| reason == ElectionReason::Fresher);
         self.candidacy =
-            Some(Candidacy { term, dry: true, votes: vec![self.me], refused: Vec::new(), primary });
+            Some(Candidacy { term, dry: true, votes: vec![self.id], refused_by: Vec::new(), primary });
         self.request_votes(true, ctx);
         true
     }
 
-    fn request_votes(&mut self, dry: bool, ctx: &mut ServerCtx<'_>) {
-        self.asked += 1;
-        let ballot = Ballot { number: self.asked, term: self.term, dry, last: self.applied() };
-        let voters =
-            self.set.0.iter().filter(|seat| seat.votes && seat.node != self.me).map(|seat| seat.node);
+    fn request_votes(&mut self, is_dry_run: bool, ctx: &mut ServerCtx<'_>) {
+        self.vote_request_number += 1;
+        let request = VoteRequest {
+            number: self.vote_request_number,
+            term: self.term,
+            dry: is_dry_run,
+            last: self.applied(),
+        };
+        let voters = self
+            .set
+            .0
+            .iter()
+            .filter(|member| member.votes && member.node != self.id)
+            .map(|member| member.node);
         for voter in voters.collect::<Vec<_>>() {
-            Self::say(voter, Mongo::RequestVotes(ballot), ctx);
+            Self::send(voter, Mongo::RequestVotes(request), ctx);
         }
-        self.poll(ctx);
+        self.count_votes(ctx);
     }
 
     /// Starts the real election by incrementing the term and persisting a vote for itself.
-    fn run_for(&mut self, ctx: &mut ServerCtx<'_>) {
+    fn start_real_election(&mut self, ctx: &mut ServerCtx<'_>) {
         self.term += 1;
         let term = self.term;
-        self.vote = Some((term, self.me));
+        self.vote = Some((term, self.id));
         ctx.note(|| Text::new("mongodb-stands").with("term", term));
         self.candidacy =
-            Some(Candidacy { term, dry: false, votes: Vec::new(), refused: Vec::new(), primary: None });
-        self.journal_buffer.push(Write::Vote(term, self.me));
+            Some(Candidacy { term, dry: false, votes: Vec::new(), refused_by: Vec::new(), primary: None });
+        self.journal_buffer.push(Write::Vote(term, self.id));
         if let Some(Effect::Own(term)) = self.after_sync(Effect::Own(term), ctx) {
             self.ask_for_votes(term, ctx);
         }
@@ -151,142 +169,165 @@ impl Server {
 
     /// Requests votes once this member's own vote is on disk.
     pub(super) fn ask_for_votes(&mut self, term: u64, ctx: &mut ServerCtx<'_>) {
-        let me = self.me;
-        if let Some(candidacy) = self.candidacy.as_mut().filter(|it| !it.dry && it.term == term) {
-            candidacy.votes.push(me);
+        let own_id = self.id;
+        if let Some(candidacy) =
+            self.candidacy.as_mut().filter(|candidacy| !candidacy.dry && candidacy.term == term)
+        {
+            candidacy.votes.push(own_id);
             self.request_votes(false, ctx);
         }
     }
 
     /// Handles a vote request.
-    pub(super) fn vote_on(&mut self, from: NodeId, ballot: Ballot, ctx: &mut ServerCtx<'_>) {
-        self.hear_term(ballot.term, ctx);
-        let seat = |node| self.set.seat(node).map_or(0, |seat| seat.priority);
-        let better = self.peers.iter().find(|peer| {
-            peer.up && peer.state == State::Primary && peer.node != from && seat(peer.node) >= seat(from)
+    pub(super) fn handle_vote_request(
+        &mut self,
+        from: NodeId,
+        request: VoteRequest,
+        ctx: &mut ServerCtx<'_>,
+    ) {
+        self.update_term(request.term, ctx);
+        let priority = |node| self.set.member(node).map_or(0, |member| member.priority);
+        let healthy_primary = self.peers.iter().find(|peer| {
+            peer.up
+                && peer.state == State::Primary
+                && peer.node != from
+                && priority(peer.node) >= priority(from)
         });
-        let voted = self.vote.filter(|(term, _)| !ballot.dry && *term == ballot.term);
-        let refusal = if ballot.term < self.term {
+        let earlier_vote = self.vote.filter(|(term, _)| !request.dry && *term == request.term);
+        let refusal = if request.term < self.term {
             Some(Text::new("mongodb-refuses-term").with("term", self.term))
-        } else if ballot.last < self.applied() && self.config.broken != Broken::StaleVotes {
+        } else if request.last < self.applied() && self.config.broken != Broken::StaleVotes {
             Some(
                 Text::new("mongodb-refuses-stale")
-                    .with("last", ballot.last.at)
+                    .with("last", request.last.at)
                     .with("mine", self.applied().at),
             )
-        } else if let Some((term, other)) = voted {
+        } else if let Some((term, other)) = earlier_vote {
             Some(Text::new("mongodb-refuses-voted").with("other", other).with("term", term))
         } else {
-            let sees = better.filter(|_| self.arbiter()).map(|peer| peer.node);
-            sees.map(|primary| Text::new("mongodb-refuses-sees").with("primary", primary))
+            let visible_primary = healthy_primary.filter(|_| self.arbiter()).map(|peer| peer.node);
+            visible_primary.map(|primary| Text::new("mongodb-refuses-sees").with("primary", primary))
         };
-        let vote = Vote { number: ballot.number, term: self.term };
+        let vote = VoteResponse { number: request.number, term: self.term };
         if let Some(refusal) = refusal {
             ctx.note(|| refusal.with("candidate", from));
-            return Self::say(from, Mongo::No(vote), ctx);
+            return Self::send(from, Mongo::No(vote), ctx);
         }
-        if ballot.dry {
-            return Self::say(from, Mongo::Yes(vote), ctx);
+        if request.dry {
+            return Self::send(from, Mongo::Yes(vote), ctx);
         }
-        self.vote = Some((ballot.term, from));
-        self.journal_buffer.push(Write::Vote(ballot.term, from));
+        self.vote = Some((request.term, from));
+        self.journal_buffer.push(Write::Vote(request.term, from));
         if let Some(Effect::Tell(to, message)) = self.after_sync(Effect::Tell(from, Mongo::Yes(vote)), ctx) {
-            Self::say(to, message, ctx);
+            Self::send(to, message, ctx);
         }
     }
 
     /// Handles a voter's response.
-    pub(super) fn voted(&mut self, from: NodeId, vote: Vote, yes: bool, ctx: &mut ServerCtx<'_>) {
-        self.heard(from, ctx);
-        self.hear_term(vote.term, ctx);
-        let asked = self.asked;
-        let Some(candidacy) = self.candidacy.as_mut().filter(|_| vote.number == asked) else { return };
+    pub(super) fn handle_vote_response(
+        &mut self,
+        from: NodeId,
+        vote: VoteResponse,
+        is_granted: bool,
+        ctx: &mut ServerCtx<'_>,
+    ) {
+        self.record_contact(from, ctx);
+        self.update_term(vote.term, ctx);
+        let current_request = self.vote_request_number;
+        let Some(candidacy) = self.candidacy.as_mut().filter(|_| vote.number == current_request) else {
+            return;
+        };
         // Count each vote once and only for its own term, because messages can be duplicated or delayed.
-        let side = if yes { &mut candidacy.votes } else { &mut candidacy.refused };
-        if !side.contains(&from) && (!yes || vote.term == candidacy.term) {
-            side.push(from);
+        let voters = if is_granted { &mut candidacy.votes } else { &mut candidacy.refused_by };
+        if !voters.contains(&from) && (!is_granted || vote.term == candidacy.term) {
+            voters.push(from);
         }
-        self.poll(ctx);
+        self.count_votes(ctx);
     }
 
     /// Counts the votes.
-    fn poll(&mut self, ctx: &mut ServerCtx<'_>) {
-        let (majority, all) = (self.set.majority(), self.set.0.iter().filter(|seat| seat.votes).count());
+    fn count_votes(&mut self, ctx: &mut ServerCtx<'_>) {
+        let (majority, voter_count) =
+            (self.set.majority(), self.set.0.iter().filter(|member| member.votes).count());
         let Some(candidacy) = &self.candidacy else { return };
-        let (dry, votes) = (candidacy.dry, candidacy.votes.len());
-        let agrees = candidacy.primary.is_none_or(|primary| candidacy.votes.contains(&primary));
-        let vetoed = candidacy.primary.is_some_and(|primary| candidacy.refused.contains(&primary));
-        if votes >= majority && agrees {
+        let (is_dry_run, votes) = (candidacy.dry, candidacy.votes.len());
+        let has_primary_vote = candidacy.primary.is_none_or(|primary| candidacy.votes.contains(&primary));
+        let vetoed = candidacy.primary.is_some_and(|primary| candidacy.refused_by.contains(&primary));
+        if votes >= majority && has_primary_vote {
             self.candidacy = None;
-            if dry { self.run_for(ctx) } else { self.win(votes, ctx) }
-        } else if vetoed || candidacy.refused.len() + majority > all {
+            if is_dry_run { self.start_real_election(ctx) } else { self.become_primary_elect(votes, ctx) }
+        } else if vetoed || candidacy.refused_by.len() + majority > voter_count {
             self.candidacy = None;
             ctx.note(|| Text::new("mongodb-too-few"));
         }
     }
 
     /// Becomes primary-elect. Before accepting writes, it catches up with the most advanced reachable member.
-    fn win(&mut self, votes: usize, ctx: &mut ServerCtx<'_>) {
+    fn become_primary_elect(&mut self, votes: usize, ctx: &mut ServerCtx<'_>) {
         let term = self.term;
         ctx.notable(|| Text::new("mongodb-elected").with("term", term).with("votes", votes as u64));
-        (self.state, self.writable, self.primary) = (State::Primary, false, Some(self.me));
-        (self.first, self.target, self.catches) = (OpTime::NEVER, OpTime::default(), true);
-        self.election.stop();
-        self.takeover.stop();
+        (self.state, self.writable, self.primary) = (State::Primary, false, Some(self.id));
+        (self.first_optime_of_term, self.catch_up_target, self.is_catching_up) =
+            (OpTime::NEVER, OpTime::default(), true);
+        self.election_timeout.clear();
+        self.takeover.clear();
         self.drop_source();
-        self.beat_all(true, ctx);
+        self.restart_heartbeats(true, ctx);
         self.watch_liveness(ctx);
         if self.peers.is_empty() || !self.config.catch_up {
-            return self.lead(ctx);
+            return self.become_writable(ctx);
         }
-        self.choose(ctx);
+        self.choose_source(ctx);
     }
 
     /// Sets the catch-up target, or ends catch-up, once every member's heartbeat has been answered or has
     /// failed.
     pub(super) fn catch_up(&mut self, ctx: &mut ServerCtx<'_>) {
-        if self.state != State::Primary || !self.catches || !self.peers.iter().all(|peer| peer.fresh) {
+        if self.state != State::Primary
+            || !self.is_catching_up
+            || !self.peers.iter().all(|peer| peer.updated_since_restart)
+        {
             return;
         }
         let latest = self.peers.iter().filter(|peer| peer.up).map(|peer| peer.beat).max().unwrap_or_default();
         if latest <= self.oplog.last() {
-            return self.lead(ctx);
+            return self.become_writable(ctx);
         }
-        if self.target != latest {
-            self.target = latest;
+        if self.catch_up_target != latest {
+            self.catch_up_target = latest;
             let missing = latest.at.saturating_sub(self.oplog.last().at);
             ctx.notable(|| Text::new("mongodb-catches-up").with("count", missing));
         }
     }
 
     /// Starts accepting writes. Committing the term's first entry also commits all earlier entries.
-    pub(super) fn lead(&mut self, ctx: &mut ServerCtx<'_>) {
-        self.catches = false;
+    pub(super) fn become_writable(&mut self, ctx: &mut ServerCtx<'_>) {
+        self.is_catching_up = false;
         self.drop_source();
-        self.first = self.log(Op::Noop(Noop::NewPrimary), ctx);
+        self.first_optime_of_term = self.append_as_primary(Op::Noop(Noop::NewPrimary), ctx);
         self.writable = true;
         let term = self.term;
         ctx.notable(|| Text::new("mongodb-leads").with("term", term));
         self.flush(ctx);
-        self.count();
-        self.noop_soon(ctx);
+        self.update_commit_point();
+        self.schedule_noop(ctx);
     }
 
     /// Steps down. Writes that were waiting for their write concern may still commit, or may be rolled back.
     pub(super) fn step_down(&mut self, ctx: &mut ServerCtx<'_>) {
-        (self.state, self.writable, self.catches) = (State::Secondary, false, false);
+        (self.state, self.writable, self.is_catching_up) = (State::Secondary, false, false);
         self.primary = None;
-        self.liveness.stop();
-        self.noop.stop();
-        self.leaving.stop();
-        self.give_up_waiting(ctx);
+        self.liveness_check.clear();
+        self.noop.clear();
+        self.step_down_deadline.clear();
+        self.fail_waiters(ctx);
         self.drop_source();
-        self.postpone_election(ctx);
-        self.choose_soon(ctx);
+        self.reset_election_timeout(ctx);
+        self.schedule_source_choice(ctx);
     }
 
     /// Adopts a higher term, and steps down if this member is the primary.
-    pub(super) fn hear_term(&mut self, term: u64, ctx: &mut ServerCtx<'_>) {
+    pub(super) fn update_term(&mut self, term: u64, ctx: &mut ServerCtx<'_>) {
         if term <= self.term {
             return;
         }
@@ -300,24 +341,30 @@ impl Server {
 
     /// Schedules a priority or catch-up takeover, if needed, after a heartbeat response from the primary.
     pub(super) fn consider_takeover(&mut self, primary: NodeId, ctx: &mut ServerCtx<'_>) {
-        if self.state != State::Secondary || self.primary != Some(primary) || self.takeover.waits() {
+        if self.state != State::Secondary || self.primary != Some(primary) || self.takeover.is_set() {
             return;
         }
-        let mine = self.seat();
-        let lower = self.set.seat(primary).is_some_and(|seat| seat.priority < mine.priority);
-        let behind = self.knows(primary).is_some_and(|peer| peer.applied < self.oplog.last());
-        let fresher = self.config.catch_up && behind && self.oplog.last().term < self.term;
-        let rank = self.set.rank(mine.priority);
-        let patience = if fresher && !(lower && rank == 0) {
+        let own_config = self.member_config();
+        let has_higher_priority =
+            self.set.member(primary).is_some_and(|member| member.priority < own_config.priority);
+        let is_primary_behind = self.peer(primary).is_some_and(|peer| peer.applied < self.oplog.last());
+        let can_take_over_catch_up =
+            self.config.catch_up && is_primary_behind && self.oplog.last().term < self.term;
+        let rank = self.set.rank(own_config.priority);
+        let delay = if can_take_over_catch_up && !(has_higher_priority && rank == 0) {
             // catchUpTakeoverDelayMillis: three election timeouts, by default.
             3 * self.config.election
-        } else if lower && mine.electable() {
-            self.config.election * (rank + 1) + self.offset(ctx)
+        } else if has_higher_priority && own_config.electable() {
+            self.config.election * (rank + 1) + self.election_offset(ctx)
         } else {
             return;
         };
-        self.takes = if fresher && !lower { Why::Fresher } else { Why::Priority };
-        self.takeover.at(ctx.elapsed() + patience, Timer::Takeover, ctx);
+        self.takeover_reason = if can_take_over_catch_up && !has_higher_priority {
+            ElectionReason::Fresher
+        } else {
+            ElectionReason::Priority
+        };
+        self.takeover.set(ctx.elapsed() + delay, Timer::Takeover, ctx);
     }
 
     pub(super) fn takeover_timer(&mut self, ctx: &mut ServerCtx<'_>) {
@@ -325,68 +372,69 @@ impl Server {
             && self.state == State::Secondary
             && self.primary.is_some()
         {
-            self.stand(self.takes, ctx);
+            self.start_dry_run(self.takeover_reason, ctx);
         }
     }
 
     /// Handles `replSetStepUp`. An election handoff skips the dry run, because the old primary knows that
     /// this member is caught up.
-    pub(super) fn asked_to_stand(&mut self, handed_over: bool, ctx: &mut ServerCtx<'_>) -> bool {
+    pub(super) fn handle_step_up(&mut self, handed_over: bool, ctx: &mut ServerCtx<'_>) -> bool {
         if !handed_over {
-            return self.stand(Why::Asked, ctx);
+            return self.start_dry_run(ElectionReason::Asked, ctx);
         }
-        let able = self.candidacy.is_none() && self.hindrance(None, ctx.elapsed()).is_none();
-        if able {
-            self.postpone_election(ctx);
-            self.run_for(ctx);
+        let can_stand = self.candidacy.is_none() && self.reason_not_to_stand(None, ctx.elapsed()).is_none();
+        if can_stand {
+            self.reset_election_timeout(ctx);
+            self.start_real_election(ctx);
         }
-        able
+        can_stand
     }
 
     /// Handles `replSetStepDown`: blocks writes, and hands over once a majority has caught up.
-    pub(super) fn leave(&mut self, ctx: &mut ServerCtx<'_>) -> bool {
-        let leads = self.writable;
-        if leads {
+    pub(super) fn request_step_down(&mut self, ctx: &mut ServerCtx<'_>) -> bool {
+        let was_writable = self.writable;
+        if was_writable {
             self.writable = false;
             // secondaryCatchUpPeriodSecs is as long as the election timeout, by default.
-            self.leaving.at(ctx.elapsed() + self.config.election, Timer::Leave, ctx);
+            self.step_down_deadline.set(ctx.elapsed() + self.config.election, Timer::Leave, ctx);
             ctx.note(|| Text::new("mongodb-leaving"));
         }
-        leads
+        was_writable
     }
 
     /// Cancels the step-down because the secondaries did not catch up in time.
-    pub(super) fn leave_timer(&mut self, ctx: &mut ServerCtx<'_>) {
-        if self.leaving.fired(Timer::Leave, ctx) && self.state == State::Primary {
+    pub(super) fn step_down_timer(&mut self, ctx: &mut ServerCtx<'_>) {
+        if self.step_down_deadline.fired(Timer::Leave, ctx) && self.state == State::Primary {
             self.writable = true;
             ctx.notable(|| Text::new("mongodb-stays"));
         }
     }
 
-    pub(super) fn try_to_leave(&mut self, ctx: &mut ServerCtx<'_>) {
-        if !self.leaving.waits() {
+    pub(super) fn try_finish_step_down(&mut self, ctx: &mut ServerCtx<'_>) {
+        if !self.step_down_deadline.is_set() {
             return;
         }
         let last = self.oplog.last();
-        let has = |node: NodeId| self.knows(node).is_some_and(|peer| peer.applied >= last);
-        let votes = self.set.0.iter().filter(|seat| seat.votes && !seat.arbiter);
-        let caught_up = votes.filter(|seat| seat.node == self.me || has(seat.node)).count();
-        let able = |node: NodeId| {
-            self.knows(node).is_some_and(|peer| peer.up && peer.electable && peer.state == State::Secondary)
+        let is_caught_up = |node: NodeId| self.peer(node).is_some_and(|peer| peer.applied >= last);
+        let voters = self.set.0.iter().filter(|member| member.votes && !member.arbiter);
+        let caught_up = voters.filter(|member| member.node == self.id || is_caught_up(member.node)).count();
+        let can_take_over = |node: NodeId| {
+            self.peer(node).is_some_and(|peer| peer.up && peer.electable && peer.state == State::Secondary)
         };
-        let mut next: Option<(u64, NodeId)> = None;
-        for seat in self.set.0.iter().filter(|seat| seat.node != self.me && has(seat.node) && able(seat.node))
-        {
-            if next.is_none_or(|(priority, _)| seat.priority > priority) {
-                next = Some((seat.priority, seat.node));
+        let mut successor: Option<(u64, NodeId)> = None;
+        for member in self.set.0.iter().filter(|member| {
+            member.node != self.id && is_caught_up(member.node) && can_take_over(member.node)
+        }) {
+            if successor.is_none_or(|(priority, _)| member.priority > priority) {
+                successor = Some((member.priority, member.node));
             }
         }
-        if let Some((_, next)) = next.filter(|_| caught_up >= self.set.write_majority()) {
-            ctx.notable(|| Text::new("mongodb-hands-over").with("next", next));
+        if let Some((_, successor)) = successor.filter(|_| caught_up >= self.set.write_majority()) {
+            ctx.notable(|| Text::new("mongodb-hands-over").with("next", successor));
             // stepDownSecs is six election timeouts, by default.
-            self.frozen = ctx.elapsed() + 6 * self.config.election;
+            self.frozen_until = ctx.elapsed() + 6 * self.config.election;
             self.step_down(ctx);
-            Self::say(next, Mongo::StepUp, ctx);
+            Self::send(successor, Mongo::StepUp, ctx);
         }
     }
 }

@@ -4,13 +4,13 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 
-use super::later::Later;
-use super::message::{Beat, Mongo, Pulse, State};
+use super::deadline::Deadline;
+use super::message::{HeartbeatRequest, HeartbeatResponse, Mongo, State};
 use super::oplog::OpTime;
 use super::server::{Server, ServerCtx, Timer};
 
 /// The number of retries before a heartbeat fails (`kMaxHeartbeatRetries`).
-const RETRIES: u32 = 2;
+const MAX_RETRIES: u32 = 2;
 
 /// A member's view of another member.
 #[derive(Clone, Copy, Debug)]
@@ -38,15 +38,15 @@ pub struct Peer {
     /// The number of heartbeats that it has answered.
     pub pings: u32,
     /// When it was last known to be alive, directly or through a forwarded position.
-    heard: Nanos,
+    last_contact: Nanos,
     stale: bool,
     /// Whether a heartbeat to it has completed or failed since heartbeats were restarted.
-    pub(super) fresh: bool,
+    pub(super) updated_since_restart: bool,
     pub(super) number: u32,
     /// When the pending heartbeat was first sent, and when it was last retried.
-    asked: Option<(Nanos, Nanos)>,
-    missed: u32,
-    timer: Later,
+    pending_heartbeat: Option<(Nanos, Nanos)>,
+    retries: u32,
+    timer: Deadline,
 }
 
 impl Peer {
@@ -65,13 +65,13 @@ impl Peer {
             durable: OpTime::default(),
             ping: 0,
             pings: 0,
-            heard: 0,
+            last_contact: 0,
             stale: false,
-            fresh: false,
+            updated_since_restart: false,
             number: 0,
-            asked: None,
-            missed: 0,
-            timer: Later::default(),
+            pending_heartbeat: None,
+            retries: 0,
+            timer: Deadline::default(),
         }
     }
 
@@ -84,43 +84,47 @@ impl Peer {
 }
 
 impl Server {
-    pub(super) fn peer(&mut self, node: NodeId) -> Option<&mut Peer> {
+    pub(super) fn peer_mut(&mut self, node: NodeId) -> Option<&mut Peer> {
         self.peers.iter_mut().find(|peer| peer.node == node)
     }
 
     /// This member's view of `node`.
     #[must_use]
-    pub fn knows(&self, node: NodeId) -> Option<&Peer> {
+    pub fn peer(&self, node: NodeId) -> Option<&Peer> {
         self.peers.iter().find(|peer| peer.node == node)
     }
 
     /// Sends a heartbeat. If one is pending, this counts as a retry.
-    pub(super) fn beat(&mut self, to: NodeId, ctx: &mut ServerCtx<'_>) {
-        let (now, silence) = (ctx.elapsed(), self.config.silence);
+    pub(super) fn send_heartbeat(&mut self, to: NodeId, ctx: &mut ServerCtx<'_>) {
+        let (now, timeout) = (ctx.elapsed(), self.config.silence);
         let (term, primary) = (self.term, self.primary);
-        let Some(peer) = self.peer(to) else { return };
-        let began = peer.asked.map(|(began, _)| began).filter(|began| began + silence > now).unwrap_or(now);
-        peer.asked = Some((began, now));
+        let Some(peer) = self.peer_mut(to) else { return };
+        let first_sent_at = peer
+            .pending_heartbeat
+            .map(|(first_sent_at, _)| first_sent_at)
+            .filter(|first_sent_at| first_sent_at + timeout > now)
+            .unwrap_or(now);
+        peer.pending_heartbeat = Some((first_sent_at, now));
         peer.number += 1;
-        peer.timer.at(began + silence, Timer::Beat(to.0), ctx);
-        Self::say(to, Mongo::Heartbeat(Beat { number: peer.number, term, primary }), ctx);
+        peer.timer.set(first_sent_at + timeout, Timer::Beat(to.0), ctx);
+        Self::send(to, Mongo::Heartbeat(HeartbeatRequest { number: peer.number, term, primary }), ctx);
     }
 
     /// Sends heartbeats to all members now, to announce a new primary or to learn about one.
-    pub(super) fn beat_all(&mut self, anew: bool, ctx: &mut ServerCtx<'_>) {
+    pub(super) fn restart_heartbeats(&mut self, restart_pending: bool, ctx: &mut ServerCtx<'_>) {
         let now = ctx.elapsed();
-        for at in 0..self.peers.len() {
-            let peer = &mut self.peers[at];
-            if anew || peer.asked.is_none() {
-                (peer.fresh, peer.heard, peer.stale) = (false, now, false);
+        for index in 0..self.peers.len() {
+            let peer = &mut self.peers[index];
+            if restart_pending || peer.pending_heartbeat.is_none() {
+                (peer.updated_since_restart, peer.last_contact, peer.stale) = (false, now, false);
                 let node = peer.node;
-                self.beat(node, ctx);
+                self.send_heartbeat(node, ctx);
             }
         }
     }
 
     /// The interval until the next heartbeat. It is shorter while the member has no sync source.
-    fn pace(&self) -> Nanos {
+    fn heartbeat_interval(&self) -> Nanos {
         let (usual, half) = (self.config.heartbeat, self.config.election / 2);
         match self.state {
             State::Arbiter => usual.min(half),
@@ -130,43 +134,48 @@ impl Server {
         }
     }
 
-    pub(super) fn beat_timer(&mut self, to: NodeId, ctx: &mut ServerCtx<'_>) {
-        let Some(peer) = self.peer(to) else { return };
+    pub(super) fn heartbeat_timer(&mut self, to: NodeId, ctx: &mut ServerCtx<'_>) {
+        let Some(peer) = self.peer_mut(to) else { return };
         if !peer.timer.fired(Timer::Beat(to.0), ctx) {
             return;
         }
-        if peer.asked.is_some() { self.silent(to, ctx) } else { self.beat(to, ctx) }
+        if peer.pending_heartbeat.is_some() { self.mark_down(to, ctx) } else { self.send_heartbeat(to, ctx) }
     }
 
     /// Retries the pending heartbeat, up to twice, after a refused or reset connection.
-    pub(super) fn beat_lost(&mut self, to: NodeId, ctx: &mut ServerCtx<'_>) {
-        let Some(peer) = self.peer(to) else { return };
-        if peer.asked.is_none() {
+    pub(super) fn retry_heartbeat(&mut self, to: NodeId, ctx: &mut ServerCtx<'_>) {
+        let Some(peer) = self.peer_mut(to) else { return };
+        if peer.pending_heartbeat.is_none() {
             return;
         }
-        peer.missed += 1;
-        if peer.missed > RETRIES { self.silent(to, ctx) } else { self.beat(to, ctx) }
+        peer.retries += 1;
+        if peer.retries > MAX_RETRIES { self.mark_down(to, ctx) } else { self.send_heartbeat(to, ctx) }
     }
 
     /// Marks a member as down after its heartbeat failed.
-    fn silent(&mut self, node: NodeId, ctx: &mut ServerCtx<'_>) {
-        let next = ctx.elapsed() + self.pace();
-        let Some(peer) = self.peer(node) else { return };
+    fn mark_down(&mut self, node: NodeId, ctx: &mut ServerCtx<'_>) {
+        let next = ctx.elapsed() + self.heartbeat_interval();
+        let Some(peer) = self.peer_mut(node) else { return };
         if peer.up {
             ctx.note(|| Text::new("mongodb-down").with("member", node));
         }
         (peer.up, peer.state, peer.beat, peer.electable) = (false, State::Unknown, OpTime::default(), false);
-        (peer.asked, peer.missed, peer.fresh) = (None, 0, true);
-        peer.timer.at(next.max(ctx.elapsed() + 1), Timer::Beat(node.0), ctx);
+        (peer.pending_heartbeat, peer.retries, peer.updated_since_restart) = (None, 0, true);
+        peer.timer.set(next.max(ctx.elapsed() + 1), Timer::Beat(node.0), ctx);
         self.find_primary();
         self.catch_up(ctx);
     }
 
     /// Answers another member's heartbeat.
-    pub(super) fn heartbeat(&mut self, from: NodeId, beat: Beat, ctx: &mut ServerCtx<'_>) {
-        self.heard(from, ctx);
-        let pulse = Pulse {
-            number: beat.number,
+    pub(super) fn handle_heartbeat(
+        &mut self,
+        from: NodeId,
+        heartbeat: HeartbeatRequest,
+        ctx: &mut ServerCtx<'_>,
+    ) {
+        self.record_contact(from, ctx);
+        let response = HeartbeatResponse {
+            number: heartbeat.number,
             term: self.term,
             state: self.state,
             // A member in initial sync does not count toward any write concern.
@@ -174,42 +183,50 @@ impl Server {
             durable: if self.state == State::Startup2 { OpTime::default() } else { self.durable },
             committed: self.committed,
             source: self.fetcher.source,
-            electable: self.hindrance(None, ctx.elapsed()).is_none(),
+            electable: self.reason_not_to_stand(None, ctx.elapsed()).is_none(),
         };
-        Self::say(from, Mongo::Pulse(pulse), ctx);
+        Self::send(from, Mongo::Pulse(response), ctx);
         // A new primary has announced itself. Send heartbeats now to learn its state.
-        if beat.primary == Some(from) && self.primary != Some(from) && beat.term >= self.term {
-            self.beat_all(false, ctx);
+        if heartbeat.primary == Some(from) && self.primary != Some(from) && heartbeat.term >= self.term {
+            self.restart_heartbeats(false, ctx);
         }
     }
 
     /// Handles a heartbeat response.
-    pub(super) fn pulse(&mut self, from: NodeId, pulse: Pulse, ctx: &mut ServerCtx<'_>) {
+    pub(super) fn handle_heartbeat_response(
+        &mut self,
+        from: NodeId,
+        response: HeartbeatResponse,
+        ctx: &mut ServerCtx<'_>,
+    ) {
         let now = ctx.elapsed();
-        let Some(peer) = self.peer(from) else { return };
-        let Some((_, sent)) = peer.asked.filter(|_| peer.number == pulse.number) else { return };
-        let trip = now - sent;
-        peer.ping = if peer.pings == 0 { trip } else { (4 * peer.ping + trip) / 5 };
-        (peer.pings, peer.asked, peer.missed, peer.fresh) = (peer.pings + 1, None, 0, true);
-        (peer.up, peer.state, peer.term) = (true, pulse.state, pulse.term);
-        (peer.source, peer.electable, peer.beat) = (pulse.source, pulse.electable, pulse.applied);
-        let news = peer.advance(pulse.applied, pulse.durable);
-        self.heard(from, ctx);
+        let Some(peer) = self.peer_mut(from) else { return };
+        let Some((_, sent)) = peer.pending_heartbeat.filter(|_| peer.number == response.number) else {
+            return;
+        };
+        let round_trip = now - sent;
+        peer.ping = if peer.pings == 0 { round_trip } else { (4 * peer.ping + round_trip) / 5 };
+        (peer.pings, peer.pending_heartbeat, peer.retries, peer.updated_since_restart) =
+            (peer.pings + 1, None, 0, true);
+        (peer.up, peer.state, peer.term) = (true, response.state, response.term);
+        (peer.source, peer.electable, peer.beat) = (response.source, response.electable, response.applied);
+        let has_advanced = peer.advance(response.applied, response.durable);
+        self.record_contact(from, ctx);
         if !matches!(self.state, State::Startup2 | State::Rollback) {
-            self.commit(pulse.committed, false);
+            self.advance_commit_point(response.committed, false);
         }
-        self.hear_term(pulse.term, ctx);
+        self.update_term(response.term, ctx);
         self.find_primary();
-        if pulse.state == State::Primary && pulse.term == self.term {
-            self.postpone_election(ctx);
+        if response.state == State::Primary && response.term == self.term {
+            self.reset_election_timeout(ctx);
             self.consider_takeover(from, ctx);
-        } else if news {
-            self.count();
+        } else if has_advanced {
+            self.update_commit_point();
         }
         self.catch_up(ctx);
-        let next = now + self.pace();
-        if let Some(peer) = self.peer(from) {
-            peer.timer.at(next, Timer::Beat(from.0), ctx);
+        let next = now + self.heartbeat_interval();
+        if let Some(peer) = self.peer_mut(from) {
+            peer.timer.set(next, Timer::Beat(from.0), ctx);
         }
     }
 
@@ -222,44 +239,44 @@ impl Server {
     }
 
     /// Records that a member is alive, whether that was learned directly or through another member.
-    pub(super) fn heard(&mut self, from: NodeId, ctx: &mut ServerCtx<'_>) {
+    pub(super) fn record_contact(&mut self, from: NodeId, ctx: &mut ServerCtx<'_>) {
         let now = ctx.elapsed();
-        let Some(peer) = self.peer(from) else { return };
-        peer.heard = now;
+        let Some(peer) = self.peer_mut(from) else { return };
+        peer.last_contact = now;
         if std::mem::take(&mut peer.stale) {
             self.watch_liveness(ctx);
         }
     }
 
     /// Records a member's reported position. Returns whether it advanced.
-    pub(super) fn advanced(
+    pub(super) fn update_position(
         &mut self,
         (node, applied, durable): (NodeId, OpTime, OpTime),
         ctx: &mut ServerCtx<'_>,
     ) -> bool {
-        self.heard(node, ctx);
-        self.peer(node).is_some_and(|peer| peer.advance(applied, durable))
+        self.record_contact(node, ctx);
+        self.peer_mut(node).is_some_and(|peer| peer.advance(applied, durable))
     }
 
     /// Schedules the primary's check for members that have been silent for the election timeout.
     pub(super) fn watch_liveness(&mut self, ctx: &mut ServerCtx<'_>) {
-        let heard = self.peers.iter().filter(|peer| !peer.stale).map(|peer| peer.heard).min();
-        if let (State::Primary, Some(heard)) = (self.state, heard) {
-            let due = (heard + self.config.election).max(ctx.elapsed() + 1);
-            self.liveness.at(due, Timer::Liveness, ctx);
+        let last_contact = self.peers.iter().filter(|peer| !peer.stale).map(|peer| peer.last_contact).min();
+        if let (State::Primary, Some(last_contact)) = (self.state, last_contact) {
+            let due = (last_contact + self.config.election).max(ctx.elapsed() + 1);
+            self.liveness_check.set(due, Timer::Liveness, ctx);
         }
     }
 
     pub(super) fn liveness_timer(&mut self, ctx: &mut ServerCtx<'_>) {
-        if !self.liveness.fired(Timer::Liveness, ctx) || self.state != State::Primary {
+        if !self.liveness_check.fired(Timer::Liveness, ctx) || self.state != State::Primary {
             return;
         }
-        let (now, patience) = (ctx.elapsed(), self.config.election);
-        let mut gone = false;
-        for peer in self.peers.iter_mut().filter(|peer| !peer.stale && now - peer.heard >= patience) {
-            (peer.stale, peer.up, peer.state, gone) = (true, false, State::Unknown, true);
+        let (now, timeout) = (ctx.elapsed(), self.config.election);
+        let mut has_lost_member = false;
+        for peer in self.peers.iter_mut().filter(|peer| !peer.stale && now - peer.last_contact >= timeout) {
+            (peer.stale, peer.up, peer.state, has_lost_member) = (true, false, State::Unknown, true);
         }
-        if gone && !self.sees_majority() {
+        if has_lost_member && !self.sees_majority() {
             ctx.notable(|| Text::new("mongodb-no-majority"));
             self.step_down(ctx);
         } else {
@@ -269,13 +286,13 @@ impl Server {
 
     /// Whether the members that are up have a majority of the votes.
     pub(super) fn sees_majority(&self) -> bool {
-        let votes = |node: NodeId| self.set.seat(node).is_some_and(|seat| seat.votes);
-        let others = self.peers.iter().filter(|peer| peer.up && votes(peer.node)).count();
-        others + usize::from(votes(self.me)) >= self.set.majority()
+        let is_voter = |node: NodeId| self.set.member(node).is_some_and(|member| member.votes);
+        let others = self.peers.iter().filter(|peer| peer.up && is_voter(peer.node)).count();
+        others + usize::from(is_voter(self.id)) >= self.set.majority()
     }
 
     /// The live members with a known position, which is forwarded to the sync source.
-    pub(super) fn live(&self) -> impl Iterator<Item = &Peer> {
+    pub(super) fn live_peers(&self) -> impl Iterator<Item = &Peer> {
         self.peers.iter().filter(|peer| !peer.stale && peer.applied != OpTime::default())
     }
 }

@@ -26,11 +26,12 @@
 
 mod aliases;
 mod capabilities;
+mod compat;
+mod deadline;
 mod disk;
 mod election;
 mod fetch;
 mod heartbeat;
-mod later;
 mod message;
 mod operator;
 mod oplog;
@@ -55,15 +56,17 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::CAPABILITIES;
+#[doc(hidden)]
+pub use compat::{Seat, Undone, Why};
 pub use disk::{Disk, Snapshot, Write};
-pub use election::{Candidacy, Why};
+pub use election::{Candidacy, ElectionReason};
 pub use fetch::{Fetcher, Step};
 pub use heartbeat::Peer;
 pub use message::{Mongo, State};
 pub use oplog::{Entry, Noop, Op, OpTime, Oplog};
 pub use params::{Broken, Config, Member, Preference, ReadConcern, WriteConcern};
-pub use server::{Effect, Server, Timer, Undone};
-pub use set::{ReplicaSet, Seat};
+pub use server::{Effect, RolledBackWrite, Server, Timer};
+pub use set::{MemberConfig, ReplicaSet};
 pub use sharded::SHARDED;
 pub use watch::Watch;
 
@@ -119,7 +122,7 @@ pub static MONGODB: Algorithm = Algorithm {
 };
 
 /// Drivers read from members whose round-trip time is within this window of the fastest (`localThresholdMS`).
-const WINDOW: Nanos = 15 * MILLISECOND;
+const LOCAL_THRESHOLD: Nanos = 15 * MILLISECOND;
 
 /// How long a driver waits for a suitable server (`serverSelectionTimeoutMS`).
 const SELECTION_TIMEOUT: Nanos = 30 * SECOND;
@@ -129,13 +132,13 @@ fn member_name(node: NodeId) -> String {
 }
 
 fn replica_set(setup: &Setup) -> ReplicaSet {
-    let seat = |node: NodeId| {
+    let member_config = |node: NodeId| {
         let config = Config::of(setup.settings_of(&member_name(node)));
         let (votes, arbiter) = (config.member != Member::NonVoting, config.member == Member::Arbiter);
         let priority = if config.member == Member::Voter { config.priority } else { 0 };
-        Seat { node, priority, votes, arbiter }
+        MemberConfig { node, priority, votes, arbiter }
     };
-    ReplicaSet((0..setup.nodes).map(NodeId).map(seat).collect())
+    ReplicaSet((0..setup.nodes).map(NodeId).map(member_config).collect())
 }
 
 /// Creates the set's members, which occupy the first node ids.
@@ -157,17 +160,22 @@ fn members(setup: &Setup) -> Vec<(NodeMeta, Server)> {
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let servers = members(setup);
-    let data = servers.iter().filter(|(_, server)| !server.arbiter()).map(|(_, server)| server.me);
-    let targets: Vec<NodeId> = data.collect();
+    let data_members = servers.iter().filter(|(_, server)| !server.arbiter()).map(|(_, server)| server.id);
+    let targets: Vec<NodeId> = data_members.collect();
     let config = Config::of(&setup.settings);
     let mut clients = ClientConfig::new(setup.workload.clone(), targets.clone(), Route::Leader)
         .with_objects(MONGODB.operations);
     clients.selection_timeout = SELECTION_TIMEOUT;
     if config.read_preference != Preference::Primary {
-        clients.first_target = replica_set(setup).first();
-        let writer = config.read_preference == Preference::Nearest;
-        clients.readers =
-            Some(Readers::Near(NearestServers::new(setup, setup.nodes, &targets, writer, WINDOW)));
+        clients.first_target = replica_set(setup).initial_primary();
+        let includes_primary = config.read_preference == Preference::Nearest;
+        clients.readers = Some(Readers::Near(NearestServers::new(
+            setup,
+            setup.nodes,
+            &targets,
+            includes_primary,
+            LOCAL_THRESHOLD,
+        )));
     }
     hosted_cluster(setup, servers, clients, 1)
 }

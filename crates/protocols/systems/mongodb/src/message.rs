@@ -39,7 +39,7 @@ impl State {
 
 /// A heartbeat.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Beat {
+pub struct HeartbeatRequest {
     /// The sequence number of the heartbeat to this member.
     pub number: u32,
     /// The sender's term.
@@ -50,7 +50,7 @@ pub struct Beat {
 
 /// A heartbeat response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Pulse {
+pub struct HeartbeatResponse {
     /// The sequence number of the heartbeat.
     pub number: u32,
     /// The sender's term.
@@ -71,7 +71,7 @@ pub struct Pulse {
 
 /// A vote request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Ballot {
+pub struct VoteRequest {
     /// The request's sequence number.
     pub number: u32,
     /// The election's term. A dry run uses the current term.
@@ -84,7 +84,7 @@ pub struct Ballot {
 
 /// A response to a vote request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Vote {
+pub struct VoteResponse {
     /// The sequence number of the request.
     pub number: u32,
     /// The voter's term.
@@ -93,7 +93,7 @@ pub struct Vote {
 
 /// The metadata of an oplog batch (`ReplSetMetadata`, `OplogQueryMetadata`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Source {
+pub struct SourceMetadata {
     /// The source's term.
     pub term: u64,
     /// The majority commit point, as far as the source knows.
@@ -119,7 +119,7 @@ pub struct Batch {
     /// The entries.
     pub entries: Arc<[Entry]>,
     /// The source's metadata.
-    pub source: Source,
+    pub source: SourceMetadata,
 }
 
 /// A member's replication progress: the member, its last applied entry and its last durable entry.
@@ -130,15 +130,15 @@ messages! {
     #[derive(PartialEq, Eq, Hash)]
     pub enum Mongo {
         /// Asks whether a member is up, and for its state.
-        Heartbeat(Beat): Gossip HollowSquare "replSetHeartbeat",
+        Heartbeat(HeartbeatRequest): Gossip HollowSquare "replSetHeartbeat",
         /// A heartbeat response.
-        Pulse(Pulse): Gossip TickSquare "Heartbeat reply",
+        Pulse(HeartbeatResponse): Gossip TickSquare "Heartbeat reply",
         /// A candidate requests a vote.
-        RequestVotes(Ballot): VoteRequest Diamond "replSetRequestVotes",
+        RequestVotes(VoteRequest): VoteRequest Diamond "replSetRequestVotes",
         /// The vote is granted.
-        Yes(Vote): Vote Triangle "Vote",
+        Yes(VoteResponse): Vote Triangle "Vote",
         /// The vote is refused.
-        No(Vote): Vote HollowTriangle "Vote refused",
+        No(VoteResponse): Vote HollowTriangle "Vote refused",
         /// Tells the receiver to stand for election immediately.
         StepUp: VoteRequest Square "replSetStepUp",
         /// Asks a potential sync source for its oldest oplog entry and its rollback ID.
@@ -181,7 +181,7 @@ impl Message for Mongo {
         match self {
             Self::Entries(batch) => 64 + 64 * batch.entries.len() as u32,
             Self::FoundBack(_, times) => 64 + 16 * times.len() as u32,
-            Self::Cloned(_, copy) => 64 + copy.data.bytes(),
+            Self::Cloned(_, snapshot) => 64 + snapshot.data.bytes(),
             _ => 64,
         }
     }

@@ -54,9 +54,9 @@ pub struct Entry {
 
 impl Entry {
     /// Applies the entry to a member's data. Applying it again has no effect.
-    pub fn apply(&self, to: &mut Store) {
+    pub fn apply(&self, store: &mut Store) {
         if let Op::Write(client, operation) = &self.op {
-            to.apply(client.0, operation);
+            store.apply(client.0, operation);
         }
     }
 }
@@ -85,7 +85,7 @@ impl Oplog {
     #[must_use]
     pub fn last(&self) -> OpTime {
         let at = self.base.at + self.entries.len() as u64;
-        self.time(at).unwrap_or(self.base)
+        self.optime_at(at).unwrap_or(self.base)
     }
 
     /// The number of entries.
@@ -108,14 +108,14 @@ impl Oplog {
 
     /// The optime of the entry at position `at`, if it is known.
     #[must_use]
-    pub fn time(&self, at: u64) -> Option<OpTime> {
+    pub fn optime_at(&self, at: u64) -> Option<OpTime> {
         if at == self.base.at { Some(self.base) } else { Some(OpTime { term: self.get(at)?.term, at }) }
     }
 
     /// Whether the oplog contains this optime.
     #[must_use]
-    pub fn has(&self, time: OpTime) -> bool {
-        self.time(time.at) == Some(time)
+    pub fn contains(&self, time: OpTime) -> bool {
+        self.optime_at(time.at) == Some(time)
     }
 
     /// Up to `count` entries after position `after`.
@@ -137,13 +137,13 @@ impl Oplog {
     }
 
     /// Removes the entries after position `keep`.
-    pub fn cut(&mut self, keep: u64) {
+    pub fn truncate_after(&mut self, keep: u64) {
         self.entries.truncate(keep.saturating_sub(self.base.at) as usize);
     }
 
     /// Drops the entries up to position `until`.
-    pub fn forget(&mut self, until: u64) {
-        let Some(base) = self.time(until) else { return };
+    pub fn drop_until(&mut self, until: u64) {
+        let Some(base) = self.optime_at(until) else { return };
         let kept = self.slice(until, self.len());
         *self = Self::after(base);
         self.entries.extend(&kept);

@@ -148,21 +148,21 @@ pub(super) fn spare_members(settings: &Settings, members: u32) -> u32 {
 pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);
     let majority = config.write_concern == WriteConcern::Majority && config.majority_journals;
-    let proved = config.read_concern == ReadConcern::Linearizable;
-    let stays = config.read_concern != ReadConcern::Local && config.majority_journals;
-    let linearizable = match (majority, proved) {
+    let has_linearizable_reads = config.read_concern == ReadConcern::Linearizable;
+    let reads_survive = config.read_concern != ReadConcern::Local && config.majority_journals;
+    let linearizable = match (majority, has_linearizable_reads) {
         (true, true) => "",
         (true, false) => "linearizable-reads",
         (false, _) => "linearizable-writes",
     };
     vec![
-        Promise { promised: majority && proved, sentence: linearizable, ..LINEARIZABLE },
+        Promise { promised: majority && has_linearizable_reads, sentence: linearizable, ..LINEARIZABLE },
         Promise {
             id: "reads_stay",
             aspect: Aspect::Consistency,
-            promised: stays,
+            promised: reads_survive,
             assuming: &[Condition::NoDiskLost],
-            sentence: if stays { "reads-stay" } else { "reads-stay-local" },
+            sentence: if reads_survive { "reads-stay" } else { "reads-stay-local" },
         },
         Promise {
             promised: majority,

@@ -10,81 +10,93 @@ use super::fetch::Step;
 use super::message::{Mongo, State};
 use super::oplog::{Op, OpTime, Oplog};
 use super::scene::Rollback;
-use super::server::{Effect, Server, ServerCtx, Undone};
+use super::server::{Effect, RolledBackWrite, Server, ServerCtx};
 use netsplit_parts::names;
 use netsplit_parts::store::Store;
 
 /// The number of entries compared per batch (`rollbackRemoteOplogQueryBatchSize`).
-const BATCH: u64 = 2000;
+const BATCH_SIZE: u64 = 2000;
 
 impl Server {
     /// Starts a rollback, because the source does not have this member's last entry.
     pub(super) fn roll_back(&mut self, from: NodeId, ctx: &mut ServerCtx<'_>) {
         if self.state == State::Primary {
             // A primary-elect does not roll back. It ends catch-up with the entries that it has.
-            return self.lead(ctx);
+            return self.become_writable(ctx);
         }
         self.state = State::Rollback;
-        self.election.stop();
+        self.election_timeout.clear();
         self.reporter.stop();
         ctx.notable(|| Text::new("mongodb-rolls-back").with("source", from));
         self.close_cursors(ctx);
         self.fetcher.step = Step::RollingBack;
-        Self::say(from, Mongo::FindBack(self.fetcher.number, u64::MAX), ctx);
+        Self::send(from, Mongo::FindBack(self.fetcher.number, u64::MAX), ctx);
     }
 
     /// Sends the optimes before position `before`, newest first.
-    pub(super) fn find_back(&self, from: NodeId, number: u32, before: u64, ctx: &mut ServerCtx<'_>) {
+    pub(super) fn send_optimes_before(
+        &self,
+        from: NodeId,
+        number: u32,
+        before: u64,
+        ctx: &mut ServerCtx<'_>,
+    ) {
         let last = self.oplog.last().at.min(before.saturating_sub(1));
-        let first = self.oplog.base().at.max(last.saturating_sub(BATCH));
-        let times: Vec<OpTime> = (first..=last).rev().filter_map(|at| self.oplog.time(at)).collect();
-        Self::say(from, Mongo::FoundBack(number, times.into()), ctx);
+        let first = self.oplog.base().at.max(last.saturating_sub(BATCH_SIZE));
+        let times: Vec<OpTime> = (first..=last).rev().filter_map(|at| self.oplog.optime_at(at)).collect();
+        Self::send(from, Mongo::FoundBack(number, times.into()), ctx);
     }
 
     /// Searches a batch of the source's optimes for the common point.
-    pub(super) fn found_back(
+    pub(super) fn search_common_point(
         &mut self,
         from: NodeId,
         number: u32,
         times: &[OpTime],
         ctx: &mut ServerCtx<'_>,
     ) {
-        if !self.awaits(from, number, Step::RollingBack) || self.state != State::Rollback {
+        if !self.is_current_fetch(from, number, Step::RollingBack) || self.state != State::Rollback {
             return;
         }
-        match (times.iter().find(|time| self.oplog.has(**time)), times.last()) {
-            (Some(common), _) if common.at >= self.stable_at => self.undo(*common, ctx),
+        match (times.iter().find(|time| self.oplog.contains(**time)), times.last()) {
+            (Some(common), _) if common.at >= self.stable_at => self.roll_back_to(*common, ctx),
             (None, Some(oldest)) if oldest.at > self.oplog.base().at => {
-                Self::say(from, Mongo::FindBack(number, oldest.at), ctx);
+                Self::send(from, Mongo::FindBack(number, oldest.at), ctx);
             }
             // The initial sync copied data that its source later rolled back, so it must be repeated.
-            _ if !self.snapshot => self.copy_all(ctx),
+            _ if !self.has_stable_snapshot => self.start_initial_sync(ctx),
             // Majority-committed entries must never be rolled back.
-            _ => self.unrecoverable(ctx),
+            _ => self.fail_rollback(ctx),
         }
     }
 
-    fn unrecoverable(&mut self, ctx: &mut ServerCtx<'_>) {
+    fn fail_rollback(&mut self, ctx: &mut ServerCtx<'_>) {
         ctx.notable(|| Text::new("mongodb-unrecoverable"));
         self.state = State::Recovering;
         self.drop_source();
-        self.fetcher.stuck = true;
+        self.fetcher.is_unrecoverable = true;
     }
 
     /// Undoes everything after the common point: reverts to the majority-committed snapshot and replays the
     /// oplog from there.
-    fn undo(&mut self, common: OpTime, ctx: &mut ServerCtx<'_>) {
+    fn roll_back_to(&mut self, common: OpTime, ctx: &mut ServerCtx<'_>) {
         let last = self.oplog.last().at;
         self.undone.clear();
         for at in common.at + 1..=last {
             let Some(Op::Write(client, operation)) = self.oplog.get(at).map(|entry| entry.op) else {
                 continue;
             };
-            let (acknowledged, shown) = (self.told.contains(&at), self.shown.contains(&at));
-            self.undone.push(Undone { key: operation.key, value: operation.value, acknowledged, shown });
+            let (acknowledged, was_read) =
+                (self.acked_uncommitted.contains(&at), self.read_uncommitted.contains(&at));
+            self.undone.push(RolledBackWrite {
+                key: operation.key,
+                value: operation.value,
+                acknowledged,
+                shown: was_read,
+            });
             self.lost += u64::from(acknowledged);
             ctx.notable(|| {
-                let id = match (acknowledged, shown) {
+                let id = match (acknowledged, was_read) {
                     (true, true) => "mongodb-undoes-both",
                     (true, false) => "mongodb-undoes-acknowledged",
                     (false, true) => "mongodb-undoes-shown",
@@ -100,7 +112,7 @@ impl Server {
         }
         self.rolled_back += last - common.at;
         self.last_rollback.0 = Some(Rollback { at: ctx.elapsed(), positions: common.at..last });
-        self.oplog.cut(common.at);
+        self.oplog.truncate_after(common.at);
         self.rollbacks += 1;
         self.journal_buffer.push(Write::Cut(common.at));
         self.newest = self.stable.clone();
@@ -110,75 +122,83 @@ impl Server {
             }
         }
         self.durable = self.durable.min(common);
-        self.told.retain(|at, ()| *at <= common.at);
-        self.shown.retain(|at, ()| *at <= common.at);
+        self.acked_uncommitted.retain(|at, ()| *at <= common.at);
+        self.read_uncommitted.retain(|at, ()| *at <= common.at);
         ctx.notable(|| {
             Text::new("mongodb-rolled-back").with("count", last - common.at).with("common", common.at)
         });
-        self.restore(ctx);
+        self.persist_recovery(ctx);
     }
 
-    fn restore(&mut self, ctx: &mut ServerCtx<'_>) {
+    fn persist_recovery(&mut self, ctx: &mut ServerCtx<'_>) {
         if let Some(Effect::Restored(rollbacks)) = self.after_sync(Effect::Restored(self.rollbacks), ctx) {
-            self.restored(rollbacks, ctx);
+            self.finish_recovery(rollbacks, ctx);
         }
     }
 
     /// Returns to `SECONDARY` once the result of a rollback or initial sync is on disk.
-    pub(super) fn restored(&mut self, rollbacks: u64, ctx: &mut ServerCtx<'_>) {
+    pub(super) fn finish_recovery(&mut self, rollbacks: u64, ctx: &mut ServerCtx<'_>) {
         if rollbacks != self.rollbacks || !matches!(self.state, State::Rollback | State::Startup2) {
             return;
         }
         self.durable = self.oplog.last();
         self.state = State::Secondary;
-        self.postpone_election(ctx);
+        self.reset_election_timeout(ctx);
         match self.fetcher.source {
             Some(source) => self.fetch_from(source, ctx),
-            None => self.choose(ctx),
+            None => self.choose_source(ctx),
         }
     }
 
     /// Handles an operator's resync, which wipes the data and starts an initial sync.
-    pub(super) fn copy_anew(&mut self, ctx: &mut ServerCtx<'_>) -> bool {
-        let may = matches!(self.state, State::Secondary | State::Recovering);
-        if may {
-            self.copy_all(ctx);
+    pub(super) fn resync(&mut self, ctx: &mut ServerCtx<'_>) -> bool {
+        let is_allowed = matches!(self.state, State::Secondary | State::Recovering);
+        if is_allowed {
+            self.start_initial_sync(ctx);
         }
-        may
+        is_allowed
     }
 
-    fn copy_all(&mut self, ctx: &mut ServerCtx<'_>) {
+    fn start_initial_sync(&mut self, ctx: &mut ServerCtx<'_>) {
         ctx.notable(|| Text::new("mongodb-copies-all"));
         self.close_cursors(ctx);
         self.drop_source();
-        self.election.stop();
+        self.election_timeout.clear();
         self.state = State::Startup2;
-        (self.fetcher.too_stale, self.fetcher.stuck) = (false, false);
-        self.fetcher.denied.clear();
-        self.take(Snapshot::default());
+        (self.fetcher.too_stale, self.fetcher.is_unrecoverable) = (false, false);
+        self.fetcher.denylist.clear();
+        self.install_snapshot(Snapshot::default());
         self.flush(ctx);
-        self.choose(ctx);
+        self.choose_source(ctx);
     }
 
     /// Replaces the member's data and oplog with a snapshot.
-    fn take(&mut self, copy: Snapshot) {
+    fn install_snapshot(&mut self, snapshot: Snapshot) {
         self.rollbacks += 1;
-        self.oplog = Oplog::after(copy.last);
-        (self.newest, self.stable, self.stable_at) = (copy.data.clone(), copy.data.clone(), copy.last.at);
-        (self.snapshot, self.durable, self.committed) = (false, OpTime::default(), OpTime::default());
-        self.told.clear();
-        self.shown.clear();
-        self.journal_buffer.push(Write::Copy(Arc::new(copy)));
+        self.oplog = Oplog::after(snapshot.last);
+        (self.newest, self.stable, self.stable_at) =
+            (snapshot.data.clone(), snapshot.data.clone(), snapshot.last.at);
+        (self.has_stable_snapshot, self.durable, self.committed) =
+            (false, OpTime::default(), OpTime::default());
+        self.acked_uncommitted.clear();
+        self.read_uncommitted.clear();
+        self.journal_buffer.push(Write::Copy(Arc::new(snapshot)));
     }
 
-    pub(super) fn cloned(&mut self, from: NodeId, number: u32, copy: Arc<Snapshot>, ctx: &mut ServerCtx<'_>) {
-        if !self.awaits(from, number, Step::Copying) || self.state != State::Startup2 {
+    pub(super) fn handle_cloned_data(
+        &mut self,
+        from: NodeId,
+        number: u32,
+        snapshot: Arc<Snapshot>,
+        ctx: &mut ServerCtx<'_>,
+    ) {
+        if !self.is_current_fetch(from, number, Step::Copying) || self.state != State::Startup2 {
             return;
         }
-        let count = copy.data.iter().count() as u64;
+        let count = snapshot.data.iter().count() as u64;
         ctx.notable(|| Text::new("mongodb-copied").with("count", count).with("source", from));
-        self.take(Arc::unwrap_or_clone(copy));
-        self.restore(ctx);
+        self.install_snapshot(Arc::unwrap_or_clone(snapshot));
+        self.persist_recovery(ctx);
     }
 
     /// The data that results from replaying the oplog onto the committed snapshot. Used by tests.

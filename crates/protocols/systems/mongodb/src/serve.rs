@@ -11,15 +11,15 @@ use netsplit_parts::client::{ASKING, Answer, ClientMessage, Reply, Request};
 
 /// A reply that is waiting for replication.
 #[derive(Clone, Copy, Debug)]
-pub struct Wait {
+pub struct Waiter {
     request: Request,
     /// The entry that must be replicated.
-    time: OpTime,
+    optime: OpTime,
     /// The required number of members, or `None` for a majority.
-    members: Option<usize>,
+    required_members: Option<usize>,
     answer: Option<u64>,
     /// When `wtimeout` expires (elapsed ns).
-    until: Nanos,
+    deadline: Nanos,
 }
 
 fn reply(request: &Request, answer: Answer, ctx: &mut ServerCtx<'_>) {
@@ -28,7 +28,7 @@ fn reply(request: &Request, answer: Answer, ctx: &mut ServerCtx<'_>) {
 }
 
 impl Server {
-    pub(super) fn request(&mut self, request: Request, ctx: &mut ServerCtx<'_>) {
+    pub(super) fn handle_request(&mut self, request: Request, ctx: &mut ServerCtx<'_>) {
         if request.operation.function == Function::Read {
             self.read(request, ctx);
         } else {
@@ -37,109 +37,115 @@ impl Server {
     }
 
     /// Replies with `NotWritablePrimary`, so that the client looks for the primary.
-    fn elsewhere(&self, request: &Request, ctx: &mut ServerCtx<'_>) {
-        reply(request, Answer::Redirect(self.primary.filter(|primary| *primary != self.me)), ctx);
+    fn redirect_to_primary(&self, request: &Request, ctx: &mut ServerCtx<'_>) {
+        reply(request, Answer::Redirect(self.primary.filter(|primary| *primary != self.id)), ctx);
     }
 
     fn write(&mut self, request: Request, ctx: &mut ServerCtx<'_>) {
         let operation = request.operation;
         if !self.writable {
-            return self.elsewhere(&request, ctx);
+            return self.redirect_to_primary(&request, ctx);
         }
         // The store would ignore this write, so it must not be acknowledged.
         if self.newest.is_expired(request.client.0, operation.number) {
             return reply(&request, Answer::Refused(Cause::Error), ctx);
         }
-        let held = || self.newest.get(operation.key).unwrap_or(0) == operation.expected;
+        let matches_expected = || self.newest.get(operation.key).unwrap_or(0) == operation.expected;
         let answer = match self.newest.cached_answer(request.client.0, operation.number) {
             // A retried write is not executed again, but its reply still waits for the write concern.
             Some(answer) => answer,
             // An update that matches no document writes no oplog entry.
-            None if operation.function == Function::Cas && !held() => Some(0),
+            None if operation.function == Function::Cas && !matches_expected() => Some(0),
             None => {
-                self.log(Op::Write(request.client, operation), ctx);
+                self.append_as_primary(Op::Write(request.client, operation), ctx);
                 (operation.function == Function::Cas).then_some(1)
             }
         };
-        let members = self.config.write_concern.number();
+        let required_members = self.config.write_concern.number();
         // `UnsatisfiableWriteConcern`: the write stays, and the client gets an error.
-        if members.is_some_and(|members| members > self.set.data_members()) {
+        if required_members.is_some_and(|required_members| required_members > self.set.data_members()) {
             return reply(&request, Answer::Unsure(Cause::Error), ctx);
         }
-        let patience = self.config.wtimeout;
-        let until = if patience > 0 { ctx.elapsed() + patience } else { Nanos::MAX };
-        self.wait(Wait { request, time: self.oplog.last(), members, answer, until }, ctx);
+        let timeout = self.config.wtimeout;
+        let deadline = if timeout > 0 { ctx.elapsed() + timeout } else { Nanos::MAX };
+        self.wait_for_replication(
+            Waiter { request, optime: self.oplog.last(), required_members, answer, deadline },
+            ctx,
+        );
     }
 
-    fn wait(&mut self, wait: Wait, ctx: &mut ServerCtx<'_>) {
-        if wait.members.is_none() && self.config.majority_journals || self.config.journaled {
+    fn wait_for_replication(&mut self, waiter: Waiter, ctx: &mut ServerCtx<'_>) {
+        if waiter.required_members.is_none() && self.config.majority_journals || self.config.journaled {
             self.flush(ctx);
         }
-        self.waiting.push(wait);
-        if wait.until < Nanos::MAX && !self.wtimeout.waits() {
-            self.wtimeout.at(wait.until, Timer::Patience, ctx);
+        self.waiters.push(waiter);
+        if waiter.deadline < Nanos::MAX && !self.wtimeout.is_set() {
+            self.wtimeout.set(waiter.deadline, Timer::Patience, ctx);
         }
     }
 
     /// Whether enough members have an entry.
-    fn met(&self, wait: &Wait) -> bool {
-        let Some(members) = wait.members else {
-            return self.committed >= wait.time && self.stable_at >= wait.time.at;
+    fn is_satisfied(&self, waiter: &Waiter) -> bool {
+        let Some(members) = waiter.required_members else {
+            return self.committed >= waiter.optime && self.stable_at >= waiter.optime.at;
         };
-        let far = |applied: OpTime, durable: OpTime| if self.config.journaled { durable } else { applied };
+        let progress_of =
+            |applied: OpTime, durable: OpTime| if self.config.journaled { durable } else { applied };
         // A member in another term may be on a different branch of history, whatever its position.
-        let has = |time: OpTime| time.term == wait.time.term && time >= wait.time;
-        let others = self.peers.iter().filter(|peer| has(far(peer.applied, peer.durable))).count();
-        has(far(self.oplog.last(), self.durable)) && others + 1 >= members
+        let has_entry = |time: OpTime| time.term == waiter.optime.term && time >= waiter.optime;
+        let others =
+            self.peers.iter().filter(|peer| has_entry(progress_of(peer.applied, peer.durable))).count();
+        has_entry(progress_of(self.oplog.last(), self.durable)) && others + 1 >= members
     }
 
     /// Sends the replies whose write or read concern is now satisfied.
-    pub(super) fn wake(&mut self, ctx: &mut ServerCtx<'_>) {
-        let mut at = 0;
-        while let Some(wait) = self.waiting.get(at) {
-            if !self.met(wait) {
-                at += 1;
+    pub(super) fn answer_satisfied_waiters(&mut self, ctx: &mut ServerCtx<'_>) {
+        let mut index = 0;
+        while let Some(waiter) = self.waiters.get(index) {
+            if !self.is_satisfied(waiter) {
+                index += 1;
                 continue;
             }
-            let wait = self.waiting.remove(at);
-            let wrote = wait.request.operation.function != Function::Read;
-            if wrote && wait.time.at > self.stable_at {
-                self.told.add(wait.time.at);
+            let waiter = self.waiters.remove(index);
+            let is_write = waiter.request.operation.function != Function::Read;
+            if is_write && waiter.optime.at > self.stable_at {
+                self.acked_uncommitted.add(waiter.optime.at);
             }
-            reply(&wait.request, Answer::Ok(wait.answer), ctx);
+            reply(&waiter.request, Answer::Ok(waiter.answer), ctx);
         }
-        if self.snapshot {
-            for request in std::mem::take(&mut self.unproved) {
+        if self.has_stable_snapshot {
+            for request in std::mem::take(&mut self.majority_reads) {
                 reply(&request, Answer::Ok(self.stable.get(request.operation.key)), ctx);
             }
         }
     }
 
     /// Handles `wtimeout`. The write is not undone, and may or may not commit later.
-    pub(super) fn patience_timer(&mut self, ctx: &mut ServerCtx<'_>) {
+    pub(super) fn wtimeout_timer(&mut self, ctx: &mut ServerCtx<'_>) {
         if !self.wtimeout.fired(Timer::Patience, ctx) {
             return;
         }
         let now = ctx.elapsed();
-        let (over, rest) = std::mem::take(&mut self.waiting).into_iter().partition(|wait| wait.until <= now);
-        self.waiting = rest;
-        let over: Vec<Wait> = over;
-        for wait in over {
-            reply(&wait.request, Answer::Unsure(Cause::Timeout), ctx);
+        let (expired, remaining) =
+            std::mem::take(&mut self.waiters).into_iter().partition(|waiter| waiter.deadline <= now);
+        self.waiters = remaining;
+        let expired: Vec<Waiter> = expired;
+        for waiter in expired {
+            reply(&waiter.request, Answer::Unsure(Cause::Timeout), ctx);
         }
         if let Some(next) =
-            self.waiting.iter().map(|wait| wait.until).min().filter(|until| *until < Nanos::MAX)
+            self.waiters.iter().map(|waiter| waiter.deadline).min().filter(|until| *until < Nanos::MAX)
         {
-            self.wtimeout.at(next, Timer::Patience, ctx);
+            self.wtimeout.set(next, Timer::Patience, ctx);
         }
     }
 
     /// Fails the waiting requests on step-down. The outcome of their writes is unknown.
-    pub(super) fn give_up_waiting(&mut self, ctx: &mut ServerCtx<'_>) {
-        for wait in std::mem::take(&mut self.waiting) {
-            let wrote = wait.request.operation.function != Function::Read;
-            let answer = if wrote { Answer::Unsure(Cause::Unavailable) } else { Answer::Redirect(None) };
-            reply(&wait.request, answer, ctx);
+    pub(super) fn fail_waiters(&mut self, ctx: &mut ServerCtx<'_>) {
+        for waiter in std::mem::take(&mut self.waiters) {
+            let is_write = waiter.request.operation.function != Function::Read;
+            let answer = if is_write { Answer::Unsure(Cause::Unavailable) } else { Answer::Redirect(None) };
+            reply(&waiter.request, answer, ctx);
         }
     }
 
@@ -148,7 +154,7 @@ impl Server {
         let concern = self.config.read_concern;
         if concern == ReadConcern::Linearizable {
             if !self.writable {
-                return self.elsewhere(&request, ctx);
+                return self.redirect_to_primary(&request, ctx);
             }
             let answer = self.newest.get(key);
             if self.config.broken == Broken::NoProof {
@@ -156,8 +162,11 @@ impl Server {
             }
             // Only the real primary can commit this no-op, which proves that the value was current when it
             // was read.
-            let time = self.log(Op::Noop(Noop::Read), ctx);
-            return self.wait(Wait { request, time, members: None, answer, until: Nanos::MAX }, ctx);
+            let optime = self.append_as_primary(Op::Noop(Noop::Read), ctx);
+            return self.wait_for_replication(
+                Waiter { request, optime, required_members: None, answer, deadline: Nanos::MAX },
+                ctx,
+            );
         }
         let suitable = match self.config.read_preference {
             // A direct connection bypasses server selection.
@@ -170,38 +179,38 @@ impl Server {
             return self.decline_read(&request, ctx);
         }
         if concern == ReadConcern::Majority {
-            self.unproved.push(request);
+            self.majority_reads.push(request);
             return;
         }
-        self.show(key);
+        self.record_uncommitted_read(key);
         reply(&request, Answer::Ok(self.newest.get(key)), ctx);
     }
 
     /// Tells the driver that this member does not match the read preference, so that it selects another.
     fn decline_read(&self, request: &Request, ctx: &mut ServerCtx<'_>) {
         match self.config.read_preference {
-            Preference::Primary => self.elsewhere(request, ctx),
-            _ if self.state == State::Primary => reply(request, Answer::Redirect(Some(self.me)), ctx),
+            Preference::Primary => self.redirect_to_primary(request, ctx),
+            _ if self.state == State::Primary => reply(request, Answer::Redirect(Some(self.id)), ctx),
             _ => reply(request, Answer::Refused(Cause::Unavailable), ctx),
         }
     }
 
     /// Records that a local read returned an uncommitted write, which could still be rolled back.
-    fn show(&mut self, key: u64) {
+    fn record_uncommitted_read(&mut self, key: u64) {
         let last = self.oplog.last().at;
-        let writes = (self.stable_at + 1..=last).rev().find(|at| {
+        let last_write = (self.stable_at + 1..=last).rev().find(|at| {
             let op = self.oplog.get(*at).map(|entry| entry.op);
             matches!(op, Some(Op::Write(_, operation)) if operation.key == key)
         });
-        if let Some(at) = writes {
-            self.shown.add(at);
+        if let Some(at) = last_write {
+            self.read_uncommitted.add(at);
         }
     }
 
     /// Schedules the no-op that an idle primary writes (`periodicNoopIntervalSecs`).
-    pub(super) fn noop_soon(&mut self, ctx: &mut ServerCtx<'_>) {
+    pub(super) fn schedule_noop(&mut self, ctx: &mut ServerCtx<'_>) {
         self.noop_at = self.oplog.last().at;
-        self.noop.at(ctx.elapsed() + self.config.election, Timer::Noop, ctx);
+        self.noop.set(ctx.elapsed() + self.config.election, Timer::Noop, ctx);
     }
 
     pub(super) fn noop_timer(&mut self, ctx: &mut ServerCtx<'_>) {
@@ -209,8 +218,8 @@ impl Server {
             return;
         }
         if self.writable && self.noop_at == self.oplog.last().at {
-            self.log(Op::Noop(Noop::Periodic), ctx);
+            self.append_as_primary(Op::Noop(Noop::Periodic), ctx);
         }
-        self.noop_soon(ctx);
+        self.schedule_noop(ctx);
     }
 }

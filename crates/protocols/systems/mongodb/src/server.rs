@@ -9,18 +9,18 @@ use netsplit_sim::small::Set;
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::{ClusterView, Detail, NodeView, StoredData, Text};
 
+use super::deadline::Deadline;
 use super::disk::{Disk, Write};
-use super::election::{Candidacy, Why};
+use super::election::{Candidacy, ElectionReason};
 use super::fetch::{Fetcher, Step};
 use super::heartbeat::Peer;
-use super::later::Later;
 use super::message::{Mongo, State};
 use super::oplog::{Entry, Noop, Op, OpTime, Oplog};
 use super::params::Config;
 use super::report::Reporter;
 use super::scene::Rollback;
-use super::serve::Wait;
-use super::set::{ReplicaSet, Seat};
+use super::serve::Waiter;
+use super::set::{MemberConfig, ReplicaSet};
 use super::source::Cursor;
 use super::view;
 use netsplit_parts::client::{Client, ClientMessage};
@@ -78,7 +78,7 @@ pub type ServerCtx<'a> = Ctx<'a, Server>;
 
 /// A write that was rolled back.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Undone {
+pub struct RolledBackWrite {
     /// The key that was written.
     pub key: u64,
     /// The value.
@@ -94,7 +94,7 @@ pub struct Undone {
 pub struct Server {
     pub(super) config: Arc<Config>,
     pub(super) set: Arc<ReplicaSet>,
-    pub(super) me: NodeId,
+    pub(super) id: NodeId,
     /// The member's state.
     pub state: State,
     /// Whether the member is a primary that accepts writes.
@@ -111,7 +111,7 @@ pub struct Server {
     /// The position of the last entry in the majority-committed snapshot.
     pub stable_at: u64,
     /// Whether that snapshot is available to majority reads yet.
-    pub(super) snapshot: bool,
+    pub(super) has_stable_snapshot: bool,
     /// The majority commit point, as far as this member knows.
     pub committed: OpTime,
     /// The last entry that is durable on this member's disk.
@@ -119,7 +119,7 @@ pub struct Server {
     /// The rollback ID, which increases with every rollback and initial sync.
     pub rollbacks: u64,
     /// The writes that the last rollback undid.
-    pub undone: Vec<Undone>,
+    pub undone: Vec<RolledBackWrite>,
     /// The number of entries rolled back since this process started.
     pub rolled_back: u64,
     /// The number of acknowledged writes among the rolled-back entries.
@@ -131,32 +131,36 @@ pub struct Server {
     pub(super) incarnation: u32,
     pub(super) flushing: bool,
     pub(super) flush_again: bool,
-    pub(super) journal: Later,
+    pub(super) journal_flush: Deadline,
     pub(super) peers: Vec<Peer>,
     /// The member that this one believes is the primary.
     pub primary: Option<NodeId>,
-    pub(super) election: Later,
-    pub(super) elections: u64,
-    pub(super) liveness: Later,
-    pub(super) takeover: Later,
+    pub(super) election_timeout: Deadline,
+    pub(super) election_draws: u64,
+    pub(super) liveness_check: Deadline,
+    pub(super) takeover: Deadline,
     /// The reason for the scheduled takeover.
-    pub(super) takes: Why,
+    pub(super) takeover_reason: ElectionReason,
     /// Whether the member is a primary-elect that is still catching up.
-    pub(super) catches: bool,
+    pub(super) is_catching_up: bool,
     /// The election that this member is running, if any.
     pub candidacy: Option<Candidacy>,
-    pub(super) asked: u32,
-    pub(super) frozen: Nanos,
-    pub(super) leaving: Later,
-    pub(super) first: OpTime,
-    pub(super) target: OpTime,
-    pub(super) waiting: Vec<Wait>,
-    pub(super) wtimeout: Later,
-    pub(super) noop: Later,
+    pub(super) vote_request_number: u32,
+    pub(super) frozen_until: Nanos,
+    pub(super) step_down_deadline: Deadline,
+    /// The primary's first entry in its term. Earlier entries commit only together with it.
+    pub(super) first_optime_of_term: OpTime,
+    pub(super) catch_up_target: OpTime,
+    pub(super) waiters: Vec<Waiter>,
+    pub(super) wtimeout: Deadline,
+    pub(super) noop: Deadline,
     pub(super) noop_at: u64,
-    pub(super) unproved: Vec<netsplit_parts::client::Request>,
-    pub(super) told: Set<u64>,
-    pub(super) shown: Set<u64>,
+    /// Majority reads that wait for a majority-committed snapshot.
+    pub(super) majority_reads: Vec<netsplit_parts::client::Request>,
+    /// The positions of writes that were acknowledged but are not majority-committed.
+    pub(super) acked_uncommitted: Set<u64>,
+    /// The positions of writes that a read returned but that are not majority-committed.
+    pub(super) read_uncommitted: Set<u64>,
     pub(super) cursors: Vec<Cursor>,
     pub(super) fetcher: Fetcher,
     pub(super) reporter: Reporter,
@@ -164,15 +168,15 @@ pub struct Server {
 }
 
 impl Server {
-    /// Creates member `me` of `set`.
+    /// Creates member `id` of `set`.
     #[must_use]
-    pub fn new(me: NodeId, config: Arc<Config>, set: Arc<ReplicaSet>) -> Self {
-        let others = set.0.iter().filter(|seat| seat.node != me);
+    pub fn new(id: NodeId, config: Arc<Config>, set: Arc<ReplicaSet>) -> Self {
+        let others = set.0.iter().filter(|member| member.node != id);
         Self {
-            peers: others.map(|seat| Peer::new(seat.node)).collect(),
+            peers: others.map(|member| Peer::new(member.node)).collect(),
             config,
             set,
-            me,
+            id,
             state: State::Unknown,
             writable: false,
             term: 0,
@@ -181,7 +185,7 @@ impl Server {
             newest: Store::default(),
             stable: Store::default(),
             stable_at: 0,
-            snapshot: false,
+            has_stable_snapshot: false,
             committed: OpTime::default(),
             durable: OpTime::default(),
             rollbacks: 0,
@@ -193,27 +197,27 @@ impl Server {
             incarnation: 0,
             flushing: false,
             flush_again: false,
-            journal: Later::default(),
+            journal_flush: Deadline::default(),
             primary: None,
-            election: Later::default(),
-            elections: 0,
-            liveness: Later::default(),
-            takeover: Later::default(),
-            takes: Why::Priority,
-            catches: false,
+            election_timeout: Deadline::default(),
+            election_draws: 0,
+            liveness_check: Deadline::default(),
+            takeover: Deadline::default(),
+            takeover_reason: ElectionReason::Priority,
+            is_catching_up: false,
             candidacy: None,
-            asked: 0,
-            frozen: 0,
-            leaving: Later::default(),
-            first: OpTime::NEVER,
-            target: OpTime::default(),
-            waiting: Vec::new(),
-            wtimeout: Later::default(),
-            noop: Later::default(),
+            vote_request_number: 0,
+            frozen_until: 0,
+            step_down_deadline: Deadline::default(),
+            first_optime_of_term: OpTime::NEVER,
+            catch_up_target: OpTime::default(),
+            waiters: Vec::new(),
+            wtimeout: Deadline::default(),
+            noop: Deadline::default(),
             noop_at: 0,
-            unproved: Vec::new(),
-            told: Set::new(),
-            shown: Set::new(),
+            majority_reads: Vec::new(),
+            acked_uncommitted: Set::new(),
+            read_uncommitted: Set::new(),
             cursors: Vec::new(),
             fetcher: Fetcher::default(),
             reporter: Reporter::default(),
@@ -222,15 +226,15 @@ impl Server {
     }
 
     /// This member's entry in the replica set configuration.
-    pub(super) fn seat(&self) -> Seat {
-        let none = Seat { node: self.me, priority: 0, votes: false, arbiter: false };
-        self.set.seat(self.me).copied().unwrap_or(none)
+    pub(super) fn member_config(&self) -> MemberConfig {
+        let non_member = MemberConfig { node: self.id, priority: 0, votes: false, arbiter: false };
+        self.set.member(self.id).copied().unwrap_or(non_member)
     }
 
     /// Whether this member is an arbiter.
     #[must_use]
     pub fn arbiter(&self) -> bool {
-        self.seat().arbiter
+        self.member_config().arbiter
     }
 
     /// The last applied entry. An arbiter has no oplog, so it uses the commit point.
@@ -238,7 +242,7 @@ impl Server {
         if self.arbiter() { self.committed } else { self.oplog.last() }
     }
 
-    pub(super) fn say(to: NodeId, message: Mongo, ctx: &mut ServerCtx<'_>) {
+    pub(super) fn send(to: NodeId, message: Mongo, ctx: &mut ServerCtx<'_>) {
         ctx.send(to, Envelope::Server(message));
     }
 
@@ -252,16 +256,16 @@ impl Server {
     }
 
     /// Writes a new entry as the primary, and returns its optime.
-    pub(super) fn log(&mut self, op: Op, ctx: &mut ServerCtx<'_>) -> OpTime {
+    pub(super) fn append_as_primary(&mut self, op: Op, ctx: &mut ServerCtx<'_>) -> OpTime {
         self.append(&[Entry { term: self.term, op }]);
-        self.journal_soon(ctx);
+        self.schedule_journal_flush(ctx);
         self.oplog.last()
     }
 
     /// Schedules the periodic journal flush, which happens even if no write waits for it.
-    fn journal_soon(&mut self, ctx: &mut ServerCtx<'_>) {
-        if !self.journal.waits() {
-            self.journal.at(ctx.elapsed() + self.config.journal, Timer::Journal, ctx);
+    fn schedule_journal_flush(&mut self, ctx: &mut ServerCtx<'_>) {
+        if !self.journal_flush.is_set() {
+            self.journal_flush.set(ctx.elapsed() + self.config.journal, Timer::Journal, ctx);
         }
     }
 
@@ -272,8 +276,8 @@ impl Server {
             return;
         }
         self.flushing = true;
-        if let Some(done) = self.after_sync(Effect::Flushed(self.oplog.last(), self.rollbacks), ctx) {
-            self.run(done, ctx);
+        if let Some(effect) = self.after_sync(Effect::Flushed(self.oplog.last(), self.rollbacks), ctx) {
+            self.run_effect(effect, ctx);
         }
     }
 
@@ -294,58 +298,58 @@ impl Server {
     /// Starts this process's request numbers above those of earlier ones, whose replies may still arrive.
     fn skip_used_numbers(&mut self) {
         let first = (self.incarnation % 256) << 23;
-        (self.asked, self.fetcher.number, self.reporter.number) = (first, first, first);
+        (self.vote_request_number, self.fetcher.number, self.reporter.number) = (first, first, first);
         self.peers.iter_mut().for_each(|peer| peer.number = first);
     }
 
-    fn run(&mut self, effect: Effect, ctx: &mut ServerCtx<'_>) {
+    fn run_effect(&mut self, effect: Effect, ctx: &mut ServerCtx<'_>) {
         match effect {
             Effect::Flushed(until, rollbacks) => {
                 self.flushing = false;
                 if rollbacks == self.rollbacks && until > self.durable {
                     self.durable = until;
-                    self.count();
-                    self.report(ctx);
+                    self.update_commit_point();
+                    self.report_position(ctx);
                 }
                 if std::mem::take(&mut self.flush_again) && self.durable < self.oplog.last() {
                     self.flush(ctx);
                 }
             }
-            Effect::Tell(to, message) => Self::say(to, message, ctx),
+            Effect::Tell(to, message) => Self::send(to, message, ctx),
             Effect::Own(term) => self.ask_for_votes(term, ctx),
-            Effect::Restored(rollbacks) => self.restored(rollbacks, ctx),
+            Effect::Restored(rollbacks) => self.finish_recovery(rollbacks, ctx),
         }
     }
 
     /// Runs the follow-up work that is due after every event.
-    pub(super) fn settle(&mut self, ctx: &mut ServerCtx<'_>) {
-        self.stabilize();
-        self.cap();
-        self.try_to_leave(ctx);
-        self.wake(ctx);
-        self.feed(ctx);
+    pub(super) fn finish_event(&mut self, ctx: &mut ServerCtx<'_>) {
+        self.advance_stable_snapshot();
+        self.cap_oplog();
+        self.try_finish_step_down(ctx);
+        self.answer_satisfied_waiters(ctx);
+        self.push_batches(ctx);
     }
 
     /// Truncates the oplog once it is a tenth over its size limit. Entries that are not majority-committed
     /// are kept.
-    fn cap(&mut self) {
-        let most = self.config.oplog;
-        if self.oplog.len() <= most + most / 10 {
+    fn cap_oplog(&mut self) {
+        let limit = self.config.oplog;
+        if self.oplog.len() <= limit + limit / 10 {
             return;
         }
-        let until = (self.oplog.last().at - most).min(self.stable_at);
+        let until = (self.oplog.last().at - limit).min(self.stable_at);
         if until > self.oplog.base().at {
-            self.oplog.forget(until);
+            self.oplog.drop_until(until);
             self.journal_buffer.push(Write::Forget(until));
         }
     }
 
     /// Sets up the start of a run, when the set is already initiated and has a primary.
-    fn begin(&mut self, ctx: &mut ServerCtx<'_>) {
+    fn bootstrap(&mut self, ctx: &mut ServerCtx<'_>) {
         let first = OpTime { term: 1, at: 1 };
         self.term = 1;
         self.vote = None;
-        self.primary = self.set.first();
+        self.primary = self.set.initial_primary();
         self.peers.iter_mut().for_each(|peer| peer.up = true);
         self.committed = first;
         if !self.arbiter() {
@@ -354,11 +358,11 @@ impl Server {
             self.durable = first;
             self.flush(ctx);
         }
-        if self.primary == Some(self.me) {
+        if self.primary == Some(self.id) {
             self.state = State::Primary;
             self.writable = true;
-            self.first = first;
-            self.noop_soon(ctx);
+            self.first_optime_of_term = first;
+            self.schedule_noop(ctx);
             self.watch_liveness(ctx);
         } else if let (State::Secondary, Some(primary)) = (self.state, self.primary) {
             self.fetch_from(primary, ctx);
@@ -382,20 +386,20 @@ impl Node for Server {
             return ctx.exit(RESTART_DELAY);
         }
         if ctx.incarnation() == 0 {
-            self.begin(ctx);
+            self.bootstrap(ctx);
         } else if self.state == State::Startup2 {
             ctx.notable(|| Text::new("mongodb-copies-all"));
         }
         for peer in
-            self.set.0.iter().map(|seat| seat.node).filter(|node| *node != self.me).collect::<Vec<_>>()
+            self.set.0.iter().map(|member| member.node).filter(|node| *node != self.id).collect::<Vec<_>>()
         {
-            self.beat(peer, ctx);
+            self.send_heartbeat(peer, ctx);
         }
-        self.postpone_election(ctx);
+        self.reset_election_timeout(ctx);
         if self.fetcher.step == Step::Idle {
-            self.choose_soon(ctx);
+            self.schedule_source_choice(ctx);
         }
-        self.settle(ctx);
+        self.finish_event(ctx);
     }
 
     fn recall(&mut self, disk: &Disk) -> bool {
@@ -420,47 +424,47 @@ impl Node for Server {
 
     fn receive(&mut self, from: NodeId, message: Envelope<Mongo>, ctx: &mut Ctx<'_, Self>) {
         match message {
-            Envelope::Client(ClientMessage::Request(request)) => self.request(request, ctx),
+            Envelope::Client(ClientMessage::Request(request)) => self.handle_request(request, ctx),
             Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
-            Envelope::Server(message) => self.hear(from, message, ctx),
+            Envelope::Server(message) => self.handle_message(from, message, ctx),
         }
-        self.settle(ctx);
+        self.finish_event(ctx);
     }
 
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Self>) {
         match timer {
-            Timer::Beat(peer) => self.beat_timer(NodeId(peer), ctx),
+            Timer::Beat(peer) => self.heartbeat_timer(NodeId(peer), ctx),
             Timer::Election => self.election_timer(ctx),
             Timer::Liveness => self.liveness_timer(ctx),
             Timer::Takeover => self.takeover_timer(ctx),
-            Timer::Choose => self.choose_timer(ctx),
+            Timer::Choose => self.choose_source_timer(ctx),
             Timer::Fetch => self.fetch_timer(ctx),
-            Timer::Await(peer) => self.await_timer(NodeId(peer), ctx),
+            Timer::Await(peer) => self.cursor_keepalive_timer(NodeId(peer), ctx),
             Timer::Report => self.report_timer(ctx),
             Timer::Journal => {
-                if self.journal.fired(timer, ctx) && self.durable < self.oplog.last() {
+                if self.journal_flush.fired(timer, ctx) && self.durable < self.oplog.last() {
                     self.flush(ctx);
                 }
             }
-            Timer::Patience => self.patience_timer(ctx),
+            Timer::Patience => self.wtimeout_timer(ctx),
             Timer::Noop => self.noop_timer(ctx),
-            Timer::Leave => self.leave_timer(ctx),
+            Timer::Leave => self.step_down_timer(ctx),
         }
-        self.settle(ctx);
+        self.finish_event(ctx);
     }
 
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Self>) {
         for effect in self.disk.synced(ticket) {
-            self.run(effect, ctx);
+            self.run_effect(effect, ctx);
         }
-        self.settle(ctx);
+        self.finish_event(ctx);
     }
 
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Self>) {
         self.cursors.retain(|cursor| cursor.to != peer);
         self.source_lost(peer, ctx);
-        self.beat_lost(peer, ctx);
-        self.settle(ctx);
+        self.retry_heartbeat(peer, ctx);
+        self.finish_event(ctx);
     }
 
     fn demand(&self, _: NodeId, _: &Envelope<Mongo>) -> Nanos {
@@ -468,15 +472,15 @@ impl Node for Server {
     }
 
     fn act(&mut self, action: &Action, ctx: &mut Ctx<'_, Self>) -> bool {
-        let done = match action.id.as_str() {
-            "step_down" => self.leave(ctx),
-            "step_up" => self.asked_to_stand(false, ctx),
-            "resync" => self.copy_anew(ctx),
+        let was_handled = match action.id.as_str() {
+            "step_down" => self.request_step_down(ctx),
+            "step_up" => self.handle_step_up(false, ctx),
+            "resync" => self.resync(ctx),
             "initiate" => self.initiate(ctx),
             _ => false,
         };
-        self.settle(ctx);
-        done
+        self.finish_event(ctx);
+        was_handled
     }
 
     fn heap(&self) -> usize {
@@ -485,8 +489,8 @@ impl Node for Server {
             + 3 * self.newest.heap()
             + self.peers.len() * size_of::<Peer>()
             + self.journal_buffer.len() * (size_of::<Write>() + size_of::<Entry>())
-            + self.waiting.len() * size_of::<Wait>()
-            + 16 * (self.told.len() + self.shown.len())
+            + self.waiters.len() * size_of::<Waiter>()
+            + 16 * (self.acked_uncommitted.len() + self.read_uncommitted.len())
     }
 
     fn digest(&self) -> u64 {
@@ -503,40 +507,42 @@ impl Node for Server {
                 self.rollbacks,
             ])
             .add(self.newest.digest())
-            .add(self.waiting.len() as u64)
+            .add(self.waiters.len() as u64)
             .end()
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::member(self, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        view::member(self, status, detail)
     }
 }
 
 impl Server {
-    fn hear(&mut self, from: NodeId, message: Mongo, ctx: &mut ServerCtx<'_>) {
+    fn handle_message(&mut self, from: NodeId, message: Mongo, ctx: &mut ServerCtx<'_>) {
         match message {
-            Mongo::Heartbeat(beat) => self.heartbeat(from, beat, ctx),
-            Mongo::Pulse(pulse) => self.pulse(from, pulse, ctx),
-            Mongo::RequestVotes(ballot) => self.vote_on(from, ballot, ctx),
-            Mongo::Yes(vote) => self.voted(from, vote, true, ctx),
-            Mongo::No(vote) => self.voted(from, vote, false, ctx),
+            Mongo::Heartbeat(heartbeat) => self.handle_heartbeat(from, heartbeat, ctx),
+            Mongo::Pulse(response) => self.handle_heartbeat_response(from, response, ctx),
+            Mongo::RequestVotes(request) => self.handle_vote_request(from, request, ctx),
+            Mongo::Yes(vote) => self.handle_vote_response(from, vote, true, ctx),
+            Mongo::No(vote) => self.handle_vote_response(from, vote, false, ctx),
             Mongo::StepUp => {
-                self.asked_to_stand(true, ctx);
+                self.handle_step_up(true, ctx);
             }
-            Mongo::Probe(number) => self.probe(from, number, ctx),
-            Mongo::Probed(number, oldest, rollbacks) => self.probed(from, number, oldest, rollbacks, ctx),
-            Mongo::Find(number, last) => self.find(from, number, last, ctx),
-            Mongo::GetMore(number) => self.get_more(from, number, ctx),
-            Mongo::Entries(batch) | Mongo::Empty(batch) => self.fetched(from, &batch, ctx),
-            Mongo::Closed(number) => self.closed(from, number, ctx),
+            Mongo::Probe(number) => self.handle_probe(from, number, ctx),
+            Mongo::Probed(number, oldest, rollbacks) => {
+                self.handle_probe_response(from, number, oldest, rollbacks, ctx)
+            }
+            Mongo::Find(number, last) => self.handle_find(from, number, last, ctx),
+            Mongo::GetMore(number) => self.handle_get_more(from, number, ctx),
+            Mongo::Entries(batch) | Mongo::Empty(batch) => self.handle_batch(from, &batch, ctx),
+            Mongo::Closed(number) => self.handle_cursor_closed(from, number, ctx),
             Mongo::UpdatePosition(number, term, positions) => {
-                self.positions(from, number, term, &positions, ctx);
+                self.handle_position_update(from, number, term, &positions, ctx);
             }
-            Mongo::Positioned(number) => self.positioned(number, ctx),
-            Mongo::FindBack(number, before) => self.find_back(from, number, before, ctx),
-            Mongo::FoundBack(number, times) => self.found_back(from, number, &times, ctx),
-            Mongo::Clone(number) => self.clone_for(from, number, ctx),
-            Mongo::Cloned(number, copy) => self.cloned(from, number, copy, ctx),
+            Mongo::Positioned(number) => self.handle_position_ack(number, ctx),
+            Mongo::FindBack(number, before) => self.send_optimes_before(from, number, before, ctx),
+            Mongo::FoundBack(number, times) => self.search_common_point(from, number, &times, ctx),
+            Mongo::Clone(number) => self.serve_initial_sync(from, number, ctx),
+            Mongo::Cloned(number, snapshot) => self.handle_cloned_data(from, number, snapshot, ctx),
         }
     }
 }

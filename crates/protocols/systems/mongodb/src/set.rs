@@ -4,7 +4,7 @@ use netsplit_sim::node::NodeId;
 
 /// A member's entry in the configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Seat {
+pub struct MemberConfig {
     /// The member.
     pub node: NodeId,
     /// The member with the highest priority is preferred as primary. A member with priority 0 is never
@@ -16,7 +16,7 @@ pub struct Seat {
     pub arbiter: bool,
 }
 
-impl Seat {
+impl MemberConfig {
     /// Whether the member can ever become primary.
     #[must_use]
     pub fn electable(&self) -> bool {
@@ -26,52 +26,52 @@ impl Seat {
 
 /// The members of a set.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ReplicaSet(pub Vec<Seat>);
+pub struct ReplicaSet(pub Vec<MemberConfig>);
 
 impl ReplicaSet {
     /// The configuration entry of `node`.
     #[must_use]
-    pub fn seat(&self, node: NodeId) -> Option<&Seat> {
-        self.0.iter().find(|seat| seat.node == node)
+    pub fn member(&self, node: NodeId) -> Option<&MemberConfig> {
+        self.0.iter().find(|member| member.node == node)
     }
 
-    fn count(&self, which: impl Fn(&Seat) -> bool) -> usize {
-        self.0.iter().filter(|seat| which(seat)).count()
+    fn count(&self, predicate: impl Fn(&MemberConfig) -> bool) -> usize {
+        self.0.iter().filter(|member| predicate(member)).count()
     }
 
     /// The number of members that hold data.
     #[must_use]
     pub fn data_members(&self) -> usize {
-        self.count(|seat| !seat.arbiter)
+        self.count(|member| !member.arbiter)
     }
 
     /// The number of votes needed to elect a primary.
     #[must_use]
     pub fn majority(&self) -> usize {
-        self.count(|seat| seat.votes) / 2 + 1
+        self.count(|member| member.votes) / 2 + 1
     }
 
     /// The number of data-bearing voting members that a majority write needs.
     #[must_use]
     pub fn write_majority(&self) -> usize {
-        self.majority().min(self.count(|seat| seat.votes && !seat.arbiter))
+        self.majority().min(self.count(|member| member.votes && !member.arbiter))
     }
 
     /// The number of members with a priority above `priority`.
     #[must_use]
     pub fn rank(&self, priority: u64) -> u64 {
-        self.count(|seat| seat.priority > priority) as u64
+        self.count(|member| member.priority > priority) as u64
     }
 
     /// The primary at the start of a run: the first electable member with the highest priority.
     #[must_use]
-    pub fn first(&self) -> Option<NodeId> {
-        let mut best: Option<&Seat> = None;
-        for seat in self.0.iter().filter(|seat| seat.electable()) {
-            if best.is_none_or(|best| seat.priority > best.priority) {
-                best = Some(seat);
+    pub fn initial_primary(&self) -> Option<NodeId> {
+        let mut best: Option<&MemberConfig> = None;
+        for member in self.0.iter().filter(|member| member.electable()) {
+            if best.is_none_or(|best| member.priority > best.priority) {
+                best = Some(member);
             }
         }
-        best.map(|seat| seat.node)
+        best.map(|member| member.node)
     }
 }

@@ -13,9 +13,9 @@ use netsplit_parts::measures;
 use netsplit_parts::names;
 
 /// The number of oplog entries that are displayed.
-const CELLS: u64 = 8;
+const MAX_CELLS: u64 = 8;
 /// Keys from this value up hold a sharded cluster's metadata.
-const CLUSTER: u64 = 1 << 60;
+const FIRST_METADATA_KEY: u64 = 1 << 60;
 
 measures! {
     /// The replica set's metrics.
@@ -39,13 +39,15 @@ fn name(node: NodeId) -> String {
     format!("n{}", node.0 + 1)
 }
 
-fn content(entry: &Entry) -> String {
+fn describe_entry(entry: &Entry) -> String {
     match entry.op {
         Op::Noop(Noop::Initiated) => localized("phrase-initiating-set", &[]),
         Op::Noop(Noop::NewPrimary) => localized("phrase-new-primary", &[]),
         Op::Noop(Noop::Read) => localized("phrase-linearizable-read", &[]),
         Op::Noop(Noop::Periodic) => "periodic noop".to_owned(),
-        Op::Write(_, operation) if operation.key >= CLUSTER => localized("phrase-about-the-cluster", &[]),
+        Op::Write(_, operation) if operation.key >= FIRST_METADATA_KEY => {
+            localized("phrase-about-the-cluster", &[])
+        }
         Op::Write(_, operation) if operation.function == Function::Delete => {
             localized("phrase-key-deleted", &[("key", &names::format_key(operation.key))])
         }
@@ -76,58 +78,60 @@ fn role(server: &Server) -> (&'static str, Mark) {
 }
 
 /// Builds a member's view.
-pub(super) fn member(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
-    let (role, mark) = role(me);
+pub(super) fn member(server: &Server, status: &NodeStatus, detail: Detail) -> NodeView {
+    let (role, mark) = role(server);
     let mut view = NodeView::new(Body::Ring, role);
-    (view.mark, view.hue) = (mark, me.term as u32);
+    (view.mark, view.hue) = (mark, server.term as u32);
     if detail == Detail::Dot {
         return view;
     }
-    view.caption = localized("phrase-term", &[("term", &me.term)]);
-    if let (true, Some(due)) = (look.up && me.state == State::Secondary, me.election.due()) {
-        view.items.push(Item::Timer("election", due.saturating_sub(look.elapsed), me.config.election));
+    view.caption = localized("phrase-term", &[("term", &server.term)]);
+    if let (true, Some(due)) = (status.up && server.state == State::Secondary, server.election_timeout.due())
+    {
+        view.items.push(Item::Timer("election", due.saturating_sub(status.elapsed), server.config.election));
     }
-    if me.arbiter() {
+    if server.arbiter() {
         return view;
     }
-    let last = me.oplog.last().at;
-    let committed = if me.committed >= me.oplog.last() { last } else { me.committed.at };
-    let shown = || me.oplog.iter().filter(move |(at, _)| *at + CELLS > last);
-    let cells = shown().map(|(at, entry)| Cell {
+    let last = server.oplog.last().at;
+    let committed = if server.committed >= server.oplog.last() { last } else { server.committed.at };
+    let recent_entries = || server.oplog.iter().filter(move |(at, _)| *at + MAX_CELLS > last);
+    let cells = recent_entries().map(|(at, entry)| Cell {
         label: entry.term.to_string(),
         hue: entry.term as u32,
         solid: at <= committed,
     });
     view.items.push(Item::Cells("mongodb-oplog", cells.collect()));
     // The commit point is not persisted, so a member that is down has none.
-    if look.up {
+    if status.up {
         view.items.push(Item::Fact(
             "mongodb-committed",
             localized("phrase-part-of-total", &[("part", &committed), ("total", &last)]),
         ));
         view.items.push(Item::Fact(
             "mongodb-durable",
-            localized("phrase-part-of-total", &[("part", &me.durable.at), ("total", &last)]),
+            localized("phrase-part-of-total", &[("part", &server.durable.at), ("total", &last)]),
         ));
     } else {
         view.items.push(Item::Fact("mongodb-durable", last.to_string()));
     }
     if detail == Detail::Full {
-        full(me, look, &mut view);
-        let rows = shown().map(|(at, entry)| (at.to_string(), content(entry), entry.term as u32));
+        add_details(server, status, &mut view);
+        let rows =
+            recent_entries().map(|(at, entry)| (at.to_string(), describe_entry(entry), entry.term as u32));
         view.items.push(Item::Table("mongodb-oplog", rows.collect()));
     }
     view
 }
 
-fn full(me: &Server, look: &NodeStatus, view: &mut NodeView) {
-    if look.up {
-        let source = me.fetcher.source.map_or_else(|| localized("phrase-nobody", &[]), name);
+fn add_details(server: &Server, status: &NodeStatus, view: &mut NodeView) {
+    if status.up {
+        let source = server.fetcher.source.map_or_else(|| localized("phrase-nobody", &[]), name);
         view.items.push(Item::Fact("mongodb-source", source));
-        view.items.push(Item::Fact("mongodb-waiting", me.waiting.len().to_string()));
-        view.items.push(Item::Fact("mongodb-lost", me.lost.to_string()));
-        let rows = me.peers.iter().map(|peer| {
-            let said = match peer.state {
+        view.items.push(Item::Fact("mongodb-waiting", server.waiters.len().to_string()));
+        view.items.push(Item::Fact("mongodb-lost", server.lost.to_string()));
+        let rows = server.peers.iter().map(|peer| {
+            let description = match peer.state {
                 _ if !peer.up => localized("phrase-not-reachable", &[]),
                 State::Arbiter => "arbiter".to_owned(),
                 _ => localized(
@@ -135,17 +139,19 @@ fn full(me: &Server, look: &NodeStatus, view: &mut NodeView) {
                     &[("applied", &peer.applied.at), ("durable", &peer.durable.at)],
                 ),
             };
-            (peer.node.0, said, 0)
+            (peer.node.0, description, 0)
         });
         view.items.push(Item::Matrix("mongodb-members", rows.collect()));
     }
-    view.items.push(Item::Fact("mongodb-rollbacks", me.rollbacks.to_string()));
-    let all = || me.newest.iter().take_while(|(key, _)| *key < CLUSTER);
-    let rows = all().map(|(key, value)| (names::format_key(key), names::format_value(value), 0));
+    view.items.push(Item::Fact("mongodb-rollbacks", server.rollbacks.to_string()));
+    let documents = || server.newest.iter().take_while(|(key, _)| *key < FIRST_METADATA_KEY);
+    let rows = documents().map(|(key, value)| (names::format_key(key), names::format_value(value), 0));
     view.items.push(Item::Table("values", rows.collect()));
-    let differ = all().filter(|(key, value)| look.up && me.stable.get(*key) != Some(*value));
-    let old = |key| me.stable.get(key).map_or_else(|| localized("phrase-nothing", &[]), names::format_value);
-    let rows: Vec<_> = differ.map(|(key, _)| (names::format_key(key), old(key), 0)).collect();
+    let uncommitted = documents().filter(|(key, value)| status.up && server.stable.get(*key) != Some(*value));
+    let committed_value =
+        |key| server.stable.get(key).map_or_else(|| localized("phrase-nothing", &[]), names::format_value);
+    let rows: Vec<_> =
+        uncommitted.map(|(key, _)| (names::format_key(key), committed_value(key), 0)).collect();
     if !rows.is_empty() {
         view.items.push(Item::Table("mongodb-majority", rows));
     }
@@ -154,28 +160,28 @@ fn full(me: &Server, look: &NodeStatus, view: &mut NodeView) {
 pub(super) fn cluster(servers: &[(usize, &Server)], up: &[bool]) -> ClusterView {
     let mut view = ClusterView::default();
     let mut measured = Measured::default();
-    let (mut least, mut most) = (u64::MAX, 0);
-    for (at, server) in servers {
+    let (mut shortest, mut longest) = (u64::MAX, 0);
+    for (index, server) in servers {
         measured.rolled_back += server.rolled_back as f64;
         measured.lost_writes += server.lost as f64;
-        if !up[*at] {
+        if !up[*index] {
             continue;
         }
         measured.term = measured.term.max(server.term as f64);
         if server.state == State::Primary {
             let label = localized(
                 "phrase-node-term",
-                &[("node", &format_args!("n{}", at + 1)), ("term", &server.term)],
+                &[("node", &format_args!("n{}", index + 1)), ("term", &server.term)],
             );
             view.bands.push(("primaries", label, server.term as u32));
             measured.uncommitted = (server.oplog.last().at - server.stable_at) as f64;
         }
         if !server.arbiter() {
-            (least, most) = (least.min(server.oplog.last().at), most.max(server.oplog.last().at));
+            (shortest, longest) = (shortest.min(server.oplog.last().at), longest.max(server.oplog.last().at));
         }
     }
     measured.primaries = view.bands.len() as f64;
-    measured.behind = most.saturating_sub(least.min(most)) as f64;
+    measured.behind = longest.saturating_sub(shortest.min(longest)) as f64;
     let members: Vec<&Server> = servers.iter().map(|(_, server)| *server).collect();
     view.remedy = operator::remedy(&members, up);
     view.values = measured.values();
@@ -186,13 +192,14 @@ pub(super) fn cluster(servers: &[(usize, &Server)], up: &[bool]) -> ClusterView 
 /// writes. The order is unknown if that oplog has been truncated, or if there is no primary and a member is down, because
 /// that member may return with newer writes and win the election.
 pub(super) fn data(servers: &[(usize, &Server)], up: &[bool]) -> StoredData {
-    let held = || servers.iter().map(|(_, server)| *server).filter(|server| !server.arbiter());
+    let data_members = || servers.iter().map(|(_, server)| *server).filter(|server| !server.arbiter());
     let live = || servers.iter().filter(|(at, _)| up[*at]).map(|(_, server)| *server);
     let Some(set) = servers.first().map(|(_, server)| &server.set) else { return StoredData::default() };
-    let votes = live().filter(|server| server.seat().votes).count();
+    let votes = live().filter(|server| server.member_config().votes).count();
     let best = live().filter(|server| !server.arbiter()).max_by_key(|server| server.oplog.last());
     let is_settled = live().any(|server| server.writable) || live().count() == servers.len();
-    let whole = best.filter(|server| is_settled && votes >= set.majority() && server.oplog.base().at == 0);
+    let authoritative =
+        best.filter(|server| is_settled && votes >= set.majority() && server.oplog.base().at == 0);
     let writes = |server: &Server| {
         let writes = server.oplog.iter().filter_map(|(_, entry)| match entry.op {
             Op::Write(_, operation) => Some((operation.key, operation.value)),
@@ -201,8 +208,8 @@ pub(super) fn data(servers: &[(usize, &Server)], up: &[bool]) -> StoredData {
         StoredData::from_writes(writes.collect()).versions
     };
     StoredData {
-        versions: whole.and_then(writes),
+        versions: authoritative.and_then(writes),
         // Members that are down count too, because they may return with their data.
-        replicas: held().map(|server| server.newest.iter().collect()).collect(),
+        replicas: data_members().map(|server| server.newest.iter().collect()).collect(),
     }
 }

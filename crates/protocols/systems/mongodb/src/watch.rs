@@ -18,135 +18,166 @@ pub struct Watch {
     /// The primary of each term.
     primaries: Map<u64, NodeId>,
     /// The committed history: each term's first position, and the term.
-    committed: Vec<(u64, u64)>,
+    committed_terms: Vec<(u64, u64)>,
     /// The last committed position.
-    last: u64,
-    /// For each member: the term in which it is primary (or 0), its committed snapshot's position, and its
-    /// rollback ID.
-    seen: Map<u32, (u64, u64, u64)>,
-    /// Uncommitted writes that reads have returned, by position, member and its incarnation: term, key and value.
-    shown: Map<(u64, NodeId, u32), (u64, u64, u64)>,
+    last_committed: u64,
+    /// Each member's state at its previous event.
+    last_states: Map<u32, MemberState>,
+    /// Uncommitted writes that reads have returned, by position, member and its incarnation.
+    uncommitted_reads: Map<(u64, NodeId, u32), ObservedWrite>,
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+struct MemberState {
+    /// The term in which the member is the writable primary, or 0.
+    primary_term: u64,
+    stable_at: u64,
+    rollback_id: u64,
+}
+
+/// A write that a read has returned.
+#[derive(Clone, Copy, Debug)]
+struct ObservedWrite {
+    term: u64,
+    key: u64,
+    value: u64,
 }
 
 impl Watch {
     fn term_at(&self, at: u64) -> Option<u64> {
-        self.committed
+        self.committed_terms
             .iter()
             .rev()
             .find(|(first, _)| *first <= at)
             .map(|(_, term)| *term)
-            .filter(|_| at <= self.last)
+            .filter(|_| at <= self.last_committed)
     }
 
     /// `one_primary`: a term has at most one primary.
-    fn one_primary(&mut self, who: NodeId, server: &Server) -> Option<Violation> {
-        let other = *self.primaries.get_or_insert_with(server.term, || who);
-        (other != who).then(|| {
+    fn one_primary(&mut self, node_id: NodeId, server: &Server) -> Option<Violation> {
+        let other = *self.primaries.get_or_insert_with(server.term, || node_id);
+        (other != node_id).then(|| {
             let text = Text::new("mongodb-breach-primaries")
                 .with("term", server.term)
                 .with("other", other)
-                .with("node", who);
-            Violation::new("one_primary", &[who.index(), other.index()], text)
+                .with("node", node_id);
+            Violation::new("one_primary", &[node_id.index(), other.index()], text)
         })
     }
 
     /// `committed_stays`: a majority-committed entry is never removed or replaced.
-    fn committed_stays(&mut self, who: NodeId, server: &Server, from: u64) -> Option<Violation> {
-        let mut breach = None;
+    fn committed_stays(&mut self, node_id: NodeId, server: &Server, from: u64) -> Option<Violation> {
+        let mut mismatch = None;
         for at in from + 1..=server.stable_at {
             let Some(entry) = server.oplog.get(at) else { continue };
             match self.term_at(at) {
                 Some(term) if term != entry.term => {
-                    breach.get_or_insert((at, term, entry.term));
+                    mismatch.get_or_insert((at, term, entry.term));
                 }
                 Some(_) => {}
-                None if at == self.last + 1 => {
-                    self.last = at;
-                    if self.committed.last().is_none_or(|(_, term)| *term != entry.term) {
-                        self.committed.push((at, entry.term));
+                None if at == self.last_committed + 1 => {
+                    self.last_committed = at;
+                    if self.committed_terms.last().is_none_or(|(_, term)| *term != entry.term) {
+                        self.committed_terms.push((at, entry.term));
                     }
                 }
                 None => {}
             }
         }
-        breach.map(|(at, term, now)| Self::gone(who, at, term, now))
+        mismatch.map(|(at, term, current_term)| Self::lost_commit(node_id, at, term, current_term))
     }
 
-    fn gone(who: NodeId, at: u64, term: u64, now: u64) -> Violation {
-        let text = Text::new("mongodb-breach-committed").with("node", who).with("at", at).with("term", term);
-        let text = text.with("now", now);
-        Violation::new("committed_stays", &[who.index()], text)
+    fn lost_commit(node_id: NodeId, at: u64, term: u64, current_term: u64) -> Violation {
+        let text =
+            Text::new("mongodb-breach-committed").with("node", node_id).with("at", at).with("term", term);
+        let text = text.with("now", current_term);
+        Violation::new("committed_stays", &[node_id.index()], text)
     }
 
     /// `reads_stay` across restarts. A restarted member has forgotten what it showed, and may have lost the entry itself.
-    fn shown_before_restart<N: AsServer<Server>>(
+    fn reads_survive_restart<N: AsServer<Server>>(
         &mut self,
         nodes: &[N],
-        who: NodeId,
+        node_id: NodeId,
         server: &Server,
     ) -> Option<Violation> {
-        for at in server.shown.keys() {
+        for at in server.read_uncommitted.keys() {
             if let Some(Entry { term, op: Op::Write(_, operation) }) = server.oplog.get(*at) {
-                self.shown.insert((*at, who, server.incarnation), (*term, operation.key, operation.value));
+                let write = ObservedWrite { term: *term, key: operation.key, value: operation.value };
+                self.uncommitted_reads.insert((*at, node_id, server.incarnation), write);
             }
         }
         // The member itself reports what it rolls back without a restart in between.
-        self.shown.retain(|(at, member, incarnation), _| {
-            (*member, *incarnation) != (who, server.incarnation) || server.shown.contains(at)
+        self.uncommitted_reads.retain(|(at, member, incarnation), _| {
+            (*member, *incarnation) != (node_id, server.incarnation) || server.read_uncommitted.contains(at)
         });
         let remembers = |member: NodeId, at: u64| {
-            nodes[member.index()].server().is_some_and(|member| member.shown.contains(&at))
+            nodes[member.index()].server().is_some_and(|member| member.read_uncommitted.contains(&at))
         };
-        let settled = || self.shown.keys().take_while(|(at, ..)| *at <= self.last);
+        let settled = || self.uncommitted_reads.keys().take_while(|(at, ..)| *at <= self.last_committed);
         let (at, member, incarnation) = *settled().find(|(at, member, _)| !remembers(*member, *at))?;
-        let (term, key, value) = self.shown.remove(&(at, member, incarnation))?;
-        (self.term_at(at) != Some(term)).then(|| shown_and_gone(member, key, value))
+        let ObservedWrite { term, key, value } = self.uncommitted_reads.remove(&(at, member, incarnation))?;
+        (self.term_at(at) != Some(term)).then(|| rolled_back_read(member, key, value))
     }
 
     /// Checks that a new primary has all committed entries.
-    fn complete(&self, who: NodeId, server: &Server) -> Option<Violation> {
-        let wrong = |(first, term): &(u64, u64)| {
-            let time = server.oplog.time(*first);
+    fn has_all_committed(&self, node_id: NodeId, server: &Server) -> Option<Violation> {
+        let conflicts = |(first, term): &(u64, u64)| {
+            let time = server.oplog.optime_at(*first);
             time.is_some_and(|time| time.term != *term) && *first > server.oplog.base().at
         };
-        let found = self.committed.iter().find(|begins| wrong(begins)).map(|(first, term)| (*first, *term));
-        let short = server.oplog.last().at < self.last;
-        let short = short.then(|| (self.last, self.term_at(self.last).unwrap_or(0)));
-        found.or(short).map(|(at, term)| Self::gone(who, at, term, server.term))
+        let conflict = self
+            .committed_terms
+            .iter()
+            .find(|term_start| conflicts(term_start))
+            .map(|(first, term)| (*first, *term));
+        let is_short = server.oplog.last().at < self.last_committed;
+        let missing = is_short.then(|| (self.last_committed, self.term_at(self.last_committed).unwrap_or(0)));
+        conflict.or(missing).map(|(at, term)| Self::lost_commit(node_id, at, term, server.term))
     }
 }
 
 /// `reads_stay`: a write that a read has returned is never rolled back.
-fn reads_stay(who: NodeId, server: &Server) -> Option<Violation> {
+fn reads_stay(node_id: NodeId, server: &Server) -> Option<Violation> {
     let undone = server.undone.iter().find(|undone| undone.shown)?;
-    Some(shown_and_gone(who, undone.key, undone.value))
+    Some(rolled_back_read(node_id, undone.key, undone.value))
 }
 
-fn shown_and_gone(who: NodeId, key: u64, value: u64) -> Violation {
+fn rolled_back_read(node_id: NodeId, key: u64, value: u64) -> Violation {
     let write = format!("{} = {}", names::format_key(key), names::format_value(value));
-    let text = Text::new("mongodb-breach-shown").with("node", who).with("write", write);
-    Violation::new("reads_stay", &[who.index()], text)
+    let text = Text::new("mongodb-breach-shown").with("node", node_id).with("write", write);
+    Violation::new("reads_stay", &[node_id.index()], text)
 }
 
 impl<N: AsServer<Server>> watch::Watch<N> for Watch {
-    fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Violation> {
-        let server = nodes.get(who.index())?.server().filter(|server| !server.arbiter())?;
-        let (led, stable, rollbacks) = *self.seen.get_or_insert_with(who.0, Default::default);
-        let leads = if server.writable { server.term } else { 0 };
-        self.seen.insert(who.0, (leads, server.stable_at, server.rollbacks));
-        let one = if server.state == State::Primary { self.one_primary(who, server) } else { None };
-        let complete = if leads > led { self.complete(who, server) } else { None };
+    fn after(&mut self, nodes: &[N], node_id: NodeId, _: &[bool]) -> Option<Violation> {
+        let server = nodes.get(node_id.index())?.server().filter(|server| !server.arbiter())?;
+        let previous = *self.last_states.get_or_insert_with(node_id.0, Default::default);
+        let primary_term = if server.writable { server.term } else { 0 };
+        self.last_states.insert(
+            node_id.0,
+            MemberState { primary_term, stable_at: server.stable_at, rollback_id: server.rollbacks },
+        );
+        let two_primaries =
+            if server.state == State::Primary { self.one_primary(node_id, server) } else { None };
+        let incomplete_primary =
+            if primary_term > previous.primary_term { self.has_all_committed(node_id, server) } else { None };
         // After a rollback or a restart, the snapshot can be at an earlier position.
-        let from = if server.stable_at < stable { server.stable_at } else { stable };
-        let stays = if server.snapshot { self.committed_stays(who, server, from) } else { None };
-        let shown = if server.rollbacks > rollbacks { reads_stay(who, server) } else { None };
+        let from = server.stable_at.min(previous.stable_at);
+        let replaced_commit =
+            if server.has_stable_snapshot { self.committed_stays(node_id, server, from) } else { None };
+        let lost_read =
+            if server.rollbacks > previous.rollback_id { reads_stay(node_id, server) } else { None };
         // With `writeConcernMajorityJournalDefault: false`, committed entries can roll back if a majority restarts (manual,
         // "Rollbacks During Replica Set Failover").
-        let committed = complete.or(stays).filter(|_| server.config.majority_journals);
-        one.or(committed).or(shown).or_else(|| self.shown_before_restart(nodes, who, server))
+        let lost_commit = incomplete_primary.or(replaced_commit).filter(|_| server.config.majority_journals);
+        two_primaries
+            .or(lost_commit)
+            .or(lost_read)
+            .or_else(|| self.reads_survive_restart(nodes, node_id, server))
     }
 
     fn heap(&self) -> usize {
-        16 * self.committed.len() + 40 * self.shown.len()
+        16 * self.committed_terms.len() + 40 * self.uncommitted_reads.len()
     }
 }

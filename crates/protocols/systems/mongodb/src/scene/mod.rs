@@ -50,7 +50,7 @@ pub(super) fn build(
     let concern = concern.map_or_else(|| "w: majority".to_owned(), |count| format!("w: {count}"));
     let set = Group::boxed("replica-set", text!("scene-mongodb-replica-set")).note(concern);
     scene.columns.push(set.nodes(members.nodes()).circle());
-    scene.labels.extend(members.all.iter().map(|server| members.label(server)));
+    scene.labels.extend(members.servers.iter().map(|server| members.label(server)));
     scene.labels.extend(clients.iter().filter_map(|(node, client)| {
         let state = pending_write(&members, *node as u32, client).or_else(|| dirty_read(&members, client))?;
         Some(NodeLabel::new(*node as u32, String::new()).state(state))
@@ -63,7 +63,7 @@ pub(super) fn build(
 }
 
 fn counters(members: &Members<'_>) -> Vec<Counter> {
-    let primaries = members.all.iter().filter(|server| members.is_primary(server)).count() as u64;
+    let primaries = members.servers.iter().filter(|server| members.is_primary(server)).count() as u64;
     let tone = if primaries == 1 { Tone::Normal } else { Tone::Warning };
     let uncommitted = members.with_data().map(|server| uncommitted(members, server));
     let uncommitted = uncommitted.map(|range| range.end - range.start).max().unwrap_or(0);
@@ -77,7 +77,7 @@ fn counters(members: &Members<'_>) -> Vec<Counter> {
 /// Counts the acknowledged writes that the newest primary lacks. They are not gone yet while a running member has them.
 fn lost_writes(members: &Members<'_>) -> Counter {
     let has_diverged = |server: &Server| {
-        members.context.is_up(server.me.0) && common_point(server, members.newest) < server.oplog.last().at
+        members.context.is_up(server.id.0) && common_point(server, members.newest) < server.oplog.last().at
     };
     match members.context.lost_writes {
         count @ 1.. if members.with_data().any(has_diverged) => {
@@ -91,8 +91,9 @@ fn lost_writes(members: &Members<'_>) -> Counter {
 fn pending_write(members: &Members<'_>, node: u32, client: &Client) -> Option<Note> {
     let (write, target) = client.oldest_open()?;
     let context = members.context;
-    let primary = members.all.iter().find(|server| server.me.0 == target && members.is_primary(server))?;
-    let mut recent = primary.oplog.iter().rev().take(primary.waiting.len());
+    let primary =
+        members.servers.iter().find(|server| server.id.0 == target && members.is_primary(server))?;
+    let mut recent = primary.oplog.iter().rev().take(primary.waiters.len());
     let is_pending = context.is_subject(context.name(node))
         && recent.any(|(_, entry)| entry.op == Op::Write(NodeId(node), write));
     is_pending
@@ -104,8 +105,11 @@ fn dirty_read(members: &Members<'_>, client: &Client) -> Option<Note> {
     let (read, Outcome::Ok(Some(value))) = client.latest_result()? else { return None };
     let is_dirty = |server: &Server| {
         let committed = uncommitted(members, server).start;
-        let mut entries =
-            server.shown.keys().filter(|at| **at > committed).filter_map(|at| server.oplog.get(*at));
+        let mut entries = server
+            .read_uncommitted
+            .keys()
+            .filter(|at| **at > committed)
+            .filter_map(|at| server.oplog.get(*at));
         entries.any(
             |entry| matches!(entry.op, Op::Write(_, write) if (write.key, write.value) == (read.key, value)),
         )
@@ -118,7 +122,7 @@ fn dirty_read(members: &Members<'_>, client: &Client) -> Option<Note> {
 
 /// The latest majority commit point that any member knows.
 fn commit_point(members: &Members<'_>) -> OpTime {
-    members.all.iter().map(|server| server.committed).max().unwrap_or_default()
+    members.servers.iter().map(|server| server.committed).max().unwrap_or_default()
 }
 
 /// The positions of a member's entries that are not majority-committed, counted from 0.
@@ -129,7 +133,7 @@ fn uncommitted(members: &Members<'_>, server: &Server) -> Range<u64> {
 /// The last position at which two oplogs agree. Entries that one of them has dropped count as equal.
 fn common_point(one: &Server, other: &Server) -> u64 {
     let shorter = one.oplog.last().at.min(other.oplog.last().at);
-    first_mismatch(0..shorter, |at| match (one.oplog.time(at + 1), other.oplog.time(at + 1)) {
+    first_mismatch(0..shorter, |at| match (one.oplog.optime_at(at + 1), other.oplog.optime_at(at + 1)) {
         (Some(one), Some(other)) => one == other,
         _ => true,
     })

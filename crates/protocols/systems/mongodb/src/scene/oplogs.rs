@@ -43,7 +43,7 @@ pub(super) fn legend(members: &Members<'_>) -> Vec<Chip> {
 }
 
 fn rollback<'a>(members: &Members<'_>, server: &'a Server) -> Option<&'a Rollback> {
-    let elapsed = members.context.status(server.me.0).elapsed;
+    let elapsed = members.context.status(server.id.0).elapsed;
     server.last_rollback.0.as_ref().filter(|rollback| elapsed < rollback.at + ROLLED_BACK_FOR)
 }
 
@@ -63,7 +63,7 @@ fn window(members: &Members<'_>) -> Range<u64> {
 }
 
 fn oplog_row(members: &Members<'_>, server: &Server, from: u64) -> Track {
-    let mut row = Track::new(Header::node(server.me.0));
+    let mut row = Track::new(Header::node(server.id.0));
     let (base, uncommitted) = (server.oplog.base(), uncommitted(members, server));
     let dropped = Span::bar(from, base.at).label(text!("scene-mongodb-dropped"));
     row.push(dropped.fill(Fill::Faded));
@@ -107,7 +107,7 @@ fn rollback_row(members: &Members<'_>, server: &Server, rollback: &Rollback) -> 
         None => text!("scene-mongodb-lost-nothing"),
     };
     let is_harmful = server.undone.iter().any(|write| write.acknowledged || write.shown);
-    let name = text!("scene-mongodb-rolled-back", node = members.context.name(server.me.0));
+    let name = text!("scene-mongodb-rolled-back", node = members.context.name(server.id.0));
     Track::new(Header::new(name).id("rolled-back"))
         .with(Span::cells(start, end).id("rolled-back").fill(Fill::Lost))
         .note(Note::new(note, if is_harmful { Tone::Bad } else { Tone::Normal }))
@@ -116,9 +116,11 @@ fn rollback_row(members: &Members<'_>, server: &Server, rollback: &Rollback) -> 
 /// Points out a member's uncommitted writes that a client relies on, because they were acknowledged or read.
 fn at_risk(members: &Members<'_>, server: &Server) -> Option<Bracket> {
     let Range { start, end } = uncommitted(members, server);
-    let node = members.context.name(server.me.0);
-    let text = match server.told.keys().filter(|at| **at > start).count() {
-        0 if server.shown.keys().any(|at| *at > start) => text!("scene-mongodb-read-on", node = node),
+    let node = members.context.name(server.id.0);
+    let text = match server.acked_uncommitted.keys().filter(|at| **at > start).count() {
+        0 if server.read_uncommitted.keys().any(|at| *at > start) => {
+            text!("scene-mongodb-read-on", node = node)
+        }
         0 => return None,
         count => text!("scene-mongodb-acknowledged-by", count = count, node = node),
     };
@@ -127,10 +129,10 @@ fn at_risk(members: &Members<'_>, server: &Server) -> Option<Bracket> {
 
 /// Points out the entries that a member needs next, if all other oplogs have dropped them.
 fn gap(members: &Members<'_>, server: &Server) -> Option<Bracket> {
-    let others = members.with_data().filter(|other| other.me != server.me);
+    let others = members.with_data().filter(|other| other.id != server.id);
     let (last, oldest) = (server.oplog.last().at, others.map(|other| other.oplog.base().at).min()?);
     (last < oldest && server.state != State::Startup2).then(|| {
-        let text = text!("scene-mongodb-gap", node = members.context.name(server.me.0));
+        let text = text!("scene-mongodb-gap", node = members.context.name(server.id.0));
         Bracket::new("gap", last, oldest, Note::new(text, Tone::Bad))
     })
 }

@@ -6,10 +6,10 @@ use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::time::{MILLISECOND, Nanos};
 use netsplit_sim::view::Text;
 
-use super::chart::{END, Move, Note, Version};
-use super::member::put;
-use super::message::{Ask, Told};
-use super::shard::{Shard, Then, range};
+use super::member::write_documents;
+use super::message::{Command, Response};
+use super::routing_table::{KEY_SPACE_END, Move, RecoveryKind, Version};
+use super::shard::{AfterCommit, Shard, with_range};
 use super::{Member, Mistake, Timer};
 
 /// The donor's phase in a migration.
@@ -41,20 +41,20 @@ pub struct Donation {
     /// The keys of the documents that have changed since the migration began.
     pub(super) changes: Vec<u64>,
     /// The caller to notify when the migration ends, and its call number.
-    reply: Option<(NodeId, u64)>,
-    polls: u32,
+    caller: Option<(NodeId, u64)>,
+    poll_count: u32,
     /// The new major version, once it is known.
     major: u32,
     /// Whether the recipient has acknowledged the outcome.
-    free: bool,
+    is_released: bool,
 }
 
 impl Donation {
-    /// Whether the migration blocks a request. `changes` is true for a write.
-    pub(super) fn blocks(&self, changes: bool) -> bool {
+    /// Whether the migration blocks a request.
+    pub(super) fn blocks(&self, is_write: bool) -> bool {
         match self.phase {
             Phase::Noting | Phase::Copying | Phase::Off => false,
-            Phase::Finishing => changes,
+            Phase::Finishing => is_write,
             Phase::Deciding | Phase::Moved => true,
         }
     }
@@ -65,73 +65,99 @@ impl Shard {
         self.donations.iter_mut().find(|donation| donation.it.id == id)
     }
 
-    /// Handles `moveRange`: donates up to one range size of data, starting at `place`.
-    pub(super) fn give(
+    /// Handles `moveRange`: donates up to one range size of data, starting at `position`.
+    pub(super) fn handle_move_range(
         &mut self,
         from: NodeId,
         number: u64,
-        (id, place, to): (u8, u32, u8),
+        id: u8,
+        position: u32,
+        recipient: u8,
         ctx: &mut Ctx<'_, Member>,
     ) {
         if let Some(donation) = self.donation(id) {
-            donation.reply = Some((from, number));
+            donation.caller = Some((from, number));
             return;
         }
-        let Some(chart) = self.chart.clone() else {
+        let Some(table) = self.chart.clone() else {
             self.refresh(ctx);
-            return Self::say(from, number, Told::Failed, ctx);
+            return Self::respond(from, number, Response::Failed, ctx);
         };
-        let own = chart.at(place).filter(|(chunk, _)| chunk.shard == self.set && chunk.from == place);
-        let busy = self.receipt.is_some()
+        let owned_chunk =
+            table.chunk_at(position).filter(|(chunk, _)| chunk.shard == self.set && chunk.from == position);
+        let is_busy = self.receipt.is_some()
             || !self.donations.is_empty() && self.plan.config.broken != Mistake::TwoMoves;
-        let Some((chunk, mut end)) = own.filter(|_| !busy) else {
+        let Some((chunk, mut end)) = owned_chunk.filter(|_| !is_busy) else {
             self.refresh(ctx);
-            return Self::say(from, number, Told::Failed, ctx);
+            return Self::respond(from, number, Response::Failed, ctx);
         };
-        let documents = self.documents(place, end);
-        if let Some((cut, ..)) = documents.get(self.plan.documents() as usize) {
-            if *cut == documents[0].0 {
-                return Self::say(from, number, Told::TooBig, ctx);
+        let documents = self.documents(position, end);
+        if let Some((split_point, ..)) = documents.get(self.plan.documents_per_range() as usize) {
+            if *split_point == documents[0].0 {
+                return Self::respond(from, number, Response::TooBig, ctx);
             }
-            end = *cut;
+            end = *split_point;
         }
-        let it = Move { id, from: place, to: end, donor: self.set, recipient: to };
-        ctx.notable(|| range(Text::new("sharded-gives"), it.from, it.to).with("shard", u64::from(to) + 1));
-        let (version, changes, reply) = (chunk.version, Vec::new(), Some((from, number)));
+        let migration = Move { id, from: position, to: end, donor: self.set, recipient };
+        ctx.notable(|| {
+            with_range(Text::new("sharded-gives"), migration.from, migration.to)
+                .with("shard", u64::from(recipient) + 1)
+        });
+        let (version, changes, caller) = (chunk.version, Vec::new(), Some((from, number)));
         let phase = Phase::Noting;
-        self.donations.push(Donation { it, phase, version, changes, reply, polls: 0, major: 0, free: false });
-        let notes = [
-            (Move::key(id, Note::Gives), Some(it.value())),
-            (Move::key(id, Note::Pending), Some(it.value())),
+        self.donations.push(Donation {
+            it: migration,
+            phase,
+            version,
+            changes,
+            caller,
+            poll_count: 0,
+            major: 0,
+            is_released: false,
+        });
+        let recovery_documents = [
+            (Move::key(id, RecoveryKind::Gives), Some(migration.value())),
+            (Move::key(id, RecoveryKind::Pending), Some(migration.value())),
         ];
-        let time = put(&mut self.server, &notes, ctx);
-        self.steps.push((time, Then::Given(id)));
+        let optime = write_documents(&mut self.server, &recovery_documents, ctx);
+        self.after_commit.push((optime, AfterCommit::StartCloning(id)));
     }
 
     /// Tells the recipient to start, once the recovery documents are majority-committed.
-    pub(super) fn starts(&mut self, id: u8, ctx: &mut Ctx<'_, Member>) {
+    pub(super) fn start_recipient(&mut self, id: u8, ctx: &mut Ctx<'_, Member>) {
         if let Some(donation) = self.donation(id) {
             donation.phase = Phase::Copying;
-            let it = donation.it;
-            self.calls.ask(it.recipient, Ask::Start(it), ctx);
+            let migration = donation.it;
+            self.calls.call(migration.recipient, Command::Start(migration), ctx);
         }
     }
 
     /// Handles `_migrateClone`: sends a batch of the range's documents, starting at `key`.
-    pub(super) fn cloned(&mut self, from: NodeId, number: u64, id: u8, key: u64, ctx: &mut Ctx<'_, Member>) {
-        let Some(it) = self.donation(id).map(|donation| donation.it) else {
-            return Self::say(from, number, Told::Failed, ctx);
+    pub(super) fn handle_migrate_clone(
+        &mut self,
+        from: NodeId,
+        number: u64,
+        id: u8,
+        key: u64,
+        ctx: &mut Ctx<'_, Member>,
+    ) {
+        let Some(migration) = self.donation(id).map(|donation| donation.it) else {
+            return Self::respond(from, number, Response::Failed, ctx);
         };
-        let all = self.server.newest.iter().filter(|(known, _)| *known >= key && *known < super::chart::OWN);
-        let mut all =
-            all.filter(|(known, _)| it.has(self.plan.place(*known))).map(|(key, value)| (key, Some(value)));
-        let batch: Vec<(u64, Option<u64>)> = all.by_ref().take(self.plan.batch()).collect();
-        let next = all.next().map(|(key, _)| key);
-        Self::say(from, number, Told::Batch(batch.into(), next), ctx);
+        let documents = self.server.newest.iter().filter(|(other_key, _)| {
+            *other_key >= key && *other_key < super::routing_table::FIRST_METADATA_KEY
+        });
+        let mut documents = documents
+            .filter(|(other_key, _)| migration.contains(self.plan.position_of(*other_key)))
+            .map(|(key, value)| (key, Some(value)));
+        let batch: Vec<(u64, Option<u64>)> =
+            documents.by_ref().take(self.plan.documents_per_batch()).collect();
+        let next = documents.next().map(|(key, _)| key);
+        Self::respond(from, number, Response::Batch(batch.into(), next), ctx);
     }
 
     /// Handles `_transferMods`: sends a batch of changes, skipping the first `after`.
-    pub(super) fn changed(
+    pub(super) fn handle_transfer_mods(
         &mut self,
         from: NodeId,
         number: u64,
@@ -140,187 +166,211 @@ impl Shard {
         ctx: &mut Ctx<'_, Member>,
     ) {
         let Some(donation) = self.donations.iter().find(|donation| donation.it.id == id) else {
-            return Self::say(from, number, Told::Failed, ctx);
+            return Self::respond(from, number, Response::Failed, ctx);
         };
         let keys = donation.changes.get(after as usize..).unwrap_or_default();
-        let keys = &keys[..keys.len().min(self.plan.batch())];
+        let keys = &keys[..keys.len().min(self.plan.documents_per_batch())];
         let changes: Vec<(u64, Option<u64>)> =
             keys.iter().map(|key| (*key, self.server.newest.get(*key))).collect();
         let next = after + changes.len() as u64;
-        Self::say(from, number, Told::Batch(changes.into(), Some(next)), ctx);
+        Self::respond(from, number, Response::Batch(changes.into(), Some(next)), ctx);
     }
 
     /// Schedules the next poll of the recipient's progress, after 1, 2, 4 … ms.
-    fn poll_later(&mut self, id: u8, ctx: &mut Ctx<'_, Member>) {
+    fn schedule_poll(&mut self, id: u8, ctx: &mut Ctx<'_, Member>) {
         if let Some(donation) = self.donation(id) {
-            let pause: Nanos = MILLISECOND << donation.polls.min(10);
-            donation.polls += 1;
+            let pause: Nanos = MILLISECOND << donation.poll_count.min(10);
+            donation.poll_count += 1;
             ctx.set_timer(pause, Timer::Poll(id));
         }
     }
 
-    pub(super) fn polls(&mut self, id: u8, ctx: &mut Ctx<'_, Member>) {
-        if let Some(it) =
+    pub(super) fn poll_recipient(&mut self, id: u8, ctx: &mut Ctx<'_, Member>) {
+        if let Some(migration) =
             self.donation(id).filter(|donation| donation.phase == Phase::Copying).map(|donation| donation.it)
         {
-            self.calls.ask(it.recipient, Ask::Status(id), ctx);
+            self.calls.call(migration.recipient, Command::Status(id), ctx);
         }
     }
 
-    fn commit(&mut self, id: u8, ctx: &mut Ctx<'_, Member>) {
-        let configs = self.plan.configs();
+    fn commit_migration(&mut self, id: u8, ctx: &mut Ctx<'_, Member>) {
+        let configs = self.plan.config_set();
         if let Some(donation) = self.donation(id) {
             donation.phase = Phase::Deciding;
-            let (it, version) = (donation.it, donation.version);
-            self.turns += 1;
-            self.calls.ask(configs, Ask::Commit(it, version), ctx);
+            let (migration, version) = (donation.it, donation.version);
+            self.ownership_changes += 1;
+            self.calls.call(configs, Command::Commit(migration, version), ctx);
         }
     }
 
     /// Handles a response to one of the donor's calls.
-    pub(super) fn gives_on(&mut self, ask: Ask, told: Told, ctx: &mut Ctx<'_, Member>) {
-        match (ask, told) {
-            (Ask::Start(it), Told::Done) => self.poll_later(it.id, ctx),
-            (Ask::Status(id), Told::Progress(steady)) => {
-                let early = self.plan.config.broken == Mistake::Early;
+    pub(super) fn handle_donor_response(
+        &mut self,
+        command: Command,
+        response: Response,
+        ctx: &mut Ctx<'_, Member>,
+    ) {
+        match (command, response) {
+            (Command::Start(migration), Response::Done) => self.schedule_poll(migration.id, ctx),
+            (Command::Status(id), Response::Progress(has_caught_up)) => {
+                let commits_early = self.plan.config.broken == Mistake::Early;
                 let Some(donation) = self.donation(id).filter(|donation| donation.phase == Phase::Copying)
                 else {
                     return;
                 };
-                if early && donation.polls > 3 {
-                    self.commit(id, ctx);
-                } else if steady {
+                if commits_early && donation.poll_count > 3 {
+                    self.commit_migration(id, ctx);
+                } else if has_caught_up {
                     donation.phase = Phase::Finishing;
-                    let it = donation.it;
-                    self.turns += 1;
+                    let migration = donation.it;
+                    self.ownership_changes += 1;
                     ctx.note(|| Text::new("sharded-holds-writes"));
-                    self.calls.ask(it.recipient, Ask::Finish(id), ctx);
+                    self.calls.call(migration.recipient, Command::Finish(id), ctx);
                 } else {
-                    self.poll_later(id, ctx);
+                    self.schedule_poll(id, ctx);
                 }
             }
-            (Ask::Finish(id), Told::Done) => self.commit(id, ctx),
-            (Ask::Commit(it, _) | Ask::Ensure(it), Told::Chart(chart)) => {
-                let moved = chart.owner(it.from) == Some(it.recipient);
-                self.decided(it.id, moved.then(|| chart.version().major), ctx);
+            (Command::Finish(id), Response::Done) => self.commit_migration(id, ctx),
+            (Command::Commit(migration, _) | Command::Ensure(migration), Response::Chart(table)) => {
+                let moved = table.owner(migration.from) == Some(migration.recipient);
+                self.record_outcome(migration.id, moved.then(|| table.version().major), ctx);
             }
-            (Ask::Release(id, moved, _), _) => self.freed(id, moved, ctx),
-            (Ask::Start(Move { id, .. }) | Ask::Status(id) | Ask::Finish(id), _) => {
-                self.decided(id, None, ctx)
+            (Command::Release(id, moved, _), _) => self.handle_release_ack(id, moved, ctx),
+            (Command::Start(Move { id, .. }) | Command::Status(id) | Command::Finish(id), _) => {
+                self.record_outcome(id, None, ctx)
             }
             _ => {}
         }
     }
 
     /// Records the outcome: the new major version if the migration committed, or `None` if it was aborted.
-    fn decided(&mut self, id: u8, major: Option<u32>, ctx: &mut Ctx<'_, Member>) {
-        let Some(donation) = self.donation(id).filter(|it| !matches!(it.phase, Phase::Moved | Phase::Off))
+    fn record_outcome(&mut self, id: u8, major: Option<u32>, ctx: &mut Ctx<'_, Member>) {
+        let Some(donation) =
+            self.donation(id).filter(|donation| !matches!(donation.phase, Phase::Moved | Phase::Off))
         else {
             return;
         };
-        let it = donation.it;
+        let migration = donation.it;
         (donation.phase, donation.major) = (major.map_or(Phase::Off, |_| Phase::Moved), major.unwrap_or(0));
-        let pending = (Move::key(id, Note::Pending), None);
-        let orphans = (Move::key(id, Note::Orphans), Some(it.value()));
-        let notes = [pending, orphans];
-        let time = put(&mut self.server, if major.is_some() { &notes } else { &notes[..1] }, ctx);
-        self.steps.push((time, Then::Gone(id)));
+        let pending = (Move::key(id, RecoveryKind::Pending), None);
+        let orphans = (Move::key(id, RecoveryKind::Orphans), Some(migration.value()));
+        let recovery_documents = [pending, orphans];
+        let optime = write_documents(
+            &mut self.server,
+            if major.is_some() { &recovery_documents } else { &recovery_documents[..1] },
+            ctx,
+        );
+        self.after_commit.push((optime, AfterCommit::ReleaseRecipient(id)));
         let text = if major.is_some() { "sharded-moved" } else { "sharded-stays" };
-        ctx.notable(|| range(Text::new(text), it.from, it.to).with("shard", u64::from(it.recipient) + 1));
+        ctx.notable(|| {
+            with_range(Text::new(text), migration.from, migration.to)
+                .with("shard", u64::from(migration.recipient) + 1)
+        });
         if major.is_none() {
-            self.go_on(ctx);
+            self.retry_blocked_requests(ctx);
         }
     }
 
     /// Tells the recipient the outcome, once it is majority-committed.
-    pub(super) fn frees(&mut self, id: u8, ctx: &mut Ctx<'_, Member>) {
-        if let Some((it, major)) = self.donation(id).map(|donation| (donation.it, donation.major)) {
-            self.calls.ask(it.recipient, Ask::Release(id, major > 0, major), ctx);
+    pub(super) fn release_recipient(&mut self, id: u8, ctx: &mut Ctx<'_, Member>) {
+        if let Some((migration, major)) = self.donation(id).map(|donation| (donation.it, donation.major)) {
+            self.calls.call(migration.recipient, Command::Release(id, major > 0, major), ctx);
         }
     }
 
     /// Handles the recipient's acknowledgment of the outcome.
-    fn freed(&mut self, id: u8, moved: bool, ctx: &mut Ctx<'_, Member>) {
+    fn handle_release_ack(&mut self, id: u8, moved: bool, ctx: &mut Ctx<'_, Member>) {
         let Some(donation) = self.donation(id) else { return };
-        donation.free = true;
+        donation.is_released = true;
         let major = donation.major;
-        put(&mut self.server, &[(Move::key(id, Note::Gives), None)], ctx);
-        self.clean_later(ctx);
-        self.needs = self.needs.max(major);
+        write_documents(&mut self.server, &[(Move::key(id, RecoveryKind::Gives), None)], ctx);
+        self.schedule_range_deletions(ctx);
+        self.min_major_version = self.min_major_version.max(major);
         if moved {
             // A refresh that is already in flight may return an older routing table.
             self.refresh(ctx);
         } else {
-            self.given(ctx);
+            self.finish_donations(ctx);
         }
     }
 
     /// Ends the migrations whose outcome is in the cached routing table, which unblocks requests.
-    pub(super) fn given(&mut self, ctx: &mut Ctx<'_, Member>) {
-        let known = self.chart.as_ref().map_or(0, |chart| chart.version().major);
+    pub(super) fn finish_donations(&mut self, ctx: &mut Ctx<'_, Member>) {
+        let cached_major = self.chart.as_ref().map_or(0, |table| table.version().major);
         for donation in std::mem::take(&mut self.donations) {
-            if !donation.free || donation.major > known {
+            if !donation.is_released || donation.major > cached_major {
                 self.donations.push(donation);
-            } else if let Some((to, number)) = donation.reply {
-                let told = if donation.phase == Phase::Moved { Told::Done } else { Told::Failed };
-                Self::say(to, number, told, ctx);
+            } else if let Some((to, number)) = donation.caller {
+                let response = if donation.phase == Phase::Moved { Response::Done } else { Response::Failed };
+                Self::respond(to, number, response, ctx);
             }
         }
     }
 
     /// On a new primary, finds out the outcome of the migrations that the old primary began.
-    pub(super) fn recover_gifts(&mut self, ctx: &mut Ctx<'_, Member>) {
-        let begun: Vec<Move> = Move::noted(&self.server.newest, Note::Gives).collect();
-        for it in begun {
-            ctx.notable(|| range(Text::new("sharded-asks-what-became"), it.from, it.to));
+    pub(super) fn recover_donations(&mut self, ctx: &mut Ctx<'_, Member>) {
+        let begun: Vec<Move> =
+            Move::from_recovery_documents(&self.server.newest, RecoveryKind::Gives).collect();
+        for migration in begun {
+            ctx.notable(|| with_range(Text::new("sharded-asks-what-became"), migration.from, migration.to));
             let (version, changes, phase) = (Version::default(), Vec::new(), Phase::Deciding);
             self.donations.push(Donation {
-                it,
+                it: migration,
                 phase,
                 version,
                 changes,
-                reply: None,
-                polls: 0,
+                caller: None,
+                poll_count: 0,
                 major: 0,
-                free: false,
+                is_released: false,
             });
-            self.calls.ask(self.plan.configs(), Ask::Ensure(it), ctx);
+            self.calls.call(self.plan.config_set(), Command::Ensure(migration), ctx);
         }
     }
 
     /// Schedules the deletion of orphaned documents (`RangeDeleterService`).
-    pub(super) fn clean_later(&mut self, ctx: &mut Ctx<'_, Member>) {
+    pub(super) fn schedule_range_deletions(&mut self, ctx: &mut Ctx<'_, Member>) {
         let due = ctx.elapsed() + self.plan.config.orphans;
-        let noted: Vec<u8> = Move::noted(&self.server.newest, Note::Orphans).map(|it| it.id).collect();
-        for id in noted {
-            if !self.orphans.iter().any(|(known, _)| *known == id) {
-                self.orphans.push((id, due));
+        let orphaned_ids: Vec<u8> = Move::from_recovery_documents(&self.server.newest, RecoveryKind::Orphans)
+            .map(|migration| migration.id)
+            .collect();
+        for id in orphaned_ids {
+            if !self.range_deletions.iter().any(|(other, _)| *other == id) {
+                self.range_deletions.push((id, due));
                 ctx.set_timer(self.plan.config.orphans, Timer::Orphans);
             }
         }
     }
 
-    pub(super) fn clean(&mut self, ctx: &mut Ctx<'_, Member>) {
+    pub(super) fn delete_due_ranges(&mut self, ctx: &mut Ctx<'_, Member>) {
         let now = ctx.elapsed();
-        let (due, rest) = std::mem::take(&mut self.orphans).into_iter().partition(|(_, due)| *due <= now);
-        self.orphans = rest;
+        let (due, rest) =
+            std::mem::take(&mut self.range_deletions).into_iter().partition(|(_, due)| *due <= now);
+        self.range_deletions = rest;
         let due: Vec<(u8, Nanos)> = due;
         for (id, _) in due {
-            let noted = Move::noted(&self.server.newest, Note::Orphans).find(|it| it.id == id);
-            if let Some(it) = noted.filter(|_| self.server.writable) {
-                self.sweep(&it, Note::Orphans, ctx);
+            let migration = Move::from_recovery_documents(&self.server.newest, RecoveryKind::Orphans)
+                .find(|candidate| candidate.id == id);
+            if let Some(migration) = migration.filter(|_| self.server.writable) {
+                self.delete_range(&migration, RecoveryKind::Orphans, ctx);
             }
         }
     }
 
     /// Deletes a range's documents and its recovery document.
-    pub(super) fn sweep(&mut self, it: &Move, note: Note, ctx: &mut Ctx<'_, Member>) {
-        let mut gone: Vec<(u64, Option<u64>)> = Vec::new();
-        gone.extend(self.documents(it.from, it.to.min(END)).into_iter().map(|(_, key, _)| (key, None)));
-        let count = gone.len() as u64;
-        ctx.note(|| range(Text::new("sharded-sweeps").with("count", count), it.from, it.to));
-        gone.push((Move::key(it.id, note), None));
-        self.deleted = Some((it.from, it.to));
-        put(&mut self.server, &gone, ctx);
+    pub(super) fn delete_range(&mut self, migration: &Move, kind: RecoveryKind, ctx: &mut Ctx<'_, Member>) {
+        let mut deletions: Vec<(u64, Option<u64>)> = Vec::new();
+        deletions.extend(
+            self.documents(migration.from, migration.to.min(KEY_SPACE_END))
+                .into_iter()
+                .map(|(_, key)| (key, None)),
+        );
+        let count = deletions.len() as u64;
+        ctx.note(|| {
+            with_range(Text::new("sharded-sweeps").with("count", count), migration.from, migration.to)
+        });
+        deletions.push((Move::key(migration.id, kind), None));
+        self.deleted_range = Some((migration.from, migration.to));
+        write_documents(&mut self.server, &deletions, ctx);
     }
 }

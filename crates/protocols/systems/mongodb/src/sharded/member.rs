@@ -11,7 +11,7 @@ use super::message::Sharded;
 use super::{Member, Timer};
 use netsplit_parts::host::Envelope;
 
-fn outside(message: Envelope<Mongo>) -> Envelope<Sharded> {
+fn wrap_message(message: Envelope<Mongo>) -> Envelope<Sharded> {
     match message {
         Envelope::Client(message) => Envelope::Client(message),
         Envelope::Server(message) => Envelope::Server(Sharded::Member(message)),
@@ -19,30 +19,30 @@ fn outside(message: Envelope<Mongo>) -> Envelope<Sharded> {
 }
 
 /// Runs `run` on the member, in the member's own context.
-pub(super) fn serve<R>(
+pub(super) fn with_member<R>(
     server: &mut Server,
     ctx: &mut Ctx<'_, Member>,
     run: impl FnOnce(&mut Server, &mut ServerCtx<'_>) -> R,
 ) -> R {
-    ctx.scoped(0, &outside, &Timer::Member, &|write| write, |ctx| run(server, ctx))
+    ctx.scoped(0, &wrap_message, &Timer::Member, &|write| write, |ctx| run(server, ctx))
 }
 
 /// Writes documents, or deletes those whose value is `None`. Returns the last entry's optime.
-pub(super) fn put(
+pub(super) fn write_documents(
     server: &mut Server,
     documents: &[(u64, Option<u64>)],
     ctx: &mut Ctx<'_, Member>,
 ) -> OpTime {
-    let me = ctx.me();
-    serve(server, ctx, |server, ctx| {
+    let node = ctx.me();
+    with_member(server, ctx, |server, ctx| {
         for (key, value) in documents {
             let function = if value.is_some() { Function::Write } else { Function::Delete };
             let number = server.oplog.last().at + 1;
             let operation = Operation { number, function, key: *key, value: value.unwrap_or(0), expected: 0 };
-            server.log(Op::Write(me, operation), ctx);
+            server.append_as_primary(Op::Write(node, operation), ctx);
         }
         server.flush(ctx);
-        server.settle(ctx);
+        server.finish_event(ctx);
         server.oplog.last()
     })
 }

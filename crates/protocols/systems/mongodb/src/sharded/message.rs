@@ -5,7 +5,7 @@ use std::sync::Arc;
 use netsplit_sim::node::NodeId;
 
 use super::super::message::Mongo;
-use super::chart::{Chart, Move, Place, Version};
+use super::routing_table::{KeyPosition, Move, RoutingTable, Version};
 use netsplit_parts::client::Request;
 use netsplit_parts::messages;
 
@@ -14,13 +14,13 @@ pub type Documents = Arc<[(u64, Option<u64>)]>;
 
 messages! {
     /// A command for the primary of another replica set.
-    pub enum Ask {
+    pub enum Command {
         /// To a config server: requests the routing table.
         Refresh: Gossip Hexagon "find config.chunks",
         /// To a shard: requests its data size.
         Sizes(u8): Gossip HollowSquare "_shardsvrGetStatsForBalancing",
         /// To the donor: starts a migration, given its id, lower bound and recipient.
-        MoveRange(u8, Place, u8): Data Diamond "moveRange",
+        MoveRange(u8, KeyPosition, u8): Data Diamond "moveRange",
         /// To the recipient: starts cloning.
         Start(Move): Data Triangle "_recvChunkStart",
         /// To the donor: requests more documents, starting at this key.
@@ -42,7 +42,7 @@ messages! {
 
 messages! {
     /// The response to a command.
-    pub enum Told {
+    pub enum Response {
         /// The receiver is not the primary. Names the primary if it is known.
         NotPrimary(Option<NodeId>): Vote HollowTriangle "Not the primary",
         /// The command succeeded.
@@ -52,7 +52,7 @@ messages! {
         /// The range is too large and cannot be split.
         TooBig: Vote HollowCircle "ChunkTooBig",
         /// The routing table.
-        Chart(Arc<Chart>): Gossip Pill "Ranges",
+        Chart(Arc<RoutingTable>): Gossip Pill "Ranges",
         /// The number of documents that the shard owns.
         Size(u64): Gossip TickSquare "Data size",
         /// Whether the recipient has cloned the range and caught up.
@@ -74,8 +74,8 @@ messages! {
         /// The sender is the primary of this set in this term (the response to an awaitable `hello`).
         Hello(u8, u64): Gossip Triangle "hello",
         /// A command with its call number.
-        Ask(u64, Ask): [Ask],
+        Ask(u64, Command): [Command],
         /// A response with its call number.
-        Told(u64, Told): [Told],
+        Told(u64, Response): [Response],
     }
 }

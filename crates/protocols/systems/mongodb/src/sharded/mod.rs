@@ -6,10 +6,10 @@
 //! - **Requests** (`router`, `shard`). A router uses its cached routing table to pick a shard, and attaches
 //!   the shard version. The shard compares major versions. If its own is older, it refreshes from the config
 //!   servers. If the router's is older, it answers `StaleConfig`, and the router refreshes and retries.
-//! - **Migrations** (`catalogue`, `donor`, `recipient`). Every 10 s the balancer compares the shards' data
-//!   sizes. If two differ by three times the range size of 128 MB, it moves one range, split to that size.
-//!   The donor and the recipient each record the migration with a majority write. The recipient clones the
-//!   documents and then fetches later changes, while the donor polls its progress. The donor then blocks
+//! - **Migrations** (`config_server`, `donor`, `recipient`). Every 10 s the balancer compares the shards'
+//!   data sizes. If two differ by three times the range size of 128 MB, it moves one range, split to that
+//!   size. The donor and the recipient each record the migration with a majority write. The recipient clones
+//!   the documents and then fetches later changes, while the donor polls its progress. The donor then blocks
 //!   writes, lets the recipient fetch the rest, blocks reads, and asks the config servers to commit. Both
 //!   shards resume once they have the new routing table. The donor deletes its orphaned documents 15 minutes
 //!   later.
@@ -20,14 +20,14 @@
 
 mod aliases;
 mod calls;
-mod catalogue;
-mod chart;
+mod config_server;
 mod data;
 mod donor;
 mod member;
 mod message;
 mod recipient;
 mod router;
+pub(crate) mod routing_table;
 mod scene;
 mod shard;
 mod view;
@@ -43,19 +43,22 @@ use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::Text;
 use netsplit_sim::{Cluster, Simulation};
 
-pub use catalogue::Catalogue;
-pub use chart::{Chart, Chunk, Move, Place, Version};
+pub use config_server::ConfigServer;
 pub use donor::{Donation, Phase};
-pub use message::{Ask, Sharded, Told};
-pub use recipient::{Receipt, Stage};
+pub use message::{Command, Response, Sharded};
+pub use recipient::{IncomingMigration, Stage};
 pub use router::Router;
+pub use routing_table::{Chunk, KeyPosition, Move, RoutingTable, Version};
 pub use shard::Shard;
 pub use watch::Watch;
+
+#[doc(hidden)]
+pub use crate::compat::sharded::{Ask, Catalogue, Chart, Place, Receipt, Told};
 
 use super::disk::Disk;
 use super::params::{ReadConcern, WriteConcern};
 use super::server::{self, Server};
-use super::set::{ReplicaSet, Seat};
+use super::set::{MemberConfig, ReplicaSet};
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, count, duration, switch};
@@ -178,7 +181,7 @@ roles! {
         /// A shard member, which stores documents.
         shard: Shard(Shard) boxed,
         /// A config server, which stores the routing table.
-        catalogue: Catalogue(Catalogue) boxed,
+        catalogue: Catalogue(ConfigServer) boxed,
         /// A router, which forwards requests.
         router: Router(Router),
     }
@@ -203,7 +206,7 @@ impl Plan {
     }
 
     /// The index of the config servers' replica set.
-    fn configs(&self) -> u8 {
+    fn config_set(&self) -> u8 {
         self.shards() as u8
     }
 
@@ -212,30 +215,32 @@ impl Plan {
     }
 
     /// All nodes outside this set.
-    fn others(&self, set: u8) -> Vec<NodeId> {
+    fn nodes_outside(&self, set: u8) -> Vec<NodeId> {
         let sets = (0u8..).zip(&self.sets).filter(|(other, _)| *other != set);
         sets.flat_map(|(_, nodes)| nodes).chain(&self.routers).copied().collect()
     }
 
     /// A key's position in the shard key space.
     #[must_use]
-    pub fn place(&self, key: u64) -> Place {
+    pub fn position_of(&self, key: u64) -> KeyPosition {
         match self.config.shard_key {
-            ShardKey::Ranged => (key / self.config.same).min(u64::from(chart::END) - 1) as Place,
+            ShardKey::Ranged => {
+                (key / self.config.same).min(u64::from(routing_table::KEY_SPACE_END) - 1) as KeyPosition
+            }
             ShardKey::Hashed => {
                 let hash = mongodb_hashed(Bson::Number(key as i64)) as u64 ^ 1 << 63;
-                (hash >> 40) as Place
+                (hash >> 40) as KeyPosition
             }
         }
     }
 
     /// The number of documents in a full range.
-    fn documents(&self) -> u64 {
+    fn documents_per_range(&self) -> u64 {
         (self.config.range / self.config.document).max(1)
     }
 
     /// The number of documents in one 16 MB message.
-    fn batch(&self) -> usize {
+    fn documents_per_batch(&self) -> usize {
         (16 / self.config.document).max(1) as usize
     }
 }
@@ -269,42 +274,43 @@ fn warnings(setup: &Setup) -> Vec<Text> {
 #[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let config = Config::of(&setup.settings);
-    let plain = super::Config::of(&Settings::defaults(super::Config::TABLE));
+    let defaults = super::Config::of(&Settings::defaults(super::Config::TABLE));
     let mongod = Arc::new(super::Config {
         write_concern: config.write_concern,
         read_concern: config.read_concern,
         election: config.election,
         heartbeat: config.heartbeat,
         silence: config.silence,
-        ..plain
+        ..defaults
     });
-    let all: Vec<NodeId> = (0..setup.nodes + config.configs + config.routers).map(NodeId).collect();
-    let (members, others) = all.split_at(setup.nodes as usize);
+    let node_ids: Vec<NodeId> = (0..setup.nodes + config.configs + config.routers).map(NodeId).collect();
+    let (members, others) = node_ids.split_at(setup.nodes as usize);
     let (configs, routers) = others.split_at(config.configs as usize);
     let sets = members.chunks(config.members as usize).chain([configs]).map(<[NodeId]>::to_vec).collect();
     let plan = Arc::new(Plan { config, sets, routers: routers.to_vec() });
     let mut nodes = Vec::new();
-    for (at, set) in plan.sets.iter().enumerate() {
-        let seat = |node: &NodeId| Seat { node: *node, priority: 1, votes: true, arbiter: false };
-        let seats = Arc::new(ReplicaSet(set.iter().map(seat).collect()));
+    for (index, set) in plan.sets.iter().enumerate() {
+        let member_config =
+            |node: &NodeId| MemberConfig { node: *node, priority: 1, votes: true, arbiter: false };
+        let replica_set = Arc::new(ReplicaSet(set.iter().map(member_config).collect()));
         for node in set {
-            let server = Server::new(*node, Arc::clone(&mongod), Arc::clone(&seats));
-            if at < plan.shards() {
-                let shard = Shard::new(Arc::clone(&plan), at as u8, server);
+            let server = Server::new(*node, Arc::clone(&mongod), Arc::clone(&replica_set));
+            if index < plan.shards() {
+                let shard = Shard::new(Arc::clone(&plan), index as u8, server);
                 nodes.push((
                     meta(setup, &plan, format!("n{}", node.0 + 1), 0),
                     Member::Shard(Box::new(shard)),
                 ));
             } else {
                 let name = format!("cfg{}", node.0 + 1 - setup.nodes);
-                let catalogue = Catalogue::new(Arc::clone(&plan), server);
-                nodes.push((meta(setup, &plan, name, 1), Member::Catalogue(Box::new(catalogue))));
+                let config_server = ConfigServer::new(Arc::clone(&plan), server);
+                nodes.push((meta(setup, &plan, name, 1), Member::Catalogue(Box::new(config_server))));
             }
         }
     }
-    for at in 0..plan.routers.len() {
+    for index in 0..plan.routers.len() {
         let router = Router::new(Arc::clone(&plan));
-        nodes.push((meta(setup, &plan, format!("m{}", at + 1), 2), Member::Router(router)));
+        nodes.push((meta(setup, &plan, format!("m{}", index + 1), 2), Member::Router(router)));
     }
     let mut clients = ClientConfig::new(setup.workload.clone(), plan.routers.clone(), Route::Leader)
         .with_objects(SHARDED.operations);

@@ -5,15 +5,15 @@ use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::time::{MILLISECOND, Nanos};
 
 use super::super::oplog::OpTime;
-use super::chart::{Move, Note, Place};
-use super::member::put;
-use super::message::{Ask, Documents, Told};
-use super::shard::{Shard, Then};
+use super::member::write_documents;
+use super::message::{Command, Documents, Response};
+use super::routing_table::{KeyPosition, Move, RecoveryKind};
+use super::shard::{AfterCommit, Shard};
 use super::{Member, Timer};
 use netsplit_parts::store::Store;
 
 /// The delay before asking again when there were no changes.
-const IDLE: Nanos = 10 * MILLISECOND;
+const POLL_DELAY: Nanos = 10 * MILLISECOND;
 
 /// The recipient's stage in a migration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,197 +37,239 @@ pub enum Stage {
 
 /// The recipient's state for one migration.
 #[derive(Clone, Debug)]
-pub struct Receipt {
+pub struct IncomingMigration {
     /// The migration.
     pub it: Move,
     /// The current stage.
     pub stage: Stage,
     /// The number of changes fetched so far.
-    taken: u64,
+    fetched_changes: u64,
     /// The caller that is waiting for a response, and its call number.
-    reply: Option<(NodeId, u64)>,
-    written: OpTime,
+    caller: Option<(NodeId, u64)>,
+    last_write: OpTime,
 }
 
-impl Receipt {
+impl IncomingMigration {
     /// Recovers a migration that an earlier primary began.
     pub(super) fn recovered(documents: &Store) -> Option<Self> {
-        let it = Move::noted(documents, Note::Gets).next()?;
-        Some(Self { it, stage: Stage::Lost, taken: 0, reply: None, written: OpTime::default() })
+        let migration = Move::from_recovery_documents(documents, RecoveryKind::Gets).next()?;
+        Some(Self {
+            it: migration,
+            stage: Stage::Lost,
+            fetched_changes: 0,
+            caller: None,
+            last_write: OpTime::default(),
+        })
     }
 
-    /// Whether the migration blocks a request. `changes` is true for a write.
-    pub(super) fn blocks(&self, place: Place, changes: bool) -> bool {
+    /// Whether the migration blocks a request.
+    pub(super) fn blocks(&self, position: KeyPosition, is_write: bool) -> bool {
         match self.stage {
-            Stage::Finishing | Stage::Ready | Stage::Owns => changes,
-            _ => self.it.has(place),
+            Stage::Finishing | Stage::Ready | Stage::Owns => is_write,
+            _ => self.it.contains(position),
         }
     }
 }
 
 impl Shard {
     /// Handles `_recvChunkStart`.
-    pub(super) fn get(&mut self, from: NodeId, number: u64, it: Move, ctx: &mut Ctx<'_, Member>) {
-        if let Some(receipt) = &self.receipt {
-            let same = receipt.it == it && receipt.stage != Stage::Lost;
-            return Self::say(from, number, if same { Told::Done } else { Told::Failed }, ctx);
+    pub(super) fn handle_recv_chunk_start(
+        &mut self,
+        from: NodeId,
+        number: u64,
+        migration: Move,
+        ctx: &mut Ctx<'_, Member>,
+    ) {
+        if let Some(incoming) = &self.receipt {
+            let is_repeated = incoming.it == migration && incoming.stage != Stage::Lost;
+            return Self::respond(
+                from,
+                number,
+                if is_repeated { Response::Done } else { Response::Failed },
+                ctx,
+            );
         }
-        let noted =
-            |note| Move::noted(&self.server.newest, note).any(|old| old.from < it.to && it.from < old.to);
+        let overlaps = |kind| {
+            Move::from_recovery_documents(&self.server.newest, kind)
+                .any(|old| old.from < migration.to && migration.from < old.to)
+        };
         // Orphans from an earlier migration of this range must be deleted first.
-        if !self.donations.is_empty() || noted(Note::Orphans) || noted(Note::Pending) {
-            return Self::say(from, number, Told::Failed, ctx);
+        if !self.donations.is_empty() || overlaps(RecoveryKind::Orphans) || overlaps(RecoveryKind::Pending) {
+            return Self::respond(from, number, Response::Failed, ctx);
         }
-        let notes = [
-            (Move::key(it.id, Note::Gets), Some(it.value())),
-            (Move::key(it.id, Note::Pending), Some(it.value())),
+        let recovery_documents = [
+            (Move::key(migration.id, RecoveryKind::Gets), Some(migration.value())),
+            (Move::key(migration.id, RecoveryKind::Pending), Some(migration.value())),
         ];
-        let written = put(&mut self.server, &notes, ctx);
-        self.receipt = Some(Receipt { it, stage: Stage::Noting, taken: 0, reply: None, written });
+        let last_write = write_documents(&mut self.server, &recovery_documents, ctx);
+        self.receipt = Some(IncomingMigration {
+            it: migration,
+            stage: Stage::Noting,
+            fetched_changes: 0,
+            caller: None,
+            last_write,
+        });
         (self.last_donor.0, self.last_abort.0) = (Some(from), None);
-        self.turns += 1;
-        self.say_after(written, from, number, Told::Done);
-        self.steps.push((written, Then::Copied));
+        self.ownership_changes += 1;
+        self.respond_after_commit(last_write, from, number, Response::Done);
+        self.after_commit.push((last_write, AfterCommit::ContinueIncoming));
     }
 
     /// Asks the donor for more documents or changes.
-    pub(super) fn pull(&mut self, ctx: &mut Ctx<'_, Member>) {
-        let Some(receipt) = &self.receipt else { return };
-        let (it, taken) = (receipt.it, receipt.taken);
-        let ask = match receipt.stage {
-            Stage::Cloning(key) => Ask::Clone(it.id, key),
-            Stage::Catching(_) => Ask::Mods(it.id, taken, false),
-            Stage::Finishing => Ask::Mods(it.id, taken, true),
+    pub(super) fn fetch_from_donor(&mut self, ctx: &mut Ctx<'_, Member>) {
+        let Some(incoming) = &self.receipt else { return };
+        let (migration, taken) = (incoming.it, incoming.fetched_changes);
+        let command = match incoming.stage {
+            Stage::Cloning(key) => Command::Clone(migration.id, key),
+            Stage::Catching(_) => Command::Mods(migration.id, taken, false),
+            Stage::Finishing => Command::Mods(migration.id, taken, true),
             _ => return,
         };
-        self.calls.ask(it.donor, ask, ctx);
+        self.calls.call(migration.donor, command, ctx);
     }
 
     /// Stops fetching, because the donor no longer knows the migration.
-    pub(super) fn gets_no_more(&mut self) {
-        if let Some(receipt) =
-            self.receipt.as_mut().filter(|receipt| !matches!(receipt.stage, Stage::Ready | Stage::Owns))
+    pub(super) fn abandon_incoming(&mut self) {
+        if let Some(incoming) =
+            self.receipt.as_mut().filter(|incoming| !matches!(incoming.stage, Stage::Ready | Stage::Owns))
         {
-            receipt.stage = Stage::Lost;
+            incoming.stage = Stage::Lost;
         }
     }
 
     /// Handles a batch of documents from the donor.
-    pub(super) fn take(
+    pub(super) fn handle_donor_batch(
         &mut self,
-        ask: &Ask,
+        command: &Command,
         documents: &Documents,
         next: Option<u64>,
         ctx: &mut Ctx<'_, Member>,
     ) {
-        let Some(receipt) = &mut self.receipt else { return };
-        match (receipt.stage, ask) {
-            (Stage::Cloning(at), Ask::Clone(id, key)) if *id == receipt.it.id && at == *key => {
-                receipt.stage = next.map_or(Stage::Catching(false), Stage::Cloning);
+        let Some(incoming) = &mut self.receipt else { return };
+        match (incoming.stage, command) {
+            (Stage::Cloning(at), Command::Clone(id, key)) if *id == incoming.it.id && at == *key => {
+                incoming.stage = next.map_or(Stage::Catching(false), Stage::Cloning);
             }
-            (Stage::Catching(_) | Stage::Finishing, Ask::Mods(id, after, _))
-                if *id == receipt.it.id && *after == receipt.taken =>
+            (Stage::Catching(_) | Stage::Finishing, Command::Mods(id, after, _))
+                if *id == incoming.it.id && *after == incoming.fetched_changes =>
             {
-                receipt.taken = next.unwrap_or(*after);
+                incoming.fetched_changes = next.unwrap_or(*after);
             }
             _ => return,
         }
         if !documents.is_empty() {
-            receipt.written = put(&mut self.server, documents, ctx);
-            return self.pull(ctx);
+            incoming.last_write = write_documents(&mut self.server, documents, ctx);
+            return self.fetch_from_donor(ctx);
         }
-        match (receipt.stage, ask) {
+        match (incoming.stage, command) {
             // This request was sent after the donor blocked writes, so no more changes will come.
-            (Stage::Finishing, Ask::Mods(.., true)) => self.steps.push((receipt.written, Then::Copied)),
-            (Stage::Catching(_), Ask::Mods(..)) => {
-                receipt.stage = Stage::Catching(true);
-                ctx.set_timer(IDLE, Timer::Pull);
+            (Stage::Finishing, Command::Mods(.., true)) => {
+                self.after_commit.push((incoming.last_write, AfterCommit::ContinueIncoming))
             }
-            _ => self.pull(ctx),
+            (Stage::Catching(_), Command::Mods(..)) => {
+                incoming.stage = Stage::Catching(true);
+                ctx.set_timer(POLL_DELAY, Timer::Pull);
+            }
+            _ => self.fetch_from_donor(ctx),
         }
     }
 
     /// Continues once the recovery documents, or all copied data, are majority-committed.
-    pub(super) fn copied(&mut self, ctx: &mut Ctx<'_, Member>) {
-        let Some(receipt) = &mut self.receipt else { return };
-        match receipt.stage {
+    pub(super) fn handle_data_committed(&mut self, ctx: &mut Ctx<'_, Member>) {
+        let Some(incoming) = &mut self.receipt else { return };
+        match incoming.stage {
             Stage::Noting => {
-                receipt.stage = Stage::Cloning(0);
-                self.pull(ctx);
+                incoming.stage = Stage::Cloning(0);
+                self.fetch_from_donor(ctx);
             }
             Stage::Finishing => {
-                receipt.stage = Stage::Ready;
-                if let Some((to, number)) = receipt.reply.take() {
-                    Self::say(to, number, Told::Done, ctx);
+                incoming.stage = Stage::Ready;
+                if let Some((to, number)) = incoming.caller.take() {
+                    Self::respond(to, number, Response::Done, ctx);
                 }
             }
             _ => {}
         }
     }
 
-    pub(super) fn status(&mut self, from: NodeId, number: u64, id: u8, ctx: &mut Ctx<'_, Member>) {
-        let stage = self.receipt.as_ref().filter(|receipt| receipt.it.id == id).map(|receipt| receipt.stage);
-        let told = match stage {
-            None | Some(Stage::Lost) => Told::Failed,
-            Some(stage) => Told::Progress(stage == Stage::Catching(true)),
+    pub(super) fn handle_recv_chunk_status(
+        &mut self,
+        from: NodeId,
+        number: u64,
+        id: u8,
+        ctx: &mut Ctx<'_, Member>,
+    ) {
+        let stage =
+            self.receipt.as_ref().filter(|incoming| incoming.it.id == id).map(|incoming| incoming.stage);
+        let response = match stage {
+            None | Some(Stage::Lost) => Response::Failed,
+            Some(stage) => Response::Progress(stage == Stage::Catching(true)),
         };
-        Self::say(from, number, told, ctx);
+        Self::respond(from, number, response, ctx);
     }
 
     /// Handles `_recvChunkCommit`: the donor has blocked writes to the range.
-    pub(super) fn finish(&mut self, from: NodeId, number: u64, id: u8, ctx: &mut Ctx<'_, Member>) {
-        let Some(receipt) = self.receipt.as_mut().filter(|receipt| receipt.it.id == id) else {
-            return Self::say(from, number, Told::Failed, ctx);
+    pub(super) fn handle_recv_chunk_commit(
+        &mut self,
+        from: NodeId,
+        number: u64,
+        id: u8,
+        ctx: &mut Ctx<'_, Member>,
+    ) {
+        let Some(incoming) = self.receipt.as_mut().filter(|incoming| incoming.it.id == id) else {
+            return Self::respond(from, number, Response::Failed, ctx);
         };
-        match receipt.stage {
+        match incoming.stage {
             Stage::Catching(_) => {
-                (receipt.stage, receipt.reply) = (Stage::Finishing, Some((from, number)));
-                self.turns += 1;
-                self.pull(ctx);
+                (incoming.stage, incoming.caller) = (Stage::Finishing, Some((from, number)));
+                self.ownership_changes += 1;
+                self.fetch_from_donor(ctx);
             }
-            Stage::Finishing => receipt.reply = Some((from, number)),
-            Stage::Ready => Self::say(from, number, Told::Done, ctx),
-            _ => Self::say(from, number, Told::Failed, ctx),
+            Stage::Finishing => incoming.caller = Some((from, number)),
+            Stage::Ready => Self::respond(from, number, Response::Done, ctx),
+            _ => Self::respond(from, number, Response::Failed, ctx),
         }
     }
 
     /// Handles `_recvChunkReleaseCritSec`, which carries the migration's outcome.
-    pub(super) fn release(
+    pub(super) fn handle_release(
         &mut self,
         from: NodeId,
         number: u64,
-        (id, moved, major): (u8, bool, u32),
+        id: u8,
+        moved: bool,
+        major: u32,
         ctx: &mut Ctx<'_, Member>,
     ) {
-        let Some(receipt) = self.receipt.as_mut().filter(|receipt| receipt.it.id == id) else {
-            return Self::say(from, number, Told::Done, ctx);
+        let Some(incoming) = self.receipt.as_mut().filter(|incoming| incoming.it.id == id) else {
+            return Self::respond(from, number, Response::Done, ctx);
         };
-        let it = receipt.it;
+        let migration = incoming.it;
         if moved {
-            (receipt.stage, receipt.reply) = (Stage::Owns, Some((from, number)));
-            self.needs = self.needs.max(major);
+            (incoming.stage, incoming.caller) = (Stage::Owns, Some((from, number)));
+            self.min_major_version = self.min_major_version.max(major);
             self.refresh(ctx);
             return;
         }
         self.receipt = None;
-        self.last_abort.0 = Some((it, ctx.elapsed()));
-        self.sweep(&it, Note::Pending, ctx);
-        let time = put(&mut self.server, &[(Move::key(id, Note::Gets), None)], ctx);
-        self.say_after(time, from, number, Told::Done);
-        self.go_on(ctx);
+        self.last_abort.0 = Some((migration, ctx.elapsed()));
+        self.delete_range(&migration, RecoveryKind::Pending, ctx);
+        let optime = write_documents(&mut self.server, &[(Move::key(id, RecoveryKind::Gets), None)], ctx);
+        self.respond_after_commit(optime, from, number, Response::Done);
+        self.retry_blocked_requests(ctx);
     }
 
     /// Ends the migration once the cached routing table assigns the range to this shard.
-    pub(super) fn got(&mut self, ctx: &mut Ctx<'_, Member>) {
-        let Some(receipt) = self.receipt.take_if(|receipt| receipt.stage == Stage::Owns) else { return };
-        let id = receipt.it.id;
-        let time = put(
+    pub(super) fn finish_incoming(&mut self, ctx: &mut Ctx<'_, Member>) {
+        let Some(incoming) = self.receipt.take_if(|incoming| incoming.stage == Stage::Owns) else { return };
+        let id = incoming.it.id;
+        let optime = write_documents(
             &mut self.server,
-            &[(Move::key(id, Note::Pending), None), (Move::key(id, Note::Gets), None)],
+            &[(Move::key(id, RecoveryKind::Pending), None), (Move::key(id, RecoveryKind::Gets), None)],
             ctx,
         );
-        if let Some((to, number)) = receipt.reply {
-            self.say_after(time, to, number, Told::Done);
+        if let Some((to, number)) = incoming.caller {
+            self.respond_after_commit(optime, to, number, Response::Done);
         }
     }
 }

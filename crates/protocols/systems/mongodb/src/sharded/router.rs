@@ -10,23 +10,23 @@ use netsplit_sim::time::{MILLISECOND, Nanos};
 use netsplit_sim::view::{Detail, NodeView, Text};
 
 use super::calls::Calls;
-use super::chart::Chart;
-use super::message::{Ask, Sharded, Told};
+use super::message::{Command, Response, Sharded};
+use super::routing_table::RoutingTable;
 use super::{Member, Plan, Timer, view};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request, next_number};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 
 /// The delay before retrying a shard whose primary is unknown.
-const PAUSE: Nanos = 100 * MILLISECOND;
+const RETRY_DELAY: Nanos = 100 * MILLISECOND;
 
 #[derive(Clone, Debug)]
-struct Op {
+struct PendingRequest {
     request: Request,
     /// When the client's timeout expires (elapsed ns).
-    until: Nanos,
+    deadline: Nanos,
     /// The member that the request was sent to, or `None` while it waits for the routing table.
-    asked: Option<NodeId>,
+    sent_to: Option<NodeId>,
     /// A resend is scheduled, so nothing is in flight.
     paused: bool,
     /// The shard that may have executed this write already.
@@ -39,10 +39,10 @@ pub struct Router {
     pub(super) plan: Arc<Plan>,
     calls: Calls,
     /// The cached routing table.
-    pub chart: Option<Arc<Chart>>,
-    asks: bool,
-    next: u64,
-    open: Map<u64, Op>,
+    pub chart: Option<Arc<RoutingTable>>,
+    is_refreshing: bool,
+    last_number: u64,
+    pending: Map<u64, PendingRequest>,
     /// The number of requests that shards rejected with `StaleConfig`.
     pub stale: u64,
 }
@@ -50,38 +50,39 @@ pub struct Router {
 impl Router {
     pub(super) fn new(plan: Arc<Plan>) -> Self {
         let calls = Calls::new(&plan);
-        Self { plan, calls, chart: None, asks: false, next: 0, open: Map::new(), stale: 0 }
+        Self { plan, calls, chart: None, is_refreshing: false, last_number: 0, pending: Map::new(), stale: 0 }
     }
 
     fn refresh(&mut self, ctx: &mut Ctx<'_, Member>) {
-        if !std::mem::replace(&mut self.asks, true) {
-            self.calls.ask(self.plan.configs(), Ask::Refresh, ctx);
+        if !std::mem::replace(&mut self.is_refreshing, true) {
+            self.calls.call(self.plan.config_set(), Command::Refresh, ctx);
         }
     }
 
     /// Sends a request to the shard that owns its key, according to the cached routing table.
     fn route(&mut self, number: u64, ctx: &mut Ctx<'_, Member>) {
-        let Some(op) = self.open.get_mut(&number) else { return };
-        op.paused = false;
-        let place = self.plan.place(op.request.operation.key);
-        let Some((chart, shard)) = self.chart.as_ref().and_then(|chart| Some((chart, chart.owner(place)?)))
+        let Some(pending) = self.pending.get_mut(&number) else { return };
+        pending.paused = false;
+        let position = self.plan.position_of(pending.request.operation.key);
+        let Some((table, shard)) =
+            self.chart.as_ref().and_then(|table| Some((table, table.owner(position)?)))
         else {
-            op.asked = None;
+            pending.sent_to = None;
             return self.refresh(ctx);
         };
         // Session records do not migrate with a range here, so another shard could not tell a duplicate.
-        if op.in_doubt.is_some_and(|first| first != shard) {
+        if pending.in_doubt.is_some_and(|first| first != shard) {
             return self.reply(number, Answer::Unsure(Cause::Unavailable), ctx);
         }
         let to = self.calls.primary(shard);
-        op.asked = Some(to);
-        let mut request = Request { client: ctx.me(), attempt: 0, session: 0, ..op.request };
+        pending.sent_to = Some(to);
+        let mut request = Request { client: ctx.me(), attempt: 0, session: 0, ..pending.request };
         request.operation.number = number;
-        ctx.send(to, Envelope::Server(Sharded::Routed(request, chart.of(shard))));
+        ctx.send(to, Envelope::Server(Sharded::Routed(request, table.shard_version(shard))));
     }
 
     fn reply(&mut self, number: u64, answer: Answer, ctx: &mut Ctx<'_, Member>) {
-        if let Some(Op { request, in_doubt, .. }) = self.open.remove(&number) {
+        if let Some(PendingRequest { request, in_doubt, .. }) = self.pending.remove(&number) {
             let answer = match answer {
                 Answer::Refused(cause) if in_doubt.is_some() => Answer::Unsure(cause),
                 answer => answer,
@@ -94,26 +95,27 @@ impl Router {
 
     /// Schedules another try of a request whose outcome is unknown.
     fn resend_in_doubt(&mut self, number: u64, ctx: &mut Ctx<'_, Member>) {
-        let Some(op) = self.open.get_mut(&number) else { return };
-        if op.request.operation.function.may_write() {
-            op.in_doubt = op.in_doubt.or(op.asked.and_then(|node| self.plan.set_of(node)));
+        let Some(pending) = self.pending.get_mut(&number) else { return };
+        if pending.request.operation.function.may_write() {
+            pending.in_doubt = pending.in_doubt.or(pending.sent_to.and_then(|node| self.plan.set_of(node)));
         }
         self.resend_later(number, ctx);
     }
 
     fn resend_later(&mut self, number: u64, ctx: &mut Ctx<'_, Member>) {
-        if self.open.get_mut(&number).is_some_and(|op| !std::mem::replace(&mut op.paused, true)) {
-            ctx.set_timer(PAUSE, Timer::Resend(number));
+        if self.pending.get_mut(&number).is_some_and(|pending| !std::mem::replace(&mut pending.paused, true))
+        {
+            ctx.set_timer(RETRY_DELAY, Timer::Resend(number));
         }
     }
 
-    fn answered(&mut self, from: NodeId, number: u64, answer: Answer, ctx: &mut Ctx<'_, Member>) {
+    fn handle_reply(&mut self, from: NodeId, number: u64, answer: Answer, ctx: &mut Ctx<'_, Member>) {
         if answer == Answer::Unsure(Cause::Unavailable) {
             return self.resend_in_doubt(number, ctx);
         }
         let Answer::Redirect(hint) = answer else { return self.reply(number, answer, ctx) };
         if let Some(set) = self.plan.set_of(from) {
-            self.calls.elsewhere(set, from, hint, &self.plan);
+            self.calls.switch_primary(set, from, hint, &self.plan);
             self.resend_later(number, ctx);
         }
     }
@@ -124,32 +126,37 @@ impl Role<Member> for Router {
         match message {
             Envelope::Client(ClientMessage::Request(request)) => {
                 let now = ctx.elapsed();
-                self.open.retain(|_, op| op.until > now);
-                self.next = next_number(self.next, ctx.incarnation());
-                let until =
+                self.pending.retain(|_, pending| pending.deadline > now);
+                self.last_number = next_number(self.last_number, ctx.incarnation());
+                let deadline =
                     if request.patience == 0 { Nanos::MAX } else { now.saturating_add(request.patience) };
-                self.open
-                    .insert(self.next, Op { request, until, asked: None, paused: false, in_doubt: None });
-                self.route(self.next, ctx);
+                self.pending.insert(
+                    self.last_number,
+                    PendingRequest { request, deadline, sent_to: None, paused: false, in_doubt: None },
+                );
+                self.route(self.last_number, ctx);
             }
             Envelope::Client(ClientMessage::Reply(reply)) => {
-                self.answered(from, reply.number, reply.answer, ctx)
+                self.handle_reply(from, reply.number, reply.answer, ctx)
             }
             Envelope::Server(Sharded::Stale(number)) => {
                 self.stale += 1;
                 ctx.note(|| Text::new("sharded-stale").with("node", from));
-                if let Some(op) = self.open.get_mut(&number) {
-                    op.asked = None;
+                if let Some(pending) = self.pending.get_mut(&number) {
+                    pending.sent_to = None;
                 }
                 self.refresh(ctx);
             }
-            Envelope::Server(Sharded::Hello(set, term)) => self.calls.hello(from, set, term, ctx),
-            Envelope::Server(Sharded::Told(number, told)) => {
-                let ask = self.calls.told(from, number, &told, &self.plan, ctx);
-                if let (Some(Ask::Refresh), Told::Chart(chart)) = (ask, told) {
-                    (self.asks, self.chart) = (false, Some(chart));
-                    let waiting =
-                        self.open.iter().filter(|(_, op)| op.asked.is_none()).map(|(number, _)| *number);
+            Envelope::Server(Sharded::Hello(set, term)) => self.calls.handle_hello(from, set, term, ctx),
+            Envelope::Server(Sharded::Told(number, response)) => {
+                let command = self.calls.handle_response(from, number, &response, &self.plan, ctx);
+                if let (Some(Command::Refresh), Response::Chart(table)) = (command, response) {
+                    (self.is_refreshing, self.chart) = (false, Some(table));
+                    let waiting = self
+                        .pending
+                        .iter()
+                        .filter(|(_, pending)| pending.sent_to.is_none())
+                        .map(|(number, _)| *number);
                     let waiting: Vec<u64> = waiting.collect();
                     waiting.into_iter().for_each(|number| self.route(number, ctx));
                 }
@@ -160,9 +167,11 @@ impl Role<Member> for Router {
 
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Member>) {
         match timer {
-            Timer::Again(number) => self.calls.again(number, &self.plan, ctx),
-            Timer::Resend(number) if self.open.get(&number).is_some_and(|op| op.until <= ctx.elapsed()) => {
-                self.open.remove(&number);
+            Timer::Again(number) => self.calls.retry(number, &self.plan, ctx),
+            Timer::Resend(number)
+                if self.pending.get(&number).is_some_and(|pending| pending.deadline <= ctx.elapsed()) =>
+            {
+                self.pending.remove(&number);
             }
             Timer::Resend(number) => self.route(number, ctx),
             _ => {}
@@ -171,8 +180,9 @@ impl Role<Member> for Router {
 
     /// Resends what was in flight. The shard deduplicates writes, as long as the range has not moved.
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
-        self.calls.lost(peer, &self.plan, ctx);
-        let lost = self.open.iter().filter(|(_, op)| op.asked == Some(peer) && !op.paused);
+        self.calls.handle_disconnect(peer, &self.plan, ctx);
+        let lost =
+            self.pending.iter().filter(|(_, pending)| pending.sent_to == Some(peer) && !pending.paused);
         for number in lost.map(|(number, _)| *number).collect::<Vec<_>>() {
             self.resend_in_doubt(number, ctx);
         }
@@ -184,11 +194,17 @@ impl Role<Member> for Router {
 
     fn digest(&self) -> u64 {
         let open = self
-            .open
+            .pending
             .iter()
-            .flat_map(|(number, op)| [*number, op.asked.map_or(0, |node| u64::from(node.0) + 1)]);
-        let version = self.chart.as_ref().map_or(0, |chart| u64::from(chart.version().major));
-        Digest::new().all(open).add(self.calls.digest()).add(version).add(self.stale).add(self.next).end()
+            .flat_map(|(number, pending)| [*number, pending.sent_to.map_or(0, |node| u64::from(node.0) + 1)]);
+        let version = self.chart.as_ref().map_or(0, |table| u64::from(table.version().major));
+        Digest::new()
+            .all(open)
+            .add(self.calls.digest())
+            .add(version)
+            .add(self.stale)
+            .add(self.last_number)
+            .end()
     }
 
     fn observe(&self, _: &NodeStatus, detail: Detail) -> NodeView {

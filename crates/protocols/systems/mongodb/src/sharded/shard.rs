@@ -14,11 +14,11 @@ use super::super::disk::Disk;
 use super::super::oplog::{Op, OpTime};
 use super::super::server::Server;
 use super::calls::Calls;
-use super::chart::{Chart, Move, OWN, Place, Version};
 use super::donor::Donation;
-use super::member::serve;
-use super::message::{Ask, Sharded, Told};
-use super::recipient::Receipt;
+use super::member::with_member;
+use super::message::{Command, Response, Sharded};
+use super::recipient::IncomingMigration;
+use super::routing_table::{FIRST_METADATA_KEY, KeyPosition, Move, RoutingTable, Version};
 use super::{Member, Mistake, Plan, Timer, view};
 use netsplit_parts::client::{ClientMessage, Request};
 use netsplit_parts::declare::Role;
@@ -26,20 +26,20 @@ use netsplit_parts::host::Envelope;
 
 /// An action that waits until a write is majority-committed.
 #[derive(Clone, Debug)]
-pub(super) enum Then {
+pub(super) enum AfterCommit {
     /// The donor has recorded the migration, so cloning can start.
-    Given(u8),
+    StartCloning(u8),
     /// The donor has recorded the outcome, so the recipient can be told.
-    Gone(u8),
+    ReleaseRecipient(u8),
     /// The recipient has stored its recovery documents, or all copied data.
-    Copied,
+    ContinueIncoming,
     /// Sends a response.
-    Say(NodeId, u64, Told),
+    Respond(NodeId, u64, Response),
 }
 
 /// A request that is waiting for a migration or a routing table refresh.
 #[derive(Clone, Copy, Debug)]
-struct Held {
+struct BlockedRequest {
     from: NodeId,
     request: Request,
     version: Version,
@@ -55,29 +55,29 @@ pub struct Shard {
     pub server: Server,
     pub(super) calls: Calls,
     /// The primary's cached routing table, or `None` before its first refresh.
-    pub chart: Option<Arc<Chart>>,
-    /// Whether a refresh is in flight. `needs` is the lowest major version that it may return.
-    pub(super) asks: bool,
-    pub(super) needs: u32,
-    held: Vec<Held>,
-    pub(super) steps: Vec<(OpTime, Then)>,
+    pub chart: Option<Arc<RoutingTable>>,
+    pub(super) is_refreshing: bool,
+    /// The lowest major version that a refresh may return.
+    pub(super) min_major_version: u32,
+    blocked_requests: Vec<BlockedRequest>,
+    pub(super) after_commit: Vec<(OpTime, AfterCommit)>,
     /// Outgoing migrations.
     pub donations: Vec<Donation>,
     /// The incoming migration.
-    pub receipt: Option<Receipt>,
+    pub receipt: Option<IncomingMigration>,
     /// Pending range deletions: the migration's id and the due time.
-    pub(super) orphans: Vec<(u8, Nanos)>,
+    pub(super) range_deletions: Vec<(u8, Nanos)>,
     /// The last oplog position that was checked for changes to migrating ranges.
-    seen: u64,
-    leads: bool,
+    last_observed_position: u64,
+    was_writable: bool,
     /// The number of routed requests that this member has served.
     pub answered: u64,
     /// The number of requests rejected with `StaleConfig`.
     pub stale: u64,
     /// Increases whenever the set of keys that this member serves may have changed.
-    pub(super) turns: u64,
+    pub(super) ownership_changes: u64,
     /// The range whose orphans the latest event deleted.
-    pub(super) deleted: Option<(Place, Place)>,
+    pub(super) deleted_range: Option<(KeyPosition, KeyPosition)>,
     /// The node that began the last incoming migration.
     pub(super) last_donor: DisplayOnly<Option<NodeId>>,
     /// The last incoming migration that was aborted, and when (elapsed ns).
@@ -93,203 +93,224 @@ impl Shard {
             server,
             calls,
             chart: None,
-            asks: false,
-            needs: 0,
-            held: Vec::new(),
-            steps: Vec::new(),
+            is_refreshing: false,
+            min_major_version: 0,
+            blocked_requests: Vec::new(),
+            after_commit: Vec::new(),
             donations: Vec::new(),
             receipt: None,
-            orphans: Vec::new(),
-            seen: 0,
-            leads: false,
+            range_deletions: Vec::new(),
+            last_observed_position: 0,
+            was_writable: false,
             answered: 0,
             stale: 0,
-            turns: 0,
-            deleted: None,
+            ownership_changes: 0,
+            deleted_range: None,
             last_donor: DisplayOnly(None),
             last_abort: DisplayOnly(None),
         }
     }
 
     /// Whether a migration blocks this request.
-    fn blocks(&self, place: Place, changes: bool) -> bool {
-        let gets = self.receipt.as_ref().is_some_and(|receipt| receipt.blocks(place, changes));
-        gets || self.donations.iter().any(|donation| donation.blocks(changes))
+    fn blocks(&self, position: KeyPosition, is_write: bool) -> bool {
+        let blocks_incoming = self.receipt.as_ref().is_some_and(|receipt| receipt.blocks(position, is_write));
+        blocks_incoming || self.donations.iter().any(|donation| donation.blocks(is_write))
     }
 
-    /// Whether this member would serve a read of `place`. That is true whenever it would accept a write.
+    /// Whether this member would serve a read of `position`. That is true whenever it would accept a write.
     #[must_use]
-    pub fn answers(&self, place: Place) -> bool {
-        let own = self.chart.as_ref().is_some_and(|chart| chart.owner(place) == Some(self.set));
-        self.server.writable && own && !self.blocks(place, false)
+    pub fn serves(&self, position: KeyPosition) -> bool {
+        let is_owner = self.chart.as_ref().is_some_and(|table| table.owner(position) == Some(self.set));
+        self.server.writable && is_owner && !self.blocks(position, false)
     }
 
     pub(super) fn refresh(&mut self, ctx: &mut Ctx<'_, Member>) {
-        if !std::mem::replace(&mut self.asks, true) {
-            self.calls.ask(self.plan.configs(), Ask::Refresh, ctx);
+        if !std::mem::replace(&mut self.is_refreshing, true) {
+            self.calls.call(self.plan.config_set(), Command::Refresh, ctx);
         }
     }
 
-    fn routed(&mut self, from: NodeId, request: Request, version: Version, ctx: &mut Ctx<'_, Member>) {
-        let (key, changes) = (request.operation.key, request.operation.function.may_write());
-        let known = self.chart.as_ref().map(|chart| chart.of(self.set).major);
+    fn handle_routed_request(
+        &mut self,
+        from: NodeId,
+        request: Request,
+        version: Version,
+        ctx: &mut Ctx<'_, Member>,
+    ) {
+        let (key, is_write) = (request.operation.key, request.operation.function.may_write());
+        let cached_major = self.chart.as_ref().map(|table| table.shard_version(self.set).major);
         if self.server.writable {
-            let unknown = known.is_none_or(|known| known < version.major);
-            if unknown || self.blocks(self.plan.place(key), changes) {
-                self.held.push(Held { from, request, version });
-                if unknown {
+            let needs_refresh = cached_major.is_none_or(|cached_major| cached_major < version.major);
+            if needs_refresh || self.blocks(self.plan.position_of(key), is_write) {
+                self.blocked_requests.push(BlockedRequest { from, request, version });
+                if needs_refresh {
                     self.refresh(ctx);
                 }
                 return;
             }
-            if known != Some(version.major) && self.plan.config.broken != Mistake::NoVersion {
+            if cached_major != Some(version.major) && self.plan.config.broken != Mistake::NoVersion {
                 self.stale += 1;
                 return ctx.send(from, Envelope::Server(Sharded::Stale(request.operation.number)));
             }
             self.answered += 1;
         }
         // A member that is not the primary redirects the router.
-        serve(&mut self.server, ctx, |server, ctx| server.request(request, ctx));
+        with_member(&mut self.server, ctx, |server, ctx| server.handle_request(request, ctx));
     }
 
     /// Retries the waiting requests.
-    pub(super) fn go_on(&mut self, ctx: &mut Ctx<'_, Member>) {
-        self.turns += 1;
-        for held in std::mem::take(&mut self.held) {
-            self.routed(held.from, held.request, held.version, ctx);
+    pub(super) fn retry_blocked_requests(&mut self, ctx: &mut Ctx<'_, Member>) {
+        self.ownership_changes += 1;
+        for blocked in std::mem::take(&mut self.blocked_requests) {
+            self.handle_routed_request(blocked.from, blocked.request, blocked.version, ctx);
         }
     }
 
     /// Handles a refreshed routing table.
-    fn mapped(&mut self, chart: Arc<Chart>, ctx: &mut Ctx<'_, Member>) {
-        self.asks = false;
-        if chart.version().major < self.needs {
+    fn handle_refreshed_table(&mut self, table: Arc<RoutingTable>, ctx: &mut Ctx<'_, Member>) {
+        self.is_refreshing = false;
+        if table.version().major < self.min_major_version {
             return self.refresh(ctx);
         }
-        self.chart = Some(chart);
-        self.given(ctx);
-        self.got(ctx);
-        self.go_on(ctx);
+        self.chart = Some(table);
+        self.finish_donations(ctx);
+        self.finish_incoming(ctx);
+        self.retry_blocked_requests(ctx);
     }
 
-    pub(super) fn say(to: NodeId, number: u64, told: Told, ctx: &mut Ctx<'_, Member>) {
-        ctx.send(to, Envelope::Server(Sharded::Told(number, told)));
+    pub(super) fn respond(to: NodeId, number: u64, response: Response, ctx: &mut Ctx<'_, Member>) {
+        ctx.send(to, Envelope::Server(Sharded::Told(number, response)));
     }
 
-    /// Sends a response once `time` is majority-committed.
-    pub(super) fn say_after(&mut self, time: OpTime, to: NodeId, number: u64, told: Told) {
-        self.steps.push((time, Then::Say(to, number, told)));
+    /// Sends a response once `optime` is majority-committed.
+    pub(super) fn respond_after_commit(
+        &mut self,
+        optime: OpTime,
+        to: NodeId,
+        number: u64,
+        response: Response,
+    ) {
+        self.after_commit.push((optime, AfterCommit::Respond(to, number, response)));
     }
 
-    fn asked(&mut self, from: NodeId, number: u64, ask: Ask, ctx: &mut Ctx<'_, Member>) {
+    fn handle_command(&mut self, from: NodeId, number: u64, command: Command, ctx: &mut Ctx<'_, Member>) {
         if !self.server.writable {
             let primary = self.server.primary.filter(|primary| *primary != ctx.me());
-            return Self::say(from, number, Told::NotPrimary(primary), ctx);
+            return Self::respond(from, number, Response::NotPrimary(primary), ctx);
         }
-        match ask {
-            Ask::Sizes(_) => {
-                let own =
-                    |place| self.chart.as_ref().is_some_and(|chart| chart.owner(place) == Some(self.set));
-                let documents = self.documents(0, super::chart::END);
-                let size = documents.iter().filter(|(place, ..)| own(*place)).count() as u64;
+        match command {
+            Command::Sizes(_) => {
+                let is_owned = |position| {
+                    self.chart.as_ref().is_some_and(|table| table.owner(position) == Some(self.set))
+                };
+                let documents = self.documents(0, super::routing_table::KEY_SPACE_END);
+                let size = documents.iter().filter(|(position, ..)| is_owned(*position)).count() as u64;
                 if self.chart.is_none() {
                     self.refresh(ctx);
                 }
-                Self::say(from, number, Told::Size(size), ctx);
+                Self::respond(from, number, Response::Size(size), ctx);
             }
-            Ask::MoveRange(id, place, to) => self.give(from, number, (id, place, to), ctx),
-            Ask::Clone(id, key) => self.cloned(from, number, id, key, ctx),
-            Ask::Mods(id, after, _) => self.changed(from, number, id, after, ctx),
-            Ask::Start(it) => self.get(from, number, it, ctx),
-            Ask::Status(id) => self.status(from, number, id, ctx),
-            Ask::Finish(id) => self.finish(from, number, id, ctx),
-            Ask::Release(id, moved, major) => self.release(from, number, (id, moved, major), ctx),
-            Ask::Refresh | Ask::Commit(..) | Ask::Ensure(_) => {}
+            Command::MoveRange(id, position, to) => {
+                self.handle_move_range(from, number, id, position, to, ctx)
+            }
+            Command::Clone(id, key) => self.handle_migrate_clone(from, number, id, key, ctx),
+            Command::Mods(id, after, _) => self.handle_transfer_mods(from, number, id, after, ctx),
+            Command::Start(migration) => self.handle_recv_chunk_start(from, number, migration, ctx),
+            Command::Status(id) => self.handle_recv_chunk_status(from, number, id, ctx),
+            Command::Finish(id) => self.handle_recv_chunk_commit(from, number, id, ctx),
+            Command::Release(id, moved, major) => self.handle_release(from, number, id, moved, major, ctx),
+            Command::Refresh | Command::Commit(..) | Command::Ensure(_) => {}
         }
     }
 
-    fn told(&mut self, ask: Ask, told: Told, ctx: &mut Ctx<'_, Member>) {
-        match (ask, told) {
-            (Ask::Refresh, Told::Chart(chart)) => self.mapped(chart, ctx),
-            (Ask::Clone(..) | Ask::Mods(..), told) if !matches!(told, Told::Batch(..)) => self.gets_no_more(),
-            (ask @ (Ask::Clone(..) | Ask::Mods(..)), Told::Batch(documents, next)) => {
-                self.take(&ask, &documents, next, ctx)
+    fn handle_response(&mut self, command: Command, response: Response, ctx: &mut Ctx<'_, Member>) {
+        match (command, response) {
+            (Command::Refresh, Response::Chart(table)) => self.handle_refreshed_table(table, ctx),
+            (Command::Clone(..) | Command::Mods(..), response)
+                if !matches!(response, Response::Batch(..)) =>
+            {
+                self.abandon_incoming()
             }
-            (ask, told) => self.gives_on(ask, told, ctx),
+            (command @ (Command::Clone(..) | Command::Mods(..)), Response::Batch(documents, next)) => {
+                self.handle_donor_batch(&command, &documents, next, ctx)
+            }
+            (command, response) => self.handle_donor_response(command, response, ctx),
         }
     }
 
-    /// The documents in `from..to` in shard key order, as position, key and value.
-    pub(super) fn documents(&self, from: Place, to: Place) -> Vec<(Place, u64, u64)> {
-        let all = self.server.newest.iter().take_while(|(key, _)| *key < OWN);
-        let all = all.map(|(key, value)| (self.plan.place(key), key, value));
-        let mut found: Vec<_> = all.filter(|(place, ..)| (from..to).contains(place)).collect();
-        netsplit_sim::small::sort_by_key(&mut found, |(place, ..)| u64::from(*place));
+    /// The documents in `from..to` in shard key order, as position and key.
+    pub(super) fn documents(&self, from: KeyPosition, to: KeyPosition) -> Vec<(KeyPosition, u64)> {
+        let documents = self.server.newest.iter().take_while(|(key, _)| *key < FIRST_METADATA_KEY);
+        let documents = documents.map(|(key, _)| (self.plan.position_of(key), key));
+        let mut found: Vec<_> = documents.filter(|(position, ..)| (from..to).contains(position)).collect();
+        netsplit_sim::small::sort_by_key(&mut found, |(position, ..)| u64::from(*position));
         found
     }
 
     /// Runs the follow-up work that is due after every event.
-    fn settle(&mut self, ctx: &mut Ctx<'_, Member>) {
-        if self.server.writable != self.leads {
-            self.leads = self.server.writable;
-            self.turns += 1;
-            (self.chart, self.asks, self.needs, self.receipt) = (None, false, 0, None);
-            self.steps.clear();
+    fn finish_event(&mut self, ctx: &mut Ctx<'_, Member>) {
+        if self.server.writable != self.was_writable {
+            self.was_writable = self.server.writable;
+            self.ownership_changes += 1;
+            (self.chart, self.is_refreshing, self.min_major_version, self.receipt) = (None, false, 0, None);
+            self.after_commit.clear();
             self.donations.clear();
-            self.orphans.clear();
-            self.calls.keep(|_| false);
-            if self.leads {
+            self.range_deletions.clear();
+            self.calls.retain(|_| false);
+            if self.was_writable {
                 let hello = Sharded::Hello(self.set, self.server.term);
-                ctx.send_all(self.plan.others(self.set), &Envelope::Server(hello));
+                ctx.send_all(self.plan.nodes_outside(self.set), &Envelope::Server(hello));
                 self.recover(ctx);
             }
-            self.go_on(ctx);
+            self.retry_blocked_requests(ctx);
         }
-        self.watch_writes();
-        while self.leads
-            && let Some(at) = self.steps.iter().position(|(time, _)| self.server.committed >= *time)
+        self.observe_writes();
+        while self.was_writable
+            && let Some(at) =
+                self.after_commit.iter().position(|(optime, _)| self.server.committed >= *optime)
         {
-            match self.steps.remove(at).1 {
-                Then::Given(id) => self.starts(id, ctx),
-                Then::Gone(id) => self.frees(id, ctx),
-                Then::Copied => self.copied(ctx),
-                Then::Say(to, number, told) => Self::say(to, number, told, ctx),
+            match self.after_commit.remove(at).1 {
+                AfterCommit::StartCloning(id) => self.start_recipient(id, ctx),
+                AfterCommit::ReleaseRecipient(id) => self.release_recipient(id, ctx),
+                AfterCommit::ContinueIncoming => self.handle_data_committed(ctx),
+                AfterCommit::Respond(to, number, response) => Self::respond(to, number, response, ctx),
             }
         }
     }
 
     /// Records the writes to ranges that are being donated (`OpObserver`).
-    fn watch_writes(&mut self) {
+    fn observe_writes(&mut self) {
         let last = self.server.oplog.last().at;
-        let deletes = self.plan.config.broken != Mistake::Deletes;
-        for at in self.seen + 1..=last {
+        let sends_deletes = self.plan.config.broken != Mistake::Deletes;
+        for at in self.last_observed_position + 1..=last {
             if self.donations.is_empty() {
                 break;
             }
             let Some(Op::Write(_, operation)) = self.server.oplog.get(at).map(|entry| entry.op) else {
                 continue;
             };
-            let place = self.plan.place(operation.key);
-            if operation.key < OWN && (deletes || operation.function != Function::Delete) {
-                let gives = self.donations.iter_mut().filter(|donation| donation.it.has(place));
-                gives.for_each(|donation| donation.changes.push(operation.key));
+            let position = self.plan.position_of(operation.key);
+            if operation.key < FIRST_METADATA_KEY && (sends_deletes || operation.function != Function::Delete)
+            {
+                let donations = self.donations.iter_mut().filter(|donation| donation.it.contains(position));
+                donations.for_each(|donation| donation.changes.push(operation.key));
             }
         }
-        self.seen = last;
+        self.last_observed_position = last;
     }
 
     /// Recovers the migrations and range deletions that an earlier primary began.
     fn recover(&mut self, ctx: &mut Ctx<'_, Member>) {
-        self.recover_gifts(ctx);
-        self.receipt = Receipt::recovered(&self.server.newest);
-        self.clean_later(ctx);
+        self.recover_donations(ctx);
+        self.receipt = IncomingMigration::recovered(&self.server.newest);
+        self.schedule_range_deletions(ctx);
     }
 }
 
 impl Role<Member> for Shard {
     fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Member>) {
-        serve(&mut self.server, ctx, |server, ctx| netsplit_sim::Node::start(server, disk, ctx));
-        self.settle(ctx);
+        with_member(&mut self.server, ctx, |server, ctx| netsplit_sim::Node::start(server, disk, ctx));
+        self.finish_event(ctx);
     }
 
     fn recall(&mut self, disk: &Disk) -> bool {
@@ -297,8 +318,8 @@ impl Role<Member> for Shard {
     }
 
     fn receive(&mut self, from: NodeId, message: Envelope<Sharded>, ctx: &mut Ctx<'_, Member>) {
-        self.deleted = None;
-        let inside = match message {
+        self.deleted_range = None;
+        let member_message = match message {
             // A client that connects directly to a member sees all of its documents, including orphans.
             Envelope::Client(ClientMessage::Request(request)) => {
                 Some(Envelope::Client(ClientMessage::Request(request)))
@@ -306,67 +327,70 @@ impl Role<Member> for Shard {
             Envelope::Client(_) => None,
             Envelope::Server(Sharded::Member(message)) => Some(Envelope::Server(message)),
             Envelope::Server(Sharded::Routed(request, version)) => {
-                self.routed(from, request, version, ctx);
+                self.handle_routed_request(from, request, version, ctx);
                 None
             }
             Envelope::Server(Sharded::Hello(set, term)) => {
-                self.calls.hello(from, set, term, ctx);
+                self.calls.handle_hello(from, set, term, ctx);
                 None
             }
-            Envelope::Server(Sharded::Ask(number, ask)) => {
-                self.asked(from, number, ask, ctx);
+            Envelope::Server(Sharded::Ask(number, command)) => {
+                self.handle_command(from, number, command, ctx);
                 None
             }
-            Envelope::Server(Sharded::Told(number, told)) => {
-                if let Some(ask) = self.calls.told(from, number, &told, &self.plan, ctx) {
-                    self.told(ask, told, ctx);
+            Envelope::Server(Sharded::Told(number, response)) => {
+                if let Some(command) = self.calls.handle_response(from, number, &response, &self.plan, ctx) {
+                    self.handle_response(command, response, ctx);
                 }
                 None
             }
             Envelope::Server(Sharded::Stale(_)) => None,
         };
-        if let Some(message) = inside {
-            serve(&mut self.server, ctx, |server, ctx| {
+        if let Some(message) = member_message {
+            with_member(&mut self.server, ctx, |server, ctx| {
                 netsplit_sim::Node::receive(server, from, message, ctx)
             });
         } else {
-            serve(&mut self.server, ctx, Server::settle);
+            with_member(&mut self.server, ctx, Server::finish_event);
         }
-        self.settle(ctx);
+        self.finish_event(ctx);
     }
 
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Member>) {
-        self.deleted = None;
+        self.deleted_range = None;
         match timer {
-            Timer::Member(timer) => {
-                serve(&mut self.server, ctx, |server, ctx| netsplit_sim::Node::timer(server, timer, ctx))
-            }
-            Timer::Again(number) => self.calls.again(number, &self.plan, ctx),
-            Timer::Poll(id) => self.polls(id, ctx),
-            Timer::Pull => self.pull(ctx),
-            Timer::Orphans => self.clean(ctx),
+            Timer::Member(timer) => with_member(&mut self.server, ctx, |server, ctx| {
+                netsplit_sim::Node::timer(server, timer, ctx)
+            }),
+            Timer::Again(number) => self.calls.retry(number, &self.plan, ctx),
+            Timer::Poll(id) => self.poll_recipient(id, ctx),
+            Timer::Pull => self.fetch_from_donor(ctx),
+            Timer::Orphans => self.delete_due_ranges(ctx),
             Timer::Round | Timer::Soon | Timer::Resend(_) => {}
         }
-        self.settle(ctx);
+        self.finish_event(ctx);
     }
 
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Member>) {
-        self.deleted = None;
-        serve(&mut self.server, ctx, |server, ctx| netsplit_sim::Node::synced(server, ticket, ctx));
-        self.settle(ctx);
+        self.deleted_range = None;
+        with_member(&mut self.server, ctx, |server, ctx| netsplit_sim::Node::synced(server, ticket, ctx));
+        self.finish_event(ctx);
     }
 
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
-        self.deleted = None;
-        serve(&mut self.server, ctx, |server, ctx| netsplit_sim::Node::connection_lost(server, peer, ctx));
-        self.calls.lost(peer, &self.plan, ctx);
-        self.settle(ctx);
+        self.deleted_range = None;
+        with_member(&mut self.server, ctx, |server, ctx| {
+            netsplit_sim::Node::connection_lost(server, peer, ctx)
+        });
+        self.calls.handle_disconnect(peer, &self.plan, ctx);
+        self.finish_event(ctx);
     }
 
     fn act(&mut self, action: &Action, ctx: &mut Ctx<'_, Member>) -> bool {
-        let done = serve(&mut self.server, ctx, |server, ctx| netsplit_sim::Node::act(server, action, ctx));
-        self.settle(ctx);
-        done
+        let was_handled =
+            with_member(&mut self.server, ctx, |server, ctx| netsplit_sim::Node::act(server, action, ctx));
+        self.finish_event(ctx);
+        was_handled
     }
 
     fn demand(&self, _: NodeId, _: &Envelope<Sharded>) -> Nanos {
@@ -374,23 +398,33 @@ impl Role<Member> for Shard {
     }
 
     fn digest(&self) -> u64 {
-        let gifts = self.donations.iter().map(|donation| donation.it.value() ^ donation.changes.len() as u64);
-        let counts = [self.answered, self.stale, self.turns, self.held.len() as u64, self.steps.len() as u64];
+        let donations =
+            self.donations.iter().map(|donation| donation.it.value() ^ donation.changes.len() as u64);
+        let counts = [
+            self.answered,
+            self.stale,
+            self.ownership_changes,
+            self.blocked_requests.len() as u64,
+            self.after_commit.len() as u64,
+        ];
         let inner = netsplit_sim::Node::digest(&self.server);
-        Digest::new().add(inner).add(self.calls.digest()).all(gifts).all(counts).end()
+        Digest::new().add(inner).add(self.calls.digest()).all(donations).all(counts).end()
     }
 
     fn heap(&self) -> usize {
-        let changes: usize = self.donations.iter().map(|donation| 8 * donation.changes.len()).sum();
-        netsplit_sim::Node::heap(&self.server) + changes + 128 * (self.held.len() + self.steps.len()) + 1_024
+        let changes_size: usize = self.donations.iter().map(|donation| 8 * donation.changes.len()).sum();
+        netsplit_sim::Node::heap(&self.server)
+            + changes_size
+            + 128 * (self.blocked_requests.len() + self.after_commit.len())
+            + 1_024
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::shard(self, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        view::shard(self, status, detail)
     }
 }
 
 /// Adds a range's inclusive bounds to a message.
-pub(super) fn range(text: Text, from: Place, to: Place) -> Text {
+pub(super) fn with_range(text: Text, from: KeyPosition, to: KeyPosition) -> Text {
     text.with("from", u64::from(from)).with("to", u64::from(to - 1))
 }

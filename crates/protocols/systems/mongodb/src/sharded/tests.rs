@@ -10,44 +10,51 @@ use netsplit_testkit::{SetupBuilder, engine, faults, seeds};
 
 use super::*;
 
-const TRIP: Nanos = 7 * MILLISECOND;
+const ONE_WAY: Nanos = 7 * MILLISECOND;
 
 /// A cluster with constant delays and no service time, so that latencies can be predicted exactly.
 fn baseline() -> SetupBuilder {
-    SetupBuilder::new(&SHARDED).no_service_time().sync_time(MILLISECOND).constant_latency(TRIP)
+    SetupBuilder::new(&SHARDED).no_service_time().sync_time(MILLISECOND).constant_latency(ONE_WAY)
+}
+
+/// An operation that has completed.
+#[derive(Debug)]
+struct Completion {
+    latency: Nanos,
+    outcome: Outcome,
 }
 
 /// The results of a run.
 #[derive(Debug, Default)]
-struct Seen {
-    took: Vec<(Function, Nanos, Outcome)>,
+struct Summary {
+    completions: Vec<Completion>,
     notes: Vec<&'static str>,
-    breaches: Vec<&'static str>,
+    violations: Vec<&'static str>,
     /// The key and value of each acknowledged write.
     acknowledged: Vec<(u64, u64)>,
 }
 
-fn seen(sim: &mut Cluster<Hosted<Member>>) -> Seen {
-    let (mut all, mut open, mut found) = (Vec::new(), Vec::new(), Seen::default());
-    sim.drain(&mut all);
-    for Observation { time, node, what, .. } in all {
+fn summarize(sim: &mut Cluster<Hosted<Member>>) -> Summary {
+    let (mut observations, mut open, mut summary) = (Vec::new(), Vec::new(), Summary::default());
+    sim.drain(&mut observations);
+    for Observation { time, node, what, .. } in observations {
         match what {
             ObservationKind::Invoke(operation, _) => open.push((node, operation, time)),
             ObservationKind::Complete(number, outcome, _) => {
-                let of =
+                let invocation =
                     open.iter().find(|(client, operation, _)| (*client, operation.number) == (node, number));
-                let (_, operation, began) = of.expect("it began");
-                found.took.push((operation.function, time - began, outcome));
+                let (_, operation, started) = invocation.expect("it began");
+                summary.completions.push(Completion { latency: time - started, outcome });
                 if operation.function == Function::Write && matches!(outcome, Outcome::Ok(_)) {
-                    found.acknowledged.push((operation.key, operation.value));
+                    summary.acknowledged.push((operation.key, operation.value));
                 }
             }
-            ObservationKind::Note(text, true) => found.notes.push(text.id),
-            ObservationKind::Breach(breach) => found.breaches.push(breach.invariant),
+            ObservationKind::Note(text, true) => summary.notes.push(text.id),
+            ObservationKind::Breach(violation) => summary.violations.push(violation.invariant),
             _ => {}
         }
     }
-    found
+    summary
 }
 
 fn closed(read_share: f64) -> Workload {
@@ -56,122 +63,129 @@ fn closed(read_share: f64) -> Workload {
 }
 
 #[test]
-fn a_router_adds_two_ways() {
-    for (read_share, way) in [(1.0, 4 * TRIP), (0.0, 8 * TRIP)] {
-        let found = seen(&mut engine::run_with_faults(
+fn a_router_adds_two_hops() {
+    for (read_share, latency) in [(1.0, 4 * ONE_WAY), (0.0, 8 * ONE_WAY)] {
+        let summary = summarize(&mut engine::run_with_faults(
             cluster(&baseline().nodes(6).workload(closed(read_share)).build()),
             &[],
             9 * SECOND,
         ));
-        let rest = &found.took[1..];
-        assert!(rest.len() > 5 && rest.iter().all(|took| took.1 == way), "{:?}", found.took);
+        let rest = &summary.completions[1..];
+        assert!(
+            rest.len() > 5 && rest.iter().all(|completion| completion.latency == latency),
+            "{:?}",
+            summary.completions
+        );
     }
 }
 
 /// A workload of 64 documents of 16 MB each, which all start on one shard.
 fn filled(params: &[(&str, Value)], nodes: u32, seed: u64) -> Setup {
     let workload = Workload { clients: 3, rate: 60.0, keys: 64, read_share: 0.5, ..Workload::default() };
-    let mut all = vec![("round", Value::Duration(2 * SECOND))];
-    all.extend(params.iter().cloned());
-    let mut setup = baseline().nodes(nodes).params(&all).workload(workload).build();
+    let mut all_params = vec![("round", Value::Duration(2 * SECOND))];
+    all_params.extend(params.iter().cloned());
+    let mut setup = baseline().nodes(nodes).params(&all_params).workload(workload).build();
     setup.seed = seed;
     setup
 }
 
 #[test]
-fn ranges_move_until_two_shards_differ_by_less_than_three() {
+fn ranges_move_until_shards_differ_by_less_than_three_range_sizes() {
     let mut sim = engine::run_with_faults(cluster(&filled(&[], 6, 1)), &[], 40 * SECOND);
-    let found = seen(&mut sim);
+    let summary = summarize(&mut sim);
     let overview = sim.overview();
-    println!("{:?} {:?} {:?}", overview.split.shares, overview.values, found.notes);
+    println!("{:?} {:?} {:?}", overview.split.shares, overview.values, summary.notes);
     let [one, other] = overview.split.shares[..] else { panic!("two shards") };
     assert_eq!(one.keys + other.keys, 64);
     assert!(one.keys.abs_diff(other.keys) < 24 && one.keys.min(other.keys) > 0);
-    assert_eq!(found.breaches, Vec::<&str>::new());
-    let ok = found.took.iter().filter(|took| matches!(took.2, Outcome::Ok(_))).count();
-    assert!(ok + 5 > found.took.len(), "{ok} of {}", found.took.len());
+    assert_eq!(summary.violations, Vec::<&str>::new());
+    let ok =
+        summary.completions.iter().filter(|completion| matches!(completion.outcome, Outcome::Ok(_))).count();
+    assert!(ok + 5 > summary.completions.len(), "{ok} of {}", summary.completions.len());
     assert!(overview.split.misrouted.is_some_and(|stale| stale > 0));
 }
 
 /// If all documents share a shard key, their range cannot be split. It is marked as jumbo, and the balancer
 /// leaves it alone.
 #[test]
-fn a_range_that_cannot_be_cut_stays() {
-    for (same, marks) in [(1000, 1), (1, 0)] {
+fn a_jumbo_range_does_not_move() {
+    for (same, jumbo_count) in [(1000, 1), (1, 0)] {
         let mut sim =
             engine::run_with_faults(cluster(&filled(&[("same", Value::Int(same))], 6, 1)), &[], 30 * SECOND);
-        let found = seen(&mut sim);
-        let jumbo = |chart: &Chart| chart.0.iter().filter(|chunk| chunk.jumbo).count();
-        let charts = sim.nodes().iter().filter_map(|node| Some(node.server()?.catalogue()?.chart()));
-        assert!(charts.map(|chart| jumbo(&chart)).all(|count| count == marks));
-        assert_eq!(found.notes.iter().filter(|note| **note == "sharded-jumbo").count(), marks);
-        let moves = found.notes.iter().filter(|note| **note == "sharded-moved").count();
+        let summary = summarize(&mut sim);
+        let jumbo = |table: &RoutingTable| table.0.iter().filter(|chunk| chunk.jumbo).count();
+        let tables = sim.nodes().iter().filter_map(|node| Some(node.server()?.catalogue()?.routing_table()));
+        assert!(tables.map(|table| jumbo(&table)).all(|count| count == jumbo_count));
+        assert_eq!(summary.notes.iter().filter(|note| **note == "sharded-jumbo").count(), jumbo_count);
+        let moves = summary.notes.iter().filter(|note| **note == "sharded-moved").count();
         let [one, other] = sim.overview().split.shares[..] else { panic!("two shards") };
         println!(
             "{same} documents with a shard key: {moves} moves, {} and {} documents",
             one.keys, other.keys
         );
-        assert_eq!((moves == 0, one.keys.min(other.keys) == 0), (marks == 1, marks == 1));
-        assert_eq!(found.breaches, Vec::<&str>::new());
+        assert_eq!((moves == 0, one.keys.min(other.keys) == 0), (jumbo_count == 1, jumbo_count == 1));
+        assert_eq!(summary.violations, Vec::<&str>::new());
     }
 }
 
 /// Each key's last acknowledged write, if the owning shard no longer has the key.
-fn lost(sim: &Cluster<Hosted<Member>>, found: &Seen) -> Vec<(u64, u64)> {
+fn lost_writes(sim: &Cluster<Hosted<Member>>, summary: &Summary) -> Vec<(u64, u64)> {
     let data = sim.data();
-    let there = |key: u64| data.replicas.iter().flatten().find(|(known, _)| *known == key);
-    let last = |at: usize, key: u64| found.acknowledged[at + 1..].iter().all(|(later, _)| *later != key);
-    let kept = found.acknowledged.iter().enumerate().filter(|(at, (key, _))| last(*at, *key));
-    kept.map(|(_, write)| *write).filter(|(key, _)| there(*key).is_none()).collect()
+    let stored_document = |key: u64| data.replicas.iter().flatten().find(|(other, _)| *other == key);
+    let is_last_write =
+        |index: usize, key: u64| summary.acknowledged[index + 1..].iter().all(|(later, _)| *later != key);
+    let last_writes =
+        summary.acknowledged.iter().enumerate().filter(|(index, (key, _))| is_last_write(*index, *key));
+    last_writes.map(|(_, write)| *write).filter(|(key, _)| stored_document(*key).is_none()).collect()
 }
 
 #[test]
-fn a_move_ends_one_way_or_the_other_when_the_donor_dies() {
-    let short = [("election", SECOND), ("heartbeat", SECOND / 5), ("silence", SECOND)];
-    let short = short.map(|(id, span)| (id, Value::Duration(span)));
-    let (mut moved, mut stayed) = (0, 0);
-    for at in 0..30 {
-        let setup = filled(&short, 6, at);
+fn a_migration_commits_or_aborts_when_the_donor_crashes() {
+    let short_timeouts = [("election", SECOND), ("heartbeat", SECOND / 5), ("silence", SECOND)];
+    let short_timeouts = short_timeouts.map(|(id, span)| (id, Value::Duration(span)));
+    let (mut moved, mut aborted) = (0, 0);
+    for seed in 0..30 {
+        let setup = filled(&short_timeouts, 6, seed);
         // The first move begins at 2 s.
         let faults = [faults::on_nodes(
-            2 * SECOND + at * 12 * MILLISECOND,
+            2 * SECOND + seed * 12 * MILLISECOND,
             4 * SECOND,
             FaultKind::Crash { host: false },
             &[0],
         )];
         let mut sim = engine::run_with_faults(cluster(&setup), &faults, 30 * SECOND);
-        let found = seen(&mut sim);
-        assert_eq!(found.breaches, Vec::<&str>::new(), "{at}");
-        assert_eq!(lost(&sim, &found), [], "{at}");
-        let asks = found.notes.iter().position(|note| *note == "sharded-asks-what-became");
-        if let Some(end) = asks.and_then(|at| {
-            found.notes[at..]
+        let summary = summarize(&mut sim);
+        assert_eq!(summary.violations, Vec::<&str>::new(), "{seed}");
+        assert_eq!(lost_writes(&sim, &summary), [], "{seed}");
+        let recovery_note = summary.notes.iter().position(|note| *note == "sharded-asks-what-became");
+        if let Some(end) = recovery_note.and_then(|index| {
+            summary.notes[index..]
                 .iter()
                 .find(|note| note.starts_with("sharded-moved") || **note == "sharded-stays")
         }) {
             moved += u32::from(*end == "sharded-moved");
-            stayed += u32::from(*end == "sharded-stays");
+            aborted += u32::from(*end == "sharded-stays");
         }
         assert!(
             sim.overview().split.shares.iter().all(|share| share.keys > 0),
-            "{at}: {:?}",
+            "{seed}: {:?}",
             sim.overview().split
         );
     }
-    println!("of the moves whose donor died {moved} were done, {stayed} were not");
-    assert!(stayed > 0);
+    println!("of the moves whose donor died {moved} were done, {aborted} were not");
+    assert!(aborted > 0);
 }
 
 /// Crashes, partitions and pauses shard members, config servers and routers while ranges migrate.
-fn storm(seed: u64, broken: &'static str) -> Result<(usize, u64), String> {
-    let short = [
+fn run_random_faults(seed: u64, broken: &'static str) -> Result<(usize, u64), String> {
+    let short_timeouts = [
         ("election", SECOND / 2),
         ("heartbeat", SECOND / 10),
         ("silence", SECOND / 2),
         ("round", SECOND / 2),
     ];
     let mut params: Vec<(&str, Value)> =
-        short.iter().map(|(id, span)| (*id, Value::Duration(*span))).collect();
+        short_timeouts.iter().map(|(id, span)| (*id, Value::Duration(*span))).collect();
     params.push(("orphans", Value::Duration(SECOND)));
     params.push(("range", Value::Int(32)));
     params.push(("broken", Value::Choice(broken)));
@@ -180,34 +194,38 @@ fn storm(seed: u64, broken: &'static str) -> Result<(usize, u64), String> {
     let latency = Distribution::Uniform { min: MILLISECOND, max: 12 * MILLISECOND };
     setup.network = Network::uniform(Profile::new(latency, Transport::Stream));
     let kinds = &["crash", "pause", "partition"];
-    let storm = RandomFaults { kinds, rate: 1.2, max_at_once: 2, period: SECOND..10 * SECOND };
-    let faults = storm.generate_bounded(seed, 0..setup.nodes + 5);
+    let chaos = RandomFaults { kinds, rate: 1.2, max_at_once: 2, period: SECOND..10 * SECOND };
+    let faults = chaos.generate_bounded(seed, 0..setup.nodes + 5);
     let mut sim = engine::run_with_faults(cluster(&setup), &faults, 25 * SECOND);
-    let found = seen(&mut sim);
-    if let Some(breach) = found.breaches.first() {
-        return Err(format!("seed {seed}: {breach}"));
+    let summary = summarize(&mut sim);
+    if let Some(violation) = summary.violations.first() {
+        return Err(format!("seed {seed}: {violation}"));
     }
-    let lost = lost(&sim, &found);
+    let lost = lost_writes(&sim, &summary);
     if !lost.is_empty() {
         return Err(format!("seed {seed}: lost {lost:?}"));
     }
     let moved =
         sim.overview().values.iter().find(|(id, _)| *id == "moved").map_or(0, |(_, moved)| *moved as u64);
-    Ok((found.took.iter().filter(|took| matches!(took.2, Outcome::Ok(_))).count(), moved))
+    Ok((
+        summary.completions.iter().filter(|completion| matches!(completion.outcome, Outcome::Ok(_))).count(),
+        moved,
+    ))
 }
 
 #[test]
-fn nothing_is_lost_in_a_storm_of_moves_and_failures() {
+fn migrations_lose_nothing_under_random_faults() {
     let seeds = seeds(12, 30);
     let count = seeds.count;
-    let runs: Vec<Result<(usize, u64), String>> = seeds.range().map(|seed| storm(seed, "none")).collect();
-    let wrong: Vec<&String> = runs.iter().filter_map(|run| run.as_ref().err()).collect();
+    let runs: Vec<Result<(usize, u64), String>> =
+        seeds.range().map(|seed| run_random_faults(seed, "none")).collect();
+    let failures: Vec<&String> = runs.iter().filter_map(|run| run.as_ref().err()).collect();
     let (answered, moved) = runs.iter().flatten().fold((0, 0), |sum, run| (sum.0 + run.0, sum.1 + run.1));
     println!("{count} storms: {answered} answers, {moved} moves");
-    assert!(wrong.is_empty(), "{} of {count}: {:?}", wrong.len(), &wrong[..wrong.len().min(5)]);
+    assert!(failures.is_empty(), "{} of {count}: {:?}", failures.len(), &failures[..failures.len().min(5)]);
     assert!(answered > seeds.scale(30 * 150) && moved > seeds.scale(30));
     for broken in ["early", "boundary", "two_moves"] {
-        let first = (0..60).find_map(|seed| storm(seed, broken).err());
+        let first = (0..60).find_map(|seed| run_random_faults(seed, broken).err());
         println!("{broken}: {first:?}");
         assert!(first.is_some(), "{broken}");
     }

@@ -7,9 +7,9 @@ use netsplit_sim::view::{
     ServerShare, StoredData, Text, localized,
 };
 
-use super::chart::{Chart, END, Place};
 use super::donor::Phase;
-use super::{Catalogue, Member, Plan, Router, Shard, ShardKey};
+use super::routing_table::{KEY_SPACE_END, KeyPosition, RoutingTable};
+use super::{ConfigServer, Member, Plan, Router, Shard, ShardKey};
 use netsplit_parts::client::Client;
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::host::{ClientTotals, Overview};
@@ -29,54 +29,55 @@ measures! {
 }
 
 /// Formats a range bound for display.
-fn name(place: Place, plan: &Plan) -> String {
+fn bound_name(position: KeyPosition, plan: &Plan) -> String {
     match plan.config.shard_key {
-        _ if place == 0 => "MinKey".to_owned(),
-        _ if place >= END => "MaxKey".to_owned(),
-        ShardKey::Ranged => names::format_key(u64::from(place) * plan.config.same),
-        ShardKey::Hashed => format!("{:.0} %", 100.0 * f64::from(place) / f64::from(END)),
+        _ if position == 0 => "MinKey".to_owned(),
+        _ if position >= KEY_SPACE_END => "MaxKey".to_owned(),
+        ShardKey::Ranged => names::format_key(u64::from(position) * plan.config.same),
+        ShardKey::Hashed => format!("{:.0} %", 100.0 * f64::from(position) / f64::from(KEY_SPACE_END)),
     }
 }
 
 /// The routing table's ranges for display, colored by shard.
 fn ranges(
-    chart: &Chart,
+    table: &RoutingTable,
     plan: &Plan,
-    moving: impl Fn(Place) -> bool,
-    width: impl Fn(Place, Place) -> u32,
+    moving: impl Fn(KeyPosition) -> bool,
+    width: impl Fn(KeyPosition, KeyPosition) -> u32,
 ) -> Vec<KeyRange> {
-    let ends = chart.0.iter().skip(1).map(|chunk| chunk.from).chain([END]);
-    let range = |(chunk, end): (&super::Chunk, Place)| KeyRange {
-        label: name(chunk.from, plan),
+    let ends = table.0.iter().skip(1).map(|chunk| chunk.from).chain([KEY_SPACE_END]);
+    let range = |(chunk, end): (&super::Chunk, KeyPosition)| KeyRange {
+        label: bound_name(chunk.from, plan),
         width: width(chunk.from, end),
         hue: u32::from(chunk.shard) + 1,
         solid: !moving(chunk.from),
     };
-    chart.0.iter().zip(ends).map(range).collect()
+    table.0.iter().zip(ends).map(range).collect()
 }
 
-fn even(_: Place, _: Place) -> u32 {
+fn equal_width(_: KeyPosition, _: KeyPosition) -> u32 {
     1
 }
 
-fn version(chart: &Chart) -> String {
-    let version = chart.version();
+fn version(table: &RoutingTable) -> String {
+    let version = table.version();
     format!("{}|{}", version.major, version.minor)
 }
 
-pub(super) fn shard(me: &Shard, look: &NodeStatus, detail: Detail) -> NodeView {
-    let mut view = super::super::view::member(&me.server, look, detail);
-    view.hue = u32::from(me.set) + 1;
+pub(super) fn shard(shard: &Shard, status: &NodeStatus, detail: Detail) -> NodeView {
+    let mut view = super::super::view::member(&shard.server, status, detail);
+    view.hue = u32::from(shard.set) + 1;
     if detail == Detail::Dot {
         return view;
     }
-    view.caption = localized("phrase-shard", &[("shard", &(me.set + 1))]);
-    if let Some(chart) = &me.chart {
-        let own = chart.of(me.set);
-        view.items.push(Item::Fact("sharded-version", format!("{}|{}", own.major, own.minor)));
-        view.items.push(Item::Strip("sharded-map", ranges(chart, &me.plan, |_| false, even)));
+    view.caption = localized("phrase-shard", &[("shard", &(shard.set + 1))]);
+    if let Some(table) = &shard.chart {
+        let shard_version = table.shard_version(shard.set);
+        view.items
+            .push(Item::Fact("sharded-version", format!("{}|{}", shard_version.major, shard_version.minor)));
+        view.items.push(Item::Strip("sharded-map", ranges(table, &shard.plan, |_| false, equal_width)));
     }
-    for donation in &me.donations {
+    for donation in &shard.donations {
         let state = match donation.phase {
             Phase::Noting | Phase::Copying => "sharded-copying",
             Phase::Finishing => "sharded-writes-wait",
@@ -88,48 +89,52 @@ pub(super) fn shard(me: &Shard, look: &NodeStatus, detail: Detail) -> NodeView {
     view
 }
 
-pub(super) fn catalogue(me: &Catalogue, look: &NodeStatus, detail: Detail) -> NodeView {
-    let mut view = super::super::view::member(&me.server, look, detail);
+pub(super) fn catalogue(catalogue: &ConfigServer, status: &NodeStatus, detail: Detail) -> NodeView {
+    let mut view = super::super::view::member(&catalogue.server, status, detail);
     view.hue = 0;
     if detail > Detail::Dot {
-        let chart = me.chart();
-        view.items.push(Item::Fact("sharded-version", version(&chart)));
-        view.items.push(Item::Strip("sharded-map", ranges(&chart, &me.plan, |_| false, even)));
+        let table = catalogue.routing_table();
+        view.items.push(Item::Fact("sharded-version", version(&table)));
+        view.items.push(Item::Strip("sharded-map", ranges(&table, &catalogue.plan, |_| false, equal_width)));
     }
     view
 }
 
-pub(super) fn router(me: &Router, detail: Detail) -> NodeView {
+pub(super) fn router(router: &Router, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Balancer, "role-router");
     view.mark = Mark::None;
-    if let (true, Some(chart)) = (detail > Detail::Dot, &me.chart) {
-        view.caption = localized("phrase-map-version", &[("version", &version(chart))]);
-        view.items.push(Item::Fact("sharded-version", version(chart)));
-        view.items.push(Item::Strip("sharded-map", ranges(chart, &me.plan, |_| false, even)));
+    if let (true, Some(table)) = (detail > Detail::Dot, &router.chart) {
+        view.caption = localized("phrase-map-version", &[("version", &version(table))]);
+        view.items.push(Item::Fact("sharded-version", version(table)));
+        view.items.push(Item::Strip("sharded-map", ranges(table, &router.plan, |_| false, equal_width)));
     }
     view
 }
 
 /// The config servers' majority-committed routing table.
-pub(super) fn truth<'a>(catalogues: impl Iterator<Item = &'a Catalogue>) -> Option<Chart> {
-    let newest =
-        catalogues.max_by_key(|catalogue| (catalogue.server.writable, catalogue.server.oplog.last()));
-    newest.map(|catalogue| Chart::read(&catalogue.server.stable)).filter(|chart| !chart.0.is_empty())
+pub(super) fn committed_table<'a>(
+    config_servers: impl Iterator<Item = &'a ConfigServer>,
+) -> Option<RoutingTable> {
+    let newest = config_servers
+        .max_by_key(|config_server| (config_server.server.writable, config_server.server.oplog.last()));
+    newest
+        .map(|config_server| RoutingTable::read(&config_server.server.stable))
+        .filter(|table| !table.0.is_empty())
 }
 
 /// The primaries of the shards, with their node numbers.
 fn primaries<'a>(nodes: &'a [(usize, &'a Member)], up: &'a [bool]) -> Vec<(usize, &'a Shard)> {
     let mut found: Vec<(usize, &Shard)> = Vec::new();
-    for (at, shard) in
-        nodes.iter().filter(|(at, _)| up[*at]).filter_map(|(at, node)| Some((*at, node.shard()?)))
+    for (index, shard) in
+        nodes.iter().filter(|(index, _)| up[*index]).filter_map(|(index, node)| Some((*index, node.shard()?)))
     {
         if !shard.server.writable {
             continue;
         }
         match found.iter_mut().find(|(_, other)| other.set == shard.set) {
-            Some(known) if known.1.server.term < shard.server.term => *known = (at, shard),
+            Some(entry) if entry.1.server.term < shard.server.term => *entry = (index, shard),
             Some(_) => {}
-            None => found.push((at, shard)),
+            None => found.push((index, shard)),
         }
     }
     found
@@ -140,54 +145,56 @@ fn remedy(nodes: &[(usize, &Member)], up: &[bool]) -> Option<Remedy> {
     let plan = &nodes.iter().find_map(|(_, node)| node.router())?.plan;
     let server = |node: &NodeId| match nodes.get(node.index())?.1 {
         Member::Shard(shard) => Some(&shard.server),
-        Member::Catalogue(catalogue) => Some(&catalogue.server),
+        Member::Catalogue(config_server) => Some(&config_server.server),
         Member::Router(_) => None,
     };
     // Newly initiated config servers would start with the initial routing table, which is wrong once a range
     // has moved.
-    let mut charts = nodes.iter().filter_map(|(_, node)| node.shard()?.chart.as_ref());
-    let moved = charts.any(|chart| chart.version().major > 1);
+    let mut tables = nodes.iter().filter_map(|(_, node)| node.shard()?.chart.as_ref());
+    let moved = tables.any(|table| table.version().major > 1);
     (0u8..).zip(&plan.sets).find_map(|(set, members)| {
         let members: Vec<_> = members.iter().filter_map(server).collect();
         let remedy = super::super::operator::remedy(&members, up)?;
-        (set != plan.configs() || remedy.action != "initiate" || !moved).then_some(remedy)
+        (set != plan.config_set() || remedy.action != "initiate" || !moved).then_some(remedy)
     })
 }
 
 impl Overview for Member {
     fn overview(nodes: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         let mut view = ClusterView { remedy: remedy(nodes, up), ..ClusterView::default() };
-        let catalogues = || nodes.iter().filter_map(|(_, node)| node.catalogue());
-        let Some(chart) = truth(catalogues()) else { return view };
+        let config_servers = || nodes.iter().filter_map(|(_, node)| node.catalogue());
+        let Some(table) = committed_table(config_servers()) else { return view };
         let primaries = primaries(nodes, up);
-        let Some(plan) = catalogues().next().map(|catalogue| &catalogue.plan) else { return view };
+        let Some(plan) = config_servers().next().map(|config_server| &config_server.plan) else {
+            return view;
+        };
         let stale =
             nodes.iter().filter_map(|(_, node)| node.router()).map(|router| router.stale).sum::<u64>();
-        let own = |shard: &Shard| {
-            let documents = shard.documents(0, END);
-            documents.iter().filter(|(place, ..)| chart.owner(*place) == Some(shard.set)).count() as u64
+        let owned_count = |shard: &Shard| {
+            let documents = shard.documents(0, KEY_SPACE_END);
+            documents.iter().filter(|(position, ..)| table.owner(*position) == Some(shard.set)).count() as u64
         };
-        let share = |(at, shard): &(usize, &Shard)| ServerShare {
-            node: *at as u32,
-            keys: own(shard),
+        let share = |(index, shard): &(usize, &Shard)| ServerShare {
+            node: *index as u32,
+            keys: owned_count(shard),
             requests: shard.answered,
         };
-        let moving = |from: Place| {
-            let gives = primaries.iter().flat_map(|(_, shard)| &shard.donations);
-            gives.into_iter().any(|donation| donation.it.from == from && donation.phase != Phase::Off)
+        let moving = |from: KeyPosition| {
+            let donations = primaries.iter().flat_map(|(_, shard)| &shard.donations);
+            donations.into_iter().any(|donation| donation.it.from == from && donation.phase != Phase::Off)
         };
-        let width = |from: Place, to: Place| {
-            let owner = primaries.iter().find(|(_, shard)| Some(shard.set) == chart.owner(from));
+        let width = |from: KeyPosition, to: KeyPosition| {
+            let owner = primaries.iter().find(|(_, shard)| Some(shard.set) == table.owner(from));
             owner.map_or(1, |(_, shard)| 1 + shard.documents(from, to).len() as u32)
         };
         view.split = Partitioning {
             shares: primaries.iter().map(share).collect(),
-            map: ranges(&chart, plan, moving, width),
+            map: ranges(&table, plan, moving, width),
             moved: None,
             misrouted: Some(stale),
         };
-        let moved = catalogues().map(|catalogue| catalogue.moved).sum::<u64>();
-        let ranges = chart.0.len() as f64;
+        let moved = config_servers().map(|config_server| config_server.moved).sum::<u64>();
+        let ranges = table.0.len() as f64;
         view.values = Measured { ranges, moved: moved as f64, stale: stale as f64 }.values();
         view
     }
@@ -197,34 +204,39 @@ impl Overview for Member {
     }
 
     fn find(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<KeyLocation> {
-        let chart = truth(nodes.iter().filter_map(|(_, node)| node.catalogue()))?;
+        let table = committed_table(nodes.iter().filter_map(|(_, node)| node.catalogue()))?;
         let plan = &nodes.iter().find_map(|(_, node)| node.router())?.plan;
         let number = names::parse_key(key);
-        let place = plan.place(number);
-        let (chunk, end) = chart.at(place)?;
+        let position = plan.position_of(number);
+        let (chunk, end) = table.chunk_at(position)?;
         let primaries = primaries(nodes, up);
         let primary =
-            |set: u8| primaries.iter().find(|(_, shard)| shard.set == set).map(|(at, _)| *at as u32);
+            |set: u8| primaries.iter().find(|(_, shard)| shard.set == set).map(|(index, _)| *index as u32);
         let owner = primary(chunk.shard);
         let members = plan.sets[usize::from(chunk.shard)].iter().map(|node| node.0);
-        let gives =
-            primaries.iter().flat_map(|(_, shard)| &shard.donations).find(|donation| donation.it.has(place));
+        let donations = primaries
+            .iter()
+            .flat_map(|(_, shard)| &shard.donations)
+            .find(|donation| donation.it.contains(position));
         let mut hash = Vec::new();
         if plan.config.shard_key == ShardKey::Hashed {
             let hashed =
                 netsplit_parts::keyhash::mongodb_hashed(netsplit_parts::keyhash::Bson::Number(number as i64));
             hash.push(("sharded-hash", hashed.to_string()));
         }
-        hash.push(("sharded-range", format!("{} to {}", name(chunk.from, plan), name(end, plan))));
-        let mut way = vec![Text::new("sharded-way-router")];
-        way.extend(owner.map(|owner| Text::new("sharded-way-shard").with("owner", NodeId(owner))));
+        hash.push((
+            "sharded-range",
+            format!("{} to {}", bound_name(chunk.from, plan), bound_name(end, plan)),
+        ));
+        let mut route = vec![Text::new("sharded-way-router")];
+        route.extend(owner.map(|owner| Text::new("sharded-way-shard").with("owner", NodeId(owner))));
         Some(KeyLocation {
             hash,
             at: None,
             owner,
             replicas: members.filter(|node| Some(*node) != owner).collect(),
-            heir: gives.and_then(|donation| primary(donation.it.recipient)),
-            way,
+            heir: donations.and_then(|donation| primary(donation.it.recipient)),
+            way: route,
         })
     }
 

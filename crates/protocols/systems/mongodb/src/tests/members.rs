@@ -10,8 +10,16 @@ struct Run {
     sim: Cluster<Hosted<Server>>,
     /// Each note's time, node and message id.
     notes: Vec<(Nanos, u32, &'static str)>,
-    /// Each operation's start time, function, latency and outcome.
-    asked: Vec<(Nanos, Function, Nanos, Outcome)>,
+    completions: Vec<Completion>,
+}
+
+/// An operation that has completed.
+#[derive(Debug)]
+struct Completion {
+    started_at: Nanos,
+    function: Function,
+    latency: Nanos,
+    outcome: Outcome,
 }
 
 fn run(setup: &Setup, faults: Vec<Fault>, until: Nanos) -> Run {
@@ -21,51 +29,62 @@ fn run(setup: &Setup, faults: Vec<Fault>, until: Nanos) -> Run {
         sim.schedule_fault(fault);
     }
     sim.run(until, u64::MAX);
-    let (mut seen, mut notes, mut open, mut asked) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
-    sim.drain(&mut seen);
-    for Observation { time, node, what, .. } in seen {
+    let (mut observations, mut notes, mut open, mut completions) =
+        (Vec::new(), Vec::new(), Vec::new(), Vec::new());
+    sim.drain(&mut observations);
+    for Observation { time, node, what, .. } in observations {
         match what {
             ObservationKind::Note(text, _) => notes.push((time, node.0, text.id)),
             ObservationKind::Invoke(operation, _) => open.push((node, operation, time)),
             ObservationKind::Complete(number, outcome, _) => {
-                let of =
+                let invocation =
                     open.iter().find(|(client, operation, _)| (*client, operation.number) == (node, number));
-                let (_, operation, began) = of.expect("it began");
-                asked.push((*began, operation.function, time - began, outcome));
+                let (_, operation, started) = invocation.expect("it began");
+                completions.push(Completion {
+                    started_at: *started,
+                    function: operation.function,
+                    latency: time - started,
+                    outcome,
+                });
             }
             _ => {}
         }
     }
-    Run { sim, notes, asked }
+    Run { sim, notes, completions }
 }
 
 impl Run {
-    fn server(&self, at: usize) -> &Server {
-        self.sim.nodes()[at].server().expect("a member")
+    fn server(&self, index: usize) -> &Server {
+        self.sim.nodes()[index].server().expect("a member")
     }
 
-    fn first(&self, who: u32, what: &str) -> Option<Nanos> {
-        self.notes.iter().find(|(_, node, id)| (*node, *id) == (who, what)).map(|(time, ..)| *time)
+    fn first_note(&self, node_id: u32, note_id: &str) -> Option<Nanos> {
+        self.notes.iter().find(|(_, node, id)| (*node, *id) == (node_id, note_id)).map(|(time, ..)| *time)
     }
 }
 
 #[test]
-fn a_write_that_timed_out_is_there_all_the_same() {
+fn a_write_that_timed_out_is_still_replicated() {
     let mut setup = baseline(["majority", "local"], 0.0).nodes(3).sync_time(MILLISECOND).build();
     setup.settings.set("wtimeout", Value::Duration(300 * MILLISECOND)).expect("declared");
     setup.workload.timeout = 5 * SECOND;
     let run = run(&setup, vec![faults::isolate(2500 * MILLISECOND, 3 * SECOND, &[1, 2])], 12 * SECOND);
-    let late: Vec<_> = run.asked.iter().filter(|asked| asked.3 == Outcome::Unknown(Cause::Timeout)).collect();
+    let timed_out: Vec<_> = run
+        .completions
+        .iter()
+        .filter(|completion| completion.outcome == Outcome::Unknown(Cause::Timeout))
+        .collect();
     assert!(
-        late.len() >= 2 && late.iter().all(|asked| asked.2 == 2 * TRIP + 300 * MILLISECOND),
+        timed_out.len() >= 2
+            && timed_out.iter().all(|completion| completion.latency == 2 * ONE_WAY + 300 * MILLISECOND),
         "{:?}",
-        run.asked
+        run.completions
     );
     // Timed-out writes are not undone, so the secondaries replicate them when they return.
-    let writes = |at: usize| {
-        run.server(at).oplog.iter().filter(|(_, entry)| matches!(entry.op, Op::Write(..))).count()
+    let writes = |index: usize| {
+        run.server(index).oplog.iter().filter(|(_, entry)| matches!(entry.op, Op::Write(..))).count()
     };
-    assert_eq!([writes(0), writes(1), writes(2)], [run.asked.len(); 3]);
+    assert_eq!([writes(0), writes(1), writes(2)], [run.completions.len(); 3]);
 }
 
 #[test]
@@ -89,9 +108,15 @@ fn an_arbiter_keeps_a_primary_and_acknowledges_nothing() {
         assert!(run.server(0).writable && run.server(0).term == 1);
         assert!(run.server(2).arbiter() && run.server(2).newest.iter().count() == 0);
     }
-    assert!(one.asked.iter().all(|asked| matches!(asked.3, Outcome::Ok(_))));
-    let after = |asked: &&(Nanos, Function, Nanos, Outcome)| asked.0 > 3 * SECOND;
-    assert!(majority.asked.iter().filter(after).all(|asked| matches!(asked.3, Outcome::Unknown(_))));
+    assert!(one.completions.iter().all(|completion| matches!(completion.outcome, Outcome::Ok(_))));
+    let after = |completion: &&Completion| completion.started_at > 3 * SECOND;
+    assert!(
+        majority
+            .completions
+            .iter()
+            .filter(after)
+            .all(|completion| matches!(completion.outcome, Outcome::Unknown(_)))
+    );
 
     // The data members cannot reach each other, but the arbiter reaches both. It refuses to vote while it
     // sees the primary.
@@ -104,28 +129,28 @@ fn an_arbiter_keeps_a_primary_and_acknowledges_nothing() {
     let mut cut = faults::on_nodes(3 * SECOND, None, FaultKind::Cut, &[0]);
     cut.to = vec![Selector::Node(NodeId(1))];
     let run = run(&setup, vec![cut], 90 * SECOND);
-    assert!(run.first(1, "mongodb-asks-silence").is_some(), "{:?}", run.notes);
-    assert!(run.first(2, "mongodb-refuses-sees").is_some(), "{:?}", run.notes);
+    assert!(run.first_note(1, "mongodb-asks-silence").is_some(), "{:?}", run.notes);
+    assert!(run.first_note(2, "mongodb-refuses-sees").is_some(), "{:?}", run.notes);
     assert!(run.server(0).writable && run.server(0).term == 1, "nobody takes turns");
 }
 
 #[test]
-fn who_has_the_highest_priority_takes_over_again() {
+fn the_member_with_the_highest_priority_takes_over_again() {
     let setup = with_node_param(
         baseline(["majority", "local"], 0.0).nodes(3).sync_time(MILLISECOND).build(),
         "n3",
         "priority",
         Value::Int(2),
     );
-    let back = 31 * SECOND;
-    let down = faults::on_nodes(SECOND, back - SECOND, FaultKind::Crash { host: false }, &[2]);
+    let restart_time = 31 * SECOND;
+    let down = faults::on_nodes(SECOND, restart_time - SECOND, FaultKind::Crash { host: false }, &[2]);
     let run = run(&setup, vec![down], 60 * SECOND);
-    let others = [run.first(0, "mongodb-leads"), run.first(1, "mongodb-leads")];
-    let meanwhile = others.into_iter().flatten().min().expect("one of the others is elected");
-    let again = run.first(2, "mongodb-asks-priority").expect("it wants to be the primary again");
-    println!("n3 fails at 1 s; another one leads at {meanwhile} ns, n3 asks at {again} ns");
+    let others = [run.first_note(0, "mongodb-leads"), run.first_note(1, "mongodb-leads")];
+    let election_time = others.into_iter().flatten().min().expect("one of the others is elected");
+    let takeover_time = run.first_note(2, "mongodb-asks-priority").expect("it wants to be the primary again");
+    println!("n3 fails at 1 s; another one leads at {election_time} ns, n3 asks at {takeover_time} ns");
     // No member has a higher priority, so the takeover waits one election timeout plus up to 15%.
-    assert!((back + 10 * SECOND..back + 14 * SECOND).contains(&again));
+    assert!((restart_time + 10 * SECOND..restart_time + 14 * SECOND).contains(&takeover_time));
     assert!(run.server(2).writable && run.server(2).term == 3);
     assert_eq!(run.server(0).newest, run.server(2).newest);
     // A member with priority 0 is never elected.
@@ -140,7 +165,7 @@ fn who_has_the_highest_priority_takes_over_again() {
         vec![faults::on_nodes(SECOND, None, FaultKind::Crash { host: false }, &[0])],
         60 * SECOND,
     );
-    assert!([1, 2].map(|at| run.server(at).state) == [State::Secondary, State::Primary]);
+    assert!([1, 2].map(|index| run.server(index).state) == [State::Secondary, State::Primary]);
 }
 
 #[test]
@@ -150,15 +175,19 @@ fn secondaries_answer_reads_and_are_a_little_behind() {
         setup.settings.set("read_preference", Value::Choice(preference)).expect("declared");
         setup.workload.think = Distribution::Constant(100 * MILLISECOND);
         let run = run(&setup, Vec::new(), 30 * SECOND);
-        let reads: Vec<_> = run.asked.iter().filter(|asked| asked.1 == Function::Read).collect();
-        assert!(reads.len() > 100 && reads.iter().all(|asked| asked.2 == 2 * TRIP), "{preference}");
+        let reads: Vec<_> =
+            run.completions.iter().filter(|completion| completion.function == Function::Read).collect();
+        assert!(
+            reads.len() > 100 && reads.iter().all(|completion| completion.latency == 2 * ONE_WAY),
+            "{preference}"
+        );
         let requests = |to: u32| {
             let trace = run.sim.core().trace.iter();
             trace
                 .filter(|record| record.kind == Kind::Arrive && record.label == 0 && record.node == to)
                 .count()
         };
-        let writes = run.asked.len() - reads.len();
+        let writes = run.completions.len() - reads.len();
         assert_eq!(requests(0) > writes + 1, primary_too, "{preference}");
         assert!(requests(1) > 20 && requests(2) > 20);
     }
@@ -169,24 +198,25 @@ fn secondaries_answer_reads_and_are_a_little_behind() {
 /// 12.4 s and 22.4 s. One rule explains both: the winner waits for a heartbeat to every member. A heartbeat
 /// that was sent before the election times out soon, but one that starts with the election takes 10 s.
 #[test]
-fn a_silent_member_holds_up_who_is_elected() {
+fn a_silent_member_delays_the_primary_elect() {
     let (mut soon, mut late) = (0, 0);
-    for at in 0..24 {
+    for seed in 0..24 {
         let mut setup = baseline(["majority", "local"], 0.0).nodes(3).sync_time(MILLISECOND).build();
-        setup.seed = at;
-        let cut = 3 * SECOND + at * 250 * MILLISECOND;
+        setup.seed = seed;
+        let cut = 3 * SECOND + seed * 250 * MILLISECOND;
         let run = run(&setup, vec![faults::isolate(cut, None, &[0])], cut + 30 * SECOND);
-        let when =
-            |what: &str| [1, 2].into_iter().filter_map(|who| run.first(who, what)).min().expect("said");
-        let (elected, leads) = (when("mongodb-elected") - cut, when("mongodb-leads") - cut);
-        let waits = leads - elected;
+        let note_time = |note_id: &str| {
+            [1, 2].into_iter().filter_map(|node_id| run.first_note(node_id, note_id)).min().expect("said")
+        };
+        let (elected, writable) = (note_time("mongodb-elected") - cut, note_time("mongodb-leads") - cut);
+        let catch_up_time = writable - elected;
         assert!((8 * SECOND..14 * SECOND).contains(&elected), "{elected}");
         assert!(
-            waits < 2500 * MILLISECOND || (8 * SECOND..=10 * SECOND).contains(&waits),
-            "{elected} {leads}"
+            catch_up_time < 2500 * MILLISECOND || (8 * SECOND..=10 * SECOND).contains(&catch_up_time),
+            "{elected} {writable}"
         );
-        soon += u32::from(waits < 2500 * MILLISECOND);
-        late += u32::from(waits >= 8 * SECOND);
+        soon += u32::from(catch_up_time < 2500 * MILLISECOND);
+        late += u32::from(catch_up_time >= 8 * SECOND);
     }
     println!("{soon} times it takes writes soon after it was elected, {late} times up to 10 s later");
     assert!(soon > 0 && late > 0);
@@ -197,7 +227,9 @@ fn a_silent_member_holds_up_who_is_elected() {
         vec![dead],
         30 * SECOND,
     );
-    let when = |what: &str| [1, 2].into_iter().filter_map(|who| run.first(who, what)).min().expect("said");
+    let note_time = |note_id: &str| {
+        [1, 2].into_iter().filter_map(|node_id| run.first_note(node_id, note_id)).min().expect("said")
+    };
     // The connection is refused three times.
-    assert_eq!(when("mongodb-leads") - when("mongodb-elected"), 6 * TRIP);
+    assert_eq!(note_time("mongodb-leads") - note_time("mongodb-elected"), 6 * ONE_WAY);
 }

@@ -19,17 +19,17 @@ fn a_failover_matches_the_real_product() {
 }
 
 #[test]
-fn a_patient_client_sees_no_error_in_a_failover() {
+fn a_client_with_a_long_timeout_sees_no_error_in_a_failover() {
     let mut replicated = documents::load("mongodb", "mongodb-primary-killed");
     replicated["workload"]["timeout"] = json!("20s");
     let mut sharded = replicated.clone();
     sharded["system"] = json!({"pattern": "sharding", "algorithm": "mongodb_sharded"});
     for document in [replicated, sharded] {
-        let x = documents::run(&document);
-        let operations = results::completed(&x, 0..u64::MAX);
+        let experiment = documents::run(&document);
+        let operations = results::completed(&experiment, 0..u64::MAX);
         assert!(operations.iter().all(Completed::is_ok));
         assert!(operations.iter().any(|operation| operation.ended - operation.began > 8 * SECOND));
-        assert_eq!(results::verdict(&x, "durable").verdict, "kept");
+        assert_eq!(results::verdict(&experiment, "durable").verdict, "kept");
     }
 }
 
@@ -55,9 +55,9 @@ fn a_backlog_of_writes_is_never_acknowledged_without_being_applied() {
 #[test]
 fn the_primary_never_answers_reads_meant_for_a_secondary() {
     let mut document = documents::load("mongodb", "mongodb-no-secondary");
-    let x = documents::run(&document);
-    assert!(matches!(results::successes_and_failures(&x, 0..5), (10.., 0)));
-    assert!(matches!(results::successes_and_failures(&x, 6..60), (0, 10..)));
+    let experiment = documents::run(&document);
+    assert!(matches!(results::successes_and_failures(&experiment, 0..5), (10.., 0)));
+    assert!(matches!(results::successes_and_failures(&experiment, 6..60), (0, 10..)));
 
     document["system"]["params"]["read_preference"] = json!("nearest");
     assert!(matches!(results::successes_and_failures(&documents::run(&document), 6..60), (100.., 0)));
@@ -75,8 +75,8 @@ fn a_read_by_hand_follows_the_read_preference() {
     let mut document = documents::load("mongodb", "mongodb-no-secondary");
     document["workload"]["start"] = json!("60s");
     document["operations"] = json!([{"at": "10s", "client": "c1", "f": "read", "key": "k0"}]);
-    let x = documents::run(&document);
-    let outcomes = x.instance().history().records().iter().filter_map(|record| match record.what {
+    let experiment = documents::run(&document);
+    let outcomes = experiment.instance().history().records().iter().filter_map(|record| match record.what {
         Event::Complete { outcome, .. } => Some(matches!(outcome, Outcome::Ok(_))),
         Event::Invoke(_) => None,
     });
@@ -90,12 +90,12 @@ fn restarting_a_router_loses_nothing() {
     for (seed, routers, host) in [(1, 2, false), (2, 1, false), (3, 2, true), (4, 1, true)] {
         document["system"]["params"] = json!({"routers": routers, "read_concern": "linearizable"});
         document["faults"][0]["host"] = json!(host);
-        let x = documents::run_seed(&document, seed);
+        let experiment = documents::run_seed(&document, seed);
         for promise in ["durable", "linearizable"] {
-            assert_eq!(results::verdict(&x, promise).verdict, "kept", "{promise}, seed {seed}");
+            assert_eq!(results::verdict(&experiment, promise).verdict, "kept", "{promise}, seed {seed}");
         }
         // Clients move to the other router, or wait for the only one. Neither fails fast.
-        let errors = results::successes_and_failures(&x, 0..20).1;
+        let errors = results::successes_and_failures(&experiment, 0..20).1;
         assert!(errors <= if routers == 2 { 3 } else { 12 }, "{errors} errors, seed {seed}");
     }
 }
@@ -125,18 +125,18 @@ fn a_read_of_a_write_that_a_restart_loses_is_noticed() {
             .checks()
             .invariant_violations()
             .iter()
-            .any(|breach| breach.invariant == "reads_stay")
+            .any(|violation| violation.invariant == "reads_stay")
     );
 }
 
 #[test]
 fn a_primary_with_a_full_disk_aborts_and_is_replaced() {
     let fault = json!([{"at": "3s", "for": "25s", "kind": "disk_full", "node": "n1"}]);
-    let x = documents::run(&replica_set(3, &json!({}), &fault));
-    assert_eq!(results::successes_and_failures(&x, 4..10).0, 0);
-    assert!(matches!(results::successes_and_failures(&x, 20..28), (100.., 0)));
-    assert_eq!(results::verdict(&x, "durable").verdict, "kept");
-    assert!(x.report().metrics.own["behind"] < 5.0, "n1 has caught up");
+    let experiment = documents::run(&replica_set(3, &json!({}), &fault));
+    assert_eq!(results::successes_and_failures(&experiment, 4..10).0, 0);
+    assert!(matches!(results::successes_and_failures(&experiment, 20..28), (100.., 0)));
+    assert_eq!(results::verdict(&experiment, "durable").verdict, "kept");
+    assert!(experiment.report().metrics.own["behind"] < 5.0, "n1 has caught up");
 }
 
 #[test]
@@ -145,9 +145,9 @@ fn majority_writes_need_a_majority_of_working_disks() {
         let fault = json!([{"at": "3s", "for": "20s", "kind": "disk_stalled", "nodes": hung}]);
         let mut document = replica_set(3, &json!({}), &fault);
         document["workload"] = json!({"read_share": 0});
-        let x = documents::run(&document);
-        assert_eq!(results::successes_and_failures(&x, 4..23).0 > 0, succeeds);
-        assert!(matches!(results::successes_and_failures(&x, 25..45), (100.., 0)));
+        let experiment = documents::run(&document);
+        assert_eq!(results::successes_and_failures(&experiment, 4..23).0 > 0, succeeds);
+        assert!(matches!(results::successes_and_failures(&experiment, 25..45), (100.., 0)));
     }
 }
 
@@ -162,15 +162,15 @@ fn an_operator_brings_back_a_set_that_cannot_recover() {
     stale["workload"] = json!({"mode": "open", "rate": 20});
     for (mut document, action) in [(wiped, "initiate"), (wiped_shard, "initiate"), (stale, "resync")] {
         document["duration"] = json!("50s");
-        let mut x = documents::open(&document);
-        documents::advance(&mut x, 20 * SECOND);
-        let remedy = x.remedy().expect("a remedy");
+        let mut experiment = documents::open(&document);
+        documents::advance(&mut experiment, 20 * SECOND);
+        let remedy = experiment.remedy().expect("a remedy");
         assert_eq!(remedy.action, action);
-        x.inject_action(remedy.to_action()).expect("the action is accepted");
-        documents::advance(&mut x, u64::MAX);
-        assert!(matches!(results::successes_and_failures(&x, 42..50), (50.., 0)), "{action}");
-        assert_eq!(x.remedy(), None);
-        results::assert_no_broken_promise(&x);
+        experiment.inject_action(remedy.to_action()).expect("the action is accepted");
+        documents::advance(&mut experiment, u64::MAX);
+        assert!(matches!(results::successes_and_failures(&experiment, 42..50), (50.., 0)), "{action}");
+        assert_eq!(experiment.remedy(), None);
+        results::assert_no_broken_promise(&experiment);
     }
 }
 
@@ -182,11 +182,11 @@ fn conflicting_settings_get_a_warning_and_still_run() {
         (2, json!({"write_concern": "3"}), "asks for 3 members"),
         (1, json!({"read_preference": "secondary"}), "only one member holds data"),
     ] {
-        let x = documents::run(&replica_set(nodes, &params, &json!([])));
-        let warnings = x.diagnostics().setting_warnings();
+        let experiment = documents::run(&replica_set(nodes, &params, &json!([])));
+        let warnings = experiment.diagnostics().setting_warnings();
         assert!(warnings.len() == 1 && warnings[0].contains(words), "{warnings:?}");
-        assert!(results::successes_and_failures(&x, 0..45).1 > 10, "{params}");
-        results::assert_no_broken_promise(&x);
+        assert!(results::successes_and_failures(&experiment, 0..45).1 > 10, "{params}");
+        results::assert_no_broken_promise(&experiment);
     }
     assert!(
         documents::open(&documents::load("mongodb", "mongodb-no-secondary"))

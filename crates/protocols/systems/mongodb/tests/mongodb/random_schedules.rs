@@ -18,9 +18,9 @@ use netsplit_testkit::schedules::mixed::{self, Observer, Schedule};
 use netsplit_testkit::{ClientHistory, engine, seeds, with_param};
 
 /// When faults and traffic stop.
-const STORM: Nanos = 15 * SECOND;
+const FAULTS_END: Nanos = 15 * SECOND;
 /// The time by which all members must have converged.
-const CALM: Nanos = 30 * SECOND;
+const CONVERGED_BY: Nanos = 30 * SECOND;
 
 /// The number of schedules within which every expected anomaly must appear.
 const SEEDS: u64 = 200;
@@ -30,7 +30,7 @@ struct Run {
     watch: Watch,
     clients: ClientHistory,
     /// The invariants that were violated.
-    breaches: Vec<&'static str>,
+    violations: Vec<&'static str>,
     /// Caches each member's replayed data by its last optime, which identifies the whole oplog.
     replayed: BTreeMap<NodeId, (Option<OpTime>, Store)>,
     rollbacks: u64,
@@ -44,35 +44,40 @@ fn servers(nodes: &[Hosted<Server>]) -> impl Iterator<Item = &Server> {
 }
 
 impl Observer<Hosted<Server>> for Run {
-    fn after_event(&mut self, sim: &Cluster<Hosted<Server>>, who: NodeId, up: &[bool]) -> Result<(), String> {
-        self.breaches.extend(self.watch.after(sim.nodes(), who, up).map(|breach| breach.invariant));
-        let Some(server) = sim.nodes().get(who.index()).and_then(Hosted::server) else { return Ok(()) };
-        let (of, replayed) = self.replayed.entry(who).or_default();
-        if *of != Some(server.oplog.last()) || server.newest != *replayed {
-            (*of, *replayed) = (Some(server.oplog.last()), server.replayed());
+    fn after_event(
+        &mut self,
+        sim: &Cluster<Hosted<Server>>,
+        node: NodeId,
+        up: &[bool],
+    ) -> Result<(), String> {
+        self.violations.extend(self.watch.after(sim.nodes(), node, up).map(|violation| violation.invariant));
+        let Some(server) = sim.nodes().get(node.index()).and_then(Hosted::server) else { return Ok(()) };
+        let (replayed_until, replayed) = self.replayed.entry(node).or_default();
+        if *replayed_until != Some(server.oplog.last()) || server.newest != *replayed {
+            (*replayed_until, *replayed) = (Some(server.oplog.last()), server.replayed());
         }
         if server.newest != *replayed {
-            return Err(format!("the data of {who:?} is not what its oplog says"));
+            return Err(format!("the data of {node:?} is not what its oplog says"));
         }
         Ok(())
     }
-    fn observe(&mut self, seen: &[Observation]) -> Result<(), String> {
-        for o in seen {
-            let ObservationKind::Note(text, true) = &o.what else { continue };
+    fn observe(&mut self, observations: &[Observation]) -> Result<(), String> {
+        for observation in observations {
+            let ObservationKind::Note(text, true) = &observation.what else { continue };
             self.rollbacks += u64::from(text.id == "mongodb-rolled-back");
             self.lost += u64::from(["mongodb-undoes-acknowledged", "mongodb-undoes-both"].contains(&text.id));
         }
-        self.clients.record(seen);
+        self.clients.record(observations);
         Ok(())
     }
 }
 
 /// A replica set whose timeouts are a twentieth of the defaults.
-fn world(seed: u64) -> Setup {
+fn fast_replica_set(seed: u64) -> Setup {
     let mut setup =
         mixed::baseline(&MONGODB).seed(seed).nodes([3, 5, 4, 3][seed as usize % 4]).rate(60.0).build();
     setup.network.profiles[0].transport = Transport::Stream;
-    setup.workload.stop = STORM;
+    setup.workload.stop = FAULTS_END;
     for (id, span) in [("election", 500), ("heartbeat", 100), ("silence", 500)] {
         setup = with_param(setup, id, Value::Duration(span * MILLISECOND));
     }
@@ -82,28 +87,28 @@ fn world(seed: u64) -> Setup {
 
 /// Majority writes and linearizable reads.
 fn strict(seed: u64) -> Setup {
-    with_param(world(seed), "read_concern", Value::Choice("linearizable"))
+    with_param(fast_replica_set(seed), "read_concern", Value::Choice("linearizable"))
 }
 
-fn schedule(seed: u64, setup: &Setup) -> Result<Run, String> {
+fn run_schedule(seed: u64, setup: &Setup) -> Result<Run, String> {
     let mut sim = mongodb::cluster(setup);
     sim.listen(true);
     let mut run = Run::default();
-    let aim = |nodes: &[Hosted<Server>]| servers(nodes).position(|server| server.writable);
-    let schedule = Schedule { seed, servers: setup.nodes, duration: STORM, max_gap: 900 * MILLISECOND };
-    schedule.run(&mut sim, |_| true, aim, &mut run)?;
-    sim.run(CALM, u64::MAX);
-    let seen = engine::observations(&mut sim);
-    run.observe(&seen)?;
-    let all: Vec<&Server> = servers(sim.nodes()).collect();
-    let states: Vec<State> = all.iter().map(|server| server.state).collect();
-    let primary = all.iter().find(|server| server.writable).ok_or(format!("no primary: {states:?}"))?;
-    if let Some(other) = all.iter().find(|server| server.newest != primary.newest) {
+    let find_primary = |nodes: &[Hosted<Server>]| servers(nodes).position(|server| server.writable);
+    let schedule = Schedule { seed, servers: setup.nodes, duration: FAULTS_END, max_gap: 900 * MILLISECOND };
+    schedule.run(&mut sim, |_| true, find_primary, &mut run)?;
+    sim.run(CONVERGED_BY, u64::MAX);
+    let observations = engine::observations(&mut sim);
+    run.observe(&observations)?;
+    let members: Vec<&Server> = servers(sim.nodes()).collect();
+    let states: Vec<State> = members.iter().map(|server| server.state).collect();
+    let primary = members.iter().find(|server| server.writable).ok_or(format!("no primary: {states:?}"))?;
+    if let Some(other) = members.iter().find(|server| server.newest != primary.newest) {
         return Err(format!("{:?} and {:?} differ: {states:?}", other.oplog.last(), primary.oplog.last()));
     }
     run.rolled_back = primary.rollbacks;
     run.term = primary.term;
-    let there: BTreeSet<(u64, u64)> = primary
+    let stored: BTreeSet<(u64, u64)> = primary
         .oplog
         .iter()
         .filter_map(|(_, entry)| match entry.op {
@@ -111,45 +116,45 @@ fn schedule(seed: u64, setup: &Setup) -> Result<Run, String> {
             Op::Noop(_) => None,
         })
         .collect();
-    let gone = run.clients.acked_writes.iter().filter(|write| !there.contains(write)).count();
-    if gone > 0 {
-        return Err(format!("{gone} acknowledged writes are gone"));
+    let lost = run.clients.acked_writes.iter().filter(|write| !stored.contains(write)).count();
+    if lost > 0 {
+        return Err(format!("{lost} acknowledged writes are gone"));
     }
     Ok(run)
 }
 
-fn judged(seed: u64, setup: &Setup) -> Result<Run, String> {
-    let mut run = schedule(seed, setup)?;
-    if let Some(breach) = run.breaches.first() {
-        return Err(format!("watched: {breach}"));
+fn run_and_check(seed: u64, setup: &Setup) -> Result<Run, String> {
+    let mut run = run_schedule(seed, setup)?;
+    if let Some(violation) = run.violations.first() {
+        return Err(format!("watched: {violation}"));
     }
     run.clients.check_linearizable()?;
     Ok(run)
 }
 
 #[test]
-fn with_a_majority_and_proof_all_is_in_order() {
+fn majority_writes_and_linearizable_reads_are_linearizable() {
     let seeds = seeds(60, SEEDS);
     let runs = seeds.count;
     let (mut reads, mut writes, mut terms, mut rollbacks) = (0, 0, 0, 0);
-    let mut wrong = Vec::new();
+    let mut failures = Vec::new();
     for seed in seeds {
-        match judged(seed, &strict(seed)) {
+        match run_and_check(seed, &strict(seed)) {
             Ok(run) => {
                 reads += run.clients.reads;
                 writes += run.clients.acked_writes.len();
                 terms += run.term;
                 rollbacks += run.rollbacks;
             }
-            Err(why) => wrong.push(format!("seed {seed}: {why}")),
+            Err(error) => failures.push(format!("seed {seed}: {error}")),
         }
     }
     println!("{reads} reads, {writes} writes, {terms} terms, {rollbacks} rollbacks");
-    assert!(wrong.is_empty(), "{} of {runs}: {:#?}", wrong.len(), &wrong[..wrong.len().min(12)]);
+    assert!(failures.is_empty(), "{} of {runs}: {:#?}", failures.len(), &failures[..failures.len().min(12)]);
 }
 
 /// The first seed that fails under these settings, and its error.
-fn first(
+fn first_failure(
     changes: &[(&str, Value)],
     judge: impl Fn(u64, &Setup) -> Result<Run, String>,
 ) -> Option<(u64, String)> {
@@ -161,7 +166,7 @@ fn first(
 }
 
 #[test]
-fn what_a_weaker_concern_does_not_promise_is_broken() {
+fn each_weaker_concern_shows_its_anomaly() {
     let choice = |id, value| (id, Value::Choice(value));
     let slow = ("sync", Value::Law(Distribution::Constant(80 * MILLISECOND)));
     let weaker = [
@@ -174,20 +179,20 @@ fn what_a_weaker_concern_does_not_promise_is_broken() {
         ("a local read", vec![choice("read_concern", "local")], "reads_stay"),
         ("a majority read", vec![choice("read_concern", "majority")], "not linearizable"),
     ];
-    for (what, changes, how) in weaker {
-        let found = first(&changes, |seed, setup| match judged(seed, setup) {
-            Err(why) if !why.contains(how) => Ok(Run::default()),
+    for (case, changes, expected_error) in weaker {
+        let found = first_failure(&changes, |seed, setup| match run_and_check(seed, setup) {
+            Err(error) if !error.contains(expected_error) => Ok(Run::default()),
             other => other,
         });
-        println!("{what}: {found:?}");
-        assert!(found.is_some(), "{what}");
+        println!("{case}: {found:?}");
+        assert!(found.is_some(), "{case}");
     }
 }
 
 #[test]
-fn each_mistake_is_found() {
+fn each_planted_bug_is_found() {
     for broken in ["stale_votes", "old_term", "no_proof", "any_branch"] {
-        let found = first(&[("broken", Value::Choice(broken))], judged);
+        let found = first_failure(&[("broken", Value::Choice(broken))], run_and_check);
         println!("{broken}: {found:?}");
         assert!(found.is_some(), "{broken}");
     }

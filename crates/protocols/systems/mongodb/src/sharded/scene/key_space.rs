@@ -9,7 +9,7 @@ use netsplit_sim::text;
 
 use super::snapshot::{Migration, NEWEST, ShardSet, Snapshot, Status};
 use super::{shard_hue, shard_id};
-use crate::sharded::chart::{Chart, Place};
+use crate::sharded::routing_table::{KeyPosition, RoutingTable};
 use netsplit_parts::names::format_key;
 
 /// The axis grows in steps of this many documents.
@@ -37,14 +37,16 @@ pub(super) fn board(snapshot: &Snapshot<'_>) -> Tracks {
             board.rows.push(table_row(
                 snapshot,
                 header,
-                router.chart.as_deref().unwrap_or(&Chart::default()),
+                router.chart.as_deref().unwrap_or(&RoutingTable::default()),
                 end,
             ));
         }
     }
     let first_shard = board.rows.len();
     board.rows.extend(snapshot.shards.iter().map(|shard| shard_row(snapshot, shard)));
-    board.transfers.extend(snapshot.migrations.iter().filter_map(|it| transfer(snapshot, it, first_shard)));
+    board
+        .transfers
+        .extend(snapshot.migrations.iter().filter_map(|other| transfer(snapshot, other, first_shard)));
     if snapshot.plan.config.rising && snapshot.is_ranged() {
         let from = count.saturating_sub(NEWEST as u64);
         board.brackets.push(Bracket::new("newest", from, count, text!("scene-mongodb-newest")));
@@ -62,22 +64,24 @@ pub(super) fn legend() -> Vec<Chip> {
 }
 
 /// A routing table as bars. Neighboring ranges of one shard are joined, unless one is migrating or outdated.
-fn table_row(snapshot: &Snapshot<'_>, header: Header, table: &Chart, end: u64) -> Track {
-    let mut bounds: Vec<Place> = table.0.iter().chain(&snapshot.table.0).map(|chunk| chunk.from).collect();
+fn table_row(snapshot: &Snapshot<'_>, header: Header, table: &RoutingTable, end: u64) -> Track {
+    let mut bounds: Vec<KeyPosition> =
+        table.0.iter().chain(&snapshot.table.0).map(|chunk| chunk.from).collect();
     bounds
         .extend(snapshot.migrations.iter().flat_map(|migration| [migration.range.from, migration.range.to]));
     netsplit_sim::small::sort(&mut bounds);
     bounds.dedup();
     let mut row = Track::new(header);
-    for (index, place) in bounds.iter().enumerate() {
-        let Some(owner) = table.owner(*place) else { continue };
+    for (index, shard_key) in bounds.iter().enumerate() {
+        let Some(owner) = table.owner(*shard_key) else { continue };
         let to = bounds.get(index + 1).map_or(end, |next| snapshot.position(*next));
-        let bar = Span::bar(snapshot.position(*place), to).hue(shard_hue(owner)).fill(Fill::Tinted);
-        row.push(if snapshot.table.owner(*place) != Some(owner) {
+        let bar = Span::bar(snapshot.position(*shard_key), to).hue(shard_hue(owner)).fill(Fill::Tinted);
+        row.push(if snapshot.table.owner(*shard_key) != Some(owner) {
             bar.id("stale-range")
                 .fill(Fill::Solid)
                 .label(text!("scene-mongodb-stale-owner", shard = owner + 1))
-        } else if let Some(migration) = migration_at(snapshot, *place, |it| it.range.donor == owner) {
+        } else if let Some(migration) = migration_at(snapshot, *shard_key, |other| other.range.donor == owner)
+        {
             let keys = snapshot.describe(&snapshot.positions(&migration.range));
             bar.id("range").label(text!("scene-mongodb-still-shard", keys = keys, shard = owner + 1))
         } else {
@@ -89,21 +93,21 @@ fn table_row(snapshot: &Snapshot<'_>, header: Header, table: &Chart, end: u64) -
 
 fn migration_at<'a>(
     snapshot: &'a Snapshot<'_>,
-    place: Place,
+    shard_key: KeyPosition,
     matches: impl Fn(&Migration) -> bool,
 ) -> Option<&'a Migration> {
-    snapshot.migrations.iter().find(|migration| migration.range.has(place) && matches(migration))
+    snapshot.migrations.iter().find(|migration| migration.range.contains(shard_key) && matches(migration))
 }
 
 fn shard_row(snapshot: &Snapshot<'_>, shard: &ShardSet<'_>) -> Track {
     let index = shard.newest.set;
     let header = Header::new(text!("scene-mongodb-on-shard", shard = index + 1));
     let mut row = Track::new(header.id(shard_id(index)).hue(shard_hue(index)));
-    for (position, (place, key)) in (0..).zip(&snapshot.documents) {
+    for (position, (shard_key, key)) in (0..).zip(&snapshot.documents) {
         let cell = Span::cells(position, position + 1);
-        let owns = snapshot.table.owner(*place) == Some(index);
-        let incoming = migration_at(snapshot, *place, |it| it.range.recipient == index && !owns);
-        let is_outgoing = migration_at(snapshot, *place, |it| it.range.donor == index).is_some();
+        let owns = snapshot.table.owner(*shard_key) == Some(index);
+        let incoming = migration_at(snapshot, *shard_key, |other| other.range.recipient == index && !owns);
+        let is_outgoing = migration_at(snapshot, *shard_key, |other| other.range.donor == index).is_some();
         row.push(match (incoming, shard.has(*key)) {
             (Some(migration), true) => cell.id("copies").hue(shard_hue(migration.range.donor)),
             (Some(migration), false) if migration.is_open() => {
@@ -115,7 +119,7 @@ fn shard_row(snapshot: &Snapshot<'_>, shard: &ShardSet<'_>) -> Track {
             (None, false) => continue,
         });
     }
-    if snapshot.migrations.iter().any(|it| it.range.recipient == index && !it.is_open()) {
+    if snapshot.migrations.iter().any(|other| other.range.recipient == index && !other.is_open()) {
         row.note = Note::new(text!("scene-mongodb-aborted"), Tone::Warning);
     }
     row

@@ -5,7 +5,7 @@ use netsplit_sim::text;
 
 use super::snapshot::{ShardSet, Snapshot, Status};
 use super::{shard_hue, shard_id};
-use crate::sharded::{Chart, Router};
+use crate::sharded::{Router, RoutingTable};
 use netsplit_parts::client::Client;
 
 /// Adds the config servers, the routers, the shards and the migrations between them.
@@ -33,23 +33,23 @@ pub(super) fn draw(snapshot: &Snapshot<'_>, clients: &[(usize, &Client)], scene:
 fn draw_config_servers(snapshot: &Snapshot<'_>, scene: &mut Scene) {
     let set = &snapshot.config_servers;
     scene.control.extend(set.nodes());
-    for server in &set.all {
+    for server in &set.servers {
         let state = match set.label(server).state {
             state if state.tone != Tone::Normal => state,
             _ if server.writable => table_state(&snapshot.table).into(),
             _ => Note::default(),
         };
-        scene.labels.push(NodeLabel::new(server.me.0, text!("scene-mongodb-config-server")).state(state));
+        scene.labels.push(NodeLabel::new(server.id.0, text!("scene-mongodb-config-server")).state(state));
     }
 }
 
 /// The shard that owns every range, if there is one.
-fn sole_owner(table: &Chart) -> Option<u8> {
+fn sole_owner(table: &RoutingTable) -> Option<u8> {
     let first = table.0.first()?.shard;
     table.0.iter().all(|chunk| chunk.shard == first).then_some(first)
 }
 
-fn table_state(table: &Chart) -> String {
+fn table_state(table: &RoutingTable) -> String {
     match sole_owner(table) {
         Some(shard) => text!("scene-mongodb-table-one-owner", shard = shard + 1),
         None => text!("scene-mongodb-table", version = table.version().major),
@@ -71,7 +71,7 @@ fn router_state(snapshot: &Snapshot<'_>, router: &Router) -> Note {
 /// Adds a shard's labels and lines, and returns its box.
 fn draw_shard(snapshot: &Snapshot<'_>, shard: &ShardSet<'_>, scene: &mut Scene) -> Group {
     let (members, index) = (&shard.members, shard.newest.set);
-    for server in &members.all {
+    for server in &members.servers {
         let mut label = members.label(server);
         if server.writable && label.state.tone == Tone::Normal {
             label.state = Note::default();
@@ -85,7 +85,7 @@ fn draw_shard(snapshot: &Snapshot<'_>, shard: &ShardSet<'_>, scene: &mut Scene) 
             router.chart.as_ref().is_some_and(|table| table.0.iter().any(|chunk| chunk.shard == index))
         };
         let routers = snapshot.routers.iter().filter(|(_, router)| uses_shard(router));
-        scene.flows.extend(routers.map(|(router, _)| Flow::new(*router, primary.me.0)));
+        scene.flows.extend(routers.map(|(router, _)| Flow::new(*router, primary.id.0)));
     }
     Group::boxed(shard_id(index), text!("scene-mongodb-shard", shard = index + 1))
         .note(shard_note(snapshot, index))
@@ -99,7 +99,9 @@ fn shard_note(snapshot: &Snapshot<'_>, shard: u8) -> Note {
         let tone = if snapshot.is_hot(*percent) { Tone::Warning } else { Tone::Normal };
         return Note::new(text!("scene-mongodb-insert-share", percent = percent), tone);
     }
-    let ranges = || snapshot.migrations.iter().filter(|it| it.is_open()).map(|migration| migration.range);
+    let ranges = || {
+        snapshot.migrations.iter().filter(|migration| migration.is_open()).map(|migration| migration.range)
+    };
     if ranges().any(|range| range.donor == shard) {
         text!("scene-mongodb-donor").into()
     } else if ranges().any(|range| range.recipient == shard) {
@@ -110,10 +112,15 @@ fn shard_note(snapshot: &Snapshot<'_>, shard: u8) -> Note {
 }
 
 fn draw_migrations(snapshot: &Snapshot<'_>, scene: &mut Scene) {
-    for migration in snapshot.migrations.iter().filter(|it| it.is_open() && it.ends.0 != it.ends.1) {
+    for migration in snapshot
+        .migrations
+        .iter()
+        .filter(|migration| migration.is_open() && migration.endpoints.0 != migration.endpoints.1)
+    {
         let (_, documents) = snapshot.progress(&migration.range);
         let tone = if migration.status == Status::Interrupted { Tone::Bad } else { Tone::Normal };
-        let pipe = Flow::new(migration.ends.0, migration.ends.1).id("migration").kind(FlowKind::Pipe);
+        let pipe =
+            Flow::new(migration.endpoints.0, migration.endpoints.1).id("migration").kind(FlowKind::Pipe);
         let label = text!("scene-mongodb-migration", count = documents);
         scene.flows.push(pipe.label(label).hue(shard_hue(migration.range.donor)).tone(tone));
     }

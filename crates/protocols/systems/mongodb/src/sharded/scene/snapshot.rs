@@ -7,7 +7,7 @@ use netsplit_sim::small;
 use netsplit_sim::time::{Nanos, SECOND};
 
 use crate::scene::members::Members;
-use crate::sharded::chart::{Chart, Move, OWN, Place};
+use crate::sharded::routing_table::{FIRST_METADATA_KEY, KeyPosition, Move, RoutingTable};
 use crate::sharded::{Member, Phase, Plan, Router, Shard, Stage, view};
 use netsplit_parts::client::Client;
 use netsplit_parts::names::format_key;
@@ -31,7 +31,7 @@ impl ShardSet<'_> {
 
     fn is_available(&self) -> bool {
         let primary = self.members.primary();
-        primary.is_some_and(|primary| primary.writable && self.members.context.is_running(primary.me.0))
+        primary.is_some_and(|primary| primary.writable && self.members.context.is_running(primary.id.0))
     }
 }
 
@@ -51,7 +51,7 @@ pub(super) struct Migration {
     pub(super) range: Move,
     pub(super) status: Status,
     /// The nodes that send and receive the documents.
-    pub(super) ends: (u32, u32),
+    pub(super) endpoints: (u32, u32),
 }
 
 impl Migration {
@@ -67,9 +67,9 @@ pub(super) struct Snapshot<'a> {
     pub(super) config_servers: Members<'a>,
     pub(super) routers: Vec<(u32, &'a Router)>,
     /// The routing table on the config servers.
-    pub(super) table: Chart,
+    pub(super) table: RoutingTable,
     /// Every document on any shard, in shard key order. A document's index is its position on the board.
-    pub(super) documents: Vec<(Place, u64)>,
+    pub(super) documents: Vec<(KeyPosition, u64)>,
     pub(super) migrations: Vec<Migration>,
     /// Each shard's percentage of the newest documents, if keys increase monotonically.
     pub(super) insert_shares: Vec<u64>,
@@ -77,16 +77,18 @@ pub(super) struct Snapshot<'a> {
 
 impl<'a> Snapshot<'a> {
     pub(super) fn new(nodes: &[(usize, &'a Member)], context: &'a SceneContext<'a>) -> Option<Self> {
-        let catalogues = || nodes.iter().filter_map(|(_, node)| node.catalogue());
-        let plan = &*catalogues().next()?.plan;
+        let all_config_servers = || nodes.iter().filter_map(|(_, node)| node.catalogue());
+        let plan = &*all_config_servers().next()?.plan;
         let shards: Option<Vec<_>> =
             (0..plan.shards() as u8).map(|set| shard_set(nodes, set, context)).collect();
         let shards = shards?;
-        let config_servers = Members::new(catalogues().map(|it| &it.server).collect(), context)?;
-        let table = view::truth(catalogues()).unwrap_or_else(|| Chart::read(&config_servers.newest.newest));
+        let config_servers = Members::new(all_config_servers().map(|node| &node.server).collect(), context)?;
+        let table = view::committed_table(all_config_servers())
+            .unwrap_or_else(|| RoutingTable::read(&config_servers.newest.newest));
         let keys = all_keys(&shards);
-        let mut documents: Vec<(Place, u64)> = keys.iter().map(|key| (plan.place(*key), *key)).collect();
-        small::sort_by_key(&mut documents, |(place, _)| u64::from(*place));
+        let mut documents: Vec<(KeyPosition, u64)> =
+            keys.iter().map(|key| (plan.position_of(*key), *key)).collect();
+        small::sort_by_key(&mut documents, |(position, _)| u64::from(*position));
         Some(Self {
             plan,
             routers: nodes
@@ -102,9 +104,9 @@ impl<'a> Snapshot<'a> {
         })
     }
 
-    /// The board position of the first document at or after `place`.
-    pub(super) fn position(&self, place: Place) -> u64 {
-        self.documents.partition_point(|(other, _)| *other < place) as u64
+    /// The board position of the first document at or after `position`.
+    pub(super) fn position(&self, position: KeyPosition) -> u64 {
+        self.documents.partition_point(|(other, _)| *other < position) as u64
     }
 
     pub(super) fn positions(&self, range: &Move) -> Range<u64> {
@@ -128,7 +130,7 @@ impl<'a> Snapshot<'a> {
 
     /// The number of a range's documents that the recipient has, and the number of all of them.
     pub(super) fn progress(&self, range: &Move) -> (u64, u64) {
-        let documents = self.documents.iter().filter(|(place, _)| range.has(*place));
+        let documents = self.documents.iter().filter(|(position, _)| range.contains(*position));
         let recipient = self.shards.get(usize::from(range.recipient));
         let copied = documents.clone().filter(|(_, key)| recipient.is_some_and(|shard| shard.has(*key)));
         (copied.count() as u64, documents.count() as u64)
@@ -148,7 +150,7 @@ impl<'a> Snapshot<'a> {
     /// The shard that a client's request is waiting for, because it has no working primary.
     pub(super) fn awaited_shard(&self, client: &Client) -> Option<u8> {
         let (operation, _) = client.oldest_open()?;
-        let owner = self.table.owner(self.plan.place(operation.key))?;
+        let owner = self.table.owner(self.plan.position_of(operation.key))?;
         (!self.shards.get(usize::from(owner))?.is_available()).then_some(owner)
     }
 }
@@ -160,27 +162,28 @@ fn shard_set<'a>(
 ) -> Option<ShardSet<'a>> {
     let shards = || nodes.iter().filter_map(|(_, node)| node.shard()).filter(|shard| shard.set == set);
     let members = Members::new(shards().map(|shard| &shard.server).collect(), context)?;
-    let newest = shards().find(|shard| shard.server.me == members.newest.me)?;
+    let newest = shards().find(|shard| shard.server.id == members.newest.id)?;
     Some(ShardSet { members, newest })
 }
 
 /// The keys of the clients' documents on all shards, in ascending order.
 fn all_keys(shards: &[ShardSet<'_>]) -> Vec<u64> {
     let stores = shards.iter().map(|shard| &shard.newest.server.newest);
-    let mut keys: Vec<u64> =
-        stores.flat_map(|store| store.iter().map(|(key, _)| key).take_while(|key| *key < OWN)).collect();
+    let mut keys: Vec<u64> = stores
+        .flat_map(|store| store.iter().map(|(key, _)| key).take_while(|key| *key < FIRST_METADATA_KEY))
+        .collect();
     small::sort(&mut keys);
     keys.dedup();
     keys
 }
 
-fn insert_shares(plan: &Plan, table: &Chart, keys: &[u64]) -> Vec<u64> {
+fn insert_shares(plan: &Plan, table: &RoutingTable, keys: &[u64]) -> Vec<u64> {
     if !plan.config.rising {
         return Vec::new();
     }
     let newest = &keys[keys.len().saturating_sub(NEWEST)..];
     let share = |shard| {
-        let owned = newest.iter().filter(|key| table.owner(plan.place(**key)) == Some(shard)).count();
+        let owned = newest.iter().filter(|key| table.owner(plan.position_of(**key)) == Some(shard)).count();
         (100 * owned / newest.len().max(1)) as u64
     };
     (0..plan.shards() as u8).map(share).collect()
@@ -202,7 +205,11 @@ fn migrations(shards: &[ShardSet<'_>], context: &SceneContext<'_>) -> Vec<Migrat
                 Phase::Finishing | Phase::Deciding => Status::CriticalSection,
             };
             let receiver = recipient.members.primary().unwrap_or(recipient.members.newest);
-            found.push(Migration { range: donation.it, status, ends: (donor.server.me.0, receiver.me.0) });
+            found.push(Migration {
+                range: donation.it,
+                status,
+                endpoints: (donor.server.id.0, receiver.id.0),
+            });
         }
     }
     for recipient in shards.iter().map(|shard| shard.newest) {
@@ -218,16 +225,16 @@ fn migrations(shards: &[ShardSet<'_>], context: &SceneContext<'_>) -> Vec<Migrat
 
 /// The migration that a shard is receiving or has just given up, as it looks if its donor is gone.
 fn unattended_migration(recipient: &Shard, context: &SceneContext<'_>) -> Option<Migration> {
-    let me = recipient.server.me.0;
-    let ends = (recipient.last_donor.0.map_or(me, |donor| donor.0), me);
+    let recipient_node = recipient.server.id.0;
+    let endpoints = (recipient.last_donor.0.map_or(recipient_node, |donor| donor.0), recipient_node);
     if let Some(receipt) = &recipient.receipt {
-        let migration = Migration { range: receipt.it, status: Status::Interrupted, ends };
+        let migration = Migration { range: receipt.it, status: Status::Interrupted, endpoints };
         return (receipt.stage != Stage::Owns).then_some(migration);
     }
     let (range, at) = recipient.last_abort.0?;
-    (context.status(me).elapsed < at + ABORTED_FOR).then_some(Migration {
+    (context.status(recipient_node).elapsed < at + ABORTED_FOR).then_some(Migration {
         range,
         status: Status::Aborted,
-        ends,
+        endpoints,
     })
 }

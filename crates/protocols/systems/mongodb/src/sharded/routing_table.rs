@@ -3,11 +3,11 @@
 use netsplit_parts::store::Store;
 
 /// A position in the shard key space: a key's number, or its hash.
-pub type Place = u32;
+pub type KeyPosition = u32;
 /// The exclusive upper bound of the shard key space.
-pub const END: Place = 1 << 24;
+pub const KEY_SPACE_END: KeyPosition = 1 << 24;
 /// Keys from this value up hold the cluster's metadata.
-pub const OWN: u64 = 1 << 60;
+pub const FIRST_METADATA_KEY: u64 = 1 << 60;
 
 /// The version of a range, a shard or the whole routing table.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -22,7 +22,7 @@ pub struct Version {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Chunk {
     /// The inclusive lower bound.
-    pub from: Place,
+    pub from: KeyPosition,
     /// The shard that owns the range.
     pub shard: u8,
     /// The version at which the range last changed.
@@ -36,39 +36,47 @@ impl Chunk {
     #[must_use]
     pub fn document(&self) -> (u64, u64) {
         let version = u64::from(self.version.major) << 32 | u64::from(self.version.minor & 0xff_ffff) << 8;
-        (OWN | u64::from(self.from), version | u64::from(self.jumbo) << 7 | u64::from(self.shard & 0x7f))
+        (
+            FIRST_METADATA_KEY | u64::from(self.from),
+            version | u64::from(self.jumbo) << 7 | u64::from(self.shard & 0x7f),
+        )
     }
 
     fn read((key, value): (u64, u64)) -> Option<Self> {
         let version = Version { major: (value >> 32) as u32, minor: (value >> 8) as u32 & 0xff_ffff };
-        let (from, shard) = ((key & u64::from(END - 1)) as Place, value as u8 & 0x7f);
-        (key >> 24 == OWN >> 24).then_some(Self { from, shard, version, jumbo: value >> 7 & 1 == 1 })
+        let (from, shard) = ((key & u64::from(KEY_SPACE_END - 1)) as KeyPosition, value as u8 & 0x7f);
+        (key >> 24 == FIRST_METADATA_KEY >> 24).then_some(Self {
+            from,
+            shard,
+            version,
+            jumbo: value >> 7 & 1 == 1,
+        })
     }
 }
 
 /// The routing table: all ranges in order, covering the whole key space.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Chart(pub Vec<Chunk>);
+pub struct RoutingTable(pub Vec<Chunk>);
 
-impl Chart {
+impl RoutingTable {
     /// Reads the routing table from a config server's documents.
     #[must_use]
     pub fn read(documents: &Store) -> Self {
         Self(documents.iter().filter_map(Chunk::read).collect())
     }
 
-    /// The range that contains `place`, and its exclusive upper bound.
+    /// The range that contains `position`, and its exclusive upper bound.
     #[must_use]
-    pub fn at(&self, place: Place) -> Option<(&Chunk, Place)> {
-        let next = self.0.partition_point(|chunk| chunk.from <= place);
-        let end = self.0.get(next).map_or(END, |chunk| chunk.from);
+    pub fn chunk_at(&self, position: KeyPosition) -> Option<(&Chunk, KeyPosition)> {
+        let next = self.0.partition_point(|chunk| chunk.from <= position);
+        let end = self.0.get(next).map_or(KEY_SPACE_END, |chunk| chunk.from);
         self.0.get(next.checked_sub(1)?).map(|chunk| (chunk, end))
     }
 
-    /// The shard that owns `place`.
+    /// The shard that owns `position`.
     #[must_use]
-    pub fn owner(&self, place: Place) -> Option<u8> {
-        self.at(place).map(|(chunk, _)| chunk.shard)
+    pub fn owner(&self, position: KeyPosition) -> Option<u8> {
+        self.chunk_at(position).map(|(chunk, _)| chunk.shard)
     }
 
     /// The collection version: the highest version of any range.
@@ -79,15 +87,15 @@ impl Chart {
 
     /// The shard version: the highest version of the shard's ranges.
     #[must_use]
-    pub fn of(&self, shard: u8) -> Version {
-        let own = self.0.iter().filter(|chunk| chunk.shard == shard);
-        own.map(|chunk| chunk.version).max().unwrap_or_default()
+    pub fn shard_version(&self, shard: u8) -> Version {
+        let owned_chunks = self.0.iter().filter(|chunk| chunk.shard == shard);
+        owned_chunks.map(|chunk| chunk.version).max().unwrap_or_default()
     }
 }
 
 /// The kinds of recovery document that a shard stores about a migration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Note {
+pub enum RecoveryKind {
     /// The shard is donating a range.
     Gives = 1,
     /// The shard is receiving a range.
@@ -104,9 +112,9 @@ pub struct Move {
     /// The migration's id.
     pub id: u8,
     /// The inclusive lower bound.
-    pub from: Place,
+    pub from: KeyPosition,
     /// The exclusive upper bound.
-    pub to: Place,
+    pub to: KeyPosition,
     /// The shard that gives up the range.
     pub donor: u8,
     /// The shard that receives the range.
@@ -114,16 +122,16 @@ pub struct Move {
 }
 
 impl Move {
-    /// Whether the range contains `place`.
+    /// Whether the range contains `position`.
     #[must_use]
-    pub fn has(&self, place: Place) -> bool {
-        (self.from..self.to).contains(&place)
+    pub fn contains(&self, position: KeyPosition) -> bool {
+        (self.from..self.to).contains(&position)
     }
 
     /// The key of a migration's recovery document.
     #[must_use]
-    pub fn key(id: u8, note: Note) -> u64 {
-        OWN | (note as u64) << 40 | u64::from(id)
+    pub fn key(id: u8, kind: RecoveryKind) -> u64 {
+        FIRST_METADATA_KEY | (kind as u64) << 40 | u64::from(id)
     }
 
     /// Encodes the migration as a recovery document's value.
@@ -134,12 +142,13 @@ impl Move {
     }
 
     /// All migrations that have a recovery document of this kind.
-    pub fn noted(documents: &Store, note: Note) -> impl Iterator<Item = Self> + '_ {
-        let noted = documents.iter().filter(move |(key, _)| key >> 40 == (OWN >> 40 | note as u64));
-        noted.map(|(_, value)| Self {
+    pub fn from_recovery_documents(documents: &Store, kind: RecoveryKind) -> impl Iterator<Item = Self> + '_ {
+        let matching =
+            documents.iter().filter(move |(key, _)| key >> 40 == (FIRST_METADATA_KEY >> 40 | kind as u64));
+        matching.map(|(_, value)| Self {
             id: value as u8,
-            from: (value >> 40) as Place,
-            to: (value >> 16) as Place % END + 1,
+            from: (value >> 40) as KeyPosition,
+            to: (value >> 16) as KeyPosition % KEY_SPACE_END + 1,
             donor: (value >> 12) as u8 & 15,
             recipient: (value >> 8) as u8 & 15,
         })

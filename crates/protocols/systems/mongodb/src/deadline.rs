@@ -5,33 +5,33 @@ use netsplit_sim::time::Nanos;
 
 /// A deadline in the node's elapsed time.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Later {
+pub struct Deadline {
     due: Option<Nanos>,
-    set: Option<(TimerId, Nanos)>,
+    timer: Option<(TimerId, Nanos)>,
 }
 
-impl Later {
+impl Deadline {
     /// Sets the deadline to `due`. It fires as `timer`.
-    pub fn at<M: Message, T: Copy, W>(&mut self, due: Nanos, timer: T, ctx: &mut Context<'_, M, T, W>) {
+    pub fn set<M: Message, T: Copy, W>(&mut self, due: Nanos, timer: T, ctx: &mut Context<'_, M, T, W>) {
         self.due = Some(due);
-        if let Some((set, when)) = self.set {
-            if when <= due {
+        if let Some((timer_id, fires_at)) = self.timer {
+            if fires_at <= due {
                 return;
             }
-            ctx.cancel(set);
+            ctx.cancel(timer_id);
         }
         let id = ctx.set_timer(due.saturating_sub(ctx.elapsed()), timer);
-        self.set = Some((id, due));
+        self.timer = Some((id, due));
     }
 
     /// Clears the deadline.
-    pub fn stop(&mut self) {
+    pub fn clear(&mut self) {
         self.due = None;
     }
 
     /// Whether the deadline is set.
     #[must_use]
-    pub fn waits(&self) -> bool {
+    pub fn is_set(&self) -> bool {
         self.due.is_some()
     }
 
@@ -43,10 +43,10 @@ impl Later {
 
     /// Handles the timer. Returns true, and clears the deadline, if the deadline has been reached.
     pub fn fired<M: Message, T: Copy, W>(&mut self, timer: T, ctx: &mut Context<'_, M, T, W>) -> bool {
-        self.set = None;
+        self.timer = None;
         match self.due {
             Some(due) if due > ctx.elapsed() => {
-                self.at(due, timer, ctx);
+                self.set(due, timer, ctx);
                 false
             }
             due => {
