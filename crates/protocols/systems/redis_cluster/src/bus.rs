@@ -8,120 +8,120 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::Text;
 
-use super::message::{Header, Redis, Rumour};
-use super::server::{Peer, Server, ServerCtx, State, Then};
+use super::message::{GossipEntry, Header, Redis};
+use super::server::{AfterSync, Peer, Server, ServerCtx, State};
 use super::slots::Span;
 use netsplit_parts::host::Envelope;
 
-const PICK: Purpose = Purpose::named("redis.pick");
+const PING_SAMPLE: Purpose = Purpose::named("redis.pick");
 const GOSSIP: Purpose = Purpose::named("redis.gossip");
 
 impl Server {
     /// Sends a message on the cluster bus. It is dropped if the connection is unavailable for half the node
     /// timeout.
-    pub(super) fn tell(&self, to: u32, message: Redis, ctx: &mut ServerCtx<'_>) {
-        let patience = (self.plan.config.timeout / 2).max(1);
-        ctx.send_within(NodeId(to), Envelope::Server(message), patience);
+    pub(super) fn send_on_bus(&self, to: u32, message: Redis, ctx: &mut ServerCtx<'_>) {
+        let timeout = (self.plan.config.timeout / 2).max(1);
+        ctx.send_within(NodeId(to), Envelope::Server(message), timeout);
     }
 
     /// Builds a gossip section: three random nodes, or a tenth of the cluster if that is more, plus all PFAIL
     /// nodes.
-    fn rumours(&mut self, to: u32, ctx: &ServerCtx<'_>) -> Arc<[Rumour]> {
+    fn build_gossip(&mut self, to: u32, ctx: &ServerCtx<'_>) -> Arc<[GossipEntry]> {
         let now = ctx.elapsed();
-        let all: Vec<u32> = self.peers.keys().copied().chain([self.me]).collect();
-        let wanted = (all.len() / 10).max(3).min(all.len().saturating_sub(2));
-        self.pings += 1;
-        let mut told: Vec<u32> = Vec::new();
-        for turn in 0..3 * wanted as u64 {
-            let word = ctx.draw(GOSSIP, self.pings << 8 | turn);
-            let node = all[draw::below(word, all.len() as u32) as usize];
-            let suspected = self.peers.get(&node).is_none_or(|peer| peer.state == State::Suspected);
-            if told.len() < wanted && node != to && !suspected && !told.contains(&node) {
-                told.push(node);
+        let nodes: Vec<u32> = self.peers.keys().copied().chain([self.id]).collect();
+        let wanted = (nodes.len() / 10).max(3).min(nodes.len().saturating_sub(2));
+        self.gossip_count += 1;
+        let mut chosen: Vec<u32> = Vec::new();
+        for attempt in 0..3 * wanted as u64 {
+            let random = ctx.draw(GOSSIP, self.gossip_count << 8 | attempt);
+            let node = nodes[draw::below(random, nodes.len() as u32) as usize];
+            let is_excluded = self.peers.get(&node).is_none_or(|peer| peer.state == State::Suspected);
+            if chosen.len() < wanted && node != to && !is_excluded && !chosen.contains(&node) {
+                chosen.push(node);
             }
         }
         let suspected = self.peers.iter().filter(|(_, peer)| peer.state == State::Suspected);
-        told.extend(suspected.map(|(node, _)| *node));
-        let rumour = |node: u32| {
+        chosen.extend(suspected.map(|(node, _)| *node));
+        let entry_for = |node: u32| {
             let peer = self.peers.get(&node)?;
-            Some(Rumour { node, state: peer.state, ago: now.saturating_sub(peer.ponged) })
+            Some(GossipEntry { node, state: peer.state, ago: now.saturating_sub(peer.pong_received) })
         };
-        told.into_iter().filter_map(rumour).collect()
+        chosen.into_iter().filter_map(entry_for).collect()
     }
 
     fn ping(&mut self, to: u32, ctx: &mut ServerCtx<'_>) {
         let now = ctx.elapsed();
-        let message = Redis::Ping(self.header(), self.rumours(to, ctx));
+        let message = Redis::Ping(self.header(), self.build_gossip(to, ctx));
         if let Some(peer) = self.peers.get_mut(&to) {
-            peer.tried = now;
-            peer.pinged.get_or_insert(now);
+            peer.last_ping = now;
+            peer.ping_sent.get_or_insert(now);
         }
-        self.tell(to, message, ctx);
+        self.send_on_bus(to, message, ctx);
     }
 
-    fn pong(&mut self, to: u32, answers: bool, ctx: &mut ServerCtx<'_>) {
-        let message = Redis::Pong(self.header(), self.rumours(to, ctx), answers);
-        self.tell(to, message, ctx);
+    fn pong(&mut self, to: u32, is_reply: bool, ctx: &mut ServerCtx<'_>) {
+        let message = Redis::Pong(self.header(), self.build_gossip(to, ctx), is_reply);
+        self.send_on_bus(to, message, ctx);
     }
 
     /// Broadcasts this node's configuration in a PONG.
-    pub(super) fn publish(&mut self, ctx: &mut ServerCtx<'_>) {
+    pub(super) fn broadcast_config(&mut self, ctx: &mut ServerCtx<'_>) {
         for peer in self.peers.keys().copied().collect::<Vec<_>>() {
             self.pong(peer, false, ctx);
         }
     }
 
     /// Sends this replica's replication offset to the other replicas of its master.
-    pub(super) fn tell_siblings(&mut self, ctx: &mut ServerCtx<'_>) {
-        let siblings = self.peers.iter().filter(|(_, peer)| peer.master == self.own.master);
+    pub(super) fn pong_siblings(&mut self, ctx: &mut ServerCtx<'_>) {
+        let siblings = self.peers.iter().filter(|(_, peer)| peer.master == self.myself.master);
         for sibling in siblings.map(|(node, _)| *node).collect::<Vec<_>>() {
             self.pong(sibling, false, ctx);
         }
     }
 
     /// Sends the pings that are due and flags unresponsive nodes as PFAIL. Returns true if it flagged one.
-    pub(super) fn look_around(&mut self, ctx: &mut ServerCtx<'_>) -> bool {
+    pub(super) fn check_peers(&mut self, ctx: &mut ServerCtx<'_>) -> bool {
         let (now, timeout) = (ctx.elapsed(), self.plan.config.timeout);
-        if self.turns.is_multiple_of(10) {
-            self.ping_one_of_five(ctx);
+        if self.cron_count.is_multiple_of(10) {
+            self.ping_random_peer(ctx);
         }
-        let mut changed = false;
+        let mut has_flagged = false;
         for node in self.peers.keys().copied().collect::<Vec<_>>() {
             let Some(peer) = self.peers.get_mut(&node) else { continue };
-            let Some(pinged) = peer.pinged else {
-                if now.saturating_sub(peer.ponged) > timeout / 2 {
+            let Some(ping_sent) = peer.ping_sent else {
+                if now.saturating_sub(peer.pong_received) > timeout / 2 {
                     self.ping(node, ctx);
                 }
                 continue;
             };
-            let (waits, silent) = (now.saturating_sub(pinged), now.saturating_sub(peer.heard));
-            let tried = now.saturating_sub(peer.tried);
-            if waits.min(silent) > timeout && peer.state == State::Fine {
+            let (ping_age, silence) = (now.saturating_sub(ping_sent), now.saturating_sub(peer.data_received));
+            let since_last_ping = now.saturating_sub(peer.last_ping);
+            if ping_age.min(silence) > timeout && peer.state == State::Fine {
                 peer.state = State::Suspected;
-                changed = true;
+                has_flagged = true;
                 ctx.note(|| Text::new("redis-suspects").with("peer", NodeId(node)));
-                if self.leads() && self.size().0 == 1 {
+                if self.leads() && self.count_masters().0 == 1 {
                     self.fail_if_agreed(node, ctx);
                 }
             }
             // A PING on a broken connection is lost, so send another, as Redis does when it reconnects.
-            if waits > timeout / 2 && tried >= SECOND {
+            if ping_age > timeout / 2 && since_last_ping >= SECOND {
                 self.ping(node, ctx);
             }
         }
-        changed
+        has_flagged
     }
 
     /// Samples five random nodes and pings the one with the oldest PONG.
-    fn ping_one_of_five(&mut self, ctx: &mut ServerCtx<'_>) {
-        let all: Vec<u32> = self.peers.keys().copied().chain([self.me]).collect();
+    fn ping_random_peer(&mut self, ctx: &mut ServerCtx<'_>) {
+        let nodes: Vec<u32> = self.peers.keys().copied().chain([self.id]).collect();
         let mut oldest: Option<(Nanos, u32)> = None;
-        for turn in 0..5 {
-            let word = ctx.draw(PICK, self.turns << 3 | turn);
-            let node = all[draw::below(word, all.len() as u32) as usize];
-            let Some(peer) = self.peers.get(&node).filter(|peer| peer.pinged.is_none()) else { continue };
-            if oldest.is_none_or(|(ponged, _)| peer.ponged < ponged) {
-                oldest = Some((peer.ponged, node));
+        for attempt in 0..5 {
+            let random = ctx.draw(PING_SAMPLE, self.cron_count << 3 | attempt);
+            let node = nodes[draw::below(random, nodes.len() as u32) as usize];
+            let Some(peer) = self.peers.get(&node).filter(|peer| peer.ping_sent.is_none()) else { continue };
+            if oldest.is_none_or(|(ponged, _)| peer.pong_received < ponged) {
+                oldest = Some((peer.pong_received, node));
             }
         }
         if let Some((_, node)) = oldest {
@@ -130,7 +130,7 @@ impl Server {
     }
 
     /// Handles a message from the cluster bus.
-    pub(super) fn hear(&mut self, from: u32, message: Redis, ctx: &mut ServerCtx<'_>) {
+    pub(super) fn handle_bus_message(&mut self, from: u32, message: Redis, ctx: &mut ServerCtx<'_>) {
         let header = match &message {
             Redis::Ping(header, _)
             | Redis::Pong(header, ..)
@@ -152,139 +152,145 @@ impl Server {
             }
             return;
         };
-        (peer.heard, peer.offset) = (now, header.offset);
+        (peer.data_received, peer.offset) = (now, header.offset);
         peer.config_epoch = peer.config_epoch.max(header.config_epoch);
-        self.epoch = self.epoch.max(header.epoch);
+        self.current_epoch = self.current_epoch.max(header.epoch);
         match message {
-            Redis::Ping(_, rumours) | Redis::Meet(_, rumours) => {
+            Redis::Ping(_, gossip) | Redis::Meet(_, gossip) => {
                 self.pong(from, true, ctx);
-                self.learn_of(from, &header, ctx);
-                self.hear_rumours(from, &rumours, ctx);
+                self.process_header(from, &header, ctx);
+                self.process_gossip(from, &gossip, ctx);
             }
-            Redis::Pong(_, rumours, answers) => {
-                if answers {
-                    self.answered(from, ctx);
+            Redis::Pong(_, gossip, is_reply) => {
+                if is_reply {
+                    self.handle_pong(from, ctx);
                 }
-                self.learn_of(from, &header, ctx);
-                self.hear_rumours(from, &rumours, ctx);
+                self.process_header(from, &header, ctx);
+                self.process_gossip(from, &gossip, ctx);
             }
             Redis::Fail(_, node) => {
                 if let Some(peer) = self.peers.get_mut(&node).filter(|peer| peer.state != State::Failed) {
-                    (peer.state, peer.since) = (State::Failed, now);
-                    self.judge(ctx);
+                    (peer.state, peer.failed_at) = (State::Failed, now);
+                    self.update_cluster_state(ctx);
                 }
             }
-            Redis::AuthRequest(_) => self.vote_on(from, &header, ctx),
-            Redis::AuthAck(_) => self.voted(from, &header, ctx),
+            Redis::AuthRequest(_) => self.handle_vote_request(from, &header, ctx),
+            Redis::AuthAck(_) => self.handle_vote(from, &header, ctx),
             Redis::Update(_, node, epoch, slots) => {
                 let Some(peer) = self.peers.get_mut(&node).filter(|peer| peer.config_epoch < epoch) else {
                     return;
                 };
                 (peer.master, peer.config_epoch) = (None, epoch);
-                self.claim(node, epoch, &slots, ctx);
+                self.apply_slot_claim(node, epoch, &slots, ctx);
             }
             _ => {}
         }
     }
 
-    fn answered(&mut self, from: u32, ctx: &mut ServerCtx<'_>) {
-        let (now, slots) = (ctx.elapsed(), self.slots.count(from));
-        let undo = 2 * self.plan.config.timeout;
+    fn handle_pong(&mut self, from: u32, ctx: &mut ServerCtx<'_>) {
+        let (now, slot_count) = (ctx.elapsed(), self.slots.count(from));
+        let fail_undo_time = 2 * self.plan.config.timeout;
         let Some(peer) = self.peers.get_mut(&from) else { return };
-        (peer.ponged, peer.pinged) = (now, None);
-        let back = match peer.state {
+        (peer.pong_received, peer.ping_sent) = (now, None);
+        let is_recovered = match peer.state {
             State::Fine => return,
             State::Suspected => true,
             // A master that still owns slots stays FAIL for two node timeouts, to give its replicas time to
             // take over.
-            State::Failed => peer.master.is_some() || slots == 0 || now.saturating_sub(peer.since) > undo,
+            State::Failed => {
+                peer.master.is_some()
+                    || slot_count == 0
+                    || now.saturating_sub(peer.failed_at) > fail_undo_time
+            }
         };
-        if back {
+        if is_recovered {
             peer.state = State::Fine;
-            self.judge(ctx);
+            self.update_cluster_state(ctx);
         }
     }
 
-    fn hear_rumours(&mut self, from: u32, rumours: &[Rumour], ctx: &mut ServerCtx<'_>) {
+    fn process_gossip(&mut self, from: u32, gossip: &[GossipEntry], ctx: &mut ServerCtx<'_>) {
         let now = ctx.elapsed();
-        let (counts, me) = (self.is_master(from), self.me);
-        for rumour in rumours.iter().filter(|rumour| rumour.node != me) {
-            let valid = now.saturating_sub(2 * self.plan.config.timeout);
-            let Some(peer) = self.peers.get_mut(&rumour.node) else {
-                self.peers.insert(rumour.node, Peer::new(None, rumour.node, 0, now));
+        let (is_from_master, own_id) = (self.is_master(from), self.id);
+        for entry in gossip.iter().filter(|entry| entry.node != own_id) {
+            let oldest_valid = now.saturating_sub(2 * self.plan.config.timeout);
+            let Some(peer) = self.peers.get_mut(&entry.node) else {
+                self.peers.insert(entry.node, Peer::new(None, entry.node, 0, now));
                 continue;
             };
-            peer.reports.retain(|_, since| *since >= valid);
-            if rumour.state == State::Fine {
-                if counts {
-                    peer.reports.remove(&from);
+            peer.failure_reports.retain(|_, since| *since >= oldest_valid);
+            if entry.state == State::Fine {
+                if is_from_master {
+                    peer.failure_reports.remove(&from);
                 }
-                if peer.pinged.is_none() && peer.reports.is_empty() {
-                    peer.ponged = peer.ponged.max(now.saturating_sub(rumour.ago));
+                if peer.ping_sent.is_none() && peer.failure_reports.is_empty() {
+                    peer.pong_received = peer.pong_received.max(now.saturating_sub(entry.ago));
                 }
-            } else if counts {
-                peer.reports.insert(from, now);
-                self.fail_if_agreed(rumour.node, ctx);
+            } else if is_from_master {
+                peer.failure_reports.insert(from, now);
+                self.fail_if_agreed(entry.node, ctx);
             }
         }
     }
 
     /// Promotes a node from PFAIL to FAIL if a majority of the masters cannot reach it, and broadcasts that.
     fn fail_if_agreed(&mut self, node: u32, ctx: &mut ServerCtx<'_>) {
-        let (now, quorum, own) = (ctx.elapsed(), self.quorum(), usize::from(self.leads()));
+        let (now, quorum, own_report) = (ctx.elapsed(), self.quorum(), usize::from(self.leads()));
         let Some(peer) = self.peers.get_mut(&node) else { return };
-        if peer.state != State::Suspected || peer.reports.len() + own < quorum {
+        if peer.state != State::Suspected || peer.failure_reports.len() + own_report < quorum {
             return;
         }
-        (peer.state, peer.since) = (State::Failed, now);
+        (peer.state, peer.failed_at) = (State::Failed, now);
         ctx.notable(|| Text::new("redis-fails").with("peer", NodeId(node)));
         let fail = Redis::Fail(self.header(), node);
         for peer in self.peers.keys() {
-            self.tell(*peer, fail.clone(), ctx);
+            self.send_on_bus(*peer, fail.clone(), ctx);
         }
-        self.judge(ctx);
+        self.update_cluster_state(ctx);
     }
 
     /// Updates the sender's role and slots from a message header, and resolves config epoch collisions.
-    fn learn_of(&mut self, from: u32, header: &Header, ctx: &mut ServerCtx<'_>) {
+    fn process_header(&mut self, from: u32, header: &Header, ctx: &mut ServerCtx<'_>) {
         match header.master {
-            None => self.about_mut(from).into_iter().for_each(|peer| peer.master = None),
-            Some(master) => self.follows(from, master, header),
+            None => self.node_mut(from).into_iter().for_each(|peer| peer.master = None),
+            Some(master) => self.record_replica_of(from, master, header),
         }
-        let leader = self.about(from).map_or(from, |peer| peer.master.unwrap_or(from));
-        if self.slots.of(leader) != *header.slots {
-            if leader == from {
-                self.claim(from, header.config_epoch, &header.slots, ctx);
+        let shard_master = self.node(from).map_or(from, |peer| peer.master.unwrap_or(from));
+        if self.slots.of(shard_master) != *header.slots {
+            if shard_master == from {
+                self.apply_slot_claim(from, header.config_epoch, &header.slots, ctx);
             }
-            self.correct(from, header, ctx);
+            self.send_update_if_stale(from, header, ctx);
         }
-        let same = header.master.is_none() && self.leads() && header.config_epoch == self.own.config_epoch;
-        if same && from > self.me {
-            self.epoch += 1;
-            self.own.config_epoch = self.epoch;
-            let epoch = self.epoch;
+        let has_epoch_collision =
+            header.master.is_none() && self.leads() && header.config_epoch == self.myself.config_epoch;
+        if has_epoch_collision && from > self.id {
+            self.current_epoch += 1;
+            self.myself.config_epoch = self.current_epoch;
+            let epoch = self.current_epoch;
             ctx.note(|| Text::new("redis-collides").with("peer", NodeId(from)).with("epoch", epoch));
-            self.save(Then::Publish, ctx);
+            self.save_config(AfterSync::BroadcastConfig, ctx);
         }
     }
 
     /// Records that `from` is a replica of `master`.
-    fn follows(&mut self, from: u32, master: u32, header: &Header) {
-        let shard = |server: &Self, node: u32| server.about(node).map(|peer| peer.shard);
+    fn record_replica_of(&mut self, from: u32, master: u32, header: &Header) {
+        let shard_of = |server: &Self, node: u32| server.node(node).map(|peer| peer.shard);
         if self.is_master(from) {
-            let same = shard(self, master).is_some() && shard(self, master) == shard(self, from);
-            if !same || self.config_epoch(from) <= header.config_epoch {
+            let is_same_shard =
+                shard_of(self, master).is_some() && shard_of(self, master) == shard_of(self, from);
+            if !is_same_shard || self.config_epoch(from) <= header.config_epoch {
                 // A former master's slots go to its successor in the same shard, or else become unassigned.
-                let owner = same.then_some(master);
+                let owner = is_same_shard.then_some(master);
                 for span in self.slots.of(from) {
                     self.slots.set(span, owner);
                 }
-                if let Some(peer) = self.peers.get_mut(&master).filter(|_| same) {
+                if let Some(peer) = self.peers.get_mut(&master).filter(|_| is_same_shard) {
                     (peer.master, peer.config_epoch) = (None, header.config_epoch);
                 }
             }
         }
-        if let Some(shard) = shard(self, master)
+        if let Some(shard) = shard_of(self, master)
             && let Some(peer) = self.peers.get_mut(&from)
         {
             (peer.master, peer.shard) = (Some(master), shard);
@@ -293,58 +299,58 @@ impl Server {
 
     /// Applies a master's claim to slots. It wins those that are unassigned or whose owner has an older
     /// config epoch.
-    fn claim(&mut self, from: u32, epoch: u64, slots: &[Span], ctx: &mut ServerCtx<'_>) {
-        let leader = self.leader();
-        let (mut changed, mut replaced, mut lost) = (false, false, Vec::new());
-        for (part, owner) in slots.iter().flat_map(|span| self.slots.parts(*span)).collect::<Vec<_>>() {
+    fn apply_slot_claim(&mut self, from: u32, epoch: u64, slots: &[Span], ctx: &mut ServerCtx<'_>) {
+        let shard_master = self.shard_master();
+        let (mut changed, mut has_taken_from_shard, mut lost_slots) = (false, false, Vec::new());
+        for (part, owner) in slots.iter().flat_map(|span| self.slots.runs_in(*span)).collect::<Vec<_>>() {
             if owner == Some(from) || owner.is_some_and(|owner| self.config_epoch(owner) >= epoch) {
                 continue;
             }
             // Gossip does not reassign a slot that is being imported. Only SETSLOT does.
-            for (part, _) in self.importing.parts(part).into_iter().filter(|(_, source)| source.is_none()) {
+            for (part, _) in self.importing.runs_in(part).into_iter().filter(|(_, source)| source.is_none()) {
                 self.slots.set(part, Some(from));
-                (changed, replaced) = (true, replaced || owner == Some(leader));
-                if owner == Some(self.me) {
-                    lost.push(part);
+                (changed, has_taken_from_shard) = (true, has_taken_from_shard || owner == Some(shard_master));
+                if owner == Some(self.id) {
+                    lost_slots.push(part);
                 }
             }
         }
         if !changed {
             return;
         }
-        if replaced && self.slots.count(leader) == 0 {
-            self.follow(from, ctx);
+        if has_taken_from_shard && self.slots.count(shard_master) == 0 {
+            self.become_replica_of(from, ctx);
         } else {
-            self.forget(&lost, ctx);
-            self.save(Then::Nothing, ctx);
+            self.delete_keys_in(&lost_slots, ctx);
+            self.save_config(AfterSync::Nothing, ctx);
         }
-        self.judge(ctx);
+        self.update_cluster_state(ctx);
     }
 
     /// Sends UPDATE if a node claims a slot that another master owns with a newer config epoch.
-    fn correct(&self, to: u32, header: &Header, ctx: &mut ServerCtx<'_>) {
-        let claimed = header.slots.iter().flat_map(|span| self.slots.parts(*span));
+    fn send_update_if_stale(&self, to: u32, header: &Header, ctx: &mut ServerCtx<'_>) {
+        let claimed = header.slots.iter().flat_map(|span| self.slots.runs_in(*span));
         let newer = |owner: &u32| *owner != to && self.config_epoch(*owner) > header.config_epoch;
         if let Some(owner) = claimed.filter_map(|(_, owner)| owner).find(newer) {
             let slots = self.slots.of(owner).into();
-            self.tell(to, Redis::Update(self.header(), owner, self.config_epoch(owner), slots), ctx);
+            self.send_on_bus(to, Redis::Update(self.header(), owner, self.config_epoch(owner), slots), ctx);
         }
     }
 
     /// Becomes a replica of `master`, which has taken the last slots of this node or of its previous master.
-    pub(super) fn follow(&mut self, master: u32, ctx: &mut ServerCtx<'_>) {
-        let led = self.leads();
-        self.own.shard = self.about(master).map_or(master, |peer| peer.shard);
-        self.own.master = Some(master);
+    pub(super) fn become_replica_of(&mut self, master: u32, ctx: &mut ServerCtx<'_>) {
+        let was_master = self.leads();
+        self.myself.shard = self.node(master).map_or(master, |peer| peer.shard);
+        self.myself.master = Some(master);
         (self.migrating, self.importing) = (super::Slots::none(), super::Slots::none());
         (self.candidacy, self.forced_until) = (None, 0);
-        self.data.lose(ctx.elapsed());
+        self.data.disconnect(ctx.elapsed());
         self.data.replicas.clear();
-        if led {
+        if was_master {
             self.data.has_synced = false;
             ctx.notable(|| Text::new("redis-steps-down").with("master", NodeId(master)));
         }
-        self.release(ctx);
-        self.save(Then::Publish, ctx);
+        self.unblock_clients(ctx);
+        self.save_config(AfterSync::BroadcastConfig, ctx);
     }
 }

@@ -10,7 +10,7 @@ use super::slots::Slots;
 
 /// A node's entry in `nodes.conf`.
 #[derive(Clone, Copy, Debug)]
-pub struct Known {
+pub struct SavedNode {
     /// The node's index.
     pub node: u32,
     /// Its master, if it is a replica.
@@ -23,13 +23,13 @@ pub struct Known {
 
 /// `nodes.conf`.
 #[derive(Clone, Debug)]
-pub struct Saved {
+pub struct NodesConf {
     /// currentEpoch.
     pub epoch: u64,
     /// lastVoteEpoch.
     pub last_vote: u64,
     /// All servers, itself included.
-    pub nodes: Vec<Known>,
+    pub nodes: Vec<SavedNode>,
     /// Owners of all slots.
     pub slots: Slots,
     /// The target of each MIGRATING slot.
@@ -42,7 +42,7 @@ pub struct Saved {
 pub type Items = Map<u64, Vec<u64>>;
 
 /// Applies a change.
-pub fn change(items: &mut Items, change: &Change) {
+pub fn apply_change(items: &mut Items, change: &Change) {
     match change {
         Change::Set(key, value) => items.get_or_insert_with(*key, Vec::new).push(*value),
         Change::Delete(key) => drop(items.remove(key)),
@@ -54,7 +54,7 @@ pub fn change(items: &mut Items, change: &Change) {
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
     /// The last `nodes.conf`.
-    pub saved: Option<Arc<Saved>>,
+    pub saved: Option<Arc<NodesConf>>,
     /// The data that replaying the AOF produces.
     pub items: Items,
 }
@@ -63,7 +63,7 @@ pub struct Disk {
 #[derive(Clone, Debug)]
 pub enum Write {
     /// A new `nodes.conf`.
-    Nodes(Arc<Saved>),
+    Nodes(Arc<NodesConf>),
     /// A change appended to the AOF.
     Change(Change),
     /// A rewrite of the AOF from a snapshot.
@@ -75,7 +75,7 @@ impl Storage for Disk {
     fn apply(&mut self, write: Write) {
         match write {
             Write::Nodes(saved) => self.saved = Some(saved),
-            Write::Change(made) => change(&mut self.items, &made),
+            Write::Change(made) => apply_change(&mut self.items, &made),
             Write::Rewrite(dump) => self.items = dump.items.iter().cloned().collect(),
         }
     }

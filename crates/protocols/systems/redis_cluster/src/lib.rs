@@ -25,6 +25,7 @@ mod aliases;
 mod backlog;
 mod bus;
 mod capabilities;
+mod compat;
 mod disk;
 mod failover;
 mod message;
@@ -121,12 +122,12 @@ pub struct Plan {
 
 impl Plan {
     /// The slot of a key.
-    fn slot(&self, key: u64) -> u16 {
-        redis_slot(name(key, self.config.tags).as_bytes())
+    fn slot_of(&self, key: u64) -> u16 {
+        redis_slot(key_name(key, self.config.tags).as_bytes())
     }
 
     /// The initial slot assignment, as `redis-cli --cluster create` makes it.
-    fn dealt(&self) -> Slots {
+    fn initial_slots(&self) -> Slots {
         let mut slots = Slots::none();
         let end =
             |master: u32| (f64::from(master + 1) * f64::from(slots::SLOTS) / f64::from(self.masters)).round();
@@ -146,16 +147,16 @@ impl Plan {
 }
 
 /// A key's name. With hash tags there are four groups of keys, each in one slot.
-fn name(key: u64, tags: bool) -> String {
+fn key_name(key: u64, tags: bool) -> String {
     if tags { format!("{{g{}}}:{}", key % 4, names::format_key(key)) } else { names::format_key(key) }
 }
 
 fn plain_slot(key: u64) -> u64 {
-    redis_slot(name(key, false).as_bytes()).into()
+    redis_slot(key_name(key, false).as_bytes()).into()
 }
 
 fn tagged_slot(key: u64) -> u64 {
-    redis_slot(name(key, true).as_bytes()).into()
+    redis_slot(key_name(key, true).as_bytes()).into()
 }
 
 /// Timers.
@@ -176,9 +177,9 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let mut nodes = Vec::new();
     for server in 0..plan.servers {
         let name = format!("n{}", server + 1);
-        let own = Config::of(setup.settings_of(&name));
+        let node_config = Config::of(setup.settings_of(&name));
         let mut meta = setup.meta(name, 0);
-        (meta.workers, meta.absent, meta.sync) = (1, server >= plan.first, own.sync);
+        (meta.workers, meta.absent, meta.sync) = (1, server >= plan.first, node_config.sync);
         nodes.push((meta, Server::new(Arc::clone(&plan), server)));
     }
     let targets = (0..plan.first).map(NodeId).collect();

@@ -27,7 +27,7 @@ pub struct Header {
 
 /// A gossip entry: the sender's view of another node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Rumour {
+pub struct GossipEntry {
     /// The node that the entry describes.
     pub node: u32,
     /// Its failure state.
@@ -60,7 +60,7 @@ pub struct Dump {
 
 /// A subcommand of CLUSTER SETSLOT.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Setting {
+pub enum SetSlotAction {
     /// IMPORTING from this master.
     Importing(u32),
     /// MIGRATING to this master.
@@ -69,27 +69,27 @@ pub enum Setting {
     Node(u32),
 }
 
-type Head = Arc<Header>;
-type Rumours = Arc<[Rumour]>;
+type SharedHeader = Arc<Header>;
+type Gossip = Arc<[GossipEntry]>;
 
 messages! {
     /// A message between servers or with redis-cli. The commands of redis-cli and their replies start with a
     /// command number.
     pub enum Redis {
         /// A heartbeat with gossip.
-        Ping(Head, Rumours): Gossip HollowSquare "PING",
+        Ping(SharedHeader, Gossip): Gossip HollowSquare "PING",
         /// The reply to a PING (`true`), or an unsolicited configuration update (`false`).
-        Pong(Head, Rumours, bool): Gossip TickSquare "PONG",
+        Pong(SharedHeader, Gossip, bool): Gossip TickSquare "PONG",
         /// A new server's request to join the cluster.
-        Meet(Head, Rumours): Gossip Hexagon "MEET",
+        Meet(SharedHeader, Gossip): Gossip Hexagon "MEET",
         /// Announces that a majority of the masters cannot reach this node.
-        Fail(Head, u32): Gossip Diamond "FAIL",
+        Fail(SharedHeader, u32): Gossip Diamond "FAIL",
         /// A replica's request for a vote.
-        AuthRequest(Head): VoteRequest Diamond "FAILOVER_AUTH_REQUEST",
+        AuthRequest(SharedHeader): VoteRequest Diamond "FAILOVER_AUTH_REQUEST",
         /// A master's vote.
-        AuthAck(Head): Vote Triangle "FAILOVER_AUTH_ACK",
+        AuthAck(SharedHeader): Vote Triangle "FAILOVER_AUTH_ACK",
         /// Corrects a stale configuration with the real owner, its config epoch and its slots.
-        Update(Head, u32, u64, Arc<[Span]>): Gossip Pill "UPDATE",
+        Update(SharedHeader, u32, u64, Arc<[Span]>): Gossip Pill "UPDATE",
         /// A replica's request to resume from this replication ID and offset.
         Psync(u64, u64): Append HollowSquare "PSYNC",
         /// A full resynchronization from a snapshot.
@@ -115,7 +115,7 @@ messages! {
         /// All masters with their slots.
         Known(u64, Arc<[(u32, Vec<Span>)]>): Client HollowSquare "CLUSTER NODES answer",
         /// Changes the state or owner of these slots.
-        SetSlot(u64, Span, Setting): Client Hexagon "CLUSTER SETSLOT",
+        SetSlot(u64, Span, SetSlotAction): Client Hexagon "CLUSTER SETSLOT",
         /// Asks for a batch of keys in these slots.
         GetKeys(u64, Span): Client Diamond "CLUSTER GETKEYSINSLOT",
         /// The batch of keys.

@@ -8,13 +8,13 @@ use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::Text;
 
 use super::Timer;
-use super::message::{Redis, Setting};
+use super::message::{Redis, SetSlotAction};
 use super::server::ServerCtx;
 use super::slots::{SLOTS, Slots, Span};
 use netsplit_parts::host::Envelope;
 
 /// The timeout for a reply to a command.
-const PATIENCE: Nanos = 65 * SECOND;
+const REPLY_TIMEOUT: Nanos = 65 * SECOND;
 
 /// The command whose reply redis-cli is waiting for.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -35,7 +35,7 @@ enum Step {
 
 /// Slots that go from one master to another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Part {
+pub(super) struct SlotMove {
     pub(super) span: Span,
     pub(super) source: u32,
     pub(super) target: u32,
@@ -46,199 +46,243 @@ pub(super) struct Part {
 struct Job {
     /// The master that gains its share or is drained.
     node: u32,
-    drains: bool,
+    is_draining: bool,
     step: Step,
     masters: Vec<u32>,
     /// The remaining batches of slots. The first is being migrated.
-    todo: Vec<Part>,
-    moved: u32,
+    remaining: Vec<SlotMove>,
+    moved_slots: u32,
 }
 
 /// The state of redis-cli on one server's machine.
 #[derive(Clone, Debug, Default)]
 pub struct Operator {
     /// The number of the latest command.
-    number: u64,
+    last_command_number: u64,
     /// The server that received the latest command.
-    asked: u32,
+    last_server: u32,
     job: Option<Job>,
 }
 
-/// Splits the first `left` slots of `spans` into batches of at most `at_once`, and appends them to `todo`.
-fn cut(spans: &[Span], mut left: u32, at_once: u32, (source, target): (u32, u32), todo: &mut Vec<Part>) {
+/// Splits the first `slot_count` slots of `spans` into batches of at most `slots_per_batch`, and appends them
+/// to `moves`.
+fn split_into_batches(
+    spans: &[Span],
+    mut slot_count: u32,
+    slots_per_batch: u32,
+    (source, target): (u32, u32),
+    moves: &mut Vec<SlotMove>,
+) {
     for span in spans {
         let mut from = span.from;
-        while left > 0 && from <= span.to {
-            let some = at_once.min(left).min(u32::from(span.to - from) + 1);
-            todo.push(Part { span: Span { from, to: from + some as u16 - 1 }, source, target });
-            (from, left) = (from + some as u16, left - some);
+        while slot_count > 0 && from <= span.to {
+            let width = slots_per_batch.min(slot_count).min(u32::from(span.to - from) + 1);
+            moves.push(SlotMove { span: Span { from, to: from + width as u16 - 1 }, source, target });
+            (from, slot_count) = (from + width as u16, slot_count - width);
         }
     }
 }
 
 /// Plans the migrations. A master gains slots from those with more than an even share, and a drained master
 /// divides its slots equally among the others.
-fn shares(table: &[(u32, Vec<Span>)], node: u32, drains: bool, at_once: u32) -> Vec<Part> {
+fn plan_moves(
+    table: &[(u32, Vec<Span>)],
+    node: u32,
+    is_draining: bool,
+    slots_per_batch: u32,
+) -> Vec<SlotMove> {
     let count = |spans: &[Span]| spans.iter().map(Span::width).sum::<u32>();
-    let own = table.iter().find(|(known, _)| *known == node).map_or(&[][..], |(_, spans)| spans);
-    let others = || table.iter().filter(|(known, _)| *known != node);
-    let mut todo = Vec::new();
-    if drains {
+    let own_spans = table.iter().find(|(other, _)| *other == node).map_or(&[][..], |(_, spans)| spans);
+    let others = || table.iter().filter(|(other, _)| *other != node);
+    let mut moves = Vec::new();
+    if is_draining {
         let mut slots = Slots::none();
-        own.iter().for_each(|span| slots.set(*span, Some(node)));
-        for (at, (target, _)) in others().enumerate() {
+        own_spans.iter().for_each(|span| slots.set(*span, Some(node)));
+        for (index, (target, _)) in others().enumerate() {
             let spans = slots.of(node);
-            let some = count(&spans).div_ceil((others().count() - at) as u32);
-            let first = todo.len();
-            cut(&spans, some, at_once, (node, *target), &mut todo);
-            todo[first..].iter().for_each(|part| slots.set(part.span, None));
+            let slot_count = count(&spans).div_ceil((others().count() - index) as u32);
+            let first = moves.len();
+            split_into_batches(&spans, slot_count, slots_per_batch, (node, *target), &mut moves);
+            moves[first..].iter().for_each(|batch| slots.set(batch.span, None));
         }
-        return todo;
+        return moves;
     }
-    let even = u32::from(SLOTS) / table.len().max(1) as u32;
-    let mut wanted = even.saturating_sub(count(own));
+    let even_share = u32::from(SLOTS) / table.len().max(1) as u32;
+    let mut wanted = even_share.saturating_sub(count(own_spans));
     for (source, spans) in others() {
-        let some = count(spans).saturating_sub(even).min(wanted);
-        wanted -= some;
-        cut(spans, some, at_once, (*source, node), &mut todo);
+        let slot_count = count(spans).saturating_sub(even_share).min(wanted);
+        wanted -= slot_count;
+        split_into_batches(spans, slot_count, slots_per_batch, (*source, node), &mut moves);
     }
-    todo
+    moves
 }
 
 impl Operator {
-    fn ask(&mut self, to: u32, command: impl FnOnce(u64) -> Redis, ctx: &mut ServerCtx<'_>) {
-        (self.number, self.asked) = (self.number + 1, to);
-        ctx.send(NodeId(to), Envelope::Server(command(self.number)));
-        ctx.set_timer(PATIENCE, Timer::Silent(self.number));
+    fn send_command(&mut self, to: u32, command: impl FnOnce(u64) -> Redis, ctx: &mut ServerCtx<'_>) {
+        (self.last_command_number, self.last_server) = (self.last_command_number + 1, to);
+        ctx.send(NodeId(to), Envelope::Server(command(self.last_command_number)));
+        ctx.set_timer(REPLY_TIMEOUT, Timer::Silent(self.last_command_number));
     }
 
-    fn step(&mut self, step: Step) {
+    fn set_step(&mut self, step: Step) {
         if let Some(job) = &mut self.job {
             job.step = step;
         }
     }
 
     /// Starts migrating the next batch of slots, or finishes the job.
-    fn next(&mut self, ctx: &mut ServerCtx<'_>) {
+    fn start_next_batch(&mut self, ctx: &mut ServerCtx<'_>) {
         let Some(job) = &mut self.job else { return };
-        let Some(Part { span, source, target }) = job.todo.first().copied() else {
-            let moved = u64::from(job.moved);
+        let Some(SlotMove { span, source, target }) = job.remaining.first().copied() else {
+            let moved = u64::from(job.moved_slots);
             ctx.notable(|| Text::new("redis-cli-done").with("count", moved));
             self.job = None;
             return;
         };
-        self.step(Step::Importing);
-        self.ask(target, |number| Redis::SetSlot(number, span, Setting::Importing(source)), ctx);
+        self.set_step(Step::Importing);
+        self.send_command(
+            target,
+            |number| Redis::SetSlot(number, span, SetSlotAction::Importing(source)),
+            ctx,
+        );
     }
 
     /// Continues after a command has succeeded.
-    fn done(&mut self, ctx: &mut ServerCtx<'_>) {
+    fn continue_after_success(&mut self, ctx: &mut ServerCtx<'_>) {
         let Some(job) = &mut self.job else { return };
-        let Some(Part { span, source, target }) = job.todo.first().copied() else { return };
+        let Some(SlotMove { span, source, target }) = job.remaining.first().copied() else { return };
         match &mut job.step {
             Step::Importing => {
-                self.step(Step::Migrating);
-                self.ask(source, |number| Redis::SetSlot(number, span, Setting::Migrating(target)), ctx);
+                self.set_step(Step::Migrating);
+                self.send_command(
+                    source,
+                    |number| Redis::SetSlot(number, span, SetSlotAction::Migrating(target)),
+                    ctx,
+                );
             }
             Step::Migrating | Step::Migrate => {
-                self.step(Step::Keys);
-                self.ask(source, |number| Redis::GetKeys(number, span), ctx);
+                self.set_step(Step::Keys);
+                self.send_command(source, |number| Redis::GetKeys(number, span), ctx);
             }
             Step::Node(left) => {
                 if left.is_empty() {
-                    job.todo.remove(0);
-                    job.moved += span.width();
-                    return self.next(ctx);
+                    job.remaining.remove(0);
+                    job.moved_slots += span.width();
+                    return self.start_next_batch(ctx);
                 }
                 let master = left.remove(0);
-                self.ask(master, |number| Redis::SetSlot(number, span, Setting::Node(target)), ctx);
+                self.send_command(
+                    master,
+                    |number| Redis::SetSlot(number, span, SetSlotAction::Node(target)),
+                    ctx,
+                );
             }
             Step::Nodes | Step::Keys => {}
         }
     }
 
-    fn keys(&mut self, keys: Arc<[u64]>, ctx: &mut ServerCtx<'_>) {
+    fn handle_keys(&mut self, keys: Arc<[u64]>, ctx: &mut ServerCtx<'_>) {
         let Some(job) = &mut self.job else { return };
-        let Some(Part { source, target, .. }) = job.todo.first().copied() else { return };
+        let Some(SlotMove { source, target, .. }) = job.remaining.first().copied() else { return };
         if keys.is_empty() {
             // Tell the target first, because it announces the new owner even if redis-cli stops early.
             let others = job.masters.iter().copied().filter(|master| *master != target && *master != source);
             job.step = Step::Node([target, source].into_iter().chain(others).collect());
-            return self.done(ctx);
+            return self.continue_after_success(ctx);
         }
-        self.step(Step::Migrate);
-        self.ask(source, |number| Redis::Migrate(number, target, keys), ctx);
+        self.set_step(Step::Migrate);
+        self.send_command(source, |number| Redis::Migrate(number, target, keys), ctx);
     }
 
     fn stop(&mut self, ctx: &mut ServerCtx<'_>) {
         if let Some(job) = self.job.take() {
-            let first = job.todo.first().map_or(0, |part| u64::from(part.span.from));
+            let first = job.remaining.first().map_or(0, |batch| u64::from(batch.span.from));
             ctx.notable(|| Text::new("redis-cli-stops").with("slot", first));
         }
     }
 
-    /// Handles the reply to a command. `at_once` is the number of slots per batch.
-    pub(super) fn hear(&mut self, message: Redis, at_once: u32, ctx: &mut ServerCtx<'_>) {
+    /// Handles the reply to a command.
+    pub(super) fn handle_reply(&mut self, message: Redis, slots_per_batch: u32, ctx: &mut ServerCtx<'_>) {
         match message {
-            Redis::Known(number, table) if number == self.number => {
+            Redis::Known(number, table) if number == self.last_command_number => {
                 if let Some(job) = &mut self.job {
                     job.masters = table.iter().map(|(node, _)| *node).collect();
-                    if job.todo.is_empty() {
-                        job.todo = shares(&table, job.node, job.drains, at_once);
+                    if job.remaining.is_empty() {
+                        job.remaining = plan_moves(&table, job.node, job.is_draining, slots_per_batch);
                     }
                 }
-                self.next(ctx);
+                self.start_next_batch(ctx);
             }
-            Redis::Keys(number, keys) if number == self.number => self.keys(keys, ctx),
-            Redis::Done(number, true) if number == self.number => self.done(ctx),
-            Redis::Done(number, false) if number == self.number => self.stop(ctx),
+            Redis::Keys(number, keys) if number == self.last_command_number => self.handle_keys(keys, ctx),
+            Redis::Done(number, true) if number == self.last_command_number => {
+                self.continue_after_success(ctx)
+            }
+            Redis::Done(number, false) if number == self.last_command_number => self.stop(ctx),
             _ => {}
         }
     }
 
     /// Stops the job if the command with this number is still unanswered.
-    pub(super) fn silent(&mut self, number: u64, ctx: &mut ServerCtx<'_>) {
-        if number == self.number {
+    pub(super) fn handle_timeout(&mut self, number: u64, ctx: &mut ServerCtx<'_>) {
+        if number == self.last_command_number {
             self.stop(ctx);
         }
     }
 
     /// The connection to a server broke.
-    pub(super) fn lost(&mut self, peer: NodeId, ctx: &mut ServerCtx<'_>) {
-        if self.asked == peer.0 {
+    pub(super) fn handle_disconnect(&mut self, peer: NodeId, ctx: &mut ServerCtx<'_>) {
+        if self.last_server == peer.0 {
             self.stop(ctx);
         }
     }
 
-    /// Starts migrating slots to this server or, if `drains` is set, away from it.
-    pub(super) fn begin(&mut self, drains: bool, ctx: &mut ServerCtx<'_>) -> bool {
-        self.start(drains, Vec::new(), if drains { "redis-cli-drains" } else { "redis-cli-moves" }, ctx)
+    /// Starts migrating slots to this server or, if `is_draining` is set, away from it.
+    pub(super) fn start_reshard(&mut self, is_draining: bool, ctx: &mut ServerCtx<'_>) -> bool {
+        self.start(
+            is_draining,
+            Vec::new(),
+            if is_draining { "redis-cli-drains" } else { "redis-cli-moves" },
+            ctx,
+        )
     }
 
     /// `redis-cli --cluster fix`: finishes the migration of open slots.
-    pub(super) fn fix(&mut self, open: Vec<Part>, ctx: &mut ServerCtx<'_>) -> bool {
+    pub(super) fn fix(&mut self, open: Vec<SlotMove>, ctx: &mut ServerCtx<'_>) -> bool {
         !open.is_empty() && self.start(false, open, "redis-cli-fixes", ctx)
     }
 
-    /// Starts a job. If `todo` is empty, it is planned from the slot table.
-    fn start(&mut self, drains: bool, todo: Vec<Part>, note: &'static str, ctx: &mut ServerCtx<'_>) -> bool {
+    /// Starts a job. If `moves` is empty, it is planned from the slot table.
+    fn start(
+        &mut self,
+        is_draining: bool,
+        moves: Vec<SlotMove>,
+        note: &'static str,
+        ctx: &mut ServerCtx<'_>,
+    ) -> bool {
         if self.job.is_some() {
             return false;
         }
         let node = ctx.me();
-        self.job = Some(Job { node: node.0, drains, step: Step::Nodes, masters: Vec::new(), todo, moved: 0 });
+        self.job = Some(Job {
+            node: node.0,
+            is_draining,
+            step: Step::Nodes,
+            masters: Vec::new(),
+            remaining: moves,
+            moved_slots: 0,
+        });
         ctx.notable(|| Text::new(note));
-        self.ask(node.0, Redis::Nodes, ctx);
+        self.send_command(node.0, Redis::Nodes, ctx);
         true
     }
 
     /// The numbers of migrated and remaining slots, while a job is running.
     pub(super) fn progress(&self) -> Option<(u32, u32)> {
         let job = self.job.as_ref()?;
-        Some((job.moved, job.todo.iter().map(|part| part.span.width()).sum()))
+        Some((job.moved_slots, job.remaining.iter().map(|batch| batch.span.width()).sum()))
     }
 
     pub(super) fn digest(&self) -> u64 {
-        self.number << 16 | self.job.as_ref().map_or(0, |job| 1 + job.todo.len() as u64)
+        self.last_command_number << 16 | self.job.as_ref().map_or(0, |job| 1 + job.remaining.len() as u64)
     }
 }

@@ -12,15 +12,15 @@ use super::Timer;
 use super::disk::Write;
 use super::message::Redis;
 use super::params::Append;
-use super::server::{Server, ServerCtx, Then};
+use super::server::{AfterSync, Server, ServerCtx};
 use netsplit_parts::host::Envelope;
 
 /// The supervisor's delay before it restarts a server that exited (ns).
 const RESTART_DELAY: Nanos = SECOND;
 /// The ticket of a sync that blocks the event loop. At most one is in progress.
-const BLOCKING: u64 = 1;
+const BLOCKING_TICKET: u64 = 1;
 /// The ticket of a sync by the background thread.
-const BACKGROUND: u64 = 0;
+const BACKGROUND_TICKET: u64 = 0;
 
 /// Something for the event loop to handle.
 #[derive(Clone, Debug)]
@@ -38,7 +38,7 @@ pub(super) struct Persistence {
     /// The event loop is waiting for that sync.
     blocked: bool,
     /// Replies and announcements that wait for that sync.
-    after_sync: Vec<Then>,
+    after_sync: Vec<AfterSync>,
     /// Events that arrived in the meantime.
     inbox: Vec<Event>,
     /// The AOF has writes for the background thread to sync.
@@ -64,7 +64,7 @@ impl Persistence {
 impl Server {
     /// Handles an event now, or after the sync that blocks the event loop.
     pub(super) fn enqueue(&mut self, event: Event, ctx: &mut ServerCtx<'_>) {
-        self.set = None;
+        self.last_set_key = None;
         self.disk.inbox.push(event);
         if !self.disk.blocked {
             self.run_iteration(ctx);
@@ -81,27 +81,27 @@ impl Server {
         }
         if std::mem::take(&mut self.disk.needs_sync) {
             self.disk.blocked = true;
-            ctx.sync(BLOCKING);
+            ctx.sync(BLOCKING_TICKET);
         }
     }
 
     pub(super) fn sync_finished(&mut self, ticket: u64, ctx: &mut ServerCtx<'_>) {
-        self.set = None;
-        if ticket == BLOCKING {
+        self.last_set_key = None;
+        if ticket == BLOCKING_TICKET {
             self.disk.blocked = false;
-            for then in std::mem::take(&mut self.disk.after_sync) {
-                self.go_on(then, ctx);
+            for follow_up in std::mem::take(&mut self.disk.after_sync) {
+                self.run_follow_up(follow_up, ctx);
             }
             self.run_iteration(ctx);
         }
     }
 
-    /// Runs `then` after this iteration's sync, or immediately if no sync is needed.
-    pub(super) fn after(&mut self, then: Then, ctx: &mut ServerCtx<'_>) {
+    /// Runs `follow_up` after this iteration's sync, or immediately if no sync is needed.
+    pub(super) fn run_after_sync(&mut self, follow_up: AfterSync, ctx: &mut ServerCtx<'_>) {
         if self.disk.needs_sync {
-            self.disk.after_sync.push(then);
+            self.disk.after_sync.push(follow_up);
         } else if !self.disk.exiting {
-            self.go_on(then, ctx);
+            self.run_follow_up(follow_up, ctx);
         }
     }
 
@@ -122,7 +122,7 @@ impl Server {
     }
 
     /// Appends to the AOF, if there is one.
-    pub(super) fn append(&mut self, write: Write, ctx: &mut ServerCtx<'_>) {
+    pub(super) fn append_to_aof(&mut self, write: Write, ctx: &mut ServerCtx<'_>) {
         match self.plan.config.appendonly {
             Append::No => {}
             Append::Always => self.write_or_exit(write, ctx),
@@ -150,7 +150,7 @@ impl Server {
     pub(super) fn sync_in_background(&mut self, ctx: &mut ServerCtx<'_>) {
         self.flush_aof(ctx);
         if std::mem::take(&mut self.disk.aof_dirty) {
-            ctx.sync(BACKGROUND);
+            ctx.sync(BACKGROUND_TICKET);
         }
     }
 }

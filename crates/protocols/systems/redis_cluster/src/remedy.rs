@@ -20,16 +20,16 @@ pub(super) fn find(running: &[&Server]) -> Option<Remedy> {
 fn stale_replica(running: &[&Server]) -> Option<Remedy> {
     running.iter().find_map(|replica| {
         let master = replica.failed_master()?;
-        let mut replicas = running.iter().filter(|server| server.own.master == Some(master));
-        let is_down = running.iter().all(|server| server.me != master);
-        let (masters, reachable) = replica.size();
+        let mut replicas = running.iter().filter(|server| server.myself.master == Some(master));
+        let is_down = running.iter().all(|server| server.id != master);
+        let (masters, reachable) = replica.count_masters();
         let is_stuck = is_down && reachable > masters / 2 && replicas.all(|server| server.too_stale);
         is_stuck.then(|| Remedy {
             text: Text::new("redis-remedy-failover")
                 .with("master", NodeId(master))
-                .with("replica", NodeId(replica.me)),
+                .with("replica", NodeId(replica.id)),
             action: FORCE_FAILOVER,
-            node: Some(replica.me),
+            node: Some(replica.id),
         })
     })
 }
@@ -39,16 +39,16 @@ fn interrupted_migration(running: &[&Server]) -> Option<Remedy> {
     if running.iter().any(|server| server.cli.progress().is_some()) {
         return None;
     }
-    let server = |node: u32| running.iter().find(|server| server.me == node);
+    let server = |node: u32| running.iter().find(|server| server.id == node);
     let source = running.iter().find(|source| {
-        source.open_slots().iter().any(|part| {
-            let slot = part.span.from;
-            let Some(target) = server(part.target).filter(|target| target.leads()) else { return false };
+        source.open_slots().iter().any(|open| {
+            let slot = open.span.from;
+            let Some(target) = server(open.target).filter(|target| target.leads()) else { return false };
             let imports =
-                source.migrating.owner(slot) == Some(target.me) && target.importing.owner(slot).is_some();
-            !imports && target.slots.owner(slot) != Some(target.me)
+                source.migrating.owner(slot) == Some(target.id) && target.importing.owner(slot).is_some();
+            !imports && target.slots.owner(slot) != Some(target.id)
         })
     })?;
-    let text = Text::new("redis-remedy-open-slots").with("source", NodeId(source.me));
-    Some(Remedy { text, action: FIX_SLOTS, node: Some(source.me) })
+    let text = Text::new("redis-remedy-open-slots").with("source", NodeId(source.id));
+    Some(Remedy { text, action: FIX_SLOTS, node: Some(source.id) })
 }

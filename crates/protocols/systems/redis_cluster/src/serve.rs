@@ -5,18 +5,18 @@ use netsplit_sim::node::NodeId;
 
 use super::message::Change;
 use super::params::Broken;
-use super::server::{Server, ServerCtx, Then};
+use super::server::{AfterSync, Server, ServerCtx};
 use netsplit_parts::client::{ASKING, Answer, ClientMessage, Reply, Request};
 
 /// The routing decision for a command.
-enum Who {
-    Here,
+enum Route {
+    Local,
     /// MOVED.
     Moved(u32),
     /// ASK.
     Ask(u32),
     /// CLUSTERDOWN.
-    Nobody,
+    ClusterDown,
 }
 
 impl Server {
@@ -25,31 +25,33 @@ impl Server {
         ctx.send(request.client, ClientMessage::Reply(reply).into());
     }
 
-    fn who(&self, request: &Request) -> Who {
+    fn route(&self, request: &Request) -> Route {
         let key = request.operation.key;
-        let slot = self.plan.slot(key);
-        let Some(owner) = self.slots.owner(slot).filter(|_| self.fine) else { return Who::Nobody };
-        let asked = request.session == ASKING || self.plan.config.broken == Broken::NoAsking;
-        if owner == self.me {
+        let slot = self.plan.slot_of(key);
+        let Some(owner) = self.slots.owner(slot).filter(|_| self.is_cluster_ok) else {
+            return Route::ClusterDown;
+        };
+        let is_asking = request.session == ASKING || self.plan.config.broken == Broken::NoAsking;
+        if owner == self.id {
             let missing = !self.data.items.contains_key(&key);
-            return self.migrating.owner(slot).filter(|_| missing).map_or(Who::Here, Who::Ask);
+            return self.migrating.owner(slot).filter(|_| missing).map_or(Route::Local, Route::Ask);
         }
-        if self.importing.owner(slot).is_some() && asked { Who::Here } else { Who::Moved(owner) }
+        if self.importing.owner(slot).is_some() && is_asking { Route::Local } else { Route::Moved(owner) }
     }
 
     /// Handles a client's command, or queues it while a MIGRATE is in progress.
-    pub(super) fn command(&mut self, request: Request, ctx: &mut ServerCtx<'_>) {
-        if self.moving.is_some() {
-            return self.held.push(request);
+    pub(super) fn handle_command(&mut self, request: Request, ctx: &mut ServerCtx<'_>) {
+        if self.key_migration.is_some() {
+            return self.blocked_commands.push(request);
         }
-        let answer = match self.who(&request) {
-            Who::Here => {
+        let answer = match self.route(&request) {
+            Route::Local => {
                 self.served += 1;
                 return self.serve(request, ctx);
             }
-            Who::Moved(owner) => Answer::Redirect(Some(NodeId(owner))),
-            Who::Ask(target) => Answer::Once(NodeId(target)),
-            Who::Nobody => {
+            Route::Moved(owner) => Answer::Redirect(Some(NodeId(owner))),
+            Route::Ask(target) => Answer::Once(NodeId(target)),
+            Route::ClusterDown => {
                 self.refused += 1;
                 return self.reply(&request, Answer::Refused(Cause::Unavailable), ctx);
             }
@@ -59,19 +61,19 @@ impl Server {
     }
 
     fn serve(&mut self, request: Request, ctx: &mut ServerCtx<'_>) {
-        let asked = request.operation;
-        match asked.function {
+        let operation = request.operation;
+        match operation.function {
             Function::Read => {
-                let value = self.data.items.get(&asked.key).and_then(|values| values.last().copied());
-                self.after(Then::Reply(request, Answer::Ok(value)), ctx);
+                let value = self.data.items.get(&operation.key).and_then(|values| values.last().copied());
+                self.run_after_sync(AfterSync::Reply(request, Answer::Ok(value)), ctx);
             }
             Function::Write if !self.disk.has_write_error() => {
-                self.execute(Change::Set(asked.key, asked.value), ctx);
-                self.set = Some(asked.key);
+                self.execute(Change::Set(operation.key, operation.value), ctx);
+                self.last_set_key = Some(operation.key);
                 if self.plan.config.wait > 0 {
-                    self.wait(request, ctx);
+                    self.wait_for_replicas(request, ctx);
                 } else {
-                    self.after(Then::Reply(request, Answer::Ok(None)), ctx);
+                    self.run_after_sync(AfterSync::Reply(request, Answer::Ok(None)), ctx);
                 }
             }
             _ => self.reply(&request, Answer::Refused(Cause::Error), ctx),

@@ -26,7 +26,7 @@ impl Span {
 
     /// Whether the range contains a slot.
     #[must_use]
-    pub fn has(&self, slot: u16) -> bool {
+    pub fn contains(&self, slot: u16) -> bool {
         (self.from..=self.to).contains(&slot)
     }
 }
@@ -66,7 +66,7 @@ impl Slots {
 
     /// The runs within these slots.
     #[must_use]
-    pub fn parts(&self, span: Span) -> Vec<(Span, Option<u32>)> {
+    pub fn runs_in(&self, span: Span) -> Vec<(Span, Option<u32>)> {
         let ends = self.runs.iter().skip(1).map(|(next, _)| next - 1).chain([SLOTS - 1]);
         let runs = self.runs.iter().zip(ends).map(|((from, owner), to)| (Span { from: *from, to }, *owner));
         let within = runs.filter(|(run, _)| run.from <= span.to && run.to >= span.from);
@@ -78,8 +78,8 @@ impl Slots {
     /// The ranges that a server owns.
     #[must_use]
     pub fn of(&self, server: u32) -> Vec<Span> {
-        let all = self.parts(Span::ALL).into_iter();
-        all.filter(|(_, owner)| *owner == Some(server)).map(|(span, _)| span).collect()
+        let runs = self.runs_in(Span::ALL).into_iter();
+        runs.filter(|(_, owner)| *owner == Some(server)).map(|(span, _)| span).collect()
     }
 
     /// The number of slots that a server owns.
@@ -100,13 +100,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn runs_are_what_single_slots_would_be() {
+    fn run_length_encoding_matches_a_plain_array() {
         let (mut slots, mut plain) = (Slots::none(), vec![None; usize::from(SLOTS)]);
         for round in 0..300u64 {
-            let word = netsplit_sim::draw::keyed(7, round);
-            let (a, b) = ((word % 16_384) as u16, (word >> 20) % 3000);
+            let random = netsplit_sim::draw::keyed(7, round);
+            let (a, b) = ((random % 16_384) as u16, (random >> 20) % 3000);
             let span = Span { from: a, to: (u64::from(a) + b).min(16_383) as u16 };
-            let owner = (word >> 40 & 3 != 0).then_some((word >> 42) as u32 % 4);
+            let owner = (random >> 40 & 3 != 0).then_some((random >> 42) as u32 % 4);
             slots.set(span, owner);
             plain[usize::from(span.from)..=usize::from(span.to)].fill(owner);
             assert!(slots.runs.windows(2).all(|two| two[0].0 < two[1].0 && two[0].1 != two[1].1));

@@ -9,7 +9,7 @@ use netsplit_sim::view::{
 
 use super::replicate::Link;
 use super::slots::{SLOTS, Slots, Span};
-use super::{Redis, Server, State, name, remedy};
+use super::{Redis, Server, State, key_name, remedy};
 use netsplit_parts::client::{Client, SlotRange};
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::host::{ClientTotals, Envelope, Overview};
@@ -29,22 +29,22 @@ measures! {
     }
 }
 
-fn spans(spans: &[Span]) -> String {
-    let one = |span: &Span| {
+fn format_spans(spans: &[Span]) -> String {
+    let format_span = |span: &Span| {
         if span.from == span.to { span.from.to_string() } else { format!("{}–{}", span.from, span.to) }
     };
     match spans {
         [] => localized("phrase-no-slots", &[]),
-        [first] => one(first),
-        [first, rest @ ..] => format!("{} +{}", one(first), rest.len()),
+        [first] => format_span(first),
+        [first, rest @ ..] => format!("{} +{}", format_span(first), rest.len()),
     }
 }
 
-pub(super) fn server(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
+pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> NodeView {
     let mut view =
-        NodeView::new(Body::Ring, if me.leads() { "role-redis-master" } else { "role-redis-replica" });
-    view.hue = me.own.shard + 1;
-    view.mark = match (me.leads() && me.slots.count(me.me) > 0, me.fine) {
+        NodeView::new(Body::Ring, if server.leads() { "role-redis-master" } else { "role-redis-replica" });
+    view.hue = server.myself.shard + 1;
+    view.mark = match (server.leads() && server.slots.count(server.id) > 0, server.is_cluster_ok) {
         (false, _) => Mark::None,
         (_, true) => Mark::Leader,
         (_, false) => Mark::LeaderInDoubt,
@@ -52,51 +52,53 @@ pub(super) fn server(me: &Server, look: &NodeStatus, detail: Detail) -> NodeView
     if detail == Detail::Dot {
         return view;
     }
-    view.caption = match me.own.master {
+    view.caption = match server.myself.master {
         Some(master) => localized("phrase-copies-master", &[("master", &format_args!("n{}", master + 1))]),
-        None => spans(&me.slots.of(me.me)),
+        None => format_spans(&server.slots.of(server.id)),
     };
-    let state = if me.fine { "ok" } else { "fail" };
+    let state = if server.is_cluster_ok { "ok" } else { "fail" };
     view.items.push(Item::Fact("redis-state", state.to_owned()));
-    if let Some((moved, left)) = me.cli.progress() {
+    if let Some((moved, left)) = server.cli.progress() {
         view.items.push(Item::Fact(
             "redis-cli-moved",
             localized("phrase-part-of-total", &[("part", &moved), ("total", &(moved + left))]),
         ));
     }
-    view.items.push(Item::Fact("redis-epoch", me.config_epoch(me.leader()).to_string()));
+    view.items.push(Item::Fact("redis-epoch", server.config_epoch(server.shard_master()).to_string()));
     if detail < Detail::Full {
         return view;
     }
-    view.items.push(Item::Fact("redis-current-epoch", me.epoch.to_string()));
-    view.items.push(Item::Fact("redis-offset", me.data.offset.to_string()));
-    if !me.leads() {
-        let link = if me.data.link == Link::Up { "phrase-up" } else { "phrase-down" };
+    view.items.push(Item::Fact("redis-current-epoch", server.current_epoch.to_string()));
+    view.items.push(Item::Fact("redis-offset", server.data.offset.to_string()));
+    if !server.leads() {
+        let link = if server.data.link == Link::Up { "phrase-up" } else { "phrase-down" };
         view.items.push(Item::Fact("redis-link", localized(link, &[])));
     }
     let range = |(span, owner): (Span, Option<u32>)| KeyRange {
         label: owner.map_or_else(|| localized("phrase-nobody", &[]), |owner| format!("n{}", owner + 1)),
         width: span.width(),
-        hue: owner.and_then(|owner| me.about(owner)).map_or(0, |peer| peer.shard + 1),
-        solid: owner.is_some() && me.migrating.parts(span).iter().all(|(_, target)| target.is_none()),
+        hue: owner.and_then(|owner| server.node(owner)).map_or(0, |peer| peer.shard + 1),
+        solid: owner.is_some() && server.migrating.runs_in(span).iter().all(|(_, target)| target.is_none()),
     };
-    let map = me.slots.parts(Span::ALL).into_iter().map(range).collect();
+    let map = server.slots.runs_in(Span::ALL).into_iter().map(range).collect();
     view.items.push(Item::Strip("redis-map", map));
-    if look.up {
+    if status.up {
         let state = |state: State| match state {
             State::Fine => ("ok", 0),
             State::Suspected => ("fail?", 2),
             State::Failed => ("fail", 1),
         };
-        let rows =
-            me.peers.iter().map(|(node, peer)| (*node, state(peer.state).0.to_owned(), state(peer.state).1));
+        let rows = server
+            .peers
+            .iter()
+            .map(|(node, peer)| (*node, state(peer.state).0.to_owned(), state(peer.state).1));
         view.items.push(Item::Matrix("redis-peers", rows.collect()));
     }
-    let last = me.data.items.iter().filter_map(|(key, values)| Some((key, values.last()?)));
-    let rows = last.map(|(key, value)| {
-        let slot = me.plan.slot(*key);
+    let current_values = server.data.items.iter().filter_map(|(key, values)| Some((key, values.last()?)));
+    let rows = current_values.map(|(key, value)| {
+        let slot = server.plan.slot_of(*key);
         (
-            name(*key, me.plan.config.tags),
+            key_name(*key, server.plan.config.tags),
             localized("phrase-value-in-slot", &[("value", &names::format_value(*value)), ("slot", &slot)]),
             0,
         )
@@ -112,7 +114,7 @@ pub(super) fn servers<'a>(nodes: &[(usize, &'a Server)]) -> Vec<(u32, &'a Server
 /// The actual owner of each slot: the claiming master with the highest config epoch.
 pub(super) fn owners(servers: &[(u32, &Server)]) -> Slots {
     let mut masters: Vec<&(u32, &Server)> = servers.iter().filter(|(_, server)| server.leads()).collect();
-    netsplit_sim::small::sort_by_key(&mut masters, |(_, server)| server.own.config_epoch);
+    netsplit_sim::small::sort_by_key(&mut masters, |(_, server)| server.myself.config_epoch);
     let mut slots = Slots::none();
     for (node, server) in masters {
         server.slots.of(*node).into_iter().for_each(|span| slots.set(span, Some(*node)));
@@ -121,14 +123,14 @@ pub(super) fn owners(servers: &[(u32, &Server)]) -> Slots {
 }
 
 /// The migrating parts of a range, each with its source and target.
-fn sources(servers: &[(u32, &Server)], span: Span) -> Vec<(Span, Option<(u32, u32)>)> {
-    let opens = servers.iter().filter(|(_, server)| !server.importing.is_empty());
-    let mut moving = Vec::new();
-    for (target, server) in opens {
-        let parts = server.importing.parts(span).into_iter();
-        moving.extend(parts.filter_map(|(part, source)| Some((part, Some((source?, *target))))));
+fn migrations_in(servers: &[(u32, &Server)], span: Span) -> Vec<(Span, Option<(u32, u32)>)> {
+    let importers = servers.iter().filter(|(_, server)| !server.importing.is_empty());
+    let mut migrations = Vec::new();
+    for (target, server) in importers {
+        let parts = server.importing.runs_in(span).into_iter();
+        migrations.extend(parts.filter_map(|(part, source)| Some((part, Some((source?, *target))))));
     }
-    if moving.is_empty() { vec![(span, None)] } else { moving }
+    if migrations.is_empty() { vec![(span, None)] } else { migrations }
 }
 
 impl Overview for Server {
@@ -150,12 +152,13 @@ impl Overview for Server {
 
     fn overview(nodes: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         let servers = servers(nodes);
-        let there = |node: u32| up.get(node as usize) == Some(&true);
-        let sum = |of: fn(&Server) -> u64| servers.iter().map(|(_, server)| of(server)).sum::<u64>();
+        let is_up = |node: u32| up.get(node as usize) == Some(&true);
+        let sum =
+            |counter: fn(&Server) -> u64| servers.iter().map(|(_, server)| counter(server)).sum::<u64>();
         let slots = owners(&servers);
         let lag = servers.iter().filter_map(|(node, server)| {
-            let (_, master) = servers.iter().find(|(master, _)| Some(*master) == server.own.master)?;
-            (there(*node) && master.leads()).then(|| master.data.offset.saturating_sub(server.data.offset))
+            let (_, master) = servers.iter().find(|(master, _)| Some(*master) == server.myself.master)?;
+            (is_up(*node) && master.leads()).then(|| master.data.offset.saturating_sub(server.data.offset))
         });
         let measured = Measured {
             redirects: sum(|server| server.redirected) as f64,
@@ -163,36 +166,36 @@ impl Overview for Server {
             lag: lag.max().unwrap_or(0) as f64,
         };
         let mut view = ClusterView { values: measured.values(), ..ClusterView::default() };
-        let running = servers.iter().filter(|(node, _)| there(*node)).map(|(_, server)| *server);
+        let running = servers.iter().filter(|(node, _)| is_up(*node)).map(|(_, server)| *server);
         view.remedy = remedy::find(&running.collect::<Vec<_>>());
-        let place = |slot: u16| shard_map::slot_start(usize::from(slot), usize::from(SLOTS));
-        for (span, owner) in slots.parts(Span::ALL) {
+        let ring_position = |slot: u16| shard_map::slot_start(usize::from(slot), usize::from(SLOTS));
+        for (span, owner) in slots.runs_in(Span::ALL) {
             let Some(owner) = owner else { continue };
             let mut from = span.from;
-            for (part, moving) in sources(&servers, span) {
-                let (Some((source, target)), true) = (moving, part.from >= from) else { continue };
+            for (part, migration) in migrations_in(&servers, span) {
+                let (Some((source, target)), true) = (migration, part.from >= from) else { continue };
                 if part.from > from {
-                    let to = place(part.from);
-                    view.ring.push(RingArc { from: place(from), to, owner, moving_from: None });
+                    let to = ring_position(part.from);
+                    view.ring.push(RingArc { from: ring_position(from), to, owner, moving_from: None });
                 }
-                let (from_part, to) = (place(part.from), place(part.to + 1));
+                let (from_part, to) = (ring_position(part.from), ring_position(part.to + 1));
                 view.ring.push(RingArc { from: from_part, to, owner: target, moving_from: Some(source) });
                 from = part.to + 1;
             }
             if from <= span.to {
                 view.ring.push(RingArc {
-                    from: place(from),
-                    to: place(span.to + 1),
+                    from: ring_position(from),
+                    to: ring_position(span.to + 1),
                     owner,
                     moving_from: None,
                 });
             }
         }
-        let masters = servers.iter().filter(|(node, server)| there(*node) && server.leads());
+        let masters = servers.iter().filter(|(node, server)| is_up(*node) && server.leads());
         for (node, server) in masters {
             let count = slots.count(*node);
             if count > 0 || !server.slots.of(*node).is_empty() {
-                view.bands.push(("masters", format!("n{}", node + 1), server.own.shard + 1));
+                view.bands.push(("masters", format!("n{}", node + 1), server.myself.shard + 1));
             }
             let (keys, requests) = (server.data.items.len() as u64, server.served);
             view.split.shares.extend((count > 0).then_some(ServerShare { node: *node, keys, requests }));
@@ -207,29 +210,33 @@ impl Overview for Server {
         let text = if key.contains('{') {
             key.to_owned()
         } else {
-            name(names::parse_key(key), first.plan.config.tags)
+            key_name(names::parse_key(key), first.plan.config.tags)
         };
         let tag = redis_tag(text.as_bytes());
         let crc = crc16(tag);
         let slot = crc % SLOTS;
-        let there: Vec<(u32, &Server)> =
+        let running: Vec<(u32, &Server)> =
             servers.iter().filter(|(node, _)| up[*node as usize]).copied().collect();
-        let owner = owners(&there).owner(slot);
-        let heir =
+        let owner = owners(&running).owner(slot);
+        let migration_target =
             owner.and_then(|owner| servers.iter().find(|(node, _)| *node == owner)?.1.migrating.owner(slot));
-        let copies = there.iter().filter(|(_, server)| owner.is_some() && server.own.master == owner);
+        let replica_servers =
+            running.iter().filter(|(_, server)| owner.is_some() && server.myself.master == owner);
         let mut hash = vec![("CRC16", format!("{crc:#06x}")), ("redis-slot", slot.to_string())];
         if tag.len() < text.len() {
             hash.insert(0, ("redis-tag", String::from_utf8_lossy(tag).into_owned()));
         }
-        let mut way = vec![Text::new(if owner.is_some() { "redis-way-any" } else { "redis-way-nobody" })];
-        way.extend(owner.map(|owner| {
+        let mut route = vec![Text::new(if owner.is_some() { "redis-way-any" } else { "redis-way-nobody" })];
+        route.extend(owner.map(|owner| {
             Text::new("redis-way-moved").with("owner", NodeId(owner)).with("slot", u64::from(slot))
         }));
-        way.extend(heir.map(|heir| Text::new("redis-way-ask").with("heir", NodeId(heir))));
-        let replicas = copies.map(|(node, _)| *node).collect();
+        route.extend(
+            migration_target
+                .map(|migration_target| Text::new("redis-way-ask").with("heir", NodeId(migration_target))),
+        );
+        let replicas = replica_servers.map(|(node, _)| *node).collect();
         let at = Some(shard_map::slot_start(usize::from(slot), usize::from(SLOTS)));
-        Some(KeyLocation { hash, at, owner, replicas, heir, way })
+        Some(KeyLocation { hash, at, owner, replicas, heir: migration_target, way: route })
     }
 
     /// Each key's history of values on its owner. The result is unknown while an owner is down, because a
@@ -237,26 +244,26 @@ impl Overview for Server {
     fn data(nodes: &[(usize, &Self)], up: &[bool]) -> StoredData {
         let servers = servers(nodes);
         let owners = owners(&servers);
-        let there = |node: u32| up.get(node as usize) == Some(&true);
-        if owners.parts(Span::ALL).iter().any(|(_, owner)| !owner.is_some_and(there)) {
+        let is_up = |node: u32| up.get(node as usize) == Some(&true);
+        if owners.runs_in(Span::ALL).iter().any(|(_, owner)| !owner.is_some_and(is_up)) {
             return StoredData::default();
         }
         let owner = |key: u64| {
             let (_, server) = servers.first()?;
-            let owner = owners.owner(server.plan.slot(key))?;
+            let owner = owners.owner(server.plan.slot_of(key))?;
             servers.iter().find(|(node, _)| *node == owner).map(|(_, server)| *server)
         };
-        let counts = |key: u64, value: &u64| {
+        let is_on_owner = |key: u64, value: &u64| {
             owner(key)
                 .and_then(|owner| owner.data.items.get(&key))
                 .is_some_and(|values| values.contains(value))
         };
         let mut versions = Vec::new();
-        for (node, server) in servers.iter().filter(|(node, _)| there(*node)) {
+        for (node, server) in servers.iter().filter(|(node, _)| is_up(*node)) {
             for (key, values) in server.data.items.iter() {
-                if owners.owner(server.plan.slot(*key)) == Some(*node) {
+                if owners.owner(server.plan.slot_of(*key)) == Some(*node) {
                     versions.push((*key, values.clone()));
-                } else if values.last().is_some_and(|value| !counts(*key, value)) {
+                } else if values.last().is_some_and(|value| !is_on_owner(*key, value)) {
                     return StoredData::default();
                 }
             }

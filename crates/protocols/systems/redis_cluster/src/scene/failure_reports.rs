@@ -7,14 +7,14 @@ use super::Cluster;
 use crate::{Server, State};
 
 pub(super) fn add_board(scene: &mut Scene, cluster: &Cluster<'_>) {
-    let columns = cluster.servers.iter().map(|server| Column::new(Header::node(server.me))).collect();
+    let columns = cluster.servers.iter().map(|server| Column::new(Header::node(server.id))).collect();
     let mut table = Table::new(text!("scene-redis-views"), columns).corner(text!("scene-redis-seen-by"));
     for observer in &cluster.servers {
         let cell = |subject: &&Server| {
-            let peer = observer.peers.get(&subject.me).filter(|_| cluster.context.is_up(observer.me));
+            let peer = observer.peers.get(&subject.id).filter(|_| cluster.context.is_up(observer.id));
             Vec::from_iter(peer.map(|peer| flag(peer.state)))
         };
-        table.rows.push(Row::new(Header::node(observer.me), cluster.servers.iter().map(cell).collect()));
+        table.rows.push(Row::new(Header::node(observer.id), cluster.servers.iter().map(cell).collect()));
     }
     scene.board = Some(Board::Views(table));
     scene.legend = vec![

@@ -32,41 +32,41 @@ struct Cluster<'a> {
 
 impl Cluster<'_> {
     fn server(&self, node: u32) -> Option<&Server> {
-        self.servers.iter().copied().find(|server| server.me == node)
+        self.servers.iter().copied().find(|server| server.id == node)
     }
 
     /// Returns the number of a server's shard, counting from 1 without gaps. It is also the shard's hue.
     fn shard_number(&self, server: &Server) -> u32 {
-        let shards = self.servers.chunk_by(|a, b| a.own.shard == b.own.shard);
-        shards.take_while(|shard| shard[0].own.shard <= server.own.shard).count() as u32
+        let shards = self.servers.chunk_by(|a, b| a.myself.shard == b.myself.shard);
+        shards.take_while(|shard| shard[0].myself.shard <= server.myself.shard).count() as u32
     }
 
     /// Returns whether this owner of a slot accepts commands.
     fn is_serving(&self, owner: Option<u32>) -> bool {
         owner
             .and_then(|node| self.server(node))
-            .is_some_and(|server| server.fine && self.context.is_running(server.me))
+            .is_some_and(|server| server.is_cluster_ok && self.context.is_running(server.id))
     }
 
     /// Returns whether a running master still claims slots that all belong to others by now.
     fn is_replaced(&self, server: &Server) -> bool {
-        self.context.is_up(server.me)
+        self.context.is_up(server.id)
             && server.leads()
-            && server.slots.count(server.me) > 0
-            && self.owners.count(server.me) == 0
+            && server.slots.count(server.id) > 0
+            && self.owners.count(server.id) == 0
     }
 
     /// Counts the writes that a master has executed since it lost contact with the rest of its shard.
     fn stranded_writes(&self, master: &Server) -> u64 {
-        if !master.leads() || !self.context.is_up(master.me) {
+        if !master.leads() || !self.context.is_up(master.id) {
             return 0;
         }
         let is_peer = |peer: &&&Server| {
-            peer.me != master.me && peer.own.shard == master.own.shard && self.context.is_up(peer.me)
+            peer.id != master.id && peer.myself.shard == master.myself.shard && self.context.is_up(peer.id)
         };
         let only_on_master = |peer: &&Server| {
-            let is_connected = !peer.leads() && self.context.can_reach(master.me, peer.me);
-            let is_predecessor = peer.leads() && peer.own.config_epoch < master.own.config_epoch;
+            let is_connected = !peer.leads() && self.context.can_reach(master.id, peer.id);
+            let is_predecessor = peer.leads() && peer.myself.config_epoch < master.myself.config_epoch;
             if is_connected || is_predecessor { 0 } else { writes_missing_on(peer, master) }
         };
         self.servers.iter().filter(is_peer).map(only_on_master).min().unwrap_or(0)
@@ -90,18 +90,20 @@ fn writes_missing_on(peer: &Server, master: &Server) -> u64 {
 pub(crate) fn build(nodes: &[(usize, &Server)], context: &SceneContext<'_>) -> Option<Scene> {
     let mut present = view::servers(nodes);
     present.retain(|(node, _)| context.is_present(*node));
-    small::sort_by_key(&mut present, |(node, server)| u64::from(server.own.shard) << 32 | u64::from(*node));
+    small::sort_by_key(&mut present, |(node, server)| {
+        u64::from(server.myself.shard) << 32 | u64::from(*node)
+    });
     let servers = present.iter().map(|(_, server)| *server).collect();
     let cluster = Cluster { servers, owners: view::owners(&present), context };
     let mut scene = Scene::default();
     scene.columns.push(shard_boxes(&cluster));
     for server in &cluster.servers {
         let hue = cluster.shard_number(server);
-        let label = NodeLabel::new(server.me, "Redis".into()).hue(hue).mark(crown(&cluster, server));
+        let label = NodeLabel::new(server.id, "Redis".into()).hue(hue).mark(crown(&cluster, server));
         scene.labels.push(label.state(server_state(&cluster, server)));
-        scene.flows.extend(server.own.master.map(|master| Flow::new(master, server.me).hue(hue)));
-        for (_, source) in server.importing.parts(Span::ALL) {
-            let pipe = |source| Flow::new(source, server.me).id("migration").kind(FlowKind::Pipe).hue(hue);
+        scene.flows.extend(server.myself.master.map(|master| Flow::new(master, server.id).hue(hue)));
+        for (_, source) in server.importing.runs_in(Span::ALL) {
+            let pipe = |source| Flow::new(source, server.id).id("migration").kind(FlowKind::Pipe).hue(hue);
             scene.flows.extend(source.map(pipe));
         }
     }
@@ -117,7 +119,7 @@ pub(crate) fn build(nodes: &[(usize, &Server)], context: &SceneContext<'_>) -> O
 fn shard_boxes(cluster: &Cluster<'_>) -> Group {
     let mut shards: Map<u32, Vec<u32>> = Map::new();
     for server in &cluster.servers {
-        shards.get_or_insert_with(cluster.shard_number(server), Vec::new).push(server.me);
+        shards.get_or_insert_with(cluster.shard_number(server), Vec::new).push(server.id);
     }
     Group::default().groups(shards.iter().map(|(number, nodes)| {
         Group::boxed(format!("shard-{number}"), text!("scene-redis-shard", number = number))
@@ -131,30 +133,32 @@ fn crown(cluster: &Cluster<'_>, server: &Server) -> Option<Mark> {
     if cluster.is_replaced(server) {
         return Some(Mark::LeaderInDoubt);
     }
-    let is_owner = cluster.context.is_up(server.me) && server.leads() && cluster.owners.count(server.me) > 0;
+    let is_owner = cluster.context.is_up(server.id) && server.leads() && cluster.owners.count(server.id) > 0;
     is_owner.then_some(Mark::Leader)
 }
 
 fn server_state(cluster: &Cluster<'_>, server: &Server) -> Note {
-    let has_slots = server.slots.count(server.me) > 0;
-    let is_predecessor = |other: &&Server| other.own.shard == server.own.shard && cluster.is_replaced(other);
-    match server.own.master {
-        _ if !cluster.context.is_up(server.me) => Note::default(),
+    let has_slots = server.slots.count(server.id) > 0;
+    let is_predecessor =
+        |other: &&Server| other.myself.shard == server.myself.shard && cluster.is_replaced(other);
+    match server.myself.master {
+        _ if !cluster.context.is_up(server.id) => Note::default(),
         Some(_) if server.candidacy.is_some() => Note::new(text!("scene-redis-candidate"), Tone::Waiting),
         Some(master) => text!("scene-redis-replica-of", master = cluster.context.name(master)).into(),
         None if !has_slots => text!("scene-redis-no-slots").into(),
         None if cluster.is_replaced(server) => Note::new(text!("scene-redis-old-master"), Tone::Warning),
-        None if !server.fine => Note::new(text!("scene-redis-refuses"), Tone::Bad),
+        None if !server.is_cluster_ok => Note::new(text!("scene-redis-refuses"), Tone::Bad),
         None if cluster.servers.iter().any(is_predecessor) => text!("scene-redis-new-master").into(),
         None => text!("scene-redis-master").into(),
     }
 }
 
 fn counters(cluster: &Cluster<'_>, any_server: &Server) -> Vec<Counter> {
-    let ranges = cluster.owners.parts(Span::ALL);
+    let ranges = cluster.owners.runs_in(Span::ALL);
     let served: u32 =
         ranges.iter().filter(|(_, owner)| cluster.is_serving(*owner)).map(|(span, _)| span.width()).sum();
-    let sum = |of: &dyn Fn(&Server) -> u64| cluster.servers.iter().map(|server| of(server)).sum::<u64>();
+    let sum =
+        |counter: &dyn Fn(&Server) -> u64| cluster.servers.iter().map(|server| counter(server)).sum::<u64>();
     let (discarded, stranded) =
         (sum(&|server| server.discarded.0), sum(&|server| cluster.stranded_writes(server)));
     // With WAIT, no client was told that these writes succeeded.

@@ -24,8 +24,8 @@ pub(super) fn add_board(scene: &mut Scene, cluster: &Cluster<'_>) {
     tracks.rows = cluster.servers.iter().map(|server| row(cluster, server)).collect();
     tracks.brackets = brackets(cluster);
     for (target, server) in cluster.servers.iter().enumerate() {
-        for (span, source) in server.importing.parts(Span::ALL) {
-            let Some(source) = cluster.servers.iter().position(|other| Some(other.me) == source) else {
+        for (span, source) in server.importing.runs_in(Span::ALL) {
+            let Some(source) = cluster.servers.iter().position(|other| Some(other.id) == source) else {
                 continue;
             };
             let ((from, to), hue) = (extent(span), cluster.shard_number(server));
@@ -43,15 +43,15 @@ pub(super) fn add_board(scene: &mut Scene, cluster: &Cluster<'_>) {
 }
 
 fn row(cluster: &Cluster<'_>, server: &Server) -> Track {
-    let (is_up, hue) = (cluster.context.is_up(server.me), cluster.shard_number(server));
-    let mut row = Track::new(Header::node(server.me)).note(row_note(cluster, server));
-    for span in server.slots.of(server.leader()) {
+    let (is_up, hue) = (cluster.context.is_up(server.id), cluster.shard_number(server));
+    let mut row = Track::new(Header::node(server.id)).note(row_note(cluster, server));
+    for span in server.slots.of(server.shard_master()) {
         let (from, to) = extent(span);
-        let bar = Bar::bar(from, to).id(format!("slots-{}", cluster.context.name(server.me))).hue(hue);
+        let bar = Bar::bar(from, to).id(format!("slots-{}", cluster.context.name(server.id))).hue(hue);
         row.push(match (is_up, server.leads()) {
             (false, _) => bar.fill(Fill::Lost).label(text!("scene-crashed")),
             (true, false) => bar.fill(Fill::Tinted).label(text!("scene-redis-replica")),
-            (true, true) if !server.fine => bar.fill(Fill::Hatched).label(refusal(server)),
+            (true, true) if !server.is_cluster_ok => bar.fill(Fill::Hatched).label(refusal(server)),
             (true, true) => bar.label(text!("scene-redis-slot-count", slots = count(span.width().into()))),
         });
     }
@@ -60,7 +60,7 @@ fn row(cluster: &Cluster<'_>, server: &Server) -> Track {
 
 /// Says why a master answers every command with CLUSTERDOWN.
 fn refusal(server: &Server) -> String {
-    let (masters, reachable) = server.size();
+    let (masters, reachable) = server.count_masters();
     if reachable > masters / 2 { text!("scene-redis-cluster-down") } else { text!("scene-redis-in-minority") }
 }
 
@@ -79,10 +79,10 @@ fn row_note(cluster: &Cluster<'_>, server: &Server) -> Note {
 fn brackets(cluster: &Cluster<'_>) -> Vec<Bracket> {
     let bracket = |(span, owner): (Span, Option<u32>)| {
         let is_rival = |server: &&Server| {
-            Some(server.me) != owner
-                && cluster.context.is_up(server.me)
-                && cluster.owners.count(server.me) == 0
-                && server.slots.owner(span.from) == Some(server.me)
+            Some(server.id) != owner
+                && cluster.context.is_up(server.id)
+                && cluster.owners.count(server.id) == 0
+                && server.slots.owner(span.from) == Some(server.id)
         };
         let (id, note) = if !owner.is_some_and(|owner| cluster.context.is_up(owner)) {
             ("unserved", Note::new(text!("scene-redis-no-master"), Tone::Bad))
@@ -94,5 +94,5 @@ fn brackets(cluster: &Cluster<'_>) -> Vec<Bracket> {
         let (from, to) = extent(span);
         Some(Bracket::new(id, from, to, note))
     };
-    cluster.owners.parts(Span::ALL).into_iter().filter_map(bracket).collect()
+    cluster.owners.runs_in(Span::ALL).into_iter().filter_map(bracket).collect()
 }

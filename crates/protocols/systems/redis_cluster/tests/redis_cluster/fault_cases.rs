@@ -9,21 +9,21 @@ use serde_json::{Value, json};
 use crate::redis_cluster::figures::{FIGURES, add_operation, keys_of_n1, quiet_cluster, share_lost};
 
 /// Whether nine in ten operations succeed.
-fn is_serving_after(x: &Experiment, second: u64) -> bool {
-    let operations = results::completed(x, second * SECOND..u64::MAX);
+fn is_serving_after(experiment: &Experiment, second: u64) -> bool {
+    let operations = results::completed(experiment, second * SECOND..u64::MAX);
     operations.iter().filter(|operation| operation.is_ok()).count() * 10 > operations.len() * 9
 }
 
 /// Runs a scenario and applies its suggested remedy at time `at`.
 fn run_with_remedy(document: &Value, at: u64, action: &str, node: &str) -> Experiment {
-    let mut x = documents::open(document);
-    documents::advance(&mut x, at * SECOND);
-    let remedy = x.remedy().expect("a remedy");
+    let mut experiment = documents::open(document);
+    documents::advance(&mut experiment, at * SECOND);
+    let remedy = experiment.remedy().expect("a remedy");
     assert_eq!((remedy.action.as_str(), remedy.node.as_deref()), (action, Some(node)));
-    x.inject_action(remedy.to_action()).expect("accepted");
-    documents::advance(&mut x, u64::MAX);
-    assert_eq!(x.remedy(), None);
-    x
+    experiment.inject_action(remedy.to_action()).expect("accepted");
+    documents::advance(&mut experiment, u64::MAX);
+    assert_eq!(experiment.remedy(), None);
+    experiment
 }
 
 #[test]
@@ -48,24 +48,27 @@ fn errors_end_soon_after_a_failover_however_many_keys_there_are() {
             if let Some(host) = host {
                 document["faults"][0]["host"] = json!(host);
             }
-            let x = documents::run(&document);
-            let late = results::completed(&x, 9 * SECOND..u64::MAX);
+            let experiment = documents::run(&document);
+            let late = results::completed(&experiment, 9 * SECOND..u64::MAX);
             let failed = late.iter().filter(|operation| !operation.is_ok()).count();
-            assert!(results::errors(&x) > 20 && late.len() > 200 && failed == 0, "{failed} in {document}");
+            assert!(
+                results::errors(&experiment) > 20 && late.len() > 200 && failed == 0,
+                "{failed} in {document}"
+            );
         }
     }
 }
 
 #[test]
 fn one_moved_reply_updates_a_clients_whole_slot_map() {
-    let x = documents::run(&json!({
+    let experiment = documents::run(&json!({
         "duration": "8s",
         "system": {"algorithm": "redis_cluster", "params": {"slots_at_once": 16_384}},
         "workload": {"clients": 1, "keys": 100_000, "start": "4s", "think": "20ms"},
         "actions": [{"at": "1s", "kind": "drain", "node": "n1"}],
     }));
-    assert!(results::successes(&x, 4..8) > 50);
-    assert_eq!(results::counter(&x, "redirects"), 1);
+    assert!(results::successes(&experiment, 4..8) > 50);
+    assert_eq!(results::counter(&experiment, "redirects"), 1);
 }
 
 #[test]
@@ -88,8 +91,8 @@ fn a_restarted_replica_is_promoted_if_it_has_synchronized_or_the_check_is_off() 
     let mut synchronized = documents::load("redis_cluster", "redis-restarted-replica");
     synchronized["faults"][0]["at"] = json!("12s");
     for document in [unchecked, synchronized] {
-        let x = documents::run(&document);
-        assert!(is_serving_after(&x, 50) && x.remedy().is_none(), "{document}");
+        let experiment = documents::run(&document);
+        assert!(is_serving_after(&experiment, 50) && experiment.remedy().is_none(), "{document}");
     }
 }
 
@@ -132,13 +135,13 @@ fn full_and_hung_disks_stop_writes_as_the_fsync_policy_says() {
         let mut document = quiet_cluster(&json!({"appendonly": appendonly}), &fault, 55);
         let key = &keys_of_n1()[0];
         (1_000..54_000).step_by(250).for_each(|at| add_operation(&mut document, at, "write", key));
-        let x = documents::run(&document);
+        let experiment = documents::run(&document);
         assert_eq!(
-            (results::successes(&x, 3..12) > 0, results::successes(&x, 32..40) > 0),
+            (results::successes(&experiment, 3..12) > 0, results::successes(&experiment, 32..40) > 0),
             expected,
             "{appendonly}, {kind}"
         );
-        assert!(is_serving_after(&x, 48), "{appendonly}, {kind}");
+        assert!(is_serving_after(&experiment, 48), "{appendonly}, {kind}");
     }
 }
 
@@ -147,7 +150,10 @@ fn a_server_that_must_sync_exits_when_its_disk_is_full() {
     let fault = json!([{"at": "2s", "kind": "disk_full", "node": "n1"}]);
     let mut document = quiet_cluster(&json!({"appendonly": "always"}), &fault, 5);
     add_operation(&mut document, 3_000, "write", &keys_of_n1()[0]);
-    let mut x = documents::open(&document);
-    documents::advance(&mut x, 3_500_000_000);
-    assert_eq!((results::successes(&x, 0..5), x.frame().nodes[0].status.as_str()), (0, "crashed"));
+    let mut experiment = documents::open(&document);
+    documents::advance(&mut experiment, 3_500_000_000);
+    assert_eq!(
+        (results::successes(&experiment, 0..5), experiment.frame().nodes[0].status.as_str()),
+        (0, "crashed")
+    );
 }

@@ -65,9 +65,9 @@ pub fn share_lost(params: &Value, fault: &Value, seed: u64) -> f64 {
         add_operation(&mut document, 4_000, "write", key);
         add_operation(&mut document, 15_000, "read", key);
     }
-    let x = documents::run_seed(&document, seed);
-    assert!(results::completed(&x, 0..u64::MAX).iter().all(Completed::is_ok));
-    let reads = results::completed(&x, 15 * SECOND..u64::MAX);
+    let experiment = documents::run_seed(&document, seed);
+    assert!(results::completed(&experiment, 0..u64::MAX).iter().all(Completed::is_ok));
+    let reads = results::completed(&experiment, 15 * SECOND..u64::MAX);
     reads.iter().filter(|read| read.outcome == Outcome::Ok(None)).count() as f64 / keys.len() as f64
 }
 
