@@ -6,7 +6,7 @@ use netsplit_sim::NodeId;
 use netsplit_sim::small;
 
 use super::disk::Effect;
-use super::leader::Stage;
+use super::leader::{PendingSync, Phase};
 use super::message::{Txn, Zab, counter, epoch};
 use super::server::{Server, ZkCtx};
 use super::tree::Change;
@@ -24,17 +24,19 @@ impl Server {
         change: Change,
         ctx: &mut ZkCtx<'_>,
     ) {
-        if self.leading.stage != Stage::Broadcast {
+        if self.leading.phase != Phase::Broadcast {
             return;
         }
-        let open = self.log.slice(self.place(self.tree.zxid), self.log.len());
-        let same = |txn: &&Txn| txn.client == client && txn.number >> 24 == number >> 24;
-        let mut known = open.iter().filter(same);
-        if self.tree.done(client, number).is_some() || known.clone().any(|txn| txn.number == number) {
+        let outstanding = self.log.slice(self.count_up_to(self.tree.zxid), self.log.len());
+        let is_same_sequence = |txn: &&Txn| txn.client == client && txn.number >> 24 == number >> 24;
+        let mut from_client = outstanding.iter().filter(is_same_sequence);
+        if self.tree.cached_result(client, number).is_some()
+            || from_client.clone().any(|txn| txn.number == number)
+        {
             return;
         }
-        let late = known.any(|txn| txn.number > number);
-        let moved = match change {
+        let is_overtaken = from_client.any(|txn| txn.number > number);
+        let is_refused = match change {
             Change::Create(_, session) => self.belongs_elsewhere(session, server),
             Change::Delete(path) => {
                 let owner = self.tree.children.get(&path).map(|znode| znode.owner);
@@ -42,79 +44,85 @@ impl Server {
             }
             Change::Open | Change::Close(..) => false,
             Change::Nothing | Change::Set(..) | Change::SetIf(..) => {
-                self.out_of_order(server, client, number, late)
+                self.is_out_of_order(server, client, number, is_overtaken)
             }
         };
-        if moved {
-            if server == self.me {
-                self.moved(client, number, ctx);
+        if is_refused {
+            if server == self.id {
+                self.handle_session_moved(client, number, ctx);
             } else {
-                self.down(server.0, Zab::Moved(client, number), ctx);
+                self.send_to_learner(server.0, Zab::Moved(client, number), ctx);
             }
             return;
         }
-        let last = self.last();
+        let last = self.last_zxid();
         let count = if epoch(last) == self.leading.epoch { counter(last) } else { 0 };
         let txn = Txn { zxid: self.leading.epoch << 32 | (count + 1), client, number, change };
         if change == Change::Open {
-            self.leading.owners.insert(txn.zxid, server);
+            self.leading.session_owners.insert(txn.zxid, server);
         }
         let keep = self.log.len();
         self.log.push(txn);
         self.save_log(keep, Arc::new([txn]), ctx);
         let now = ctx.elapsed();
-        for to in self.learners(|l| l.forwarding) {
+        for to in self.learners(|learner| learner.forwarding) {
             if let Some(learner) = self.leading.learners.get_mut(&to) {
-                learner.proposed(txn.zxid, now);
+                learner.record_proposal(txn.zxid, now);
             }
-            self.down(to, Zab::Proposal(txn), ctx);
+            self.send_to_learner(to, Zab::Proposal(txn), ctx);
         }
         self.when_durable(Effect::OwnAck(txn.zxid), ctx);
     }
 
     /// Commits, in order, the transactions that a quorum has on disk.
-    pub(super) fn advance(&mut self, ctx: &mut ZkCtx<'_>) {
-        if self.leading.stage != Stage::Broadcast {
+    pub(super) fn commit_acknowledged(&mut self, ctx: &mut ZkCtx<'_>) {
+        if self.leading.phase != Phase::Broadcast {
             return;
         }
-        let mut acked: Vec<u64> =
-            self.leading.learners.values().map(|l| if l.synced { l.acked } else { 0 }).collect();
-        acked.push(self.leading.durable);
+        let mut acked: Vec<u64> = self
+            .leading
+            .learners
+            .values()
+            .map(|learner| if learner.synced { learner.acked_zxid } else { 0 })
+            .collect();
+        acked.push(self.leading.durable_zxid);
         acked.resize(self.peers.len() + 1, 0);
         small::sort(&mut acked);
-        let safe = acked[acked.len() - self.majority()];
-        let mut at = self.place(self.commit);
-        while let Some(txn) = self.log.get(at).copied().filter(|txn| txn.zxid <= safe) {
-            at += 1;
+        let quorum_zxid = acked[acked.len() - self.majority()];
+        let mut index = self.count_up_to(self.commit);
+        while let Some(txn) = self.log.get(index).copied().filter(|txn| txn.zxid <= quorum_zxid) {
+            index += 1;
             self.commit = txn.zxid;
-            self.down_all(&Zab::Commit(txn.zxid), |l| l.forwarding, ctx);
-            self.apply(ctx);
+            self.send_to_learners(&Zab::Commit(txn.zxid), |learner| learner.forwarding, ctx);
+            self.apply_committed(ctx);
         }
-        while let Some((zxid, server, client, number)) = self.leading.syncs.first().copied() {
+        while let Some(PendingSync { zxid, server, client, number }) =
+            self.leading.pending_syncs.first().copied()
+        {
             if zxid > self.commit {
                 break;
             }
-            self.leading.syncs.remove(0);
+            self.leading.pending_syncs.remove(0);
             self.answer_sync(server, client, number, ctx);
         }
     }
 
     /// Answers a `sync` in the commit stream, after all earlier proposals. It involves no quorum, so a leader
     /// that does not know it has been deposed answers too.
-    pub(super) fn sync_for(&mut self, server: NodeId, client: NodeId, number: u64, ctx: &mut ZkCtx<'_>) {
-        let last = self.last();
+    pub(super) fn handle_sync(&mut self, server: NodeId, client: NodeId, number: u64, ctx: &mut ZkCtx<'_>) {
+        let last = self.last_zxid();
         if last <= self.commit {
             self.answer_sync(server, client, number, ctx);
         } else {
-            self.leading.syncs.push((last, server, client, number));
+            self.leading.pending_syncs.push(PendingSync { zxid: last, server, client, number });
         }
     }
 
     fn answer_sync(&mut self, server: NodeId, client: NodeId, number: u64, ctx: &mut ZkCtx<'_>) {
-        if server == self.me {
-            self.ready(client, number, 0, ctx);
+        if server == self.id {
+            self.mark_ready(client, number, 0, ctx);
         } else {
-            self.down(server.0, Zab::Sync(client, number), ctx);
+            self.send_to_learner(server.0, Zab::Sync(client, number), ctx);
         }
     }
 }

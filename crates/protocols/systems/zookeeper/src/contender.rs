@@ -23,12 +23,12 @@ use super::disk::Write;
 use super::message::Zk;
 use super::recent::LockEvents;
 use super::server::Timer;
-use super::talk::{Ask, Talk};
+use super::session_message::{SessionMessage, SessionRequest};
 use super::tree::Path;
 use netsplit_parts::client::lock::{Lock, LockState};
 use netsplit_parts::host::Envelope;
 
-const PAUSE: Purpose = Purpose::named("zookeeper.reconnect");
+const RECONNECT_DELAY: Purpose = Purpose::named("zookeeper.reconnect");
 
 /// The znode whose children contend: `/lock`.
 pub const LOCK: u64 = 1 << 52 | 0x6c << 21 | 0x6f << 14 | 0x63 << 7 | 0x6b;
@@ -70,17 +70,17 @@ type Ctx<'a> = Context<'a, Envelope<Zk>, Timer, Write>;
 pub struct Contender {
     pub(super) config: Arc<Config>,
     /// The index of the server that it is connected or connecting to.
-    pub(super) at: usize,
+    pub(super) server_index: usize,
     /// A counter that identifies the current connection attempt.
-    turn: u32,
+    attempt: u32,
     connected: bool,
     /// The session id, or 0 for none. The session may have expired without the client knowing.
     pub session: u64,
     /// The highest zxid seen.
     pub zxid: u64,
-    number: u64,
+    last_request_number: u64,
     /// The number of the outstanding request.
-    asked: u64,
+    awaited_request: u64,
     /// The client's state in the lock recipe.
     pub step: Step,
     /// The sequence number of its child of the lock, if known.
@@ -91,7 +91,7 @@ pub struct Contender {
     lock: Lock,
     /// The watched znode, and the zxid at which the watch was set (0 until the server confirms it).
     pub watches: Option<(Path, u64)>,
-    heard: Nanos,
+    last_heard: Nanos,
     /// The number of watch events received.
     pub events: u64,
     /// How many times the client acquired the lock.
@@ -100,7 +100,7 @@ pub struct Contender {
     pub expired: u64,
     /// Whether a server has ever replied with a lower zxid than the client had seen.
     pub regressed: bool,
-    holding: u64,
+    hold_timer_id: u64,
     pub(super) recent: DisplayOnly<LockEvents>,
 }
 
@@ -109,25 +109,25 @@ impl Contender {
     #[must_use]
     pub fn new(index: usize, config: Arc<Config>) -> Self {
         Self {
-            at: index % config.servers.len(),
+            server_index: index % config.servers.len(),
             config,
-            turn: 0,
+            attempt: 0,
             connected: false,
             session: 0,
             zxid: 0,
-            number: 0,
-            asked: 0,
+            last_request_number: 0,
+            awaited_request: 0,
             step: Step::Away,
             child: None,
             holds: false,
             lock: Lock::default(),
             watches: None,
-            heard: 0,
+            last_heard: 0,
             events: 0,
             held: 0,
             expired: 0,
             regressed: false,
-            holding: 0,
+            hold_timer_id: 0,
             recent: DisplayOnly::default(),
         }
     }
@@ -135,7 +135,7 @@ impl Contender {
     /// Returns the server that the client is connected or connecting to.
     #[must_use]
     pub fn server(&self) -> NodeId {
-        self.config.servers[self.at]
+        self.config.servers[self.server_index]
     }
 
     /// Whether it is connected.
@@ -144,21 +144,21 @@ impl Contender {
         self.connected
     }
 
-    pub(super) fn heard(&self) -> Nanos {
-        self.heard
+    pub(super) fn last_heard(&self) -> Nanos {
+        self.last_heard
     }
 
     pub(super) fn start(&mut self, ctx: &mut Ctx<'_>) {
         // Include the incarnation, so that request numbers stay unique across restarts.
-        self.number = u64::from(ctx.incarnation() & 63) << 24;
+        self.last_request_number = u64::from(ctx.incarnation() & 63) << 24;
         self.connect(ctx);
         ctx.set_timer(self.config.timeout / 6, Timer::Session);
     }
 
     /// Records the current lock state in the operation history. Called after every event.
-    pub(super) fn tell(&mut self, ctx: &mut Ctx<'_>) {
+    pub(super) fn record_lock_state(&mut self, ctx: &mut Ctx<'_>) {
         self.recent.0.record_belief(self.holds, self.session, ctx.elapsed());
-        let hold = match self.step {
+        let state = match self.step {
             _ if self.holds => LockState::Has,
             Step::Leaving => LockState::Returns,
             // The outcome of a pending acquire or release stays unknown until the client reconnects.
@@ -166,49 +166,52 @@ impl Contender {
             Step::Away => LockState::Free,
             _ => LockState::Wants,
         };
-        self.lock.transition(hold, ctx);
+        self.lock.transition(state, ctx);
     }
 
-    fn say(&self, talk: Talk, ctx: &mut Ctx<'_>) {
-        ctx.send(self.server(), Envelope::Server(Zk::Talk(talk)));
+    fn send(&self, message: SessionMessage, ctx: &mut Ctx<'_>) {
+        ctx.send(self.server(), Envelope::Server(Zk::Talk(message)));
     }
 
     fn connect(&mut self, ctx: &mut Ctx<'_>) {
-        self.turn += 1;
-        self.number += 1;
+        self.attempt += 1;
+        self.last_request_number += 1;
         self.connected = false;
         self.step = Step::Away;
         self.watches = None;
-        self.heard = ctx.elapsed();
-        self.say(Talk::Connect(self.session, self.zxid, self.turn, self.number), ctx);
-        let patience = self.config.timeout / self.config.servers.len() as u64;
-        ctx.set_timer(patience, Timer::Connecting(self.turn));
+        self.last_heard = ctx.elapsed();
+        self.send(
+            SessionMessage::Connect(self.session, self.zxid, self.attempt, self.last_request_number),
+            ctx,
+        );
+        let timeout = self.config.timeout / self.config.servers.len() as u64;
+        ctx.set_timer(timeout, Timer::Connecting(self.attempt));
     }
 
     /// Disconnects, and tries the next server after a random delay of up to a second.
-    fn leave(&mut self, ctx: &mut Ctx<'_>) {
-        self.at = (self.at + 1) % self.config.servers.len();
-        self.turn += 1;
+    fn switch_server(&mut self, ctx: &mut Ctx<'_>) {
+        self.server_index = (self.server_index + 1) % self.config.servers.len();
+        self.attempt += 1;
         self.connected = false;
         self.step = Step::Away;
         self.watches = None;
-        let pause = u64::from(draw::below(ctx.draw(PAUSE, u64::from(self.turn)), SECOND as u32));
-        ctx.set_timer(pause, Timer::Reconnect(self.turn));
-        self.heard = ctx.elapsed();
+        let pause = u64::from(draw::below(ctx.draw(RECONNECT_DELAY, u64::from(self.attempt)), SECOND as u32));
+        ctx.set_timer(pause, Timer::Reconnect(self.attempt));
+        self.last_heard = ctx.elapsed();
     }
 
-    fn ask(&mut self, ask: Ask, step: Step, ctx: &mut Ctx<'_>) {
-        self.number += 1;
-        self.asked = self.number;
+    fn send_request(&mut self, request: SessionRequest, step: Step, ctx: &mut Ctx<'_>) {
+        self.last_request_number += 1;
+        self.awaited_request = self.last_request_number;
         self.step = step;
-        self.say(Talk::Ask(self.number, ask), ctx);
+        self.send(SessionMessage::Ask(self.last_request_number, request), ctx);
     }
 
-    fn list(&mut self, ctx: &mut Ctx<'_>) {
-        self.ask(Ask::Children, Step::Listing, ctx);
+    fn list_children(&mut self, ctx: &mut Ctx<'_>) {
+        self.send_request(SessionRequest::Children, Step::Listing, ctx);
     }
 
-    fn see(&mut self, zxid: u64) {
+    fn observe_zxid(&mut self, zxid: u64) {
         self.regressed |= zxid < self.zxid;
         self.zxid = self.zxid.max(zxid);
     }
@@ -216,122 +219,126 @@ impl Contender {
     pub(super) fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_>) {
         match timer {
             Timer::Session => {
-                let silent = ctx.elapsed().saturating_sub(self.heard);
-                if self.connected && silent >= self.config.timeout * 2 / 3 {
-                    self.leave(ctx);
+                let silence = ctx.elapsed().saturating_sub(self.last_heard);
+                if self.connected && silence >= self.config.timeout * 2 / 3 {
+                    self.switch_server(ctx);
                 } else if self.connected {
-                    self.say(Talk::Ping(0), ctx);
+                    self.send(SessionMessage::Ping(0), ctx);
                 }
                 ctx.set_timer(self.config.timeout / 3, Timer::Session);
             }
-            Timer::Connecting(turn) if turn == self.turn && !self.connected => self.leave(ctx),
-            Timer::Reconnect(turn) if turn == self.turn => self.connect(ctx),
-            Timer::Hold(holding) if holding == self.holding && self.holds => {
+            Timer::Connecting(attempt) if attempt == self.attempt && !self.connected => {
+                self.switch_server(ctx)
+            }
+            Timer::Reconnect(attempt) if attempt == self.attempt => self.connect(ctx),
+            Timer::Hold(timer_id) if timer_id == self.hold_timer_id && self.holds => {
                 if let (Some(child), true) = (self.child, self.connected) {
                     self.holds = false;
-                    self.ask(Ask::Delete(child), Step::Leaving, ctx);
+                    self.send_request(SessionRequest::Delete(child), Step::Leaving, ctx);
                 }
             }
             _ => {}
         }
     }
 
-    pub(super) fn receive(&mut self, from: NodeId, talk: Talk, ctx: &mut Ctx<'_>) {
+    pub(super) fn receive(&mut self, from: NodeId, message: SessionMessage, ctx: &mut Ctx<'_>) {
         if from != self.server() {
             return;
         }
-        match talk {
-            Talk::Connected(turn, session) if turn == self.turn => {
-                self.heard = ctx.elapsed();
+        match message {
+            SessionMessage::Connected(attempt, session) if attempt == self.attempt => {
+                self.last_heard = ctx.elapsed();
                 if session == 0 {
                     let old = self.session;
                     ctx.notable(|| Text::new("zk-told-expired").with("session", old));
                     self.expired += 1;
                     self.session = 0;
-                    self.give_up();
+                    self.reset_lock();
                     self.connect(ctx);
                     return;
                 }
                 self.connected = true;
                 if self.session == 0 {
                     self.session = session;
-                    self.ask(Ask::Create, Step::Creating, ctx);
+                    self.send_request(SessionRequest::Create, Step::Creating, ctx);
                 } else {
                     // The outcome of the last request is unknown, so list the children to find out.
-                    self.list(ctx);
+                    self.list_children(ctx);
                 }
             }
-            Talk::Refused(turn) if turn == self.turn || turn == u32::MAX => self.leave(ctx),
-            Talk::Ping(zxid) if self.connected => {
-                self.heard = ctx.elapsed();
-                self.see(zxid);
+            SessionMessage::Refused(attempt) if attempt == self.attempt || attempt == u32::MAX => {
+                self.switch_server(ctx)
             }
-            Talk::Event(path, zxid) if self.connected => {
-                self.heard = ctx.elapsed();
+            SessionMessage::Ping(zxid) if self.connected => {
+                self.last_heard = ctx.elapsed();
+                self.observe_zxid(zxid);
+            }
+            SessionMessage::Event(path, zxid) if self.connected => {
+                self.last_heard = ctx.elapsed();
                 self.events += 1;
                 self.recent.0.record_wakeup(ctx.elapsed());
                 self.zxid = self.zxid.max(zxid);
                 self.watches = None;
                 if self.step == Step::Waiting {
-                    self.list(ctx);
+                    self.list_children(ctx);
                 }
                 ctx.note(|| Text::new("zk-woken").with("child", u64::from(path.1)));
             }
-            Talk::Answer(number, zxid, answer, children) if self.connected => {
-                self.heard = ctx.elapsed();
-                self.see(zxid);
-                if number == self.asked {
-                    self.answered(answer, &children, ctx);
+            SessionMessage::Answer(number, zxid, answer, children) if self.connected => {
+                self.last_heard = ctx.elapsed();
+                self.observe_zxid(zxid);
+                if number == self.awaited_request {
+                    self.handle_response(answer, &children, ctx);
                 }
             }
             _ => {}
         }
     }
 
-    fn give_up(&mut self) {
+    fn reset_lock(&mut self) {
         self.child = None;
         self.holds = false;
-        self.holding += 1;
+        self.hold_timer_id += 1;
         self.watches = None;
     }
 
-    fn answered(&mut self, answer: u64, children: &[(u32, u64)], ctx: &mut Ctx<'_>) {
+    fn handle_response(&mut self, answer: u64, children: &[(u32, u64)], ctx: &mut Ctx<'_>) {
         match self.step {
-            Step::Creating => self.list(ctx),
+            Step::Creating => self.list_children(ctx),
             Step::Leaving => {
-                self.give_up();
-                self.ask(Ask::Create, Step::Creating, ctx);
+                self.reset_lock();
+                self.send_request(SessionRequest::Create, Step::Creating, ctx);
             }
             Step::Listing => {
-                let own = children.iter().find(|(_, owner)| *owner == self.session);
-                let Some((own, _)) = own.copied() else {
-                    self.give_up();
-                    self.ask(Ask::Create, Step::Creating, ctx);
+                let own_child = children.iter().find(|(_, owner)| *owner == self.session);
+                let Some((own_child, _)) = own_child.copied() else {
+                    self.reset_lock();
+                    self.send_request(SessionRequest::Create, Step::Creating, ctx);
                     return;
                 };
-                self.child = Some(own);
-                let mut lower = children.iter().map(|(child, _)| *child).filter(|child| *child < own);
-                let before = if self.config.herd { lower.next() } else { lower.next_back() };
-                if let Some(before) = before {
-                    self.watches = Some(((LOCK, before), 0));
-                    self.ask(Ask::Exists(before), Step::Waiting, ctx);
+                self.child = Some(own_child);
+                let mut lower = children.iter().map(|(child, _)| *child).filter(|child| *child < own_child);
+                let watched = if self.config.herd { lower.next() } else { lower.next_back() };
+                if let Some(watched) = watched {
+                    self.watches = Some(((LOCK, watched), 0));
+                    self.send_request(SessionRequest::Exists(watched), Step::Waiting, ctx);
                     return;
                 }
                 self.step = Step::Holding;
                 if !std::mem::replace(&mut self.holds, true) {
                     self.held += 1;
-                    self.holding += 1;
-                    ctx.notable(|| Text::new("zk-holds").with("child", u64::from(own)));
+                    self.hold_timer_id += 1;
+                    ctx.notable(|| Text::new("zk-holds").with("child", u64::from(own_child)));
                 }
                 if self.config.hold > 0 {
-                    ctx.set_timer(self.config.hold, Timer::Hold(self.holding));
+                    ctx.set_timer(self.config.hold, Timer::Hold(self.hold_timer_id));
                 }
             }
             Step::Waiting => {
                 if answer == 0 {
                     // The znode has already been deleted.
                     self.watches = None;
-                    self.list(ctx);
+                    self.list_children(ctx);
                 } else if let Some((_, since)) = &mut self.watches {
                     *since = self.zxid;
                 }
@@ -346,15 +353,15 @@ impl Contender {
         if !self.connected || self.session == 0 {
             return false;
         }
-        self.ask(Ask::Close, Step::Away, ctx);
+        self.send_request(SessionRequest::Close, Step::Away, ctx);
         self.session = 0;
-        self.give_up();
+        self.reset_lock();
         true
     }
 
     pub(super) fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_>) {
         if peer == self.server() {
-            self.leave(ctx);
+            self.switch_server(ctx);
         }
     }
 
@@ -362,9 +369,9 @@ impl Contender {
         Digest::new()
             .add(self.session)
             .add(self.zxid)
-            .add(self.number)
-            .add(self.at as u64)
-            .add(u64::from(self.turn) << 8 | (self.step as u64) << 1 | u64::from(self.holds))
+            .add(self.last_request_number)
+            .add(self.server_index as u64)
+            .add(u64::from(self.attempt) << 8 | (self.step as u64) << 1 | u64::from(self.holds))
             .add(self.child.map_or(0, |child| 1 + u64::from(child)))
             .add(self.events)
             .end()

@@ -78,12 +78,12 @@ pub(super) enum Effect {
 
 /// Effects that wait for syncs.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Pending {
+pub(super) struct PendingEffects {
     /// A write has failed, and the process exits after the current event.
     failed: bool,
     dirty: bool,
-    ticket: u64,
-    synced: u64,
+    last_ticket: u64,
+    synced_ticket: u64,
     waiting: Vec<(u64, Effect)>,
 }
 
@@ -111,13 +111,13 @@ impl Server {
         }
         if self.config.broken == Broken::Sync {
             self.sync(ctx);
-            self.run(effect, ctx);
+            self.run_effect(effect, ctx);
             return;
         }
         self.sync(ctx);
-        let needed = self.pending.ticket;
-        if needed <= self.pending.synced {
-            self.run(effect, ctx);
+        let needed = self.pending.last_ticket;
+        if needed <= self.pending.synced_ticket {
+            self.run_effect(effect, ctx);
         } else {
             self.pending.waiting.push((needed, effect));
         }
@@ -126,61 +126,63 @@ impl Server {
     pub(super) fn sync(&mut self, ctx: &mut ZkCtx<'_>) {
         if self.pending.dirty {
             self.pending.dirty = false;
-            self.pending.ticket += 1;
-            ctx.sync(self.pending.ticket);
+            self.pending.last_ticket += 1;
+            ctx.sync(self.pending.last_ticket);
         }
     }
 
     /// Runs the effects that were waiting for the sync with this ticket.
-    pub(super) fn saved(&mut self, ticket: u64, ctx: &mut ZkCtx<'_>) {
-        self.pending.synced = self.pending.synced.max(ticket);
-        let at = self.pending.waiting.partition_point(|(needed, _)| *needed <= ticket);
-        let rest = self.pending.waiting.split_off(at);
+    pub(super) fn handle_synced(&mut self, ticket: u64, ctx: &mut ZkCtx<'_>) {
+        self.pending.synced_ticket = self.pending.synced_ticket.max(ticket);
+        let ready_count = self.pending.waiting.partition_point(|(needed, _)| *needed <= ticket);
+        let rest = self.pending.waiting.split_off(ready_count);
         for (_, effect) in std::mem::replace(&mut self.pending.waiting, rest) {
-            self.run(effect, ctx);
+            self.run_effect(effect, ctx);
         }
     }
 
-    fn run(&mut self, effect: Effect, ctx: &mut ZkCtx<'_>) {
+    fn run_effect(&mut self, effect: Effect, ctx: &mut ZkCtx<'_>) {
         match effect {
-            Effect::Ack(link, zxid) if self.is_on(link) => self.up(Zab::Ack(zxid), ctx),
-            Effect::AckEpoch(link, counts) if self.is_on(link) => {
-                self.up(Zab::AckEpoch(self.current, self.last(), counts), ctx);
+            Effect::Ack(connection, zxid) if self.is_current_connection(connection) => {
+                self.send_to_leader(Zab::Ack(zxid), ctx)
             }
-            Effect::OwnEpoch(epoch) if self.prepares(epoch) => self.announce(ctx),
-            Effect::OwnNewLeader(epoch) if self.prepares(epoch) => {
-                self.leading.entered = true;
+            Effect::AckEpoch(connection, counts) if self.is_current_connection(connection) => {
+                self.send_to_leader(Zab::AckEpoch(self.current, self.last_zxid(), counts), ctx);
+            }
+            Effect::OwnEpoch(epoch) if self.leads_epoch(epoch) => self.announce_epoch(ctx),
+            Effect::OwnNewLeader(epoch) if self.leads_epoch(epoch) => {
+                self.leading.has_synced_epoch = true;
                 self.establish(ctx);
             }
-            Effect::OwnAck(zxid) if self.prepares(epoch(zxid)) => {
-                self.leading.durable = self.leading.durable.max(zxid);
-                self.advance(ctx);
+            Effect::OwnAck(zxid) if self.leads_epoch(epoch(zxid)) => {
+                self.leading.durable_zxid = self.leading.durable_zxid.max(zxid);
+                self.commit_acknowledged(ctx);
             }
             _ => {}
         }
     }
 
-    fn is_on(&self, link: u64) -> bool {
-        self.role == Role::Following && self.following.link == link
+    fn is_current_connection(&self, connection: u64) -> bool {
+        self.role == Role::Following && self.following.connection == connection
     }
 
-    fn prepares(&self, epoch: u64) -> bool {
+    fn leads_epoch(&self, epoch: u64) -> bool {
         self.role == Role::Leading && self.leading.epoch == epoch
     }
 
     /// Compacts the log by moving all but the last `commitLogCount` committed transactions into the snapshot.
-    pub(super) fn fold(&mut self, ctx: &mut ZkCtx<'_>) {
-        let committed = self.place(self.tree.zxid);
+    pub(super) fn compact_log(&mut self, ctx: &mut ZkCtx<'_>) {
+        let committed = self.count_up_to(self.tree.zxid);
         let kept = self.config.kept as usize;
         if committed < 2 * kept {
             return;
         }
-        let goes = committed - kept;
+        let compacted = committed - kept;
         let mut base = (*self.base).clone();
-        for txn in self.log.slice(0, goes) {
+        for txn in self.log.slice(0, compacted) {
             base.apply(&txn);
         }
-        let rest = self.log.slice(goes, self.log.len());
+        let rest = self.log.slice(compacted, self.log.len());
         self.base = Arc::new(base);
         self.log = Chunked::default();
         self.log.extend(&rest);

@@ -16,27 +16,35 @@ use super::server::{Server, Timer, ZkCtx};
 use netsplit_parts::host::Envelope;
 
 /// finalizeWait, and minNotificationInterval.
-const WAIT: Nanos = 200 * MILLISECOND;
+const FINALIZE_WAIT: Nanos = 200 * MILLISECOND;
 /// maxNotificationInterval.
-const MOST: Nanos = 60 * SECOND;
+const MAX_NOTIFICATION_INTERVAL: Nanos = 60 * SECOND;
+
+/// The last election notification from a peer.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Notification {
+    vote: Vote,
+    round: u64,
+    role: Role,
+}
 
 impl Server {
     fn own_vote(&self) -> Vote {
-        Vote { leader: self.me, epoch: self.current, zxid: self.last() }
+        Vote { leader: self.id, epoch: self.current, zxid: self.last_zxid() }
     }
 
-    fn better(&self, vote: &Vote, than: &Vote) -> bool {
+    fn is_better_vote(&self, vote: &Vote, than: &Vote) -> bool {
         if self.config.broken == Broken::Epochs {
             return (vote.zxid, vote.leader) > (than.zxid, than.leader);
         }
         vote.rank() > than.rank()
     }
 
-    fn tell(&self, to: NodeId, ctx: &mut ZkCtx<'_>) {
+    fn send_notification(&self, to: NodeId, ctx: &mut ZkCtx<'_>) {
         ctx.send(to, Envelope::Server(Zk::Vote(self.vote, self.round, self.role)));
     }
 
-    fn tell_all(&self, ctx: &mut ZkCtx<'_>) {
+    fn broadcast_notification(&self, ctx: &mut ZkCtx<'_>) {
         ctx.send_all(
             self.peers.iter().copied(),
             &Envelope::Server(Zk::Vote(self.vote, self.round, self.role)),
@@ -44,37 +52,40 @@ impl Server {
     }
 
     /// Starts a new election round.
-    pub(super) fn elect(&mut self, ctx: &mut ZkCtx<'_>) {
-        self.turn += 1;
+    pub(super) fn start_election_round(&mut self, ctx: &mut ZkCtx<'_>) {
+        self.timer_epoch += 1;
         self.round += 1;
         self.vote = self.own_vote();
-        self.heard.clear();
-        self.span = WAIT;
-        self.notified = ctx.elapsed();
+        self.notifications.clear();
+        self.notification_interval = FINALIZE_WAIT;
+        self.last_notification = ctx.elapsed();
         let round = self.round;
         ctx.note(|| Text::new("zk-looks").with("round", round));
-        self.tell_all(ctx);
-        ctx.set_timer(self.span, Timer::Notify(self.turn));
-        self.count(ctx);
+        self.broadcast_notification(ctx);
+        ctx.set_timer(self.notification_interval, Timer::Notify(self.timer_epoch));
+        self.count_votes(ctx);
     }
 
-    pub(super) fn notify_again(&mut self, ctx: &mut ZkCtx<'_>) {
+    pub(super) fn resend_notifications(&mut self, ctx: &mut ZkCtx<'_>) {
         if self.role != Role::Looking {
             return;
         }
-        let silent = ctx.elapsed().saturating_sub(self.notified);
-        if silent >= self.span {
-            self.tell_all(ctx);
-            self.span = (2 * self.span).min(MOST);
-            self.notified = ctx.elapsed();
-            ctx.set_timer(self.span, Timer::Notify(self.turn));
+        let silent = ctx.elapsed().saturating_sub(self.last_notification);
+        if silent >= self.notification_interval {
+            self.broadcast_notification(ctx);
+            self.notification_interval = (2 * self.notification_interval).min(MAX_NOTIFICATION_INTERVAL);
+            self.last_notification = ctx.elapsed();
+            ctx.set_timer(self.notification_interval, Timer::Notify(self.timer_epoch));
         } else {
             // Wait at least 1 ms, because a drifting clock could round a shorter delay to zero.
-            ctx.set_timer((self.span - silent).max(MILLISECOND), Timer::Notify(self.turn));
+            ctx.set_timer(
+                (self.notification_interval - silent).max(MILLISECOND),
+                Timer::Notify(self.timer_epoch),
+            );
         }
     }
 
-    pub(super) fn notification(
+    pub(super) fn handle_notification(
         &mut self,
         from: NodeId,
         vote: Vote,
@@ -84,81 +95,84 @@ impl Server {
     ) {
         if self.role != Role::Looking {
             if role == Role::Looking {
-                self.tell(from, ctx);
+                self.send_notification(from, ctx);
             }
             return;
         }
-        self.notified = ctx.elapsed();
+        self.last_notification = ctx.elapsed();
         if role == Role::Looking {
             if round < self.round {
-                self.tell(from, ctx);
+                self.send_notification(from, ctx);
                 return;
             }
-            let own = self.own_vote();
+            let own_vote = self.own_vote();
             if round > self.round {
                 self.round = round;
-                self.vote = if self.better(&vote, &own) { vote } else { own };
-                self.tell_all(ctx);
-            } else if self.better(&vote, &self.vote) {
+                self.vote = if self.is_better_vote(&vote, &own_vote) { vote } else { own_vote };
+                self.broadcast_notification(ctx);
+            } else if self.is_better_vote(&vote, &self.vote) {
                 self.vote = vote;
-                self.tell_all(ctx);
+                self.broadcast_notification(ctx);
             }
-            self.heard.insert(from.0, (vote, round, role));
-            self.count(ctx);
+            self.notifications.insert(from.0, Notification { vote, round, role });
+            self.count_votes(ctx);
             return;
         }
-        self.heard.insert(from.0, (vote, round, role));
+        self.notifications.insert(from.0, Notification { vote, round, role });
         let leader = vote.leader;
-        let known = self.heard.get(&leader.0).is_some_and(|(.., role)| *role == Role::Leading);
+        let leader_confirms =
+            self.notifications.get(&leader.0).is_some_and(|notification| notification.role == Role::Leading);
         // Count the leader's supporters in this round, and separately those in any round that have already
         // decided.
-        let (mut same, mut others) = (0, 0);
-        for (_, round, role) in self.heard.values().filter(|(vote, ..)| vote.leader == leader) {
-            same += usize::from(*round == self.round);
-            others += usize::from(*role != Role::Looking);
+        let (mut in_this_round, mut decided) = (0, 0);
+        for Notification { round, role, .. } in
+            self.notifications.values().filter(|other| other.vote.leader == leader)
+        {
+            in_this_round += usize::from(*round == self.round);
+            decided += usize::from(*role != Role::Looking);
         }
-        let itself = leader == self.me && round == self.round;
-        if same.max(others) >= self.majority() && (known || itself) {
+        let is_self_elected = leader == self.id && round == self.round;
+        if in_this_round.max(decided) >= self.majority() && (leader_confirms || is_self_elected) {
             self.round = round;
             self.vote = vote;
-            self.decide_for(leader, ctx);
+            self.accept_leader(leader, ctx);
         }
     }
 
     /// Counts the votes that match this server's vote, including its own.
-    fn backing(&self) -> usize {
-        let mine = |(vote, round, _): &&(Vote, u64, Role)| (*vote, *round) == (self.vote, self.round);
-        1 + self.heard.values().filter(mine).count()
+    fn supporters(&self) -> usize {
+        let agrees = |other: &&Notification| (other.vote, other.round) == (self.vote, self.round);
+        1 + self.notifications.values().filter(agrees).count()
     }
 
-    fn count(&mut self, ctx: &mut ZkCtx<'_>) {
-        if let Some(timer) = self.finalise.take() {
+    fn count_votes(&mut self, ctx: &mut ZkCtx<'_>) {
+        if let Some(timer) = self.finalize_timer.take() {
             ctx.cancel(timer);
         }
-        if self.backing() >= self.majority() {
-            self.finalise = Some(ctx.set_timer(WAIT, Timer::Finalise(self.turn)));
+        if self.supporters() >= self.majority() {
+            self.finalize_timer = Some(ctx.set_timer(FINALIZE_WAIT, Timer::Finalise(self.timer_epoch)));
         }
     }
 
-    pub(super) fn decide(&mut self, ctx: &mut ZkCtx<'_>) {
-        self.finalise = None;
-        if self.role == Role::Looking && self.backing() >= self.majority() {
-            self.decide_for(self.vote.leader, ctx);
+    pub(super) fn finalize_election(&mut self, ctx: &mut ZkCtx<'_>) {
+        self.finalize_timer = None;
+        if self.role == Role::Looking && self.supporters() >= self.majority() {
+            self.accept_leader(self.vote.leader, ctx);
         }
     }
 
-    fn decide_for(&mut self, leader: NodeId, ctx: &mut ZkCtx<'_>) {
-        if let Some(timer) = self.finalise.take() {
+    fn accept_leader(&mut self, leader: NodeId, ctx: &mut ZkCtx<'_>) {
+        if let Some(timer) = self.finalize_timer.take() {
             ctx.cancel(timer);
         }
-        self.turn += 1;
-        if leader == self.me {
+        self.timer_epoch += 1;
+        if leader == self.id {
             self.lead(ctx);
         } else {
             self.follow(leader, ctx);
         }
         if self.role != Role::Looking {
-            ctx.set_timer(self.config.tick / 2, Timer::Tick(self.turn));
+            ctx.set_timer(self.config.tick / 2, Timer::Tick(self.timer_epoch));
         }
     }
 }

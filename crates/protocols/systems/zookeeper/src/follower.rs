@@ -18,91 +18,98 @@ use netsplit_parts::chunked::Chunked;
 use netsplit_parts::host::Envelope;
 
 /// How many times a follower retries connecting to a newly elected leader.
-const TRIES: u32 = 5;
+const MAX_CONNECT_RETRIES: u32 = 5;
 
 /// The state of a follower's connection to its leader.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Following {
     pub leader: NodeId,
     /// The connection's id.
-    pub link: u64,
-    sent: u32,
-    got: u32,
-    tries: u32,
+    pub connection: u64,
+    messages_sent: u32,
+    messages_received: u32,
+    connect_retries: u32,
     /// Whether the leader has replied with LEADERINFO.
-    joined: bool,
-    since: Nanos,
-    pub heard: Nanos,
+    has_leader_info: bool,
+    started_at: Nanos,
+    pub last_heard: Nanos,
 }
 
 impl Server {
     pub(super) fn follow(&mut self, leader: NodeId, ctx: &mut ZkCtx<'_>) {
         self.role = Role::Following;
-        self.following = Following { leader, since: ctx.elapsed(), ..Following::default() };
+        self.following = Following { leader, started_at: ctx.elapsed(), ..Following::default() };
         ctx.note(|| Text::new("zk-follows").with("leader", leader));
         self.connect(ctx);
     }
 
     pub(super) fn connect(&mut self, ctx: &mut ZkCtx<'_>) {
-        self.links += 1;
+        self.connection_count += 1;
         let following = &mut self.following;
-        following.link = u64::from(ctx.incarnation()) << 32 | self.links;
-        (following.sent, following.got) = (0, 0);
-        following.heard = ctx.elapsed();
-        self.up(Zab::FollowerInfo(self.accepted), ctx);
+        following.connection = u64::from(ctx.incarnation()) << 32 | self.connection_count;
+        (following.messages_sent, following.messages_received) = (0, 0);
+        following.last_heard = ctx.elapsed();
+        self.send_to_leader(Zab::FollowerInfo(self.accepted), ctx);
     }
 
     /// Sends a message to the leader.
-    pub(super) fn up(&mut self, zab: Zab, ctx: &mut ZkCtx<'_>) {
+    pub(super) fn send_to_leader(&mut self, message: Zab, ctx: &mut ZkCtx<'_>) {
         let following = &mut self.following;
-        let message = Zk::Zab(following.link, following.sent, zab);
-        following.sent += 1;
+        let message = Zk::Zab(following.connection, following.messages_sent, message);
+        following.messages_sent += 1;
         ctx.send(following.leader, Envelope::Server(message));
     }
 
     /// Handles a lost connection to the leader. Retries if the leader has not replied yet, and otherwise
     /// starts an election.
-    pub(super) fn cut_off(&mut self, ctx: &mut ZkCtx<'_>) {
+    pub(super) fn handle_leader_disconnect(&mut self, ctx: &mut ZkCtx<'_>) {
         let following = &mut self.following;
-        if !following.joined && following.tries < TRIES {
-            following.tries += 1;
+        if !following.has_leader_info && following.connect_retries < MAX_CONNECT_RETRIES {
+            following.connect_retries += 1;
             // leaderConnectDelayDuringRetryMs: 100 ms at the default tick of 2,000 ms.
-            ctx.set_timer(self.config.tick / 20, Timer::Connect(self.turn));
+            ctx.set_timer(self.config.tick / 20, Timer::Connect(self.timer_epoch));
         } else {
             let leader = following.leader;
             ctx.note(|| Text::new("zk-lost-leader").with("leader", leader));
-            self.look(ctx);
+            self.start_looking(ctx);
         }
     }
 
     pub(super) fn follower_tick(&mut self, ctx: &mut ZkCtx<'_>) {
         let now = ctx.elapsed();
         let (start, limit) = if self.serving {
-            (self.following.heard, self.config.sync_limit)
+            (self.following.last_heard, self.config.sync_limit)
         } else {
-            (self.following.since, self.config.init_limit)
+            (self.following.started_at, self.config.init_limit)
         };
         if now.saturating_sub(start) >= limit * self.config.tick {
             let leader = self.following.leader;
             ctx.note(|| Text::new("zk-leader-silent").with("leader", leader));
-            self.look(ctx);
+            self.start_looking(ctx);
         }
     }
 
-    pub(super) fn hear_leader(&mut self, from: NodeId, link: u64, place: u32, zab: Zab, ctx: &mut ZkCtx<'_>) {
+    pub(super) fn handle_leader_message(
+        &mut self,
+        from: NodeId,
+        connection: u64,
+        sequence: u32,
+        message: Zab,
+        ctx: &mut ZkCtx<'_>,
+    ) {
         let following = &mut self.following;
-        if self.role != Role::Following || following.leader != from || following.link != link {
+        if self.role != Role::Following || following.leader != from || following.connection != connection {
             return;
         }
-        if place != following.got {
+        if sequence != following.messages_received {
             // A gap in the sequence numbers means that the connection broke.
-            self.cut_off(ctx);
+            self.handle_leader_disconnect(ctx);
             return;
         }
-        following.got += 1;
-        following.heard = ctx.elapsed();
-        match zab {
-            Zab::LeaderInfo(epoch) => self.leader_info(epoch, ctx),
+        following.messages_received += 1;
+        following.last_heard = ctx.elapsed();
+        match message {
+            Zab::LeaderInfo(epoch) => self.handle_leader_info(epoch, ctx),
             Zab::Diff(txns) => {
                 let keep = self.log.len();
                 self.log.extend(&txns);
@@ -114,7 +121,7 @@ impl Server {
                 self.remember_log(ctx.elapsed());
                 let zxid = tree.zxid;
                 ctx.note(|| Text::new("zk-snapshot").with("count", counter(zxid)).with("epoch", epoch(zxid)));
-                self.truncated += (self.log.len() - self.place(zxid)) as u64;
+                self.truncated += (self.log.len() - self.count_up_to(zxid)) as u64;
                 self.tree = (*tree).clone();
                 self.commit = zxid;
                 self.base = Arc::clone(&tree);
@@ -123,35 +130,37 @@ impl Server {
             }
             Zab::NewLeader(epoch) => {
                 if epoch != self.accepted {
-                    self.look(ctx);
+                    self.start_looking(ctx);
                     return;
                 }
                 self.current = epoch;
                 self.save_epochs(ctx);
-                self.when_durable(Effect::Ack(link, epoch << 32), ctx);
+                self.when_durable(Effect::Ack(connection, epoch << 32), ctx);
             }
             Zab::UpToDate(zxid) => {
                 self.commit = self.commit.max(zxid);
-                self.apply(ctx);
+                self.apply_committed(ctx);
                 self.serving = true;
             }
             Zab::Proposal(txn) => {
                 let keep = self.log.len();
                 self.log.push(txn);
                 self.save_log(keep, Arc::new([txn]), ctx);
-                self.when_durable(Effect::Ack(link, txn.zxid), ctx);
+                self.when_durable(Effect::Ack(connection, txn.zxid), ctx);
             }
             Zab::Commit(zxid) => {
                 self.commit = self.commit.max(zxid);
-                self.apply(ctx);
+                self.apply_committed(ctx);
             }
             Zab::Ping(_) => {
-                let touched = self.clients.touched();
-                self.up(Zab::Ping(touched), ctx);
+                let touched = self.clients.take_active_sessions();
+                self.send_to_leader(Zab::Ping(touched), ctx);
             }
-            Zab::Sync(client, number) => self.ready(client, number, 0, ctx),
-            Zab::Moved(client, number) => self.moved(client, number, ctx),
-            Zab::Revalidate(client, session, Some(valid)) => self.revalidated(client, session, valid, ctx),
+            Zab::Sync(client, number) => self.mark_ready(client, number, 0, ctx),
+            Zab::Moved(client, number) => self.handle_session_moved(client, number, ctx),
+            Zab::Revalidate(client, session, Some(valid)) => {
+                self.handle_revalidation(client, session, valid, ctx)
+            }
             _ => {}
         }
     }
@@ -159,30 +168,30 @@ impl Server {
     /// Handles LEADERINFO, and rejects an epoch below the accepted one. As in Learner.java, a server that
     /// accepted the epoch of a failed prospective leader cannot rejoin until the rest of the ensemble holds
     /// another election.
-    fn leader_info(&mut self, epoch: u64, ctx: &mut ZkCtx<'_>) {
-        self.following.joined = true;
-        let fresh = epoch > self.accepted;
-        if !fresh && epoch < self.accepted && self.config.broken != Broken::Epochs {
+    fn handle_leader_info(&mut self, epoch: u64, ctx: &mut ZkCtx<'_>) {
+        self.following.has_leader_info = true;
+        let is_new_epoch = epoch > self.accepted;
+        if !is_new_epoch && epoch < self.accepted && self.config.broken != Broken::Epochs {
             let accepted = self.accepted;
             ctx.note(|| Text::new("zk-refuses-epoch").with("epoch", epoch).with("accepted", accepted));
-            self.look(ctx);
+            self.start_looking(ctx);
             return;
         }
-        let counts = fresh || self.config.broken == Broken::Epochs;
+        let counts_toward_quorum = is_new_epoch || self.config.broken == Broken::Epochs;
         if self.accepted != epoch {
             self.accepted = epoch;
             self.save_epochs(ctx);
         }
-        self.when_durable(Effect::AckEpoch(self.following.link, counts), ctx);
+        self.when_durable(Effect::AckEpoch(self.following.connection, counts_toward_quorum), ctx);
     }
 
     /// Handles TRUNC by discarding the transactions after `zxid`, which the leader does not have.
     fn truncate(&mut self, zxid: u64, ctx: &mut ZkCtx<'_>) {
-        let keep = self.place(zxid);
-        let gone = (self.log.len() - keep) as u64;
-        self.truncated += gone;
+        let keep = self.count_up_to(zxid);
+        let discarded = (self.log.len() - keep) as u64;
+        self.truncated += discarded;
         let leader = self.following.leader;
-        ctx.notable(|| Text::new("zk-truncates").with("count", gone).with("leader", leader));
+        ctx.notable(|| Text::new("zk-truncates").with("count", discarded).with("leader", leader));
         self.remember_log(ctx.elapsed());
         self.log.truncate(keep);
         self.save_log(keep, Arc::new([]), ctx);

@@ -17,38 +17,48 @@ use netsplit_parts::host::Envelope;
 
 /// The Zab phase that a leader is in.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) enum Stage {
+pub(super) enum Phase {
     /// Choosing a new epoch.
     #[default]
     Discovery,
     /// Bringing the followers up to date.
-    Synchronisation,
+    Synchronization,
     /// Proposing client writes.
     Broadcast,
+}
+
+/// A client's `sync` request, which is answered once `zxid` is committed.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct PendingSync {
+    pub zxid: u64,
+    /// The server that the client is connected to.
+    pub server: NodeId,
+    pub client: NodeId,
+    pub number: u64,
 }
 
 /// The state that only a leader has.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Leading {
-    pub stage: Stage,
+    pub phase: Phase,
     /// The leader's epoch, or 0 before it is chosen.
     pub epoch: u64,
     pub announced: bool,
     pub learners: Map<u32, Learner>,
     /// Whether the leader has synced the new epoch to disk as its current epoch.
-    pub entered: bool,
+    pub has_synced_epoch: bool,
     /// The zxid of the last proposal on the leader's own disk.
-    pub durable: u64,
-    since: Nanos,
-    halves: u64,
-    /// `sync` requests that are waiting for earlier proposals to commit: (zxid, server, client, number).
-    pub syncs: Vec<(u64, NodeId, NodeId, u64)>,
+    pub durable_zxid: u64,
+    started_at: Nanos,
+    half_ticks: u64,
+    /// `sync` requests that are waiting for earlier proposals to commit.
+    pub pending_syncs: Vec<PendingSync>,
     /// When each session expires.
-    pub sessions: Map<u64, Nanos>,
+    pub session_deadlines: Map<u64, Nanos>,
     /// The server that owns each session (setOwner in SessionTrackerImpl.java).
-    pub owners: Map<u64, NodeId>,
+    pub session_owners: Map<u64, NodeId>,
     /// The server that forwarded the latest request of each client without a session.
-    pub asked: Map<u32, NodeId>,
+    pub last_forwarder: Map<u32, NodeId>,
     /// Whether the leader has not heard from a quorum recently.
     pub in_doubt: bool,
 }
@@ -56,92 +66,108 @@ pub(super) struct Leading {
 impl Server {
     pub(super) fn lead(&mut self, ctx: &mut ZkCtx<'_>) {
         self.role = Role::Leading;
-        self.leading = Leading { since: ctx.elapsed(), ..Leading::default() };
+        self.leading = Leading { started_at: ctx.elapsed(), ..Leading::default() };
         let votes = self.majority() as u64;
         ctx.note(|| Text::new("zk-elected").with("votes", votes));
         self.discover(ctx);
     }
 
     /// Sends a message to a follower.
-    pub(super) fn down(&mut self, to: u32, zab: Zab, ctx: &mut ZkCtx<'_>) {
+    pub(super) fn send_to_learner(&mut self, to: u32, message: Zab, ctx: &mut ZkCtx<'_>) {
         if let Some(learner) = self.leading.learners.get_mut(&to) {
-            let message = Zk::Zab(learner.link, learner.sent, zab);
-            learner.sent += 1;
+            let message = Zk::Zab(learner.connection, learner.messages_sent, message);
+            learner.messages_sent += 1;
             ctx.send(NodeId(to), Envelope::Server(message));
         }
     }
 
-    /// Returns the followers that satisfy `which`.
-    pub(super) fn learners(&self, which: fn(&Learner) -> bool) -> Vec<u32> {
+    /// Returns the followers that satisfy `predicate`.
+    pub(super) fn learners(&self, predicate: fn(&Learner) -> bool) -> Vec<u32> {
         let learners = self.leading.learners.iter();
-        learners.filter(|(_, learner)| which(learner)).map(|(to, _)| *to).collect()
+        learners.filter(|(_, learner)| predicate(learner)).map(|(to, _)| *to).collect()
     }
 
-    pub(super) fn down_all(&mut self, zab: &Zab, which: fn(&Learner) -> bool, ctx: &mut ZkCtx<'_>) {
-        for to in self.learners(which) {
-            self.down(to, zab.clone(), ctx);
+    pub(super) fn send_to_learners(
+        &mut self,
+        message: &Zab,
+        predicate: fn(&Learner) -> bool,
+        ctx: &mut ZkCtx<'_>,
+    ) {
+        for to in self.learners(predicate) {
+            self.send_to_learner(to, message.clone(), ctx);
         }
     }
 
     pub(super) fn drop_learner(&mut self, peer: NodeId, ctx: &mut ZkCtx<'_>) {
         if let Some(learner) = self.leading.learners.remove(&peer.0) {
-            ctx.send(peer, Envelope::Server(Zk::Close(learner.link)));
+            ctx.send(peer, Envelope::Server(Zk::Close(learner.connection)));
         }
     }
 
-    pub(super) fn hear_learner(
+    pub(super) fn handle_learner_message(
         &mut self,
         from: NodeId,
-        link: u64,
-        place: u32,
-        zab: Zab,
+        connection: u64,
+        sequence: u32,
+        message: Zab,
         ctx: &mut ZkCtx<'_>,
     ) {
         if self.role != Role::Leading {
             // Only a leader accepts follower connections.
-            ctx.send(from, Envelope::Server(Zk::Close(link)));
+            ctx.send(from, Envelope::Server(Zk::Close(connection)));
             return;
         }
         let now = ctx.elapsed();
-        if let Zab::FollowerInfo(accepted) = zab {
-            let learner = Learner { link, got: 1, accepted, heard: now, since: now, ..Learner::default() };
+        if let Zab::FollowerInfo(accepted_epoch) = message {
+            let learner = Learner {
+                connection,
+                messages_received: 1,
+                accepted_epoch,
+                last_heard: now,
+                connected_at: now,
+                ..Learner::default()
+            };
             self.leading.learners.insert(from.0, learner);
             if self.leading.announced {
-                self.down(from.0, Zab::LeaderInfo(self.leading.epoch), ctx);
+                self.send_to_learner(from.0, Zab::LeaderInfo(self.leading.epoch), ctx);
             } else {
                 self.discover(ctx);
             }
             return;
         }
-        let Some(learner) = self.leading.learners.get_mut(&from.0).filter(|l| l.link == link) else { return };
-        if learner.got != place {
+        let Some(learner) =
+            self.leading.learners.get_mut(&from.0).filter(|learner| learner.connection == connection)
+        else {
+            return;
+        };
+        if learner.messages_received != sequence {
             self.drop_learner(from, ctx);
             return;
         }
-        learner.got += 1;
-        learner.heard = now;
-        match zab {
+        learner.messages_received += 1;
+        learner.last_heard = now;
+        match message {
             Zab::AckEpoch(current, zxid, counts) => {
-                (learner.history, learner.counts) = (Some((current, zxid)), counts);
-                self.acknowledged_epoch(from, (current, zxid), ctx);
+                (learner.history, learner.counts_toward_quorum) = (Some((current, zxid)), counts);
+                self.handle_ack_epoch(from, (current, zxid), ctx);
             }
             Zab::Ack(zxid) => {
-                learner.acknowledged(zxid);
+                learner.record_ack(zxid);
                 if zxid == self.leading.epoch << 32 {
                     learner.synced = true;
-                    if self.leading.stage == Stage::Broadcast {
-                        self.down(from.0, Zab::UpToDate(self.commit), ctx);
+                    if self.leading.phase == Phase::Broadcast {
+                        self.send_to_learner(from.0, Zab::UpToDate(self.commit), ctx);
                     }
                     self.establish(ctx);
                 }
-                self.advance(ctx);
+                self.commit_acknowledged(ctx);
             }
-            Zab::Ping(sessions) => sessions.iter().for_each(|session| self.touch(*session, now)),
+            Zab::Ping(sessions) => sessions.iter().for_each(|session| self.touch_session(*session, now)),
             Zab::Request(client, number, change) => self.propose(from, client, number, change, ctx),
-            Zab::Sync(client, number) => self.sync_for(from, client, number, ctx),
+            Zab::Sync(client, number) => self.handle_sync(from, client, number, ctx),
             Zab::Revalidate(client, session, None) => {
                 let valid = self.revalidate(from, session, now);
-                self.down(from.0, Zab::Revalidate(client, session, Some(valid)), ctx);
+                self.send_to_learner(from.0, Zab::Revalidate(client, session, Some(valid)), ctx);
             }
             _ => {}
         }
@@ -149,35 +175,41 @@ impl Server {
 
     pub(super) fn leader_tick(&mut self, ctx: &mut ZkCtx<'_>) {
         let (now, tick) = (ctx.elapsed(), self.config.tick);
-        self.leading.halves += 1;
-        let (init, sync) = (self.config.init_limit * tick, self.config.sync_limit * tick);
-        for learner in self.learners(|_| true) {
-            if self.leading.learners.get(&learner).is_some_and(|l| l.late(now, init, sync)) {
-                self.drop_learner(NodeId(learner), ctx);
+        self.leading.half_ticks += 1;
+        let (init_limit, sync_limit) = (self.config.init_limit * tick, self.config.sync_limit * tick);
+        for peer in self.learners(|_| true) {
+            if self
+                .leading
+                .learners
+                .get(&peer)
+                .is_some_and(|learner| learner.has_timed_out(now, init_limit, sync_limit))
+            {
+                self.drop_learner(NodeId(peer), ctx);
             }
         }
         let majority = self.majority();
         let leading = &mut self.leading;
-        if leading.stage != Stage::Broadcast {
-            if now.saturating_sub(leading.since) >= self.config.init_limit * tick {
+        if leading.phase != Phase::Broadcast {
+            if now.saturating_sub(leading.started_at) >= self.config.init_limit * tick {
                 ctx.note(|| Text::new("zk-no-followers"));
-                self.look(ctx);
+                self.start_looking(ctx);
             }
             return;
         }
         // A follower that missed the last two pings counts as unresponsive well before syncLimit disconnects
         // it.
-        let heard = |l: &&Learner| l.synced && now.saturating_sub(l.heard) <= tick + tick / 2;
-        leading.in_doubt = leading.learners.values().filter(heard).count() + 1 < majority;
-        let synced = leading.learners.values().filter(|l| l.synced).count();
-        if leading.halves.is_multiple_of(2) && synced + 1 < majority {
+        let is_responsive =
+            |learner: &&Learner| learner.synced && now.saturating_sub(learner.last_heard) <= tick + tick / 2;
+        leading.in_doubt = leading.learners.values().filter(is_responsive).count() + 1 < majority;
+        let synced = leading.learners.values().filter(|learner| learner.synced).count();
+        if leading.half_ticks.is_multiple_of(2) && synced + 1 < majority {
             ctx.note(|| Text::new("zk-no-quorum").with("count", synced as u64));
-            self.look(ctx);
+            self.start_looking(ctx);
             return;
         }
-        let own = self.clients.touched();
-        own.iter().for_each(|session| self.touch(*session, now));
-        self.expire(now, ctx);
-        self.down_all(&Zab::Ping(Arc::new([])), |_| true, ctx);
+        let local_sessions = self.clients.take_active_sessions();
+        local_sessions.iter().for_each(|session| self.touch_session(*session, now));
+        self.expire_sessions(now, ctx);
+        self.send_to_learners(&Zab::Ping(Arc::new([])), |_| true, ctx);
     }
 }

@@ -5,45 +5,47 @@ use netsplit_sim::time::Nanos;
 /// A follower's connection and progress, as the leader tracks them.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Learner {
-    pub link: u64,
-    pub sent: u32,
-    pub got: u32,
-    pub accepted: u64,
+    pub connection: u64,
+    pub messages_sent: u32,
+    pub messages_received: u32,
+    pub accepted_epoch: u64,
     /// The follower's current epoch and last zxid, from its ACKEPOCH.
     pub history: Option<(u64, u64)>,
-    pub counts: bool,
+    pub counts_toward_quorum: bool,
     /// Whether the follower has been sent its missing history, and so receives new proposals.
     pub forwarding: bool,
     /// Whether the follower has acknowledged NEWLEADER.
     pub synced: bool,
-    pub acked: u64,
+    pub acked_zxid: u64,
     /// The proposal whose acknowledgment is being timed, and the latest one after it: (zxid, time sent).
-    pub waits: [Option<(u64, Nanos)>; 2],
-    pub heard: Nanos,
-    pub since: Nanos,
+    pub timed_proposals: [Option<(u64, Nanos)>; 2],
+    pub last_heard: Nanos,
+    pub connected_at: Nanos,
 }
 
 impl Learner {
     /// Records a proposal sent to a synchronized follower. Only one is timed at once (SyncLimitCheck in
     /// LearnerHandler.java).
-    pub(super) fn proposed(&mut self, zxid: u64, now: Nanos) {
+    pub(super) fn record_proposal(&mut self, zxid: u64, now: Nanos) {
         if self.synced {
-            self.waits[usize::from(self.waits[0].is_some())] = Some((zxid, now));
+            self.timed_proposals[usize::from(self.timed_proposals[0].is_some())] = Some((zxid, now));
         }
     }
 
-    pub(super) fn acknowledged(&mut self, zxid: u64) {
-        self.acked = self.acked.max(zxid);
-        if self.waits[0].is_some_and(|(waits, _)| waits == zxid) {
-            self.waits = [self.waits[1], None];
+    pub(super) fn record_ack(&mut self, zxid: u64) {
+        self.acked_zxid = self.acked_zxid.max(zxid);
+        if self.timed_proposals[0].is_some_and(|(timed_zxid, _)| timed_zxid == zxid) {
+            self.timed_proposals = [self.timed_proposals[1], None];
         }
     }
 
     /// Whether the follower should be disconnected because it has been silent, or has owed an acknowledgment,
     /// for too long.
-    pub(super) fn late(&self, now: Nanos, init: Nanos, sync: Nanos) -> bool {
-        let (start, limit) = if self.synced { (self.heard, sync) } else { (self.since, init) };
-        let waits = self.waits[0].is_some_and(|(_, sent)| now.saturating_sub(sent) >= sync);
-        now.saturating_sub(start) >= limit || waits
+    pub(super) fn has_timed_out(&self, now: Nanos, init_limit: Nanos, sync_limit: Nanos) -> bool {
+        let (start, limit) =
+            if self.synced { (self.last_heard, sync_limit) } else { (self.connected_at, init_limit) };
+        let is_ack_overdue =
+            self.timed_proposals[0].is_some_and(|(_, sent)| now.saturating_sub(sent) >= sync_limit);
+        now.saturating_sub(start) >= limit || is_ack_overdue
     }
 }

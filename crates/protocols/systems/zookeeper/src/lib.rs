@@ -9,6 +9,7 @@
 mod aliases;
 mod broadcast;
 mod capabilities;
+mod compat;
 mod contender;
 mod disk;
 mod election;
@@ -23,8 +24,8 @@ mod recovery;
 mod scene;
 mod serve;
 mod server;
+mod session_message;
 mod sessions;
-mod talk;
 mod tree;
 mod view;
 mod watch;
@@ -96,8 +97,8 @@ pub static ZOOKEEPER: Algorithm = Algorithm {
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let servers: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
     let mut nodes: Vec<_> = Vec::new();
-    for me in &servers {
-        let name = format!("n{}", me.0 + 1);
+    for server in &servers {
+        let name = format!("n{}", server.0 + 1);
         let config = Config::of(setup.settings_of(&name));
         let mut meta = setup.meta(name, 0);
         meta.workers = 1;
@@ -105,17 +106,17 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         // The socket read timeout after synchronization (`setSoTimeout` in Learner.java and
         // LearnerHandler.java).
         meta.patience = vec![(0, config.sync_limit * config.tick)];
-        let peers = servers.iter().copied().filter(|peer| peer != me).collect();
-        nodes.push((meta, Member::Server(Box::new(Server::new(Arc::new(config), *me, peers)))));
+        let peers = servers.iter().copied().filter(|peer| peer != server).collect();
+        nodes.push((meta, Member::Server(Box::new(Server::new(Arc::new(config), *server, peers)))));
     }
-    let all = Config::of(&setup.settings);
+    let shared = Config::of(&setup.settings);
     let config = Arc::new(contender::Config {
         servers: servers.clone(),
-        timeout: all.timeout(),
-        herd: all.recipe == Recipe::Holder,
-        hold: all.hold,
+        timeout: shared.session_timeout(),
+        herd: shared.recipe == Recipe::Holder,
+        hold: shared.hold,
     });
-    for index in 0..all.contenders as usize {
+    for index in 0..shared.contenders as usize {
         let meta = setup.meta(format!("p{}", index + 1), 1);
         nodes.push((meta, Member::Contender(Contender::new(index, Arc::clone(&config)))));
     }

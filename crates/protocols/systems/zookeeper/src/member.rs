@@ -28,19 +28,19 @@ roles! {
 impl Role<Member> for Contender {
     fn start(&mut self, _: &Disk, ctx: &mut ZkCtx<'_>) {
         self.start(ctx);
-        self.tell(ctx);
+        self.record_lock_state(ctx);
     }
 
     fn receive(&mut self, from: NodeId, message: Envelope<Zk>, ctx: &mut ZkCtx<'_>) {
-        if let Envelope::Server(Zk::Talk(talk)) = message {
-            self.receive(from, talk, ctx);
-            self.tell(ctx);
+        if let Envelope::Server(Zk::Talk(message)) = message {
+            self.receive(from, message, ctx);
+            self.record_lock_state(ctx);
         }
     }
 
     fn timer(&mut self, timer: Timer, ctx: &mut ZkCtx<'_>) {
         self.timer(timer, ctx);
-        self.tell(ctx);
+        self.record_lock_state(ctx);
     }
 
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut ZkCtx<'_>) {
@@ -52,7 +52,7 @@ impl Role<Member> for Contender {
             return false;
         }
         let closed = self.close(ctx);
-        self.tell(ctx);
+        self.record_lock_state(ctx);
         closed
     }
 
@@ -60,8 +60,8 @@ impl Role<Member> for Contender {
         self.digest()
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::contender(self, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        view::contender(self, status, detail)
     }
 }
 

@@ -9,7 +9,7 @@ use std::sync::Arc;
 use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::node::{Message, NodeId};
 
-use super::talk::Talk;
+use super::session_message::SessionMessage;
 use super::tree::{Change, Tree};
 use netsplit_parts::messages;
 
@@ -42,8 +42,8 @@ pub struct Txn {
 impl Txn {
     /// Returns the transaction's digest.
     #[must_use]
-    pub fn word(&self) -> u64 {
-        digest::of(&[self.zxid, u64::from(self.client.0), self.number, self.change.word()])
+    pub fn digest(&self) -> u64 {
+        digest::of(&[self.zxid, u64::from(self.client.0), self.number, self.change.digest()])
     }
 }
 
@@ -127,33 +127,33 @@ messages! {
         /// Closes this connection.
         Close(u64): Vote HollowTriangle,
         /// A message between a contender and a server.
-        Talk(Talk): [Talk],
+        Talk(SessionMessage): [SessionMessage],
     } by hand
 }
 
 impl Zab {
-    fn word(&self) -> u64 {
-        let words = match self {
-            Self::FollowerInfo(word)
-            | Self::LeaderInfo(word)
-            | Self::Trunc(word)
-            | Self::NewLeader(word)
-            | Self::UpToDate(word)
-            | Self::Ack(word)
-            | Self::Commit(word) => [*word, 0, 0],
+    fn digest(&self) -> u64 {
+        let fields = match self {
+            Self::FollowerInfo(value)
+            | Self::LeaderInfo(value)
+            | Self::Trunc(value)
+            | Self::NewLeader(value)
+            | Self::UpToDate(value)
+            | Self::Ack(value)
+            | Self::Commit(value) => [*value, 0, 0],
             Self::AckEpoch(current, zxid, counts) => [*current, *zxid, u64::from(*counts)],
-            Self::Diff(txns) => [Digest::new().all(txns.iter().map(Txn::word)).end(), 0, 0],
+            Self::Diff(txns) => [Digest::new().all(txns.iter().map(Txn::digest)).end(), 0, 0],
             Self::Snap(tree) => [tree.digest(), 0, 0],
-            Self::Proposal(txn) => [txn.word(), 0, 0],
+            Self::Proposal(txn) => [txn.digest(), 0, 0],
             Self::Ping(sessions) => [Digest::new().all(sessions.iter().copied()).end(), 0, 0],
-            Self::Request(client, number, change) => [u64::from(client.0), *number, change.word()],
+            Self::Request(client, number, change) => [u64::from(client.0), *number, change.digest()],
             Self::Sync(client, number) => [u64::from(client.0), *number, 0],
             Self::Moved(client, number) => [u64::from(client.0), *number, 1],
             Self::Revalidate(client, session, valid) => {
                 [u64::from(client.0), *session, valid.map_or(0, |valid| 1 + u64::from(valid))]
             }
         };
-        digest::of(&words)
+        digest::of(&fields)
     }
 }
 
@@ -168,9 +168,11 @@ impl Message for Zk {
             Self::Vote(vote, round, role) => {
                 digest::of(&[kind, u64::from(vote.leader.0), vote.epoch, vote.zxid, *round, *role as u64])
             }
-            Self::Zab(link, place, what) => digest::of(&[kind, *link, u64::from(*place), what.word()]),
-            Self::Close(link) => digest::of(&[kind, *link]),
-            Self::Talk(talk) => digest::of(&[kind, talk.word()]),
+            Self::Zab(connection, sequence, message) => {
+                digest::of(&[kind, *connection, u64::from(*sequence), message.digest()])
+            }
+            Self::Close(connection) => digest::of(&[kind, *connection]),
+            Self::Talk(message) => digest::of(&[kind, message.digest()]),
         }
     }
 

@@ -34,7 +34,7 @@ parameters! {
 
 impl Config {
     /// The session timeout, as negotiated (ns).
-    pub(super) fn timeout(&self) -> Nanos {
+    pub(super) fn session_timeout(&self) -> Nanos {
         self.session.clamp(2 * self.tick, 20 * self.tick)
     }
 }

@@ -7,9 +7,9 @@ use super::message::Txn;
 use super::server::Server;
 
 /// How many replaced transactions a server remembers.
-const REPLACED: usize = 8;
-/// How many watch events and turns with the lock a contender remembers.
-const LOCK_EVENTS: usize = 10;
+const MAX_REPLACED: usize = 8;
+/// How many watch events and lock tenures a contender remembers.
+const MAX_LOCK_EVENTS: usize = 10;
 
 /// A read or write of a znode.
 #[derive(Clone, Copy, Debug)]
@@ -39,7 +39,7 @@ impl Server {
     /// Remembers the end of the log, which the leader is about to replace.
     pub(super) fn remember_log(&mut self, now: Nanos) {
         let end = self.log.len();
-        self.recent.0.replaced = self.log.slice(end.saturating_sub(REPLACED), end);
+        self.recent.0.replaced = self.log.slice(end.saturating_sub(MAX_REPLACED), end);
         self.recent.0.replaced_at = now;
     }
 
@@ -51,7 +51,7 @@ impl Server {
 
 /// A period in which a contender believed that it held the lock.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Turn {
+pub(super) struct Tenure {
     pub session: u64,
     pub from: Nanos,
     pub to: Option<Nanos>,
@@ -61,7 +61,7 @@ pub(super) struct Turn {
 #[derive(Clone, Debug, Default)]
 pub(super) struct LockEvents {
     pub wakeups: Vec<Nanos>,
-    pub turns: Vec<Turn>,
+    pub tenures: Vec<Tenure>,
 }
 
 impl LockEvents {
@@ -69,18 +69,18 @@ impl LockEvents {
         push_bounded(&mut self.wakeups, now);
     }
 
-    /// Starts or ends a turn if the contender's belief has changed.
+    /// Starts or ends a tenure if the contender's belief has changed.
     pub(super) fn record_belief(&mut self, holds: bool, session: u64, now: Nanos) {
-        match self.turns.last_mut().filter(|turn| turn.to.is_none()) {
-            Some(turn) if !holds => turn.to = Some(now),
-            None if holds => push_bounded(&mut self.turns, Turn { session, from: now, to: None }),
+        match self.tenures.last_mut().filter(|tenure| tenure.to.is_none()) {
+            Some(tenure) if !holds => tenure.to = Some(now),
+            None if holds => push_bounded(&mut self.tenures, Tenure { session, from: now, to: None }),
             _ => {}
         }
     }
 }
 
 fn push_bounded<T>(events: &mut Vec<T>, event: T) {
-    if events.len() == LOCK_EVENTS {
+    if events.len() == MAX_LOCK_EVENTS {
         events.remove(0);
     }
     events.push(event);

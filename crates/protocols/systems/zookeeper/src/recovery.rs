@@ -11,7 +11,7 @@ use netsplit_sim::NodeId;
 use netsplit_sim::view::Text;
 
 use super::disk::Effect;
-use super::leader::Stage;
+use super::leader::Phase;
 use super::message::{Zab, epoch};
 use super::params::Broken;
 use super::server::{Server, ZkCtx};
@@ -24,7 +24,8 @@ impl Server {
         }
         let mut latest = self.accepted;
         if self.config.broken != Broken::Epochs {
-            latest = self.leading.learners.values().map(|l| l.accepted).fold(latest, u64::max);
+            latest =
+                self.leading.learners.values().map(|learner| learner.accepted_epoch).fold(latest, u64::max);
         }
         self.accepted = latest + 1;
         self.leading.epoch = self.accepted;
@@ -32,37 +33,38 @@ impl Server {
         self.when_durable(Effect::OwnEpoch(self.accepted), ctx);
     }
 
-    pub(super) fn announce(&mut self, ctx: &mut ZkCtx<'_>) {
+    pub(super) fn announce_epoch(&mut self, ctx: &mut ZkCtx<'_>) {
         self.leading.announced = true;
-        self.down_all(&Zab::LeaderInfo(self.leading.epoch), |_| true, ctx);
-        self.synchronise(ctx);
+        self.send_to_learners(&Zab::LeaderInfo(self.leading.epoch), |_| true, ctx);
+        self.start_synchronization(ctx);
     }
 
-    pub(super) fn acknowledged_epoch(&mut self, from: NodeId, history: (u64, u64), ctx: &mut ZkCtx<'_>) {
-        let compares = self.config.broken != Broken::Epochs;
-        if compares && history > (self.current, self.last()) {
+    pub(super) fn handle_ack_epoch(&mut self, from: NodeId, history: (u64, u64), ctx: &mut ZkCtx<'_>) {
+        let checks_history = self.config.broken != Broken::Epochs;
+        if checks_history && history > (self.current, self.last_zxid()) {
             ctx.note(|| Text::new("zk-behind").with("follower", from));
-            self.look(ctx);
+            self.start_looking(ctx);
             return;
         }
-        if self.leading.stage == Stage::Discovery {
-            self.synchronise(ctx);
+        if self.leading.phase == Phase::Discovery {
+            self.start_synchronization(ctx);
         } else {
-            self.bring_in_line(from.0, ctx);
+            self.sync_follower(from.0, ctx);
         }
     }
 
-    fn synchronise(&mut self, ctx: &mut ZkCtx<'_>) {
-        let counted = self.learners(|l| l.history.is_some() && l.counts).len();
-        if self.leading.stage != Stage::Discovery || !self.leading.announced || counted + 1 < self.majority()
+    fn start_synchronization(&mut self, ctx: &mut ZkCtx<'_>) {
+        let counted =
+            self.learners(|learner| learner.history.is_some() && learner.counts_toward_quorum).len();
+        if self.leading.phase != Phase::Discovery || !self.leading.announced || counted + 1 < self.majority()
         {
             return;
         }
-        self.leading.stage = Stage::Synchronisation;
+        self.leading.phase = Phase::Synchronization;
         self.current = self.leading.epoch;
         self.save_epochs(ctx);
-        for to in self.learners(|l| l.history.is_some()) {
-            self.bring_in_line(to, ctx);
+        for to in self.learners(|learner| learner.history.is_some()) {
+            self.sync_follower(to, ctx);
         }
         self.when_durable(Effect::OwnNewLeader(self.leading.epoch), ctx);
     }
@@ -73,70 +75,78 @@ impl Server {
     /// extra transactions gets TRUNC only if the leader's next transaction, if any, is in the same epoch.
     /// Otherwise it gets a snapshot. After a TRUNC, ZooKeeper sends the missing transactions as proposals,
     /// while this model sends one DIFF.
-    fn bring_in_line(&mut self, to: u32, ctx: &mut ZkCtx<'_>) {
-        let Some((_, theirs)) = self.leading.learners.get(&to).and_then(|l| l.history) else { return };
-        let committed =
-            if self.leading.stage == Stage::Broadcast { self.place(self.commit) } else { self.log.len() };
-        let mut proposed = committed;
+    fn sync_follower(&mut self, to: u32, ctx: &mut ZkCtx<'_>) {
+        let Some((_, follower_zxid)) = self.leading.learners.get(&to).and_then(|learner| learner.history)
+        else {
+            return;
+        };
+        let committed = if self.leading.phase == Phase::Broadcast {
+            self.count_up_to(self.commit)
+        } else {
+            self.log.len()
+        };
+        let mut first_proposal = committed;
         if self.config.broken != Broken::Synchronisation {
             // Find the last transaction that both logs share.
-            let shared = self.place(theirs).min(committed);
-            let last = if shared == 0 { self.base.zxid } else { self.zxid_at(shared - 1) };
-            let lacks = self.log.slice(shared, committed);
-            let crosses = lacks.first().is_some_and(|next| epoch(next.zxid) != epoch(theirs));
-            if theirs < self.base.zxid || last < theirs && crosses {
+            let shared = self.count_up_to(follower_zxid).min(committed);
+            let last_shared = if shared == 0 { self.base.zxid } else { self.zxid_at(shared - 1) };
+            let missing = self.log.slice(shared, committed);
+            let crosses_epoch = missing.first().is_some_and(|next| epoch(next.zxid) != epoch(follower_zxid));
+            if follower_zxid < self.base.zxid || last_shared < follower_zxid && crosses_epoch {
                 // The snapshot contains only committed transactions, because it cannot be truncated later.
-                proposed = self.place(self.tree.zxid);
-                if last < theirs {
-                    let (follower, of) = (NodeId(to), epoch(theirs));
-                    ctx.notable(|| Text::new("zk-crosses").with("follower", follower).with("epoch", of));
+                first_proposal = self.count_up_to(self.tree.zxid);
+                if last_shared < follower_zxid {
+                    let (follower, follower_epoch) = (NodeId(to), epoch(follower_zxid));
+                    ctx.notable(|| {
+                        Text::new("zk-crosses").with("follower", follower).with("epoch", follower_epoch)
+                    });
                 }
-                self.down(to, Zab::Snap(Arc::new(self.tree.clone())), ctx);
+                self.send_to_learner(to, Zab::Snap(Arc::new(self.tree.clone())), ctx);
             } else {
-                if last < theirs {
-                    self.down(to, Zab::Trunc(last), ctx);
+                if last_shared < follower_zxid {
+                    self.send_to_learner(to, Zab::Trunc(last_shared), ctx);
                 }
-                if last == theirs || !lacks.is_empty() {
-                    self.down(to, Zab::Diff(lacks.into()), ctx);
+                if last_shared == follower_zxid || !missing.is_empty() {
+                    self.send_to_learner(to, Zab::Diff(missing.into()), ctx);
                 }
             }
         }
-        for txn in self.log.slice(proposed, self.log.len()) {
-            self.down(to, Zab::Proposal(txn), ctx);
+        for txn in self.log.slice(first_proposal, self.log.len()) {
+            self.send_to_learner(to, Zab::Proposal(txn), ctx);
         }
         if let Some(learner) = self.leading.learners.get_mut(&to) {
             learner.forwarding = true;
         }
-        self.down(to, Zab::NewLeader(self.leading.epoch), ctx);
+        self.send_to_learner(to, Zab::NewLeader(self.leading.epoch), ctx);
     }
 
-    fn zxid_at(&self, place: usize) -> u64 {
-        self.log.get(place).map_or(0, |txn| txn.zxid)
+    fn zxid_at(&self, index: usize) -> u64 {
+        self.log.get(index).map_or(0, |txn| txn.zxid)
     }
 
     /// Once a quorum, including the leader, is synchronized, commits the leader's history and starts the
     /// broadcast phase.
     pub(super) fn establish(&mut self, ctx: &mut ZkCtx<'_>) {
-        let synced = self.learners(|l| l.synced).len();
-        if self.leading.stage != Stage::Synchronisation
-            || !self.leading.entered
+        let synced = self.learners(|learner| learner.synced).len();
+        if self.leading.phase != Phase::Synchronization
+            || !self.leading.has_synced_epoch
             || synced + 1 < self.majority()
         {
             return;
         }
-        self.leading.stage = Stage::Broadcast;
-        self.leading.durable = self.leading.epoch << 32;
-        self.commit = self.last();
-        self.apply(ctx);
+        self.leading.phase = Phase::Broadcast;
+        self.leading.durable_zxid = self.leading.epoch << 32;
+        self.commit = self.last_zxid();
+        self.apply_committed(ctx);
         self.serving = true;
         let (epoch, now) = (self.leading.epoch, ctx.elapsed());
         ctx.notable(|| Text::new("zk-leads").with("epoch", epoch).with("servers", synced as u64 + 1));
         // A new leader resets the timeout of every session.
         let sessions: Vec<u64> = self.tree.sessions.keys().copied().collect();
         for session in sessions {
-            self.leading.sessions.insert(session, 0);
-            self.touch(session, now);
+            self.leading.session_deadlines.insert(session, 0);
+            self.touch_session(session, now);
         }
-        self.down_all(&Zab::UpToDate(self.commit), |l| l.synced, ctx);
+        self.send_to_learners(&Zab::UpToDate(self.commit), |learner| learner.synced, ctx);
     }
 }

@@ -11,7 +11,8 @@ use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
 use super::Member;
-use super::disk::{Disk, Pending, Write};
+use super::disk::{Disk, PendingEffects, Write};
+use super::election::Notification;
 use super::follower::Following;
 use super::leader::Leading;
 use super::message::{Role, Txn, Vote, Zab, Zk};
@@ -53,7 +54,7 @@ pub(super) type ZkCtx<'a> = Context<'a, Envelope<Zk>, Timer, Write>;
 #[derive(Clone, Debug)]
 pub struct Server {
     pub(super) config: Arc<Config>,
-    pub(super) me: NodeId,
+    pub(super) id: NodeId,
     pub(super) peers: Vec<NodeId>,
     /// The last epoch accepted.
     pub accepted: u64,
@@ -72,24 +73,24 @@ pub struct Server {
     /// Whether the server accepts client requests.
     pub serving: bool,
     /// A counter of role changes, which identifies stale timers.
-    pub(super) turn: u64,
+    pub(super) timer_epoch: u64,
     /// The number of connections opened to leaders.
-    pub(super) links: u64,
+    pub(super) connection_count: u64,
     /// The server's current vote.
     pub vote: Vote,
     /// The election round (`logicalclock` in ZooKeeper).
     pub round: u64,
-    /// The last notification from each peer: (vote, round, state).
-    pub(super) heard: Map<u32, (Vote, u64, Role)>,
-    pub(super) span: Nanos,
-    pub(super) notified: Nanos,
-    pub(super) finalise: Option<TimerId>,
+    /// The last notification from each peer.
+    pub(super) notifications: Map<u32, Notification>,
+    pub(super) notification_interval: Nanos,
+    pub(super) last_notification: Nanos,
+    pub(super) finalize_timer: Option<TimerId>,
     pub(super) following: Following,
     pub(super) leading: Leading,
     pub(super) clients: Clients,
     /// The number of sessions expired in this incarnation.
     pub(super) expiries: u64,
-    pub(super) pending: Pending,
+    pub(super) pending: PendingEffects,
     /// The number of transactions truncated in this incarnation.
     pub truncated: u64,
     /// The number of snapshots received in this incarnation.
@@ -100,10 +101,10 @@ pub struct Server {
 impl Server {
     /// Creates a server with an empty history.
     #[must_use]
-    pub fn new(config: Arc<Config>, me: NodeId, peers: Vec<NodeId>) -> Self {
+    pub fn new(config: Arc<Config>, id: NodeId, peers: Vec<NodeId>) -> Self {
         Self {
             config,
-            me,
+            id,
             peers,
             accepted: 0,
             current: 0,
@@ -113,19 +114,19 @@ impl Server {
             commit: 0,
             role: Role::Looking,
             serving: false,
-            turn: 0,
-            links: 0,
-            vote: Vote { leader: me, epoch: 0, zxid: 0 },
+            timer_epoch: 0,
+            connection_count: 0,
+            vote: Vote { leader: id, epoch: 0, zxid: 0 },
             round: 0,
-            heard: Map::new(),
-            span: 0,
-            notified: 0,
-            finalise: None,
+            notifications: Map::new(),
+            notification_interval: 0,
+            last_notification: 0,
+            finalize_timer: None,
             following: Following::default(),
             leading: Leading::default(),
             clients: Clients::default(),
             expiries: 0,
-            pending: Pending::default(),
+            pending: PendingEffects::default(),
             truncated: 0,
             snapshots: 0,
             recent: DisplayOnly::default(),
@@ -138,13 +139,13 @@ impl Server {
 
     /// The last zxid in its history.
     #[must_use]
-    pub fn last(&self) -> u64 {
+    pub fn last_zxid(&self) -> u64 {
         let end = self.log.len();
         if end == 0 { self.base.zxid } else { self.log.get(end - 1).map_or(0, |txn| txn.zxid) }
     }
 
     /// Returns the number of logged transactions up to and including `zxid`.
-    pub(super) fn place(&self, zxid: u64) -> usize {
+    pub(super) fn count_up_to(&self, zxid: u64) -> usize {
         let later = self.log.iter().rev().take_while(|txn| txn.zxid > zxid).count();
         self.log.len() - later
     }
@@ -167,17 +168,23 @@ impl Server {
         match self.role {
             Role::Looking => None,
             Role::Following => Some(self.following.leader),
-            Role::Leading => Some(self.me),
+            Role::Leading => Some(self.id),
         }
     }
 
     /// Handles a connection that the peer has closed.
-    fn closed(&mut self, from: NodeId, link: u64, ctx: &mut ZkCtx<'_>) {
+    fn handle_close(&mut self, from: NodeId, connection: u64, ctx: &mut ZkCtx<'_>) {
         match self.role {
-            Role::Following if self.following.leader == from && self.following.link == link => {
-                self.cut_off(ctx);
+            Role::Following if self.following.leader == from && self.following.connection == connection => {
+                self.handle_leader_disconnect(ctx);
             }
-            Role::Leading if self.leading.learners.get(&from.0).is_some_and(|l| l.link == link) => {
+            Role::Leading
+                if self
+                    .leading
+                    .learners
+                    .get(&from.0)
+                    .is_some_and(|learner| learner.connection == connection) =>
+            {
                 self.leading.learners.remove(&from.0);
             }
             _ => {}
@@ -185,11 +192,11 @@ impl Server {
     }
 
     /// Abandons the current role and starts a leader election.
-    pub(super) fn look(&mut self, ctx: &mut ZkCtx<'_>) {
+    pub(super) fn start_looking(&mut self, ctx: &mut ZkCtx<'_>) {
         match self.role {
             Role::Looking => {}
             Role::Following => {
-                let close = Zk::Close(self.following.link);
+                let close = Zk::Close(self.following.connection);
                 ctx.send(self.following.leader, Envelope::Server(close));
             }
             Role::Leading => {
@@ -204,19 +211,19 @@ impl Server {
         }
         self.following = Following::default();
         self.leading = Leading::default();
-        self.hang_up(ctx);
+        self.close_client_connections(ctx);
         self.serving = false;
         self.role = Role::Looking;
-        self.elect(ctx);
+        self.start_election_round(ctx);
     }
 
     /// Applies committed transactions, fires watches and answers waiting clients.
-    pub(super) fn apply(&mut self, ctx: &mut ZkCtx<'_>) {
-        let mut at = self.place(self.tree.zxid);
-        while let Some(txn) = self.log.get(at).copied().filter(|txn| txn.zxid <= self.commit) {
-            at += 1;
-            let (answer, gone) = self.tree.apply(&txn);
-            self.applied(&txn, answer, &gone, ctx);
+    pub(super) fn apply_committed(&mut self, ctx: &mut ZkCtx<'_>) {
+        let mut index = self.count_up_to(self.tree.zxid);
+        while let Some(txn) = self.log.get(index).copied().filter(|txn| txn.zxid <= self.commit) {
+            index += 1;
+            let (answer, deleted) = self.tree.apply(&txn);
+            self.handle_applied(&txn, answer, &deleted, ctx);
         }
     }
 }
@@ -232,46 +239,50 @@ impl declare::Role<Member> for Server {
 
     fn start(&mut self, disk: &Disk, ctx: &mut ZkCtx<'_>) {
         self.recall(disk);
-        self.look(ctx);
+        self.start_looking(ctx);
     }
 
     fn receive(&mut self, from: NodeId, message: Envelope<Zk>, ctx: &mut ZkCtx<'_>) {
         match message {
-            Envelope::Client(ClientMessage::Request(request)) => self.request(&request, ctx),
+            Envelope::Client(ClientMessage::Request(request)) => self.handle_request(&request, ctx),
             Envelope::Client(_) => {}
-            Envelope::Server(Zk::Vote(vote, round, role)) => self.notification(from, vote, round, role, ctx),
-            Envelope::Server(Zk::Zab(link, place, zab)) => match zab {
+            Envelope::Server(Zk::Vote(vote, round, role)) => {
+                self.handle_notification(from, vote, round, role, ctx)
+            }
+            Envelope::Server(Zk::Zab(connection, sequence, message)) => match message {
                 // Only followers send these messages.
                 Zab::FollowerInfo(_)
                 | Zab::AckEpoch(..)
                 | Zab::Ack(_)
                 | Zab::Request(..)
-                | Zab::Revalidate(_, _, None) => self.hear_learner(from, link, place, zab, ctx),
-                Zab::Ping(_) | Zab::Sync(..) if self.role == Role::Leading => {
-                    self.hear_learner(from, link, place, zab, ctx);
+                | Zab::Revalidate(_, _, None) => {
+                    self.handle_learner_message(from, connection, sequence, message, ctx)
                 }
-                _ => self.hear_leader(from, link, place, zab, ctx),
+                Zab::Ping(_) | Zab::Sync(..) if self.role == Role::Leading => {
+                    self.handle_learner_message(from, connection, sequence, message, ctx);
+                }
+                _ => self.handle_leader_message(from, connection, sequence, message, ctx),
             },
-            Envelope::Server(Zk::Close(link)) => self.closed(from, link, ctx),
-            Envelope::Server(Zk::Talk(talk)) => self.talk(from, talk, ctx),
+            Envelope::Server(Zk::Close(connection)) => self.handle_close(from, connection, ctx),
+            Envelope::Server(Zk::Talk(message)) => self.handle_contender_message(from, message, ctx),
         }
     }
 
     fn timer(&mut self, timer: Timer, ctx: &mut ZkCtx<'_>) {
         match timer {
-            Timer::Notify(turn) if turn == self.turn => self.notify_again(ctx),
-            Timer::Finalise(turn) if turn == self.turn => self.decide(ctx),
-            Timer::Connect(turn) if turn == self.turn => self.connect(ctx),
-            Timer::Tick(turn) if turn == self.turn => {
+            Timer::Notify(timer_epoch) if timer_epoch == self.timer_epoch => self.resend_notifications(ctx),
+            Timer::Finalise(timer_epoch) if timer_epoch == self.timer_epoch => self.finalize_election(ctx),
+            Timer::Connect(timer_epoch) if timer_epoch == self.timer_epoch => self.connect(ctx),
+            Timer::Tick(timer_epoch) if timer_epoch == self.timer_epoch => {
                 self.sync(ctx);
-                self.fold(ctx);
-                self.tell_late(ctx);
+                self.compact_log(ctx);
+                self.send_delayed_events(ctx);
                 match self.role {
                     Role::Looking => return,
                     Role::Following => self.follower_tick(ctx),
                     Role::Leading => self.leader_tick(ctx),
                 }
-                if turn == self.turn {
+                if timer_epoch == self.timer_epoch {
                     ctx.set_timer(self.config.tick / 2, timer);
                 }
             }
@@ -282,17 +293,17 @@ impl declare::Role<Member> for Server {
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut ZkCtx<'_>) {
         if self.peers.contains(&peer) {
             match self.role {
-                Role::Following if self.following.leader == peer => self.cut_off(ctx),
+                Role::Following if self.following.leader == peer => self.handle_leader_disconnect(ctx),
                 Role::Leading => self.drop_learner(peer, ctx),
                 _ => {}
             }
         } else {
-            self.forget(peer);
+            self.drop_client(peer);
         }
     }
 
     fn synced(&mut self, ticket: u64, ctx: &mut ZkCtx<'_>) {
-        self.saved(ticket, ctx);
+        self.handle_synced(ticket, ctx);
     }
 
     fn demand(&self, _: NodeId, _: &Envelope<Zk>) -> Nanos {
@@ -306,14 +317,14 @@ impl declare::Role<Member> for Server {
             .add(self.commit)
             .add((self.role as u64) << 1 | u64::from(self.serving))
             .add(self.round)
-            .add(u64::from(self.vote.leader.0) << 32 | self.turn)
+            .add(u64::from(self.vote.leader.0) << 32 | self.timer_epoch)
             .add(self.tree.digest())
-            .all(self.log.iter().rev().take(64).map(Txn::word))
-            .add(self.last())
+            .all(self.log.iter().rev().take(64).map(Txn::digest))
+            .add(self.last_zxid())
             .end()
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::server(self, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        view::server(self, status, detail)
     }
 }

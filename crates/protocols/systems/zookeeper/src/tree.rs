@@ -7,7 +7,7 @@ use netsplit_sim::small::Map;
 use super::message::Txn;
 
 /// How many results are kept per client to deduplicate retries.
-const KEPT: usize = 32;
+const MAX_CACHED_RESULTS: usize = 32;
 
 /// The path of a sequential child: its parent's key and its sequence number (the parent's cversion).
 pub type Path = (u64, u32);
@@ -35,7 +35,7 @@ pub enum Change {
     /// Sets a znode's data, creating the znode if necessary: (key, value).
     Set(u64, u64),
     /// Like `Set`, but fails with BadVersion unless the version matches. Version 0 matches an absent znode,
-    /// and `ANY` always matches.
+    /// and `ANY_VERSION` always matches.
     SetIf(u64, u64, u32),
     /// Creates an ephemeral sequential child: (parent key, session).
     Create(u64, u64),
@@ -48,14 +48,14 @@ pub enum Change {
 }
 
 /// The version that matches any znode (-1 in the API).
-pub const ANY: u32 = u32::MAX;
+pub const ANY_VERSION: u32 = u32::MAX;
 /// A version that matches no znode.
-pub const NEVER: u32 = u32::MAX - 1;
+pub const NO_VERSION: u32 = u32::MAX - 1;
 
 impl Change {
     /// Returns the change's digest.
     #[must_use]
-    pub fn word(&self) -> u64 {
+    pub fn digest(&self) -> u64 {
         digest::of(&match *self {
             Self::Nothing => [0, 0, 0],
             Self::Set(key, value) => [1, key, value],
@@ -70,7 +70,7 @@ impl Change {
 
 /// Identifies a client's request sequence by the bits above the low 24, so that manual requests are ordered
 /// separately from the workload's.
-fn lane(client: NodeId, number: u64) -> (u32, u64) {
+fn request_sequence(client: NodeId, number: u64) -> (u32, u64) {
     (client.0, number >> 24)
 }
 
@@ -86,9 +86,9 @@ pub struct Tree {
     /// The open sessions and their clients.
     pub sessions: Map<u64, NodeId>,
     /// The next sequence number for each parent.
-    sequence: Map<u64, u32>,
+    next_sequence: Map<u64, u32>,
     /// The results of each client's recent requests: (number, result).
-    done: Map<(u32, u64), Vec<(u64, u64)>>,
+    recent_results: Map<(u32, u64), Vec<(u64, u64)>>,
     /// The number of sessions that have expired.
     pub expired: u64,
 }
@@ -106,7 +106,7 @@ impl Tree {
     /// matched.
     pub fn apply(&mut self, txn: &Txn) -> (u64, Vec<Path>) {
         self.zxid = txn.zxid;
-        let mut gone = Vec::new();
+        let mut deleted = Vec::new();
         let answer = match txn.change {
             Change::Nothing => 0,
             Change::Set(key, value) => {
@@ -114,14 +114,14 @@ impl Tree {
                 0
             }
             Change::SetIf(key, value, version) => {
-                let same = version == ANY || version == self.held(key).1;
-                if same {
+                let version_matches = version == ANY_VERSION || version == self.data_and_version(key).1;
+                if version_matches {
                     self.set(key, value);
                 }
-                u64::from(same)
+                u64::from(version_matches)
             }
             Change::Create(key, session) if self.sessions.contains_key(&session) => {
-                let count = self.sequence.get_or_insert_with(key, || 0);
+                let count = self.next_sequence.get_or_insert_with(key, || 0);
                 let path = (key, *count);
                 *count += 1;
                 let znode =
@@ -131,7 +131,7 @@ impl Tree {
             }
             Change::Create(..) => 0,
             Change::Delete(path) => {
-                gone.extend(self.children.remove(&path).map(|_| path));
+                deleted.extend(self.children.remove(&path).map(|_| path));
                 0
             }
             Change::Open => {
@@ -142,39 +142,42 @@ impl Tree {
                 if self.sessions.remove(&session).is_some() {
                     self.expired += u64::from(expired);
                     let owned = self.children.iter().filter(|(_, znode)| znode.owner == session);
-                    gone.extend(owned.map(|(path, _)| *path));
+                    deleted.extend(owned.map(|(path, _)| *path));
                     self.children.retain(|_, znode| znode.owner != session);
                 }
                 0
             }
         };
-        let done = self.done.get_or_insert_with(lane(txn.client, txn.number), Vec::new);
-        done.push((txn.number, answer));
-        if done.len() > KEPT {
-            done.remove(0);
+        let results =
+            self.recent_results.get_or_insert_with(request_sequence(txn.client, txn.number), Vec::new);
+        results.push((txn.number, answer));
+        if results.len() > MAX_CACHED_RESULTS {
+            results.remove(0);
         }
-        (answer, gone)
+        (answer, deleted)
     }
 
     /// Returns the result of a request that has already been applied.
     #[must_use]
-    pub fn done(&self, client: NodeId, number: u64) -> Option<u64> {
-        let done = self.done.get(&lane(client, number))?;
-        done.iter().rev().find(|(known, _)| *known == number).map(|(_, answer)| *answer)
+    pub fn cached_result(&self, client: NodeId, number: u64) -> Option<u64> {
+        let results = self.recent_results.get(&request_sequence(client, number))?;
+        results.iter().rev().find(|(other, _)| *other == number).map(|(_, answer)| *answer)
     }
 
     /// Whether a later request from this client has been applied, so that this one would be out of order.
     #[must_use]
-    pub fn passed(&self, client: NodeId, number: u64) -> bool {
-        let done = self.done.get(&lane(client, number));
-        done.is_some_and(|done| done.iter().any(|(known, _)| *known > number))
+    pub fn has_later_request(&self, client: NodeId, number: u64) -> bool {
+        let results = self.recent_results.get(&request_sequence(client, number));
+        results.is_some_and(|results| results.iter().any(|(other, _)| *other > number))
     }
 
     /// Whether a request is too old to tell if it has been applied.
     #[must_use]
-    pub fn forgotten(&self, client: NodeId, number: u64) -> bool {
-        let done = self.done.get(&lane(client, number));
-        done.is_some_and(|done| done.len() == KEPT && done.iter().all(|(known, _)| *known > number))
+    pub fn is_too_old(&self, client: NodeId, number: u64) -> bool {
+        let results = self.recent_results.get(&request_sequence(client, number));
+        results.is_some_and(|results| {
+            results.len() == MAX_CACHED_RESULTS && results.iter().all(|(other, _)| *other > number)
+        })
     }
 
     /// Returns the data of a key's znode.
@@ -185,14 +188,14 @@ impl Tree {
 
     /// Returns the data and version of a key's znode, or (0, 0) if it does not exist.
     #[must_use]
-    pub fn held(&self, key: u64) -> (u64, u32) {
+    pub fn data_and_version(&self, key: u64) -> (u64, u32) {
         self.znodes.get(&key).map_or((0, 0), |znode| (znode.value, znode.version))
     }
 
     /// The sequential children of a key: (number, owner), in order.
     pub fn children_of(&self, key: u64) -> impl Iterator<Item = (u32, u64)> {
-        let of = move |((parent, _), _): &(&Path, &Znode)| *parent == key;
-        self.children.iter().filter(of).map(|((_, child), znode)| (*child, znode.owner))
+        let is_child = move |((parent, _), _): &(&Path, &Znode)| *parent == key;
+        self.children.iter().filter(is_child).map(|((_, child), znode)| (*child, znode.owner))
     }
 
     /// Number of znodes and sessions.

@@ -8,10 +8,10 @@ use netsplit_sim::view::{
 
 use super::Member;
 use super::contender::{Contender, LOCK, Step};
-use super::leader::Stage;
+use super::leader::Phase;
 use super::message::{Role, counter, epoch};
 use super::server::Server;
-use super::tree::{ANY, Change, NEVER, Tree};
+use super::tree::{ANY_VERSION, Change, NO_VERSION, Tree};
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::measures;
 use netsplit_parts::names;
@@ -37,9 +37,9 @@ measures! {
 }
 
 /// How many recent log entries a node shows.
-const CELLS: usize = 8;
+const MAX_CELLS: usize = 8;
 
-pub(super) fn zxid(zxid: u64) -> String {
+pub(super) fn format_zxid(zxid: u64) -> String {
     format!("{}.{}", epoch(zxid), counter(zxid))
 }
 
@@ -49,11 +49,11 @@ fn server_name(node: netsplit_sim::NodeId) -> String {
 
 /// Adds a fact to a view. Not inlined, to keep the code small.
 #[inline(never)]
-fn fact(view: &mut NodeView, label: &'static str, value: String) {
+fn add_fact(view: &mut NodeView, label: &'static str, value: String) {
     view.items.push(Item::Fact(label, value));
 }
 
-pub(super) fn server(server: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
+pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> NodeView {
     let role = match server.role {
         Role::Looking => "role-looking",
         Role::Following => "role-follower",
@@ -61,7 +61,7 @@ pub(super) fn server(server: &Server, look: &NodeStatus, detail: Detail) -> Node
     };
     let mut view = NodeView::new(Body::Ring, role);
     view.mark = match server.role {
-        Role::Looking if !look.up => Mark::None,
+        Role::Looking if !status.up => Mark::None,
         Role::Looking => Mark::Candidate,
         Role::Leading if !server.serving => Mark::Joining(500),
         Role::Leading if server.leading.in_doubt => Mark::LeaderInDoubt,
@@ -74,38 +74,39 @@ pub(super) fn server(server: &Server, look: &NodeStatus, detail: Detail) -> Node
         return view;
     }
     view.caption = localized("phrase-epoch", &[("epoch", &server.current)]);
-    let first = server.log.len().saturating_sub(CELLS);
+    let first = server.log.len().saturating_sub(MAX_CELLS);
     let recent = server.log.slice(first, server.log.len());
     let cells = recent.iter().map(|txn| Cell {
-        label: zxid(txn.zxid),
+        label: format_zxid(txn.zxid),
         hue: epoch(txn.zxid) as u32,
         solid: txn.zxid <= server.tree.zxid,
     });
     view.items.push(Item::Cells("log", cells.collect()));
-    if look.up {
-        fact(&mut view, "zk-committed", zxid(server.tree.zxid));
+    if status.up {
+        add_fact(&mut view, "zk-committed", format_zxid(server.tree.zxid));
     } else {
         // The commit point is not persisted, so show the last logged zxid.
-        fact(&mut view, "zk-last", zxid(server.last()));
+        add_fact(&mut view, "zk-last", format_zxid(server.last_zxid()));
     }
     if detail < Detail::Full {
         return view;
     }
-    if look.up {
-        memory(server, &mut view);
+    if status.up {
+        add_volatile_state(server, &mut view);
     } else {
-        fact(&mut view, "zk-accepted", server.accepted.to_string());
+        add_fact(&mut view, "zk-accepted", server.accepted.to_string());
     }
-    let rows = recent.iter().map(|txn| (zxid(txn.zxid), change(&txn.change), epoch(txn.zxid) as u32));
+    let rows =
+        recent.iter().map(|txn| (format_zxid(txn.zxid), format_change(&txn.change), epoch(txn.zxid) as u32));
     view.items.push(Item::Table("log", rows.collect()));
     view
 }
 
 /// Formats a change for the log table.
-fn change(change: &Change) -> String {
+fn format_change(change: &Change) -> String {
     match *change {
-        Change::Nothing | Change::SetIf(_, _, NEVER) => "-".to_owned(),
-        Change::Set(key, value) | Change::SetIf(key, value, ANY) => {
+        Change::Nothing | Change::SetIf(_, _, NO_VERSION) => "-".to_owned(),
+        Change::Set(key, value) | Change::SetIf(key, value, ANY_VERSION) => {
             format!("{} = {}", names::format_key(key), names::format_value(value))
         }
         Change::SetIf(key, value, version) => {
@@ -114,16 +115,16 @@ fn change(change: &Change) -> String {
         Change::Create(..) => "create".to_owned(),
         Change::Delete((_, child)) => format!("delete {child}"),
         Change::Open => "createSession".to_owned(),
-        Change::Close(session, _) => format!("closeSession {}", zxid(session)),
+        Change::Close(session, _) => format!("closeSession {}", format_zxid(session)),
     }
 }
 
 /// Adds a running server's volatile state to its view.
-fn memory(server: &Server, view: &mut NodeView) {
+fn add_volatile_state(server: &Server, view: &mut NodeView) {
     let leader = server.leader().map_or_else(|| "-".to_owned(), server_name);
-    fact(view, "zk-leader", leader);
+    add_fact(view, "zk-leader", leader);
     let vote = server_name(server.vote.leader);
-    fact(view, "zk-vote", format!("{vote} ({}, {})", server.vote.epoch, zxid(server.vote.zxid)));
+    add_fact(view, "zk-vote", format!("{vote} ({}, {})", server.vote.epoch, format_zxid(server.vote.zxid)));
     let (sessions, watches) = server.clients.counts();
     let numbers = [
         ("zk-accepted", server.accepted),
@@ -133,18 +134,18 @@ fn memory(server: &Server, view: &mut NodeView) {
         ("zk-watches", watches as u64),
     ];
     for (label, number) in numbers {
-        fact(view, label, number.to_string());
+        add_fact(view, label, number.to_string());
     }
     if server.role == Role::Leading {
-        let stage = match server.leading.stage {
-            Stage::Discovery => "zk-discovery",
-            Stage::Synchronisation => "zk-synchronisation",
-            Stage::Broadcast => "zk-broadcast",
+        let stage = match server.leading.phase {
+            Phase::Discovery => "zk-discovery",
+            Phase::Synchronization => "zk-synchronisation",
+            Phase::Broadcast => "zk-broadcast",
         };
         view.items.push(Item::Line(netsplit_sim::view::Text::new(stage)));
-        let rows = server.leading.learners.iter().map(|(peer, l)| {
-            let state = if l.synced { zxid(l.acked) } else { "-".to_owned() };
-            (*peer, state, epoch(l.acked) as u32)
+        let rows = server.leading.learners.iter().map(|(peer, learner)| {
+            let state = if learner.synced { format_zxid(learner.acked_zxid) } else { "-".to_owned() };
+            (*peer, state, epoch(learner.acked_zxid) as u32)
         });
         view.items.push(Item::Matrix("zk-followers", rows.collect()));
     }
@@ -164,18 +165,18 @@ fn memory(server: &Server, view: &mut NodeView) {
             hue: znode.map_or(0, |znode| epoch(znode.changed) as u32),
         });
         let first = (*key, 0);
-        let children = server.tree.children.range_from(&first).take_while(|((of, _), _)| of == key);
+        let children = server.tree.children.range_from(&first).take_while(|((parent, _), _)| parent == key);
         rows.extend(children.map(|((_, child), znode)| TreeRow {
             depth: 2,
             label: child.to_string(),
-            value: zxid(znode.owner),
+            value: format_zxid(znode.owner),
             hue: epoch(znode.changed) as u32,
         }));
     }
     view.items.push(Item::Tree("zk-znodes", rows));
 }
 
-pub(super) fn contender(client: &Contender, look: &NodeStatus, detail: Detail) -> NodeView {
+pub(super) fn contender(client: &Contender, status: &NodeStatus, detail: Detail) -> NodeView {
     let role = match client.step {
         _ if client.holds => "role-lock-holder",
         Step::Away => "role-away",
@@ -194,33 +195,33 @@ pub(super) fn contender(client: &Contender, look: &NodeStatus, detail: Detail) -
     view.caption =
         client.child.map_or_else(String::new, |child| format!("{}/{child}", names::format_key(LOCK)));
     if !client.connected() {
-        let silent = look.elapsed.saturating_sub(client.heard());
+        let silent = status.elapsed.saturating_sub(client.last_heard());
         let timeout = client.config.timeout;
         view.items.push(Item::Timer("zk-session-left", timeout.saturating_sub(silent), timeout));
     }
-    fact(&mut view, "zk-events", client.events.to_string());
-    fact(&mut view, "zk-held", client.held.to_string());
+    add_fact(&mut view, "zk-events", client.events.to_string());
+    add_fact(&mut view, "zk-held", client.held.to_string());
     if detail == Detail::Full {
-        let session = if client.session > 0 { zxid(client.session) } else { "-".to_owned() };
-        fact(&mut view, "zk-session", session);
-        fact(&mut view, "zk-server", server_name(client.server()));
-        fact(&mut view, "zk-seen", zxid(client.zxid));
+        let session = if client.session > 0 { format_zxid(client.session) } else { "-".to_owned() };
+        add_fact(&mut view, "zk-session", session);
+        add_fact(&mut view, "zk-server", server_name(client.server()));
+        add_fact(&mut view, "zk-seen", format_zxid(client.zxid));
         let watched = client.watches.map_or_else(|| "-".to_owned(), |((_, child), _)| child.to_string());
-        fact(&mut view, "zk-watched", watched);
-        fact(&mut view, "zk-expired-here", client.expired.to_string());
+        add_fact(&mut view, "zk-watched", watched);
+        add_fact(&mut view, "zk-expired-here", client.expired.to_string());
     }
     view
 }
 
 pub(super) fn cluster(members: &[(usize, &Member)], up: &[bool]) -> ClusterView {
     let mut view = ClusterView::default();
-    let (mut events, mut expired, mut committed, mut epochs) = (0, 0, 0, 0);
+    let (mut events, mut expired, mut committed, mut highest_epoch) = (0, 0, 0, 0);
     let (mut leaders, mut holders, mut sessions) = (0, 0, 0);
-    let first = members.iter().filter(|(_, member)| member.server().is_some()).count();
+    let server_count = members.iter().filter(|(_, member)| member.server().is_some()).count();
     for (at, member) in members.iter().filter(|(at, _)| up[*at]) {
         match member {
             Member::Server(server) => {
-                epochs = epochs.max(server.current);
+                highest_epoch = highest_epoch.max(server.current);
                 if server.tree.zxid >= committed {
                     committed = server.tree.zxid;
                     expired = server.tree.expired;
@@ -244,14 +245,14 @@ pub(super) fn cluster(members: &[(usize, &Member)], up: &[bool]) -> ClusterView 
                 if client.holds {
                     holders += 1;
                     let child = client.child.unwrap_or(0);
-                    view.bands.push(("holders", format!("p{}", at + 1 - first), child));
+                    view.bands.push(("holders", format!("p{}", at + 1 - server_count), child));
                 }
             }
         }
     }
     let measured = Measured {
         leaders: f64::from(leaders),
-        epoch: epochs as f64,
+        epoch: highest_epoch as f64,
         committed: counter(committed) as f64,
         sessions: sessions as f64,
         expired: expired as f64,
@@ -268,9 +269,9 @@ pub(super) fn cluster(members: &[(usize, &Member)], up: &[bool]) -> ClusterView 
 pub(super) fn data(members: &[(usize, &Member)], up: &[bool]) -> StoredData {
     let servers = || members.iter().filter_map(|(at, member)| Some((*at, member.server()?)));
     let live: Vec<&Server> = servers().filter(|(at, _)| up[*at]).map(|(_, server)| server).collect();
-    let most = live.iter().max_by_key(|server| (server.current, server.last()));
-    let whole = |server: &&&Server| live.len() * 2 > servers().count() && server.base.zxid == 0;
-    let Some(server) = most.filter(whole) else { return StoredData::default() };
+    let newest = live.iter().max_by_key(|server| (server.current, server.last_zxid()));
+    let is_complete = |server: &&&Server| live.len() * 2 > servers().count() && server.base.zxid == 0;
+    let Some(server) = newest.filter(is_complete) else { return StoredData::default() };
     let mut tree = Tree::default();
     let mut writes = Vec::new();
     for txn in server.log.iter() {

@@ -23,16 +23,16 @@ use netsplit_parts::host::AsServer;
 #[derive(Clone, Copy, Debug)]
 struct Delivered {
     zxid: u64,
-    word: u64,
+    digest: u64,
 }
 
 /// A server's state when it was last checked.
 #[derive(Clone, Debug, Default)]
-struct Seen {
+struct ServerState {
     delivered: u64,
     last: u64,
     /// The epoch that the server leads, or 0.
-    leads: u64,
+    led_epoch: u64,
     ephemerals: Vec<Path>,
 }
 
@@ -45,83 +45,89 @@ pub struct Watch {
     broadcast: Map<u64, u64>,
     /// The latest established epoch, and the last zxid that its primary had delivered at its start.
     primary: (u64, u64),
-    /// The zxid that explicitly deleted each znode. The next field has the zxid that ended each session.
+    /// The zxid that explicitly deleted each znode.
     deleted: Map<Path, u64>,
+    /// The zxid that ended each session.
     ended: Map<u64, u64>,
     /// The owning session of every ephemeral znode seen so far.
     owners: Map<Path, u64>,
-    seen: Map<u32, Seen>,
+    last_states: Map<u32, ServerState>,
     /// The violations already reported, so that each is reported once per node.
-    told: Set<(u32, &'static str)>,
+    reported: Set<(u32, &'static str)>,
 }
 
-fn zxid_of(text: Text, zxid: u64) -> Text {
+fn with_zxid(text: Text, zxid: u64) -> Text {
     text.with("epoch", message::epoch(zxid)).with("count", counter(zxid))
 }
 
 impl Watch {
     /// Primary integrity: a new primary must have delivered every transaction that was delivered in earlier
     /// epochs.
-    fn begins(&mut self, who: NodeId, server: &Server) -> Option<Violation> {
-        let (own, delivered) = (server.epoch(), server.tree.zxid);
-        if own <= self.primary.0 {
+    fn check_primary_integrity(&mut self, node_id: NodeId, server: &Server) -> Option<Violation> {
+        let (new_epoch, delivered) = (server.epoch(), server.tree.zxid);
+        if new_epoch <= self.primary.0 {
             return None;
         }
-        self.primary = (own, delivered);
-        let missing = self.order.iter().rev().find(|d| epoch(d.zxid) < own)?;
-        (missing.zxid > delivered).then(|| integrity(who, own, missing.zxid))
+        self.primary = (new_epoch, delivered);
+        let missing = self.order.iter().rev().find(|delivered| epoch(delivered.zxid) < new_epoch)?;
+        (missing.zxid > delivered).then(|| primary_integrity_violation(node_id, new_epoch, missing.zxid))
     }
 
     /// Records the transactions that a primary has appended as broadcast.
-    fn broadcasts(&mut self, server: &Server, from: usize) {
+    fn record_broadcasts(&mut self, server: &Server, from: usize) {
         for at in from..server.log.len() {
             if let Some(txn) = server.log.get(at).filter(|txn| epoch(txn.zxid) == server.epoch()) {
-                self.broadcast.insert(txn.zxid, txn.word());
+                self.broadcast.insert(txn.zxid, txn.digest());
             }
         }
     }
 
     /// Checks the delivery of `txn` by a server whose previous delivery was the zxid `before`.
-    fn delivers(&mut self, who: NodeId, txn: &Txn, before: u64) -> Option<Violation> {
-        let told = |invariant, text| told(who, invariant, text, txn.zxid);
+    fn check_delivery(&mut self, node_id: NodeId, txn: &Txn, before: u64) -> Option<Violation> {
+        let report = |invariant, text| violation_at(node_id, invariant, text, txn.zxid);
         match txn.change {
             Change::Delete(path) => drop(self.deleted.insert(path, txn.zxid)),
             Change::Close(session, _) => drop(self.ended.insert(session, txn.zxid)),
             _ => {}
         }
-        let word = txn.word();
+        let digest = txn.digest();
         if txn.zxid <= before {
-            return told("global_primary_order", Text::new("zk-breach-global"));
+            return report("global_primary_order", Text::new("zk-breach-global"));
         }
         if counter(txn.zxid) > 1 && before != txn.zxid - 1 {
-            return told("local_primary_order", Text::new("zk-breach-local"));
+            return report("local_primary_order", Text::new("zk-breach-local"));
         }
-        if self.broadcast.get(&txn.zxid) != Some(&word) {
-            return told("integrity", Text::new("zk-breach-integrity"));
+        if self.broadcast.get(&txn.zxid) != Some(&digest) {
+            return report("integrity", Text::new("zk-breach-integrity"));
         }
-        let place = self.place(before);
-        match self.order.get(place).copied() {
+        let index = self.count_up_to(before);
+        match self.order.get(index).copied() {
             None => {
-                self.order.push(Delivered { zxid: txn.zxid, word });
+                self.order.push(Delivered { zxid: txn.zxid, digest });
                 if epoch(txn.zxid) < self.primary.0 && txn.zxid > self.primary.1 {
-                    return Some(integrity(who, self.primary.0, txn.zxid));
+                    return Some(primary_integrity_violation(node_id, self.primary.0, txn.zxid));
                 }
                 None
             }
-            Some(known) if (known.zxid, known.word) == (txn.zxid, word) => None,
-            Some(_) if self.order.iter().any(|d| d.zxid == txn.zxid && d.word == word) => {
-                told("total_order", Text::new("zk-breach-order"))
+            Some(expected) if (expected.zxid, expected.digest) == (txn.zxid, digest) => None,
+            Some(_)
+                if self
+                    .order
+                    .iter()
+                    .any(|delivered| delivered.zxid == txn.zxid && delivered.digest == digest) =>
+            {
+                report("total_order", Text::new("zk-breach-order"))
             }
-            Some(_) => told("agreement", Text::new("zk-breach-agreement")),
+            Some(_) => report("agreement", Text::new("zk-breach-agreement")),
         }
     }
 
     /// Returns the number of delivered transactions up to and including `zxid`.
-    fn place(&self, zxid: u64) -> usize {
+    fn count_up_to(&self, zxid: u64) -> usize {
         let (mut from, mut until) = (0, self.order.len());
         while from < until {
             let middle = usize::midpoint(from, until);
-            if self.order.get(middle).is_some_and(|d| d.zxid <= zxid) {
+            if self.order.get(middle).is_some_and(|delivered| delivered.zxid <= zxid) {
                 from = middle + 1;
             } else {
                 until = middle;
@@ -131,104 +137,108 @@ impl Watch {
     }
 
     /// Filters out a violation that was already reported for this node, so that it cannot mask a new one.
-    fn news(&self, who: NodeId, found: Option<Violation>) -> Option<Violation> {
-        found.filter(|breach| !self.told.contains(&(who.0, breach.invariant)))
+    fn unless_reported(&self, node_id: NodeId, found: Option<Violation>) -> Option<Violation> {
+        found.filter(|violation| !self.reported.contains(&(node_id.0, violation.invariant)))
     }
 
-    fn server(&mut self, who: NodeId, server: &Server) -> Option<Violation> {
-        if server.clients.regressed && !self.told.contains(&(who.0, "session_order")) {
-            let text = Text::new("zk-breach-served").with("node", who);
-            return Some(Violation { invariant: "session_order", nodes: vec![who], text });
+    fn check_server(&mut self, node_id: NodeId, server: &Server) -> Option<Violation> {
+        if server.clients.regressed && !self.reported.contains(&(node_id.0, "session_order")) {
+            let text = Text::new("zk-breach-served").with("node", node_id);
+            return Some(Violation { invariant: "session_order", nodes: vec![node_id], text });
         }
-        let (delivered, last) = (server.tree.zxid, server.last());
-        let leads = if server.established() { server.epoch() } else { 0 };
-        let seen = self.seen.get_or_insert_with(who.0, Seen::default);
-        if (seen.delivered, seen.last, seen.leads) == (delivered, last, leads) {
+        let (delivered, last) = (server.tree.zxid, server.last_zxid());
+        let led_epoch = if server.established() { server.epoch() } else { 0 };
+        let state = self.last_states.get_or_insert_with(node_id.0, ServerState::default);
+        if (state.delivered, state.last, state.led_epoch) == (delivered, last, led_epoch) {
             return None;
         }
-        let known = (seen.delivered, seen.last, seen.leads);
-        (seen.delivered, seen.last, seen.leads) = (delivered, last, leads);
+        let (previous_delivered, previous_last, previous_epoch) =
+            (state.delivered, state.last, state.led_epoch);
+        (state.delivered, state.last, state.led_epoch) = (delivered, last, led_epoch);
         // A snapshot from the leader counts as delivered in full, and a restarted server resumes from its own
         // snapshot.
-        let mut before = known.0.max(server.base.zxid);
-        if delivered < known.0 {
+        let mut before = previous_delivered.max(server.base.zxid);
+        if delivered < previous_delivered {
             before = server.base.zxid;
-            seen.ephemerals.clear();
+            state.ephemerals.clear();
         }
-        let mut breach = None;
-        if leads > 0 {
-            let from = if known.2 == leads { server.place(known.1) } else { 0 };
-            let found = self.begins(who, server);
-            breach = self.news(who, found);
-            self.broadcasts(server, from);
+        let mut violation = None;
+        if led_epoch > 0 {
+            let from = if previous_epoch == led_epoch { server.count_up_to(previous_last) } else { 0 };
+            let found = self.check_primary_integrity(node_id, server);
+            violation = self.unless_reported(node_id, found);
+            self.record_broadcasts(server, from);
         }
-        for at in server.place(before)..server.place(delivered) {
+        for at in server.count_up_to(before)..server.count_up_to(delivered) {
             let Some(txn) = server.log.get(at).copied() else { break };
-            let found = self.delivers(who, &txn, before);
-            breach = breach.or(self.news(who, found));
+            let found = self.check_delivery(node_id, &txn, before);
+            violation = violation.or(self.unless_reported(node_id, found));
             before = txn.zxid;
         }
-        breach.or_else(|| self.ephemerals(who, server))
+        violation.or_else(|| self.check_ephemerals(node_id, server))
     }
 
     /// Returns the zxid that deleted an ephemeral znode, explicitly or by ending its session.
-    fn gone(&self, path: Path) -> Option<u64> {
+    fn deletion_zxid(&self, path: Path) -> Option<u64> {
         let ended = self.owners.get(&path).and_then(|owner| self.ended.get(owner));
         self.deleted.get(&path).or(ended).copied()
     }
 
-    fn ephemerals(&mut self, who: NodeId, server: &Server) -> Option<Violation> {
+    fn check_ephemerals(&mut self, node_id: NodeId, server: &Server) -> Option<Violation> {
         let mut paths = Vec::new();
-        let mut wrong = None;
+        let mut orphan = None;
         for (path, znode) in server.tree.children.iter() {
             paths.push(*path);
             self.owners.insert(*path, znode.owner);
             if !server.tree.sessions.contains_key(&znode.owner) {
-                wrong = Some(*path);
+                orphan = Some(*path);
             }
         }
-        let seen = self.seen.get_or_insert_with(who.0, Seen::default);
-        let before = std::mem::replace(&mut seen.ephemerals, paths);
-        let there = |path: &Path| server.tree.children.contains_key(path);
-        let path =
-            before.iter().find(|path| !there(path) && self.gone(**path).is_none()).copied().or(wrong)?;
-        let text = Text::new("zk-breach-ephemeral").with("node", who).with("child", u64::from(path.1));
-        Some(Violation { invariant: "ephemeral", nodes: vec![who], text })
+        let state = self.last_states.get_or_insert_with(node_id.0, ServerState::default);
+        let before = std::mem::replace(&mut state.ephemerals, paths);
+        let exists = |path: &Path| server.tree.children.contains_key(path);
+        let path = before
+            .iter()
+            .find(|path| !exists(path) && self.deletion_zxid(**path).is_none())
+            .copied()
+            .or(orphan)?;
+        let text = Text::new("zk-breach-ephemeral").with("node", node_id).with("child", u64::from(path.1));
+        Some(Violation { invariant: "ephemeral", nodes: vec![node_id], text })
     }
 
     /// Checks session order and watch order for a contender.
-    fn contender(&mut self, who: NodeId, client: &Contender) -> Option<Violation> {
+    fn check_contender(&mut self, node_id: NodeId, client: &Contender) -> Option<Violation> {
         if client.regressed {
-            let text = Text::new("zk-breach-session").with("node", who);
-            return Some(Violation { invariant: "session_order", nodes: vec![who], text });
+            let text = Text::new("zk-breach-session").with("node", node_id);
+            return Some(Violation { invariant: "session_order", nodes: vec![node_id], text });
         }
         let (path, since) = client.watches?;
-        let gone = self.gone(path)?;
-        (since > 0 && since < gone && client.zxid >= gone).then(|| {
-            let text = Text::new("zk-breach-watch").with("node", who).with("child", u64::from(path.1));
-            Violation { invariant: "watch_order", nodes: vec![who], text }
+        let deleted_at = self.deletion_zxid(path)?;
+        (since > 0 && since < deleted_at && client.zxid >= deleted_at).then(|| {
+            let text = Text::new("zk-breach-watch").with("node", node_id).with("child", u64::from(path.1));
+            Violation { invariant: "watch_order", nodes: vec![node_id], text }
         })
     }
 }
 
 /// Builds a violation. Not inlined, to keep the code small.
 #[inline(never)]
-fn told(who: NodeId, invariant: &'static str, text: Text, zxid: u64) -> Option<Violation> {
-    Some(Violation { invariant, nodes: vec![who], text: zxid_of(text.with("node", who), zxid) })
+fn violation_at(node_id: NodeId, invariant: &'static str, text: Text, zxid: u64) -> Option<Violation> {
+    Some(Violation { invariant, nodes: vec![node_id], text: with_zxid(text.with("node", node_id), zxid) })
 }
 
-fn integrity(who: NodeId, epoch: u64, zxid: u64) -> Violation {
-    let text = Text::new("zk-breach-primary").with("node", who).with("primary", epoch);
-    Violation { invariant: "primary_integrity", nodes: vec![who], text: zxid_of(text, zxid) }
+fn primary_integrity_violation(node_id: NodeId, epoch: u64, zxid: u64) -> Violation {
+    let text = Text::new("zk-breach-primary").with("node", node_id).with("primary", epoch);
+    Violation { invariant: "primary_integrity", nodes: vec![node_id], text: with_zxid(text, zxid) }
 }
 
 impl<N: AsServer<Member>> watch::Watch<N> for Watch {
-    fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Violation> {
-        let breach = match nodes.get(who.index())?.server()? {
-            Member::Server(server) => self.server(who, server),
-            Member::Contender(client) => self.contender(who, client),
+    fn after(&mut self, nodes: &[N], node_id: NodeId, _: &[bool]) -> Option<Violation> {
+        let violation = match nodes.get(node_id.index())?.server()? {
+            Member::Server(server) => self.check_server(node_id, server),
+            Member::Contender(client) => self.check_contender(node_id, client),
         }?;
-        self.told.add((who.0, breach.invariant)).then_some(breach)
+        self.reported.add((node_id.0, violation.invariant)).then_some(violation)
     }
 }
 

@@ -27,7 +27,7 @@ impl<'a> Ensemble<'a> {
         let contenders =
             members.iter().filter_map(|(node, member)| Some((*node as u32, member.contender()?))).collect();
         let rank = |(node, server): &(u32, &Server)| {
-            (context.is_up(*node), server.current, server.established(), server.last())
+            (context.is_up(*node), server.current, server.established(), server.last_zxid())
         };
         let latest = servers.iter().copied().max_by_key(rank)?;
         let commit = servers.iter().map(|(_, server)| server.commit).max()?;
@@ -49,7 +49,7 @@ impl<'a> Ensemble<'a> {
         let (leader, latest) = self.latest;
         latest.established()
             && server.serving
-            && server.leader() == Some(latest.me)
+            && server.leader() == Some(latest.id)
             && self.context.can_reach(leader, node)
     }
 

@@ -16,7 +16,7 @@ const STEP: u64 = 3;
 
 pub(super) fn add_board(scene: &mut Scene, ensemble: &Ensemble<'_>) {
     let (now, config) = (ensemble.context.now(), &ensemble.latest.1.config);
-    let step = STEP * if config.hold > 0 { config.hold } else { config.timeout() };
+    let step = STEP * if config.hold > 0 { config.hold } else { config.session_timeout() };
     let from = (now / step).saturating_sub(1) * step;
     let mut tracks = Tracks::new(text!("scene-zk-lock"), from, from + 2 * step);
     let expiry = last_expiry(ensemble);
@@ -62,11 +62,11 @@ fn last_expiry(ensemble: &Ensemble<'_>) -> Option<(u64, Nanos)> {
 
 fn row(ensemble: &Ensemble<'_>, node: u32, contender: &Contender, expiry: Option<(u64, Nanos)>) -> Track {
     let mut track = Track::new(Header::node(node).id(format!("lock-{}", ensemble.context.name(node))));
-    for turn in &contender.recent.0.turns {
-        let from = ensemble.true_time(node, turn.from);
-        let to = turn.to.map_or(ensemble.context.now(), |to| ensemble.true_time(node, to));
+    for tenure in &contender.recent.0.tenures {
+        let from = ensemble.true_time(node, tenure.from);
+        let to = tenure.to.map_or(ensemble.context.now(), |to| ensemble.true_time(node, to));
         let valid_until =
-            expiry.filter(|(session, _)| *session == turn.session).map_or(to, |(_, at)| at.min(to));
+            expiry.filter(|(session, _)| *session == tenure.session).map_or(to, |(_, at)| at.min(to));
         track.push(Span::bar(from, valid_until).hue(LOCK_HUE).label(text!("scene-zk-holds")));
         let overstay = Span::bar(valid_until, to).id("expired-holder").fill(Fill::Hatched).tone(Tone::Bad);
         track.push(overstay.label(text!("scene-zk-expired-holder")));

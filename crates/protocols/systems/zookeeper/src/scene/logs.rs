@@ -19,7 +19,7 @@ pub(super) fn add_board(scene: &mut Scene, ensemble: &Ensemble<'_>) {
     let width = if columns.len() < COLUMNS / 2 { COLUMNS / 2 } else { COLUMNS };
     let mut tracks =
         Tracks::new(text!("scene-zk-logs"), 0, width as u64).axis("zxid").scale("scene-zk-scale");
-    let tick = |txn: &Option<Txn>| txn.map_or_else(|| "…".to_owned(), |txn| view::zxid(txn.zxid));
+    let tick = |txn: &Option<Txn>| txn.map_or_else(|| "…".to_owned(), |txn| view::format_zxid(txn.zxid));
     tracks.ticks = (0..).zip(columns.iter().map(tick)).collect();
     tracks.rows =
         ensemble.servers.iter().map(|(node, server)| row(ensemble, *node, server, &columns)).collect();
@@ -50,7 +50,7 @@ fn row(ensemble: &Ensemble<'_>, node: u32, server: &Server, columns: &[Option<Tx
         let is_orphan = window::is_orphan(ensemble, txn);
         match window::find(server, txn.zxid) {
             // Only a planted bug gives two transactions the same zxid.
-            Some(own) if own != txn => track.push(cell(own).tone(Tone::Bad)),
+            Some(other) if other != txn => track.push(cell(other).tone(Tone::Bad)),
             Some(_) if is_committed(ensemble, txn) => track.push(cell(txn)),
             Some(_) => track.push(cell(txn).fill(Fill::Pending)),
             None if is_orphan && window::replaced(ensemble, node, server).contains(txn) => {

@@ -96,16 +96,16 @@ fn ensemble_counters(ensemble: &Ensemble<'_>) -> Vec<Counter> {
 fn lock_counters(ensemble: &Ensemble<'_>) -> Vec<Counter> {
     let contenders = || ensemble.contenders.iter().map(|(_, contender)| contender);
     let holders = contenders().filter(|contender| contender.holds).count() as u64;
-    let turns: u64 = contenders().map(|contender| contender.held).sum();
+    let acquisitions: u64 = contenders().map(|contender| contender.held).sum();
     let wakeups: u64 = contenders().map(|contender| contender.events).sum();
-    let wakeup_tone = if wakeups > turns * 2 { Tone::Warning } else { Tone::Normal };
+    let wakeup_tone = if wakeups > acquisitions * 2 { Tone::Warning } else { Tone::Normal };
     vec![
         Counter::count(text!("scene-zk-holders"), holders).tone(if holders > 1 {
             Tone::Bad
         } else {
             Tone::Normal
         }),
-        Counter::count(text!("scene-zk-acquisitions"), turns),
+        Counter::count(text!("scene-zk-acquisitions"), acquisitions),
         Counter::count(text!("scene-zk-wakeups"), wakeups).tone(wakeup_tone),
     ]
 }

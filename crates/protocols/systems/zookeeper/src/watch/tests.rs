@@ -19,152 +19,153 @@ fn set(epoch: u64, count: u64) -> Txn {
 }
 
 /// Three servers and a contender, whose states the tests set directly.
-struct Story {
+struct Fixture {
     watch: Watch,
     members: Vec<Member>,
-    told: Vec<&'static str>,
+    reported: Vec<&'static str>,
 }
 
-impl Story {
+impl Fixture {
     fn new() -> Self {
         let config = Arc::new(Config::of(&Settings::default()));
-        let server = |at| Member::Server(Box::new(Server::new(Arc::clone(&config), NodeId(at), Vec::new())));
+        let server =
+            |index| Member::Server(Box::new(Server::new(Arc::clone(&config), NodeId(index), Vec::new())));
         let servers = vec![NodeId(0), NodeId(1), NodeId(2)];
         let client = contender::Config { servers, timeout: 1, herd: false, hold: 0 };
         let mut members: Vec<Member> = (0..3).map(server).collect();
         members.push(Member::Contender(Contender::new(0, Arc::new(client))));
-        Self { watch: Watch::default(), members, told: Vec::new() }
+        Self { watch: Watch::default(), members, reported: Vec::new() }
     }
-    fn look(&mut self, at: usize) {
-        let breach = self.watch.after(&self.members, NodeId(at as u32), &[true; 4]);
-        self.told.extend(breach.map(|breach| breach.invariant));
+    fn check(&mut self, index: usize) {
+        let violation = self.watch.after(&self.members, NodeId(index as u32), &[true; 4]);
+        self.reported.extend(violation.map(|violation| violation.invariant));
     }
-    fn at(&mut self, at: usize) -> &mut Server {
-        let Member::Server(server) = &mut self.members[at] else { panic!("a server") };
+    fn server_mut(&mut self, index: usize) -> &mut Server {
+        let Member::Server(server) = &mut self.members[index] else { panic!("a server") };
         server
     }
     fn contender(&mut self) -> &mut Contender {
         let Member::Contender(client) = &mut self.members[3] else { panic!("a contender") };
         client
     }
-    /// Makes a server a follower with this log, of which the last `open` transactions are undelivered.
-    fn follows(&mut self, at: usize, log: &[Txn], open: usize) {
-        let server = self.at(at);
+    /// Makes a server a follower with this log, of which the last `undelivered` transactions are undelivered.
+    fn make_follower(&mut self, index: usize, log: &[Txn], undelivered: usize) {
+        let server = self.server_mut(index);
         server.role = Role::Following;
         server.log = Chunked::default();
         server.log.extend(log);
-        server.tree.zxid = log.len().checked_sub(open + 1).map_or(0, |last| log[last].zxid);
-        self.look(at);
+        server.tree.zxid = log.len().checked_sub(undelivered + 1).map_or(0, |last| log[last].zxid);
+        self.check(index);
     }
-    /// Like `follows`, but makes the server the primary of epoch `own`.
-    fn leads(&mut self, at: usize, own: u64, log: &[Txn], open: usize) {
-        let server = self.at(at);
-        (server.role, server.serving, server.leading.epoch) = (Role::Leading, true, own);
+    /// Like `make_follower`, but makes the server the primary of `epoch`.
+    fn make_leader(&mut self, index: usize, epoch: u64, log: &[Txn], undelivered: usize) {
+        let server = self.server_mut(index);
+        (server.role, server.serving, server.leading.epoch) = (Role::Leading, true, epoch);
         server.log = Chunked::default();
         server.log.extend(log);
-        server.tree.zxid = log.len().checked_sub(open + 1).map_or(0, |last| log[last].zxid);
-        self.look(at);
+        server.tree.zxid = log.len().checked_sub(undelivered + 1).map_or(0, |last| log[last].zxid);
+        self.check(index);
     }
 }
 
 #[test]
-fn each_of_zabs_guarantees_is_told_where_it_is_broken() {
+fn each_violation_of_zab_is_reported() {
     let (a, b, c, d) = (set(1, 1), set(1, 2), set(2, 1), set(3, 1));
     let begin = || {
-        let mut story = Story::new();
-        story.leads(0, 1, &[a], 1);
-        story.leads(0, 1, &[a, b], 2);
-        story.follows(1, &[a, b], 0);
-        story.leads(1, 2, &[a, b], 0);
-        story.leads(1, 2, &[a, b, c], 0);
-        story.follows(2, &[a, b, c], 0);
-        assert!(story.told.is_empty(), "{:?}", story.told);
-        story
+        let mut fixture = Fixture::new();
+        fixture.make_leader(0, 1, &[a], 1);
+        fixture.make_leader(0, 1, &[a, b], 2);
+        fixture.make_follower(1, &[a, b], 0);
+        fixture.make_leader(1, 2, &[a, b], 0);
+        fixture.make_leader(1, 2, &[a, b, c], 0);
+        fixture.make_follower(2, &[a, b, c], 0);
+        assert!(fixture.reported.is_empty(), "{:?}", fixture.reported);
+        fixture
     };
     // n1 delivers a transaction of an earlier epoch after one of a later epoch.
-    let mut story = begin();
-    story.follows(0, &[a, c], 0);
-    story.told.clear();
-    story.follows(0, &[a, c, b], 0);
-    assert_eq!(story.told, ["global_primary_order"]);
+    let mut fixture = begin();
+    fixture.make_follower(0, &[a, c], 0);
+    fixture.reported.clear();
+    fixture.make_follower(0, &[a, c, b], 0);
+    assert_eq!(fixture.reported, ["global_primary_order"]);
     // An epoch's second transaction is delivered without its first.
-    let mut story = begin();
-    story.follows(0, &[b], 0);
-    assert_eq!(story.told, ["local_primary_order"]);
+    let mut fixture = begin();
+    fixture.make_follower(0, &[b], 0);
+    assert_eq!(fixture.reported, ["local_primary_order"]);
     // No primary broadcast this transaction.
-    let mut story = begin();
-    story.follows(0, &[a, b, txn(2, 1, Change::Set(1, 9))], 0);
-    assert_eq!(story.told, ["integrity"]);
+    let mut fixture = begin();
+    fixture.make_follower(0, &[a, b, txn(2, 1, Change::Set(1, 9))], 0);
+    assert_eq!(fixture.reported, ["integrity"]);
     // Another server delivered c before d, but this one delivers d without c.
-    let mut story = begin();
-    story.leads(2, 3, &[a, b, c, d], 0);
-    story.follows(0, &[a, b, d], 0);
-    assert_eq!(story.told, ["total_order"]);
+    let mut fixture = begin();
+    fixture.make_leader(2, 3, &[a, b, c, d], 0);
+    fixture.make_follower(0, &[a, b, d], 0);
+    assert_eq!(fixture.reported, ["total_order"]);
     // Another server delivered c, but this one delivers d in its place, which no other server has delivered.
-    let mut story = begin();
-    story.leads(2, 3, &[a, b, c], 0);
-    story.leads(2, 3, &[a, b, c, d], 1);
-    story.follows(0, &[a, b, d], 0);
-    assert_eq!(story.told, ["agreement"]);
+    let mut fixture = begin();
+    fixture.make_leader(2, 3, &[a, b, c], 0);
+    fixture.make_leader(2, 3, &[a, b, c, d], 1);
+    fixture.make_follower(0, &[a, b, d], 0);
+    assert_eq!(fixture.reported, ["agreement"]);
     // A primary that begins without c.
-    let mut story = begin();
-    story.leads(0, 3, &[a, b], 0);
-    assert_eq!(story.told, ["primary_integrity"]);
+    let mut fixture = begin();
+    fixture.make_leader(0, 3, &[a, b], 0);
+    assert_eq!(fixture.reported, ["primary_integrity"]);
     // Each violation is reported once per node.
-    story.leads(0, 4, &[a, b], 0);
-    assert_eq!(story.told, ["primary_integrity"]);
+    fixture.make_leader(0, 4, &[a, b], 0);
+    assert_eq!(fixture.reported, ["primary_integrity"]);
 }
 
 #[test]
-fn what_clients_must_not_see_is_told() {
-    let gone = (LOCK, 1);
-    let watches = |since: u64, zxid: u64, seen: bool| {
-        let mut story = Story::new();
-        let delete = [txn(1, 1, Change::Nothing), txn(1, 2, Change::Delete(gone))];
-        story.leads(0, 1, &delete, 2);
-        story.leads(0, 1, &delete, usize::from(!seen));
-        let client = story.contender();
-        client.watches = Some((gone, since));
+fn violations_of_session_and_watch_order_are_reported() {
+    let path = (LOCK, 1);
+    let watches = |since: u64, zxid: u64, is_delivered: bool| {
+        let mut fixture = Fixture::new();
+        let delete = [txn(1, 1, Change::Nothing), txn(1, 2, Change::Delete(path))];
+        fixture.make_leader(0, 1, &delete, 2);
+        fixture.make_leader(0, 1, &delete, usize::from(!is_delivered));
+        let client = fixture.contender();
+        client.watches = Some((path, since));
         client.zxid = zxid;
-        story.look(3);
-        story.told
+        fixture.check(3);
+        fixture.reported
     };
-    let at = |count: u64| 1 << 32 | count;
+    let zxid_of = |count: u64| 1 << 32 | count;
     // The client has seen the deletion's zxid, but its watch has not fired.
-    assert_eq!(watches(at(1), at(2), true), ["watch_order"]);
+    assert_eq!(watches(zxid_of(1), zxid_of(2), true), ["watch_order"]);
     // No violation if the client is still behind, its watch is unconfirmed, or it set the watch after the
     // deletion.
-    assert!(watches(at(1), at(1), true).is_empty());
-    assert!(watches(0, at(2), true).is_empty());
-    assert!(watches(at(2), at(2), true).is_empty());
-    assert!(watches(at(1), at(1), false).is_empty());
+    assert!(watches(zxid_of(1), zxid_of(1), true).is_empty());
+    assert!(watches(0, zxid_of(2), true).is_empty());
+    assert!(watches(zxid_of(2), zxid_of(2), true).is_empty());
+    assert!(watches(zxid_of(1), zxid_of(1), false).is_empty());
 
-    let mut story = Story::new();
-    story.contender().regressed = true;
-    story.look(3);
-    story.at(1).clients.regressed = true;
-    story.look(1);
-    assert_eq!(story.told, ["session_order", "session_order"]);
+    let mut fixture = Fixture::new();
+    fixture.contender().regressed = true;
+    fixture.check(3);
+    fixture.server_mut(1).clients.regressed = true;
+    fixture.check(1);
+    assert_eq!(fixture.reported, ["session_order", "session_order"]);
 }
 
 #[test]
-fn ephemeral_znodes_that_go_or_stay_wrongly_are_told() {
+fn ephemeral_znodes_that_vanish_or_outlive_their_session_are_reported() {
     let (session, path) = (1 << 32 | 1, (LOCK, 0));
-    let begin = |leave: bool| {
-        let mut story = Story::new();
+    let begin = |removes_znode: bool| {
+        let mut fixture = Fixture::new();
         let log = [txn(1, 1, Change::Open), txn(1, 2, Change::Create(LOCK, session)), set(1, 3)];
-        story.leads(0, 1, &log, 3);
+        fixture.make_leader(0, 1, &log, 3);
         for applied in 1..=3 {
-            let server = story.at(0);
+            let server = fixture.server_mut(0);
             server.tree.apply(&log[applied - 1]);
-            if applied == 3 && leave {
+            if applied == 3 && removes_znode {
                 server.tree.children.remove(&path);
             } else if applied == 3 {
                 server.tree.sessions.remove(&session);
             }
-            story.look(0);
+            fixture.check(0);
         }
-        story.told
+        fixture.reported
     };
     assert_eq!(begin(true), ["ephemeral"]);
     assert_eq!(begin(false), ["ephemeral"]);

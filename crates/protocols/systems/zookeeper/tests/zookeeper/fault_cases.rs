@@ -8,10 +8,10 @@ use serde_json::json;
 fn a_zookeeper_server_exits_on_a_full_disk_and_is_restarted() {
     let mut document = documents::leader_election("zookeeper", &json!({}));
     document["faults"] = json!([{"at": "5s", "for": "3s", "kind": "disk_full", "node": "n1"}]);
-    let mut x = documents::open(&document);
+    let mut experiment = documents::open(&document);
     for (second, status) in [(9, "crashed"), (12, "up")] {
-        documents::advance(&mut x, second * SECOND);
-        assert_eq!(x.frame().nodes[0].status, status);
+        documents::advance(&mut experiment, second * SECOND);
+        assert_eq!(experiment.frame().nodes[0].status, status);
     }
-    assert!(results::successes(&x, 6..9) > 0, "the other servers carry on");
+    assert!(results::successes(&experiment, 6..9) > 0, "the other servers carry on");
 }

@@ -29,7 +29,7 @@ const STEP: Nanos = 20 * MILLISECOND;
 pub struct Stats {
     pub writes: u64,
     pub reads: u64,
-    /// Completed compare-and-set operations. The next field counts those that succeeded.
+
     pub completed_cas: u64,
     pub successful_cas: u64,
     pub unknown_outcomes: u64,
@@ -133,7 +133,7 @@ impl Recorder {
                     };
                     self.history.complete(record, outcome, observation.time, observation.event);
                 }
-                ObservationKind::Breach(breach) => self.stats.violations.push(breach.invariant),
+                ObservationKind::Breach(violation) => self.stats.violations.push(violation.invariant),
                 _ => {}
             }
         }
@@ -155,7 +155,7 @@ impl Recorder {
     }
 
     /// Checks that each acknowledged write is on a majority's disks, in the log or in the snapshot.
-    fn durable(&self, sim: &Ensemble) -> Result<(), String> {
+    fn check_durability(&self, sim: &Ensemble) -> Result<(), String> {
         let count = servers(sim).len();
         for value in &self.acknowledged {
             let Some(zxid) = self.zxids.get(value) else {
@@ -180,7 +180,7 @@ impl Recorder {
     }
 
     /// Checks that servers with the same last zxid have the same state.
-    fn states(sim: &Ensemble) -> Result<(), String> {
+    fn check_states(sim: &Ensemble) -> Result<(), String> {
         let mut digests: BTreeMap<u64, u64> = BTreeMap::new();
         for server in servers(sim) {
             let digest = server.tree.digest();
@@ -192,7 +192,7 @@ impl Recorder {
     }
 }
 
-fn linearizable(history: &History) -> Result<bool, String> {
+fn check_linearizable(history: &History) -> Result<bool, String> {
     let mut undecided = false;
     for (key, ops) in checker::linear::registers(history.records()) {
         match checker::linear::check(&ops, checker::model::Model::Register, 200_000) {
@@ -208,24 +208,25 @@ fn linearizable(history: &History) -> Result<bool, String> {
 
 /// Keeps only the writes, and the compare-and-sets that may have succeeded. These are linearizable however
 /// reads are served.
-fn writes(history: &History) -> History {
+fn writes_only(history: &History) -> History {
     let records = history.records();
     let mut dropped = vec![false; records.len()];
-    for (at, record) in records.iter().enumerate() {
+    for (index, record) in records.iter().enumerate() {
         match &record.what {
-            Event::Invoke(Call::Read { .. }) => dropped[at] = true,
+            Event::Invoke(Call::Read { .. }) => dropped[index] = true,
             Event::Complete { invoke, outcome: checker::Outcome::Ok(Some(0)) } => dropped[*invoke] = true,
             _ => {}
         }
     }
-    let (mut kept, mut places) = (History::default(), BTreeMap::new());
-    for (at, record) in records.iter().enumerate() {
+    let (mut kept, mut new_indexes) = (History::default(), BTreeMap::new());
+    for (index, record) in records.iter().enumerate() {
         match &record.what {
-            Event::Invoke(call) if !dropped[at] => {
-                places.insert(at, kept.invoke(record.process, call.clone(), record.time, record.event));
+            Event::Invoke(call) if !dropped[index] => {
+                new_indexes
+                    .insert(index, kept.invoke(record.process, call.clone(), record.time, record.event));
             }
             Event::Complete { invoke, outcome } if !dropped[*invoke] => {
-                kept.complete(places[invoke], *outcome, record.time, record.event);
+                kept.complete(new_indexes[invoke], *outcome, record.time, record.event);
             }
             _ => {}
         }
@@ -233,8 +234,8 @@ fn writes(history: &History) -> History {
     kept
 }
 
-/// Whether a leader and a quorum answer clients. Not all need to: see `leader_info`.
-fn serves(sim: &Ensemble) -> bool {
+/// Whether a leader and a quorum answer clients. Not all need to: see `handle_leader_info`.
+fn is_serving(sim: &Ensemble) -> bool {
     let all = servers(sim);
     let serving = all.iter().filter(|server| server.serving).count();
     serving * 2 > all.len() && all.iter().any(|server| server.established())
@@ -253,61 +254,63 @@ pub fn watched_violations(seed: u64, bug: &'static str) -> Vec<&'static str> {
 }
 
 fn schedule(seed: u64, bug: &'static str, check_history: bool) -> Result<Stats, String> {
-    let bits = |purpose: u64, step: u64| draw::keyed(draw::join(draw::mix(seed), purpose), step);
+    let random = |purpose: u64, step: u64| draw::keyed(draw::join(draw::mix(seed), purpose), step);
     let nodes = 3 + 2 * (seed % 2) as u32;
     let mut setup = baseline().seed(seed).nodes(nodes).build();
     setup.settings.set("broken", Value::Choice(bug)).unwrap();
-    let contending = (bits(20, 0) % 4) as u32;
+    let contending = (random(20, 0) % 4) as u32;
     setup.settings.set("contenders", Value::Int(i64::from(contending))).unwrap();
-    setup.settings.set("kept", Value::Int(if bits(21, 0) & 1 == 0 { 8 } else { 500 })).unwrap();
-    let recipe = if bits(22, 0) & 1 == 0 { "predecessor" } else { "holder" };
+    setup.settings.set("kept", Value::Int(if random(21, 0) & 1 == 0 { 8 } else { 500 })).unwrap();
+    let recipe = if random(22, 0) & 1 == 0 { "predecessor" } else { "holder" };
     setup.settings.set("recipe", Value::Choice(recipe)).unwrap();
-    let reads = ["local", "sync", "write"][(bits(23, 0) % 3) as usize];
+    let reads = ["local", "sync", "write"][(random(23, 0) % 3) as usize];
     setup.settings.set("reads", Value::Choice(reads)).unwrap();
-    let sync = Distribution::Constant(if bits(24, 0) & 1 == 0 { MILLISECOND } else { 12 * MILLISECOND });
+    let sync = Distribution::Constant(if random(24, 0) & 1 == 0 { MILLISECOND } else { 12 * MILLISECOND });
     setup.settings.set("sync", Value::Law(sync)).unwrap();
     // In a quarter of the runs, clients have many requests in flight and retry them.
-    let open = bits(25, 0) & 3 == 0;
-    if open {
+    let is_open_workload = random(25, 0) & 3 == 0;
+    if is_open_workload {
         setup.workload.arrivals = Arrivals::Open;
         setup.workload.rate = 50.0;
         setup.workload.retries = 2;
-        setup.workload.backoff = (bits(26, 0) & 1) * 30 * MILLISECOND;
+        setup.workload.backoff = (random(26, 0) & 1) * 30 * MILLISECOND;
     }
     // In a quarter of the runs, clients also compare and set.
-    let compares = bits(27, 0) & 3 == 0;
-    if compares && !open {
-        setup.workload.retries = (bits(28, 0) & 1) as u32;
+    let uses_cas = random(27, 0) & 3 == 0;
+    if uses_cas && !is_open_workload {
+        setup.workload.retries = (random(28, 0) & 1) as u32;
     }
     let mut sim = zookeeper::cluster(&setup);
-    let first = sim.nodes().len() as u32 - setup.workload.clients;
+    let first_client = sim.nodes().len() as u32 - setup.workload.clients;
     sim.listen(true);
     sim.watch(true);
     let mut recorder = Recorder::default();
     let mut observations = Vec::new();
     let length: Nanos = 7 * SECOND;
-    let mut next = 800 * MILLISECOND;
-    let mut count = 0;
-    let (mut epoch, mut asked) = (0, 0);
+    let mut next_fault = 800 * MILLISECOND;
+    let mut fault_count = 0;
+    let (mut epoch, mut step) = (0, 0);
     let (mut truncated, mut snapshots) = (BTreeMap::new(), BTreeMap::new());
     while sim.now() < length {
-        if sim.now() >= next {
-            count += 1;
-            next = sim.now() + bits(1, count) % (600 * MILLISECOND);
-            let any = NodeId(draw::below(bits(2, count), nodes));
+        if sim.now() >= next_fault {
+            fault_count += 1;
+            next_fault = sim.now() + random(1, fault_count) % (600 * MILLISECOND);
+            let any = NodeId(draw::below(random(2, fault_count), nodes));
             let leader = servers(&sim).iter().position(|server| server.role == Role::Leading);
-            let victim = leader.filter(|_| bits(3, count) & 1 == 0).map_or(any, |at| NodeId(at as u32));
+            let victim =
+                leader.filter(|_| random(3, fault_count) & 1 == 0).map_or(any, |index| NodeId(index as u32));
             let span = MILLISECOND
-                + bits(4, count) % if bits(5, count) & 3 == 0 { 2 * SECOND } else { 300 * MILLISECOND };
+                + random(4, fault_count)
+                    % if random(5, fault_count) & 3 == 0 { 2 * SECOND } else { 300 * MILLISECOND };
             let mut from = vec![Selector::Node(victim)];
             let mut to = Vec::new();
-            let share = draw::unit(bits(6, count)) * 0.5;
-            let kind = match bits(7, count) % 14 {
-                0..=2 => FaultKind::Crash { host: bits(8, count) & 1 == 0 },
+            let share = draw::unit(random(6, fault_count)) * 0.5;
+            let kind = match random(7, fault_count) % 14 {
+                0..=2 => FaultKind::Crash { host: random(8, fault_count) & 1 == 0 },
                 3 => FaultKind::Pause,
                 4 => {
                     // Half of the time, all servers lose power.
-                    if bits(13, count) & 1 == 0 {
+                    if random(13, fault_count) & 1 == 0 {
                         from = (0..nodes).map(|n| Selector::Node(NodeId(n))).collect();
                     }
                     FaultKind::LoseUnsynced
@@ -315,44 +318,45 @@ fn schedule(seed: u64, bug: &'static str, check_history: bool) -> Result<Stats, 
                 5..=7 => {
                     // Partition the victim and some other nodes, including clients, from the rest.
                     let all = sim.nodes().len() as u32;
-                    let side = (0..all).filter(|n| *n == victim.0 || bits(9 + count, u64::from(*n)) & 3 == 0);
+                    let side = (0..all)
+                        .filter(|n| *n == victim.0 || random(9 + fault_count, u64::from(*n)) & 3 == 0);
                     FaultKind::Partition(vec![side.map(|n| Selector::Node(NodeId(n))).collect()])
                 }
                 8 => {
-                    to = vec![Selector::Node(NodeId(draw::below(bits(10, count), nodes)))];
-                    if bits(11, count) & 1 == 0 {
+                    to = vec![Selector::Node(NodeId(draw::below(random(10, fault_count), nodes)))];
+                    if random(11, fault_count) & 1 == 0 {
                         std::mem::swap(&mut from, &mut to);
                     }
                     FaultKind::OneWay
                 }
                 9 => FaultKind::Loss(share),
                 10 => FaultKind::FillDisk,
-                11 => FaultKind::ClockDrift(draw::unit(bits(12, count)) * 100_000.0 - 50_000.0),
+                11 => FaultKind::ClockDrift(draw::unit(random(12, fault_count)) * 100_000.0 - 50_000.0),
                 12 => FaultKind::Slow(1.0 + 200.0 * share),
                 _ => FaultKind::StallDisk,
             };
-            if contending > 0 && bits(14, count) & 7 == 0 {
-                let node = Some(NodeId(nodes + draw::below(bits(15, count), contending)));
+            if contending > 0 && random(14, fault_count) & 7 == 0 {
+                let node = Some(NodeId(nodes + draw::below(random(15, fault_count), contending)));
                 let close = Action { id: "close_session".to_owned(), node, args: Vec::new() };
                 sim.schedule_action(sim.now() + 1, close);
             }
             let duration = (!kind.is_instant()).then_some(span);
             sim.schedule_fault(faults::between(sim.now() + 1, duration, kind, from, to));
         }
-        asked += 1;
-        if compares && sim.now() > 500 * MILLISECOND && bits(30, asked) % 3 == 0 {
-            let key = bits(31, asked) % setup.workload.keys;
-            let client = NodeId(first + draw::below(bits(32, asked), setup.workload.clients));
+        step += 1;
+        if uses_cas && sim.now() > 500 * MILLISECOND && random(30, step) % 3 == 0 {
+            let key = random(31, step) % setup.workload.keys;
+            let client = NodeId(first_client + draw::below(random(32, step), setup.workload.clients));
             let expected = recorder.last_read.get(&key).copied().unwrap_or(0);
             let args = vec![2, key, 0, expected, 0];
-            let ask = Action { id: "operation".to_owned(), node: Some(client), args };
-            sim.schedule_action(sim.now() + 1, ask);
+            let action = Action { id: "operation".to_owned(), node: Some(client), args };
+            sim.schedule_action(sim.now() + 1, action);
         }
         let stop = sim.run((sim.now() + STEP).min(length), 64);
-        for (at, server) in servers(&sim).into_iter().enumerate() {
-            let before = truncated.insert(at, server.truncated).unwrap_or(0);
+        for (index, server) in servers(&sim).into_iter().enumerate() {
+            let before = truncated.insert(index, server.truncated).unwrap_or(0);
             recorder.stats.truncated += server.truncated.saturating_sub(before);
-            let before = snapshots.insert(at, server.snapshots).unwrap_or(0);
+            let before = snapshots.insert(index, server.snapshots).unwrap_or(0);
             recorder.stats.snapshots += server.snapshots.saturating_sub(before);
             if server.established() && server.epoch() > epoch {
                 epoch = server.epoch();
@@ -371,9 +375,9 @@ fn schedule(seed: u64, bug: &'static str, check_history: bool) -> Result<Stats, 
     }
     if check_history {
         // Every fault ends within two seconds from here; then a quorum must serve again before long.
-        let calm = sim.now() + 2 * SECOND;
-        while sim.now() < calm || !serves(&sim) {
-            let waited = sim.now().saturating_sub(calm);
+        let faults_end = sim.now() + 2 * SECOND;
+        while sim.now() < faults_end || !is_serving(&sim) {
+            let waited = sim.now().saturating_sub(faults_end);
             if waited > MAX_RECOVERY {
                 return Err("liveness: no quorum serves long after all faults ended".to_owned());
             }
@@ -390,15 +394,15 @@ fn schedule(seed: u64, bug: &'static str, check_history: bool) -> Result<Stats, 
     if !check_history {
         return Ok(recorder.stats);
     }
-    recorder.durable(&sim)?;
-    Recorder::states(&sim)?;
+    recorder.check_durability(&sim)?;
+    Recorder::check_states(&sim)?;
     if reads == "write" {
-        recorder.stats.undecided += u64::from(linearizable(&recorder.history)?);
+        recorder.stats.undecided += u64::from(check_linearizable(&recorder.history)?);
     }
-    if compares {
-        recorder.stats.undecided += u64::from(linearizable(&writes(&recorder.history))?);
+    if uses_cas {
+        recorder.stats.undecided += u64::from(check_linearizable(&writes_only(&recorder.history))?);
     }
-    if open || compares {
+    if is_open_workload || uses_cas {
         // Sequential consistency needs a program order, which overlapping requests lack.
         return Ok(recorder.stats);
     }

@@ -29,9 +29,9 @@ const PLANTED_BUGS: [&str; 6] = [
     "late_watches",
 ];
 
-fn reproduce(seed: u64, why: &str) -> String {
+fn reproduce(seed: u64, error: &str) -> String {
     format!(
-        "{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-protocols zookeeper::random_schedules::one_schedule"
+        "{error}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-protocols zookeeper::random_schedules::one_schedule"
     )
 }
 
@@ -41,7 +41,8 @@ fn zab_and_sessions_under_random_schedules() {
     let mut total = Stats::default();
     for seed in seeds {
         total.add(
-            &run_and_check_schedule(seed, "none").unwrap_or_else(|why| panic!("{}", reproduce(seed, &why))),
+            &run_and_check_schedule(seed, "none")
+                .unwrap_or_else(|error| panic!("{}", reproduce(seed, &error))),
         );
     }
     // A protocol that does nothing is trivially safe, so check that it also made progress.
@@ -66,22 +67,22 @@ fn zab_and_sessions_under_random_schedules() {
 fn one_schedule() {
     if let Some(seed) = requested_seed() {
         let bug = std::env::var("NETSPLIT_BROKEN").unwrap_or_default();
-        let bug = PLANTED_BUGS.into_iter().find(|known| *known == bug).unwrap_or("none");
-        println!("{:?}", run_and_check_schedule(seed, bug).unwrap_or_else(|why| panic!("{why}")));
+        let bug = PLANTED_BUGS.into_iter().find(|other| *other == bug).unwrap_or("none");
+        println!("{:?}", run_and_check_schedule(seed, bug).unwrap_or_else(|error| panic!("{error}")));
     }
 }
 
 /// Tries the invariant checker alone, and then all checks. The correct variant passes a thousand of the same
 /// schedules above. Most invariants are violated by at least one bug.
 #[test]
-fn each_mistake_is_caught_within_two_hundred_schedules() {
-    let mut told: BTreeMap<&str, u32> = BTreeMap::new();
+fn each_planted_bug_is_caught_within_two_hundred_schedules() {
+    let mut reported: BTreeMap<&str, u32> = BTreeMap::new();
     for bug in PLANTED_BUGS {
         let mut first = None;
         for seed in 0..200 {
-            for breach in watched_violations(seed, bug) {
-                first.get_or_insert((seed, breach));
-                *told.entry(breach).or_default() += 1;
+            for violation in watched_violations(seed, bug) {
+                first.get_or_insert((seed, violation));
+                *reported.entry(violation).or_default() += 1;
             }
         }
         let all = (0..200).find_map(|seed| Some((seed, run_and_check_schedule(seed, bug).err()?)));
@@ -89,9 +90,9 @@ fn each_mistake_is_caught_within_two_hundred_schedules() {
         // A wrong compare-and-set result shows only in the history, not in any server's state.
         assert!((first.is_some() || bug == "no_version") && all.is_some(), "{bug}");
     }
-    println!("{told:?}");
+    println!("{reported:?}");
     for invariant in INVARIANTS {
-        assert!(told.contains_key(invariant), "{invariant} is never broken: {told:?}");
+        assert!(reported.contains_key(invariant), "{invariant} is never broken: {reported:?}");
     }
 }
 

@@ -17,20 +17,33 @@ use crate::zookeeper::ensemble::{Ensemble, baseline, contenders, servers};
 
 /// Builds an ensemble with 5 ms links, 1 s ticks and no clients other than contenders. The last server leads.
 /// The first contender is connected to n2, because n1 refused it during the election.
-fn world(nodes: u32, contenders: i64, session: Nanos, hold: Nanos, give_up: Nanos) -> Ensemble {
-    let begun = (0..100).map(|seed| {
-        let mut sim = begin(seed, nodes, contenders, session, hold, give_up);
-        until(&mut sim, 20 * SECOND, |sim| ensemble::contenders(sim)[0].connected());
+fn connected_ensemble(
+    nodes: u32,
+    contenders: i64,
+    session: Nanos,
+    hold: Nanos,
+    stream_timeout: Nanos,
+) -> Ensemble {
+    let candidates = (0..100).map(|seed| {
+        let mut sim = build_ensemble(seed, nodes, contenders, session, hold, stream_timeout);
+        run_until(&mut sim, 20 * SECOND, |sim| ensemble::contenders(sim)[0].connected());
         sim
     });
-    let fits = |sim: &Ensemble| {
-        let leads = servers(sim).last().is_some_and(|server| server.established());
-        leads && ensemble::contenders(sim)[0].server() == NodeId(1)
+    let has_expected_layout = |sim: &Ensemble| {
+        let last_server_leads = servers(sim).last().is_some_and(|server| server.established());
+        last_server_leads && ensemble::contenders(sim)[0].server() == NodeId(1)
     };
-    begun.into_iter().find(fits).expect("some seed")
+    candidates.into_iter().find(has_expected_layout).expect("some seed")
 }
 
-fn begin(seed: u64, nodes: u32, contenders: i64, session: Nanos, hold: Nanos, give_up: Nanos) -> Ensemble {
+fn build_ensemble(
+    seed: u64,
+    nodes: u32,
+    contenders: i64,
+    session: Nanos,
+    hold: Nanos,
+    stream_timeout: Nanos,
+) -> Ensemble {
     let mut setup = baseline().seed(seed).nodes(nodes).build();
     setup.workload.clients = 0;
     let mut set = |id: &str, value: Value| setup.settings.set(id, value).expect("declared");
@@ -41,69 +54,74 @@ fn begin(seed: u64, nodes: u32, contenders: i64, session: Nanos, hold: Nanos, gi
     set("hold", Value::Duration(hold));
     setup.network =
         Network::uniform(Profile::new(Distribution::Constant(5 * MILLISECOND), Transport::Stream));
-    setup.network.give_up = give_up;
+    setup.network.give_up = stream_timeout;
     zookeeper::cluster(&setup)
 }
 
 /// Runs until the condition holds, and returns the time.
-fn until(sim: &mut Ensemble, limit: Nanos, so: impl Fn(&Ensemble) -> bool) -> Nanos {
-    while !so(sim) {
+fn run_until(sim: &mut Ensemble, limit: Nanos, condition: impl Fn(&Ensemble) -> bool) -> Nanos {
+    while !condition(sim) {
         assert!(sim.now() < limit, "not within {limit} ns");
         sim.run(sim.now() + MILLISECOND, u64::MAX);
     }
     sim.now()
 }
 
-fn arrived(sim: &Ensemble, label: &str, since: Nanos) -> usize {
+fn count_arrivals(sim: &Ensemble, label: &str, since: Nanos) -> usize {
     let kind = ZOOKEEPER.messages.iter().position(|kind| kind.label == label).expect("known") as u8;
     let records = sim.core().trace.iter();
-    records.filter(|r| r.time >= since && r.kind == Kind::Arrive && r.label == kind).count()
+    records
+        .filter(|record| record.time >= since && record.kind == Kind::Arrive && record.label == kind)
+        .count()
 }
 
 /// p1 sends a delete through n2, which has a slow link to the leader n3, and then reconnects to n3. The
 /// delete arrives after the session has moved and is refused, so p1 keeps the lock, as it believes.
 #[test]
 fn a_request_through_the_server_that_a_session_has_left_is_refused() {
-    let mut sim = world(3, 2, 6 * SECOND, 10 * SECOND, 300 * MILLISECOND);
-    let asked = until(&mut sim, 40 * SECOND, |sim| contenders(sim)[0].step == Step::Leaving);
+    let mut sim = connected_ensemble(3, 2, 6 * SECOND, 10 * SECOND, 300 * MILLISECOND);
+    let released_at = run_until(&mut sim, 40 * SECOND, |sim| contenders(sim)[0].step == Step::Leaving);
     sim.schedule_fault(faults::on_link(sim.now() + 1, SECOND, FaultKind::Latency(5 * SECOND), 1, 2));
-    sim.run(asked + 6 * MILLISECOND, u64::MAX);
+    sim.run(released_at + 6 * MILLISECOND, u64::MAX);
     sim.schedule_fault(faults::on_link(sim.now() + 1, 20 * SECOND, FaultKind::Cut, 3, 1));
-    let back = until(&mut sim, asked + 4 * SECOND, |sim| contenders(sim)[0].holds);
-    assert_eq!((contenders(&sim)[0].server(), arrived(&sim, "SESSIONMOVED", asked)), (NodeId(2), 0));
-    while sim.now() < back + 9 * SECOND {
+    let reacquired_at = run_until(&mut sim, released_at + 4 * SECOND, |sim| contenders(sim)[0].holds);
+    assert_eq!(
+        (contenders(&sim)[0].server(), count_arrivals(&sim, "SESSIONMOVED", released_at)),
+        (NodeId(2), 0)
+    );
+    while sim.now() < reacquired_at + 9 * SECOND {
         sim.run(sim.now() + MILLISECOND, u64::MAX);
         let holders = contenders(&sim).iter().filter(|client| client.holds).count();
         assert!(holders == 1 && contenders(&sim)[0].holds, "at {}", sim.now());
     }
-    assert_eq!(arrived(&sim, "SESSIONMOVED", asked), 1, "the deletion has come, too late");
-    until(&mut sim, back + 11 * SECOND, |sim| contenders(sim)[1].holds);
+    assert_eq!(count_arrivals(&sim, "SESSIONMOVED", released_at), 1, "the deletion has come, too late");
+    run_until(&mut sim, reacquired_at + 11 * SECOND, |sim| contenders(sim)[1].holds);
 }
 
 /// n3 revalidates p1's session only after p1 has moved on to n4, so the leader has the wrong owner. p1's
 /// request at n4 is refused, and it reconnects instead of waiting forever (ZOOKEEPER-710).
 #[test]
-fn a_session_that_was_renewed_elsewhere_too_late_is_connected_anew() {
-    let mut sim = world(5, 2, 12 * SECOND, 20 * SECOND, 300 * MILLISECOND);
-    until(&mut sim, 40 * SECOND, |sim| contenders(sim)[0].step == Step::Holding);
+fn a_client_reconnects_after_a_late_revalidation_elsewhere() {
+    let mut sim = connected_ensemble(5, 2, 12 * SECOND, 20 * SECOND, 300 * MILLISECOND);
+    run_until(&mut sim, 40 * SECOND, |sim| contenders(sim)[0].step == Step::Holding);
     let start = sim.now();
     sim.schedule_fault(faults::on_link(sim.now() + 1, 8 * SECOND, FaultKind::Latency(8 * SECOND), 2, 4));
     sim.schedule_fault(faults::on_link(sim.now() + 1, 100 * SECOND, FaultKind::Cut, 5, 1));
-    let away = until(&mut sim, start + 11 * SECOND, |sim| {
+    let reconnected_at = run_until(&mut sim, start + 11 * SECOND, |sim| {
         let client = contenders(sim)[0];
         client.connected() && client.server() == NodeId(3)
     });
     // n4's request and its reply have arrived, while n3's request is still in flight.
-    assert_eq!(arrived(&sim, "REVALIDATE", start), 2);
-    until(&mut sim, away + 40 * SECOND, |sim| arrived(sim, "SESSIONMOVED", start) > 0);
-    until(&mut sim, away + 60 * SECOND, |sim| contenders(sim)[1].holds);
+    assert_eq!(count_arrivals(&sim, "REVALIDATE", start), 2);
+    run_until(&mut sim, reconnected_at + 40 * SECOND, |sim| count_arrivals(sim, "SESSIONMOVED", start) > 0);
+    run_until(&mut sim, reconnected_at + 60 * SECOND, |sim| contenders(sim)[1].holds);
     assert_eq!(contenders(&sim)[0].expired, 0);
 }
 
 /// A client stops claiming the lock when it sends the release, however late the reply is.
 #[test]
-fn without_a_fault_nobody_believes_in_a_lock_that_another_has() {
-    let mut sim = world(3, 2, 6 * SECOND, 500 * MILLISECOND, SECOND);
+fn slow_replies_never_give_the_lock_two_holders() {
+    let mut sim = connected_ensemble(3, 2, 6 * SECOND, 500 * MILLISECOND, SECOND);
     sim.run(SECOND, u64::MAX);
     for server in 0..3 {
         sim.schedule_fault(faults::on_link(
@@ -125,17 +143,17 @@ fn without_a_fault_nobody_believes_in_a_lock_that_another_has() {
 /// A client abandons a connection attempt after the session timeout divided by the number of servers, and
 /// tries the next server within a second.
 #[test]
-fn a_silent_server_is_given_up_after_its_share_of_the_timeout() {
+fn a_connection_attempt_times_out_after_its_share_of_the_session_timeout() {
     for nodes in [3, 5] {
         let session = 15 * SECOND;
-        let mut sim = world(nodes, 1, session, 0, 3600 * SECOND);
+        let mut sim = connected_ensemble(nodes, 1, session, 0, 3600 * SECOND);
         for server in 1..3 {
             sim.schedule_fault(faults::on_link(sim.now() + 1, 3600 * SECOND, FaultKind::Cut, nodes, server));
         }
         let at = |server| move |sim: &Ensemble| contenders(sim)[0].server() == NodeId(server);
-        let left = until(&mut sim, 40 * SECOND, at(2));
+        let left = run_until(&mut sim, 40 * SECOND, at(2));
         let share = session / u64::from(nodes);
-        let tried = until(&mut sim, 40 * SECOND, at(3 % nodes)) - left;
+        let tried = run_until(&mut sim, 40 * SECOND, at(3 % nodes)) - left;
         assert!(tried >= share && tried <= share + SECOND + MILLISECOND, "{tried} ns for {share} ns");
     }
 }
@@ -143,9 +161,9 @@ fn a_silent_server_is_given_up_after_its_share_of_the_timeout() {
 /// Sequence numbers start at 0 and are never reused.
 #[test]
 fn the_first_sequential_child_is_number_0() {
-    let mut sim = world(3, 1, 6 * SECOND, 100 * MILLISECOND, SECOND);
+    let mut sim = connected_ensemble(3, 1, 6 * SECOND, 100 * MILLISECOND, SECOND);
     for child in 0..3 {
-        until(&mut sim, 20 * SECOND, |sim| {
+        run_until(&mut sim, 20 * SECOND, |sim| {
             contenders(sim)[0].holds && contenders(sim)[0].child == Some(child)
         });
     }
@@ -154,16 +172,16 @@ fn the_first_sequential_child_is_number_0() {
 /// n1 answers pings but its disk hangs, so the leader disconnects it once a proposal has waited for syncLimit
 /// ticks.
 #[test]
-fn a_follower_that_acknowledges_nothing_is_given_up() {
-    let mut sim = world(3, 1, 6 * SECOND, 300 * MILLISECOND, SECOND);
+fn a_follower_that_acknowledges_nothing_is_disconnected() {
+    let mut sim = connected_ensemble(3, 1, 6 * SECOND, 300 * MILLISECOND, SECOND);
     sim.run(5 * SECOND, u64::MAX);
     let stalled = sim.now();
     sim.schedule_fault(faults::on_link(sim.now() + 1, 30 * SECOND, FaultKind::StallDisk, 0, 0));
     sim.run(stalled + 20 * SECOND, u64::MAX);
     assert!(servers(&sim).iter().all(|server| server.serving), "syncLimit is 20 ticks");
-    until(&mut sim, stalled + 22 * SECOND, |sim| servers(sim)[0].role != Role::Following);
+    run_until(&mut sim, stalled + 22 * SECOND, |sim| servers(sim)[0].role != Role::Following);
     assert!(servers(&sim)[1].serving && servers(&sim)[2].established());
-    until(&mut sim, stalled + 40 * SECOND, |sim| servers(sim).iter().all(|server| server.serving));
+    run_until(&mut sim, stalled + 40 * SECOND, |sim| servers(sim).iter().all(|server| server.serving));
 }
 
 /// A disconnected client keeps its ephemeral znode until the leader expires its session. It believes that it
@@ -212,6 +230,6 @@ fn a_closed_session_gives_the_lock_back_at_once() {
     sim.run(2 * SECOND + 100 * MILLISECOND, u64::MAX);
     assert!(contenders(&sim)[1 - holder].holds && !contenders(&sim)[holder].holds);
     sim.run(5 * SECOND, u64::MAX);
-    assert!(servers(&sim).iter().all(|s| s.tree.expired == 0 && s.tree.sessions.len() == 2));
+    assert!(servers(&sim).iter().all(|server| server.tree.expired == 0 && server.tree.sessions.len() == 2));
     assert!(contenders(&sim)[1 - holder].holds && contenders(&sim)[holder].step == Step::Waiting);
 }

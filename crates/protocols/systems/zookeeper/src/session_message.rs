@@ -10,7 +10,7 @@ use netsplit_parts::messages;
 
 /// A contender's request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Ask {
+pub enum SessionRequest {
     /// Creates an ephemeral sequential child of the lock.
     Create,
     /// Deletes this child of the lock.
@@ -25,7 +25,7 @@ pub enum Ask {
 
 /// A message between a contender and a server.
 #[derive(Clone, Debug)]
-pub enum Talk {
+pub enum SessionMessage {
     /// A connect request: (session or 0 for a new one, last zxid seen, connection attempt, request number).
     Connect(u64, u64, u32, u64),
     /// The reply to a connect request: (connection attempt, session or 0 if it has expired).
@@ -34,7 +34,7 @@ pub enum Talk {
     /// `u32::MAX`.
     Refused(u32),
     /// A request, with its number.
-    Ask(u64, Ask),
+    Ask(u64, SessionRequest),
     /// A reply: (request number, the server's last zxid, result, children).
     Answer(u64, u64, u64, Arc<[(u32, u64)]>),
     /// A session heartbeat. The server's reply carries its last zxid.
@@ -44,8 +44,8 @@ pub enum Talk {
 }
 
 messages! {
-    /// The display categories of [`Talk`] messages.
-    enum Look {
+    /// The display categories of [`SessionMessage`] messages.
+    enum Category {
         Connect: Client Diamond,
         Ask: Client Circle "Session request",
         Answer: Client HollowCircle "Session reply",
@@ -54,39 +54,39 @@ messages! {
     } by hand
 }
 
-impl Talk {
+impl SessionMessage {
     /// The display style of each message kind.
-    pub const KINDS: &'static [MessageKind] = Look::KINDS;
+    pub const KINDS: &'static [MessageKind] = Category::KINDS;
 
     /// Returns the message's index in [`Self::KINDS`].
     #[must_use]
     pub fn place(&self) -> u8 {
-        let look = match self {
-            Self::Connect(..) | Self::Connected(..) | Self::Refused(_) => Look::Connect,
-            Self::Ask(..) => Look::Ask,
-            Self::Answer(..) => Look::Answer,
-            Self::Ping(_) => Look::Ping,
-            Self::Event(..) => Look::Event,
+        let category = match self {
+            Self::Connect(..) | Self::Connected(..) | Self::Refused(_) => Category::Connect,
+            Self::Ask(..) => Category::Ask,
+            Self::Answer(..) => Category::Answer,
+            Self::Ping(_) => Category::Ping,
+            Self::Event(..) => Category::Event,
         };
-        look.place()
+        category.place()
     }
 
-    pub(super) fn word(&self) -> u64 {
+    pub(super) fn digest(&self) -> u64 {
         match self {
-            Self::Connect(session, zxid, life, number) => {
-                digest::of(&[0, *session, *zxid, u64::from(*life), *number])
+            Self::Connect(session, zxid, attempt, number) => {
+                digest::of(&[0, *session, *zxid, u64::from(*attempt), *number])
             }
-            Self::Connected(life, session) => digest::of(&[1, u64::from(*life), *session]),
-            Self::Refused(life) => digest::of(&[2, u64::from(*life)]),
-            Self::Ask(number, ask) => {
-                let (tag, what) = match ask {
-                    Ask::Create => (0, 0),
-                    Ask::Delete(child) => (1, *child),
-                    Ask::Children => (2, 0),
-                    Ask::Close => (4, 0),
-                    Ask::Exists(child) => (3, *child),
+            Self::Connected(attempt, session) => digest::of(&[1, u64::from(*attempt), *session]),
+            Self::Refused(attempt) => digest::of(&[2, u64::from(*attempt)]),
+            Self::Ask(number, request) => {
+                let (tag, child) = match request {
+                    SessionRequest::Create => (0, 0),
+                    SessionRequest::Delete(child) => (1, *child),
+                    SessionRequest::Children => (2, 0),
+                    SessionRequest::Close => (4, 0),
+                    SessionRequest::Exists(child) => (3, *child),
                 };
-                digest::of(&[3, *number, tag, u64::from(what)])
+                digest::of(&[3, *number, tag, u64::from(child)])
             }
             Self::Answer(number, zxid, answer, children) => Digest::new()
                 .add(4)
