@@ -91,21 +91,21 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let servers: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
     let initial = Members::of(servers.iter().copied());
     let mut nodes = Vec::new();
-    for me in &servers {
-        let name = format!("n{}", me.0 + 1);
+    for node in &servers {
+        let name = format!("n{}", node.0 + 1);
         let config = Config::of(setup.settings_of(&name));
         let mut meta = setup.meta(name, 0);
-        let server = Server::new(*me, Arc::new(config), initial);
+        let server = Server::new(*node, Arc::new(config), initial);
         server.configure(&mut meta, 0);
         nodes.push((meta, Member::Server(Box::new(server))));
     }
-    let all = Config::of(&setup.settings);
-    let config = Arc::new(session::Config { servers: servers.clone(), ttl: all.ttl, hold: all.hold });
-    for (role, prefix, count) in [(1, "w", all.watchers), (2, "p", all.contenders)] {
+    let shared = Config::of(&setup.settings);
+    let config = Arc::new(session::Config { servers: servers.clone(), ttl: shared.ttl, hold: shared.hold });
+    for (role, prefix, count) in [(1, "w", shared.watchers), (2, "p", shared.contenders)] {
         for index in 0..count as usize {
             let mut meta = setup.meta(format!("{prefix}{}", index + 1), role);
             // The client closes a connection that has been silent for this long.
-            meta.patience = vec![(0, session::SILENCE)];
+            meta.patience = vec![(0, session::REPLY_TIMEOUT)];
             let session = Session::new(index, role == 2, Arc::clone(&config));
             nodes.push((meta, Member::Session(Box::new(session))));
         }

@@ -62,28 +62,28 @@ impl Role<Member> for Server {
         self.digest()
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::server(self, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        view::server(self, status, detail)
     }
 }
 
 impl Role<Member> for Session {
     fn start(&mut self, _: &Disk, ctx: &mut EtcdCtx<'_>) {
         self.start(ctx);
-        self.tell(ctx);
+        self.record_lock_state(ctx);
     }
 
     fn receive(&mut self, from: NodeId, message: Envelope<Etcd>, ctx: &mut EtcdCtx<'_>) {
-        if let Envelope::Server(Etcd::Talk(talk)) = message {
-            self.receive(from, talk, ctx);
-            self.tell(ctx);
+        if let Envelope::Server(Etcd::Talk(message)) = message {
+            self.receive(from, message, ctx);
+            self.record_lock_state(ctx);
         }
     }
 
     fn timer(&mut self, timer: Timer, ctx: &mut EtcdCtx<'_>) {
         if let Timer::Session(timer) = timer {
             self.timer(timer, ctx);
-            self.tell(ctx);
+            self.record_lock_state(ctx);
         }
     }
 
@@ -99,8 +99,8 @@ impl Role<Member> for Session {
         size_of::<Self>()
     }
 
-    fn observe(&self, look: &NodeStatus, detail: Detail) -> NodeView {
-        view::session(self, look, detail)
+    fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
+        view::session(self, status, detail)
     }
 }
 

@@ -27,13 +27,14 @@ use netsplit_parts::etcd::{
     Done, Etcd, EtcdCtx, Event, Kind, LOCK, SessionTimer as Timer, Talk, Timer as Any, say,
 };
 
-/// The interval between progress requests. After `SILENCE` without a reply, the client tries another member.
-const PING: Nanos = SECOND;
-pub(super) const SILENCE: Nanos = 3 * SECOND;
+/// The interval between progress requests.
+const PROGRESS_INTERVAL: Nanos = SECOND;
+/// After this long without a reply, the client tries another member.
+pub(super) const REPLY_TIMEOUT: Nanos = 3 * SECOND;
 /// The delay before connecting to another member.
-const PAUSE: Nanos = 200 * MILLISECOND;
+const RECONNECT_DELAY: Nanos = 200 * MILLISECOND;
 /// How often the client checks whether a keep-alive is due (`retryConnWait`).
-const KEEP: Nanos = 500 * MILLISECOND;
+const KEEP_ALIVE_CHECK: Nanos = 500 * MILLISECOND;
 
 /// Settings shared by all watch and lock clients.
 #[derive(Clone, Debug)]
@@ -67,7 +68,7 @@ pub enum Step {
 
 /// The last batch of events that a watch received, recorded for the invariant checker.
 #[derive(Clone, Debug)]
-pub struct Told {
+pub struct WatchBatch {
     /// The batch's number, which is unique across incarnations.
     pub number: u64,
     /// Whether this is the first batch of a new watch.
@@ -99,6 +100,14 @@ pub(super) struct Tenure {
     pub revision: u64,
 }
 
+/// A request that the member has not answered yet.
+#[derive(Clone, Copy, Debug)]
+struct PendingRequest {
+    number: u64,
+    kind: Kind,
+    sent_at: Nanos,
+}
+
 /// A client that watches all keys or contends for the lock.
 #[derive(Clone, Debug)]
 pub struct Session {
@@ -106,14 +115,14 @@ pub struct Session {
     /// The watched key, or `None` for all keys. A contender watches its predecessor's key, or the unused key
     /// [`LOCK`] if it has no predecessor.
     pub key: Option<u64>,
-    at: usize,
-    turn: u32,
+    server_index: usize,
+    watch_id: u32,
     /// The revision up to which the client has seen every event.
     pub revision: u64,
-    heard: Nanos,
-    begins: bool,
-    number: u64,
-    asked: Option<(u64, Kind, Nanos)>,
+    last_heard: Nanos,
+    is_new_watch: bool,
+    last_request_number: u64,
+    pending_request: Option<PendingRequest>,
     /// The client's state in the lock protocol.
     pub step: Step,
     /// The client's lease, or 0 for none.
@@ -123,13 +132,13 @@ pub struct Session {
     /// When the client expects its lease to expire (local elapsed time, ns).
     pub deadline: Nanos,
     /// When the next keep-alive is due (local elapsed time, ns).
-    renew: Nanos,
+    next_keep_alive: Nanos,
     /// Whether the client believes that it holds the lock.
     pub holds: bool,
     /// The lock state that is recorded in the operation history.
     lock: Lock,
-    changes: u64,
-    tells: u64,
+    hold_timer_id: u64,
+    last_batch_number: u64,
     /// The number of watch events received.
     pub events: u64,
     /// How many times a watch was canceled by compaction.
@@ -139,34 +148,34 @@ pub struct Session {
     /// The number of leases lost.
     pub lost: u64,
     /// The batch received during the current event, if any.
-    pub told: Option<Told>,
+    pub told: Option<WatchBatch>,
     pub(super) last_gap: DisplayOnly<Option<WatchGap>>,
     pub(super) last_tenure: DisplayOnly<Option<Tenure>>,
 }
 
 impl Session {
-    /// Creates a lock contender if `lock` is true, and otherwise a watcher of all keys.
+    /// Creates a lock contender if `is_contender` is true, and otherwise a watcher of all keys.
     #[must_use]
-    pub fn new(index: usize, lock: bool, config: Arc<Config>) -> Self {
+    pub fn new(index: usize, is_contender: bool, config: Arc<Config>) -> Self {
         Self {
-            at: index % config.servers.len(),
+            server_index: index % config.servers.len(),
             config,
-            key: lock.then_some(LOCK),
-            turn: 0,
+            key: is_contender.then_some(LOCK),
+            watch_id: 0,
             revision: 0,
-            heard: 0,
-            begins: true,
-            number: 0,
-            asked: None,
-            step: if lock { Step::Granting } else { Step::Watching },
+            last_heard: 0,
+            is_new_watch: true,
+            last_request_number: 0,
+            pending_request: None,
+            step: if is_contender { Step::Granting } else { Step::Watching },
             lease: 0,
             ttl: 0,
             deadline: 0,
-            renew: 0,
+            next_keep_alive: 0,
             holds: false,
             lock: Lock::default(),
-            changes: 0,
-            tells: 0,
+            hold_timer_id: 0,
+            last_batch_number: 0,
             events: 0,
             compacted: 0,
             held: 0,
@@ -180,111 +189,112 @@ impl Session {
     /// Returns the member that the client is connected or connecting to.
     #[must_use]
     pub fn server(&self) -> NodeId {
-        self.config.servers[self.at]
+        self.config.servers[self.server_index]
     }
 
     /// Records the current lock state in the operation history. Called after every event.
-    pub(super) fn tell(&mut self, ctx: &mut EtcdCtx<'_>) {
-        let hold = match self.step {
+    pub(super) fn record_lock_state(&mut self, ctx: &mut EtcdCtx<'_>) {
+        let state = match self.step {
             Step::Watching | Step::Resting => LockState::Free,
             Step::Granting | Step::Acquiring | Step::Waiting => LockState::Wants,
             Step::Holding => LockState::Has,
             Step::Releasing => LockState::Returns,
         };
-        self.lock.transition(hold, ctx);
+        self.lock.transition(state, ctx);
         if let Some(tenure) = self.last_tenure.0.as_mut().filter(|_| !self.holds) {
             tenure.end.get_or_insert((ctx.elapsed(), self.deadline));
         }
     }
 
-    fn say(&self, talk: Talk, ctx: &mut EtcdCtx<'_>) {
-        say(self.server(), Etcd::Talk(talk), ctx);
+    fn send(&self, message: Talk, ctx: &mut EtcdCtx<'_>) {
+        say(self.server(), Etcd::Talk(message), ctx);
     }
 
     pub(super) fn start(&mut self, ctx: &mut EtcdCtx<'_>) {
         // Include the incarnation, so that numbers stay unique across restarts.
-        self.number = u64::from(ctx.incarnation() & 63) << 24;
-        self.turn = (ctx.incarnation() & 63) << 24;
-        self.tells = u64::from(ctx.incarnation()) << 32;
+        self.last_request_number = u64::from(ctx.incarnation() & 63) << 24;
+        self.watch_id = (ctx.incarnation() & 63) << 24;
+        self.last_batch_number = u64::from(ctx.incarnation()) << 32;
         self.connect(ctx);
-        ctx.set_timer(PING, Any::Session(Timer::Ping));
+        ctx.set_timer(PROGRESS_INTERVAL, Any::Session(Timer::Ping));
     }
 
     /// Resumes the watch and repeats any unanswered request.
     fn connect(&mut self, ctx: &mut EtcdCtx<'_>) {
-        self.turn += 1;
-        self.heard = ctx.elapsed();
-        let from = if self.begins && self.revision == 0 { 0 } else { self.revision + 1 };
-        self.say(Talk::Watch(self.turn, self.key, from), ctx);
+        self.watch_id += 1;
+        self.last_heard = ctx.elapsed();
+        let from = if self.is_new_watch && self.revision == 0 { 0 } else { self.revision + 1 };
+        self.send(Talk::Watch(self.watch_id, self.key, from), ctx);
         match self.step {
-            Step::Granting => self.ask(Kind::Grant, ctx),
-            Step::Acquiring => self.ask(Kind::Acquire, ctx),
-            Step::Releasing => self.ask(Kind::Release, ctx),
+            Step::Granting => self.send_request(Kind::Grant, ctx),
+            Step::Acquiring => self.send_request(Kind::Acquire, ctx),
+            Step::Releasing => self.send_request(Kind::Release, ctx),
             Step::Watching | Step::Waiting | Step::Holding | Step::Resting => {}
         }
         self.keep_alive(ctx);
     }
 
     /// Switches the watch to `key`, starting after `revision`.
-    fn follow(&mut self, key: Option<u64>, revision: u64, ctx: &mut EtcdCtx<'_>) {
-        (self.key, self.revision, self.begins) = (key, revision, true);
-        self.turn += 1;
-        self.say(Talk::Watch(self.turn, key, revision + 1), ctx);
+    fn watch_from(&mut self, key: Option<u64>, revision: u64, ctx: &mut EtcdCtx<'_>) {
+        (self.key, self.revision, self.is_new_watch) = (key, revision, true);
+        self.watch_id += 1;
+        self.send(Talk::Watch(self.watch_id, key, revision + 1), ctx);
     }
 
-    fn leave(&mut self, ctx: &mut EtcdCtx<'_>) {
-        self.at = (self.at + 1) % self.config.servers.len();
-        self.turn += 1;
-        self.asked = None;
-        self.heard = ctx.elapsed();
-        ctx.set_timer(PAUSE, Any::Session(Timer::Connect(self.turn)));
+    fn switch_server(&mut self, ctx: &mut EtcdCtx<'_>) {
+        self.server_index = (self.server_index + 1) % self.config.servers.len();
+        self.watch_id += 1;
+        self.pending_request = None;
+        self.last_heard = ctx.elapsed();
+        ctx.set_timer(RECONNECT_DELAY, Any::Session(Timer::Connect(self.watch_id)));
     }
 
-    fn ask(&mut self, kind: Kind, ctx: &mut EtcdCtx<'_>) {
-        self.number += 1;
-        self.asked = Some((self.number, kind, ctx.elapsed()));
-        let about = if kind == Kind::Grant { self.config.ttl } else { self.lease };
-        self.say(Talk::Ask(self.number, kind, about), ctx);
+    fn send_request(&mut self, kind: Kind, ctx: &mut EtcdCtx<'_>) {
+        self.last_request_number += 1;
+        self.pending_request =
+            Some(PendingRequest { number: self.last_request_number, kind, sent_at: ctx.elapsed() });
+        let argument = if kind == Kind::Grant { self.config.ttl } else { self.lease };
+        self.send(Talk::Ask(self.last_request_number, kind, argument), ctx);
     }
 
     fn acquire(&mut self, ctx: &mut EtcdCtx<'_>) {
         self.step = Step::Acquiring;
-        self.ask(Kind::Acquire, ctx);
+        self.send_request(Kind::Acquire, ctx);
     }
 
     /// Starts a period of holding the lock or resting.
-    fn hold(&mut self, step: Step, ctx: &mut EtcdCtx<'_>) {
+    fn start_period(&mut self, step: Step, ctx: &mut EtcdCtx<'_>) {
         self.step = step;
         self.holds = step == Step::Holding;
-        self.changes += 1;
+        self.hold_timer_id += 1;
         if self.config.hold > 0 {
-            ctx.set_timer(self.config.hold, Any::Session(Timer::Hold(self.changes)));
+            ctx.set_timer(self.config.hold, Any::Session(Timer::Hold(self.hold_timer_id)));
         }
     }
 
-    fn renewed(&mut self, ttl: Nanos, ctx: &mut EtcdCtx<'_>) {
+    fn renew_lease(&mut self, ttl: Nanos, ctx: &mut EtcdCtx<'_>) {
         self.ttl = ttl;
-        (self.deadline, self.renew) = (ctx.elapsed() + ttl, ctx.elapsed() + ttl / 3);
+        (self.deadline, self.next_keep_alive) = (ctx.elapsed() + ttl, ctx.elapsed() + ttl / 3);
         ctx.set_timer(ttl, Any::Session(Timer::Deadline(self.lease)));
     }
 
     /// Sends a keep-alive if one is due.
     fn keep_alive(&self, ctx: &mut EtcdCtx<'_>) {
-        if self.lease > 0 && ctx.elapsed() >= self.renew {
-            self.say(Talk::KeepAlive(self.lease), ctx);
+        if self.lease > 0 && ctx.elapsed() >= self.next_keep_alive {
+            self.send(Talk::KeepAlive(self.lease), ctx);
         }
     }
 
     /// Treats the lease and the lock as lost, and requests a new lease.
-    fn lose(&mut self, ctx: &mut EtcdCtx<'_>) {
+    fn give_up_lease(&mut self, ctx: &mut EtcdCtx<'_>) {
         let (lease, held) = (self.lease, self.holds);
         ctx.notable(|| Text::new(if held { "etcd-loses" } else { "etcd-lease-lost" }).with("lease", lease));
         self.lost += 1;
         self.lease = 0;
         self.holds = false;
-        self.changes += 1;
+        self.hold_timer_id += 1;
         self.step = Step::Granting;
-        self.ask(Kind::Grant, ctx);
+        self.send_request(Kind::Grant, ctx);
     }
 
     pub(super) fn timer(&mut self, timer: Timer, ctx: &mut EtcdCtx<'_>) {
@@ -292,25 +302,26 @@ impl Session {
         let now = ctx.elapsed();
         match timer {
             Timer::Ping => {
-                let unanswered = self.asked.is_some_and(|(_, _, since)| now - since >= SILENCE);
-                if unanswered || now.saturating_sub(self.heard) >= SILENCE {
-                    self.leave(ctx);
+                let unanswered =
+                    self.pending_request.is_some_and(|request| now - request.sent_at >= REPLY_TIMEOUT);
+                if unanswered || now.saturating_sub(self.last_heard) >= REPLY_TIMEOUT {
+                    self.switch_server(ctx);
                 } else {
-                    self.say(Talk::Progress(self.turn), ctx);
+                    self.send(Talk::Progress(self.watch_id), ctx);
                 }
-                ctx.set_timer(PING, Any::Session(Timer::Ping));
+                ctx.set_timer(PROGRESS_INTERVAL, Any::Session(Timer::Ping));
             }
-            Timer::Connect(turn) if turn == self.turn => self.connect(ctx),
+            Timer::Connect(watch_id) if watch_id == self.watch_id => self.connect(ctx),
             Timer::KeepAlive(lease) if lease == self.lease => {
                 self.keep_alive(ctx);
-                ctx.set_timer(KEEP, Any::Session(Timer::KeepAlive(lease)));
+                ctx.set_timer(KEEP_ALIVE_CHECK, Any::Session(Timer::KeepAlive(lease)));
             }
-            Timer::Deadline(lease) if lease == self.lease && now >= self.deadline => self.lose(ctx),
-            Timer::Hold(changes) if changes == self.changes => match self.step {
+            Timer::Deadline(lease) if lease == self.lease && now >= self.deadline => self.give_up_lease(ctx),
+            Timer::Hold(timer_id) if timer_id == self.hold_timer_id => match self.step {
                 Step::Holding => {
                     self.step = Step::Releasing;
                     self.holds = false;
-                    self.ask(Kind::Release, ctx);
+                    self.send_request(Kind::Release, ctx);
                 }
                 Step::Resting => self.acquire(ctx),
                 _ => {}
@@ -319,36 +330,38 @@ impl Session {
         }
     }
 
-    pub(super) fn receive(&mut self, from: NodeId, talk: Talk, ctx: &mut EtcdCtx<'_>) {
+    pub(super) fn receive(&mut self, from: NodeId, message: Talk, ctx: &mut EtcdCtx<'_>) {
         self.told = None;
         if from != self.server() {
             return;
         }
-        match talk {
-            Talk::Answer(number, done, revision) => {
-                if let Some((_, kind, _)) = self.asked.filter(|(asked, ..)| *asked == number) {
-                    self.asked = None;
-                    self.answered(kind, done, revision, ctx);
+        match message {
+            Talk::Answer(number, result, revision) => {
+                if let Some(PendingRequest { kind, .. }) =
+                    self.pending_request.filter(|request| request.number == number)
+                {
+                    self.pending_request = None;
+                    self.handle_response(kind, result, revision, ctx);
                 }
             }
             Talk::Alive(lease, ttl) if lease == self.lease && lease > 0 => {
                 if ttl > 0 {
-                    self.renewed(ttl, ctx);
+                    self.renew_lease(ttl, ctx);
                 } else {
-                    self.lose(ctx);
+                    self.give_up_lease(ctx);
                 }
             }
-            Talk::Events(turn, after, until, events) if turn == self.turn => {
-                self.heard = ctx.elapsed();
-                self.events_came(after, until, events, ctx);
+            Talk::Events(watch_id, after, until, events) if watch_id == self.watch_id => {
+                self.last_heard = ctx.elapsed();
+                self.handle_events(after, until, events, ctx);
             }
-            Talk::Compacted(turn, revision) if turn == self.turn => {
-                self.heard = ctx.elapsed();
+            Talk::Compacted(watch_id, revision) if watch_id == self.watch_id => {
+                self.last_heard = ctx.elapsed();
                 self.compacted += 1;
                 let seen = self.revision;
                 self.last_gap.0 = Some(WatchGap { after: seen, until: revision - 1, at: ctx.elapsed() });
                 ctx.notable(|| Text::new("etcd-compacted").with("seen", seen).with("revision", revision));
-                self.follow(self.key, revision - 1, ctx);
+                self.watch_from(self.key, revision - 1, ctx);
                 // The compacted history may have included the deletion of the preceding key.
                 if self.step == Step::Waiting {
                     self.acquire(ctx);
@@ -358,8 +371,8 @@ impl Session {
         }
     }
 
-    fn events_came(&mut self, after: u64, until: u64, events: Arc<[Event]>, ctx: &mut EtcdCtx<'_>) {
-        let first = std::mem::take(&mut self.begins);
+    fn handle_events(&mut self, after: u64, until: u64, events: Arc<[Event]>, ctx: &mut EtcdCtx<'_>) {
+        let first = std::mem::take(&mut self.is_new_watch);
         if !first && after != self.revision {
             // A batch was lost, so resume from the last revision seen.
             self.connect(ctx);
@@ -367,42 +380,42 @@ impl Session {
         }
         self.revision = until;
         self.events += events.len() as u64;
-        self.tells += 1;
-        self.told = Some(Told { number: self.tells, first, after, until, events });
+        self.last_batch_number += 1;
+        self.told = Some(WatchBatch { number: self.last_batch_number, first, after, until, events });
         if self.step == Step::Waiting
-            && self.told.as_ref().is_some_and(|told| told.events.iter().any(|e| !e.put))
+            && self.told.as_ref().is_some_and(|batch| batch.events.iter().any(|event| !event.put))
         {
             self.acquire(ctx);
         }
     }
 
-    fn answered(&mut self, kind: Kind, done: Done, revision: u64, ctx: &mut EtcdCtx<'_>) {
+    fn handle_response(&mut self, kind: Kind, result: Done, revision: u64, ctx: &mut EtcdCtx<'_>) {
         match (kind, self.step) {
             (Kind::Grant, Step::Granting) => {
-                self.lease = done.found.unwrap_or(0);
-                self.renewed(done.ttl, ctx);
+                self.lease = result.found.unwrap_or(0);
+                self.renew_lease(result.ttl, ctx);
                 // Send the first keep-alive immediately.
-                self.renew = 0;
+                self.next_keep_alive = 0;
                 self.timer(Timer::KeepAlive(self.lease), ctx);
                 self.acquire(ctx);
             }
             // The lease no longer exists.
-            (Kind::Acquire, Step::Acquiring) if !done.ok => self.lose(ctx),
-            (Kind::Acquire, Step::Acquiring) if done.found.is_none() => {
+            (Kind::Acquire, Step::Acquiring) if !result.ok => self.give_up_lease(ctx),
+            (Kind::Acquire, Step::Acquiring) if result.found.is_none() => {
                 self.held += 1;
                 self.last_tenure.0 = Some(Tenure { start: ctx.elapsed(), end: None, revision });
                 ctx.notable(|| Text::new("etcd-holds").with("revision", revision));
-                self.hold(Step::Holding, ctx);
+                self.start_period(Step::Holding, ctx);
                 if self.key != Some(LOCK) {
                     // Stop watching the former predecessor.
-                    self.follow(Some(LOCK), revision, ctx);
+                    self.watch_from(Some(LOCK), revision, ctx);
                 }
             }
             (Kind::Acquire, Step::Acquiring) => {
                 self.step = Step::Waiting;
-                self.follow(done.found, revision, ctx);
+                self.watch_from(result.found, revision, ctx);
             }
-            (Kind::Release, Step::Releasing) => self.hold(Step::Resting, ctx),
+            (Kind::Release, Step::Releasing) => self.start_period(Step::Resting, ctx),
             _ => {}
         }
     }
@@ -410,14 +423,14 @@ impl Session {
     pub(super) fn connection_lost(&mut self, peer: NodeId, ctx: &mut EtcdCtx<'_>) {
         self.told = None;
         if peer == self.server() {
-            self.leave(ctx);
+            self.switch_server(ctx);
         }
     }
 
     pub(super) fn digest(&self) -> u64 {
         Digest::new()
-            .all([self.revision, self.number, self.lease, self.deadline, self.events])
-            .add(u64::from(self.turn) << 8 | (self.step as u64) << 1 | u64::from(self.holds))
+            .all([self.revision, self.last_request_number, self.lease, self.deadline, self.events])
+            .add(u64::from(self.watch_id) << 8 | (self.step as u64) << 1 | u64::from(self.holds))
             .end()
     }
 }

@@ -14,7 +14,7 @@ use netsplit_parts::names;
 use netsplit_parts::raft::{Entry, Payload, Replica, views};
 
 /// How many recent revisions the history table shows.
-const CHANGES: u64 = 8;
+const HISTORY_ROWS: u64 = 8;
 
 measures! {
     /// Cluster-wide metrics.
@@ -42,32 +42,32 @@ measures! {
 
 /// Adds a fact to a view. Not inlined, to keep the code small.
 #[inline(never)]
-fn fact(view: &mut NodeView, label: &'static str, value: String) {
+fn add_fact(view: &mut NodeView, label: &'static str, value: String) {
     view.items.push(Item::Fact(label, value));
 }
 
-fn name(key: u64) -> String {
+fn key_name(key: u64) -> String {
     if locks(key) { format!("lock/{:x}", key ^ LOCK) } else { names::format_key(key) }
 }
 
-fn pair(key: u64, value: u64) -> String {
-    format!("{} = {}", name(key), names::format_value(value))
+fn format_pair(key: u64, value: u64) -> String {
+    format!("{} = {}", key_name(key), names::format_value(value))
 }
 
-fn content(entry: &Entry) -> String {
+fn describe_entry(entry: &Entry) -> String {
     let command = match entry.payload {
         Payload::Noop => return "no-op".to_owned(),
-        Payload::Members(of) => return views::format_members(&of),
+        Payload::Members(members) => return views::format_members(&members),
         Payload::Command(command) => command,
     };
     let op = command.operation;
     match Kind::of(&command) {
         Kind::Client if op.function == Function::Cas => {
-            format!("if {}: {}", names::format_value(op.expected), pair(op.key, op.value))
+            format!("if {}: {}", names::format_value(op.expected), format_pair(op.key, op.value))
         }
-        Kind::Client => pair(op.key, op.value),
-        Kind::Acquire => format!("if absent: {}", name(op.key)),
-        Kind::Release => format!("delete {}", name(op.key)),
+        Kind::Client => format_pair(op.key, op.value),
+        Kind::Acquire => format!("if absent: {}", key_name(op.key)),
+        Kind::Release => format!("delete {}", key_name(op.key)),
         Kind::Grant => "LeaseGrant".to_owned(),
         Kind::Revoke | Kind::Expire => format!("LeaseRevoke {}", op.key),
         Kind::Compact => format!("compact {}", op.key),
@@ -78,23 +78,23 @@ fn milliseconds(span: Nanos) -> String {
     format!("{} ms", span / 1_000_000)
 }
 
-pub(super) fn server(server: &Server, look: &NodeStatus, detail: Detail) -> NodeView {
-    let mut view = views::node_view(&server.replica, look, detail);
+pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> NodeView {
+    let mut view = views::node_view(&server.replica, status, detail);
     if detail == Detail::Dot {
         return view;
     }
-    if !look.up {
+    if !status.up {
         if detail == Detail::Full {
-            log(server, &mut view);
+            add_log_table(server, &mut view);
         }
         return view;
     }
     let (store, expiry) = (&server.store, &server.lessor.expiry);
-    let left = |until: &Nanos| until.saturating_sub(look.elapsed);
-    fact(&mut view, "etcd-revision", store.revision.to_string());
+    let time_left = |until: &Nanos| until.saturating_sub(status.elapsed);
+    add_fact(&mut view, "etcd-revision", store.revision.to_string());
     if let Some((lease, until)) = expiry.iter().min_by_key(|(_, until)| **until) {
         let ttl = store.leases.get(lease).copied().unwrap_or(0);
-        view.items.push(Item::Timer("etcd-lease-left", left(until), ttl));
+        view.items.push(Item::Timer("etcd-lease-left", time_left(until), ttl));
     }
     if detail < Detail::Full {
         return view;
@@ -106,36 +106,39 @@ pub(super) fn server(server: &Server, look: &NodeStatus, detail: Detail) -> Node
         ("etcd-reads-waiting", server.pending_reads() as u64),
     ];
     for (label, number) in numbers {
-        fact(&mut view, label, number.to_string());
+        add_fact(&mut view, label, number.to_string());
     }
     views::add_follower_table(&server.replica, &mut view);
     let rows = store.leases.iter().map(|(lease, ttl)| {
-        let time = expiry.get(lease).map_or_else(|| "-".to_owned(), |until| milliseconds(left(until)));
+        let time = expiry.get(lease).map_or_else(|| "-".to_owned(), |until| milliseconds(time_left(until)));
         (lease.to_string(), format!("{time} / {}", milliseconds(*ttl)), 0)
     });
     view.items.push(Item::Table("etcd-leases", rows.collect()));
-    let rows = store.keys.iter().map(|(key, held)| {
-        let revisions = format!("{}, {}, {}", held.create_revision, held.mod_revision, held.version);
-        (name(*key), format!("{} ({revisions})", names::format_value(held.value)), 0)
+    let rows = store.keys.iter().map(|(key, entry)| {
+        let revisions = format!("{}, {}, {}", entry.create_revision, entry.mod_revision, entry.version);
+        (key_name(*key), format!("{} ({revisions})", names::format_value(entry.value)), 0)
     });
     view.items.push(Item::Table("etcd-keys", rows.collect()));
-    let rows = store.since(store.revision.saturating_sub(CHANGES)).map(|event| {
-        let what =
-            if event.put { pair(event.key, event.value) } else { format!("delete {}", name(event.key)) };
-        (event.revision.to_string(), what, 0)
+    let rows = store.since(store.revision.saturating_sub(HISTORY_ROWS)).map(|event| {
+        let change = if event.put {
+            format_pair(event.key, event.value)
+        } else {
+            format!("delete {}", key_name(event.key))
+        };
+        (event.revision.to_string(), change, 0)
     });
     view.items.push(Item::Table("etcd-history", rows.collect()));
-    log(server, &mut view);
+    add_log_table(server, &mut view);
     view
 }
 
-fn log(server: &Server, view: &mut NodeView) {
+fn add_log_table(server: &Server, view: &mut NodeView) {
     let rows = views::visible_entries(&server.replica);
-    let rows = rows.map(|(index, entry)| (index.to_string(), content(entry), entry.term as u32));
+    let rows = rows.map(|(index, entry)| (index.to_string(), describe_entry(entry), entry.term as u32));
     view.items.push(Item::Table("log", rows.collect()));
 }
 
-pub(super) fn session(session: &Session, look: &NodeStatus, detail: Detail) -> NodeView {
+pub(super) fn session(session: &Session, status: &NodeStatus, detail: Detail) -> NodeView {
     let role = match session.step {
         Step::Watching => "role-watcher",
         _ if session.holds => "role-lock-holder",
@@ -150,16 +153,16 @@ pub(super) fn session(session: &Session, look: &NodeStatus, detail: Detail) -> N
         return view;
     }
     if session.lease > 0 {
-        let left = session.deadline.saturating_sub(look.elapsed);
+        let left = session.deadline.saturating_sub(status.elapsed);
         view.items.push(Item::Timer("etcd-lease-left", left, session.ttl));
     }
     if let (Step::Waiting, Some(key)) = (session.step, session.key) {
-        fact(&mut view, "etcd-waits-for", name(key));
+        add_fact(&mut view, "etcd-waits-for", key_name(key));
     }
-    fact(&mut view, "etcd-seen", session.revision.to_string());
-    fact(&mut view, "etcd-events", session.events.to_string());
+    add_fact(&mut view, "etcd-seen", session.revision.to_string());
+    add_fact(&mut view, "etcd-events", session.events.to_string());
     if detail == Detail::Full {
-        fact(&mut view, "etcd-member", views::node_name(session.server()));
+        add_fact(&mut view, "etcd-member", views::node_name(session.server()));
         let numbers = [
             ("etcd-gone", session.compacted),
             ("etcd-lease", session.lease),
@@ -167,7 +170,7 @@ pub(super) fn session(session: &Session, look: &NodeStatus, detail: Detail) -> N
             ("etcd-lost", session.lost),
         ];
         for (label, number) in numbers {
-            fact(&mut view, label, number.to_string());
+            add_fact(&mut view, label, number.to_string());
         }
     }
     view
@@ -176,31 +179,32 @@ pub(super) fn session(session: &Session, look: &NodeStatus, detail: Detail) -> N
 pub(super) fn cluster(members: &[(usize, &Member)], up: &[bool]) -> ClusterView {
     let servers: Vec<(usize, &Server)> =
         members.iter().filter_map(|(at, member)| Some((*at, member.server()?))).collect();
-    let replicas: Vec<(usize, &Replica)> = servers.iter().map(|(at, s)| (*at, &s.replica)).collect();
+    let replicas: Vec<(usize, &Replica)> =
+        servers.iter().map(|(at, server)| (*at, &server.replica)).collect();
     let (mut view, log) = views::cluster_view(&replicas, up);
-    let (mut events, mut holders, mut gone) = (0, 0, 0);
+    let (mut events, mut holders, mut compacted_watches) = (0, 0, 0);
     let sessions = members.iter().filter_map(|(at, member)| Some((*at, member.session()?)));
-    let locks = sessions.clone().find(|(_, s)| s.key.is_some()).map_or(0, |(at, _)| at);
+    let first_contender = sessions.clone().find(|(_, session)| session.key.is_some()).map_or(0, |(at, _)| at);
     for (at, session) in sessions.filter(|(at, _)| up[*at]) {
         events += session.events;
-        gone += session.compacted;
+        compacted_watches += session.compacted;
         if session.holds {
             holders += 1;
-            view.bands.push(("holders", format!("p{}", at + 1 - locks), session.held as u32));
+            view.bands.push(("holders", format!("p{}", at + 1 - first_contender), session.held as u32));
         }
     }
-    let latest = servers.iter().filter(|(at, _)| up[*at]).max_by_key(|(_, s)| s.applied);
-    let of = |value: fn(&Server) -> u64| latest.map_or(0, |(_, server)| value(server)) as f64;
+    let latest = servers.iter().filter(|(at, _)| up[*at]).max_by_key(|(_, server)| server.applied);
+    let of_latest = |value: fn(&Server) -> u64| latest.map_or(0, |(_, server)| value(server)) as f64;
     let measured = Measured {
         leaders: log.leaders,
         term: log.term,
         committed: log.committed,
         snapshots: log.snapshots,
-        revision: of(|s| s.store.revision),
-        leases: of(|s| s.store.leases.len() as u64),
+        revision: of_latest(|server| server.store.revision),
+        leases: of_latest(|server| server.store.leases.len() as u64),
         holders: f64::from(holders),
         watch_events: events as f64,
-        watch_gone: gone as f64,
+        watch_gone: compacted_watches as f64,
     };
     view.values = measured.values();
     view
@@ -212,9 +216,9 @@ pub(super) fn cluster(members: &[(usize, &Member)], up: &[bool]) -> ClusterView 
 pub(super) fn data(members: &[(usize, &Member)], up: &[bool]) -> StoredData {
     let servers = || members.iter().filter_map(|(at, member)| Some((*at, member.server()?)));
     let live: Vec<&Server> = servers().filter(|(at, _)| up[*at]).map(|(_, server)| server).collect();
-    let last = |server: &&&Server| (server.replica.log.last_term(), server.replica.log.last_index());
-    let most = live.iter().max_by_key(last).filter(|_| live.len() * 2 > servers().count());
-    let Some(server) = most.filter(|server| server.store.compacted == 0) else {
+    let last_entry = |server: &&&Server| (server.replica.log.last_term(), server.replica.log.last_index());
+    let newest = live.iter().max_by_key(last_entry).filter(|_| live.len() * 2 > servers().count());
+    let Some(server) = newest.filter(|server| server.store.compacted == 0) else {
         return StoredData::default();
     };
     let mut store = server.store.clone();

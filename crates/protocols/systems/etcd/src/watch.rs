@@ -23,23 +23,30 @@ use netsplit_parts::etcd::{Deed, Event, KeyValue, Server, place};
 use netsplit_parts::host::AsServer;
 
 /// How many recent reads are remembered per client.
-const KEPT: usize = 256;
+const MAX_READS_PER_CLIENT: usize = 256;
+
+#[derive(Clone, Copy, Debug, Default)]
+struct MemberState {
+    events: u64,
+    incarnation: u32,
+    revision: u64,
+}
 
 /// The invariant checker for an etcd cluster.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
     /// Every change, as the first member to apply it saw it.
     history: Chunked<Event>,
-    /// Each member's state when it was last checked: (event count, incarnation, revision).
-    seen: Map<u32, (u64, u32, u64)>,
+    /// Each member's state when it was last checked.
+    last_states: Map<u32, MemberState>,
     /// The last batch that each watch received: (batch number, end revision).
-    watched: Map<u32, (u64, u64)>,
+    last_batches: Map<u32, (u64, u64)>,
     /// The highest revision that was acknowledged.
     acknowledged: u64,
     /// The highest acknowledged revision when each read arrived, by client and operation number.
-    floors: Map<u32, Window<u64>>,
+    min_revisions: Map<u32, Window<u64>>,
     /// The violations already reported, so that each is reported once per node.
-    told: Set<(u32, &'static str)>,
+    reported: Set<(u32, &'static str)>,
     /// The number of linearizable reads answered.
     pub reads: u64,
     /// The number of events delivered to watches.
@@ -48,36 +55,45 @@ pub struct Watch {
 
 /// Builds a violation. Not inlined, to keep the code small.
 #[inline(never)]
-fn breach(who: NodeId, invariant: &'static str, id: &'static str, number: u64) -> Option<Violation> {
-    let text = Text::new(id).with("node", who).with("revision", number);
-    Some(Violation { invariant, nodes: vec![who], text })
+fn violation_at(
+    node_id: NodeId,
+    invariant: &'static str,
+    id: &'static str,
+    number: u64,
+) -> Option<Violation> {
+    let text = Text::new(id).with("node", node_id).with("revision", number);
+    Some(Violation { invariant, nodes: vec![node_id], text })
 }
 
 impl Watch {
-    fn server(&mut self, who: NodeId, server: &Server) -> Option<Violation> {
-        let now = (server.events, server.life, server.store.revision);
-        let before = self.seen.insert(who.0, now).unwrap_or_default();
-        if (before.0, before.1) == (now.0, now.1) {
+    fn check_server(&mut self, node_id: NodeId, server: &Server) -> Option<Violation> {
+        let current =
+            MemberState { events: server.events, incarnation: server.life, revision: server.store.revision };
+        let previous = self.last_states.insert(node_id.0, current).unwrap_or_default();
+        if (previous.events, previous.incarnation) == (current.events, current.incarnation) {
             return None;
         }
-        if before.1 == now.1 && now.2 < before.2 {
-            return breach(who, "same_revision", "etcd-breach-back", now.2);
+        if previous.incarnation == current.incarnation && current.revision < previous.revision {
+            return violation_at(node_id, "same_revision", "etcd-breach-back", current.revision);
         }
         // Run both checks, because each updates its own state.
-        let (changes, deeds) = (self.changes(who, server), self.deeds(who, server));
-        changes.or(deeds).or_else(|| {
+        let (wrong_change, wrong_read_or_lease) =
+            (self.check_changes(node_id, server), self.check_reads_and_leases(node_id, server));
+        wrong_change.or(wrong_read_or_lease).or_else(|| {
             let store = &server.store;
-            let orphan = |held: &&KeyValue| held.lease > 0 && !store.leases.contains_key(&held.lease);
-            let held = store.keys.values().find(orphan).filter(|_| !server.fresh.is_empty())?;
-            breach(who, "lease_keys", "etcd-breach-orphan", held.lease)
+            let is_orphan = |entry: &&KeyValue| entry.lease > 0 && !store.leases.contains_key(&entry.lease);
+            let entry = store.keys.values().find(is_orphan).filter(|_| !server.fresh.is_empty())?;
+            violation_at(node_id, "lease_keys", "etcd-breach-orphan", entry.lease)
         })
     }
 
-    fn changes(&mut self, who: NodeId, server: &Server) -> Option<Violation> {
+    fn check_changes(&mut self, node_id: NodeId, server: &Server) -> Option<Violation> {
         for event in &server.fresh {
-            let at = place(&self.history, |known| (known.revision, known.sub) < (event.revision, event.sub));
+            let at = place(&self.history, |recorded| {
+                (recorded.revision, recorded.sub) < (event.revision, event.sub)
+            });
             match self.history.get(at) {
-                Some(known) if known == event => {}
+                Some(recorded) if recorded == event => {}
                 None if self
                     .history
                     .iter()
@@ -86,72 +102,74 @@ impl Watch {
                 {
                     self.history.push(*event);
                 }
-                _ => return breach(who, "same_revision", "etcd-breach-revision", event.revision),
+                _ => return violation_at(node_id, "same_revision", "etcd-breach-revision", event.revision),
             }
         }
         None
     }
 
-    fn deeds(&mut self, who: NodeId, server: &Server) -> Option<Violation> {
-        for deed in &server.deeds {
-            match *deed {
+    fn check_reads_and_leases(&mut self, node_id: NodeId, server: &Server) -> Option<Violation> {
+        for activity in &server.deeds {
+            match *activity {
                 Deed::Asked(client, number) => {
                     // A retried read counts from its first attempt.
-                    let floors = self.floors.get_or_insert_with(client.0, Window::default);
-                    floors.add(number, self.acknowledged);
-                    if floors.len() > KEPT {
-                        floors.pop_first();
+                    let min_revisions = self.min_revisions.get_or_insert_with(client.0, Window::default);
+                    min_revisions.add(number, self.acknowledged);
+                    if min_revisions.len() > MAX_READS_PER_CLIENT {
+                        min_revisions.pop_first();
                     }
                 }
                 Deed::Answered(client, number, revision) => {
                     self.reads += 1;
-                    let floor = self.floors.get(&client.0).and_then(|floors| floors.get(number));
-                    if floor.is_some_and(|floor| revision < *floor) {
-                        return breach(who, "fresh_reads", "etcd-breach-stale", revision);
+                    let min_revision =
+                        self.min_revisions.get(&client.0).and_then(|min_revisions| min_revisions.get(number));
+                    if min_revision.is_some_and(|min_revision| revision < *min_revision) {
+                        return violation_at(node_id, "fresh_reads", "etcd-breach-stale", revision);
                     }
                 }
                 Deed::Acknowledged(revision) => self.acknowledged = self.acknowledged.max(revision),
-                Deed::Early(lease) => return breach(who, "lease_kept", "etcd-breach-early", lease),
+                Deed::Early(lease) => return violation_at(node_id, "lease_kept", "etcd-breach-early", lease),
             }
         }
         None
     }
 
-    fn session(&mut self, who: NodeId, session: &Session) -> Option<Violation> {
-        let told = session.told.as_ref()?;
-        let (number, before) = self.watched.insert(who.0, (told.number, told.until)).unwrap_or_default();
-        if number == told.number {
+    fn check_watch(&mut self, node_id: NodeId, session: &Session) -> Option<Violation> {
+        let batch = session.told.as_ref()?;
+        let (number, before) =
+            self.last_batches.insert(node_id.0, (batch.number, batch.until)).unwrap_or_default();
+        if number == batch.number {
             return None;
         }
-        self.events += told.events.len() as u64;
-        if !told.first && told.after != before {
-            return breach(who, "watch_gapless", "etcd-breach-watch", before + 1);
+        self.events += batch.events.len() as u64;
+        if !batch.first && batch.after != before {
+            return violation_at(node_id, "watch_gapless", "etcd-breach-watch", before + 1);
         }
-        let from = place(&self.history, |event| event.revision <= told.after);
-        let until = place(&self.history, |event| event.revision <= told.until);
+        let from = place(&self.history, |event| event.revision <= batch.after);
+        let until = place(&self.history, |event| event.revision <= batch.until);
         let expected = (from..until).filter_map(|at| self.history.get(at));
         let mut expected = expected.filter(|event| session.key.is_none_or(|key| key == event.key));
-        for event in told.events.iter() {
+        for event in batch.events.iter() {
             if expected.next() != Some(event) {
-                return breach(who, "watch_gapless", "etcd-breach-watch", event.revision);
+                return violation_at(node_id, "watch_gapless", "etcd-breach-watch", event.revision);
             }
         }
         let missed = expected.next()?.revision;
-        breach(who, "watch_gapless", "etcd-breach-watch", missed)
+        violation_at(node_id, "watch_gapless", "etcd-breach-watch", missed)
     }
 }
 
 impl<N: AsServer<Member>> watch::Watch<N> for Watch {
-    fn after(&mut self, nodes: &[N], who: NodeId, _: &[bool]) -> Option<Violation> {
-        let breach = match nodes.get(who.index())?.server()? {
-            Member::Server(server) => self.server(who, server),
-            Member::Session(session) => self.session(who, session),
+    fn after(&mut self, nodes: &[N], node_id: NodeId, _: &[bool]) -> Option<Violation> {
+        let violation = match nodes.get(node_id.index())?.server()? {
+            Member::Server(server) => self.check_server(node_id, server),
+            Member::Session(session) => self.check_watch(node_id, session),
         }?;
-        self.told.add((who.0, breach.invariant)).then_some(breach)
+        self.reported.add((node_id.0, violation.invariant)).then_some(violation)
     }
 
     fn heap(&self) -> usize {
-        let floors: usize = self.floors.values().map(|of| 16 * of.len()).sum();
-        self.history.heap() + floors
+        let reads_size: usize = self.min_revisions.values().map(|reads| 16 * reads.len()).sum();
+        self.history.heap() + reads_size
     }
 }

@@ -9,8 +9,14 @@ use serde_json::json;
 
 use crate::etcd::figures::{FAULT, FIGURES, RESTART, leader, run_seed_until, seconds_to_next_write};
 
-fn down_nodes(x: &Experiment) -> Vec<String> {
-    x.frame().nodes.into_iter().filter(|node| node.status == "crashed").map(|node| node.name).collect()
+fn down_nodes(experiment: &Experiment) -> Vec<String> {
+    experiment
+        .frame()
+        .nodes
+        .into_iter()
+        .filter(|node| node.status == "crashed")
+        .map(|node| node.name)
+        .collect()
 }
 
 #[test]
@@ -24,15 +30,15 @@ fn a_write_forwarded_to_a_dead_leader_times_out_after_5_s_plus_two_election_time
         let mut document = documents::load("etcd", "etcd-patient-client");
         document["system"]["params"]["election"] = json!(election);
         document["faults"][0]["nodes"] = json!([leader(&document, 0)]);
-        let x = documents::run(&document);
-        let mut slow = results::completed(&x, 0..u64::MAX);
+        let experiment = documents::run(&document);
+        let mut slow = results::completed(&experiment, 0..u64::MAX);
         slow.retain(|write| write.ended - write.began > 5 * SECOND);
         assert!(!slow.is_empty());
         for write in slow {
             assert!((write.ended - write.began).abs_diff(request_timeout) < 10 * MILLISECOND);
             assert!(matches!(write.outcome, Outcome::Unknown(_)), "it might still commit");
         }
-        assert_eq!(results::verdict(&x, "linearizable").verdict, "kept");
+        assert_eq!(results::verdict(&experiment, "linearizable").verdict, "kept");
     }
 }
 
@@ -70,14 +76,14 @@ fn a_member_exits_on_a_full_disk_until_there_is_room_again() {
     let leader = leader(&document, 0);
     document["workload"]["stop"] = json!("36s");
     document["faults"][0] = json!({"at": "6844ms", "for": "15s", "kind": "disk_full", "node": leader});
-    let mut x = run_seed_until(&document, 0, FAULT + 9 * SECOND);
-    assert_eq!(down_nodes(&x), [leader.as_str()]);
-    assert!(results::completed(&x, FAULT + 4 * SECOND..u64::MAX).iter().any(Completed::is_ok));
-    documents::advance(&mut x, FAULT + 19 * SECOND);
-    assert_eq!(down_nodes(&x), [leader.as_str()], "it exits again after the first restart");
-    documents::advance(&mut x, u64::MAX);
-    assert!(down_nodes(&x).is_empty());
-    assert_eq!(results::verdict(&x, "durable").verdict, "kept");
+    let mut experiment = run_seed_until(&document, 0, FAULT + 9 * SECOND);
+    assert_eq!(down_nodes(&experiment), [leader.as_str()]);
+    assert!(results::completed(&experiment, FAULT + 4 * SECOND..u64::MAX).iter().any(Completed::is_ok));
+    documents::advance(&mut experiment, FAULT + 19 * SECOND);
+    assert_eq!(down_nodes(&experiment), [leader.as_str()], "it exits again after the first restart");
+    documents::advance(&mut experiment, u64::MAX);
+    assert!(down_nodes(&experiment).is_empty());
+    assert_eq!(results::verdict(&experiment, "durable").verdict, "kept");
 }
 
 #[test]
@@ -91,12 +97,12 @@ fn waiting_for_the_supervisor_does_not_break_liveness() {
 
 #[test]
 fn a_restart_after_a_compaction_loses_no_write() {
-    let x = documents::run(&json!({"seed": 39, "duration": "5800ms",
+    let experiment = documents::run(&json!({"seed": 39, "duration": "5800ms",
         "system": {"algorithm": "etcd", "nodes": 3, "params": {"retention": "2s"}},
         "workload": {"clients": 2, "start": "5800ms"},
         "operations": [
             {"at": "1270ms", "client": "c2", "f": "write", "key": "k2", "value": 1, "node": "n3"},
             {"at": "1680ms", "client": "c1", "f": "write", "key": "k9", "value": 2, "node": "n2"}],
         "faults": [{"at": "5600ms", "for": "100ms", "kind": "crash", "node": "leader"}]}));
-    assert!(!results::verdict(&x, "durable").is_violated());
+    assert!(!results::verdict(&experiment, "durable").is_violated());
 }

@@ -48,9 +48,10 @@ pub fn run_seed_until(document: &Value, seed: u64, until: u64) -> Experiment {
 }
 
 pub fn seconds_to_next_write(document: &Value, seed: u64, from: u64) -> f64 {
-    let x = run_seed_until(document, seed, from + 9 * SECOND);
+    let experiment = run_seed_until(document, seed, from + 9 * SECOND);
     // A reply that was already in flight does not count.
-    let first = results::completed(&x, from + 5 * MILLISECOND..u64::MAX).into_iter().find(Completed::is_ok);
+    let first =
+        results::completed(&experiment, from + 5 * MILLISECOND..u64::MAX).into_iter().find(Completed::is_ok);
     first.map_or(f64::INFINITY, |write| (write.ended - from) as f64 / SECOND as f64)
 }
 

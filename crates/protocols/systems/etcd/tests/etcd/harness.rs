@@ -68,7 +68,7 @@ pub struct Stats {
     pub truncated: u64,
     pub snapshots: u64,
     pub events: u64,
-    pub gone: u64,
+    pub compacted_watches: u64,
     pub held: u64,
     pub lost: u64,
     pub compactions: u64,
@@ -89,7 +89,7 @@ impl Stats {
         self.truncated += other.truncated;
         self.snapshots += other.snapshots;
         self.events += other.events;
-        self.gone += other.gone;
+        self.compacted_watches += other.compacted_watches;
         self.held += other.held;
         self.lost += other.lost;
         self.compactions += other.compactions;
@@ -158,7 +158,7 @@ impl Recorder {
                     };
                     self.history.complete(record, outcome, observation.time, observation.event);
                 }
-                ObservationKind::Breach(breach) => self.stats.violations.push(breach.invariant),
+                ObservationKind::Breach(violation) => self.stats.violations.push(violation.invariant),
                 _ => {}
             }
         }
@@ -179,7 +179,7 @@ impl Recorder {
 }
 
 /// Whether all members have the same state, and every watch has received all of it.
-fn agree(sim: &Etcd) -> bool {
+fn has_converged(sim: &Etcd) -> bool {
     let all = servers(sim);
     let same = all.iter().all(|server| server.store == all[0].store && server.applied == all[0].applied);
     let revision = all[0].store.revision;
@@ -187,7 +187,7 @@ fn agree(sim: &Etcd) -> bool {
         && sessions(sim).iter().all(|session| session.key.is_some() || session.revision == revision)
 }
 
-fn fault(sim: &mut Etcd, kind: FaultKind, from: Vec<Selector>, to: Vec<Selector>, span: Nanos) {
+fn inject_fault(sim: &mut Etcd, kind: FaultKind, from: Vec<Selector>, to: Vec<Selector>, span: Nanos) {
     let duration = (!kind.is_instant()).then_some(span);
     sim.schedule_fault(faults::between(sim.now() + 1, duration, kind, from, to));
 }
@@ -205,86 +205,90 @@ pub fn watched_violations(seed: u64, bug: &'static str) -> Vec<&'static str> {
 }
 
 fn schedule(seed: u64, bug: &'static str, check_history: bool) -> Result<Stats, String> {
-    let bits = |purpose: u64, step: u64| draw::keyed(draw::join(draw::mix(seed ^ 0xe7cd), purpose), step);
+    let random = |purpose: u64, step: u64| draw::keyed(draw::join(draw::mix(seed ^ 0xe7cd), purpose), step);
     let nodes = 3 + 2 * (seed % 2) as u32;
     let mut setup = baseline().seed(seed).nodes(nodes).build();
     let mut set = |id: &str, value: Value| setup.settings.set(id, value).expect("declared");
     set("broken", Value::Choice(bug));
-    let linearizable = bits(20, 0) % 4 > 0;
+    let linearizable = random(20, 0) % 4 > 0;
     set("reads", Value::Choice(if linearizable { "linearizable" } else { "serializable" }));
-    set("snapshot_count", Value::Int(if bits(21, 0) & 1 == 0 { 20 } else { 10_000 }));
-    set("retention", Value::Duration((bits(22, 0) % 3) * 600 * MILLISECOND));
+    set("snapshot_count", Value::Int(if random(21, 0) & 1 == 0 { 20 } else { 10_000 }));
+    set("retention", Value::Duration((random(22, 0) % 3) * 600 * MILLISECOND));
     set("watchers", Value::Int(2));
-    set("contenders", Value::Int((bits(23, 0) % 4) as i64));
-    set("pre_vote", Value::Bool(bits(24, 0) & 1 == 0));
-    let sync = Distribution::Constant(if bits(25, 0) & 1 == 0 { MILLISECOND } else { 12 * MILLISECOND });
+    set("contenders", Value::Int((random(23, 0) % 4) as i64));
+    set("pre_vote", Value::Bool(random(24, 0) & 1 == 0));
+    let sync = Distribution::Constant(if random(25, 0) & 1 == 0 { MILLISECOND } else { 12 * MILLISECOND });
     set("sync", Value::Law(sync));
     let mut sim = engine::monitored(etcd::cluster(&setup));
     let members = sim.nodes().len() as u32;
-    let first = members - setup.workload.clients;
+    let first_client = members - setup.workload.clients;
     let mut recorder = Recorder::default();
-    let (mut next, mut compare, mut count) = (600 * MILLISECOND, SECOND, 0);
+    let (mut next_fault, mut next_cas, mut step) = (600 * MILLISECOND, SECOND, 0);
     let mut previous_counts: BTreeMap<u32, [u64; 2]> = BTreeMap::new();
     while sim.now() < RUN_TIME {
-        count += 1;
-        if sim.now() >= compare {
-            compare = sim.now() + bits(30, count) % (200 * MILLISECOND);
-            let key = bits(31, count) % 3;
-            let client = first + draw::below(bits(32, count), setup.workload.clients);
+        step += 1;
+        if sim.now() >= next_cas {
+            next_cas = sim.now() + random(30, step) % (200 * MILLISECOND);
+            let key = random(31, step) % 3;
+            let client = first_client + draw::below(random(32, step), setup.workload.clients);
             let expected = recorder.last_read.get(&key).copied().unwrap_or(0);
             let args = vec![2, key, 0, expected, 0];
-            let ask = Action { id: "operation".to_owned(), node: Some(NodeId(client)), args };
-            sim.schedule_action(sim.now() + 1, ask);
+            let action = Action { id: "operation".to_owned(), node: Some(NodeId(client)), args };
+            sim.schedule_action(sim.now() + 1, action);
         }
-        if sim.now() >= next {
-            next = sim.now() + bits(1, count) % (700 * MILLISECOND);
-            let any = NodeId(draw::below(bits(2, count), nodes));
+        if sim.now() >= next_fault {
+            next_fault = sim.now() + random(1, step) % (700 * MILLISECOND);
+            let any = NodeId(draw::below(random(2, step), nodes));
             let leader = servers(&sim).iter().position(|server| server.replica.has_committed_in_term());
-            let victim = leader.filter(|_| bits(3, count) & 1 == 0).map_or(any, |at| NodeId(at as u32));
+            let victim =
+                leader.filter(|_| random(3, step) & 1 == 0).map_or(any, |index| NodeId(index as u32));
             let mut span = MILLISECOND
-                + bits(4, count)
-                    % if bits(5, count) & 3 == 0 { 2500 * MILLISECOND } else { 300 * MILLISECOND };
+                + random(4, step)
+                    % if random(5, step) & 3 == 0 { 2500 * MILLISECOND } else { 300 * MILLISECOND };
             let (mut from, mut to) = (vec![Selector::Node(victim)], Vec::new());
-            let share = draw::unit(bits(6, count)) * 0.5;
-            let kind = match bits(7, count) % 15 {
-                0..=2 => FaultKind::Crash { host: bits(8, count) & 1 == 0 },
+            let share = draw::unit(random(6, step)) * 0.5;
+            let kind = match random(7, step) % 15 {
+                0..=2 => FaultKind::Crash { host: random(8, step) & 1 == 0 },
                 3 | 4 => {
                     // Half of the pauses outlast a lease.
-                    if bits(18, count) & 1 == 0 {
-                        span = 1200 * MILLISECOND + bits(19, count) % (1300 * MILLISECOND);
+                    if random(18, step) & 1 == 0 {
+                        span = 1200 * MILLISECOND + random(19, step) % (1300 * MILLISECOND);
                     }
                     FaultKind::Pause
                 }
                 5..=7 => {
                     // Partition the victim and some other nodes, including clients, from the rest.
                     let side =
-                        (0..members).filter(|n| *n == victim.0 || bits(9 + count, u64::from(*n)) & 3 == 0);
+                        (0..members).filter(|n| *n == victim.0 || random(9 + step, u64::from(*n)) & 3 == 0);
                     FaultKind::Partition(vec![side.map(|n| Selector::Node(NodeId(n))).collect()])
                 }
                 8 => {
-                    to = vec![Selector::Node(NodeId(draw::below(bits(10, count), nodes)))];
-                    if bits(11, count) & 1 == 0 {
+                    to = vec![Selector::Node(NodeId(draw::below(random(10, step), nodes)))];
+                    if random(11, step) & 1 == 0 {
                         std::mem::swap(&mut from, &mut to);
                     }
                     FaultKind::OneWay
                 }
                 9 => FaultKind::Loss(share),
                 10 => FaultKind::LoseUnsynced,
-                11 => FaultKind::ClockDrift(draw::unit(bits(12, count)) * 100_000.0 - 50_000.0),
+                11 => FaultKind::ClockDrift(draw::unit(random(12, step)) * 100_000.0 - 50_000.0),
                 12 => FaultKind::Slow(1.0 + 200.0 * share),
                 13 => FaultKind::FillDisk,
                 _ => FaultKind::StallDisk,
             };
-            fault(&mut sim, kind, from, to, span);
+            inject_fault(&mut sim, kind, from, to, span);
             // Sometimes also stop a lock client, or request an operator action.
-            if first > nodes && bits(13, count) & 3 == 0 {
-                let client = NodeId(nodes + draw::below(bits(14, count), first - nodes));
-                let kind =
-                    if bits(15, count) & 1 == 0 { FaultKind::Pause } else { FaultKind::Crash { host: true } };
-                fault(&mut sim, kind, vec![Selector::Node(client)], Vec::new(), span);
+            if first_client > nodes && random(13, step) & 3 == 0 {
+                let client = NodeId(nodes + draw::below(random(14, step), first_client - nodes));
+                let kind = if random(15, step) & 1 == 0 {
+                    FaultKind::Pause
+                } else {
+                    FaultKind::Crash { host: true }
+                };
+                inject_fault(&mut sim, kind, vec![Selector::Node(client)], Vec::new(), span);
             }
-            if bits(16, count) & 7 == 0 {
-                let id = if bits(17, count) & 1 == 0 { "compact" } else { "transfer_leadership" };
+            if random(16, step) & 7 == 0 {
+                let id = if random(17, step) & 1 == 0 { "compact" } else { "transfer_leadership" };
                 sim.schedule_action(
                     sim.now() + 1,
                     Action { id: id.to_owned(), node: None, args: Vec::new() },
@@ -293,9 +297,9 @@ fn schedule(seed: u64, bug: &'static str, check_history: bool) -> Result<Stats, 
         }
         sim.run((sim.now() + STEP).min(RUN_TIME), 64);
         for server in servers(&sim) {
-            let (replica, at) = (&server.replica, server.replica.me().0);
+            let (replica, index) = (&server.replica, server.replica.me().0);
             let before =
-                previous_counts.insert(at, [replica.truncated, replica.installed]).unwrap_or_default();
+                previous_counts.insert(index, [replica.truncated, replica.installed]).unwrap_or_default();
             recorder.stats.truncated += replica.truncated.saturating_sub(before[0]);
             recorder.stats.snapshots += replica.installed.saturating_sub(before[1]);
         }
@@ -303,12 +307,13 @@ fn schedule(seed: u64, bug: &'static str, check_history: bool) -> Result<Stats, 
     }
     let all = sessions(&sim);
     recorder.stats.events = all.iter().map(|session| session.events).sum();
-    recorder.stats.gone = all.iter().map(|session| session.compacted).sum();
+    recorder.stats.compacted_watches = all.iter().map(|session| session.compacted).sum();
     recorder.stats.held = all.iter().map(|session| session.held).sum();
     recorder.stats.lost = all.iter().map(|session| session.lost).sum();
-    let most = |value: fn(&Server) -> u64| servers(&sim).into_iter().map(value).max().unwrap_or(0);
-    recorder.stats.terms = most(|server| server.replica.term);
-    recorder.stats.compactions = u64::from(most(|server| server.store.compacted) > 0);
+    let max_over_servers =
+        |value: fn(&Server) -> u64| servers(&sim).into_iter().map(value).max().unwrap_or(0);
+    recorder.stats.terms = max_over_servers(|server| server.replica.term);
+    recorder.stats.compactions = u64::from(max_over_servers(|server| server.store.compacted) > 0);
     if !check_history {
         return Ok(recorder.stats);
     }
@@ -328,14 +333,14 @@ fn check_recovery(sim: &mut Etcd, recorder: &mut Recorder) -> Result<(), String>
     let contenders: Vec<Selector> = (0..)
         .zip(sim.nodes())
         .filter(|(_, node)| contends(node))
-        .map(|(at, _)| Selector::Node(NodeId(at)))
+        .map(|(index, _)| Selector::Node(NodeId(index)))
         .collect();
     // Every fault ends within two and a half seconds from here.
-    let calm = sim.now() + 2500 * MILLISECOND;
-    sim.run(calm, u64::MAX);
-    fault(sim, FaultKind::Crash { host: true }, contenders, Vec::new(), 3600 * SECOND);
-    while !agree(sim) || servers(sim).iter().any(|server| !server.store.leases.is_empty()) {
-        let waited = sim.now() - calm;
+    let faults_end = sim.now() + 2500 * MILLISECOND;
+    sim.run(faults_end, u64::MAX);
+    inject_fault(sim, FaultKind::Crash { host: true }, contenders, Vec::new(), 3600 * SECOND);
+    while !has_converged(sim) || servers(sim).iter().any(|server| !server.store.leases.is_empty()) {
+        let waited = sim.now() - faults_end;
         recorder.stats.recovery = waited;
         if waited > MAX_RECOVERY {
             return Err(

@@ -13,9 +13,9 @@ use crate::etcd::harness::{Etcd, Stats, baseline, run_and_check_schedule, watche
 const PLANTED_BUGS: [&str; 5] =
     ["no_read_index", "watch_forgets", "local_expiry", "cas_unchecked", "revokes_forwarded"];
 
-fn reproduce(seed: u64, why: &str) -> String {
+fn reproduce(seed: u64, error: &str) -> String {
     format!(
-        "{why}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-protocols etcd::random_schedules::one_schedule"
+        "{error}\n  reproduce: NETSPLIT_SEED={seed} cargo test -p netsplit-protocols etcd::random_schedules::one_schedule"
     )
 }
 
@@ -26,7 +26,8 @@ fn revisions_watches_and_leases_under_random_schedules() {
     let requested = std::env::var("NETSPLIT_SCHEDULES").ok().and_then(|count| count.parse().ok());
     for seed in 0..requested.unwrap_or(seeds.count) {
         total.add(
-            &run_and_check_schedule(seed, "none").unwrap_or_else(|why| panic!("{}", reproduce(seed, &why))),
+            &run_and_check_schedule(seed, "none")
+                .unwrap_or_else(|error| panic!("{}", reproduce(seed, &error))),
         );
     }
     // A protocol that does nothing is trivially safe, so check that it also made progress.
@@ -44,7 +45,7 @@ fn revisions_watches_and_leases_under_random_schedules() {
     );
     assert!(
         total.events > seeds.scale(100_000)
-            && total.gone > seeds.scale(150)
+            && total.compacted_watches > seeds.scale(150)
             && total.compactions > seeds.scale(500)
     );
     assert!(total.held > seeds.scale(2_500) && total.lost > seeds.scale(700));
@@ -54,52 +55,56 @@ fn revisions_watches_and_leases_under_random_schedules() {
 fn one_schedule() {
     if let Some(seed) = requested_seed() {
         let bug = std::env::var("NETSPLIT_BROKEN").unwrap_or_default();
-        let bug = PLANTED_BUGS.into_iter().find(|known| *known == bug).unwrap_or("none");
-        println!("{:?}", run_and_check_schedule(seed, bug).unwrap_or_else(|why| panic!("{why}")));
+        let bug = PLANTED_BUGS.into_iter().find(|other| *other == bug).unwrap_or("none");
+        println!("{:?}", run_and_check_schedule(seed, bug).unwrap_or_else(|error| panic!("{error}")));
     }
 }
 
 /// n2 leads, crashes and is reelected. A message from before its crash is then rejected in the new term. The
 /// round number in that rejection must not confirm a round of the new incarnation.
 #[test]
-fn a_leader_that_started_again_is_not_confirmed_by_what_it_sent_before() {
-    run_and_check_schedule(1_023_666, "none").unwrap_or_else(|why| panic!("{why}"));
+fn a_restarted_leader_ignores_replies_to_its_previous_incarnation() {
+    run_and_check_schedule(1_023_666, "none").unwrap_or_else(|error| panic!("{error}"));
 }
 
 /// The checker reports a key that outlives its lease. No planted bug does this, so the test edits the store
 /// directly.
 #[test]
-fn a_key_whose_lease_is_gone_is_told() {
+fn a_key_that_outlives_its_lease_is_reported() {
     let mut setup = baseline().nodes(3).build();
     setup.settings.set("contenders", Value::Int(2)).expect("declared");
     let mut sim = etcd::cluster(&setup);
     sim.watch(true);
-    let held = |sim: &Etcd| {
+    let lease_of_lock = |sim: &Etcd| {
         let server = sim.nodes()[1].server().and_then(Member::server).expect("a member");
-        server.store.keys.iter().find(|(key, _)| locks(**key)).map(|(_, held)| held.lease)
+        server.store.keys.iter().find(|(key, _)| locks(**key)).map(|(_, entry)| entry.lease)
     };
-    while held(&sim).is_none() {
+    while lease_of_lock(&sim).is_none() {
         sim.run(5 * SECOND, 1);
     }
-    let told = |sim: &mut Etcd| -> Vec<&'static str> {
+    let new_violations = |sim: &mut Etcd| -> Vec<&'static str> {
         let observations = engine::observations(sim);
-        let breach = |observation: Observation| {
-            if let ObservationKind::Breach(breach) = observation.what { Some(breach.invariant) } else { None }
+        let violated_invariant = |observation: Observation| {
+            if let ObservationKind::Breach(violation) = observation.what {
+                Some(violation.invariant)
+            } else {
+                None
+            }
         };
-        observations.into_iter().filter_map(breach).collect()
+        observations.into_iter().filter_map(violated_invariant).collect()
     };
-    assert!(told(&mut sim).is_empty());
-    let lease = held(&sim).expect("it is held");
+    assert!(new_violations(&mut sim).is_empty());
+    let lease = lease_of_lock(&sim).expect("it is held");
     let Hosted::Server(Member::Server(server)) = sim.node_mut(NodeId(1)) else { panic!("a member") };
     server.store.leases.remove(&lease);
     sim.run(sim.now() + 100 * MILLISECOND, u64::MAX);
-    assert_eq!(told(&mut sim), ["lease_keys"]);
+    assert_eq!(new_violations(&mut sim), ["lease_keys"]);
 }
 
 /// Tries the invariant checker alone, and then all checks. The correct variant passes a thousand of the same
 /// schedules above.
 #[test]
-fn each_mistake_is_caught_within_two_hundred_schedules() {
+fn each_planted_bug_is_caught_within_two_hundred_schedules() {
     for bug in PLANTED_BUGS {
         let watch: Vec<&str> =
             (0..200).filter_map(|seed| watched_violations(seed, bug).first().copied()).take(10).collect();

@@ -5,29 +5,29 @@ use netsplit_lab::{Experiment, Grade};
 use netsplit_testkit::results;
 use netsplit_testkit::stories::{alternative, run_and_check, story};
 
-fn ok(x: &Experiment) -> u64 {
-    x.report().metrics.operations.ok
+fn successes(experiment: &Experiment) -> u64 {
+    experiment.report().metrics.operations.ok
 }
 
-/// Returns the time (s) of the first note after `after` that matches `what`, from a node whose name starts
-/// with `who`.
-fn said(x: &Experiment, who: &str, what: &str, after: f64) -> Option<f64> {
-    let lines = x.event_log().entries(0, usize::MAX).into_iter();
-    let told = lines.filter(|line| line.node.starts_with(who) && line.sentence.contains(what));
-    let mut times = told.map(|line| line.time as f64 / 1e9);
+/// Returns the time (s) of the first note after `after` that contains `phrase`, from a node whose name starts
+/// with `node_prefix`.
+fn logged_at(experiment: &Experiment, node_prefix: &str, phrase: &str, after: f64) -> Option<f64> {
+    let lines = experiment.event_log().entries(0, usize::MAX).into_iter();
+    let matching = lines.filter(|line| line.node.starts_with(node_prefix) && line.sentence.contains(phrase));
+    let mut times = matching.map(|line| line.time as f64 / 1e9);
     times.find(|time| *time >= after)
 }
 
 /// Returns the replies to manually issued requests.
-fn answers(x: &Experiment, what: &str) -> Vec<String> {
-    let lines = x.event_log().entries(0, usize::MAX);
-    let asked = lines.iter().filter(|line| line.sentence.starts_with(what));
-    asked.map(|line| line.sentence.clone()).collect()
+fn answers(experiment: &Experiment, phrase: &str) -> Vec<String> {
+    let lines = experiment.event_log().entries(0, usize::MAX);
+    let matching = lines.iter().filter(|line| line.sentence.starts_with(phrase));
+    matching.map(|line| line.sentence.clone()).collect()
 }
 
 #[test]
 fn without_a_quorum_only_serializable_reads_are_answered() {
-    let counts = |scenario: &Scenario| [8, 15, 26].map(|at| ok(&run_and_check(scenario, at)));
+    let counts = |scenario: &Scenario| [8, 15, 26].map(|at| successes(&run_and_check(scenario, at)));
     let (linearizable, serializable) =
         (counts(&story("etcd-no-quorum")), counts(&alternative("etcd-no-quorum")));
     println!("linearizable {linearizable:?}, serializable {serializable:?}");
@@ -40,49 +40,59 @@ fn without_a_quorum_only_serializable_reads_are_answered() {
 }
 
 #[test]
-fn a_lease_that_nobody_could_renew_is_kept_by_the_next_leader() {
+fn the_next_leader_extends_a_lease_that_could_not_be_renewed() {
     for (scenario, due) in [(story("etcd-no-quorum"), 28.0), (alternative("etcd-no-quorum"), 27.5)] {
-        let x = run_and_check(&scenario, 100);
-        let (lost, revoked) = (said(&x, "p", "lease", 0.0), said(&x, "n", "revokes lease", due - 0.1));
-        let next = said(&x, "p", "acquires the lock", 14.0);
+        let experiment = run_and_check(&scenario, 100);
+        let (lost, revoked) = (
+            logged_at(&experiment, "p", "lease", 0.0),
+            logged_at(&experiment, "n", "revokes lease", due - 0.1),
+        );
+        let next = logged_at(&experiment, "p", "acquires the lock", 14.0);
         println!("lost at {lost:?}, revoked at {revoked:?}, held again at {next:?}");
         assert!(lost.is_some_and(|at| (14.6..14.8).contains(&at)));
         assert!(revoked.is_some_and(|at| (due - 0.1..due + 0.1).contains(&at)));
         assert!(next.zip(revoked).is_some_and(|(next, revoked)| next > revoked && next < revoked + 0.5));
         // Leases whose grant never reached a client were revoked too.
-        assert_eq!((results::counter(&x, "leases"), results::counter(&x, "holders")), (2, 1));
+        assert_eq!(
+            (results::counter(&experiment, "leases"), results::counter(&experiment, "holders")),
+            (2, 1)
+        );
     }
 }
 
 #[test]
-fn a_watch_is_told_that_history_is_gone_or_goes_on() {
-    let (gone, kept) = (
+fn a_watch_is_canceled_only_if_its_history_is_compacted() {
+    let (compacted, kept) = (
         run_and_check(&story("etcd-watch-compaction"), 100),
         run_and_check(&alternative("etcd-watch-compaction"), 100),
     );
-    assert_eq!((results::counter(&gone, "watch_gone"), results::counter(&kept, "watch_gone")), (1, 0));
+    assert_eq!((results::counter(&compacted, "watch_gone"), results::counter(&kept, "watch_gone")), (1, 0));
     assert!(
-        gone.checks().invariant_violations().is_empty() && kept.checks().invariant_violations().is_empty()
+        compacted.checks().invariant_violations().is_empty()
+            && kept.checks().invariant_violations().is_empty()
     );
-    assert!(results::counter(&kept, "watch_events") > results::counter(&gone, "watch_events"));
+    assert!(results::counter(&kept, "watch_events") > results::counter(&compacted, "watch_events"));
 }
 
 #[test]
-fn a_lock_goes_with_its_lease() {
-    for (id, believers) in [("etcd-lock", 1), ("etcd-lock-pause", 2)] {
-        let x = run_and_check(&story(id), 100);
-        let (expired, next) = (said(&x, "n", "revokes lease", 6.0), said(&x, "p2", "acquires the lock", 6.0));
+fn a_lock_is_released_when_its_lease_expires() {
+    for (id, holders) in [("etcd-lock", 1), ("etcd-lock-pause", 2)] {
+        let experiment = run_and_check(&story(id), 100);
+        let (expired, next) = (
+            logged_at(&experiment, "n", "revokes lease", 6.0),
+            logged_at(&experiment, "p2", "acquires the lock", 6.0),
+        );
         println!("{id}: expired at {expired:?}, p2 holds from {next:?}");
         let (expired, next) = (expired.expect("it expires"), next.expect("p2 holds the lock"));
         assert!((8.5..12.0).contains(&expired) && next >= expired && next < expired + 0.5, "{id}");
-        assert_eq!(results::counter(&run_and_check(&story(id), 13), "holders"), believers, "{id}");
-        assert!(x.checks().invariant_violations().is_empty(), "{id}");
+        assert_eq!(results::counter(&run_and_check(&story(id), 13), "holders"), holders, "{id}");
+        assert!(experiment.checks().invariant_violations().is_empty(), "{id}");
         // The history alone shows the anomaly, which no guarantee rules out.
-        let found = (0..x.checks().violations().len())
-            .filter_map(|index| x.checks().finding(index))
+        let found = (0..experiment.checks().violations().len())
+            .filter_map(|index| experiment.checks().finding(index))
             .collect::<Vec<_>>();
-        assert_eq!(found.len(), believers as usize - 1, "{id}: {found:?}");
-        assert!(x.checks().violation_grades().iter().all(|grade| *grade == Grade::NeverPromised));
+        assert_eq!(found.len(), holders as usize - 1, "{id}: {found:?}");
+        assert!(experiment.checks().violation_grades().iter().all(|grade| *grade == Grade::NeverPromised));
         assert!(
             found.iter().all(|found| found.sentence == "p2 acquired the lock while p1 still held it."),
             "{found:?}"
@@ -92,19 +102,20 @@ fn a_lock_goes_with_its_lease() {
 
 #[test]
 fn a_leader_whose_disk_hangs_does_not_know_that_it_was_replaced() {
-    let x = run_and_check(&story("etcd-stalled-disk"), 100);
-    let bands: Vec<_> = x.time_series().bands().into_iter().filter(|band| band.lane == "leaders").collect();
-    let leads =
+    let experiment = run_and_check(&story("etcd-stalled-disk"), 100);
+    let bands: Vec<_> =
+        experiment.time_series().bands().into_iter().filter(|band| band.lane == "leaders").collect();
+    let band_at =
         |at: usize| (bands[at].label.as_str(), bands[at].from as f64 / 1e9, bands[at].to as f64 / 1e9);
-    let (old, new) = (leads(0), leads(1));
+    let (old, new) = (band_at(0), band_at(1));
     println!("{old:?} {new:?}");
     assert!(bands.len() == 2 && old.0.starts_with("n2") && (18.0..18.2).contains(&old.2));
     assert!(new.0.starts_with("n3") && (7.3..7.5).contains(&new.1));
     // Clients continue with the new leader.
-    let answered = [7, 10, 17].map(|at| ok(&run_and_check(&story("etcd-stalled-disk"), at)));
+    let answered = [7, 10, 17].map(|at| successes(&run_and_check(&story("etcd-stalled-disk"), at)));
     assert!(answered[1] > answered[0] + 20 && answered[2] > answered[1] + 80, "{answered:?}");
-    assert!(x.checks().invariant_violations().is_empty());
-    assert_eq!(x.checks().consistency().map(|found| found.grade), Some(Grade::Kept));
+    assert!(experiment.checks().invariant_violations().is_empty());
+    assert_eq!(experiment.checks().consistency().map(|found| found.grade), Some(Grade::Kept));
 }
 
 #[test]
@@ -120,11 +131,11 @@ fn a_serializable_read_is_old_and_a_linearizable_one_waits() {
     );
     let waits = run_and_check(&alternative("etcd-stale-read"), 100);
     assert_eq!(waits.checks().consistency().map(|found| found.grade), Some(Grade::Kept));
-    assert_eq!((ok(&old), ok(&waits)), (8, 8));
+    assert_eq!((successes(&old), successes(&waits)), (8, 8));
 }
 
 #[test]
-fn mistakes_show_and_without_them_nothing_does() {
+fn each_planted_bug_violates_its_invariant_and_the_correct_variant_does_not() {
     for (id, invariant) in [
         ("broken-etcd-read-index", "fresh_reads"),
         ("broken-etcd-watch", "watch_gapless"),
@@ -132,10 +143,10 @@ fn mistakes_show_and_without_them_nothing_does() {
         ("broken-etcd-compare", "same_revision"),
         ("broken-etcd-revokes", "lease_kept"),
     ] {
-        let x = run_and_check(&story(id), 100);
-        let breaches: Vec<_> =
-            x.checks().invariant_violations().iter().map(|breach| breach.invariant).collect();
-        assert!(breaches.contains(&invariant), "{id}: {breaches:?}");
+        let experiment = run_and_check(&story(id), 100);
+        let violations: Vec<_> =
+            experiment.checks().invariant_violations().iter().map(|violation| violation.invariant).collect();
+        assert!(violations.contains(&invariant), "{id}: {violations:?}");
         let published = run_and_check(&alternative(id), 100);
         assert!(
             published.checks().invariant_violations().is_empty(),
@@ -144,7 +155,7 @@ fn mistakes_show_and_without_them_nothing_does() {
         );
         assert_eq!(published.checks().consistency().map(|found| found.grade), Some(Grade::Kept), "{id}");
     }
-    let seen =
+    let grade =
         run_and_check(&story("broken-etcd-read-index"), 100).checks().consistency().map(|found| found.grade);
-    assert_eq!(seen, Some(Grade::Broken), "clients see it too");
+    assert_eq!(grade, Some(Grade::Broken), "clients see it too");
 }

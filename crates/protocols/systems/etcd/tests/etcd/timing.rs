@@ -16,12 +16,17 @@ use netsplit_testkit::{engine, faults};
 use crate::etcd::harness::{Etcd, baseline, servers, sessions};
 
 /// Builds a cluster with 5 ms links, 2 ms syncs and one idle client. n1 leads from about 150 ms on.
-fn lab(nodes: u32, reads: &'static str, more: &[(&str, Value)]) -> Etcd {
-    lab_of(nodes, reads, more, 2 * SECOND)
+fn idle_cluster(nodes: u32, reads: &'static str, params: &[(&str, Value)]) -> Etcd {
+    idle_cluster_with_timeout(nodes, reads, params, 2 * SECOND)
 }
 
-/// Like [`lab`], with a different election timeout for the followers.
-fn lab_of(nodes: u32, reads: &'static str, more: &[(&str, Value)], election: Nanos) -> Etcd {
+/// Like [`idle_cluster`], with a different election timeout for the followers.
+fn idle_cluster_with_timeout(
+    nodes: u32,
+    reads: &'static str,
+    params: &[(&str, Value)],
+    election: Nanos,
+) -> Etcd {
     let mut setup = baseline().nodes(nodes).build();
     setup.workload.clients = 1;
     setup.workload.timeout = 10 * SECOND;
@@ -36,7 +41,7 @@ fn lab_of(nodes: u32, reads: &'static str, more: &[(&str, Value)], election: Nan
     set("reads", Value::Choice(reads));
     set("watchers", Value::Int(0));
     set("contenders", Value::Int(0));
-    for (id, value) in more {
+    for (id, value) in params {
         set(id, value.clone());
     }
     let mut first = setup.settings.clone();
@@ -51,31 +56,37 @@ fn lab_of(nodes: u32, reads: &'static str, more: &[(&str, Value)], election: Nan
 
 /// Sends an operation to a member (function 0 is a read, 1 a write, 2 a compare-and-set). Returns its
 /// latency, the number of messages it caused between members, and its result.
-fn ask(sim: &mut Etcd, member: u64, function: u64, value: u64, expected: u64) -> (Nanos, usize, Option<u64>) {
+fn run_operation(
+    sim: &mut Etcd,
+    member: u64,
+    function: u64,
+    value: u64,
+    expected: u64,
+) -> (Nanos, usize, Option<u64>) {
     let client = NodeId(sim.nodes().len() as u32 - 1);
     let start = sim.now() + 7 * MILLISECOND;
     // A control run without the operation gives the number of heartbeats to subtract.
-    let mut quiet = sim.fork();
-    quiet.run(start + 150 * MILLISECOND, u64::MAX);
+    let mut control = sim.fork();
+    control.run(start + 150 * MILLISECOND, u64::MAX);
     let before = sim.events();
     let args = vec![function, 3, value, expected, member + 1];
     sim.schedule_action(start, Action { id: "operation".to_owned(), node: Some(client), args });
     sim.run(start + 150 * MILLISECOND, u64::MAX);
     let members = servers(sim).len() as u32;
-    let between = |r: &&netsplit_sim::trace::Record| {
-        r.event > before && r.kind == Kind::Arrive && r.node < members && r.peer < members
+    let between = |record: &&netsplit_sim::trace::Record| {
+        record.event > before && record.kind == Kind::Arrive && record.node < members && record.peer < members
     };
     let count = |sim: &dyn Simulation| sim.core().trace.iter().filter(between).count();
-    let messages = count(sim) - count(quiet.as_ref());
-    let seen = engine::observations(sim);
-    let found = seen.iter().find_map(|o| match o.what {
-        ObservationKind::Complete(_, Outcome::Ok(answer), _) if o.time >= start => {
-            Some((o.time - start, answer))
+    let messages = count(sim) - count(control.as_ref());
+    let observations = engine::observations(sim);
+    let found = observations.iter().find_map(|observation| match observation.what {
+        ObservationKind::Complete(_, Outcome::Ok(answer), _) if observation.time >= start => {
+            Some((observation.time - start, answer))
         }
         _ => None,
     });
-    let (took, answer) = found.expect("answered");
-    (took, messages, answer)
+    let (latency, answer) = found.expect("answered");
+    (latency, messages, answer)
 }
 
 /// At the leader, a put takes the client's two hops, a round trip and a sync. Each follower exchanges
@@ -84,11 +95,11 @@ fn ask(sim: &mut Etcd, member: u64, function: u64, value: u64, expected: u64) ->
 #[test]
 fn a_put_costs_one_round_and_a_forwarded_one_a_message_more() {
     for nodes in [3, 5] {
-        let (took, messages, _) = ask(&mut lab(nodes, "linearizable", &[]), 0, 1, 9, 0);
+        let (latency, messages, _) = run_operation(&mut idle_cluster(nodes, "linearizable", &[]), 0, 1, 9, 0);
         let round = 2 * (nodes as usize - 1);
-        assert_eq!((took, messages), ((5 + 12 + 5) * MILLISECOND, 2 * round));
-        let (took, messages, _) = ask(&mut lab(nodes, "linearizable", &[]), 1, 1, 9, 0);
-        assert_eq!((took, messages), ((5 + 5 + 12 + 5 + 5) * MILLISECOND, 2 * round + 1));
+        assert_eq!((latency, messages), ((5 + 12 + 5) * MILLISECOND, 2 * round));
+        let (latency, messages, _) = run_operation(&mut idle_cluster(nodes, "linearizable", &[]), 1, 1, 9, 0);
+        assert_eq!((latency, messages), ((5 + 5 + 12 + 5 + 5) * MILLISECOND, 2 * round + 1));
     }
 }
 
@@ -96,43 +107,45 @@ fn a_put_costs_one_round_and_a_forwarded_one_a_message_more() {
 fn a_linearizable_read_costs_one_round_of_heartbeats_and_a_serializable_one_nothing() {
     for nodes in [3, 5] {
         let round = 2 * (nodes as usize - 1);
-        let (took, messages, _) = ask(&mut lab(nodes, "linearizable", &[]), 0, 0, 0, 0);
-        assert_eq!((took, messages), ((5 + 10 + 5) * MILLISECOND, round));
+        let (latency, messages, _) = run_operation(&mut idle_cluster(nodes, "linearizable", &[]), 0, 0, 0, 0);
+        assert_eq!((latency, messages), ((5 + 10 + 5) * MILLISECOND, round));
         // A follower requests the read index from its leader.
-        let (took, messages, _) = ask(&mut lab(nodes, "linearizable", &[]), 1, 0, 0, 0);
-        assert_eq!((took, messages), ((5 + 5 + 10 + 5 + 5) * MILLISECOND, round + 2));
+        let (latency, messages, _) = run_operation(&mut idle_cluster(nodes, "linearizable", &[]), 1, 0, 0, 0);
+        assert_eq!((latency, messages), ((5 + 5 + 10 + 5 + 5) * MILLISECOND, round + 2));
         for member in 0..u64::from(nodes) {
-            let (took, messages, _) = ask(&mut lab(nodes, "serializable", &[]), member, 0, 0, 0);
-            assert_eq!((took, messages), (10 * MILLISECOND, 0));
+            let (latency, messages, _) =
+                run_operation(&mut idle_cluster(nodes, "serializable", &[]), member, 0, 0, 0);
+            assert_eq!((latency, messages), (10 * MILLISECOND, 0));
         }
     }
 }
 
 #[test]
-fn a_transaction_puts_what_its_comparison_allows() {
-    let mut sim = lab(3, "linearizable", &[]);
+fn a_transaction_writes_only_if_its_comparison_holds() {
+    let mut sim = idle_cluster(3, "linearizable", &[]);
     // Expect an absent key twice and then the old value twice. Only the first of each pair succeeds.
-    for (value, expected, held) in [(7, 0, 1), (8, 0, 0), (8, 7, 1), (9, 7, 0)] {
-        assert_eq!(ask(&mut sim, 0, 2, value, expected).2, Some(held));
-        let now = if held == 1 { value } else { ask(&mut sim, 1, 0, 0, 0).2.unwrap_or(0) };
-        assert_eq!(ask(&mut sim, 2, 0, 0, 0).2, Some(now));
+    for (value, expected, succeeds) in [(7, 0, 1), (8, 0, 0), (8, 7, 1), (9, 7, 0)] {
+        assert_eq!(run_operation(&mut sim, 0, 2, value, expected).2, Some(succeeds));
+        let current_value =
+            if succeeds == 1 { value } else { run_operation(&mut sim, 1, 0, 0, 0).2.unwrap_or(0) };
+        assert_eq!(run_operation(&mut sim, 2, 0, 0, 0).2, Some(current_value));
     }
     let store = &servers(&sim)[0].store;
-    let held = store.keys.iter().next().map(|(_, held)| *held).expect("a key");
+    let entry = store.keys.iter().next().map(|(_, entry)| *entry).expect("a key");
     // An empty store is at revision 1, and a failed comparison creates no revision.
-    assert_eq!((store.revision, held.create_revision, held.mod_revision, held.version), (3, 2, 3, 2));
+    assert_eq!((store.revision, entry.create_revision, entry.mod_revision, entry.version), (3, 2, 3, 2));
 }
 
 /// A lease lasts for its TTL after the last keep-alive, plus the time until the leader's next 500 ms check.
 #[test]
-fn a_lease_lasts_as_long_as_it_was_granted_and_a_new_leader_grants_it_anew() {
+fn a_lease_lasts_its_ttl_and_a_new_leader_restarts_it() {
     for crash in [false, true] {
-        let more = [
+        let params = [
             ("contenders", Value::Int(1)),
             ("ttl", Value::Duration(3 * SECOND)),
             ("hold", Value::Duration(0)),
         ];
-        let mut sim = lab(3, "linearizable", &more);
+        let mut sim = idle_cluster(3, "linearizable", &params);
         sim.run(3 * SECOND, u64::MAX);
         assert!(sessions(&sim)[0].holds);
         let fault = |sim: &mut Etcd, node: u32| {
@@ -144,7 +157,8 @@ fn a_lease_lasts_as_long_as_it_was_granted_and_a_new_leader_grants_it_anew() {
         fault(&mut sim, 3);
         sim.run(sim.now() + 2, u64::MAX);
         assert_eq!(servers(&sim)[0].lessor.expiry.values().copied().max(), Some(last));
-        let gone = |sim: &Etcd| servers(sim).iter().skip(1).all(|server| server.store.leases.is_empty());
+        let has_expired =
+            |sim: &Etcd| servers(sim).iter().skip(1).all(|server| server.store.leases.is_empty());
         let (mut earliest, mut latest) = (last, last + 500 * MILLISECOND + 100 * MILLISECOND);
         if crash {
             fault(&mut sim, 0);
@@ -153,7 +167,7 @@ fn a_lease_lasts_as_long_as_it_was_granted_and_a_new_leader_grants_it_anew() {
             earliest = sim.now() + 2 * SECOND + 3 * SECOND + 2 * SECOND;
             latest = sim.now() + 4 * SECOND + 3 * SECOND + 2 * SECOND + SECOND;
         }
-        while !gone(&sim) {
+        while !has_expired(&sim) {
             sim.run(sim.now() + MILLISECOND, u64::MAX);
             assert!(sim.now() <= latest, "late");
         }
@@ -163,11 +177,11 @@ fn a_lease_lasts_as_long_as_it_was_granted_and_a_new_leader_grants_it_anew() {
 
 /// Each event costs one message per watch on any member, and events arrive in order.
 #[test]
-fn a_watch_is_told_each_change_once() {
-    let mut sim = lab(3, "linearizable", &[("watchers", Value::Int(3))]);
+fn a_watch_receives_each_change_once() {
+    let mut sim = idle_cluster(3, "linearizable", &[("watchers", Value::Int(3))]);
     let revision = servers(&sim)[0].store.revision;
     for value in 1..=20 {
-        ask(&mut sim, value % 3, 1, value, 0);
+        run_operation(&mut sim, value % 3, 1, value, 0);
     }
     sim.run(sim.now() + SECOND, u64::MAX);
     for session in sessions(&sim) {
@@ -177,13 +191,13 @@ fn a_watch_is_told_each_change_once() {
 
 /// A request for 100 ms is granted a TTL of 1 s, so the lease survives a shorter disconnection.
 #[test]
-fn a_client_counts_the_time_that_was_granted() {
-    let more = [
+fn a_client_uses_the_granted_ttl() {
+    let params = [
         ("contenders", Value::Int(1)),
         ("ttl", Value::Duration(100 * MILLISECOND)),
         ("hold", Value::Duration(0)),
     ];
-    let mut sim = lab(3, "linearizable", &more);
+    let mut sim = idle_cluster(3, "linearizable", &params);
     sim.run(4 * SECOND, u64::MAX);
     assert_eq!(servers(&sim)[0].store.leases.values().copied().collect::<Vec<_>>(), [SECOND]);
     // The reply takes 5 ms to arrive.
@@ -200,7 +214,7 @@ fn a_client_counts_the_time_that_was_granted() {
 /// leases.
 #[test]
 fn a_key_without_a_lease_is_waited_for() {
-    let mut sim = lab(3, "linearizable", &[("contenders", Value::Int(2))]);
+    let mut sim = idle_cluster(3, "linearizable", &[("contenders", Value::Int(2))]);
     let client = NodeId(sim.nodes().len() as u32 - 1);
     let args = vec![1, LOCK, 9, 0, 1];
     sim.schedule_action(3 * SECOND, Action { id: "operation".to_owned(), node: Some(client), args });
@@ -215,8 +229,9 @@ fn a_key_without_a_lease_is_waited_for() {
 
 /// A client stops claiming the lock when it sends the release, however late the reply is.
 #[test]
-fn without_a_fault_nobody_believes_in_a_lock_that_another_has() {
-    let mut sim = lab(3, "linearizable", &[("contenders", Value::Int(2)), ("hold", Value::Duration(SECOND))]);
+fn slow_replies_never_give_the_lock_two_holders() {
+    let mut sim =
+        idle_cluster(3, "linearizable", &[("contenders", Value::Int(2)), ("hold", Value::Duration(SECOND))]);
     for member in 0..3 {
         sim.schedule_fault(faults::on_link(
             sim.now() + 1,
@@ -241,19 +256,20 @@ fn without_a_fault_nobody_believes_in_a_lock_that_another_has() {
 fn without_a_majority_only_serializable_reads_are_answered() {
     for (nodes, up) in (1..=5).flat_map(|nodes| (0..1u32 << nodes).map(move |up| (nodes, up))) {
         for (reads, function) in [("linearizable", 0), ("linearizable", 1), ("serializable", 0)] {
-            let mut sim = lab_of(nodes, reads, &[], 300 * MILLISECOND);
+            let mut sim = idle_cluster_with_timeout(nodes, reads, &[], 300 * MILLISECOND);
             let from = (0..nodes).filter(|n| up & (1 << n) == 0).map(|n| Selector::Node(NodeId(n))).collect();
             let (at, kind) = (sim.now() + 1, FaultKind::Crash { host: true });
             sim.schedule_fault(faults::on(at, None, kind, from));
             let client = NodeId(nodes);
-            let asked = up.trailing_zeros().min(nodes - 1);
-            let args = vec![function, 3, 9, 0, u64::from(asked) + 1];
+            let target = up.trailing_zeros().min(nodes - 1);
+            let args = vec![function, 3, 9, 0, u64::from(target) + 1];
             let at = sim.now() + 3 * SECOND;
             sim.schedule_action(at, Action { id: "operation".to_owned(), node: Some(client), args });
             sim.run(at + 5 * SECOND, u64::MAX);
-            let seen = engine::observations(&mut sim);
-            let answered =
-                seen.iter().any(|o| matches!(o.what, ObservationKind::Complete(_, Outcome::Ok(_), _)));
+            let observations = engine::observations(&mut sim);
+            let answered = observations.iter().any(|observation| {
+                matches!(observation.what, ObservationKind::Complete(_, Outcome::Ok(_), _))
+            });
             let expected = if reads == "serializable" { up > 0 } else { up.count_ones() * 2 > nodes };
             assert_eq!(answered, expected, "{reads}, function {function}, up {up:b} of {nodes}");
         }
@@ -267,17 +283,17 @@ fn without_a_majority_only_serializable_reads_are_answered() {
 fn a_change_of_leader_shortens_no_lease() {
     for pause in (2..30).map(|step| step * 100 * MILLISECOND) {
         let (hold, ttl) = (Value::Duration(0), Value::Duration(10 * SECOND));
-        let more = [("contenders", Value::Int(1)), ("hold", hold), ("ttl", ttl)];
-        let mut sim = lab_of(3, "linearizable", &more, 500 * MILLISECOND);
+        let params = [("contenders", Value::Int(1)), ("hold", hold), ("ttl", ttl)];
+        let mut sim = idle_cluster_with_timeout(3, "linearizable", &params, 500 * MILLISECOND);
         assert!(sessions(&sim)[0].holds);
         // Run until a keep-alive is about to reach the leader.
         let before = sessions(&sim)[0].deadline;
         let ttl = servers(&sim)[0].store.leases.values().copied().max().expect("a lease");
         let next = before - ttl + ttl / 3;
         sim.run(next + 2 * MILLISECOND, u64::MAX);
-        let fault = |sim: &mut Etcd, node: u32, kind: FaultKind, span: Nanos| {
+        let fault = |sim: &mut Etcd, node: u32, kind: FaultKind, duration: Nanos| {
             let (at, from) = (sim.now() + 1, vec![Selector::Node(NodeId(node))]);
-            sim.schedule_fault(faults::on(at, span, kind, from));
+            sim.schedule_fault(faults::on(at, duration, kind, from));
         };
         fault(&mut sim, 0, FaultKind::Pause, pause);
         sim.run(sim.now() + pause + 20 * MILLISECOND, u64::MAX);
@@ -309,7 +325,7 @@ fn leaders(sim: &Etcd) -> Vec<usize> {
 /// ticks.
 #[test]
 fn a_leader_whose_disk_hangs_is_replaced_and_does_not_know() {
-    let mut sim = lab_of(3, "linearizable", &[], 500 * MILLISECOND);
+    let mut sim = idle_cluster_with_timeout(3, "linearizable", &[], 500 * MILLISECOND);
     sim.schedule_fault(faults::on_nodes(sim.now() + 1, 10 * SECOND, FaultKind::StallDisk, &[0]));
     // It stays the leader as long as it has nothing to save.
     sim.run(sim.now() + 3 * SECOND, u64::MAX);
@@ -328,7 +344,7 @@ fn a_leader_whose_disk_hangs_is_replaced_and_does_not_know() {
 /// A leadership transfer requested during a save happens after that save.
 #[test]
 fn a_transfer_waits_for_the_disk() {
-    let mut sim = lab(3, "linearizable", &[]);
+    let mut sim = idle_cluster(3, "linearizable", &[]);
     sim.schedule_fault(faults::on_nodes(sim.now() + 1, 300 * MILLISECOND, FaultKind::StallDisk, &[0]));
     put(&mut sim, 0, 1);
     sim.run(sim.now() + 100 * MILLISECOND, u64::MAX);
@@ -343,10 +359,10 @@ fn a_transfer_waits_for_the_disk() {
 
 #[test]
 fn a_short_stall_or_one_of_a_follower_changes_no_leader() {
-    for (node, span) in [(0, 300 * MILLISECOND), (1, 10 * SECOND)] {
-        let mut sim = lab_of(3, "linearizable", &[], 500 * MILLISECOND);
+    for (node, duration) in [(0, 300 * MILLISECOND), (1, 10 * SECOND)] {
+        let mut sim = idle_cluster_with_timeout(3, "linearizable", &[], 500 * MILLISECOND);
         let term = servers(&sim)[0].replica.term;
-        sim.schedule_fault(faults::on_nodes(sim.now() + 1, span, FaultKind::StallDisk, &[node]));
+        sim.schedule_fault(faults::on_nodes(sim.now() + 1, duration, FaultKind::StallDisk, &[node]));
         put(&mut sim, 0, 9);
         sim.run(sim.now() + 15 * SECOND, u64::MAX);
         assert_eq!((leaders(&sim), servers(&sim)[0].replica.term), (vec![0], term));
@@ -356,7 +372,7 @@ fn a_short_stall_or_one_of_a_follower_changes_no_leader() {
 
 /// As in 3.6, the log is compacted every 100 entries and keeps 5,000.
 #[test]
-fn the_log_is_cut_every_hundred_entries_and_keeps_five_thousand() {
+fn the_log_is_compacted_every_hundred_entries_and_keeps_five_thousand() {
     let mut setup = baseline().nodes(3).build();
     setup.workload.clients = 60;
     setup.workload.read_share = 0.0;
@@ -381,45 +397,51 @@ fn the_log_is_cut_every_hundred_entries_and_keeps_five_thousand() {
 
 /// `client/v3/concurrency/mutex.go`: each waits for the key just before its own.
 #[test]
-fn a_lock_that_is_given_back_wakes_one_client_in_the_order_of_their_keys() {
-    let more = [("contenders", Value::Int(8)), ("hold", Value::Duration(SECOND))];
-    let mut sim = lab(3, "linearizable", &more);
+fn releasing_a_lock_wakes_only_the_next_client() {
+    let params = [("contenders", Value::Int(8)), ("hold", Value::Duration(SECOND))];
+    let mut sim = idle_cluster(3, "linearizable", &params);
     sim.run(60 * SECOND, u64::MAX);
-    let (told, held): (Vec<u64>, Vec<u64>) =
+    let (events, acquisitions): (Vec<u64>, Vec<u64>) =
         sessions(&sim).iter().map(|session| (session.events, session.held)).unzip();
-    assert!(held.iter().all(|count| (6..=8).contains(count)), "{held:?}");
+    assert!(acquisitions.iter().all(|count| (6..=8).contains(count)), "{acquisitions:?}");
     // Each client receives only the deletion it waited for, and the first holder waits for none.
     assert!(
-        told.iter().zip(&held).all(|(told, held)| told <= held && told + 1 >= *held),
-        "{told:?} {held:?}"
+        events
+            .iter()
+            .zip(&acquisitions)
+            .all(|(events, acquisitions)| events <= acquisitions && events + 1 >= *acquisitions),
+        "{events:?} {acquisitions:?}"
     );
 }
 
 /// `client/v3/lease.go`: an unanswered keep-alive is repeated every 500 ms.
 #[test]
 fn a_keep_alive_is_repeated_until_it_is_answered() {
-    let more =
+    let params =
         [("contenders", Value::Int(2)), ("ttl", Value::Duration(6 * SECOND)), ("hold", Value::Duration(0))];
-    let mut sim = lab(3, "linearizable", &more);
+    let mut sim = idle_cluster(3, "linearizable", &params);
     let label = ETCD.messages.iter().position(|kind| kind.label == "Lease keep-alive").expect("known") as u8;
     // The keep-alives that p2 sends to n2.
-    let asked = |sim: &Etcd, since: Nanos| -> Vec<Nanos> {
-        let arrive = |r: &&netsplit_sim::trace::Record| {
-            r.time > since && r.kind == Kind::Arrive && r.label == label && (r.node, r.peer) == (1, 4)
+    let keep_alives = |sim: &Etcd, since: Nanos| -> Vec<Nanos> {
+        let arrive = |record: &&netsplit_sim::trace::Record| {
+            record.time > since
+                && record.kind == Kind::Arrive
+                && record.label == label
+                && (record.node, record.peer) == (1, 4)
         };
-        sim.core().trace.iter().filter(arrive).map(|r| r.time).collect()
+        sim.core().trace.iter().filter(arrive).map(|record| record.time).collect()
     };
     let mut since = sim.now();
-    while asked(&sim, since).is_empty() {
+    while keep_alives(&sim, since).is_empty() {
         sim.run(sim.now() + 10 * MILLISECOND, u64::MAX);
     }
     since = sim.now();
     sim.run(since + 1_900 * MILLISECOND, u64::MAX);
-    assert!(asked(&sim, since).is_empty(), "it was answered, and has a third of its time");
+    assert!(keep_alives(&sim, since).is_empty(), "it was answered, and has a third of its time");
     // n2 cannot reach the leader any more, and does not know it yet.
     sim.schedule_fault(faults::on_link(sim.now() + 1, 20 * SECOND, FaultKind::Cut, 1, 0));
     sim.run(since + 3_900 * MILLISECOND, u64::MAX);
-    let times = asked(&sim, since);
+    let times = keep_alives(&sim, since);
     assert!(times.len() >= 3, "{times:?}");
     assert!(times.windows(2).all(|pair| pair[1] - pair[0] == 500 * MILLISECOND), "{times:?}");
 }
@@ -427,10 +449,15 @@ fn a_keep_alive_is_repeated_until_it_is_answered() {
 /// `ConnReadTimeout` of rafthttp.
 #[test]
 fn members_close_a_silent_connection_after_five_seconds() {
-    let mut sim = lab(3, "linearizable", &[]);
+    let mut sim = idle_cluster(3, "linearizable", &[]);
     let start = sim.now();
     sim.schedule_fault(faults::on_link(sim.now() + 1, 60 * SECOND, FaultKind::Cut, 0, 2));
     sim.run(start + 20 * SECOND, u64::MAX);
-    let broken = sim.core().trace.iter().find(|r| r.kind == Kind::Broken && r.time > start).map(|r| r.time);
+    let broken = sim
+        .core()
+        .trace
+        .iter()
+        .find(|record| record.kind == Kind::Broken && record.time > start)
+        .map(|record| record.time);
     assert!(broken.is_some_and(|at| (5 * SECOND..6 * SECOND).contains(&(at - start))), "{broken:?}");
 }
