@@ -1,0 +1,167 @@
+//! The in-memory state of a placement group's primary.
+
+use netsplit_sim::node::NodeId;
+use netsplit_sim::small::{Map, Set};
+use netsplit_sim::time::Nanos;
+
+use super::message::Op;
+use super::pg::{Entry, Info, PgCopy, Version};
+
+/// The primary's peering state, named after Ceph's states.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PeeringState {
+    /// GetInfo: querying every OSD that may have accepted writes since the PG was last clean.
+    Info,
+    /// Down: no OSD is up from some past interval that may have accepted writes.
+    Down,
+    /// WaitActingChange: waiting for the monitors to change the acting set.
+    Acting,
+    /// Incomplete: no OSD has a complete, authoritative copy.
+    Incomplete,
+    /// GetLog: fetching the authoritative log.
+    Log,
+    /// GetMissing: finding out which objects the replicas are missing.
+    Missing,
+    /// WaitUpThru: waiting for the monitors to record that this primary is alive in this interval.
+    UpThru,
+    /// Activating: waiting for all replicas to persist the authoritative log.
+    Activating,
+    /// Peered: peering is complete, but there are fewer than `min_size` replicas.
+    Peered,
+    /// Active: serving clients.
+    Active,
+}
+
+/// A write that is not yet on every replica's disk.
+#[derive(Clone, Debug)]
+pub struct PendingWrite {
+    /// The write.
+    pub entry: Entry,
+    /// The OSDs that have not yet confirmed it.
+    pub open: Set<u32>,
+    /// The client that is waiting for it.
+    pub client: NodeId,
+    /// The client's request.
+    pub op: Op,
+}
+
+/// A recovery or backfill in progress.
+#[derive(Clone, Debug, Default)]
+pub struct Repair {
+    /// Whether this is a backfill rather than a log-based recovery.
+    pub fills: bool,
+    /// The OSDs that have yet to grant a reservation, asked from last to first.
+    pub asks: Vec<u32>,
+    /// Whether the primary has its own local reservation.
+    pub admitted: bool,
+    /// Whether all reservations are granted and copying has begun.
+    pub runs: bool,
+}
+
+/// The primary's state for one interval.
+#[derive(Clone, Debug)]
+pub struct PrimaryState {
+    /// The peering state.
+    pub step: PeeringState,
+    /// The other OSDs' summaries of their copies.
+    pub infos: Map<u32, Info>,
+    /// The OSDs that have yet to reply in the current step.
+    pub owes: Set<u32>,
+    /// The acting OSDs that it asked the monitors for.
+    pub wants: Option<Vec<u32>>,
+    /// The other OSDs that receive each write.
+    pub follows: Vec<u32>,
+    /// The backfill targets among them.
+    pub fills: Vec<u32>,
+    /// Each replica's missing objects, with the versions that it needs.
+    pub lacks: Map<u32, Map<u64, Version>>,
+    /// The object versions that each backfill target has.
+    pub theirs: Map<u32, Map<u64, Version>>,
+    /// The backfill position. Objects with lower keys are copied or in flight.
+    pub cursor: u64,
+    /// The objects in flight, each with the OSDs that have yet to confirm it.
+    pub flying: Map<u64, Set<u32>>,
+    /// The recovery or backfill in progress.
+    pub repair: Option<Repair>,
+    /// The writes in progress.
+    pub writes: Vec<PendingWrite>,
+    /// Blocked client requests, in arrival order.
+    pub waits: Vec<(NodeId, Op)>,
+    /// The local time at which the read lease expires (`readable_until`).
+    pub lease: Nanos,
+    /// The lease expiry that the primary last requested.
+    pub sent: Nanos,
+    /// The lease expiry that each replica has acknowledged.
+    pub agreed: Map<u32, Nanos>,
+    /// The time until which a previous primary's lease may be valid.
+    pub former: Nanos,
+    /// Whether an OSD from a past interval is down but not known to be dead, so that it may still serve
+    /// reads.
+    pub unsure: bool,
+}
+
+impl PrimaryState {
+    /// Creates the state for the start of an interval.
+    #[must_use]
+    pub fn new(prior_lease_end: Nanos) -> Self {
+        Self {
+            step: PeeringState::Info,
+            infos: Map::new(),
+            owes: Set::new(),
+            wants: None,
+            follows: Vec::new(),
+            fills: Vec::new(),
+            lacks: Map::new(),
+            theirs: Map::new(),
+            cursor: 0,
+            flying: Map::new(),
+            repair: None,
+            writes: Vec::new(),
+            waits: Vec::new(),
+            lease: 0,
+            sent: 0,
+            agreed: Map::new(),
+            former: prior_lease_end,
+            unsure: false,
+        }
+    }
+
+    /// Creates the state of an active, healthy PG that holds a lease.
+    #[must_use]
+    pub fn created(copy: &PgCopy, others: &[u32], log: u32, lease: Nanos) -> Self {
+        let infos = others.iter().map(|osd| (*osd, copy.info(log, 0))).collect();
+        Self {
+            step: PeeringState::Active,
+            infos,
+            follows: others.to_vec(),
+            lease,
+            sent: lease,
+            ..Self::new(0)
+        }
+    }
+
+    /// Returns the unanswered requests in order, so that the next interval can retry them.
+    #[must_use]
+    pub fn unanswered(self) -> Vec<(NodeId, Op)> {
+        let in_flight = self.writes.into_iter().map(|write| (write.client, Op { again: true, ..write.op }));
+        in_flight.chain(self.waits).collect()
+    }
+
+    /// Whether clients are served.
+    #[must_use]
+    pub fn is_active(&self) -> bool {
+        self.step == PeeringState::Active
+    }
+
+    /// Whether peering is complete.
+    #[must_use]
+    pub fn has_peered(&self) -> bool {
+        matches!(self.step, PeeringState::Active | PeeringState::Peered)
+    }
+
+    /// Whether this object is missing on a replica or is being copied.
+    #[must_use]
+    pub fn lacks(&self, key: u64) -> bool {
+        self.flying.contains_key(&key) || self.lacks.values().any(|missing| missing.contains_key(&key))
+    }
+}

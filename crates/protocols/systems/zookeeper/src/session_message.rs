@@ -1,0 +1,102 @@
+//! Messages between a contender and a server.
+
+use std::sync::Arc;
+
+use netsplit_sim::declare::MessageKind;
+use netsplit_sim::digest::{self, Digest};
+
+use super::tree::Path;
+use netsplit_parts::messages;
+
+/// A contender's request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SessionRequest {
+    /// Creates an ephemeral sequential child of the lock.
+    Create,
+    /// Deletes this child of the lock.
+    Delete(u32),
+    /// Closes the session.
+    Close,
+    /// Lists the children of the lock.
+    Children,
+    /// Checks whether this child exists, and sets a watch if it does.
+    Exists(u32),
+}
+
+/// A message between a contender and a server.
+#[derive(Clone, Debug)]
+pub enum SessionMessage {
+    /// A connect request: (session or 0 for a new one, last zxid seen, connection attempt, request number).
+    Connect(u64, u64, u32, u64),
+    /// The reply to a connect request: (connection attempt, session or 0 if it has expired).
+    Connected(u32, u64),
+    /// The server refuses this connection attempt, or closes the current connection if the value is
+    /// `u32::MAX`.
+    Refused(u32),
+    /// A request, with its number.
+    Ask(u64, SessionRequest),
+    /// A reply: (request number, the server's last zxid, result, children).
+    Answer(u64, u64, u64, Arc<[(u32, u64)]>),
+    /// A session heartbeat. The server's reply carries its last zxid.
+    Ping(u64),
+    /// A watch event: the znode, and the zxid that changed it.
+    Event(Path, u64),
+}
+
+messages! {
+    /// The display categories of [`SessionMessage`] messages.
+    enum Category {
+        Connect: Client Diamond,
+        Ask: Client Circle "Session request",
+        Answer: Client HollowCircle "Session reply",
+        Ping: Client HollowSquare "Session ping",
+        Event: Gossip Hexagon "Watch event",
+    } by hand
+}
+
+impl SessionMessage {
+    /// The display style of each message kind.
+    pub const KINDS: &'static [MessageKind] = Category::KINDS;
+
+    /// Returns the message's index in [`Self::KINDS`].
+    #[must_use]
+    pub fn place(&self) -> u8 {
+        let category = match self {
+            Self::Connect(..) | Self::Connected(..) | Self::Refused(_) => Category::Connect,
+            Self::Ask(..) => Category::Ask,
+            Self::Answer(..) => Category::Answer,
+            Self::Ping(_) => Category::Ping,
+            Self::Event(..) => Category::Event,
+        };
+        category.place()
+    }
+
+    pub(super) fn digest(&self) -> u64 {
+        match self {
+            Self::Connect(session, zxid, attempt, number) => {
+                digest::of(&[0, *session, *zxid, u64::from(*attempt), *number])
+            }
+            Self::Connected(attempt, session) => digest::of(&[1, u64::from(*attempt), *session]),
+            Self::Refused(attempt) => digest::of(&[2, u64::from(*attempt)]),
+            Self::Ask(number, request) => {
+                let (tag, child) = match request {
+                    SessionRequest::Create => (0, 0),
+                    SessionRequest::Delete(child) => (1, *child),
+                    SessionRequest::Children => (2, 0),
+                    SessionRequest::Close => (4, 0),
+                    SessionRequest::Exists(child) => (3, *child),
+                };
+                digest::of(&[3, *number, tag, u64::from(child)])
+            }
+            Self::Answer(number, zxid, answer, children) => Digest::new()
+                .add(4)
+                .add(*number)
+                .add(*zxid)
+                .add(*answer)
+                .all(children.iter().map(|(child, owner)| u64::from(*child) ^ owner << 20))
+                .end(),
+            Self::Ping(zxid) => digest::of(&[5, *zxid]),
+            Self::Event((key, child), zxid) => digest::of(&[6, *key, u64::from(*child), *zxid]),
+        }
+    }
+}
