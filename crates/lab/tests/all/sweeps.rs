@@ -12,8 +12,10 @@ fn full_verdicts(scenario: &Scenario, seed: u64) -> Vec<(String, String)> {
     while !experiment.advance(experiment.duration(), u64::MAX).done {}
     let mut verdicts = Vec::new();
     for verdict in experiment.report().verdicts {
-        // For a system without clients, a sweep also counts the runs in which an unpromised property held.
-        let has_held = !experiment.instance().has_clients() && !verdict.promised && verdict.number == 0;
+        // For a system without clients, and for a design's end-to-end guarantees, a sweep also counts the runs in which an
+        // unpromised property held.
+        let is_end_to_end = experiment.design().is_some() && !verdict.promise.contains('.');
+        let has_held = (is_end_to_end || !experiment.instance().has_clients()) && !verdict.promised && verdict.number == 0;
         verdicts.push((verdict.promise, if has_held { "kept".to_owned() } else { verdict.verdict }));
     }
     verdicts.sort();
