@@ -1,28 +1,25 @@
-//! Compiles the English language bundle, the systems' string literals and the exercises into `OUT_DIR`, so
-//! that the crate can embed them.
+//! Compiles the English language bundle and the exercises into `OUT_DIR`, so that the crate can embed them.
 
 use std::path::PathBuf;
 use std::{env, fs};
 
-use netsplit_words::{ENGLISH, exercises, literals};
+use netsplit_words::{ENGLISH, exercises};
 
 fn main() -> Result<(), String> {
     let root = PathBuf::from(env::var("CARGO_MANIFEST_DIR").expect("set by cargo")).join("../..");
     let out_dir = PathBuf::from(env::var("OUT_DIR").expect("set by cargo"));
 
     // Cargo recompiles this crate whenever the script runs, so watch only what it reads. A new system changes the
-    // manifest of `protocols`, and a new source file changes its parent module.
-    // A new `en.ftl` file or `stories` folder is only detected when one of the system's source files next changes.
+    // manifest of `protocols`.
+    // A new `en.ftl` file or `stories` folder is only detected when one of the watched files next changes.
     let mut sources = vec![root.join("crates/protocols/Cargo.toml"), root.join(exercises::FOLDER)];
     sources.extend(netsplit_words::english_sources(&root)?);
-    sources.extend(literals::sources(&root)?);
     for source in sources {
         println!("cargo::rerun-if-changed={}", source.display());
     }
 
     for (name, content) in [
         ("words.txt", netsplit_words::load(&root, ENGLISH)?.bundle()),
-        ("literals.txt", literals::collect(&root)?),
         ("exercises.json", exercises::bundle(&root)?),
     ] {
         fs::write(out_dir.join(name), content).map_err(|error| format!("{name}: {error}"))?;

@@ -1,11 +1,11 @@
 //! Looks up algorithms in the table of [`crate::systems`], and re-exports the types that describe them.
 
-use netsplit_parts::capabilities::Capabilities;
+use netsplit_parts::capabilities::{Capabilities, Vocabulary};
 use netsplit_parts::fault_model::FaultModel;
 pub use netsplit_parts::record::*;
 use netsplit_sim::declare::{Promise, Settings};
 
-use crate::systems::{CAPABILITIES, FAULT_MODELS, FOLDERS, SYSTEMS, design, maelstrom};
+use crate::systems::{CAPABILITIES, FAULT_MODELS, FOLDERS, SYSTEMS, VOCABULARIES, design, maelstrom};
 
 /// Every algorithm that can run on its own, in the order of the table.
 pub fn algorithms() -> impl Iterator<Item = &'static Algorithm> + Clone {
@@ -45,6 +45,12 @@ pub fn fault_model(algorithm: &Algorithm) -> &'static FaultModel {
 #[must_use]
 pub fn capabilities(pattern: &str, algorithm: &str) -> &'static Capabilities {
     system_index(pattern, algorithm).map_or(&Capabilities::DEFAULT, |index| CAPABILITIES[index])
+}
+
+/// The vocabulary of the system that implements an algorithm, or an empty one if the table lacks it.
+#[must_use]
+pub fn vocabulary(algorithm: &Algorithm) -> &'static Vocabulary {
+    system_index(algorithm.pattern.id, algorithm.id).map_or(&Vocabulary::EMPTY, |index| VOCABULARIES[index])
 }
 
 fn system_index(pattern: &str, algorithm: &str) -> Option<usize> {

@@ -1,10 +1,11 @@
 //! The table of systems.
 //!
 //! Each system is a crate in `crates/protocols/systems/` that exports its [`Algorithm`] records as `RECORDS`, its
-//! [`FaultModel`] as `FAULT_MODEL`, and its [`Capabilities`] as `CAPABILITIES`. Only this table and this crate's `Cargo.toml`
-//! name it. Systems never depend on each other; shared code belongs in [`crate::parts`].
+//! [`FaultModel`] as `FAULT_MODEL`, its [`Capabilities`] as `CAPABILITIES`, and its [`Vocabulary`] as `VOCABULARY`. Only this
+//! table and this crate's `Cargo.toml` name it. Systems never depend on each other; shared code belongs in
+//! [`crate::parts`].
 
-use netsplit_parts::capabilities::Capabilities;
+use netsplit_parts::capabilities::{Capabilities, Vocabulary};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::record::Algorithm;
 
@@ -17,6 +18,8 @@ macro_rules! systems {
         pub(crate) static FAULT_MODELS: &[&FaultModel] = &[$(&$folder::FAULT_MODEL),*];
         /// The capabilities of every system, in the same order as [`SYSTEMS`].
         pub(crate) static CAPABILITIES: &[&Capabilities] = &[$(&$folder::CAPABILITIES),*];
+        /// The vocabulary of every system, in the same order as [`SYSTEMS`].
+        pub(crate) static VOCABULARIES: &[&Vocabulary] = &[$(&$folder::VOCABULARY),*];
         /// The folder name of every system, in the same order as [`SYSTEMS`].
         pub static FOLDERS: &[&str] = &[$(stringify!($folder)),*];
     };

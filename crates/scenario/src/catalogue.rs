@@ -9,6 +9,7 @@
 
 use crate::document::{Params, Scenario, Transport};
 use crate::lazy::LazyAlgorithm;
+use crate::names::NameSet;
 use crate::record::from_value;
 use crate::timeline::Action;
 use crate::{Distribution, Duration, NodeNames, design};
@@ -431,11 +432,12 @@ impl AlgorithmDecl {
 
     /// Returns the names of the initial nodes in role order, excluding clients.
     pub fn node_names(&self, scenario: &Scenario) -> Vec<String> {
-        let first = u32::from(!self.runs_code());
-        self.node_ranges(scenario.system.nodes, &scenario.system.params)
-            .into_iter()
-            .flat_map(|(prefix, count)| (first..first + count).map(move |index| format!("{prefix}{index}")))
-            .collect()
+        let ranges = self.node_ranges(scenario.system.nodes, &scenario.system.params);
+        let names = self.name_nodes(ranges, NameSet::default());
+        let numbered = |(prefix, count): &(String, u32)| -> Vec<String> {
+            (names.first_index(prefix)..=*count).map(|index| format!("{prefix}{index}")).collect()
+        };
+        names.ranges.iter().flat_map(numbered).collect()
     }
 
     /// Returns every node name that the scenario may use: initial nodes, clients, and nodes added by actions.
@@ -447,11 +449,7 @@ impl AlgorithmDecl {
         let adds_node =
             |action: &&Action| self.action(&action.kind).is_some_and(|decl| decl.node == NodeUse::New);
         let added = actions.filter(adds_node).filter_map(|action| action.node.clone()).collect();
-        let mut names = NodeNames { ranges, added };
-        if self.runs_code() {
-            names.use_maelstrom_names();
-        }
-        names
+        self.name_nodes(ranges, added)
     }
 
     /// Returns whether `name` is a role's prefix followed by an index within [`crate::limits::NODES`].

@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use serde_json::{Value, json};
 
 use crate::catalogue::{Catalogue, PatternDecl};
+use crate::names::NameSet;
 use crate::record::{FieldVisitor, from_value, to_value};
 use crate::{AlgorithmDecl, NodeNames, Params, System, Workload};
 
@@ -105,17 +106,18 @@ impl AlgorithmDecl {
     pub(crate) fn runs_code(&self) -> bool {
         self.id.starts_with(ALGORITHM_PREFIX)
     }
-}
 
-impl NodeNames {
-    /// Numbers the servers, which are the first range, from 0 and adds the services.
-    pub(crate) fn use_maelstrom_names(&mut self) {
-        if let Some((_, count)) = self.ranges.first_mut() {
+    /// Returns the names of the nodes, given the [ranges](Self::node_ranges) of the roles and the nodes that actions add.
+    pub(crate) fn name_nodes(&self, ranges: Vec<(String, u32)>, added: NameSet) -> NodeNames {
+        let mut names = NodeNames { ranges, added };
+        // As in Maelstrom, the servers, which are the first range, are numbered from 0.
+        if let Some((_, count)) = names.ranges.first_mut().filter(|_| self.runs_code()) {
             *count = count.saturating_sub(1);
+            for name in SERVICES.into_iter().chain([FIRST_SERVER]) {
+                names.added.insert(name);
+            }
         }
-        for name in SERVICES.into_iter().chain([FIRST_SERVER]) {
-            self.added.insert(name);
-        }
+        names
     }
 }
 

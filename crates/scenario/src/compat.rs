@@ -121,6 +121,36 @@ pub mod lesson {
 }
 
 pub mod limits {
+    use crate::Duration;
+    use crate::limits::DURATION;
+
+    #[doc(hidden)]
+    #[deprecated = "use `RunLimits::max_duration`"]
+    pub const LONG_DURATION: Duration = Duration(100 * DURATION.0);
+
+    #[doc(hidden)]
+    #[deprecated = "use `RunLimits::default_duration`"]
+    pub const SLOW_SYSTEM_DEFAULT_DURATION: Duration = DURATION;
+
+    #[doc(hidden)]
+    #[deprecated = "use `LazyAlgorithm::limits`"]
+    pub fn is_slow_system(algorithm: &str) -> bool {
+        algorithm == "bitcoin"
+    }
+
+    #[doc(hidden)]
+    #[deprecated = "use `LazyAlgorithm::limits`"]
+    pub fn allows_clients(algorithm: &str) -> bool {
+        !["bitcoin", "flink", "spark"].contains(&algorithm)
+    }
+
+    #[doc(hidden)]
+    #[deprecated = "use `LazyAlgorithm::limits`"]
+    #[allow(deprecated)]
+    pub fn max_duration(algorithm: &str) -> Duration {
+        if is_slow_system(algorithm) { LONG_DURATION } else { DURATION }
+    }
+
     #[doc(hidden)]
     #[deprecated = "use `TRANSACTION_STEPS`"]
     pub const STEPS: usize = crate::limits::TRANSACTION_STEPS;

@@ -77,8 +77,7 @@ impl Record for Scenario {
         visitor.optional("title", &mut self.title);
         visitor.optional("notes", &mut self.notes);
         visitor.with_default("seed", &mut self.seed, &mut Seed::default());
-        if crate::limits::is_slow_system(&self.system.algorithm) {
-            // Validation would fill in a longer duration than the usual default.
+        if v1::ALWAYS_WITH_DURATION.contains(&self.system.algorithm.as_str()) {
             visitor.required("duration", &mut self.duration);
         } else {
             visitor.with_default("duration", &mut self.duration, &mut { v1::DURATION });

@@ -5,12 +5,13 @@
 
 use std::fmt;
 use std::ops::{Deref, DerefMut};
-use std::sync::OnceLock;
+use std::sync::{Arc, OnceLock};
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use crate::catalogue::AlgorithmDecl;
 use crate::design::DesignCatalog;
+use crate::limits::RunLimits;
 use crate::product::ProductNames;
 
 type BuildDecl = Box<dyn Fn() -> AlgorithmDecl + Send + Sync>;
@@ -24,6 +25,7 @@ pub struct LazyAlgorithm {
     build: Option<BuildDecl>,
     names: OnceLock<ProductNames>,
     build_names: Option<Box<dyn Fn() -> ProductNames + Send + Sync>>,
+    build_limits: Option<Arc<dyn Fn() -> RunLimits + Send + Sync>>,
     /// See [`crate::Catalogue::with_designs`].
     pub(crate) designs: Option<fn() -> &'static DesignCatalog>,
     /// See [`crate::Catalogue::with_code`].
@@ -49,6 +51,7 @@ impl LazyAlgorithm {
             build: Some(Box::new(build)),
             names: OnceLock::new(),
             build_names: None,
+            build_limits: None,
             designs: None,
             code: None,
         }
@@ -58,6 +61,17 @@ impl LazyAlgorithm {
     #[must_use]
     pub fn with_names(self, build: impl Fn() -> ProductNames + Send + Sync + 'static) -> Self {
         Self { names: OnceLock::new(), build_names: Some(Box::new(build)), ..self }
+    }
+
+    /// Adds limits other than the default ones. They are not serialized.
+    #[must_use]
+    pub fn with_limits(self, build: impl Fn() -> RunLimits + Send + Sync + 'static) -> Self {
+        Self { build_limits: Some(Arc::new(build)), ..self }
+    }
+
+    /// Returns the limits on this algorithm's scenarios.
+    pub fn limits(&self) -> RunLimits {
+        self.build_limits.as_ref().map(|build| build()).unwrap_or_default()
     }
 
     /// Returns the names that real products use for this algorithm and its parameters.
@@ -74,6 +88,7 @@ impl From<AlgorithmDecl> for LazyAlgorithm {
             build: None,
             names: OnceLock::new(),
             build_names: None,
+            build_limits: None,
             designs: None,
             code: None,
         }
@@ -104,6 +119,7 @@ impl Clone for LazyAlgorithm {
         // The boxed builders cannot be cloned, so build everything and clone the results.
         Self {
             names: self.names().clone().into(),
+            build_limits: self.build_limits.clone(),
             designs: self.designs,
             code: self.code,
             ..AlgorithmDecl::clone(self).into()

@@ -66,12 +66,8 @@ pub const EXPECTATIONS: usize = 64;
 pub const CHAOS_KINDS: usize = 64;
 /// The rate of a chaos entry, in incidents per second.
 pub const CHAOS_RATE: f64 = 1_000.0;
-/// The length of a run, and therefore any time within it: 24 hours.
+/// The length of a run, and therefore any time within it, unless [`RunLimits`] says otherwise: 24 hours.
 pub const DURATION: Duration = Duration(24 * 3_600 * 1_000_000_000);
-/// The same for a [slow system](is_slow_system): 100 days. Every time up to that is exact in a JavaScript number.
-pub const LONG_DURATION: Duration = Duration(100 * DURATION.0);
-/// The length of a [slow system](is_slow_system)'s run if its document gives none: 24 hours.
-pub const SLOW_SYSTEM_DEFAULT_DURATION: Duration = DURATION;
 /// The number of moments in a story.
 pub const MOMENTS: usize = 64;
 /// The length of a moment's label or a lesson's topic, in characters.
@@ -109,18 +105,27 @@ pub const RULE_CHARS: usize = 1 << 20;
 /// The maximum number of buckets in a latency histogram.
 pub const BUCKETS: usize = 30;
 
-/// Returns whether minutes pass between an algorithm's steps, so that its runs last hours or weeks.
-pub fn is_slow_system(algorithm: &str) -> bool {
-    algorithm == "bitcoin"
+/// The limits that depend on a scenario's system. [`crate::LazyAlgorithm::with_limits`] adds them to a catalog.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct RunLimits {
+    /// Whether a document may name clients.
+    pub accepts_clients: bool,
+    /// Whether it may script their operations.
+    pub accepts_operations: bool,
+    /// The length of the longest run, and therefore of any time within it.
+    pub max_duration: Duration,
+    /// The length of a run whose document gives none, if that is not the format's default.
+    pub default_duration: Option<Duration>,
 }
 
-/// Returns whether a document for this algorithm may name clients. Membership and ping have no clients either, but
-/// their documents have always been allowed to.
-pub fn allows_clients(algorithm: &str) -> bool {
-    !["bitcoin", "flink", "spark"].contains(&algorithm)
-}
-
-/// Returns the limit on the length of a run of this algorithm.
-pub fn max_duration(algorithm: &str) -> Duration {
-    if is_slow_system(algorithm) { LONG_DURATION } else { DURATION }
+impl Default for RunLimits {
+    fn default() -> Self {
+        Self {
+            accepts_clients: true,
+            accepts_operations: true,
+            max_duration: DURATION,
+            default_duration: None,
+        }
+    }
 }

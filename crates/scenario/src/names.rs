@@ -57,11 +57,16 @@ impl NodeNames {
         self.contains(&lower).then_some(lower)
     }
 
+    /// Returns the number of the first node with this prefix: 1, unless there is a node 0.
+    pub(crate) fn first_index(&self, prefix: &str) -> u32 {
+        u32::from(!self.added.contains(&format!("{prefix}0")))
+    }
+
     /// Summarizes the names for an error message, such as `n1 to n5, c1 to c3`.
     pub fn describe(&self) -> String {
         let mut parts: Vec<String> = Vec::new();
         for (prefix, count) in &self.ranges {
-            let first = u32::from(!self.added.contains(&format!("{prefix}0")));
+            let first = self.first_index(prefix);
             match count.checked_sub(first) {
                 None => {}
                 Some(0) => parts.push(format!("{prefix}{first}")),

@@ -2,7 +2,15 @@
 //!
 //! Each submodule is glob-imported into the module of the same name, and `root` into the crate root.
 
+#[doc(hidden)]
+#[deprecated = "use `netsplit_protocols::registry::vocabulary`"]
+#[allow(deprecated)]
+pub mod literals;
+
 pub mod root {
+    #[allow(deprecated)]
+    pub use super::literals;
+
     #[doc(hidden)]
     #[deprecated = "use `load`"]
     pub fn gather(root: &std::path::Path, code: &str) -> Result<crate::Language, String> {
@@ -20,14 +28,6 @@ pub mod fidelity {
     #[doc(hidden)]
     #[deprecated = "use `LIST_FIELDS`"]
     pub const LISTS: [&str; 3] = crate::fidelity::LIST_FIELDS;
-}
-
-pub mod literals {
-    #[doc(hidden)]
-    #[deprecated = "use `collect`"]
-    pub fn gather(root: &std::path::Path) -> Result<String, String> {
-        crate::literals::collect(root)
-    }
 }
 
 pub mod messages {

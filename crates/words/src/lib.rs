@@ -9,14 +9,13 @@
 //!
 //! Untranslated text falls back to English, and is listed in [`Language::missing`].
 //!
-//! [`fidelity`] and [`literals`] extract other build-time data from the systems' directories.
+//! [`fidelity`] reads the sources and omissions of the models from the systems' directories.
 //! [`exercises`] compiles the programming exercises.
 
 mod compat;
 pub mod exercises;
 pub mod fidelity;
 pub mod gallery;
-pub mod literals;
 pub mod messages;
 
 use std::fs;

@@ -167,18 +167,17 @@ fn counted_nouns_have_a_singular_form() {
 }
 
 #[test]
-fn a_build_watches_texts_and_code_but_no_tests_or_translations() {
-    let watched = [netsplit_words::english_sources(&root()), netsplit_words::literals::sources(&root())];
-    let watched = watched.map(|paths| paths.expect("the sources are readable")).concat();
+fn a_build_watches_texts_but_no_code_or_translations() {
+    let watched = netsplit_words::english_sources(&root()).expect("the sources are readable");
     let is_watched = |path: &str| {
         let path = root().join("crates/protocols").join(path);
         assert!(path.exists(), "{}", path.display());
         watched.iter().any(|source| path.starts_with(source))
     };
-    for path in ["former.ftl", "parts/src/raft/en.ftl", "systems/bully/src/lib.rs", "systems/bully/stories"] {
+    for path in ["former.ftl", "parts/src/raft/en.ftl", "systems/bully/stories"] {
         assert!(is_watched(path), "{path}");
     }
-    for path in ["systems/bully/de.ftl", "systems/bully/src/tests.rs", "systems/raft/tests/scripts/README"] {
+    for path in ["systems/bully/de.ftl", "systems/bully/src/lib.rs", "systems/raft/tests/scripts/README"] {
         assert!(!is_watched(path), "{path}");
     }
 }

@@ -1,48 +1,35 @@
-//! Declares the parameters of operator actions, and the nodes that they apply to. Only Kubernetes has actions that
-//! take parameters.
+//! The parameters of operator actions, and the nodes that they apply to.
 
-use netsplit_protocols::systems::bitcoin::{START_MINING, STOP_MINING};
+use netsplit_protocols::parts::capabilities::{ActionParam, ActionParamKind};
+use netsplit_protocols::registry::{self, Algorithm};
 use netsplit_protocols::systems::kubernetes::command::ACTIONS;
-use netsplit_protocols::systems::kubernetes::spec::MAX_REPLICAS;
-use netsplit_protocols::systems::spark::KILL_EXECUTOR;
-use netsplit_scenario::catalogue::{CLIENT_PREFIX, Control, ParamDecl, ParamKind};
-use netsplit_scenario::{Action, Scenario, initial_manifest, limits};
+use netsplit_scenario::catalogue::{Control, ParamDecl, ParamKind};
+use netsplit_scenario::names::split_node;
+use netsplit_scenario::{Action, Scenario, limits};
+use netsplit_sim::declare::NodeRole;
 use serde_json::Value;
 
 use crate::i18n::text::translate;
 
+pub use crate::compat::action_params::*;
+
 /// The id of the Kubernetes algorithm.
 pub const KUBERNETES: &str = "kubernetes";
-pub(crate) const MAX_IMAGE_CHARS: u32 = 400;
 
-pub(super) fn declare(algorithm: &str, action: &str) -> Vec<ParamDecl> {
-    let ids: &[&str] = match action {
-        _ if algorithm != KUBERNETES => &[],
-        "scale" => &["workload", "replicas"],
-        "set_image" => &["workload", "container", "image"],
-        "rollout_restart" => &["workload"],
-        "rollout_undo" => &["workload", "revision"],
-        "delete_pod" => &["pod", "force"],
-        "out_of_service" => &["remove"],
-        "apply" => &[initial_manifest::FIELD],
-        _ => &[],
-    };
-    ids.iter().map(|id| declare_param(id)).collect()
-}
-
-fn declare_param(id: &str) -> ParamDecl {
+pub(super) fn declare(param: &ActionParam) -> ParamDecl {
     let text = |max| (ParamKind::Text { max }, Control::Text, Value::Null);
-    let (kind, control, default) = match id {
-        "replicas" => (ParamKind::Int { min: 0, max: MAX_REPLICAS.into() }, Control::Number, Value::Null),
-        "revision" => (ParamKind::Int { min: 0, max: i32::MAX.into() }, Control::Number, Value::Null),
-        "force" | "remove" => (ParamKind::Bool, Control::Switch, false.into()),
-        "image" => text(MAX_IMAGE_CHARS),
-        initial_manifest::FIELD => text(limits::MANIFEST_CHARS as u32),
+    let (kind, control, default) = match param.kind {
+        ActionParamKind::Count(max) => {
+            (ParamKind::Int { min: 0, max: max.into() }, Control::Number, Value::Null)
+        }
+        ActionParamKind::Flag => (ParamKind::Bool, Control::Switch, false.into()),
+        ActionParamKind::Text(max) => text(max),
+        ActionParamKind::File => text(limits::MANIFEST_CHARS as u32),
         _ => text(limits::NAME_CHARS as u32),
     };
-    let label = translate(&format!("kubectl-param-{id}"), &[]);
+    let label = translate(param.label, &[]);
     ParamDecl {
-        id: id.to_owned(),
+        id: param.id.to_owned(),
         help: label.clone(),
         label,
         unit: String::new(),
@@ -67,26 +54,29 @@ pub(crate) fn uses_kubectl(scenario: &Scenario) -> bool {
         || scenario.branches.iter().any(|branch| has_command(&branch.actions))
 }
 
-/// The actions that only some kinds of server perform, with the prefixes of those servers' names.
-const TARGETS: &[(&[&str], &[&str])] = &[
-    (&["failover", "start_namenode", "leave_safe_mode"], &["nn"]),
-    (&["mark_out", "mark_in", "restart_broker", "add_capacity"], &["n"]),
-    (&["rebuild_store"], &["mon"]),
-    (&["decommission"], &["n", "b"]),
-    (&["resync", "initiate"], &["n", "cfg"]),
-    (&["close_session"], &["p"]),
-    (&[KILL_EXECUTOR], &["host"]),
-    (&[STOP_MINING, START_MINING], &["m"]),
-];
-
-/// Returns whether an action that takes a node accepts this one. For example, `kubectl` commands apply only to
-/// workers, and only a NameNode can leave safe mode. No action applies to a client.
+/// Returns whether an action that takes a node accepts those with this role. For example, only a NameNode can leave
+/// safe mode.
 #[must_use]
-pub fn accepts_node(kind: &str, node: &str) -> bool {
-    let prefix = node.trim_end_matches(|c: char| c.is_ascii_digit());
-    match TARGETS.iter().find(|(kinds, _)| kinds.contains(&kind)) {
-        Some((_, prefixes)) => prefixes.contains(&prefix),
-        None if is_kubectl_kind(kind) => node.starts_with("worker"),
-        None => prefix != CLIENT_PREFIX,
-    }
+pub fn accepts_role(scenario: &Scenario, kind: &str, role: &str) -> bool {
+    let algorithm = registry::find(&scenario.system.pattern, &scenario.system.algorithm);
+    algorithm.is_some_and(|algorithm| {
+        accepts(algorithm, kind, algorithm.roles.iter().find(|other| other.id == role))
+    })
+}
+
+/// Like [`accepts_role`], for the node that has this name within its system.
+pub(crate) fn accepts_target(algorithm: &Algorithm, kind: &str, node: &str) -> bool {
+    accepts(algorithm, kind, role_of(algorithm, node))
+}
+
+fn accepts(algorithm: &Algorithm, kind: &str, role: Option<&NodeRole>) -> bool {
+    role.is_some_and(|role| {
+        registry::capabilities(algorithm.pattern.id, algorithm.id).action_accepts(kind, role)
+    })
+}
+
+/// Returns the role that declares the prefix of a node's name. The node need not exist yet.
+pub(super) fn role_of(algorithm: &Algorithm, node: &str) -> Option<&'static NodeRole> {
+    let (prefix, _) = split_node(node)?;
+    algorithm.roles.iter().find(|role| role.prefix == prefix)
 }

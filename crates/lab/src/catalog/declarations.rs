@@ -16,11 +16,13 @@ use netsplit_scenario::catalogue::{
     ActionDecl, AlgorithmDecl, Catalogue, FaultDecl, NodeCount, NodeUse, OPERATIONS, ParamDecl, ParamKind,
     PatternDecl, PresetDecl, PresetValueDecl, RoleCount, RoleDecl, TargetKind,
 };
+use netsplit_scenario::limits::RunLimits;
 use netsplit_scenario::product::{AliasDecl, ProductDecl, ProductNames};
-use netsplit_scenario::{LazyAlgorithm, Scenario, declarations};
+use netsplit_scenario::{Duration, LazyAlgorithm, Scenario, declarations};
 use netsplit_sim::declare::{Kind, NodeRole, Param};
 use netsplit_sim::fault::{FAULTS, Target};
 
+use crate::catalog::action_params;
 use crate::catalog::defaults::default_transport;
 use crate::catalog::design::designs;
 use crate::catalog::params::{declare_param, value_to_json};
@@ -113,11 +115,24 @@ fn declare_faults() -> Vec<FaultDecl> {
 }
 
 pub(super) fn lazy_algorithm(algorithm: &'static Algorithm) -> LazyAlgorithm {
-    LazyAlgorithm::new(algorithm.id, || declare_algorithm(algorithm)).with_names(|| product_names(algorithm))
+    LazyAlgorithm::new(algorithm.id, || declare_algorithm(algorithm))
+        .with_names(|| product_names(algorithm))
+        .with_limits(|| run_limits(algorithm))
+}
+
+fn run_limits(algorithm: &Algorithm) -> RunLimits {
+    let capabilities = registry::capabilities(algorithm.pattern.id, algorithm.id);
+    let mut limits = RunLimits::default();
+    limits.accepts_clients = capabilities.accepts_clients;
+    limits.accepts_operations = capabilities.accepts_operations;
+    limits.max_duration = Duration(capabilities.max_duration);
+    limits.default_duration = capabilities.default_duration.map(Duration);
+    limits
 }
 
 pub(super) fn declare_algorithm(algorithm: &Algorithm) -> AlgorithmDecl {
     let (min, max, default) = algorithm.nodes;
+    let capabilities = registry::capabilities(algorithm.pattern.id, algorithm.id);
     AlgorithmDecl {
         id: algorithm.id.to_owned(),
         label: labels::system_name(algorithm),
@@ -148,7 +163,7 @@ pub(super) fn declare_algorithm(algorithm: &Algorithm) -> AlgorithmDecl {
                     (_, true) => NodeUse::Required,
                     (_, false) => NodeUse::No,
                 },
-                params: super::action_params::declare(algorithm.id, action.id),
+                params: capabilities.action_params(action.id).map(action_params::declare).collect(),
             })
             .collect(),
         operations: manual_operations(algorithm),
@@ -292,6 +307,16 @@ mod tests {
     fn the_catalog_is_valid() {
         let problems = netsplit_scenario::validate::catalogue_problems(catalog());
         assert!(problems.is_empty(), "{problems}");
+    }
+
+    /// A document is written without the catalog, so the format has to know which systems have their own default.
+    #[test]
+    fn the_usual_duration_survives_saving_for_every_system() {
+        for algorithm in registry::algorithms() {
+            let scenario = Scenario::new(algorithm.pattern.id, algorithm.id);
+            let reopened = netsplit_scenario::read(&scenario.to_json(), catalog()).expect("valid");
+            assert_eq!(reopened.duration, scenario.duration, "{}", algorithm.id);
+        }
     }
 
     #[test]

@@ -2,11 +2,10 @@
 
 use netsplit_protocols::parts::record::Start;
 use netsplit_protocols::registry::{self, Algorithm, Hues};
-use netsplit_scenario::{
-    Distribution, Duration, Mode, Scenario, Transport, design, from_value, limits, to_value,
-};
+use netsplit_scenario::{Distribution, Duration, Mode, Scenario, Transport, design, from_value, to_value};
 use netsplit_sim::network;
 
+use crate::catalog::declarations::capabilities_of;
 use crate::catalog::params::{resolve_settings, value_to_json};
 
 /// The start of the ids of those starting parameters that belong to the workload.
@@ -34,9 +33,7 @@ pub fn default_scenario(pattern: &str, algorithm: &str) -> Scenario {
     if [registry::OPERATIONS.id, registry::DATA_PROCESSING.id].contains(&pattern) {
         scenario.view.speed = Some(1.0);
     }
-    if limits::is_slow_system(algorithm) {
-        scenario.duration = limits::SLOW_SYSTEM_DEFAULT_DURATION;
-    }
+    scenario.duration = capabilities_of(&scenario).default_duration.map_or(scenario.duration, Duration);
     if start.rate > 0.0 {
         scenario.workload.mode = Mode::Open;
         scenario.workload.rate = start.rate;
@@ -63,15 +60,13 @@ pub fn workbench_scenario(pattern: &str, algorithm: &str) -> Scenario {
     scenario
 }
 
-/// The mean time between the steps of a [slow system](limits::is_slow_system) (ns), or 0 for any other system.
+/// The mean time between the steps of a system that takes minutes for each (ns), or 0 for any other system.
 #[must_use]
 pub fn step_interval(scenario: &Scenario) -> u64 {
     let system = &scenario.system;
-    let algorithm =
-        registry::find(&system.pattern, &system.algorithm).filter(|found| limits::is_slow_system(found.id));
-    algorithm.map_or(0, |algorithm| {
-        resolve_settings(algorithm.params, &[&system.params]).duration("block_interval")
-    })
+    let Some(param) = capabilities_of(scenario).step_interval_param else { return 0 };
+    let algorithm = registry::find(&system.pattern, &system.algorithm);
+    algorithm.map_or(0, |algorithm| resolve_settings(algorithm.params, &[&system.params]).duration(param))
 }
 
 /// The transport that `auto` means for an algorithm.

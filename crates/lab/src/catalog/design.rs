@@ -4,7 +4,7 @@ use std::sync::OnceLock;
 
 use netsplit_protocols::registry::{self, Algorithm};
 use netsplit_protocols::systems::design::params::StepConfig;
-use netsplit_protocols::systems::design::{self as system, DESIGN, PART_KINDS, PURGE, PartKind};
+use netsplit_protocols::systems::design::{DESIGN, PART_KINDS, PURGE, PartKind};
 use netsplit_scenario::LazyAlgorithm;
 use netsplit_scenario::catalogue::{
     ActionDecl, AlgorithmDecl, NodeCount, NodeUse, ParamDecl, PatternDecl, RoleCount, RoleDecl,
@@ -16,45 +16,6 @@ use crate::catalog::declarations::{declare_algorithm, lazy_algorithm, product_na
 use crate::catalog::params::declare_param;
 use crate::i18n::{labels, text};
 
-/// A load balancer's parameters that describe its backends and their database. In a design, the service that
-/// it calls takes their place.
-const BACKEND_PARAMS: &[&str] = &[
-    "service",
-    "workers",
-    "queue_limit",
-    "discipline",
-    "warm_up",
-    "cold_factor",
-    "shed_wait",
-    "error_from",
-    "error_latency",
-    "fan_out",
-    "databases",
-    "database_service",
-    "database_workers",
-];
-/// A queue's parameters that describe its consumers. In a design, the consuming service takes their place.
-const CONSUMER_PARAMS: &[&str] = &["consumers", "processing", "readers"];
-/// The roles of the nodes that those parameters describe.
-const REPLACED_ROLES: [&str; 4] = ["backend", "database", "consumer", "reader"];
-/// A cluster's parameters that describe its demo application. In a design, the deployed service takes its place.
-const APPLICATION_PARAMS: &[&str] = &["request_time", "database_writes"];
-/// A stream processor's parameters that describe its built-in input and output. In a design, two topics take their place.
-const TOPIC_PARAMS: &[&str] = &[
-    "rate",
-    "pages",
-    "partitions",
-    "disorder",
-    "straggler_every",
-    "straggler_delay",
-    "silent_partitions",
-    "silent_from",
-];
-/// The roles of that input and output.
-const TOPIC_ROLES: [&str; 2] = ["log", "store"];
-/// The store that can also serve as a look-aside cache.
-const CACHE_STORE: &str = "redis_cluster";
-
 /// The declarations for designs, which are built on first use.
 #[must_use]
 pub fn designs() -> &'static DesignCatalog {
@@ -65,16 +26,15 @@ pub fn designs() -> &'static DesignCatalog {
             label: labels::pattern(PATTERN),
             algorithms: vec![lazy_algorithm(&DESIGN)],
         };
-        let kinds = PART_KINDS.iter().filter_map(declare_kind);
+        let kinds = PART_KINDS.iter().map(declare_kind);
         let parts = kinds.chain(registry::algorithms().filter_map(declare_member)).collect();
         let step_params = declare_params("step", StepConfig::TABLE);
         DesignCatalog::new(pattern, parts, step_params, text::translate("label-nodes", &[]))
     })
 }
 
-fn declare_kind(kind: &PartKind) -> Option<PartDecl> {
-    let id = kind.category.id();
-    let category = Category::from_id(id)?;
+fn declare_kind(kind: &PartKind) -> PartDecl {
+    let (category, id) = (kind.category, kind.category.id());
     let label = text::translate(&format!("design-kind-{id}"), &[]);
     let (min, max, default) = kind.nodes;
     let mut decl = declare_algorithm(&DESIGN);
@@ -101,17 +61,16 @@ fn declare_kind(kind: &PartKind) -> Option<PartDecl> {
         label,
         ..decl
     };
-    Some(PartDecl::new(category, algorithm.into()))
+    PartDecl::new(category, algorithm.into())
 }
 
 /// Declares an existing system as a part, or returns `None` if it cannot be one.
 fn declare_member(algorithm: &'static Algorithm) -> Option<PartDecl> {
-    let category = Category::from_id(system::Category::of(algorithm)?.id())?;
+    let category = Category::of(algorithm)?;
+    let rules = registry::capabilities(algorithm.pattern.id, algorithm.id).as_part;
     let build = move || {
         let mut decl = declare_algorithm(algorithm);
-        decl.roles
-            .retain(|role| category == Category::Cluster || !REPLACED_ROLES.contains(&role.id.as_str()));
-        decl.roles.retain(|role| category != Category::Processor || !TOPIC_ROLES.contains(&role.id.as_str()));
+        decl.roles.retain(|role| !rules.replaced_roles.contains(&role.id.as_str()));
         // A design has a fixed set of nodes, and a load balancer's actions add and remove backends.
         decl.actions.retain(|action| action.node != NodeUse::New && category != Category::Balancer);
         if category == Category::Balancer {
@@ -121,18 +80,13 @@ fn declare_member(algorithm: &'static Algorithm) -> Option<PartDecl> {
         decl
     };
     let lazy = LazyAlgorithm::new(algorithm.id, build).with_names(|| product_names(algorithm));
-    let controlled = match category {
-        Category::Balancer => BACKEND_PARAMS,
-        Category::Queue => CONSUMER_PARAMS,
-        Category::Cluster => APPLICATION_PARAMS,
-        Category::Processor => TOPIC_PARAMS,
-        _ => &[],
-    };
     let declared_ids = algorithm.params.iter().map(|param| param.id);
     let mut decl = PartDecl::new(category, lazy);
     decl.pattern = Some(algorithm.pattern.id.to_owned());
-    decl.second_category = (algorithm.id == CACHE_STORE).then_some(Category::Cache);
-    decl.controlled = declared_ids.filter(|id| controlled.contains(id)).map(str::to_owned).collect();
+    decl.second_category = rules.can_cache.then_some(Category::Cache);
+    decl.has_connectors = rules.has_connectors;
+    decl.controlled =
+        declared_ids.filter(|id| rules.replaced_params.contains(id)).map(str::to_owned).collect();
     Some(decl)
 }
 
@@ -147,7 +101,7 @@ fn declare_params(section: &str, params: &[Param]) -> Vec<ParamDecl> {
 
 #[cfg(test)]
 mod tests {
-    use netsplit_scenario::design::{Design, Part, StepKind};
+    use netsplit_scenario::design::{Design, Part};
     use netsplit_scenario::{ParamKind, Scenario, to_value, validate};
     use serde_json::json;
 
@@ -179,13 +133,6 @@ mod tests {
             }
             assert!(texts.iter().all(|text| !text.contains("design-")), "{texts:?}");
         }
-    }
-
-    #[test]
-    fn the_format_and_the_system_have_the_same_steps() {
-        let kinds: Vec<&str> = StepKind::ALL.iter().map(|kind| kind.id()).collect();
-        assert_eq!(kinds.len(), system::spec::Verb::ALL.len());
-        assert!(system::spec::Verb::ALL.iter().all(|verb| kinds.contains(&verb.id())));
     }
 
     #[test]

@@ -2,11 +2,10 @@
 //! injecting them.
 
 use netsplit_protocols::registry;
-use netsplit_protocols::systems::maelstrom::workload::Workload;
 use netsplit_scenario::catalogue::AlgorithmDecl;
 use netsplit_scenario::{Mode, Scenario, Transport};
 
-use crate::catalog::declarations::ADD_NODE;
+use crate::catalog::declarations::{ADD_NODE, capabilities_of};
 use crate::catalog::defaults::default_transport;
 use crate::catalog::params::resolve_settings;
 use crate::i18n::text;
@@ -17,13 +16,13 @@ use crate::i18n::text;
 pub fn no_op_reason(scenario: &Scenario, kind: &str) -> Option<String> {
     let system = &scenario.system;
     let algorithm = registry::find(&system.pattern, &system.algorithm)?;
+    let capabilities = capabilities_of(scenario);
     // The resources that the system uses with these settings. A fault on any other resource does nothing.
     let uses = (algorithm.uses)(&resolve_settings(algorithm.params, &[&system.params]));
     // A stream transport hides duplicated and reordered messages.
     let all_links_are_streams = || {
         let is_stream = |transport: Transport| match transport {
-            // Each part of a design has its own default.
-            Transport::Auto if scenario.is_design() => false,
+            Transport::Auto if capabilities.mixes_transports => false,
             Transport::Auto => default_transport(algorithm) == Transport::Stream,
             explicit => explicit == Transport::Stream,
         };
@@ -33,9 +32,9 @@ pub fn no_op_reason(scenario: &Scenario, kind: &str) -> Option<String> {
     let has_requests = scenario.workload.clients > 0 && uses.clients;
     // Each reason names what is missing or in the way, and selects the message `idle-REASON`.
     let reason = match kind {
-        "traffic_spike" | "hot_key" if system.runs_code() => "code",
+        "traffic_spike" | "hot_key" if capabilities.has_fixed_workload => "code",
         "traffic_spike" | "hot_key" if !has_requests => "clients",
-        "traffic_spike" if scenario.workload.mode != Mode::Open && !scenario.is_design() => "closed",
+        "traffic_spike" if scenario.workload.mode != Mode::Open && !capabilities.has_own_traffic => "closed",
         "hot_key" if !uses.keys => "keys",
         "slow" if !uses.work => "work",
         "disk_stalled" | "disk_full" if !uses.disk => "disk",
@@ -54,6 +53,10 @@ pub fn check_membership_changes(algorithm: &AlgorithmDecl) -> Result<(), String>
     if algorithm.actions.iter().any(|action| action.kind == ADD_NODE) {
         return Ok(());
     }
-    let id = if Workload::of_algorithm(&algorithm.id).is_some() { "code" } else { &algorithm.id };
-    Err(text::translate(&format!("members-{}", id.replace('_', "-")), &[]))
+    let message_id = |name: &str| format!("members-{}", name.replace('_', "-"));
+    // Algorithms that share their messages can also share this one.
+    let shared =
+        || text::lookup(&message_id(registry::records().find(|record| record.id == algorithm.id)?.words));
+    let id = message_id(&algorithm.id);
+    Err(text::lookup(&id).or_else(shared).unwrap_or(id))
 }

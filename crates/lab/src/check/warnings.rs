@@ -1,11 +1,10 @@
 //! Warnings about a document that is valid but probably does not do what its author meant.
 
 use netsplit_protocols::registry::Leader;
-use netsplit_protocols::systems::bitcoin;
 use netsplit_scenario::{Action, Duration, Fault, Operation, Scenario};
 
-use crate::catalog::action_params::accepts_node;
-use crate::catalog::declarations::runs_as_current_engine;
+use crate::catalog::action_params::accepts_target;
+use crate::catalog::declarations::{capabilities_of, runs_as_current_engine};
 use crate::catalog::defaults::step_interval;
 use crate::check::design::{ignored, part_warnings};
 use crate::i18n::text;
@@ -126,29 +125,33 @@ fn leader_fault_warnings(scenario: &Scenario) -> Vec<String> {
 /// Warns about each action on the main timeline that cannot have an effect.
 fn action_warnings(experiment: &Experiment) -> Vec<String> {
     let actions = &experiment.scenario.actions;
-    let is_payment = |action: &&Action| action.kind == bitcoin::PAY;
-    let first_payment = actions.iter().filter(is_payment).min_by_key(|action| action.at);
+    let one_time = capabilities_of(&experiment.scenario).one_time_action;
     let warning = |(index, action): (usize, &Action)| {
         let node = action.node.clone().unwrap_or_default();
-        let is_first_payment = first_payment.is_some_and(|first| std::ptr::eq(first, action));
-        // In a design, a name without a dot is a whole part.
-        let own_name = match experiment.design {
-            Some(_) => node.split_once('.').map(|(_, name)| name),
-            None => action.node.as_deref(),
-        };
-        let id = if own_name.is_some_and(|name| !accepts_node(&action.kind, name)) {
+        let id = if has_wrong_target(experiment, action) {
             "warning-action-node"
-        } else if is_payment(&action)
-            && (!is_first_payment || bitcoin::pays_at_start(experiment.instance().settings()))
-        {
-            "warning-second-payment"
         } else {
-            return None;
+            let one_time = one_time.filter(|one_time| one_time.id == action.kind)?;
+            let first =
+                actions.iter().filter(|other| other.kind == action.kind).min_by_key(|other| other.at)?;
+            let is_repeat =
+                !std::ptr::eq(first, action) || (one_time.occurs_at_start)(experiment.instance().settings());
+            is_repeat.then_some(one_time.repeat_warning)?
         };
         let args = [("path", format!("actions[{index}]")), ("kind", action.kind.clone()), ("node", node)];
         Some(text::translate(id, &args))
     };
     actions.iter().enumerate().filter_map(warning).collect()
+}
+
+/// Returns whether an action names a node whose role cannot perform it. The name of a whole part is never wrong.
+fn has_wrong_target(experiment: &Experiment, action: &Action) -> bool {
+    let Some(node) = action.node.as_deref() else { return false };
+    let algorithm = experiment.algorithm_at(node);
+    let own_name = node.split_once('.').map_or(node, |(_, name)| name);
+    algorithm.actions.iter().any(|declared| declared.id == action.kind && declared.on_node)
+        && experiment.member_names().all(|part| part != node)
+        && !accepts_target(algorithm, &action.kind, own_name)
 }
 
 fn late_entry_warnings(scenario: &Scenario) -> Vec<String> {

@@ -2,6 +2,7 @@
 
 #![allow(deprecated)]
 
+pub(crate) mod action_params;
 pub(crate) mod gallery;
 mod methods;
 pub(crate) mod modules;

@@ -7,7 +7,6 @@
 
 use netsplit_protocols::parts::names;
 use netsplit_protocols::registry::{self, Algorithm, Preset};
-use netsplit_protocols::systems::maelstrom;
 use netsplit_scenario::catalogue::{ParamDecl, ParamKind};
 use netsplit_sim::declare::{ActionKind, MessageKind, Param, Promise, Series};
 use netsplit_sim::history::Function;
@@ -108,9 +107,8 @@ pub fn param_option(algorithm: &Algorithm, param: &Param, (id, label): (&str, &s
 /// Returns the name of a message kind: its translation if there is one, and otherwise the declared name.
 #[must_use]
 pub fn message(algorithm: &Algorithm, kind: &MessageKind) -> String {
-    // A program's own types keep their spelling.
-    if algorithm.pattern.id == maelstrom::CODE.id {
-        return if kind.label == maelstrom::OTHER {
+    if registry::capabilities(algorithm.pattern.id, algorithm.id).has_verbatim_messages {
+        return if algorithm.messages.first().is_some_and(|first| first.label == kind.label) {
             translate("code-other-type", &[])
         } else {
             kind.label.to_owned()

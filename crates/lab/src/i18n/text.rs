@@ -163,6 +163,11 @@ pub fn english_label(id: &str) -> String {
     lookup(&format!("{id}.en")).unwrap_or_else(|| translate_label(id))
 }
 
+/// Returns the English text of a message with all of its variants and without rendering it, or else `id` itself.
+pub(crate) fn english_template(id: &'static str) -> &'static str {
+    find(&format!("{id}.en")).or_else(|| find(id)).unwrap_or(id)
+}
+
 /// Returns the labels of node states and facts as `(english, translated)`. Empty if the language is English.
 fn label_translations() -> &'static [(&'static str, String)] {
     static TRANSLATIONS: OnceLock<Vec<(&str, String)>> = OnceLock::new();

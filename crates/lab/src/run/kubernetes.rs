@@ -2,15 +2,15 @@
 //!
 //! Call this module through `on_demand!`, so that the page downloads it only with Kubernetes.
 
-use netsplit_protocols::systems::kubernetes::REPLACED_BY_MANIFEST;
 use netsplit_protocols::systems::kubernetes::command::{Command, Options, set_initial_definitions};
+use netsplit_protocols::systems::kubernetes::{KUBERNETES, REPLACED_BY_MANIFEST};
 use netsplit_scenario::initial_manifest::FIELD as MANIFEST;
 use netsplit_scenario::{Action, Problem, ProblemMessage, Problems, Scenario, System, limits};
 use netsplit_sim::declare::Settings;
 use netsplit_sim::{NodeId, Simulation, node};
 use serde_json::Value;
 
-use crate::catalog::action_params::{accepts_node, is_kubectl_kind};
+use crate::catalog::action_params::{accepts_target, is_kubectl_kind};
 use crate::catalog::manifest::{MAX_LISTED, Manifest, Note, SKIP_VALIDATION, list};
 use crate::i18n::text::translate;
 use crate::run::design::on_demand;
@@ -33,7 +33,7 @@ fn command(action: &Action) -> Result<(Command, Options), Problem> {
         |id: &str| action.params.get(id).ok_or_else(|| Problem::new("missing", id, "problem-missing", ""));
     let worker = || {
         let name = action.node.as_deref().and_then(|node| node.rsplit('.').next()).unwrap_or_default();
-        if accepts_node(&action.kind, name) {
+        if accepts_target(&KUBERNETES, &action.kind, name) {
             return Ok(name.to_owned());
         }
         Err(problem("conflict", "node", &translate("kubectl-not-worker", &[("name", name.to_owned())])))

@@ -1,6 +1,7 @@
 //! Checks that an action on a node is offered only on the kinds of node that can perform it.
 
-use netsplit_lab::catalog::action_params::accepts_node;
+use netsplit_lab::catalog::action_params::accepts_role;
+use netsplit_lab::scenario::Scenario;
 use netsplit_protocols::registry;
 use netsplit_testkit::documents;
 use serde_json::json;
@@ -8,9 +9,9 @@ use serde_json::json;
 #[test]
 fn an_action_applies_to_one_kind_of_server() {
     for algorithm in registry::algorithms() {
+        let scenario = Scenario::new(algorithm.pattern.id, algorithm.id);
         for action in algorithm.actions.iter().filter(|action| action.on_node) {
-            let roles =
-                algorithm.roles.iter().filter(|role| accepts_node(action.id, &format!("{}1", role.prefix)));
+            let roles = algorithm.roles.iter().filter(|role| accepts_role(&scenario, action.id, role.id));
             let roles: Vec<_> = roles.map(|role| (role.id, role.client)).collect();
             // A shard's members and the config servers are both replica sets.
             let is_valid = matches!(roles[..], [(_, false)] | [("mongod", _), ("config", _)]);

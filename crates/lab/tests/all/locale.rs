@@ -48,12 +48,12 @@ fn no_message_is_missing() {
         ];
         let labels = labels.iter().flat_map(|before| literals(source, before));
         ids.extend(labels.filter(|label| label.contains('-')));
-        let roles = source.match_indices("\"role-").filter_map(|(at, _)| source[at + 1..].split('"').next());
-        ids.extend(roles);
-        let phrases = source.match_indices("\"phrase-").map(|(quote, _)| &source[quote + 1..]);
-        ids.extend(phrases.filter_map(|rest| rest.split('"').next()));
-        let scene_texts = source.match_indices("\"scene-").map(|(quote, _)| &source[quote + 1..]);
-        ids.extend(scene_texts.filter_map(|rest| rest.split('"').next()));
+        for prefix in ["\"role-", "\"phrase-", "\"scene-"] {
+            let texts =
+                source.match_indices(prefix).filter_map(|(quote, _)| source[quote + 1..].split('"').next());
+            // A vocabulary lists several ids, and some plain words, in one literal.
+            ids.extend(texts.flat_map(str::split_whitespace).filter(|word| word.contains('-')));
+        }
         missing.extend(ids.iter().filter(|id| !text::has_message(id)).map(|id| format!("{path}: {id}")));
     }
     assert!(missing.is_empty(), "in no locale:\n{}", missing.join("\n"));

@@ -35,7 +35,7 @@ fn observable_behavior(scenario: &Scenario) -> String {
 fn is_no_op_under_stress(scenario: &Scenario, server: &str) -> bool {
     let mut with_fault = scenario.clone();
     if let Target::Nodes(nodes) = &mut with_fault.faults[0].target
-        && netsplit_lab::scenario::limits::allows_clients(&scenario.system.algorithm)
+        && netsplit_lab::capabilities_of(scenario).accepts_clients
     {
         nodes.push("c1".to_owned());
     }

@@ -1,6 +1,7 @@
 //! Declares what a system can do, so that shared code never has to ask which system it is.
 //!
-//! Each system exports one [`Capabilities`] as `CAPABILITIES`, which covers all of its algorithms.
+//! Each system exports one [`Capabilities`] as `CAPABILITIES`, which covers all of its algorithms, and one
+//! [`Vocabulary`] as `VOCABULARY`.
 //!
 //! ```
 //! use netsplit_parts::capabilities::{Capabilities, FeaturedAction, FirstDifference};
@@ -11,6 +12,18 @@
 //!     .featuring(&[FeaturedAction::new("kill_executor")])
 //!     .comparing(FirstDifference::Param("shuffle_service"));
 //! ```
+
+mod actions;
+pub mod ignored;
+mod part;
+mod vocabulary;
+
+use netsplit_sim::declare::NodeRole;
+use netsplit_sim::time::{Nanos, SECOND};
+
+pub use actions::{ActionParam, ActionParamKind, ActionRules, OneTimeAction};
+pub use part::PartRules;
+pub use vocabulary::Vocabulary;
 
 /// What the page, the command line and the analyses need to know about one system. Start from [`Self::DEFAULT`].
 #[derive(Clone, Copy, Debug)]
@@ -29,6 +42,35 @@ pub struct Capabilities {
     pub has_final_phase: bool,
     /// Whether a run is about its overall traffic rather than single messages, so that it plays in real time.
     pub plays_in_real_time: bool,
+    /// Whether its clients send a fixed mix of requests at a fixed rate, which no fault changes.
+    pub has_fixed_workload: bool,
+    /// Whether its own nodes generate requests at a rate that its settings give, instead of following `workload`.
+    pub has_own_traffic: bool,
+    /// Whether its guarantees do not say which faults they tolerate, so that a search has to guess.
+    pub lacks_assumptions: bool,
+    /// Whether every run also checks the properties that it does not guarantee, so that no finding means that they held.
+    pub checks_every_property: bool,
+    /// Whether it keeps a trace of each request.
+    pub traces_requests: bool,
+    /// Whether its links have different default transports.
+    pub mixes_transports: bool,
+    /// Whether its map shows rates over a second instead of single messages.
+    pub shows_rates: bool,
+    /// Whether the user names its kinds of message, so that they are not translated. The first kind stands for all
+    /// that have none of their own.
+    pub has_verbatim_messages: bool,
+    /// The length of its longest run.
+    pub max_duration: Nanos,
+    /// The length of a run whose document gives none, if that is not the usual one.
+    pub default_duration: Option<Nanos>,
+    /// If minutes pass between its steps, the id of the parameter that holds the mean interval.
+    pub step_interval_param: Option<&'static str>,
+    /// The targets and parameters of its actions. Any other action has no parameters, and applies to every server.
+    pub actions: &'static [ActionRules],
+    /// An action that works only once, and that one of its guarantees is about.
+    pub one_time_action: Option<&'static OneTimeAction>,
+    /// How it behaves as a part of a design.
+    pub as_part: &'static PartRules,
     /// The actions that are as central to the system as faults are. They get buttons of their own.
     pub featured_actions: &'static [FeaturedAction],
     /// The setting that a new comparison varies.
@@ -44,6 +86,20 @@ impl Capabilities {
         has_immune_clients: false,
         has_final_phase: false,
         plays_in_real_time: false,
+        has_fixed_workload: false,
+        has_own_traffic: false,
+        lacks_assumptions: false,
+        checks_every_property: false,
+        traces_requests: false,
+        mixes_transports: false,
+        shows_rates: false,
+        has_verbatim_messages: false,
+        max_duration: 24 * 3_600 * SECOND,
+        default_duration: None,
+        step_interval_param: None,
+        actions: &[],
+        one_time_action: None,
+        as_part: &PartRules::DEFAULT,
         featured_actions: &[],
         first_difference: FirstDifference::Algorithm(None),
     };
@@ -84,6 +140,84 @@ impl Capabilities {
         Self { plays_in_real_time: true, ..self }
     }
 
+    /// Sets [`Self::has_fixed_workload`].
+    #[must_use]
+    pub const fn with_fixed_workload(self) -> Self {
+        Self { has_fixed_workload: true, ..self }
+    }
+
+    /// Sets [`Self::has_own_traffic`].
+    #[must_use]
+    pub const fn with_own_traffic(self) -> Self {
+        Self { has_own_traffic: true, ..self }
+    }
+
+    /// Sets [`Self::lacks_assumptions`].
+    #[must_use]
+    pub const fn without_assumptions(self) -> Self {
+        Self { lacks_assumptions: true, ..self }
+    }
+
+    /// Sets [`Self::checks_every_property`].
+    #[must_use]
+    pub const fn checking_every_property(self) -> Self {
+        Self { checks_every_property: true, ..self }
+    }
+
+    /// Sets [`Self::traces_requests`].
+    #[must_use]
+    pub const fn tracing_requests(self) -> Self {
+        Self { traces_requests: true, ..self }
+    }
+
+    /// Sets [`Self::mixes_transports`].
+    #[must_use]
+    pub const fn mixing_transports(self) -> Self {
+        Self { mixes_transports: true, ..self }
+    }
+
+    /// Sets [`Self::shows_rates`].
+    #[must_use]
+    pub const fn showing_rates(self) -> Self {
+        Self { shows_rates: true, ..self }
+    }
+
+    /// Sets [`Self::has_verbatim_messages`].
+    #[must_use]
+    pub const fn with_verbatim_messages(self) -> Self {
+        Self { has_verbatim_messages: true, ..self }
+    }
+
+    /// Sets [`Self::default_duration`] and [`Self::max_duration`].
+    #[must_use]
+    pub const fn lasting(self, default: Nanos, max_duration: Nanos) -> Self {
+        Self { default_duration: Some(default), max_duration, ..self }
+    }
+
+    /// Sets [`Self::step_interval_param`].
+    #[must_use]
+    pub const fn with_step_interval(self, param: &'static str) -> Self {
+        Self { step_interval_param: Some(param), ..self }
+    }
+
+    /// Sets [`Self::actions`].
+    #[must_use]
+    pub const fn with_actions(self, actions: &'static [ActionRules]) -> Self {
+        Self { actions, ..self }
+    }
+
+    /// Sets [`Self::one_time_action`].
+    #[must_use]
+    pub const fn with_one_time_action(self, action: &'static OneTimeAction) -> Self {
+        Self { one_time_action: Some(action), ..self }
+    }
+
+    /// Sets [`Self::as_part`].
+    #[must_use]
+    pub const fn with_part_rules(self, as_part: &'static PartRules) -> Self {
+        Self { as_part, ..self }
+    }
+
     /// Sets [`Self::featured_actions`].
     #[must_use]
     pub const fn featuring(self, featured_actions: &'static [FeaturedAction]) -> Self {
@@ -94,6 +228,18 @@ impl Capabilities {
     #[must_use]
     pub const fn comparing(self, first_difference: FirstDifference) -> Self {
         Self { first_difference, ..self }
+    }
+
+    /// Returns the parameters of an action.
+    pub fn action_params(&self, action: &str) -> impl Iterator<Item = &'static ActionParam> {
+        self.actions.iter().filter(move |rules| rules.ids.contains(&action)).flat_map(|rules| rules.params)
+    }
+
+    /// Returns whether an action that takes a node accepts those with this role. No action applies to a client.
+    #[must_use]
+    pub fn action_accepts(&self, action: &str, role: &NodeRole) -> bool {
+        let mut restrictions = self.actions.iter().filter(|rules| rules.ids.contains(&action));
+        !role.client && restrictions.all(|rules| rules.roles.is_empty() || rules.roles.contains(&role.id))
     }
 }
 

@@ -1,71 +1,10 @@
 //! The systems that can be parts of a design, and their settings.
 
-use super::Part;
+use super::{Category, Part};
 use crate::catalogue::{Catalogue, NodeCount, ParamDecl, PatternDecl, PresetDecl, remove_defaults};
 use crate::document::{Params, System};
 use crate::validate::find_preset;
 use crate::{LazyAlgorithm, Scenario};
-
-/// The function of a part, which determines what it can be connected to.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum Category {
-    /// The source of requests.
-    Users,
-    /// Instances that run a list of steps for each request.
-    Service,
-    /// A look-aside cache.
-    Cache,
-    /// A content delivery network.
-    Cdn,
-    /// An external API, such as a payment provider.
-    Api,
-    /// A load balancer in front of a service.
-    Balancer,
-    /// A database.
-    Store,
-    /// A message broker.
-    Queue,
-    /// A Kubernetes cluster, whose pods run the service that it calls.
-    Cluster,
-    /// A stream processor, whose job reads one Kafka topic and writes to another.
-    Processor,
-}
-
-impl Category {
-    /// Returns the category's name in lowercase.
-    pub fn id(self) -> &'static str {
-        match self {
-            Self::Users => "users",
-            Self::Service => "service",
-            Self::Cache => "cache",
-            Self::Cdn => "cdn",
-            Self::Api => "api",
-            Self::Balancer => "balancer",
-            Self::Store => "store",
-            Self::Queue => "queue",
-            Self::Cluster => "cluster",
-            Self::Processor => "processor",
-        }
-    }
-
-    /// Looks up a category by its id.
-    pub fn from_id(id: &str) -> Option<Self> {
-        use Category::{Api, Balancer, Cache, Cdn, Cluster, Processor, Queue, Service, Store, Users};
-        [Users, Service, Cache, Cdn, Api, Balancer, Store, Queue, Cluster, Processor]
-            .into_iter()
-            .find(|category| category.id() == id)
-    }
-
-    /// Returns the categories that [`Part::calls`] may name. The list is empty if the part has no `calls`.
-    pub fn callees(self) -> &'static [Self] {
-        match self {
-            Self::Users | Self::Cdn => super::StepKind::Call.targets(),
-            Self::Balancer | Self::Cluster => &[Self::Service],
-            _ => &[],
-        }
-    }
-}
 
 /// The declaration of a system that can be a part.
 #[derive(Debug)]
@@ -81,12 +20,21 @@ pub struct PartDecl {
     pub algorithm: LazyAlgorithm,
     /// The ids of parameters that follow from the rest of the design, and so cannot be set.
     pub controlled: Vec<String>,
+    /// See [`Self::is_topic`].
+    pub has_connectors: bool,
 }
 
 impl PartDecl {
     /// Declares a part that exists only in designs, and all of whose parameters can be set.
     pub fn new(category: Category, algorithm: LazyAlgorithm) -> Self {
-        Self { category, second_category: None, pattern: None, algorithm, controlled: Vec::new() }
+        Self {
+            category,
+            second_category: None,
+            pattern: None,
+            algorithm,
+            controlled: Vec::new(),
+            has_connectors: false,
+        }
     }
 
     /// Returns whether the system can have the function of any of these categories.
@@ -96,7 +44,7 @@ impl PartDecl {
 
     /// Returns whether a stream processor can read from the system and write to it.
     pub fn is_topic(&self) -> bool {
-        self.algorithm.id == "kafka"
+        self.has_connectors
     }
 
     /// Returns the range of [`Part::nodes`], or `None` for a load balancer, whose backends are the instances

@@ -27,9 +27,10 @@ mod step_options;
 pub(crate) mod wiring;
 
 pub(crate) use catalog::leave_out_defaults;
-pub use catalog::{Category, DesignCatalog, PartDecl};
+pub use catalog::{DesignCatalog, PartDecl};
+pub use netsplit_wiring::{Category, StepKind};
 pub use nodes::{DesignNodes, PartNodes};
-pub use part::{Part, Step, StepKind};
+pub use part::{Part, Step};
 
 use crate::document::{Params, Scenario, System};
 use crate::record::{Field, FieldVisitor, from_value, to_value};

@@ -1,6 +1,6 @@
 //! The parts of a design, and the steps of a service.
 
-use super::Category;
+use super::StepKind;
 use crate::Duration;
 use crate::document::Params;
 use crate::record::{Field, FieldVisitor, ReadError, Record};
@@ -106,82 +106,6 @@ impl Record for Step {
         visitor.optional("fallback", &mut self.fallback);
         visitor.optional("queue", &mut self.queue);
         visitor.flatten(&mut self.params);
-    }
-}
-
-/// The operation of a [`Step`].
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum StepKind {
-    /// Reads from a store.
-    #[default]
-    Read,
-    /// Writes to a store.
-    Write,
-    /// Looks the key up in a cache, and fills the cache after a miss.
-    LookAside,
-    /// Deletes the key from a cache.
-    Invalidate,
-    /// Sends a request and waits for the response.
-    Call,
-    /// Publishes a message to a queue.
-    Publish,
-    /// Takes the service's work from a queue instead of from callers.
-    Consume,
-    /// Writes to a store together with a message, which is then relayed to a queue.
-    Outbox,
-    /// Sets a marker for the key in a cache, to record that a write may not have reached the local replica.
-    Mark,
-    /// Looks for the key's marker in a cache.
-    CheckMarker,
-}
-
-impl StepKind {
-    /// Every kind. The first that fits a part is the default for a new connection to that part.
-    pub const ALL: &[Self] = &[
-        Self::Read,
-        Self::Write,
-        Self::LookAside,
-        Self::Invalidate,
-        Self::Call,
-        Self::Publish,
-        Self::Consume,
-        Self::Outbox,
-        Self::Mark,
-        Self::CheckMarker,
-    ];
-
-    /// Returns the id used in documents.
-    pub fn id(self) -> &'static str {
-        match self {
-            Self::Read => "read",
-            Self::Write => "write",
-            Self::LookAside => "look_aside",
-            Self::Invalidate => "invalidate",
-            Self::Call => "call",
-            Self::Publish => "publish",
-            Self::Consume => "consume",
-            Self::Outbox => "outbox",
-            Self::Mark => "mark",
-            Self::CheckMarker => "check_marker",
-        }
-    }
-
-    /// Looks up a kind by its id.
-    pub fn from_id(id: &str) -> Option<Self> {
-        Self::ALL.iter().copied().find(|kind| kind.id() == id)
-    }
-
-    /// Returns the categories of part that the step can use.
-    pub fn targets(self) -> &'static [Category] {
-        match self {
-            Self::Read | Self::Write | Self::Outbox => &[Category::Store],
-            Self::LookAside | Self::Invalidate | Self::Mark | Self::CheckMarker => &[Category::Cache],
-            Self::Call => {
-                &[Category::Service, Category::Balancer, Category::Cdn, Category::Api, Category::Cluster]
-            }
-            Self::Publish | Self::Consume => &[Category::Queue],
-        }
     }
 }
 

@@ -25,7 +25,7 @@ impl Validator<'_> {
         // Returns the value and the path of a field, if it is present.
         let lookup = |name: &str| Some((map.get(name)?, field_path(path, name)));
         if let Some((value, path)) = lookup("at") {
-            self.check_duration(&path, value, Duration::from_nanos(1), self.max_time());
+            self.check_duration(&path, value, Duration::from_nanos(1), self.scope.limits.max_duration);
         }
         if let Some((value, path)) = lookup("event") {
             self.check_one_of(&path, value, "problem-an-event", &breakpoint::EVENTS);
@@ -52,7 +52,7 @@ impl Validator<'_> {
             self.check_number(&path, value, 0.0, 1.0);
         }
         if let Some((value, path)) = lookup("within") {
-            self.check_duration(&path, value, Duration::from_nanos(1), self.max_time());
+            self.check_duration(&path, value, Duration::from_nanos(1), self.scope.limits.max_duration);
         }
         if let Some((value, path)) = lookup("off") {
             self.check_bool(&path, value);

@@ -8,10 +8,16 @@ use crate::catalogue::AlgorithmDecl;
 use crate::{code, limits};
 
 const PATH: &str = "system.code";
+const UNSUPPORTED: &str = "problem-not-with-code";
 
 impl Validator<'_> {
-    pub(super) fn runs_code(&self) -> bool {
-        self.scope.algorithm.is_some_and(AlgorithmDecl::runs_code)
+    /// Rules out the fields that do not work with a user's program: `system.overrides`, `monitoring` and `operations`.
+    pub(super) fn restrict_to_code(&mut self, system: &Map<String, Value>) {
+        if system.contains_key("overrides") {
+            self.report_unsupported_by_code("system.overrides");
+        }
+        self.scope.refuses_monitoring = true;
+        self.scope.no_operations_message = Some(UNSUPPORTED);
     }
 
     pub(super) fn check_code(&mut self, value: &Value) {
@@ -55,7 +61,7 @@ impl Validator<'_> {
 
     /// Reports a field that does not work with a user's program.
     pub(super) fn report_unsupported_by_code(&mut self, path: &str) {
-        self.report("conflict", path, "problem-not-with-code", "");
+        self.report("conflict", path, UNSUPPORTED, "");
     }
 }
 

@@ -23,6 +23,7 @@ impl<'a> Validator<'a> {
         let (pattern, algorithm) = self.look_up_system(map);
         // Dereferencing a `LazyAlgorithm` builds its declaration.
         self.scope.algorithm = algorithm.map(|algorithm| &**algorithm);
+        self.scope.limits = algorithm.map(LazyAlgorithm::limits).unwrap_or_default();
         // This comes first, because it changes how unknown names are reported.
         if let Some(semantics) = map.get("semantics") {
             self.check_semantics(semantics);
@@ -43,7 +44,9 @@ impl<'a> Validator<'a> {
         let min_duration = Duration::from_nanos(1);
         let run_end = map
             .get("duration")
-            .and_then(|value| self.check_duration("duration", value, min_duration, self.max_time()))
+            .and_then(|value| {
+                self.check_duration("duration", value, min_duration, self.scope.limits.max_duration)
+            })
             .unwrap_or(v1::DURATION);
 
         self.collect_names(map);
@@ -166,13 +169,10 @@ impl<'a> Validator<'a> {
     /// values are skipped here, and reported when their own section is checked.
     fn collect_names(&mut self, document: &Map<String, Value>) {
         if let Some(algorithm) = self.scope.algorithm {
-            self.scope.nodes.ranges = initial_nodes(document, algorithm);
-            self.scope.nodes.added = added_nodes(document, algorithm);
-            if algorithm.runs_code() {
-                self.scope.nodes.use_maelstrom_names();
-            }
+            self.scope.nodes =
+                algorithm.name_nodes(initial_nodes(document, algorithm), added_nodes(document, algorithm));
         }
-        if self.allows_clients() {
+        if self.scope.limits.accepts_clients {
             self.scope.nodes.ranges.push((CLIENT_PREFIX.to_owned(), client_count(document)));
         }
         for name in crate::monitoring::NODES {
@@ -206,8 +206,8 @@ impl<'a> Validator<'a> {
         if let Some(value) = map.get(crate::recording::FIELD) {
             self.check_string("system.recording", value, limits::NAME_CHARS);
         }
-        if accepts_code && map.contains_key("overrides") {
-            self.report_unsupported_by_code("system.overrides");
+        if accepts_code {
+            self.restrict_to_code(map);
         }
         if let Some(value) = map.get(crate::initial_manifest::FIELD) {
             self.check_string("system.manifest", value, limits::MANIFEST_CHARS);

@@ -14,7 +14,7 @@ use serde_json::Value;
 impl Validator<'_> {
     #[inline(never)]
     pub(super) fn check_monitoring(&mut self, value: &Value, run_end: Duration) {
-        if self.runs_code() {
+        if self.scope.refuses_monitoring {
             return self.report_unsupported_by_code(FIELD);
         }
         let Some(map) = self.check_object(FIELD, value, &field_names::<Monitoring>()) else { return };

@@ -12,7 +12,7 @@ use super::validator::Validator;
 use super::{ProblemMessage, design};
 use crate::catalogue::{Catalogue, PatternDecl, PresetDecl};
 use crate::lesson::is_interactive;
-use crate::{Duration, LazyAlgorithm, duration, json, limits};
+use crate::{Duration, LazyAlgorithm, duration, json};
 use serde_json::{Map, Value};
 
 /// The field that names a preset, in `system` or at the top level.
@@ -64,8 +64,8 @@ impl<'a> Validator<'a> {
             if main_algorithm.runs_code() {
                 super::code::add_defaults(map, main_algorithm);
             }
-            if limits::is_slow_system(&main_algorithm.id) {
-                map.entry("duration").or_insert(limits::SLOW_SYSTEM_DEFAULT_DURATION.to_string().into());
+            if let Some(duration) = main_algorithm.limits().default_duration {
+                map.entry("duration").or_insert(duration.to_string().into());
             }
         }
         for pointer in ["/compare/params", "/ending/replay/params"] {

@@ -31,12 +31,10 @@ const STEP_ACCEPTED: &str = "[\"r\", key], or [\"append\", key, value]";
 
 impl Validator<'_> {
     pub(super) fn check_operations(&mut self, path: &str, value: &Value, earliest: Duration) {
-        if self.runs_code() && value.as_array().is_some_and(|list| !list.is_empty()) {
-            return self.report_unsupported_by_code(path);
-        }
-        let is_design = self.scope.design.is_some();
-        if (is_design || !self.allows_clients()) && value.as_array().is_some_and(|list| !list.is_empty()) {
-            let message = if is_design { "problem-design-operations" } else { "problem-no-clients" };
+        let accepts_operations =
+            self.scope.limits.accepts_operations && self.scope.no_operations_message.is_none();
+        if !accepts_operations && value.as_array().is_some_and(|list| !list.is_empty()) {
+            let message = self.scope.no_operations_message.unwrap_or("problem-no-clients");
             return self.report("conflict", path, message, "no \"operations\" field");
         }
         let functions = match self.scope.algorithm {
@@ -212,7 +210,12 @@ impl Validator<'_> {
             self.check_bool(&field_path(path, "host"), value);
         }
         if let Some(value) = map.get("each") {
-            self.check_duration(&field_path(path, "each"), value, Duration::from_nanos(1), self.max_time());
+            self.check_duration(
+                &field_path(path, "each"),
+                value,
+                Duration::from_nanos(1),
+                self.scope.limits.max_duration,
+            );
         }
     }
 
@@ -255,7 +258,8 @@ impl Validator<'_> {
                         .into_iter()
                         .flat_map(|decl| &decl.roles)
                         .map(|role| role.id.as_str());
-                    let roles: Vec<&str> = roles.chain(self.allows_clients().then_some("client")).collect();
+                    let roles: Vec<&str> =
+                        roles.chain(self.scope.limits.accepts_clients.then_some("client")).collect();
                     self.check_one_of(&path, value, "problem-a-role", &roles);
                 }
                 // The remaining field is `groups`.

@@ -41,6 +41,10 @@ pub(super) fn quoted_number(value: &Value) -> Option<Value> {
 pub(super) struct Scope<'a> {
     /// `None` if the document does not name a known algorithm.
     pub(super) algorithm: Option<&'a AlgorithmDecl>,
+    pub(super) limits: limits::RunLimits,
+    /// The message that explains why the system accepts no operations, if it has clients.
+    pub(super) no_operations_message: Option<&'static str>,
+    pub(super) refuses_monitoring: bool,
     pub(super) nodes: NodeNames,
     pub(super) zones: NameSet,
     /// The names of a design, which replace `nodes` and the algorithm's promises and actions.
@@ -281,18 +285,9 @@ impl<'a> Validator<'a> {
         Some(parsed)
     }
 
-    /// Returns the limit on the length of a run of the system in scope.
-    pub(super) fn max_time(&self) -> Duration {
-        limits::max_duration(self.scope.algorithm.map_or("", |algorithm| &algorithm.id))
-    }
-
-    pub(super) fn allows_clients(&self) -> bool {
-        self.scope.algorithm.is_none_or(|algorithm| limits::allows_clients(&algorithm.id))
-    }
-
     /// Checks a point in time within a run.
     pub(super) fn check_time(&mut self, path: &str, value: &Value) -> Option<Duration> {
-        self.check_duration(path, value, Duration::ZERO, self.max_time())
+        self.check_duration(path, value, Duration::ZERO, self.scope.limits.max_duration)
     }
 
     /// Checks that the value names an existing node.

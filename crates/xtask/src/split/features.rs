@@ -16,7 +16,7 @@ const FEATURES: [(&str, &[&str]); 11] = [
     ("kubernetes", &["::kubernetes::"]),
     ("etcd", &["netsplit_parts::etcd::"]),
     ("build", &["netsplit_web::build::"]),
-    ("design", &["::design::", "netsplit_system_design", "netsplit_sim::composite::"]),
+    ("design", &["::design::", "netsplit_system_design", "netsplit_wiring::", "netsplit_sim::composite::"]),
     (
         SEARCH_PART,
         &["netsplit_web::search::", "netsplit_lab::batch::search::", "netsplit_lab::teach::counterexample::"],

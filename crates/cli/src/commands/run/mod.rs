@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use netsplit_lab::Experiment;
+use netsplit_lab::capabilities_of;
 use netsplit_lab::i18n::labels;
 use netsplit_lab::i18n::numbers::{format_duration, format_time};
 use netsplit_lab::present::design::RunReport;
@@ -58,7 +59,7 @@ pub(crate) fn run(args: &RunArgs) -> Result<(), Failure> {
     if let Some(seed) = &args.seed {
         scenario.seed = Seed::from_text(seed);
     }
-    if args.trace.is_some() && !scenario.is_design() {
+    if args.trace.is_some() && !capabilities_of(&scenario).traces_requests {
         return Err(Failure::BadInput("--trace needs a design: a scenario with a `systems` list".to_owned()));
     }
     let mut experiment = Experiment::open(&scenario).map_err(|problems| args.scenario.invalid(&problems))?;
@@ -180,6 +181,7 @@ fn format_report(experiment: &Experiment, run_report: &RunReport) -> String {
     for label in &report.no_effect {
         let _ = writeln!(out, "  fault had no effect: {label}");
     }
+    let checks_every_property = capabilities_of(experiment.document()).checks_every_property;
     for (index, verdict) in report.verdicts.iter().enumerate() {
         // An invariant that is the whole of a guarantee would repeat that guarantee's violation.
         let is_same = |other: &Verdict| (&other.found, &other.verdict) == (&verdict.found, &verdict.verdict);
@@ -194,7 +196,7 @@ fn format_report(experiment: &Experiment, run_report: &RunReport) -> String {
         // The grade of a property that is not guaranteed says nothing about this run. Replicas that differ may still converge.
         let outcome = match verdict.number {
             _ if verdict.promised || verdict.promise.ends_with("eventual") => "",
-            0 if design.is_some() => ", held in this run",
+            0 if checks_every_property => ", held in this run",
             0 if verdict.found.is_none() => ", not checked in this run",
             0 => "",
             _ => ", violated in this run",
@@ -210,7 +212,7 @@ fn format_report(experiment: &Experiment, run_report: &RunReport) -> String {
         // Omit the details if they only repeat that a property held.
         if let Some(details) = &verdict.found
             && !is_only_name
-            && (verdict.number > 0 || verdict.promised || design.is_none())
+            && (verdict.number > 0 || verdict.promised || !checks_every_property)
         {
             let _ = writeln!(out, "    {details}");
         }

@@ -11,6 +11,7 @@ use netsplit_protocols::registry::{self, ALL_PATTERNS, Algorithm, Pattern};
 use netsplit_scenario::{Params, Scenario};
 use netsplit_sim::declare::{Aspect, Kind, Promise};
 
+use crate::catalog::declarations::capabilities_of;
 use crate::catalog::params::resolve_settings;
 use crate::check::consistency::LINEARIZABLE;
 use crate::i18n::labels;
@@ -68,8 +69,8 @@ impl Guarantees {
 /// The experiment's own scenario, followed by the alternatives. Returns `None` if CAP does not apply to its
 /// system.
 pub(super) fn scenarios_to_compare(experiment: &Experiment) -> Option<Vec<Candidate>> {
-    // The probes are manual operations, and there is no other configuration of the user's program.
-    if experiment.scenario.system.runs_code() {
+    // The probes are manual operations.
+    if !capabilities_of(&experiment.scenario).accepts_operations {
         return None;
     }
     let algorithm = experiment.instance().algorithm();

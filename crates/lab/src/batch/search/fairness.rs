@@ -1,4 +1,4 @@
-//! Keeps the search fair to the user's own program, which declares no assumptions.
+//! Keeps the search fair to a system that declares no assumptions or has a final phase, such as the user's own program.
 //!
 //! As in a Maelstrom test, every fault heals when the clients stop, and the nodes then get their usual time to
 //! converge before the final reads.
@@ -8,6 +8,7 @@ use netsplit_scenario::{Duration, Fault, Scenario};
 use netsplit_sim::fault::FAULTS;
 use netsplit_sim::time::SECOND;
 
+use crate::catalog::declarations::capabilities_of;
 use crate::run::code;
 
 /// The longest delay that a fault adds to a message, which is well within the time to converge.
@@ -48,19 +49,19 @@ fn requires_availability(scenario: &Scenario) -> bool {
 
 /// Whether added faults excuse a violation of this promise. Enough faults make every request fail.
 pub(super) fn excuses(scenario: &Scenario, promise: &str) -> bool {
-    scenario.system.runs_code() && promise == AVAILABLE && !requires_availability(scenario)
+    capabilities_of(scenario).lacks_assumptions && promise == AVAILABLE && !requires_availability(scenario)
 }
 
-/// The time by which all faults must start (ns). For a program, they must also heal by then.
+/// The time by which all faults must start (ns). If a final phase follows, they must also heal by then.
 pub(super) fn deadline(scenario: &Scenario) -> u64 {
-    let stop = scenario.workload.stop.filter(|_| scenario.system.runs_code());
+    let stop = scenario.workload.stop.filter(|_| capabilities_of(scenario).has_final_phase);
     stop.unwrap_or(scenario.duration).min(scenario.duration).0
 }
 
 /// Moves the [`deadline`], and keeps the length of the run after it.
 pub(super) fn set_deadline(scenario: &mut Scenario, time: u64) {
     scenario.duration = Duration(time + scenario.duration.0 - deadline(scenario));
-    if scenario.system.runs_code() {
+    if capabilities_of(scenario).has_final_phase {
         scenario.workload.stop = Some(Duration(time));
     }
 }
@@ -81,5 +82,6 @@ pub(super) fn allows_shrinking(scenario: &Scenario, smaller: &Scenario, promise:
     };
     // In a short enough run, even a correct program has no successful request.
     let keeps_requests = promise != AVAILABLE || smaller.workload == scenario.workload;
-    !scenario.system.runs_code() || (keeps_requests && quiet_time(smaller) >= quiet_time(scenario))
+    !capabilities_of(scenario).has_final_phase
+        || (keeps_requests && quiet_time(smaller) >= quiet_time(scenario))
 }

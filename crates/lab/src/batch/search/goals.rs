@@ -7,6 +7,7 @@ use netsplit_sim::fault::{FAULTS, FaultDeclaration};
 
 use super::{Query, SearchError, fairness};
 use crate::batch::sweep::check_title;
+use crate::catalog::declarations::capabilities_of;
 use crate::catalog::no_op_faults::no_op_reason;
 use crate::check::terms::{self, Terms};
 use crate::i18n::{labels, text};
@@ -89,7 +90,7 @@ pub fn fault_kinds(scenario: &Scenario) -> Vec<&'static str> {
 
 /// Whether a search uses this kind of fault unless the user chooses the kinds.
 fn is_default(scenario: &Scenario, terms: &Terms, kind: &str) -> bool {
-    if scenario.system.runs_code() && !fairness::expects_fault(scenario, kind) {
+    if capabilities_of(scenario).lacks_assumptions && !fairness::expects_fault(scenario, kind) {
         return false;
     }
     // Wiping disks is a trivial way to violate what is not promised, and it would hide the instructive ways.
@@ -139,7 +140,7 @@ impl Attack {
             restarts: !terms.conditions.contains(&Condition::NoRestart),
             tests_recovery: terms.aspect == Some(Aspect::Liveness)
                 && terms.promised
-                && !scenario.system.runs_code(),
+                && !capabilities_of(scenario).has_final_phase,
             conditions: terms.conditions,
         }
     }

@@ -32,7 +32,7 @@ mod error;
 mod events;
 mod fairness;
 mod goals;
-mod payment;
+mod one_time_action;
 mod random_fault;
 mod recovery;
 mod schedule;
@@ -44,6 +44,7 @@ use netsplit_sim::declare::Aspect;
 use netsplit_sim::time::SECOND;
 use serde::{Deserialize, Serialize};
 
+use crate::catalog::declarations::capabilities_of;
 use crate::check::grade::Grade;
 use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET, check_declared, check_one};
 use crate::run::experiment::Experiment;
@@ -110,8 +111,8 @@ pub struct Search {
     from: u64,
     /// The promises under attack. Each run picks its faults to suit one of them.
     attacks: Vec<Attack>,
-    /// Whether each run gets a [`payment`].
-    adds_payment: bool,
+    /// The id of the [`one_time_action`] that each run gets, if any.
+    added_action: Option<&'static str>,
     /// How much longer than the scenario a run may go on to see whether the system recovers (ns).
     recovery_window: u64,
     census: Census,
@@ -127,7 +128,8 @@ impl Search {
     pub fn new(scenario: &Scenario, query: &Query) -> Result<Self, SearchError> {
         let mut base = plain_scenario(scenario)?;
         let from = query.from.unwrap_or(0).min(base.duration.0);
-        if base.system.runs_code() && from >= fairness::deadline(&base) {
+        let has_final_phase = capabilities_of(&base).has_final_phase;
+        if has_final_phase && from >= fairness::deadline(&base) {
             return Err(SearchError::new("problem-search-clients-stopped", &[]));
         }
         if query.from.is_some() {
@@ -136,11 +138,11 @@ impl Search {
         if from > 0 {
             let deadline = fairness::deadline(&base).max(from + MIN_TIME_AFTER_START);
             fairness::set_deadline(&mut base, deadline);
-            if base.system.runs_code() {
+            if has_final_phase {
                 base.faults.iter_mut().for_each(|fault| fairness::heal_by(fault, deadline));
             }
         }
-        let adds_payment = payment::prepare(&mut base, query, from);
+        let added_action = one_time_action::prepare(&mut base, query, from);
         let experiment = Experiment::open_with_options(&base, Options::FORWARD_ONLY)?;
         let attacks = goals::attacks(&experiment, scenario, query)?;
         let coverage = Coverage::new(&experiment, &attacks, from);
@@ -153,7 +155,7 @@ impl Search {
             promise: query.promise.clone(),
             from,
             attacks,
-            adds_payment,
+            added_action,
             recovery_window,
             census,
             coverage,

@@ -9,6 +9,7 @@ use super::dice::Dice;
 use super::events::Event;
 use super::fairness;
 use super::goals::Attack;
+use crate::catalog::declarations::capabilities_of;
 use crate::catalog::defaults::step_interval;
 use crate::run::experiment::Experiment;
 use crate::run::setup::part_name;
@@ -46,11 +47,14 @@ pub(super) fn clients(experiment: &Experiment) -> Vec<String> {
 
 /// Picks the part of a design that a run concentrates on: the one under attack, or often a random one.
 fn pick_focus(experiment: &Experiment, attack: &Attack, dice: &mut Dice) -> Option<String> {
-    experiment.design.as_ref()?;
     if attack.id.contains('.') {
         return Some(part_name(&attack.id).to_owned());
     }
-    let mut parts: Vec<&str> = experiment.timeline.servers.iter().map(|name| part_name(name)).collect();
+    let in_parts = experiment.timeline.servers.iter().filter(|name| name.contains('.'));
+    let mut parts: Vec<&str> = in_parts.map(|name| part_name(name)).collect();
+    if parts.is_empty() {
+        return None;
+    }
     parts.dedup();
     parts.get(dice.index(parts.len())).filter(|_| dice.chance(FOCUS_PERCENT)).map(ToString::to_string)
 }
@@ -61,9 +65,8 @@ impl<'a> FaultMaker<'a> {
         let is_in_focus = |name: &String| focus.as_ref().is_none_or(|part| part == part_name(name));
         let (servers, mut others): (Vec<_>, Vec<_>) =
             experiment.timeline.servers.iter().cloned().partition(is_in_focus);
-        // Maelstrom's clients are immune to faults.
-        let runs_code = experiment.document().system.runs_code();
-        if !runs_code {
+        let capabilities = capabilities_of(experiment.document());
+        if !capabilities.has_immune_clients {
             others.extend(clients(experiment));
         }
         Self {
@@ -72,7 +75,7 @@ impl<'a> FaultMaker<'a> {
             clients: others,
             focus,
             scale,
-            max_delay: if runs_code {
+            max_delay: if capabilities.has_final_phase {
                 fairness::MAX_DELAY
             } else {
                 step_interval(experiment.document()).max(10 * SECOND)

@@ -3,9 +3,9 @@
 //! A fault excuses a stall until the system's recovery time has passed, which is often longer than the scenario. So
 //! the faults of such a run heal by its planned end, and the run goes on for as long as requests keep failing.
 
-use netsplit_scenario::limits;
 use netsplit_sim::time::SECOND;
 
+use crate::catalog::declarations::capabilities_of;
 use crate::run::experiment::Experiment;
 use crate::run::timeline::recovery::{MIN_RECOVERY_TIME, longest_recovery_time};
 
@@ -22,7 +22,7 @@ pub(super) fn window(experiment: &Experiment) -> u64 {
     let parts = experiment.graded_members().filter_map(|name| experiment.part(name));
     let recovery =
         parts.map(|part| longest_recovery_time(&part)).fold(longest_recovery_time(experiment), u64::max);
-    let room = limits::max_duration(&scenario.system.algorithm).0.saturating_sub(scenario.duration.0);
+    let room = capabilities_of(scenario).max_duration.saturating_sub(scenario.duration.0);
     // A stall must also last for a while after the recovery time, and so must the failures of a single key.
     recovery.saturating_add(MIN_RECOVERY_TIME + 2 * SECOND).next_multiple_of(SECOND).min(room)
 }

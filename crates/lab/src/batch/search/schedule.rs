@@ -19,7 +19,8 @@ use super::dice::Dice;
 use super::events::Event;
 use super::goals::Attack;
 use super::random_fault::FaultMaker;
-use super::{Search, fairness, payment, recovery};
+use super::{Search, fairness, one_time_action, recovery};
+use crate::catalog::declarations::capabilities_of;
 use crate::catalog::defaults::step_interval;
 use crate::run::experiment::Experiment;
 use crate::run::experiment::options::Options;
@@ -68,8 +69,8 @@ impl Plan {
             dice.log_uniform(3, MAX_FAULTS as u64) as usize
         };
         let kind_count = if fault_count == 0 { 0 } else { 1 + dice.index(4) };
-        // Only a long fault leaves time to confirm a payment.
-        let (duration, max_faults_per_window) = if search.adds_payment {
+        // Only a long fault leaves time for the added action to take effect.
+        let (duration, max_faults_per_window) = if search.added_action.is_some() {
             (search.base.duration.0, 8)
         } else {
             (pick_duration(search, seed, dice), 64)
@@ -81,8 +82,8 @@ impl Plan {
             kinds: (0..kind_count).map(|_| pick_kind(&attack.kinds, dice)).collect(),
             keeps_seed: is_deviation || search.from > 0,
             aimed_percent: match is_deviation {
-                // Waiting for an event would delay the first fault until after the payment.
-                _ if search.adds_payment => 0,
+                // Waiting for an event would delay the first fault until after the action.
+                _ if search.added_action.is_some() => 0,
                 true => 80,
                 false => *dice.pick(&[0, 50, 100]),
             },
@@ -145,9 +146,9 @@ pub(super) fn run(search: &Search, seed: u64, options: Options) -> Experiment {
     let dice = &mut Dice::new(seed);
     let attack = dice.pick(&search.attacks);
     let plan = Plan::new(search, attack, seed, dice);
-    let runs_code = scenario.system.runs_code();
+    let has_final_phase = capabilities_of(&scenario).has_final_phase;
     fairness::set_deadline(&mut scenario, plan.duration);
-    if runs_code {
+    if has_final_phase {
         scenario.faults.iter_mut().for_each(|fault| fairness::heal_by(fault, plan.duration));
     }
     let end = scenario.duration.0;
@@ -162,9 +163,9 @@ pub(super) fn run(search: &Search, seed: u64, options: Options) -> Experiment {
     // The first fault leaves time for the others, and for their consequences.
     let latest_start = search.from + (plan.duration - search.from) / 3 * 2;
     let mut time = search.from + dice.below((latest_start - search.from) * 2 / 3);
-    if search.adds_payment {
+    if let Some(kind) = search.added_action {
         let mut scenario = experiment.document().clone();
-        scenario.actions.push(payment::after(time));
+        scenario.actions.push(one_time_action::after(kind, time));
         experiment = open(scenario);
     }
     for index in 0..plan.fault_count {
@@ -189,7 +190,7 @@ pub(super) fn run(search: &Search, seed: u64, options: Options) -> Experiment {
         }
         // A node that stays down tests whether the others take over.
         let stays_down = fault.kind == "crash" && fault.lasts.is_none();
-        if runs_code || (recovery_window > 0 && !stays_down) {
+        if has_final_phase || (recovery_window > 0 && !stays_down) {
             fairness::heal_by(&mut fault, plan.duration);
         }
 

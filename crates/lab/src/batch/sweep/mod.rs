@@ -10,9 +10,10 @@ mod statistics;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use netsplit_scenario::{Problems, Scenario, Seed, View, limits};
+use netsplit_scenario::{Problems, Scenario, Seed, View};
 use serde::Serialize;
 
+use crate::catalog::declarations::capabilities_of;
 use crate::check::design::part_check_title;
 use crate::check::grade::Grade;
 use crate::i18n::text::{self, translate};
@@ -116,7 +117,8 @@ fn seed_result(experiment: &Experiment, seed: u64) -> SeedResult {
             values.insert(name.to_owned(), value);
         }
     };
-    let has_clients = limits::allows_clients(&experiment.document().system.algorithm);
+    let capabilities = capabilities_of(experiment.document());
+    let has_clients = capabilities.accepts_clients;
     if has_clients {
         record_request_metrics(&report, &mut record);
         for (name, value) in experiment.latency_by_outcome().percentiles() {
@@ -131,9 +133,9 @@ fn seed_result(experiment: &Experiment, seed: u64) -> SeedResult {
     let violated = report.verdicts.iter().filter(|verdict| verdict.is_violated());
     let violated_ids = violated.map(|verdict| verdict.promise.clone()).collect();
     let to_grade = |verdict: Verdict| {
-        // A design guarantees little, so its sweep also counts the runs in which the other properties held.
+        // If a system checks the properties that it does not guarantee, its sweep counts the runs in which they held.
         // So does that of a system without clients, whose few properties are the main result.
-        let is_end_to_end = experiment.design.is_some() && !verdict.promise.contains('.');
+        let is_end_to_end = capabilities.checks_every_property && !verdict.promise.contains('.');
         let has_held = (is_end_to_end || !has_clients) && !verdict.promised && verdict.number == 0;
         (verdict.promise, if has_held { Grade::Kept.id().to_owned() } else { verdict.verdict })
     };

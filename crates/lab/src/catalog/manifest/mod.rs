@@ -37,6 +37,7 @@ use self::ports::TargetPort;
 use self::services::IgnoredWorkload;
 use self::stand_in::StandIns;
 pub(super) use self::stand_in::serves_requests;
+use crate::catalog::action_params::role_of;
 use crate::catalog::params::resolve_settings;
 use crate::i18n::text::translate;
 
@@ -407,7 +408,8 @@ impl Manifest {
     #[must_use]
     pub fn capacity_warnings(&self, system: &System) -> Vec<(&'static str, String)> {
         // Workers with their own settings may have more room.
-        if system.overrides.keys().any(|node| node.starts_with("worker")) {
+        let is_worker = |node: &String| role_of(&KUBERNETES, node).is_some_and(|role| role.id == "worker");
+        if system.overrides.keys().any(is_worker) {
             return Vec::new();
         }
         let capacity = self.capacity(system);

@@ -1,5 +1,6 @@
 //! Reads a pod template. One container is simulated as the application. The others add their requests and images.
 
+use netsplit_protocols::systems::kubernetes::MAX_IMAGE_CHARS;
 use netsplit_protocols::systems::kubernetes::details::{Container, ContainerRole, PodDetails};
 use netsplit_protocols::systems::kubernetes::spec::{PodTemplate, Probe};
 use netsplit_sim::digest;
@@ -10,7 +11,6 @@ use super::ignored::is_default;
 use super::validation::{PROBE_HANDLERS, PROBES};
 use super::yaml::{Node, Shape};
 use super::{Note, hook, placement, ports};
-use crate::catalog::action_params::MAX_IMAGE_CHARS;
 
 const UNREACHABLE_TAINT: &str = "node.kubernetes.io/unreachable";
 const DEFAULT_CONTAINER: &str = "kubectl.kubernetes.io/default-container";

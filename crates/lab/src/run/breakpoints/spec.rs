@@ -5,6 +5,7 @@
 
 use netsplit_scenario::{BreakpointSpec, Duration, limits};
 
+use crate::catalog::declarations::capabilities_of;
 use crate::run::breakpoints::{Breakpoint, StopCondition};
 use crate::run::experiment::Experiment;
 
@@ -23,7 +24,7 @@ pub fn to_spec(experiment: &Experiment, breakpoint: &Breakpoint) -> Option<Break
     let mut spec = BreakpointSpec { off: !breakpoint.on, ..BreakpointSpec::default() };
     match &breakpoint.at {
         StopCondition::At(time) => {
-            if *time == 0 || Duration(*time) > limits::max_duration(&experiment.scenario.system.algorithm) {
+            if *time == 0 || *time > capabilities_of(&experiment.scenario).max_duration {
                 return None;
             }
             spec.at = Some(Duration(*time));

@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use netsplit_protocols::systems::design::params::StepConfig;
-use netsplit_protocols::systems::design::spec::{self, MemberNeeds, Verb};
+use netsplit_protocols::systems::design::spec::{self, MemberNeeds};
 use netsplit_protocols::systems::design::{self, BuiltMember, Category, DESIGN, PART_KINDS};
 use netsplit_scenario::design::{Design, DesignNodes, Part, Step};
 use netsplit_scenario::{Duration, LinkSpec, Scenario, Seed, System, Topology};
@@ -85,7 +85,7 @@ fn to_part(design: &Design, part: &Part, member_category: Option<Category>) -> s
     let category = member_category.or(kind.map(|kind| kind.category)).expect("the part's system is valid");
     let index_of = |name: &String| design.parts.iter().position(|other| other.name == *name);
     let to_step = |step: &Step| {
-        let mut converted = spec::Step::new(Verb::from_id(step.kind.id())?, index_of(&step.to)?);
+        let mut converted = spec::Step::new(step.kind, index_of(&step.to)?);
         converted.fallback = step.fallback.as_ref().and_then(index_of);
         converted.queue = step.queue.as_ref().and_then(index_of);
         converted.config = StepConfig::of(&resolve_settings(StepConfig::TABLE, &[&step.params]));

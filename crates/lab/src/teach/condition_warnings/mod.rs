@@ -1,9 +1,8 @@
 //! Warns about conditions that can never hold because they name something that the system does not have.
 //!
 //! Story moments, breakpoints and lesson goals wait for a condition on a metric, a message type or a *fact*
-//! (a labeled value in a node's state). A misspelled name would silently never match. Systems do not declare
-//! all of their names, so an unknown name is only a suspect, and is reported if it does not turn up in a
-//! trial run.
+//! (a labeled value in a node's state). A misspelled name would silently never match. A value may also come
+//! from a client, so an undeclared name is only a suspect, and is reported if it does not turn up in a trial run.
 
 mod vocabulary;
 
@@ -94,8 +93,7 @@ fn check_condition(experiment: &Experiment, path: &str, condition: &BreakpointSp
     let warning = text::translate(message_id, &args);
     let hint = match nearest(name, &candidates.iter().map(String::as_str).collect::<Vec<_>>()) {
         Some(suggestion) => text::translate("warning-near", &[("near", suggestion)]),
-        // The candidates for a fact include other labels, so they are not listed.
-        None if candidates.is_empty() || message_id == "warning-fact" => return Some(warning),
+        None if candidates.is_empty() => return Some(warning),
         None => text::translate("warning-known", &[("known", candidates.join(", "))]),
     };
     Some(format!("{warning} {hint}"))
@@ -116,7 +114,7 @@ fn find_suspect<'a>(experiment: &Experiment, condition: &'a BreakpointSpec) -> O
     }
     // What remains is a condition of the form "this fact becomes that value".
     let (fact, value) = (condition.fact.as_ref()?, condition.becomes.as_ref()?);
-    let vocabulary = Vocabulary::new(experiment.instance().algorithm());
+    let vocabulary = Vocabulary::new(experiment, condition.node.as_deref().unwrap_or_default());
     if fact == "state" {
         suspect_unless_listed("warning-value", value, vocabulary.states)
             .filter(|_| !vocabulary.former.contains(value))

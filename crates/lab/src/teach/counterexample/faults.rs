@@ -7,6 +7,7 @@ use netsplit_sim::NodeId;
 use netsplit_sim::fault::{Fault, FaultKind, Selector};
 use netsplit_sim::view::Detail;
 
+use crate::catalog::declarations::capabilities_of;
 use crate::check::period::Period;
 use crate::i18n::labels;
 use crate::i18n::numbers::{decimal_separator, format_count, format_decimal};
@@ -294,8 +295,7 @@ fn partition_sides(experiment: &Experiment, groups: &[Vec<Selector>]) -> (Vec<No
     let mut sides: Vec<Vec<NodeId>> = groups.iter().map(|group| select(experiment, group)).collect();
     let mut unlisted = select(experiment, &[Selector::All]);
     unlisted.retain(|node| !sides.iter().any(|side| side.contains(node)));
-    // Maelstrom's clients and services reach every side.
-    if !experiment.scenario.system.runs_code() {
+    if !capabilities_of(&experiment.scenario).has_immune_clients {
         sides.push(unlisted);
     }
     sides.retain(|side| !side.is_empty());

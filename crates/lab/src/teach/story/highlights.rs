@@ -1,8 +1,7 @@
 //! Scans the event log for *highlights*: events that deserve slow motion, such as faults, elections and
 //! violations.
 
-use netsplit_scenario::limits;
-
+use crate::catalog::declarations::capabilities_of;
 use crate::i18n::text::{self, translate};
 use crate::present::event_log::sentences::to_entry;
 use crate::run::experiment::Experiment;
@@ -53,7 +52,7 @@ impl HighlightCollector {
     fn highlight_for(&mut self, experiment: &Experiment, record: &LogRecord) -> Option<Highlight> {
         let mut is_scripted = false;
         // Each step of a slow system is notable, and its normal speed already shows them one by one.
-        let is_slow_system = || limits::is_slow_system(&experiment.document().system.algorithm);
+        let is_slow_system = || capabilities_of(experiment.document()).step_interval_param.is_some();
         let reason = match &record.kind {
             LogEvent::Note(note, is_notable) => {
                 let reason_id = format!("pace-{}", note.id);

@@ -18,6 +18,7 @@ mod stills;
 use netsplit_scenario::{BreakpointSpec, Problems, Scenario};
 use netsplit_sim::{NodeId, small};
 
+use crate::catalog::declarations::capabilities_of;
 use crate::catalog::defaults::step_interval;
 use crate::check::client_impact::{ClientImpact, client_impact, is_answered_at, outages};
 use crate::i18n::text::translate;
@@ -37,8 +38,8 @@ pub use stills::{STAGE_SIZES, Still, representative_still, stills, thumbnail_sym
 const MIN_MESSAGE_DELAY: u64 = 10_000;
 /// The number of servers whose links are sampled for [`typical_message_delay`].
 const MAX_SAMPLED_SERVERS: usize = 8;
-/// The delay by which a design is paced (ns). Its map shows rates over a second instead of single messages.
-const DESIGN_MESSAGE_DELAY: u64 = 100_000_000;
+/// The delay by which a run is paced if its map shows rates instead of single messages (ns).
+const RATE_MAP_DELAY: u64 = 100_000_000;
 
 /// A hidden run that goes ahead of the visible one to plan its playback.
 ///
@@ -192,10 +193,10 @@ impl Lookahead {
     }
 }
 
-/// The median one-way latency between servers (ns), or a fixed delay for a design.
+/// The median one-way latency between servers (ns), or a fixed delay if the map shows no single messages.
 pub(super) fn typical_message_delay(experiment: &Experiment) -> u64 {
-    if experiment.document().is_design() {
-        return DESIGN_MESSAGE_DELAY;
+    if capabilities_of(experiment.document()).shows_rates {
+        return RATE_MAP_DELAY;
     }
     let core = experiment.simulation.core();
     // Servers have the system's first role.

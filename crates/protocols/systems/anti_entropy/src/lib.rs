@@ -22,7 +22,7 @@ use netsplit_sim::network::Transport;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
-pub use capabilities::CAPABILITIES;
+pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use protocol::{Gossip, Held, Replica, Version};
 
 use netsplit_parts::client::{REQUESTS, Route};

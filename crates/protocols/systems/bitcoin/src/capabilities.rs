@@ -1,6 +1,9 @@
 //! What shared code needs to know about this system.
 
-use netsplit_parts::capabilities::{Capabilities, FeaturedAction, FirstDifference};
+use netsplit_parts::capabilities::{
+    ActionRules, Capabilities, FeaturedAction, FirstDifference, OneTimeAction, Vocabulary,
+};
+use netsplit_sim::time::{Nanos, SECOND};
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
@@ -11,4 +14,35 @@ pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
         FeaturedAction::new(crate::STOP_MINING),
         FeaturedAction::new(crate::START_MINING),
     ])
-    .comparing(FirstDifference::Param("attack"));
+    .comparing(FirstDifference::Param("attack"))
+    .lasting(DAY, 100 * DAY)
+    .with_step_interval("block_interval")
+    .with_actions(&[ActionRules::on_roles(&[crate::STOP_MINING, crate::START_MINING], &["miner"])])
+    .with_one_time_action(&PAYMENT);
+
+/// What its nodes can show.
+pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+    .with_states("role-bitcoin-attacker role-bitcoin-customer role-bitcoin-miner role-bitcoin-shop")
+    .with_facts(
+        "bitcoin-confirmations bitcoin-difficulty bitcoin-height bitcoin-immature-rewards \
+         bitcoin-mature-rewards bitcoin-mempool bitcoin-private-height bitcoin-share",
+    )
+    .with_values(
+        "phrase-bitcoin-block phrase-bitcoin-connected phrase-bitcoin-disconnected \
+         phrase-bitcoin-percent",
+    );
+
+/// Every time up to 100 days is exact in a JavaScript number.
+const DAY: Nanos = 24 * 3_600 * SECOND;
+
+/// The block intervals that a run needs for a minority to confirm a payment and then lose it.
+const INTERVALS_TO_UNDO: u64 = 144;
+
+/// Alice has only one coin.
+const PAYMENT: OneTimeAction = OneTimeAction::new(
+    crate::PAY,
+    "warning-second-payment",
+    crate::pays_at_start,
+    crate::PAYMENT_FINAL,
+    INTERVALS_TO_UNDO,
+);

@@ -35,7 +35,7 @@ use netsplit_sim::declare::{Layout, NodeRole, Settings, Value};
 use netsplit_sim::time::SECOND;
 use netsplit_sim::{Cluster, NodeId, Simulation};
 
-pub use capabilities::CAPABILITIES;
+pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use invariants::PAYMENT_FINAL;
 use message::Message;
 use node::FullNode;

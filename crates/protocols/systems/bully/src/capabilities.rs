@@ -1,6 +1,16 @@
 //! What shared code needs to know about this system.
 
-use netsplit_parts::capabilities::Capabilities;
+use netsplit_parts::capabilities::{Capabilities, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT;
+
+/// What its nodes can show.
+pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+    .including(&[&Vocabulary::CLIENT])
+    .with_states("role-coordinator role-electing role-member")
+    .with_facts(
+        "bully-elections bully-follows bully-jobs bully-sent-answer bully-sent-coordinator \
+         bully-sent-election",
+    )
+    .with_values("phrase-asks phrase-follows phrase-follows-nobody phrase-nobody phrase-was-answered");

@@ -1,6 +1,14 @@
 //! What shared code needs to know about this system.
 
-use netsplit_parts::capabilities::Capabilities;
+use netsplit_parts::capabilities::{ActionRules, Capabilities, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT;
+pub static CAPABILITIES: Capabilities =
+    Capabilities::DEFAULT.with_actions(&[ActionRules::on_roles(&["decommission"], &["cache"])]);
+
+/// What its nodes can show.
+pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+    .including(&[&Vocabulary::CLIENT])
+    .with_states("role-cache role-cache-source")
+    .with_facts("cache-hits cache-list cache-misses cache-queries cache-writes")
+    .with_values("phrase-keys phrase-writes");

@@ -33,7 +33,7 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
 pub use cache::Cache;
-pub use capabilities::CAPABILITIES;
+pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use database::{Database, Disk, Written};
 pub use library::Library;
 pub use message::Cached;

@@ -53,7 +53,7 @@ use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 use netsplit_sim::{Cluster, Simulation};
 
-pub use capabilities::CAPABILITIES;
+pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use cells::{Cell, Change, Hint, Store};
 pub use gossip::{Peer, State, Status};
 pub use lwt::{Ballot, Paxos, Round};

@@ -1,6 +1,22 @@
 //! What shared code needs to know about this system.
 
-use netsplit_parts::capabilities::Capabilities;
+use netsplit_parts::capabilities::{ActionRules, Capabilities, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT;
+pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT.with_actions(&[
+    ActionRules::on_roles(&["mark_out", "mark_in"], &["osd"]),
+    ActionRules::on_roles(&["rebuild_store"], &["monitor"]),
+]);
+
+/// What its nodes can show.
+pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+    .including(&[&Vocabulary::CLIENT])
+    .with_states("role-monitors role-osd role-osd-boots")
+    .with_facts("ceph-disk ceph-epoch ceph-groups ceph-osds-in ceph-osds-up")
+    .with_values(
+        "ceph-full-backfill ceph-full-full ceph-full-near ceph-full-room down out phrase-down-in \
+         phrase-down-in-full phrase-down-out phrase-down-out-full phrase-epoch phrase-groups-and-led \
+         phrase-host phrase-objects phrase-part-of-total phrase-pg-peering phrase-pg-primary \
+         phrase-pg-replica phrase-pg-stray phrase-rack phrase-root phrase-up-in phrase-up-in-full \
+         phrase-up-out phrase-up-out-full phrase-weight",
+    );

@@ -50,7 +50,7 @@ use netsplit_sim::time::SECOND;
 use netsplit_sim::view::Text;
 use netsplit_sim::{Cluster, Simulation};
 
-pub use capabilities::CAPABILITIES;
+pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use crush::{Bucket, Crush, Level};
 pub use group::{Part, Pg};
 pub use map::{Fullness, Interval, Maps, OsdMap, State};

@@ -1,6 +1,13 @@
 //! What shared code needs to know about this system.
 
-use netsplit_parts::capabilities::Capabilities;
+use netsplit_parts::capabilities::{Capabilities, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT;
+
+/// What its nodes can show.
+pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+    .including(&[&Vocabulary::CLIENT])
+    .with_states("role-head role-joining role-master role-middle role-only role-out role-tail")
+    .with_facts("chain-asked chain-clean chain-epoch chain-last chain-order")
+    .with_values("phrase-part-of-total");

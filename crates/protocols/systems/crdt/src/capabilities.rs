@@ -1,6 +1,16 @@
 //! What shared code needs to know about this system.
 
-use netsplit_parts::capabilities::Capabilities;
+use netsplit_parts::capabilities::{Capabilities, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT;
+
+/// What its nodes can show.
+pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+    .including(&[&Vocabulary::CLIENT])
+    .with_states("role-editor role-replica")
+    .with_facts("crdt-deltas crdt-early crdt-seen crdt-sent")
+    .with_values(
+        "phrase-all-agree phrase-either-value phrase-elements phrase-empty phrase-erased-letter \
+         phrase-letter phrase-nothing phrase-part-of-total phrase-replicas-differ",
+    );

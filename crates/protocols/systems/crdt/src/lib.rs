@@ -46,7 +46,7 @@ use netsplit_sim::network::Transport;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::{Cluster, Simulation};
 
-pub use capabilities::CAPABILITIES;
+pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use message::Gossip;
 pub use replica::Replica;
 pub use settings::{By, Config, Kind, Mistake, Rules};

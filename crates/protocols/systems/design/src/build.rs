@@ -194,9 +194,8 @@ impl Builder<'_> {
                 };
                 nodes.map(|node| bridge(node).map_or(Role::StandIn, Role::Bridge)).collect()
             }
-            Category::Balancer | Category::Store | Category::Queue | Category::Cluster => {
-                nodes.map(|_| Role::StandIn).collect()
-            }
+            // A load balancer, a store, a queue or a cluster.
+            _ => nodes.map(|_| Role::StandIn).collect(),
         }
     }
 

@@ -1,7 +1,19 @@
 //! What shared code needs to know about this system.
 
-use netsplit_parts::capabilities::{Capabilities, FirstDifference};
+use netsplit_parts::capabilities::{Capabilities, FirstDifference, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities =
-    Capabilities::DEFAULT.without_operations().in_real_time().comparing(FirstDifference::Param("workers"));
+pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
+    .without_operations()
+    .in_real_time()
+    .comparing(FirstDifference::Param("workers"))
+    .with_own_traffic()
+    .checking_every_property()
+    .tracing_requests()
+    .mixing_transports()
+    .showing_rates();
+
+/// What its nodes can show.
+pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+    .including(&[&Vocabulary::CLIENT])
+    .with_states("role-design-api role-design-cache role-design-cdn role-design-service");

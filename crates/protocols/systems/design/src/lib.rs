@@ -28,7 +28,7 @@ use netsplit_parts::record::{Algorithm, Invariant, Pattern, Uses};
 use netsplit_sim::declare::{ActionKind, Layout, NodeRole};
 
 pub use build::{BuiltMember, build};
-pub use capabilities::CAPABILITIES;
+pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use ledger::span::{Action, Ending, Span, SpanKind};
 pub use ledger::{Finding, Totals};
 pub use pipeline::Pipeline;

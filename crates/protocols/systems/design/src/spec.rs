@@ -2,10 +2,11 @@
 
 use netsplit_parts::keyhash::kafka_partition;
 use netsplit_parts::names::format_key;
-use netsplit_parts::record::{Algorithm, LOAD_BALANCING};
+use netsplit_parts::record::Algorithm;
 use netsplit_parts::workload::Workload;
 use netsplit_sim::declare::{Param, Settings, Value};
 use netsplit_sim::time::{MICROSECOND, Nanos};
+pub use netsplit_wiring::{Category, StepKind as Verb};
 
 use crate::params::{ApiConfig, CacheConfig, CdnConfig, OnFailure, ServiceConfig, StepConfig, UsersConfig};
 
@@ -19,70 +20,6 @@ const CLIENT_HEAD_START: Nanos = 10 * MICROSECOND;
 
 /// The prefix of a cluster's worker nodes.
 const WORKER_PREFIX: &str = "worker";
-
-/// The purpose of a part, which determines how it can be wired.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum Category {
-    /// The source of requests.
-    Users,
-    /// A pool of workers that run a list of steps.
-    Service,
-    /// A look-aside cache.
-    Cache,
-    /// Edge caches in front of an origin.
-    Cdn,
-    /// An external API with side effects.
-    Api,
-    /// An existing load balancer.
-    Balancer,
-    /// An existing database.
-    Store,
-    /// An existing message broker.
-    Queue,
-    /// A Kubernetes cluster, whose pods run the service that it calls.
-    Cluster,
-    /// An existing stream processor, whose job reads one topic and writes to another.
-    Processor,
-}
-
-impl Category {
-    /// Returns the category of an existing system, or `None` if it cannot be a part.
-    #[must_use]
-    pub fn of(algorithm: &Algorithm) -> Option<Self> {
-        match algorithm.id {
-            "kafka" | "rabbitmq" => Some(Self::Queue),
-            "kubernetes" => Some(Self::Cluster),
-            "flink" => Some(Self::Processor),
-            "single_leader"
-            | "async_primary_backup"
-            | "mongodb"
-            | "mongodb_sharded"
-            | "cassandra"
-            | "dynamodb"
-            | "redis_cluster"
-            | "etcd" => Some(Self::Store),
-            _ => (algorithm.pattern.id == LOAD_BALANCING.id).then_some(Self::Balancer),
-        }
-    }
-
-    /// Returns the category's name in message ids and reports.
-    #[must_use]
-    pub const fn id(self) -> &'static str {
-        match self {
-            Self::Users => "users",
-            Self::Service => "service",
-            Self::Cache => "cache",
-            Self::Cdn => "cdn",
-            Self::Api => "api",
-            Self::Balancer => "balancer",
-            Self::Store => "store",
-            Self::Queue => "queue",
-            Self::Cluster => "cluster",
-            Self::Processor => "processor",
-        }
-    }
-}
 
 /// A kind of part that this crate simulates. Documents name it by its category's id.
 #[derive(Debug)]
@@ -107,76 +44,6 @@ pub static PART_KINDS: &[PartKind] = &[
     PartKind { category: Category::Api, nodes: (1, 1, 1), prefix: "n", params: ApiConfig::TABLE },
 ];
 
-/// The operation of a step.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
-pub enum Verb {
-    /// Reads the request's key from a store.
-    Read,
-    /// Writes the request's key to a store.
-    Write,
-    /// Looks the key up in a cache. After a miss, the next step that runs only on a miss fills the cache.
-    LookAside,
-    /// Deletes the key from a cache.
-    Invalidate,
-    /// Calls a service, a load balancer, a CDN or an external API.
-    Call,
-    /// Publishes the request to a queue.
-    Publish,
-    /// Takes the service's requests from a queue. It must be the first step.
-    Consume,
-    /// Commits the request to a store together with its event, which a relay then publishes.
-    Outbox,
-    /// Sets a remote marker for the key in a cache, which says that the local replica may be behind.
-    Mark,
-    /// Looks for the key's marker in a cache.
-    CheckMarker,
-}
-
-impl Verb {
-    /// Every verb.
-    pub const ALL: &[Self] = &[
-        Self::Read,
-        Self::Write,
-        Self::LookAside,
-        Self::Invalidate,
-        Self::Call,
-        Self::Publish,
-        Self::Consume,
-        Self::Outbox,
-        Self::Mark,
-        Self::CheckMarker,
-    ];
-
-    /// Returns the verb's name in documents.
-    #[must_use]
-    pub const fn id(self) -> &'static str {
-        match self {
-            Self::Read => "read",
-            Self::Write => "write",
-            Self::LookAside => "look_aside",
-            Self::Invalidate => "invalidate",
-            Self::Call => "call",
-            Self::Publish => "publish",
-            Self::Consume => "consume",
-            Self::Outbox => "outbox",
-            Self::Mark => "mark",
-            Self::CheckMarker => "check_marker",
-        }
-    }
-
-    /// Returns true if the step only fetches something, and so has nothing to undo.
-    pub(crate) const fn only_reads(self) -> bool {
-        matches!(self, Self::Read | Self::LookAside | Self::CheckMarker)
-    }
-
-    /// Looks up a verb by its name in documents.
-    #[must_use]
-    pub fn from_id(id: &str) -> Option<Self> {
-        Self::ALL.iter().copied().find(|verb| verb.id() == id)
-    }
-}
-
 /// One step of a service.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
@@ -200,10 +67,9 @@ impl Step {
         Self { verb, to, fallback: None, queue: None, config: StepConfig::of(&Settings::default()) }
     }
 
-    /// Returns true if a request fails when this step does. A failed lookup counts as a miss.
+    /// Returns true if a request fails when this step does.
     pub(crate) fn is_required(&self) -> bool {
-        (self.config.on_failure == OnFailure::Fail || self.config.two_phase)
-            && !matches!(self.verb, Verb::LookAside | Verb::CheckMarker)
+        (self.config.on_failure == OnFailure::Fail || self.config.two_phase) && !self.verb.is_lookup()
     }
 
     /// Iterates over the parts that the step sends calls to.

@@ -31,7 +31,7 @@ use netsplit_sim::{NodeId, Simulation};
 use host::Host;
 use params::Config;
 
-pub use capabilities::CAPABILITIES;
+pub use capabilities::{CAPABILITIES, VOCABULARY};
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&DOCKER];

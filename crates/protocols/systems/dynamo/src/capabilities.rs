@@ -1,6 +1,16 @@
 //! What shared code needs to know about this system.
 
-use netsplit_parts::capabilities::Capabilities;
+use netsplit_parts::capabilities::{Capabilities, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT;
+
+/// What its nodes can show.
+pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+    .including(&[&Vocabulary::CLIENT])
+    .with_states("role-dynamo")
+    .with_facts("dynamo-carts dynamo-tokens")
+    .with_values(
+        "phrase-all-agree phrase-carts phrase-does-not-answer phrase-empty-cart-version \
+         phrase-nothing phrase-replicas-differ phrase-up phrase-value-at-time phrase-versions",
+    );

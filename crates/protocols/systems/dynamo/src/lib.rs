@@ -42,7 +42,7 @@ use netsplit_sim::declare::{ActionKind, Layout};
 use netsplit_sim::node::NodeId;
 use netsplit_sim::{Cluster, Simulation};
 
-pub use capabilities::CAPABILITIES;
+pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use coordinate::{Holder, Open, Work};
 pub use message::{Ask, Dynamo, Fate, Found};
 pub use params::{Config, Coordination, Mistake, Storage, Versioning, Writer};

@@ -1,6 +1,26 @@
 //! What shared code needs to know about this system.
 
-use netsplit_parts::capabilities::Capabilities;
+use netsplit_parts::capabilities::ignored::Condition::Is;
+use netsplit_parts::capabilities::ignored::{NO_READS, NO_WRITES, Rule};
+use netsplit_parts::capabilities::{Capabilities, PartRules, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT;
+pub static CAPABILITIES: Capabilities =
+    Capabilities::DEFAULT.with_part_rules(&PartRules::DEFAULT.ignoring(IGNORED));
+
+/// What its nodes can show.
+pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+    .including(&[&Vocabulary::CLIENT])
+    .with_states("role-leader role-log-node role-memds role-replica role-router")
+    .with_facts("dynamodb-capacity dynamodb-refused dynamodb-tokens dynamodb-used")
+    .with_values(
+        "index phrase-capacity-units phrase-deleted phrase-deleted-regional-version phrase-index \
+         phrase-leader-and-copies phrase-leads phrase-log-of phrase-may-not-serve \
+         phrase-part-of-total phrase-progress-copying phrase-progress-elected phrase-progress-leader \
+         phrase-progress-no-copy phrase-progress-non-voter phrase-progress-on-disk \
+         phrase-progress-voter phrase-regional-version phrase-replica-lag phrase-stream-progress \
+         region",
+    );
+
+const IGNORED: &[Rule] =
+    &[("reads read_units", NO_READS), ("write_units", NO_WRITES), ("index", Is("reads", "index"))];

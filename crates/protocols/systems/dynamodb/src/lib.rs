@@ -51,7 +51,7 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
-pub use capabilities::CAPABILITIES;
+pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use directory::Directory;
 pub use message::{Dynamo, Entry, Talk};
 pub use params::{Config, Mistake, Plan, Reads, Region};

@@ -1,6 +1,20 @@
 //! What shared code needs to know about this system.
 
-use netsplit_parts::capabilities::Capabilities;
+use netsplit_parts::capabilities::ignored::Condition::{Both, Off};
+use netsplit_parts::capabilities::ignored::{NO_READS, Rule};
+use netsplit_parts::capabilities::{Capabilities, PartRules, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT;
+pub static CAPABILITIES: Capabilities =
+    Capabilities::DEFAULT.with_part_rules(&PartRules::DEFAULT.ignoring(IGNORED));
+
+/// What its nodes can show.
+pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+    .including(&[&Vocabulary::CLIENT, &Vocabulary::RAFT])
+    .with_states("role-lock-holder role-resting role-waiting role-watcher")
+    .with_facts(
+        "etcd-applied etcd-compacted-to etcd-events etcd-gone etcd-held etcd-lease etcd-lost \
+         etcd-member etcd-reads-waiting etcd-revision etcd-seen etcd-waits-for etcd-watchers",
+    );
+
+const IGNORED: &[Rule] = &[("reads", Both(&NO_READS, &Off("contenders"))), ("ttl hold", Off("contenders"))];

@@ -24,7 +24,7 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::SECOND;
 use netsplit_sim::{Cluster, Simulation};
 
-pub use capabilities::CAPABILITIES;
+pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use member::Member;
 pub use netsplit_parts::etcd::{
     Broken, Config, Deed, Etcd, Event, KeyValue, Kind, LOCK, Server, Store, Talk, Timer, locks,

@@ -1,9 +1,46 @@
 //! What shared code needs to know about this system.
 
-use netsplit_parts::capabilities::{Capabilities, FeaturedAction, FirstDifference};
+use netsplit_parts::capabilities::ignored::Condition::{Is, Off};
+use netsplit_parts::capabilities::ignored::Rule;
+use netsplit_parts::capabilities::{Capabilities, FeaturedAction, FirstDifference, PartRules, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
     .without_clients()
     .featuring(&[FeaturedAction::new("submit_job").offered_by(&["jobmanager"]).only_as_remedy()])
-    .comparing(FirstDifference::Param("sink"));
+    .comparing(FirstDifference::Param("sink"))
+    .with_part_rules(&PartRules::DEFAULT.replacing(&["log", "store"], TOPIC_PARAMS).ignoring(IGNORED));
+
+/// What its nodes can show.
+pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+    .with_states(
+        "role-flink-counter role-flink-job-manager role-flink-log role-flink-sink role-flink-source \
+         role-flink-store",
+    )
+    .with_facts(
+        "flink-backpressured flink-busy flink-checksum flink-dropped flink-duplicates flink-lag \
+         flink-last-barrier flink-last-checkpoint flink-pending flink-pre-committed flink-replayed \
+         flink-restart-count flink-watermark",
+    )
+    .with_values(
+        "CANCELED CANCELING CREATED DEPLOYING FAILED RESTARTING RUNNING phrase-flink-checkpoint \
+         phrase-flink-partitions phrase-flink-results phrase-flink-unreachable",
+    );
+
+/// The parameters that describe the built-in input and output. In a design, two topics take their place.
+const TOPIC_PARAMS: &[&str] = &[
+    "rate",
+    "pages",
+    "partitions",
+    "disorder",
+    "straggler_every",
+    "straggler_delay",
+    "silent_partitions",
+    "silent_from",
+];
+
+/// Flink itself warns about the settings of a restart strategy that is not in effect.
+const IGNORED: &[Rule] = &[
+    ("window allowed_lateness out_of_orderness idle_timeout", Is("aggregation", "running")),
+    ("unaligned checkpoint_timeout tolerable_failures snapshot_time", Off("checkpoint_interval")),
+];

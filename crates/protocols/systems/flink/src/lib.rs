@@ -50,7 +50,7 @@ use process::Process;
 use store::Store;
 use task::TaskManager;
 
-pub use capabilities::CAPABILITIES;
+pub use capabilities::{CAPABILITIES, VOCABULARY};
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&FLINK];

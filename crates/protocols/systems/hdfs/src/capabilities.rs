@@ -1,6 +1,22 @@
 //! What shared code needs to know about this system.
 
-use netsplit_parts::capabilities::Capabilities;
+use netsplit_parts::capabilities::{ActionRules, Capabilities, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT;
+pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT.with_actions(&[ActionRules::on_roles(
+    &["failover", "start_namenode", "leave_safe_mode"],
+    &["namenode"],
+)]);
+
+/// What its nodes can show.
+pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+    .including(&[&Vocabulary::CLIENT])
+    .with_states(
+        "role-active role-datanode role-ended role-journal role-safe-mode role-standby \
+         role-takes-over",
+    )
+    .with_facts("hdfs-edits hdfs-files hdfs-pipelines hdfs-promised")
+    .with_values(
+        "phrase-block-locations phrase-blocks phrase-dead phrase-edits phrase-epoch phrase-live \
+         phrase-stale",
+    );

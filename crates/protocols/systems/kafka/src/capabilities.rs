@@ -1,6 +1,48 @@
 //! What shared code needs to know about this system.
 
-use netsplit_parts::capabilities::Capabilities;
+use netsplit_parts::capabilities::ignored::Condition::{Because, Both, Is};
+use netsplit_parts::capabilities::ignored::{Fact, NO_CONSUMER, Rule};
+use netsplit_parts::capabilities::{Capabilities, PartRules, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT;
+pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT.with_part_rules(
+    &PartRules::DEFAULT
+        .replacing(&["consumer", "reader"], &["consumers", "processing", "readers"])
+        .with_connectors()
+        .ignoring(IGNORED),
+);
+
+/// What its nodes can show.
+pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+    .including(&[&Vocabulary::CLIENT])
+    .with_states(
+        "role-kafka-active role-kafka-broker role-kafka-candidate role-kafka-consumer \
+         role-kafka-controller role-kafka-fenced role-kafka-producer role-kafka-reader \
+         role-kafka-reader-committed",
+    )
+    .with_facts(
+        "kafka-connector-records kafka-generation kafka-metadata kafka-processed kafka-requests \
+         kafka-results kafka-results-again kafka-truncated",
+    )
+    .with_values(
+        "phrase-commits phrase-consumer-position phrase-consumer-reads phrase-epoch phrase-fenced \
+         phrase-follower-log phrase-joins phrase-kafka-results phrase-leader-and-isr \
+         phrase-leader-log phrase-leaderless-isr phrase-leaderless-log \
+         phrase-leaderless-partition-epoch phrase-leads phrase-nobody-reads phrase-not-known-yet \
+         phrase-part-of-total phrase-partition-epoch phrase-processed phrase-waits phrase-works \
+         phrase-works-on",
+    );
+
+const IGNORED: &[Rule] = &[
+    ("acks idempotence records", Because("design-ignored-no-publisher", Fact::NoPublisher)),
+    ("idempotence", Is("acks", "0 1")),
+    ("commits max_poll sharing join poll_interval member_session", NO_CONSUMER),
+    ("join poll_interval member_session", Is("sharing", "assigned")),
+    (
+        "isolation transaction transaction_min_insync",
+        Both(
+            &Because("design-ignored-no-transactions", Fact::NoneIs("commits", "transaction")),
+            &Because("", Fact::NoWriterWith("sink", "transactional")),
+        ),
+    ),
+];

@@ -72,7 +72,7 @@ use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
 pub use broker::{Broker, Replica};
-pub use capabilities::CAPABILITIES;
+pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use consumer::{Consumer, Phase};
 pub use controller::{Controller, State};
 pub use disk::{Disk, Write};

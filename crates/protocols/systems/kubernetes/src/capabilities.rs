@@ -1,6 +1,78 @@
 //! What shared code needs to know about this system.
 
-use netsplit_parts::capabilities::Capabilities;
+use netsplit_parts::capabilities::ActionParamKind::{Count, File, Flag, Name, Text};
+use netsplit_parts::capabilities::ignored::Condition::{Because, Both, Is, Off};
+use netsplit_parts::capabilities::ignored::{Fact, Rule};
+use netsplit_parts::capabilities::{ActionParam, ActionRules, Capabilities, PartRules, Vocabulary};
+
+use crate::spec::MAX_REPLICAS;
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT;
+pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
+    .with_actions(ACTION_RULES)
+    .with_part_rules(&PartRules::DEFAULT.replacing(&[], APPLICATION_PARAMS).ignoring(IGNORED));
+
+/// What its nodes can show.
+pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+    .including(&[&Vocabulary::CLIENT, &Vocabulary::RAFT])
+    .with_states(
+        "role-kubernetes-admin role-kubernetes-api-server role-kubernetes-controller \
+         role-kubernetes-database role-kubernetes-scheduler role-kubernetes-service \
+         role-kubernetes-worker",
+    )
+    .with_facts(
+        "kubernetes-cache-revision kubernetes-conflicts kubernetes-endpoints \
+         kubernetes-failed-requests kubernetes-last-heartbeat kubernetes-pending-writes \
+         kubernetes-pods kubernetes-rejected-writes kubernetes-stale-writes \
+         kubernetes-unschedulable-pods",
+    )
+    .with_values(
+        "phrase-kubernetes-ago phrase-kubernetes-pod phrase-kubernetes-rolling-out \
+         phrase-kubernetes-stalled",
+    );
+
+/// The length of the longest name of a container image, in characters.
+pub const MAX_IMAGE_CHARS: u32 = 400;
+
+const WORKLOAD: ActionParam = ActionParam::new("workload", "kubectl-param-workload", Name);
+const CONTAINER: ActionParam = ActionParam::new("container", "kubectl-param-container", Name);
+const IMAGE: ActionParam = ActionParam::new("image", "kubectl-param-image", Text(MAX_IMAGE_CHARS));
+const REPLICAS: ActionParam = ActionParam::new("replicas", "kubectl-param-replicas", Count(MAX_REPLICAS));
+const REVISION: ActionParam = ActionParam::new("revision", "kubectl-param-revision", Count(i32::MAX as u32));
+const POD: ActionParam = ActionParam::new("pod", "kubectl-param-pod", Name);
+const FORCE: ActionParam = ActionParam::new("force", "kubectl-param-force", Flag);
+const REMOVE: ActionParam = ActionParam::new("remove", "kubectl-param-remove", Flag);
+const MANIFEST: ActionParam = ActionParam::new("manifest", "kubectl-param-manifest", File);
+
+const ACTION_RULES: &[ActionRules] = &[
+    ActionRules::on_roles(
+        &["drain_node", "cordon", "uncordon", "delete_node", "out_of_service"],
+        &["worker"],
+    ),
+    ActionRules::with_params(&["scale"], &[WORKLOAD, REPLICAS]),
+    ActionRules::with_params(&["set_image"], &[WORKLOAD, CONTAINER, IMAGE]),
+    ActionRules::with_params(&["rollout_restart"], &[WORKLOAD]),
+    ActionRules::with_params(&["rollout_undo"], &[WORKLOAD, REVISION]),
+    ActionRules::with_params(&["delete_pod"], &[POD, FORCE]),
+    ActionRules::with_params(&["out_of_service"], &[REMOVE]),
+    ActionRules::with_params(&["apply"], &[MANIFEST]),
+];
+
+/// The parameters that describe the demo application. In a design, the deployed service takes its place.
+const APPLICATION_PARAMS: &[&str] = &["request_time", "database_writes"];
+
+const IGNORED: &[Rule] = &[
+    ("min_replicas max_replicas target_utilization", Off("autoscaler")),
+    ("max_surge max_unavailable progress_deadline", Is("kind", "stateful_set")),
+    (
+        "query_time",
+        Because(
+            "design-ignored-no-database-probe",
+            Fact::NoneIs("readiness_probe liveness_probe", "database"),
+        ),
+    ),
+    (
+        "probe_period probe_timeout failure_threshold",
+        Both(&Is("readiness_probe", "none"), &Both(&Is("liveness_probe", "none"), &Off("startup_probe"))),
+    ),
+];

@@ -51,7 +51,7 @@ use netsplit_parts::record::{Algorithm, Invariant, Leader, OPERATIONS, Start, Us
 use netsplit_sim::declare::Condition;
 
 pub use bootstrap::{Capacity, capacity};
-pub use capabilities::CAPABILITIES;
+pub use capabilities::{CAPABILITIES, MAX_IMAGE_CHARS, VOCABULARY};
 use message::Message;
 pub use params::REPLACED_BY_MANIFEST;
 

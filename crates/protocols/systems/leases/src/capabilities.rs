@@ -1,6 +1,16 @@
 //! What shared code needs to know about this system.
 
-use netsplit_parts::capabilities::Capabilities;
+use netsplit_parts::capabilities::{Capabilities, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT;
+
+/// What its nodes can show.
+pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+    .including(&[&Vocabulary::CLIENT, &Vocabulary::PAXOS])
+    .with_states("role-holder role-store role-waiter")
+    .with_facts(
+        "lease-fenced-count lease-holder lease-jobs lease-rejected lease-stale-count lease-token \
+         lease-writes",
+    )
+    .with_values("phrase-nobody phrase-node-token phrase-token phrase-unknown");

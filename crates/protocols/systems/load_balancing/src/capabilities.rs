@@ -1,7 +1,82 @@
 //! What shared code needs to know about this system.
 
-use netsplit_parts::capabilities::{Capabilities, FirstDifference};
+use netsplit_parts::capabilities::ignored::Condition::{AllOff, Because, Both, Is, Off};
+use netsplit_parts::capabilities::ignored::{Condition, Fact, Rule};
+use netsplit_parts::capabilities::{ActionRules, Capabilities, FirstDifference, PartRules, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities =
-    Capabilities::DEFAULT.comparing(FirstDifference::Algorithm(Some("two_choices")));
+pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
+    .comparing(FirstDifference::Algorithm(Some("two_choices")))
+    .with_actions(&[ActionRules::on_roles(&["decommission"], &["backend"])])
+    .with_part_rules(
+        &PartRules::DEFAULT.replacing(&["backend", "database"], BACKEND_PARAMS).ignoring(IGNORED),
+    );
+
+/// What its nodes can show.
+pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+    .including(&[&Vocabulary::CLIENT])
+    .with_states("role-backend role-balancer role-database role-front-router")
+    .with_facts(
+        "lb-errors lb-failed lb-flows-moved lb-forwarded lb-given-up lb-late lb-open lb-requests \
+         lb-retries lb-retries-forbidden lb-second-copies lb-served lb-shed lb-stopped lb-tries \
+         lb-turned-away lb-waiting lb-waits-for-database",
+    );
+
+/// The parameters that describe the backends and their database. In a design, a service takes their place.
+const BACKEND_PARAMS: &[&str] = &[
+    "service",
+    "workers",
+    "queue_limit",
+    "discipline",
+    "warm_up",
+    "cold_factor",
+    "shed_wait",
+    "error_from",
+    "error_latency",
+    "fan_out",
+    "databases",
+    "database_service",
+    "database_workers",
+];
+
+const NO_HEDGING: Condition = Is("hedge", "off");
+const NO_HEALTH_CHECKS: Condition = AllOff("check_interval max_fails outlier_errors outlier_success");
+const ONLY_READS: Condition = Because("design-ignored-only-reads", Fact::OnlyReads);
+const ONLY_WRITES: Condition = Because("design-ignored-only-writes", Fact::OnlyWrites);
+/// The algorithms that do not lower a backend's share while it starts.
+const WITHOUT_SLOW_START: Fact =
+    Fact::Runs("round_robin random join_idle_queue source_hash bounded_hash maglev");
+/// The algorithms that compare the backends' active requests.
+const WITH_LOAD_COUNTS: Fact =
+    Fact::Runs("least_connections two_choices least_response_time peak_ewma bounded_hash");
+
+const IGNORED: &[Rule] = &[
+    ("weight", Because("design-ignored-same-for-all", Fact::Always)),
+    (
+        "max_fails fail_timeout hedge hedge_after sticky ranking choices ewma_decay hash_on points table_size",
+        Because("design-ignored-one-backend", Fact::OneBackend),
+    ),
+    ("check_kind check_timeout check_fall check_rise", Off("check_interval")),
+    ("fail_timeout", Off("max_fails")),
+    ("outlier_interval outlier_ejection outlier_max_percent", AllOff("outlier_errors outlier_success")),
+    (
+        "outlier_errors outlier_success outlier_interval outlier_ejection",
+        Because("design-ignored-no-ejection", Fact::LessThanOneBackend("outlier_max_percent")),
+    ),
+    ("outlier_success", Because("design-ignored-few-backends", Fact::FewerBackendsThan(5))),
+    ("slow_start slow_start_least", Because("design-ignored-algorithm", WITHOUT_SLOW_START)),
+    ("panic_threshold slow_start", NO_HEALTH_CHECKS),
+    ("slow_start_least", Off("slow_start")),
+    ("retry_on retry_elsewhere retry_once retry_backoff retry_pause retry_open retry_budget", Off("retries")),
+    ("non_idempotent retry_non_idempotent", Both(&Off("retries"), &NO_HEDGING)),
+    ("non_idempotent retry_non_idempotent", Both(&Is("retry_on", "connect"), &NO_HEDGING)),
+    ("non_idempotent", Is("retry_non_idempotent", "true")),
+    // Writes and compensations are never idempotent, and `non_idempotent` is the share of reads that are not either.
+    ("retry_non_idempotent", Both(&ONLY_READS, &Off("non_idempotent"))),
+    ("non_idempotent", ONLY_WRITES),
+    ("hedge_after", NO_HEDGING),
+    ("queue_max queue_timeout", Off("maxconn")),
+    ("view_sync", Because("design-ignored-algorithm", Fact::Not(&WITH_LOAD_COUNTS))),
+    ("spread front_check", Off("routers")),
+    ("view_sync spread", Is("balancers", "1")),
+];

@@ -24,7 +24,7 @@ mod system;
 pub mod two_choices;
 pub mod weighted_random;
 
-pub use capabilities::CAPABILITIES;
+pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use system::{Balancer, Ledger, Peer, Tier, cluster, cluster_with};
 
 use netsplit_parts::fault_model::{Dependency, FaultModel, Harm, HarmfulAction};

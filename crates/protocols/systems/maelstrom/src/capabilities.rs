@@ -1,6 +1,6 @@
 //! What shared code needs to know about this system.
 
-use netsplit_parts::capabilities::{Capabilities, FirstDifference};
+use netsplit_parts::capabilities::{Capabilities, FirstDifference, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
@@ -9,4 +9,13 @@ pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
     .with_immune_clients()
     .with_final_phase()
     .in_real_time()
-    .comparing(FirstDifference::Nodes);
+    .comparing(FirstDifference::Nodes)
+    .with_fixed_workload()
+    .without_assumptions()
+    .with_verbatim_messages();
+
+/// What its nodes can show.
+pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+    .including(&[&Vocabulary::CLIENT])
+    .with_states("role-code-node role-code-service role-code-starting")
+    .with_facts("code-node-received code-node-sent code-node-timers code-service-keys code-service-requests");

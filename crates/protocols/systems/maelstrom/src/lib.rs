@@ -32,7 +32,7 @@ pub mod workload;
 use netsplit_parts::fault_model::FaultModel;
 
 pub use backlog::BACKLOG_LIMIT;
-pub use capabilities::CAPABILITIES;
+pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use client::Client;
 pub use directory::Directory;
 pub use journal::{ErrorLoop, Failure, FailureKind, Journal, LogLine, NodeCrash, Transfer};

@@ -1,6 +1,19 @@
 //! What shared code needs to know about this system.
 
-use netsplit_parts::capabilities::Capabilities;
+use netsplit_parts::capabilities::{Capabilities, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT;
+
+/// What its nodes can show.
+pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+    .including(&[&Vocabulary::CLIENT])
+    .with_states("role-member")
+    .with_facts("membership-incarnation membership-news membership-patience")
+    .with_values(
+        "phrase-accurate-views phrase-alive phrase-alive-incarnation phrase-alive-incarnation-phi \
+         phrase-alive-phi phrase-all-alive phrase-dead phrase-dead-incarnation \
+         phrase-dead-incarnation-phi phrase-dead-members phrase-dead-phi phrase-false-positive \
+         phrase-suspect phrase-suspect-incarnation phrase-suspect-incarnation-phi phrase-suspect-phi \
+         phrase-suspects phrase-undetected-failure",
+    );

@@ -1,6 +1,38 @@
 //! What shared code needs to know about this system.
 
-use netsplit_parts::capabilities::Capabilities;
+use netsplit_parts::capabilities::ignored::Condition::{Because, Is, Off};
+use netsplit_parts::capabilities::ignored::{Fact, NO_READS, NO_WRITES, Rule};
+use netsplit_parts::capabilities::{ActionRules, Capabilities, PartRules, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT;
+pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
+    .with_actions(&[ActionRules::on_roles(&["resync", "initiate"], &["server", "mongod", "config"])])
+    .with_part_rules(&PartRules::DEFAULT.ignoring(IGNORED));
+
+/// What its nodes can show.
+pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+    .including(&[&Vocabulary::CLIENT])
+    .with_states(
+        "role-arbiter role-candidate role-initial-sync role-primary role-primary-elect \
+         role-recovering role-rollback role-router role-secondary",
+    )
+    .with_facts(
+        "mongodb-committed mongodb-durable mongodb-lost mongodb-rollbacks mongodb-source \
+         mongodb-waiting sharded-version",
+    )
+    .with_values(
+        "MaxKey MinKey phrase-about-the-cluster phrase-initiating-set phrase-key-deleted \
+         phrase-linearizable-read phrase-map-version phrase-new-primary phrase-nobody \
+         phrase-node-term phrase-not-reachable phrase-nothing phrase-oplog-progress \
+         phrase-part-of-total phrase-shard phrase-term sharded-all-waits sharded-copying \
+         sharded-gives-up sharded-writes-wait",
+    );
+
+const IGNORED: &[Rule] = &[
+    ("read_concern read_preference", NO_READS),
+    ("write_concern journaled wtimeout same range document", NO_WRITES),
+    ("priority", Because("design-ignored-same-for-all", Fact::IsOn("priority"))),
+    ("rising", Because("design-ignored-own-keys", Fact::Always)),
+    ("same", Is("shard_key", "hashed")),
+    ("round range orphans", Off("balancer")),
+];

@@ -54,7 +54,7 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
-pub use capabilities::CAPABILITIES;
+pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use disk::{Disk, Snapshot, Write};
 pub use election::{Candidacy, Why};
 pub use fetch::{Fetcher, Step};

@@ -1,6 +1,13 @@
 //! What shared code needs to know about this system.
 
-use netsplit_parts::capabilities::Capabilities;
+use netsplit_parts::capabilities::{Capabilities, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT;
+
+/// What its nodes can show.
+pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+    .including(&[&Vocabulary::CLIENT])
+    .with_states("role-acceptor role-proposer")
+    .with_facts("decree-accepted decree-preempted decree-promised decree-waiting paxos-refused-writes")
+    .with_values("phrase-decree phrase-node-decree-round phrase-none");

@@ -20,7 +20,7 @@ use netsplit_sim::network::Transport;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Arg, Text};
 
-pub use capabilities::CAPABILITIES;
+pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use protocol::{Machine, Peer, Say, Wait};
 
 use netsplit_parts::declare::{count, duration};

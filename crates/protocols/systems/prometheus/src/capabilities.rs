@@ -1,6 +1,16 @@
 //! What shared code needs to know about this system.
 
-use netsplit_parts::capabilities::Capabilities;
+use netsplit_parts::capabilities::{Capabilities, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT;
+
+/// What its nodes can show.
+pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+    .including(&[&Vocabulary::CLIENT])
+    .with_states("role-alertmanager role-prometheus role-prometheus-app")
+    .with_facts("prometheus-alerts prometheus-counter prometheus-last-scrape prometheus-stored-series")
+    .with_values(
+        "phrase-prometheus-samples scene-prometheus-grouping scene-prometheus-paged \
+         scene-prometheus-quiet scene-prometheus-up",
+    );

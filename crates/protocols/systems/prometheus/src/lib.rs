@@ -24,7 +24,7 @@ use netsplit_sim::declare::{Aspect, DefaultDistribution, NodeRole, Promise, Sett
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
-pub use capabilities::CAPABILITIES;
+pub use capabilities::{CAPABILITIES, VOCABULARY};
 
 /// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&PROMETHEUS];

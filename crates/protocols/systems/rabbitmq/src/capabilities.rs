@@ -1,6 +1,36 @@
 //! What shared code needs to know about this system.
 
-use netsplit_parts::capabilities::Capabilities;
+use netsplit_parts::capabilities::ignored::Condition::{Is, Off};
+use netsplit_parts::capabilities::ignored::{NO_CONSUMER, Rule};
+use netsplit_parts::capabilities::{ActionRules, Capabilities, PartRules, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT;
+pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
+    .with_actions(&[ActionRules::on_roles(&["restart_broker", "add_capacity"], &["server"])])
+    .with_part_rules(
+        &PartRules::DEFAULT.replacing(&["consumer"], &["consumers", "processing"]).ignoring(IGNORED),
+    );
+
+/// What its nodes can show.
+pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+    .including(&[&Vocabulary::CLIENT, &Vocabulary::RAFT])
+    .with_states("role-rabbitmq-broker role-rabbitmq-consumer role-rabbitmq-home role-rabbitmq-paused")
+    .with_facts(
+        "rabbitmq-broker rabbitmq-dead rabbitmq-disk rabbitmq-free rabbitmq-memory rabbitmq-pending \
+         rabbitmq-processed rabbitmq-shut rabbitmq-unacknowledged rabbitmq-unread",
+    )
+    .with_values(
+        "phrase-alive phrase-consumer-prefetch phrase-node-term phrase-not-connected phrase-ready \
+         phrase-silent phrase-stored phrase-unreachable-consumer phrase-waits phrase-works-on",
+    );
+
+const IGNORED: &[Rule] = &[
+    (
+        "prefetch join recovery answers poison trouble delivery_limit letters ack_timeout away_timeout",
+        NO_CONSUMER,
+    ),
+    ("delivery_mode partitions", Is("kind", "quorum")),
+    ("delivery_limit ack_timeout away_timeout", Is("kind", "classic")),
+    ("trouble", Off("poison")),
+    ("disk_free_limit message_size", Off("disk")),
+];

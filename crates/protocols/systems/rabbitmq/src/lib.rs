@@ -50,7 +50,7 @@ use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
 pub use broker::{Broker, Queue};
-pub use capabilities::CAPABILITIES;
+pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use consumer::Consumer;
 pub use credit::Credit;
 pub use detector::Detector;

@@ -19,7 +19,7 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::SECOND;
 use netsplit_sim::{Cluster, Simulation};
 
-pub use capabilities::CAPABILITIES;
+pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use netsplit_parts::store::{Applied, Store};
 pub use params::{Config, Reads};
 pub use server::{Deed, Server};

@@ -1,6 +1,21 @@
 //! What shared code needs to know about this system.
 
-use netsplit_parts::capabilities::Capabilities;
+use netsplit_parts::capabilities::ignored::Condition::Off;
+use netsplit_parts::capabilities::ignored::{NO_WRITES, Rule};
+use netsplit_parts::capabilities::{Capabilities, PartRules, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT;
+pub static CAPABILITIES: Capabilities =
+    Capabilities::DEFAULT.with_part_rules(&PartRules::DEFAULT.caching().ignoring(IGNORED));
+
+/// What its nodes can show.
+pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+    .including(&[&Vocabulary::CLIENT])
+    .with_states("role-redis-master role-redis-replica")
+    .with_facts("redis-cli-moved redis-current-epoch redis-epoch redis-link redis-offset redis-state")
+    .with_values(
+        "fail phrase-copies-master phrase-down phrase-no-slots phrase-nobody phrase-part-of-total \
+         phrase-up phrase-value-in-slot",
+    );
+
+const IGNORED: &[Rule] = &[("validity", Off("replicas")), ("wait appendonly", NO_WRITES)];

@@ -47,7 +47,7 @@ use netsplit_sim::declare::{ActionKind, Layout};
 use netsplit_sim::node::NodeId;
 use netsplit_sim::{Cluster, Simulation};
 
-pub use capabilities::CAPABILITIES;
+pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use disk::{Disk, Write};
 pub use message::Redis;
 pub use params::{Append, Broken, Config};

@@ -1,6 +1,13 @@
 //! What shared code needs to know about this system.
 
-use netsplit_parts::capabilities::Capabilities;
+use netsplit_parts::capabilities::{Capabilities, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT;
+
+/// What its nodes can show.
+pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+    .including(&[&Vocabulary::CLIENT])
+    .with_states("role-coordinator role-electing role-member")
+    .with_facts("ring-follows ring-jobs ring-next ring-number ring-sent-elected ring-sent-election")
+    .with_values("phrase-nobody phrase-node-number phrase-number");

@@ -1,6 +1,16 @@
 //! What shared code needs to know about this system.
 
-use netsplit_parts::capabilities::Capabilities;
+use netsplit_parts::capabilities::{Capabilities, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT;
+
+/// What its nodes can show.
+pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+    .including(&[&Vocabulary::CLIENT])
+    .with_states("role-search-leaf role-search-root")
+    .with_facts(
+        "search-copies search-documents search-errors search-open search-partial-answers \
+         search-questions search-served search-stopped search-whole-answers",
+    )
+    .with_values("phrase-shard");

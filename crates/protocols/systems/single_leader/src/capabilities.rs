@@ -1,6 +1,32 @@
 //! What shared code needs to know about this system.
 
-use netsplit_parts::capabilities::Capabilities;
+use netsplit_parts::capabilities::ignored::Condition::{Because, Is};
+use netsplit_parts::capabilities::ignored::{Fact, NO_READS, NO_WRITES, Rule};
+use netsplit_parts::capabilities::{Capabilities, PartRules, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT;
+pub static CAPABILITIES: Capabilities =
+    Capabilities::DEFAULT.with_part_rules(&PartRules::DEFAULT.ignoring(IGNORED));
+
+/// What its nodes can show.
+pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+    .including(&[&Vocabulary::CLIENT])
+    .with_states("role-backup role-follower role-leader role-primary")
+    .with_facts("sl-applied sl-awaited sl-lost sl-writes")
+    .with_values("phrase-epoch phrase-no-longer-waits phrase-node-epoch phrase-part-of-total phrase-stored");
+
+const IGNORED: &[Rule] = &[
+    (
+        "confirmations standbys wal_sender_timeout successor apply",
+        Because("design-ignored-one-node", Fact::OneNode),
+    ),
+    ("reads", NO_READS),
+    (
+        "replication confirm tells own_disk wal_writer_delay commit cancel_on_timeout fallback apply",
+        NO_WRITES,
+    ),
+    ("confirmations standbys wal_sender_timeout commit cancel_on_timeout", Is("replication", "asynchronous")),
+    ("fallback", Is("replication", "asynchronous synchronous")),
+    ("wal_sender_timeout", Is("standbys", "any")),
+    ("wal_writer_delay", Is("own_disk", "true")),
+];

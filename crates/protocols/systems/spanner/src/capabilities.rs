@@ -1,6 +1,18 @@
 //! What shared code needs to know about this system.
 
-use netsplit_parts::capabilities::Capabilities;
+use netsplit_parts::capabilities::{Capabilities, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT;
+
+/// What its nodes can show.
+pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+    .including(&[&Vocabulary::CLIENT])
+    .with_states("role-leader role-replica")
+    .with_facts("spanner-commit-wait")
+    .with_values(
+        "phrase-asks-for-outcome phrase-commit-wait-left phrase-commits phrase-in-commit-wait \
+         phrase-leader-safe-time phrase-leads phrase-reads phrase-records phrase-safe-time \
+         phrase-snapshot-read phrase-transaction-reads phrase-transaction-waits \
+         phrase-transaction-writes phrase-waits-for-lock",
+    );

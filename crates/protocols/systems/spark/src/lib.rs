@@ -48,7 +48,7 @@ use params::Config;
 use plan::Plan;
 use store::Store;
 
-pub use capabilities::CAPABILITIES;
+pub use capabilities::{CAPABILITIES, VOCABULARY};
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&SPARK];

@@ -1,6 +1,13 @@
 //! What shared code needs to know about this system.
 
-use netsplit_parts::capabilities::Capabilities;
+use netsplit_parts::capabilities::{Capabilities, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT;
+
+/// What its nodes can show.
+pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+    .including(&[&Vocabulary::CLIENT])
+    .with_states("role-coordinator role-in-doubt role-participant role-prepared")
+    .with_facts("two-phase-decided two-phase-locks two-phase-open two-phase-waiting")
+    .with_values("phrase-accounts phrase-committed phrase-no-open-commit phrase-prepared");

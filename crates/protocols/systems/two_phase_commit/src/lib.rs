@@ -26,7 +26,7 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
 pub use books::Books;
-pub use capabilities::CAPABILITIES;
+pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use coordinator::Coordinator;
 pub use message::{Task, TwoPhase, Txn};
 pub use participant::Participant;

@@ -1,6 +1,17 @@
 //! What shared code needs to know about this system.
 
-use netsplit_parts::capabilities::Capabilities;
+use netsplit_parts::capabilities::{ActionRules, Capabilities, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT;
+pub static CAPABILITIES: Capabilities =
+    Capabilities::DEFAULT.with_actions(&[ActionRules::on_roles(&["close_session"], &["contender"])]);
+
+/// What its nodes can show.
+pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+    .including(&[&Vocabulary::CLIENT])
+    .with_states("role-away role-follower role-leader role-lock-holder role-looking role-waiting")
+    .with_facts(
+        "zk-accepted zk-committed zk-events zk-expired-here zk-held zk-last zk-leader zk-round \
+         zk-seen zk-server zk-session zk-sessions-here zk-truncated zk-vote zk-watched zk-watches",
+    )
+    .with_values("phrase-epoch phrase-node-epoch zk-broadcast zk-discovery zk-synchronisation");

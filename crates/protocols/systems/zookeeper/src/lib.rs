@@ -36,7 +36,7 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::SECOND;
 use netsplit_sim::{Cluster, Simulation};
 
-pub use capabilities::CAPABILITIES;
+pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use contender::{Contender, LOCK, Step};
 pub use disk::Disk;
 pub use member::Member;

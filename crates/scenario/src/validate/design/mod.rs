@@ -62,6 +62,7 @@ fn check_document(validator: &mut Validator<'_>, document: &Value, run_end: Dura
         context.check_variant(validator, &parts, params, Some("compare.params"));
     }
     let promises = validator.scope.algorithm.map(|algorithm| algorithm.promises.clone()).unwrap_or_default();
+    validator.scope.no_operations_message = Some("problem-design-operations");
     validator.scope.design = Some(Rc::new(names::Names::new(catalog, promises, design)));
 }
 

@@ -14,11 +14,12 @@ use serde::{Deserialize, Serialize};
 
 use super::goals::check_known;
 use super::{SearchError, fairness, plain_scenario, replay, violations};
+use crate::catalog::declarations::capabilities_of;
 use crate::check::grade::Grade;
 use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET};
 use crate::run::experiment::Experiment;
 use edit::{Case, Edit};
-use passes::{CODE_PASSES, Pass, REMOVAL_PASSES, SIMPLIFYING_PASSES};
+use passes::{FINAL_PHASE_PASSES, Pass, REMOVAL_PASSES, SIMPLIFYING_PASSES};
 
 /// The result of shrinking.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -104,7 +105,8 @@ impl Shrinker {
             check_known(&experiment, id)?;
             return Err(SearchError::new("problem-shrink-holds", &[("name", id.to_owned())]));
         };
-        let passes = if original.system.runs_code() { CODE_PASSES } else { SIMPLIFYING_PASSES };
+        let passes =
+            if capabilities_of(&original).has_final_phase { FINAL_PHASE_PASSES } else { SIMPLIFYING_PASSES };
         Ok(Self {
             witness: Witness::new(&experiment, &result),
             promise: result.id,

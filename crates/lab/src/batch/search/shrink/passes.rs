@@ -1,11 +1,14 @@
 //! The passes of the shrinker. Each plans some edits for the best scenario so far.
 
+use netsplit_scenario::catalogue::CLIENT_PREFIX;
+use netsplit_scenario::names::split_node;
 use netsplit_scenario::{Duration, Fault, Operation, Scenario, Target};
 use netsplit_sim::small;
 use netsplit_sim::time::{MILLISECOND, SECOND};
 
 use super::edit::{Edit, List, TIME_STEP};
 use super::{Task, Witness, script};
+use crate::catalog::declarations::capabilities_of;
 use crate::run::timeline::faults::names_mut;
 
 /// The time that a run continues after its violation, so that there is something to see (ns).
@@ -50,8 +53,8 @@ pub(super) const SIMPLIFYING_PASSES: &[Pass] = &[
     Pass::Shorten(u64::MAX),
 ];
 
-/// The same for the user's own program, whose clients cannot be scripted and whose run needs its final reads.
-pub(super) const CODE_PASSES: &[Pass] = &[
+/// The same for a system with a final phase, which scripting the clients or ending the run early would remove.
+pub(super) const FINAL_PHASE_PASSES: &[Pass] = &[
     Pass::Remove(List::Faults, usize::MAX),
     Pass::StopClientsEarly,
     Pass::StartEarly,
@@ -115,8 +118,9 @@ impl Pass {
     pub(super) fn plan(self, scenario: &Scenario, witness: &Witness) -> Vec<Task> {
         let try_all = |edits: Vec<Edit>| edits.into_iter().map(Task::Try).collect();
         match self {
-            // A design has no workload. Its requests come from its users.
-            Self::Script { .. } | Self::DelayWorkload | Self::DropClients if scenario.is_design() => {
+            Self::Script { .. } | Self::DelayWorkload | Self::DropClients
+                if capabilities_of(scenario).has_own_traffic =>
+            {
                 Vec::new()
             }
             Self::Remove(list, size) => remove_chunks(list, size, list.len(scenario)),
@@ -298,10 +302,13 @@ fn drop_clients(scenario: &Scenario) -> Vec<Edit> {
     let mut faults = scenario.faults.clone();
     let in_faults = faults.iter_mut().flat_map(|fault| names_mut(&mut fault.target)).map(|name| &*name);
     let names = in_faults.chain(scenario.operations.iter().map(|operation| &operation.client));
-    let mut numbers: Vec<u64> = names.filter_map(|name| name.strip_prefix('c')?.parse().ok()).collect();
+    let clients = names.filter_map(|name| split_node(name)).filter(|(prefix, _)| *prefix == CLIENT_PREFIX);
+    let mut numbers: Vec<u64> = clients.map(|(_, number)| number.into()).collect();
     small::sort(&mut numbers);
     numbers.dedup();
-    let swap = |(new, old): (u64, &u64)| Edit::SwapClients(format!("c{new}"), format!("c{old}"));
+    let swap = |(new, old): (u64, &u64)| {
+        Edit::SwapClients(format!("{CLIENT_PREFIX}{new}"), format!("{CLIENT_PREFIX}{old}"))
+    };
     let counts = (1..scenario.workload.clients).take(MAX_ENTRIES).map(Edit::Clients);
     (1..).zip(&numbers).map(swap).chain(counts).collect()
 }

@@ -7,12 +7,14 @@
 mod place;
 mod rules;
 
+use netsplit_protocols::parts::capabilities::ignored::{Condition, Rule};
+use netsplit_protocols::registry;
 use netsplit_scenario::design::{Category, Part, Step, StepKind};
 use netsplit_scenario::{ParamDecl, Params, Scenario, json};
 use serde_json::Value;
 
-use self::place::{Place, is_lookup};
-use self::rules::{Condition, Rule};
+use self::place::Place;
+use self::rules::Test;
 use crate::catalog::design::designs;
 use crate::i18n::text::translate;
 
@@ -82,7 +84,13 @@ fn find_ignored(scenario: &Scenario) -> Vec<String> {
         if !part.params.is_empty() {
             let decls = designs().params(part);
             let settings = Settings { place, step: None, decls: &decls, values: &part.params };
-            for text in settings.warnings(rules::of_part(decl)) {
+            let texts = match &decl.pattern {
+                Some(pattern) => {
+                    settings.warnings(registry::capabilities(pattern, &decl.algorithm.id).as_part.ignored)
+                }
+                None => settings.warnings(rules::of_category(decl.category)),
+            };
+            for text in texts {
                 warnings.push(translate("design-part-text", &[title.clone(), ("text", text)]));
             }
         }
@@ -104,7 +112,7 @@ fn idle_step(place: Place<'_>, index: usize) -> Option<&'static str> {
     let (earlier, [step, later @ ..]) = place.part.steps.split_at(index) else { return None };
     let has = |step: &Step, id: &str, value: &str| step.params.get(id).is_some_and(|other| other == value);
     let is_used = |condition: &str| later.iter().any(|step| has(step, "when", condition));
-    let survives_failure = |step: &Step| is_lookup(step) || has(step, "on_failure", "continue");
+    let survives_failure = |step: &Step| step.kind.is_lookup() || has(step, "on_failure", "continue");
     Some(match step.kind {
         StepKind::Consume => return None,
         _ if has(step, "when", "write") && place.gets_only_reads() => "design-step-no-writes",
@@ -125,7 +133,7 @@ struct Settings<'a> {
 }
 
 impl<'a> Settings<'a> {
-    fn warnings(self, rules: &[Rule]) -> Vec<String> {
+    fn warnings(self, rules: &[Rule<impl Test>]) -> Vec<String> {
         let warning = |decl: &ParamDecl| {
             self.values.get(&decl.id).filter(|value| !decl.values_equal(value, &decl.default))?;
             let mut rules =
@@ -138,7 +146,10 @@ impl<'a> Settings<'a> {
     }
 
     /// If the condition holds, returns the id and the arguments of the message that says so.
-    fn explain(self, condition: &Condition) -> Option<(&'static str, Vec<(&'static str, String)>)> {
+    fn explain(
+        self,
+        condition: &Condition<impl Test>,
+    ) -> Option<(&'static str, Vec<(&'static str, String)>)> {
         let because_of =
             |id: &str| ("design-ignored-value", vec![("other", self.name(id)), ("value", self.text(id))]);
         match *condition {
@@ -151,7 +162,8 @@ impl<'a> Settings<'a> {
                 ("design-ignored-all-off", vec![("others", names.join(", "))])
             }),
             Condition::Both(first, second) => self.explain(second).and_then(|_| self.explain(first)),
-            Condition::Because(id, holds) => holds(self).then(|| (id, Vec::new())),
+            Condition::Because(id, test) => test.holds(self).then(|| (id, Vec::new())),
+            _ => None,
         }
     }
 

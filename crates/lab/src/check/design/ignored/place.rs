@@ -21,10 +21,6 @@ fn targets(step: &Step) -> impl Iterator<Item = &String> {
     to.into_iter().chain(&step.fallback).chain(&step.queue)
 }
 
-pub(super) fn is_lookup(step: &Step) -> bool {
-    matches!(step.kind, StepKind::LookAside | StepKind::CheckMarker)
-}
-
 impl<'a> Place<'a> {
     pub(super) fn at(self, part: &'a Part) -> Self {
         Self { part, ..self }

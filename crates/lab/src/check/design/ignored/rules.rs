@@ -1,69 +1,75 @@
-//! The conditions under which each setting of a part or a step has no effect.
+//! The conditions under which the settings of steps, and of the parts that exist only in designs, have no effect. Other
+//! systems declare theirs in their capabilities, in terms of the [`Fact`]s that this module evaluates.
 
+use netsplit_protocols::parts::capabilities::ignored::Condition::{Because, Both, Is, Off};
+use netsplit_protocols::parts::capabilities::ignored::{self, Fact};
 use netsplit_scenario::Duration;
 use netsplit_scenario::design::StepKind::{
     CheckMarker, Consume, Invalidate, LookAside, Mark, Outbox, Publish, Read, Write,
 };
-use netsplit_scenario::design::{Category, PartDecl, Step};
+use netsplit_scenario::design::{Category, Step};
 
-use self::Condition::{AllOff, Because, Both, Is, Off};
 use super::Settings;
-use super::place::{Place, is_lookup};
+use super::place::Place;
 
-/// The ids of some settings, separated by spaces, and a condition under which they have no effect. If several
-/// rules apply to a setting, the first one explains it.
-pub(super) type Rule = (&'static str, Condition);
+type Predicate = fn(Settings<'_>) -> bool;
+type Rule = ignored::Rule<Predicate>;
 
 /// In place of a rule's ids, stands for every setting.
 pub(super) const ANY: &str = "*";
 
-/// A reason why a setting has no effect. Lists are separated by spaces.
-pub(super) enum Condition {
-    /// This other setting is 0 or false.
-    Off(&'static str),
-    /// All of these are.
-    AllOff(&'static str),
-    /// This other setting has one of these values.
-    Is(&'static str, &'static str),
-    /// Both conditions hold. The first is the explanation.
-    Both(&'static Self, &'static Self),
-    /// The function returns true. The message with this id is the explanation.
-    Because(&'static str, fn(Settings<'_>) -> bool),
+/// A test of a part's settings and surroundings.
+pub(super) trait Test: Copy + 'static {
+    fn holds(self, settings: Settings<'_>) -> bool;
 }
 
-/// Returns the rules for a system's settings.
-pub(super) fn of_part(decl: &PartDecl) -> &'static [Rule] {
-    match decl.algorithm.id.as_str() {
-        _ if decl.category == Category::Balancer => BALANCER,
-        "users" => USERS,
-        "service" => SERVICE,
-        "cache" => CACHE,
-        "cdn" => CDN,
-        "api" => API,
-        "single_leader" => SINGLE_LEADER,
-        "mongodb" | "mongodb_sharded" => MONGODB,
-        "cassandra" => CASSANDRA,
-        "dynamodb" => DYNAMODB,
-        "redis_cluster" => REDIS,
-        "etcd" => ETCD,
-        "kafka" => KAFKA,
-        "rabbitmq" => RABBITMQ,
-        "kubernetes" => KUBERNETES,
-        "flink" => FLINK,
-        _ => &[],
+impl Test for Predicate {
+    fn holds(self, settings: Settings<'_>) -> bool {
+        self(settings)
     }
 }
 
-const NO_READS: Condition =
-    Because("design-ignored-no-reads", |it| !it.place.is_used_by(&[Read, LookAside, CheckMarker, Outbox]));
-const NO_WRITES: Condition = Because("design-ignored-no-writes", |it| {
-    !it.place.is_used_by(&[Write, Outbox, LookAside, Invalidate, Mark])
-});
-const NO_CONSUMER: Condition = Because("design-ignored-no-consumer", |it| !it.place.is_used_by(&[Consume]));
-const ONLY_READS: Condition =
-    Because("design-ignored-only-reads", |it| it.place.gets_only_reads() && !is_asked_to_undo(it.place));
-const ONLY_WRITES: Condition = Because("design-ignored-only-writes", |it| it.place.gets_only_writes());
-const ONE_NODE: Condition = Because("design-ignored-one-node", |it| it.place.nodes() == 1);
+impl Test for Fact {
+    fn holds(self, settings: Settings<'_>) -> bool {
+        let place = settings.place;
+        match self {
+            Self::Always => true,
+            Self::Not(fact) => !fact.holds(settings),
+            Self::IsOn(id) => !settings.is_off(id),
+            Self::NoneIs(ids, value) => ids.split(' ').all(|id| settings.value(id) != value),
+            Self::Runs(algorithms) => algorithms.split(' ').any(|id| id == place.part.system),
+            Self::OneNode => place.nodes() == 1,
+            Self::NoReads => !place.is_used_by(&[Read, LookAside, CheckMarker, Outbox]),
+            Self::NoWrites => !place.is_used_by(&[Write, Outbox, LookAside, Invalidate, Mark]),
+            Self::NoPublisher => !place.is_used_by(&[Publish, Outbox]),
+            Self::NoConsumer => !place.is_used_by(&[Consume]),
+            Self::NoWriterWith(id, value) => {
+                let writes_here = |job: &Place<'_>| job.part.writes_to.as_ref() == Some(&place.part.name);
+                place.all().filter(writes_here).all(|job| job.value(id) != value)
+            }
+            Self::OnlyReads => place.gets_only_reads() && !is_asked_to_undo(place),
+            Self::OnlyWrites => place.gets_only_writes(),
+            Self::OneBackend => place.backends() == 1,
+            Self::FewerBackendsThan(count) => place.backends() < count,
+            Self::LessThanOneBackend(id) => {
+                settings.value(id).as_u64().is_some_and(|percent| percent * u64::from(place.backends()) < 100)
+            }
+            _ => false,
+        }
+    }
+}
+
+/// Returns the rules for a part that exists only in designs.
+pub(super) fn of_category(category: Category) -> &'static [Rule] {
+    match category {
+        Category::Users => USERS,
+        Category::Service => SERVICE,
+        Category::Cache => CACHE,
+        Category::Cdn => CDN,
+        Category::Api => API,
+        _ => &[],
+    }
+}
 
 const USERS: &[Rule] = &[
     ("backoff", Off("retries")),
@@ -94,7 +100,7 @@ const SERVICE: &[Rule] =
     &[("queue_limit", Because("design-ignored-consumer-queue", |it| it.place.part.consume_step().is_some()))];
 
 const CACHE: &[Rule] = &[
-    ("capacity ttl warm", NO_READS),
+    ("capacity ttl warm", Because("design-ignored-no-reads", |it| Fact::NoReads.holds(it))),
     ("leases", Because("design-ignored-no-look-aside", |it| !it.place.is_used_by(&[LookAside]))),
 ];
 
@@ -103,7 +109,10 @@ const CDN: &[Rule] = &[
         "capacity ttl collapse timeout",
         Because("design-ignored-no-origin", |it| it.place.part.calls.is_none()),
     ),
-    ("capacity ttl collapse preposition", ONLY_WRITES),
+    (
+        "capacity ttl collapse preposition",
+        Because("design-ignored-only-writes", |it| it.place.gets_only_writes()),
+    ),
 ];
 
 const API: &[Rule] = &[
@@ -127,12 +136,13 @@ pub(super) const STEP: &[Rule] = &[
     ("idempotency_key", Because("design-ignored-no-effects", |it| !has_side_effects(it))),
     (
         "compensate",
-        Because("design-ignored-nothing-to-undo", |it| {
-            it.step.is_some_and(|step| step.kind == Read || is_lookup(step))
-        }),
+        Because("design-ignored-nothing-to-undo", |it| it.step.is_some_and(|step| step.kind.only_reads())),
     ),
     ("compensate", Both(&Is("two_phase", "true"), &Because("", |it| !is_asked_to_undo(it.place)))),
-    ("on_failure", Because("design-ignored-lookup-failure", |it| it.step.is_some_and(is_lookup))),
+    (
+        "on_failure",
+        Because("design-ignored-lookup-failure", |it| it.step.is_some_and(|step| step.kind.is_lookup())),
+    ),
     ("on_failure", Is("two_phase", "true")),
 ];
 
@@ -149,146 +159,3 @@ fn is_asked_to_undo(service: Place<'_>) -> bool {
         steps.filter(|step| step.params.contains_key("compensate")).flat_map(|step| service.behind(step));
     behind.any(|other| other.part.name == service.part.name)
 }
-
-const NO_HEDGING: Condition = Is("hedge", "off");
-const NO_HEALTH_CHECKS: Condition = AllOff("check_interval max_fails outlier_errors outlier_success");
-/// The algorithms that do not lower a backend's share while it starts.
-const WITHOUT_SLOW_START: [&str; 6] =
-    ["round_robin", "random", "join_idle_queue", "source_hash", "bounded_hash", "maglev"];
-/// The algorithms that compare the backends' active requests.
-const WITH_LOAD_COUNTS: [&str; 5] =
-    ["least_connections", "two_choices", "least_response_time", "peak_ewma", "bounded_hash"];
-
-const BALANCER: &[Rule] = &[
-    ("weight", Because("design-ignored-same-for-all", |_| true)),
-    (
-        "max_fails fail_timeout hedge hedge_after sticky ranking choices ewma_decay hash_on points table_size",
-        Because("design-ignored-one-backend", |it| it.place.backends() == 1),
-    ),
-    ("check_kind check_timeout check_fall check_rise", Off("check_interval")),
-    ("fail_timeout", Off("max_fails")),
-    ("outlier_interval outlier_ejection outlier_max_percent", AllOff("outlier_errors outlier_success")),
-    (
-        "outlier_errors outlier_success outlier_interval outlier_ejection",
-        Because("design-ignored-no-ejection", |it| {
-            it.value("outlier_max_percent")
-                .as_u64()
-                .is_some_and(|percent| percent * u64::from(it.place.backends()) < 100)
-        }),
-    ),
-    ("outlier_success", Because("design-ignored-few-backends", |it| it.place.backends() < 5)),
-    (
-        "slow_start slow_start_least",
-        Because("design-ignored-algorithm", |it| WITHOUT_SLOW_START.contains(&&*it.place.part.system)),
-    ),
-    ("panic_threshold slow_start", NO_HEALTH_CHECKS),
-    ("slow_start_least", Off("slow_start")),
-    ("retry_on retry_elsewhere retry_once retry_backoff retry_pause retry_open retry_budget", Off("retries")),
-    ("non_idempotent retry_non_idempotent", Both(&Off("retries"), &NO_HEDGING)),
-    ("non_idempotent retry_non_idempotent", Both(&Is("retry_on", "connect"), &NO_HEDGING)),
-    ("non_idempotent", Is("retry_non_idempotent", "true")),
-    // Writes and compensations are never idempotent, and `non_idempotent` is the share of reads that are not either.
-    ("retry_non_idempotent", Both(&ONLY_READS, &Off("non_idempotent"))),
-    ("non_idempotent", ONLY_WRITES),
-    ("hedge_after", NO_HEDGING),
-    ("queue_max queue_timeout", Off("maxconn")),
-    (
-        "view_sync",
-        Because("design-ignored-algorithm", |it| !WITH_LOAD_COUNTS.contains(&&*it.place.part.system)),
-    ),
-    ("spread front_check", Off("routers")),
-    ("view_sync spread", Is("balancers", "1")),
-];
-
-const SINGLE_LEADER: &[Rule] = &[
-    ("confirmations standbys wal_sender_timeout successor apply", ONE_NODE),
-    ("reads", NO_READS),
-    (
-        "replication confirm tells own_disk wal_writer_delay commit cancel_on_timeout fallback apply",
-        NO_WRITES,
-    ),
-    ("confirmations standbys wal_sender_timeout commit cancel_on_timeout", Is("replication", "asynchronous")),
-    ("fallback", Is("replication", "asynchronous synchronous")),
-    ("wal_sender_timeout", Is("standbys", "any")),
-    ("wal_writer_delay", Is("own_disk", "true")),
-];
-
-const MONGODB: &[Rule] = &[
-    ("read_concern read_preference", NO_READS),
-    ("write_concern journaled wtimeout same range document", NO_WRITES),
-    ("priority", Because("design-ignored-same-for-all", |it| !it.is_off("priority"))),
-    ("rising", Because("design-ignored-own-keys", |_| true)),
-    ("same", Is("shard_key", "hashed")),
-    ("round range orphans", Off("balancer")),
-];
-
-const CASSANDRA: &[Rule] = &[
-    ("read read_repair speculative_retry", NO_READS),
-    ("write timestamps", NO_WRITES),
-    // A SERIAL read runs Paxos, which writes to the commit log.
-    (
-        "hinted_handoff hint_window hint_throttle days gc_grace read_repair commitlog_sync",
-        Both(&NO_WRITES, &Off("lwt")),
-    ),
-    ("replace", Because("design-ignored-no-new-nodes", |_| true)),
-    // It also limits the lifetime of hints.
-    ("gc_grace", Both(&Because("design-ignored-no-deletes", |_| true), &Off("hinted_handoff"))),
-    ("hint_window hint_throttle days", Off("hinted_handoff")),
-];
-
-const DYNAMODB: &[Rule] =
-    &[("reads read_units", NO_READS), ("write_units", NO_WRITES), ("index", Is("reads", "index"))];
-
-const REDIS: &[Rule] = &[("validity", Off("replicas")), ("wait appendonly", NO_WRITES)];
-
-const ETCD: &[Rule] = &[("reads", Both(&NO_READS, &Off("contenders"))), ("ttl hold", Off("contenders"))];
-
-const KAFKA: &[Rule] = &[
-    (
-        "acks idempotence records",
-        Because("design-ignored-no-publisher", |it| !it.place.is_used_by(&[Publish, Outbox])),
-    ),
-    ("idempotence", Is("acks", "0 1")),
-    ("commits max_poll sharing join poll_interval member_session", NO_CONSUMER),
-    ("join poll_interval member_session", Is("sharing", "assigned")),
-    (
-        "isolation transaction transaction_min_insync",
-        Because("design-ignored-no-transactions", |it| {
-            let writes_here = |job: &Place<'_>| job.part.writes_to.as_ref() == Some(&it.place.part.name);
-            it.value("commits") != "transaction"
-                && it.place.all().filter(writes_here).all(|job| job.value("sink") != "transactional")
-        }),
-    ),
-];
-
-const RABBITMQ: &[Rule] = &[
-    (
-        "prefetch join recovery answers poison trouble delivery_limit letters ack_timeout away_timeout",
-        NO_CONSUMER,
-    ),
-    ("delivery_mode partitions", Is("kind", "quorum")),
-    ("delivery_limit ack_timeout away_timeout", Is("kind", "classic")),
-    ("trouble", Off("poison")),
-    ("disk_free_limit message_size", Off("disk")),
-];
-
-const KUBERNETES: &[Rule] = &[
-    ("min_replicas max_replicas target_utilization", Off("autoscaler")),
-    ("max_surge max_unavailable progress_deadline", Is("kind", "stateful_set")),
-    (
-        "query_time",
-        Because("design-ignored-no-database-probe", |it| {
-            it.value("readiness_probe") != "database" && it.value("liveness_probe") != "database"
-        }),
-    ),
-    (
-        "probe_period probe_timeout failure_threshold",
-        Both(&Is("readiness_probe", "none"), &Both(&Is("liveness_probe", "none"), &Off("startup_probe"))),
-    ),
-];
-
-/// Flink itself warns about the settings of a restart strategy that is not in effect.
-const FLINK: &[Rule] = &[
-    ("window allowed_lateness out_of_orderness idle_timeout", Is("aggregation", "running")),
-    ("unaligned checkpoint_timeout tolerable_failures snapshot_time", Off("checkpoint_interval")),
-];

@@ -18,7 +18,6 @@ mod single;
 use std::sync::Mutex;
 use std::{env, panic};
 
-use netsplit_lab::scenario::limits;
 use netsplit_protocols::registry::{self, Algorithm};
 use netsplit_sim::draw;
 use netsplit_testkit::for_each_in_parallel;
@@ -39,8 +38,10 @@ fn default_document(algorithm: &Algorithm, seed: u64) -> Value {
 
 /// Makes a slow system take a step every second, so that faults of a few seconds matter to it.
 fn speed_up(system: &mut Value) {
-    if system["algorithm"].as_str().is_some_and(limits::is_slow_system) {
-        system["params"]["block_interval"] = json!("1s");
+    let algorithm = registry::algorithms().find(|algorithm| system["algorithm"] == algorithm.id);
+    let capabilities = algorithm.map(|algorithm| registry::capabilities(algorithm.pattern.id, algorithm.id));
+    if let Some(param) = capabilities.and_then(|capabilities| capabilities.step_interval_param) {
+        system["params"][param] = json!("1s");
     }
 }
 

@@ -179,7 +179,7 @@ impl Service {
             Verb::Invalidate => Ask::Delete(order.key),
             Verb::Publish => Ask::Publish,
             Verb::Outbox => Ask::Write(outbox_of(&mut self.outboxes, progress.step).claim_row(io)),
-            Verb::Call | Verb::Consume => Ask::Call,
+            _ => Ask::Call,
         };
         self.requests.insert(progress.task.span, progress);
         self.caller.start(Call::new(Owner::Parent, progress.step, ask, order), io);

@@ -1,15 +1,14 @@
-//! Extracts the string literals from each system's source code.
-//!
-//! Systems do not declare which states and facts their nodes can display: those names appear only in the code
-//! that builds a view. The literals are a superset of the names, which is enough to warn when a breakpoint
-//! condition refers to something that a system never displays.
+//! Extracts the string literals from each system's source code, as builds did before systems declared their vocabulary.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use crate::{list_dir, read};
 
-pub use crate::compat::literals::*;
+#[deprecated = "use `collect`"]
+pub fn gather(root: &Path) -> Result<String, String> {
+    collect(root)
+}
 
 /// The prefix that marks a literal as the label of a fact.
 const FACT_MARK: char = '!';

@@ -1,0 +1,93 @@
+//! What a system declares about its operator actions, beyond their ids.
+
+use netsplit_sim::declare::Settings;
+
+/// The targets or the parameters of some actions.
+#[derive(Clone, Copy, Debug)]
+pub struct ActionRules {
+    pub(super) ids: &'static [&'static str],
+    /// Empty if these rules do not restrict the targets.
+    pub(super) roles: &'static [&'static str],
+    pub(super) params: &'static [ActionParam],
+}
+
+impl ActionRules {
+    /// Restricts the actions `ids` to the nodes with one of these roles.
+    #[must_use]
+    pub const fn on_roles(ids: &'static [&'static str], roles: &'static [&'static str]) -> Self {
+        Self { ids, roles, params: &[] }
+    }
+
+    /// Gives the actions `ids` these parameters.
+    #[must_use]
+    pub const fn with_params(ids: &'static [&'static str], params: &'static [ActionParam]) -> Self {
+        Self { ids, roles: &[], params }
+    }
+}
+
+/// A parameter of an action.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct ActionParam {
+    /// Its name in documents.
+    pub id: &'static str,
+    /// The message id of its label.
+    pub label: &'static str,
+    /// Its type.
+    pub kind: ActionParamKind,
+}
+
+impl ActionParam {
+    /// Declares a parameter.
+    #[must_use]
+    pub const fn new(id: &'static str, label: &'static str, kind: ActionParamKind) -> Self {
+        Self { id, label, kind }
+    }
+}
+
+/// The type of an [`ActionParam`].
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub enum ActionParamKind {
+    /// A Boolean that is false by default.
+    Flag,
+    /// A whole number from 0 to this maximum.
+    Count(u32),
+    /// The name of an object.
+    Name,
+    /// A string with at most this many characters.
+    Text(u32),
+    /// The contents of a file.
+    File,
+}
+
+/// An action that works only once in a run, such as spending a coin. A guarantee is about its effect, so a search for a
+/// violation of that guarantee adds the action.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct OneTimeAction {
+    /// The action's id.
+    pub id: &'static str,
+    /// The message id of the warning about a repetition.
+    pub repeat_warning: &'static str,
+    /// Returns whether the system performs it by itself at the start of a run.
+    pub occurs_at_start: fn(&Settings) -> bool,
+    /// The id of the guarantee.
+    pub promise: &'static str,
+    /// The number of [step intervals](super::Capabilities::step_interval_param) that a violation may take.
+    pub steps_to_violate: u64,
+}
+
+impl OneTimeAction {
+    /// Declares such an action. The arguments are in the order of the fields.
+    #[must_use]
+    pub const fn new(
+        id: &'static str,
+        repeat_warning: &'static str,
+        occurs_at_start: fn(&Settings) -> bool,
+        promise: &'static str,
+        steps_to_violate: u64,
+    ) -> Self {
+        Self { id, repeat_warning, occurs_at_start, promise, steps_to_violate }
+    }
+}

@@ -1,0 +1,68 @@
+//! The conditions under which a setting of a design's part has no effect. Lists are separated by spaces.
+
+use Condition::Because;
+
+/// The ids of some settings, and a condition under which they have no effect. If several rules apply to a setting, the
+/// first one explains it.
+pub type Rule<T = Fact> = (&'static str, Condition<T>);
+
+/// A reason why a setting has no effect. `T` is a test of the part's surroundings.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub enum Condition<T: 'static = Fact> {
+    /// This other setting is 0 or false.
+    Off(&'static str),
+    /// All of these are.
+    AllOff(&'static str),
+    /// This other setting has one of these values.
+    Is(&'static str, &'static str),
+    /// Both conditions hold. The first is the explanation.
+    Both(&'static Self, &'static Self),
+    /// The test passes. The message with this id is the explanation.
+    Because(&'static str, T),
+}
+
+/// Something that can be true of a part in its design.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub enum Fact {
+    /// True in every design.
+    Always,
+    /// The opposite of another fact.
+    Not(&'static Self),
+    /// This setting is neither 0 nor false.
+    IsOn(&'static str),
+    /// None of these settings has this value.
+    NoneIs(&'static str, &'static str),
+    /// The part runs one of these algorithms.
+    Runs(&'static str),
+    /// The part has one node.
+    OneNode,
+    /// No step reads from the part.
+    NoReads,
+    /// No step writes to it.
+    NoWrites,
+    /// No step publishes to it.
+    NoPublisher,
+    /// No service consumes from it.
+    NoConsumer,
+    /// No stream processor that writes to it has this value for this setting.
+    NoWriterWith(&'static str, &'static str),
+    /// Every request that reaches it is a read, and none is a compensation.
+    OnlyReads,
+    /// Every request that reaches it is a write.
+    OnlyWrites,
+    /// It routes to exactly one backend.
+    OneBackend,
+    /// It routes to fewer backends than this.
+    FewerBackendsThan(u32),
+    /// The percentage of its backends that this setting gives is less than one backend.
+    LessThanOneBackend(&'static str),
+}
+
+/// [`Fact::NoReads`], with its explanation.
+pub const NO_READS: Condition = Because("design-ignored-no-reads", Fact::NoReads);
+/// [`Fact::NoWrites`], with its explanation.
+pub const NO_WRITES: Condition = Because("design-ignored-no-writes", Fact::NoWrites);
+/// [`Fact::NoConsumer`], with its explanation.
+pub const NO_CONSUMER: Condition = Because("design-ignored-no-consumer", Fact::NoConsumer);

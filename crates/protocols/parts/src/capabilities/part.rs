@@ -1,0 +1,63 @@
+//! What a system declares about being a part of a design.
+
+use netsplit_wiring::SystemRecord;
+
+use super::ignored::Rule;
+use crate::record::Algorithm;
+
+/// How a system behaves as a part of a design. Start from [`Self::DEFAULT`].
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct PartRules {
+    /// The roles of the nodes that other parts replace, such as a queue's built-in consumers.
+    pub replaced_roles: &'static [&'static str],
+    /// The parameters that describe those nodes, and that a design therefore cannot set.
+    pub replaced_params: &'static [&'static str],
+    /// The conditions under which its other parameters have no effect.
+    pub ignored: &'static [Rule],
+    /// Whether it can also be a look-aside cache.
+    pub can_cache: bool,
+    /// Whether a stream processor can read from it and write to it.
+    pub has_connectors: bool,
+}
+
+impl PartRules {
+    /// A system that keeps all of its nodes and parameters.
+    pub const DEFAULT: Self = Self {
+        replaced_roles: &[],
+        replaced_params: &[],
+        ignored: &[],
+        can_cache: false,
+        has_connectors: false,
+    };
+
+    /// Sets [`Self::replaced_roles`] and [`Self::replaced_params`].
+    #[must_use]
+    pub const fn replacing(self, roles: &'static [&'static str], params: &'static [&'static str]) -> Self {
+        Self { replaced_roles: roles, replaced_params: params, ..self }
+    }
+
+    /// Sets [`Self::ignored`].
+    #[must_use]
+    pub const fn ignoring(self, ignored: &'static [Rule]) -> Self {
+        Self { ignored, ..self }
+    }
+
+    /// Sets [`Self::can_cache`].
+    #[must_use]
+    pub const fn caching(self) -> Self {
+        Self { can_cache: true, ..self }
+    }
+
+    /// Sets [`Self::has_connectors`].
+    #[must_use]
+    pub const fn with_connectors(self) -> Self {
+        Self { has_connectors: true, ..self }
+    }
+}
+
+impl SystemRecord for Algorithm {
+    fn ids(&self) -> (&str, &str) {
+        (self.pattern.id, self.id)
+    }
+}
