@@ -1,7 +1,7 @@
 //! The one setting in which run B differs from run A, and how to build a comparison from it.
 
 use netsplit_lab::scenario::catalogue::{AlgorithmDecl, Catalogue, ParamDecl, ParamKind};
-use netsplit_lab::scenario::{Compare, Scenario, limits};
+use netsplit_lab::scenario::{Compare, Scenario};
 use serde_json::Value;
 
 use crate::setup::params::{self, Section};
@@ -114,7 +114,7 @@ pub fn default_comparison(
             default_comparison(catalog, scenario, &Difference::Param(decl.id.clone()))
         }
         // No other algorithm could run the same faults and actions.
-        Difference::Algorithm if !limits::allows_clients(&system.algorithm) => {
+        Difference::Algorithm if !netsplit_lab::capabilities_of(scenario).accepts_clients => {
             let decl = algorithm.params.iter().find(|decl| CLIENTLESS_PARAMS.contains(&decl.id.as_str()))?;
             default_comparison(catalog, scenario, &Difference::Param(decl.id.clone()))
         }

@@ -4,7 +4,6 @@
 
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use netsplit_lab::scenario::catalogue::{AlgorithmDecl, ParamDecl, ParamKind};
-use netsplit_lab::scenario::limits;
 use netsplit_lab::{Frame, NodeFrame};
 use serde_json::Value;
 use wasm_bindgen::JsCast;
@@ -106,7 +105,9 @@ fn second_run_header(run: &Run, comparison: &Comparison, dispatch: &Callback<Msg
         (Difference::Nodes, raw_message("label-nodes")),
     ];
     let applies = |candidate: &Difference| match candidate {
-        Difference::Algorithm => limits::allows_clients(&algorithm.id) && !scenario.system.runs_code(),
+        Difference::Algorithm => {
+            netsplit_lab::capabilities_of(scenario).accepts_clients && !scenario.system.runs_code()
+        }
         _ => algorithm.nodes.min < algorithm.nodes.max,
     };
     let system_options =

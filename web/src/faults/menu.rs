@@ -1,6 +1,6 @@
 //! The context menu of a node, box, link or message on the stage.
 
-use netsplit_lab::catalog::action_params::accepts_node;
+use netsplit_lab::catalog::action_params::accepts_role;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::present::frame::NodeStatus;
 use netsplit_lab::scenario::catalogue::{ActionDecl, FaultDecl, NodeUse, TargetKind};
@@ -87,7 +87,7 @@ pub fn node_actions<'a>(run: &'a Run, name: &'a str) -> impl Iterator<Item = (&'
         .into_iter()
         .flat_map(|algorithm| &algorithm.actions)
         .filter(move |decl| match decl.node {
-            NodeUse::Required => accepts_node(&decl.kind, name),
+            NodeUse::Required => accepts_role(&run.scenario, &decl.kind, role),
             _ => offering_roles(&decl.kind).is_some_and(|roles| roles.contains(&role)),
         })
         .map(move |decl| {

@@ -1,7 +1,7 @@
 //! The messages that change a scenario's setup, and how they apply to it.
 
 use netsplit_lab::scenario::catalogue::Catalogue;
-use netsplit_lab::scenario::{Duration, Scenario, Seed, limits};
+use netsplit_lab::scenario::{Duration, Scenario, Seed};
 use serde_json::Value;
 
 use super::params::{self, Section};
@@ -75,7 +75,7 @@ impl SetupMsg {
             }
             Self::SetSeed(text) => scenario.seed = Seed::from_text(text.trim()),
             Self::DoubleDuration => {
-                let limit = limits::max_duration(&scenario.system.algorithm);
+                let limit = Duration(netsplit_lab::capabilities_of(scenario).max_duration);
                 scenario.duration = Duration(scenario.duration.nanos() * 2).min(limit);
             }
         }

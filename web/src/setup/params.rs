@@ -9,7 +9,7 @@ use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::catalogue::{AlgorithmDecl, Catalogue, ParamDecl, ParamKind};
 use netsplit_lab::scenario::json::parse_number;
 use netsplit_lab::scenario::record::Field;
-use netsplit_lab::scenario::{Duration, Scenario, from_value, limits, to_value};
+use netsplit_lab::scenario::{Duration, Scenario, from_value, to_value};
 use netsplit_lab::workbench_scenario;
 use serde_json::Value;
 
@@ -112,8 +112,8 @@ pub fn switch_algorithm(scenario: &Scenario, pattern: &str, algorithm: &str, def
 /// has its own nodes, and needs its own length of run to show anything.
 pub fn is_comparable(scenario: &Scenario, pattern: &str, algorithm: &str) -> bool {
     scenario.system.pattern == pattern
-        && limits::allows_clients(&scenario.system.algorithm)
-        && limits::allows_clients(algorithm)
+        && netsplit_lab::capabilities_of(scenario).accepts_clients
+        && netsplit_lab::capabilities_of(&Scenario::new(pattern, algorithm)).accepts_clients
 }
 
 /// Replaces the algorithm with another of the same pattern and drops the parameters that it does not declare.

@@ -35,7 +35,7 @@ use netsplit_lab::present::frame::FrameUpdate;
 use netsplit_lab::present::node_diff::{NodeDiff, last_node_diff};
 use netsplit_lab::run::breakpoints::{self, Breakpoint};
 use netsplit_lab::scenario::monitoring::Panel;
-use netsplit_lab::scenario::{Fault, Problems, Scenario, limits};
+use netsplit_lab::scenario::{Fault, Problems, Scenario};
 use netsplit_lab::{
     Branches, CapAnalysis, CheckResult, Experiment, Finding, Frame, LegendEntry, LogEntry, SeekTarget,
     WitnessContext,
@@ -309,6 +309,6 @@ impl Session {
     /// Returns whether the run has reached its duration and that duration can be increased.
     pub fn can_extend(&self) -> bool {
         self.now() >= self.duration()
-            && self.duration() < limits::max_duration(&self.scenario.system.algorithm).nanos()
+            && self.duration() < netsplit_lab::capabilities_of(&self.scenario).max_duration
     }
 }
