@@ -23,7 +23,7 @@ use netsplit_sim::network::Transport;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
-pub use capabilities::CAPABILITIES;
+pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use compat::*;
 pub use protocol::{Gossip, Replica, Version, VersionedValue};
 

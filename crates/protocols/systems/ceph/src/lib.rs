@@ -51,7 +51,7 @@ use netsplit_sim::time::SECOND;
 use netsplit_sim::view::Text;
 use netsplit_sim::{Cluster, Simulation};
 
-pub use capabilities::CAPABILITIES;
+pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use compat::*;
 pub use crush::{Bucket, Crush, Level};
 pub use group::{Pg, PgRole};

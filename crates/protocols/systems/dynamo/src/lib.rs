@@ -43,7 +43,7 @@ use netsplit_sim::declare::{ActionKind, Layout};
 use netsplit_sim::node::NodeId;
 use netsplit_sim::{Cluster, Simulation};
 
-pub use capabilities::CAPABILITIES;
+pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use compat::*;
 pub use coordinate::{Holder, PendingRequest, RequestState};
 pub use message::{Dynamo, GetResult, ObjectRequest, PutOutcome};

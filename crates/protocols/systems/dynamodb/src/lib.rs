@@ -52,7 +52,7 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
-pub use capabilities::CAPABILITIES;
+pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use compat::*;
 pub use directory::Directory;
 pub use leader::LeaderState;

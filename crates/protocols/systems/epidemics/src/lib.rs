@@ -35,7 +35,7 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation, math};
 
-pub use capabilities::CAPABILITIES;
+pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use compat::*;
 pub use message::{Epidemic, Version, VersionedValue};
 pub use site::Site;

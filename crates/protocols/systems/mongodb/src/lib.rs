@@ -55,7 +55,7 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
-pub use capabilities::CAPABILITIES;
+pub use capabilities::{CAPABILITIES, VOCABULARY};
 #[doc(hidden)]
 pub use compat::{Seat, Undone, Why};
 pub use disk::{Disk, Snapshot, Write};

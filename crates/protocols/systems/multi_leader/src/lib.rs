@@ -37,7 +37,7 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
-pub use capabilities::CAPABILITIES;
+pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use compat::*;
 pub use site::{ReplicationMessage, Site, Timer};
 pub use state::{Change, SiteState};

@@ -53,7 +53,7 @@ use netsplit_sim::{Cluster, Simulation};
 pub use alarm::{Alarms, Capacity};
 pub use back_pressure::Gate;
 pub use broker::{Broker, Queue};
-pub use capabilities::CAPABILITIES;
+pub use capabilities::{CAPABILITIES, VOCABULARY};
 #[doc(hidden)]
 pub use compat::{Full, Line, Room, Union};
 pub use consumer::Consumer;
