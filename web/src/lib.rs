@@ -9,23 +9,28 @@
 //!
 //! # Layout
 //!
-//! Each feature has a folder. In it, `model.rs` holds the state and a `…Msg` enum, `update.rs` holds the
-//! `App` methods that handle those messages, and `view.rs` builds the DOM. Models use no browser APIs, so
-//! their tests run natively.
+//! Each feature has a folder. In it, `model.rs` holds the state and a `…Msg` enum, `update.rs` handles those
+//! messages, and `view.rs` builds the DOM. Models use no browser APIs, so their tests run natively.
+//!
+//! An `update` function gets the feature's own model and the shared `context::Context`, and only `app` calls it.
+//! The folders form layers, which `crates/xtask/tests/page_layers.rs` lists and checks.
 //!
 //! | Folder | Contents |
 //! |---|---|
 //! | `app` | The root component, the message router and the render loop. Start here. |
+//! | `msg`, `context`, `surfaces` | What the features share: messages, the run with the interface's state, and canvases |
 //! | `shell` | Modes, tabs, dialogs, toasts and the top bar |
-//! | `navigation`, `loading` | Opening scenarios, browser history, and fetching systems on demand |
+//! | `navigation`, `loading` | Opening and editing runs, browser history, and fetching systems on demand |
 //! | `open_file` | Opening a scenario or lesson file from disk |
 //! | `run` | The open run: the simulation session, edits and undo |
 //! | `playback`, `timeline` | Playing, seeking, and the lanes under the stage |
 //! | `stage`, `faults` | The cluster drawing and the fault injection tools |
+//! | `screens` | The trait and the table through which the next four folders plug into the page |
+//! | `kubernetes` | The `kubectl` bar and console, and the sheet for pasting YAML |
 //! | `build` | The Build page: the map, the editor and the request traces of a design with several systems |
 //! | `code` | "Write your own node": the code editor, the exercises' goals and the nodes' console |
-//! | `monitoring`, `dashboard` | The Grafana-style panel and alerts, and the calls into them |
-//! | `setup` | The parameter panel |
+//! | `monitoring` | The dashboard: a Grafana-style panel, and alerts |
+//! | `setup`, `settings` | The parameter panel, and the functions that read and write parameters |
 //! | `verdict`, `sheets` | The checker's results, and explanations of violations and partitions |
 //! | `charts`, `inspector`, `event_log`, `spacetime` | The four tabs of the side panel |
 //! | `breakpoints`, `branches`, `compare`, `sweep`, `search` | Tools for exploring a run |
@@ -38,11 +43,11 @@
 //! # How a message flows
 //!
 //! 1. A view emits a feature's message through the `dispatch` callback, for example
-//!    `el("button").emit_on_click(dispatch, PlaybackMsg::TogglePlay)`. `From` wraps it in `app::msg::Msg`.
+//!    `el("button").emit_on_click(dispatch, PlaybackMsg::TogglePlay)`. `From` wraps it in `msg::Msg`.
 //! 2. `app::update` defers the message if it needs a system that is not loaded yet, and rejects it if the
 //!    current lesson step forbids it. Otherwise it routes the message to its feature.
-//! 3. The feature updates its model. An edit to the run returns `Effects`, which tell the other features
-//!    what to invalidate.
+//! 3. The feature updates its model and the run. For anything else, it queues a `context::Command`, which
+//!    `app::commands` carries out. For example, an edit to the run makes the other features discard their caches.
 //! 4. `App::refresh_panels` takes a new snapshot of the run, and Yew renders `app::view`.
 //!
 //! Playback bypasses the virtual DOM. On each animation frame, `app::render_loop` advances the simulation and
@@ -56,7 +61,7 @@ mod build;
 mod charts;
 mod code;
 mod compare;
-mod dashboard;
+mod context;
 mod embed;
 mod event_log;
 mod faults;
@@ -66,12 +71,15 @@ mod language;
 mod lesson;
 mod loading;
 mod monitoring;
+mod msg;
 mod navigation;
 mod open_file;
 mod pages;
 mod playback;
 mod run;
+mod screens;
 mod search;
+mod settings;
 mod setup;
 mod share;
 mod sheets;
@@ -79,6 +87,7 @@ mod shell;
 mod spacetime;
 mod stage;
 mod story;
+mod surfaces;
 mod sweep;
 mod timeline;
 mod util;

@@ -1,23 +1,10 @@
 //! Moves the keyboard focus after each render.
 
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use web_sys::HtmlElement;
 
 use super::App;
 use crate::browser;
-
-/// Focus changes that have to wait until Yew has updated the DOM.
-#[derive(Default)]
-pub struct FocusState {
-    /// The element that opened the current dialog or menu.
-    pub opener: Option<Element>,
-    /// The element that had the focus before the latest message.
-    pub(super) previous: Option<Element>,
-    /// A selector for the element to focus after the next render.
-    pub pending_selector: Option<&'static str>,
-    /// The id of an element to scroll into view after the next render.
-    pub scroll_to_id: Option<&'static str>,
-}
 
 impl App {
     /// Applies the pending focus changes.
@@ -25,13 +12,13 @@ impl App {
     /// When a dialog or menu closes, the focus returns to its opener, which was inert until this render. If
     /// the focused element was removed, the focus moves to the play button.
     pub(super) fn restore_focus(&mut self) {
-        let focus = &mut self.focus;
+        let focus = &mut self.cx.focus;
         focus.scroll_to_id.take().into_iter().for_each(browser::scroll_into_view);
         if focus.pending_selector.take().is_some_and(browser::focus) {
             // The focus was placed on purpose, so the play button must not take it below.
             focus.previous = None;
         }
-        let overlays_closed = self.ui.dialog.is_none() && self.stage.menu.is_none();
+        let overlays_closed = self.cx.ui.dialog.is_none() && self.stage.menu.is_none();
         if overlays_closed && let Some(opener) = focus.opener.take().filter(|opener| opener.is_connected()) {
             let _ = opener.unchecked_into::<HtmlElement>().focus();
         } else if focus.previous.take().is_some_and(|element| !element.is_connected())

@@ -8,23 +8,22 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlElement, KeyboardEvent};
 
 use super::App;
-use super::msg::Msg;
 use crate::branches::model::BranchMsg;
 use crate::breakpoints::model::BreakpointMsg;
 use crate::browser;
-use crate::build::model::BuildMsg;
-use crate::code::model::CodeMsg;
 use crate::compare::model::CompareMsg;
-use crate::dashboard::DashboardMsg;
+use crate::embed::update::accepts_keys_from;
 use crate::faults::tool::PALETTE;
-use crate::kubernetes::model::KubectlMsg;
+use crate::msg::Msg;
+use crate::navigation::modes::set_story_mode;
 use crate::playback::model::{Direction, PlaybackMsg};
 use crate::run::actions::RunMsg;
+use crate::screens::Input;
 use crate::search::model::SearchMsg;
 use crate::sheets::model::{Sheet, SheetMsg};
 use crate::shell::mode::Mode;
 use crate::shell::model::{Dialog, Drawer, Selection, ShellMsg, Tab};
-use crate::stage::keyboard::FocusMove;
+use crate::stage::keyboard::{FocusMove, focus_move_for_key, move_node_focus};
 use crate::stage::model::{StageMsg, ZoomStep};
 
 /// The distance that Shift with an arrow key seeks.
@@ -66,19 +65,19 @@ impl App {
     pub(super) fn on_key_down(&mut self, event: &Event) -> bool {
         let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return false };
         match self.key_action(event) {
-            Some(KeyAction::Send(msg)) => self.dispatch.emit(msg),
+            Some(KeyAction::Send(msg)) => self.cx.dispatch.emit(msg),
             Some(KeyAction::SendInWorkbench(msg)) => {
-                self.set_story_mode(false);
-                self.dispatch.emit(msg);
+                set_story_mode(&mut self.cx, false);
+                self.cx.dispatch.emit(msg);
             }
             Some(KeyAction::Focus { element, click: true }) => element.click(),
             Some(KeyAction::MoveNodeFocus(step)) => {
-                self.move_node_focus(&step);
+                move_node_focus(&mut self.stage, &mut self.surfaces, &mut self.cx, &step);
                 return true;
             }
             Some(KeyAction::MoveNodeOrPan(node)) => {
                 self.stage.move_by_arrow_key(&event.key(), node);
-                self.needs_redraw = true;
+                self.cx.ui.needs_redraw = true;
             }
             Some(KeyAction::OpenGallery) => browser::navigate_to_fragment("#gallery"),
             // `captures_key` has already moved the focus.
@@ -95,22 +94,21 @@ impl App {
         if event.alt_key() {
             // Outside the stage, Alt with an arrow key is the browser's Back or Forward.
             let target = target.filter(|element| {
-                is_arrow && self.ui.dialog.is_none() && browser::is_inside(element, ".stage")
+                is_arrow && self.cx.ui.dialog.is_none() && browser::is_inside(element, ".stage")
             })?;
             return Some(KeyAction::MoveNodeOrPan(
                 target.get_attribute("data-node").and_then(|id| id.parse().ok()),
             ));
         }
         let tag = target.as_ref().map(Element::tag_name).unwrap_or_default();
-        if !self.accepts_keys_from(target.as_ref()) {
+        if !accepts_keys_from(&self.cx, target.as_ref()) {
             return None;
         }
         if key == "Enter"
             && (event.ctrl_key() || event.meta_key())
-            && self.code.is_some()
-            && self.ui.dialog.is_none()
+            && let Some(msg) = self.screens.translate_input(Input::CtrlEnter, &self.cx.ui)
         {
-            return Some(KeyAction::Send(CodeMsg::Run.into()));
+            return Some(KeyAction::Send(msg));
         }
         // The code editor uses every other key itself, including Escape.
         if tag == "CODE-EDITOR" {
@@ -129,7 +127,7 @@ impl App {
             };
             // Text fields have their own undo history.
             let has_own_undo = in_form_field && !in_slider && tag != "SELECT";
-            return (!has_own_undo && self.ui.dialog.is_none()).then_some(KeyAction::Send(msg));
+            return (!has_own_undo && self.cx.ui.dialog.is_none()).then_some(KeyAction::Send(msg));
         }
         if self.stage.menu.is_some() {
             return match key.as_str() {
@@ -138,14 +136,18 @@ impl App {
                 _ => None,
             };
         }
-        let in_query = || target.as_ref().is_some_and(|element| browser::is_inside(element, ".query-text"));
-        if key == "Enter" && !event.shift_key() && !event.is_composing() && in_query() {
-            return Some(KeyAction::Send(DashboardMsg::RunQuery.into()));
+        if key == "Enter"
+            && !event.shift_key()
+            && !event.is_composing()
+            && let Some(element) = &target
+            && let Some(msg) = self.screens.translate_input(Input::Enter(element), &self.cx.ui)
+        {
+            return Some(KeyAction::Send(msg));
         }
         if key == "Escape" {
             return Some(KeyAction::Send(self.escape_msg()));
         }
-        if self.ui.dialog.is_some() {
+        if self.cx.ui.dialog.is_some() {
             return if key == "Tab" { trap_focus_in_dialog(event.shift_key()) } else { None };
         }
         if in_form_field && !in_slider {
@@ -160,7 +162,7 @@ impl App {
         if let Some(step) = target
             .as_ref()
             .filter(|_| is_arrow || is_home_or_end)
-            .and_then(|element| self.focus_move_for_key(element, &key))
+            .and_then(|element| focus_move_for_key(&self.comparison, &self.stage, &self.cx, element, &key))
         {
             return Some(KeyAction::MoveNodeFocus(step));
         }
@@ -174,7 +176,7 @@ impl App {
         {
             return None;
         }
-        if key == "/" && self.ui.mode != Mode::Embed {
+        if key == "/" && self.cx.ui.mode != Mode::Embed {
             return Some(KeyAction::OpenGallery);
         }
         self.shortcut_action(self.shortcut_msg(&key, event, on_button)?)
@@ -182,20 +184,18 @@ impl App {
 
     /// Returns the message for Escape, which dismisses the topmost dialog, mode, tool, panel or selection.
     fn escape_msg(&self) -> Msg {
-        if self.ui.dialog.is_some() {
+        if self.cx.ui.dialog.is_some() {
             ShellMsg::SetDialog(None).into()
-        } else if self.ui.presenting {
+        } else if self.cx.ui.presenting {
             ShellMsg::SetPresenting(false).into()
         } else if self.stage.tool.is_some() {
             StageMsg::SelectTool(None).into()
-        } else if self.ui.drawer != Drawer::Closed {
+        } else if self.cx.ui.drawer != Drawer::Closed {
             ShellMsg::ToggleDrawer(Drawer::Closed).into()
-        } else if self.ui.sheet.is_some() {
+        } else if self.cx.ui.sheet.is_some() {
             SheetMsg::Open(None).into()
-        } else if let Some(panel) = self.kubectl.panel.filter(|_| browser::element_exists(".kubectl")) {
-            KubectlMsg::Toggle(panel).into()
-        } else if self.ui.selection == Selection::None && self.build.is_some() {
-            BuildMsg::Cancel.into()
+        } else if let Some(msg) = self.screens.translate_input(Input::Escape, &self.cx.ui) {
+            msg
         } else {
             ShellMsg::Select(Selection::None).into()
         }
@@ -212,8 +212,12 @@ impl App {
             "ArrowRight" => PlaybackMsg::StepEvent(Direction::Forward).into(),
             "," => PlaybackMsg::JumpToLandmark(Direction::Backward).into(),
             "." => PlaybackMsg::JumpToLandmark(Direction::Forward).into(),
-            "PageUp" if self.ui.narrates(&self.run) => PlaybackMsg::JumpToMoment(Direction::Backward).into(),
-            "PageDown" if self.ui.narrates(&self.run) => PlaybackMsg::JumpToMoment(Direction::Forward).into(),
+            "PageUp" if self.cx.ui.narrates(&self.cx.run) => {
+                PlaybackMsg::JumpToMoment(Direction::Backward).into()
+            }
+            "PageDown" if self.cx.ui.narrates(&self.cx.run) => {
+                PlaybackMsg::JumpToMoment(Direction::Forward).into()
+            }
             "[" => PlaybackMsg::StepSpeed { faster: false }.into(),
             "]" => PlaybackMsg::StepSpeed { faster: true }.into(),
             "+" | "=" => StageMsg::Zoom(ZoomStep::In).into(),
@@ -232,31 +236,33 @@ impl App {
             {
                 StageMsg::ApplyTool.into()
             }
-            "Delete" | "Backspace" => match self.ui.selection {
+            "Delete" | "Backspace" => match self.cx.ui.selection {
                 Selection::Fault(index) => RunMsg::RemoveFault(index).into(),
                 Selection::Branch(id) => BranchMsg::Delete(id).into(),
-                Selection::None if self.build.is_some() => BuildMsg::RemoveSelected.into(),
+                Selection::None => self.screens.translate_input(Input::Delete, &self.cx.ui)?,
                 _ => return None,
             },
             "w" | "W" => {
                 // Explain the latest violation at or before the cursor.
-                let (now, violations) = (self.run.panels.now, &self.run.panels.violations);
+                let (now, violations) = (self.cx.run.panels.now, &self.cx.run.panels.violations);
                 match violations.partition_point(|mark| mark.time <= now).checked_sub(1) {
-                    Some(index) if self.ui.sheet.is_none() => {
+                    Some(index) if self.cx.ui.sheet.is_none() => {
                         SheetMsg::Open(Some(Sheet::Witness(index))).into()
                     }
                     _ => return None,
                 }
             }
             // Toggle the analysis of what the partitions cost in consistency and availability (CAP).
-            "g" | "G" if self.run.panels.consistency.is_some() => match self.ui.sheet {
+            "g" | "G" if self.cx.run.panels.consistency.is_some() => match self.cx.ui.sheet {
                 Some(Sheet::Cap(_)) => SheetMsg::Open(None).into(),
                 _ => SheetMsg::Open(Some(Sheet::Cap(0))).into(),
             },
-            "a" | "A" if self.ui.mode != Mode::Embed => ShellMsg::SetPresenting(!self.ui.presenting).into(),
+            "a" | "A" if self.cx.ui.mode != Mode::Embed => {
+                ShellMsg::SetPresenting(!self.cx.ui.presenting).into()
+            }
             "f" | "F" => BranchMsg::Fork.into(),
-            "m" | "M" if self.ui.mode != Mode::Embed => CompareMsg::Toggle.into(),
-            "n" | "N" if self.ui.mode == Mode::Workbench => match self.ui.sheet {
+            "m" | "M" if self.cx.ui.mode != Mode::Embed => CompareMsg::Toggle.into(),
+            "n" | "N" if self.cx.ui.mode == Mode::Workbench => match self.cx.ui.sheet {
                 Some(Sheet::Sweep) => SheetMsg::Open(None).into(),
                 _ => SheetMsg::Open(Some(Sheet::Sweep)).into(),
             },
@@ -284,9 +290,9 @@ impl App {
                 | Msg::Search(_)
         );
         // Presentation mode allows only playback and leaving the mode.
-        let blocked_by_presentation =
-            self.ui.presenting && !matches!(msg, Msg::Playback(_) | Msg::Shell(ShellMsg::SetPresenting(_)));
-        if blocked_by_presentation || (edits_run && !self.ui.options.editable) {
+        let blocked_by_presentation = self.cx.ui.presenting
+            && !matches!(msg, Msg::Playback(_) | Msg::Shell(ShellMsg::SetPresenting(_)));
+        if blocked_by_presentation || (edits_run && !self.cx.ui.options.editable) {
             return None;
         }
         let needs_workbench = edits_run

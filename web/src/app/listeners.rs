@@ -5,9 +5,8 @@ use yew::html::Scope;
 use yew::prelude::*;
 
 use super::App;
-use super::msg::{BrowserMsg, Msg};
-use crate::browser;
-use crate::browser::Listener;
+use crate::browser::{self, Listener};
+use crate::msg::{BrowserMsg, Msg};
 use crate::open_file::update::file_listener;
 
 /// Returns a handler that forwards an event to the app, and prevents its default action if `captures` says
@@ -15,7 +14,7 @@ use crate::open_file::update::file_listener;
 ///
 /// The decision cannot wait for the message, because Yew yields to the browser when the page is busy, and the
 /// default action would have run by then.
-pub fn cancelable_handler(
+pub(super) fn cancelable_handler(
     link: &Scope<App>,
     captures: fn(&App, &Event) -> bool,
     to_msg: fn(Event) -> BrowserMsg,

@@ -10,12 +10,33 @@ use netsplit_lab::present::event_log::{LogKind, SentenceParts};
 use netsplit_lab::present::frame::FrameUpdate;
 
 use super::App;
-use super::timers::Timer;
+use crate::breakpoints::update::report_breakpoint_hit;
+use crate::compare::update::{
+    draw_second_stage, refresh_comparison, take_second_snapshot, update_second_frame,
+};
+use crate::context::Timer;
+use crate::embed::update::notify_host;
+use crate::event_log::update::{poll_event_log, refresh_event_log};
+use crate::lesson::update::{check_lesson_goal, draw_goal_preview};
+use crate::navigation::open::report_hash_mismatch;
+use crate::playback::indicators::draw_time_indicators;
 use crate::run::session::panels::PanelOptions;
+use crate::screens::Stages;
+use crate::search::entry::poll_search;
+use crate::sheets::model::Sheet;
+use crate::sheets::update::{advance_cap_analysis, refresh_sheet};
 use crate::shell::mode::Mode;
 use crate::shell::model::{Selection, Tab};
-use crate::stage::render::{CROWD_THRESHOLD, MAX_GLYPHS};
+use crate::spacetime::update::{build_diagram_slice, draw_diagram_if_open, poll_diagram};
+use crate::stage::content::{is_snapshot_due, take_snapshot};
+use crate::stage::controls::position_stage_controls;
+use crate::stage::draw::draw_stage;
+use crate::stage::render::{CROWD_THRESHOLD, MAX_GLYPHS, is_crowded};
+use crate::story::update::{advance_lookahead, offer_turn};
+use crate::surfaces::size_of_element;
+use crate::sweep::update::{poll_sweep, refresh_sweep};
 use crate::util::scale;
+use crate::welcome::update::position_welcome_pointer;
 use crate::{browser, out_of_line};
 
 /// The time that the simulation may use per frame.
@@ -47,19 +68,19 @@ impl App {
         self.last_frame_ms = time;
         self.surfaces.pixel_ratio = browser::pixel_ratio();
         // The prerendered welcome screen, if it is still there, is no longer needed.
-        self.remove_placeholder();
+        self.surfaces.remove_placeholder();
         if self.offscreen {
             return false;
         }
-        let crowded = self.is_crowded();
-        let narrates = self.ui.narrates(&self.run);
-        let Some(session) = self.run.session.as_mut() else { return false };
+        let crowded = is_crowded(&self.cx.run.frame);
+        let narrates = self.cx.ui.narrates(&self.cx.run);
+        let Some(session) = self.cx.run.session.as_mut() else { return false };
         session.narration.is_visible = narrates;
         let was_resting = session.is_resting();
         let was_busy = session.playback.playing || session.seek_target.is_some() || session.is_catching_up();
-        self.run.last_cursor = session.now();
+        self.cx.run.last_cursor = session.now();
         // `None` keeps the link that was recorded earlier.
-        browser::set_crash_context(None, self.run.last_cursor);
+        browser::set_crash_context(None, self.cx.run.last_cursor);
         let lagging = session.playback.lagging;
         // While paused, scale the budget so that seeking gets the same share of time on a device with a low
         // frame rate.
@@ -71,58 +92,72 @@ impl App {
         let moved = session.tick(elapsed_ms, budget_ms, browser::now_ms);
         let rest_changed = was_resting != session.is_resting();
         if let Some(message) = session.take_stop_message() {
-            self.ui.alert = message;
+            self.cx.ui.alert = message;
         }
         if std::mem::take(&mut session.hash_mismatch) {
-            self.report_hash_mismatch();
+            report_hash_mismatch(&mut self.cx);
         }
-        self.report_breakpoint_hit();
-        let turn_offered = narrates && out_of_line(|| self.offer_turn());
+        report_breakpoint_hit(&mut self.cx);
+        let turn_offered = narrates && out_of_line(|| offer_turn(&mut self.cx));
         // Borrow the session again, because the calls above needed all of `self`.
-        let Some(session) = self.run.session.as_mut() else { return false };
+        let Some(session) = self.cx.run.session.as_mut() else { return false };
         let playing = session.playback.playing;
         let busy = playing || session.seek_target.is_some() || session.is_catching_up();
         let just_settled = (was_busy && !busy) || session.checker_caught_up() || rest_changed || turn_offered;
         let mut nodes_are_current = true;
-        if moved || self.needs_redraw {
+        if moved || self.cx.ui.needs_redraw {
             // In a large cluster, most frames update only the messages.
-            let large_cluster = self.run.frame.nodes.len() > CROWD_THRESHOLD;
-            let throttles_nodes = large_cluster && playing && !self.needs_redraw;
+            let large_cluster = self.cx.run.frame.nodes.len() > CROWD_THRESHOLD;
+            let throttles_nodes = large_cluster && playing && !self.cx.ui.needs_redraw;
             let nodes_are_due = wall_ms - self.nodes_updated_ms > NODE_INTERVAL_MS;
             nodes_are_current = nodes_are_due || !throttles_nodes;
             if nodes_are_current && large_cluster {
                 self.nodes_updated_ms = wall_ms;
             }
             // Skip the messages' ids while too many are moving to draw them individually.
-            let message_ids = !playing || self.run.frame.messages.len() <= MAX_GLYPHS;
+            let message_ids = !playing || self.cx.run.frame.messages.len() <= MAX_GLYPHS;
             session.update_frame(
-                &mut self.run.frame,
+                &mut self.cx.run.frame,
                 FrameUpdate { messages_only: !nodes_are_current, message_ids },
             );
             // The second frame belongs to the other run of a comparison.
-            self.update_second_frame(nodes_are_current);
+            update_second_frame(&mut self.comparison, &self.cx, nodes_are_current);
         }
         self.stage.overlay.playing = playing;
         let resized = self.measure_if_resized();
         self.stage.snapshot_stale |= moved;
-        let snapshot_due = self.needs_redraw || just_settled || self.is_snapshot_due(wall_ms, busy);
+        let snapshot_due =
+            self.cx.ui.needs_redraw || just_settled || is_snapshot_due(&self.stage, &self.cx, wall_ms, busy);
         if snapshot_due && nodes_are_current {
             self.take_stage_snapshots(wall_ms);
         }
         // While paused, no regular refresh brings the DOM up to date with a new picture.
         let picture_changed = !busy && (snapshot_due || resized);
         if moved || playing || snapshot_due || resized || self.stage.view_changed {
-            self.draw_stage(wall_ms);
-            if (self.needs_redraw || resized) && self.ui.lesson.is_some() {
-                out_of_line(|| self.draw_goal_preview(wall_ms));
+            let nodes_moved = draw_stage(&mut self.stage, &mut self.surfaces, &self.cx, wall_ms);
+            // Draw these before moving any element, because setting a canvas's font flushes pending style changes.
+            draw_time_indicators(&mut self.indicators, &self.stage, &self.surfaces, &self.cx);
+            if nodes_moved {
+                self.position_controls();
             }
-            if self.run.is_comparing() {
-                out_of_line(|| self.draw_second_stage(wall_ms));
+            if (self.cx.ui.needs_redraw || resized) && self.cx.ui.lesson.is_some() {
+                out_of_line(|| draw_goal_preview(&self.stage, &mut self.surfaces, &self.cx, wall_ms));
+            }
+            if self.cx.run.is_comparing() {
+                out_of_line(|| {
+                    draw_second_stage(
+                        &mut self.comparison,
+                        &self.stage,
+                        &mut self.surfaces,
+                        &self.cx,
+                        wall_ms,
+                    )
+                });
             }
         }
-        self.needs_redraw = false;
+        self.cx.ui.needs_redraw = false;
         self.diagram.needs_redraw |= resized;
-        let background_changed = self.ui.mode != Mode::Welcome
+        let background_changed = self.cx.ui.mode != Mode::Welcome
             && out_of_line(|| self.run_background_work(wall_ms, budget_ms, budget_scale));
         // The lookahead may have found the moment that the story is at.
         self.stage.snapshot_stale |= background_changed && narrates;
@@ -132,96 +167,140 @@ impl App {
         if panels_due {
             self.refresh_panels();
         }
-        let log_scrolled = self.ui.tab == Tab::Events && out_of_line(|| self.poll_event_log());
+        let log_scrolled = self.cx.ui.tab == Tab::Events
+            && out_of_line(|| {
+                poll_event_log(&mut self.event_log, &mut self.log_scroller, &self.surfaces, &self.cx)
+            });
         self.work_finished_ms = browser::now_ms();
         panels_due || background_changed || log_scrolled || picture_changed
     }
 
-    /// Advances the space-time diagram, the sheets, a design's open card and the lookahead, none of which the welcome screen needs.
+    /// Advances the space-time diagram, the sheets, the screens and the lookahead, none of which the welcome screen needs.
     /// Returns whether any of them has something new to show.
     fn run_background_work(&mut self, wall_ms: f64, budget_ms: f64, budget_scale: f64) -> bool {
-        let diagram_moved = self.poll_diagram(wall_ms);
-        self.draw_diagram_if_open();
+        let diagram_moved = poll_diagram(&mut self.diagram, &mut self.diagram_canvas, &self.cx, wall_ms);
+        draw_diagram_if_open(
+            &mut self.diagram,
+            &mut self.diagram_canvas,
+            &self.stage,
+            &self.surfaces,
+            &self.cx,
+        );
         // `|` does not short-circuit, so every task gets its turn.
         diagram_moved
-            | self.advance_cap_analysis(budget_ms)
-            | self.poll_sweep(budget_ms)
-            | self.poll_search(budget_ms)
-            | self.poll_code(budget_ms)
-            | self.draw_build(wall_ms)
-            | self.advance_lookahead(budget_scale)
+            | advance_cap_analysis(&mut self.sheets, &self.cx, budget_ms)
+            | poll_sweep(&mut self.sweep, &mut self.sweep_workers, &self.cx, budget_ms)
+            | poll_search(&mut self.search, &mut self.cx, budget_ms)
+            | self.poll_screens(wall_ms, budget_ms)
+            | advance_lookahead(&mut self.cx, budget_scale)
     }
 
-    /// Returns whether the stage has too many nodes or messages to draw in full detail on every frame.
-    pub fn is_crowded(&self) -> bool {
-        self.run.frame.nodes.len() > CROWD_THRESHOLD || self.run.frame.messages.len() > MAX_GLYPHS
+    fn poll_screens(&mut self, wall_ms: f64, budget_ms: f64) -> bool {
+        let stages = Stages { stage: &self.stage, comparison: &self.comparison, surfaces: &self.surfaces };
+        let mut needs_render = false;
+        for screen in self.screens.iter_mut() {
+            needs_render |= screen.poll(wall_ms, budget_ms, &stages, &mut self.cx);
+        }
+        needs_render
+    }
+
+    /// Measures the page if a watched element was resized, and returns whether one was.
+    fn measure_if_resized(&mut self) -> bool {
+        let resized = self.surfaces.measure_if_resized();
+        if resized {
+            self.cx.ui.timeline_size = size_of_element(&self.surfaces.refs.timeline);
+            if self.surfaces.refs.sheet.get().is_some() {
+                self.sheets.drawing_size = size_of_element(&self.surfaces.refs.sheet);
+            }
+            self.cx.ui.compact = self.cx.is_compact();
+        }
+        resized
+    }
+
+    /// Positions everything that lies over the main stage.
+    pub(super) fn position_controls(&self) {
+        position_stage_controls(&self.stage, &self.surfaces);
+        position_welcome_pointer(&self.stage, &self.surfaces, &self.cx);
+    }
+
+    /// Takes a snapshot of each run on display. The frames must be up to date.
+    fn take_stage_snapshots(&mut self, wall_ms: f64) {
+        let board = take_snapshot(&mut self.stage, &self.cx, wall_ms, &self.charts.lookup_key);
+        take_second_snapshot(&mut self.comparison, &self.stage, &self.cx, board.as_deref());
     }
 
     /// Takes a new snapshot of the run, and updates every model that depends on it.
     pub(super) fn refresh_panels(&mut self) {
-        let compact = self.is_compact();
-        let Some(session) = self.run.session.as_mut() else { return };
+        self.run_commands();
+        let compact = self.cx.is_compact();
+        let Some(session) = self.cx.run.session.as_mut() else { return };
         self.panels_updated_ms = browser::now_ms();
         session.sync_auto_speed();
-        if self.ui.lesson.is_some() {
-            out_of_line(|| self.check_lesson_goal());
+        if self.cx.ui.lesson.is_some() {
+            out_of_line(|| check_lesson_goal(&mut self.cx));
+            self.run_commands();
         }
-        let Some(session) = self.run.session.as_mut() else { return };
-        self.ui.compact = compact;
-        let mut panels = session
-            .panels(PanelOptions { log_entries: RECENT_LOG_ENTRIES, charts: self.ui.mode != Mode::Welcome });
-        let message_ids = !session.playback.playing || self.run.frame.messages.len() <= MAX_GLYPHS;
-        session.update_frame(&mut self.run.frame, FrameUpdate { messages_only: false, message_ids });
+        let Some(session) = self.cx.run.session.as_mut() else { return };
+        self.cx.ui.compact = compact;
+        let mut panels = session.panels(PanelOptions {
+            log_entries: RECENT_LOG_ENTRIES,
+            charts: self.cx.ui.mode != Mode::Welcome,
+        });
+        let message_ids = !session.playback.playing || self.cx.run.frame.messages.len() <= MAX_GLYPHS;
+        session.update_frame(&mut self.cx.run.frame, FrameUpdate { messages_only: false, message_ids });
         // `sought` marks the key that the user is looking up on the hash ring.
         let ring_position = session.find_key(&self.charts.lookup_key).and_then(|key| key.at);
-        self.run.frame.sought = ring_position;
+        self.cx.run.frame.sought = ring_position;
         if !session.playback.playing && session.seek_target.is_none() {
-            self.run.trace_hash = session.trace_hash();
+            self.cx.run.trace_hash = session.trace_hash();
         }
         let playing = session.playback.playing;
         let is_running = playing || session.seek_target.is_some();
         // A term in the legend has `aria-describedby` while its tooltip is open.
         let legend_in_use = browser::element_exists(".legend:hover, .legend [aria-describedby]");
-        self.stage.update_legend(&self.run.frame, playing, self.panels_updated_ms, legend_in_use);
-        self.run.preview_fault_drag(&mut panels);
-        self.run.refresh_last_change(match self.ui.selection {
-            Selection::Node(node) if self.ui.tab == Tab::Inspector => Some(node),
+        self.stage.update_legend(&self.cx.run.frame, playing, self.panels_updated_ms, legend_in_use);
+        self.cx.run.preview_fault_drag(&mut panels);
+        self.cx.run.refresh_last_change(match self.cx.ui.selection {
+            Selection::Node(node) if self.cx.ui.tab == Tab::Inspector => Some(node),
             _ => None,
         });
-        self.run.panels = panels.into();
+        self.cx.run.panels = panels.into();
         let nodes_are_current = true;
-        self.update_second_frame(nodes_are_current);
+        update_second_frame(&mut self.comparison, &self.cx, nodes_are_current);
         // While time moves, the render loop takes the snapshots, unless the user has just changed something.
-        if !is_running || self.needs_redraw {
+        if !is_running || self.cx.ui.needs_redraw {
             self.take_stage_snapshots(self.panels_updated_ms);
         }
-        let has_panels = self.ui.mode != Mode::Welcome;
+        let has_panels = self.cx.ui.mode != Mode::Welcome;
         if has_panels {
             out_of_line(|| {
-                self.refresh_comparison();
-                self.refresh_sheet();
+                refresh_comparison(&mut self.comparison, &self.cx);
+                refresh_sheet(&mut self.sheets, &mut self.cx);
+                if self.cx.ui.sheet == Some(Sheet::Sweep) {
+                    refresh_sweep(&mut self.sweep, &mut self.sweep_workers, &self.cx);
+                }
             });
         }
-        self.refresh_build();
-        self.refresh_code();
-        self.refresh_dashboard();
+        let stages = Stages { stage: &self.stage, comparison: &self.comparison, surfaces: &self.surfaces };
+        self.screens.refresh(&stages, &mut self.cx);
         if self.host.is_some() {
-            out_of_line(|| self.notify_host());
+            out_of_line(|| notify_host(&mut self.host, &self.cx));
         }
         if has_panels {
             out_of_line(|| {
-                self.build_diagram_slice();
+                build_diagram_slice(&mut self.diagram, &mut self.diagram_canvas, &self.cx);
                 self.diagram_canvas.has_new_data = false;
-                self.refresh_event_log();
+                refresh_event_log(&mut self.event_log, &self.cx);
             });
         }
         self.announce_latest_event();
         self.update_timeline_end();
+        self.run_commands();
     }
 
     /// Queues the latest notable event or fault for screen readers.
     fn announce_latest_event(&mut self) {
-        let log = &self.run.panels.log;
+        let log = &self.cx.run.panels.log;
         let rows_after_cursor = log.later;
         let past = &log.rows[..log.rows.len() - rows_after_cursor];
         let newest =
@@ -231,19 +310,19 @@ impl App {
             (entry.event, format!("{subject}{}.", predicate.trim_end_matches('.')))
         });
         let line = line.as_ref().map(|(event, line)| (*event, line.as_str()));
-        if let Some(delay_ms) = self.ui.announcer.enqueue(line, self.panels_updated_ms) {
-            self.start_timer(Timer::Announce, delay_ms);
+        if let Some(delay_ms) = self.cx.ui.announcer.enqueue(line, self.panels_updated_ms) {
+            self.cx.start_timer(Timer::Announce, delay_ms);
         }
     }
 
     /// Fits the timeline's axis to the simulated part of the run, unless the user is dragging on it.
     fn update_timeline_end(&mut self) {
-        if !self.run.timeline_frozen {
-            let panels = &self.run.panels;
+        if !self.cx.run.timeline_frozen {
+            let panels = &self.cx.run.panels;
             let end = scale::timeline_end(panels.frontier, panels.duration, &panels.faults);
             // Rescaling the axis moves the playhead.
-            self.needs_redraw |= end != self.run.timeline_end;
-            self.run.timeline_end = end;
+            self.cx.ui.needs_redraw |= end != self.cx.run.timeline_end;
+            self.cx.run.timeline_end = end;
         }
     }
 }

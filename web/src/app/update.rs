@@ -1,36 +1,66 @@
 //! Routes each message to the feature that handles it.
 
 use super::App;
-use super::msg::{BrowserMsg, Msg};
-use super::timers::{SAVE_DEBOUNCE_MS, Timer};
+use crate::branches::update::update_branches;
+use crate::breakpoints::update::update_breakpoints;
 use crate::browser;
 use crate::charts::model::ChartMsg;
-use crate::code::model::CodeMsg;
+use crate::compare::update::update_comparison;
+use crate::context::{Command, SAVE_DEBOUNCE_MS, Timer};
+use crate::embed::update::{on_host_message, refresh_external_link};
+use crate::event_log::update::update_event_log;
+use crate::language::update::switch_language;
+use crate::lesson::entry::lesson_refusal;
+use crate::lesson::update::update_lesson;
+use crate::loading::update::defer_until_loaded;
+use crate::msg::{BrowserMsg, Msg};
+use crate::navigation::edit::edit_run;
+use crate::navigation::open::{open_request, open_welcome_scenario};
 use crate::navigation::request;
+use crate::navigation::routing::on_url_changed;
+use crate::navigation::story_link::story_url;
+use crate::navigation::undo::undo_or_redo;
+use crate::open_file::recording::recording_refusal;
+use crate::open_file::update::open_file;
 use crate::playback::model::PlaybackMsg;
-use crate::shell::model::Toast;
+use crate::run::undo::HistoryStep;
+use crate::screens::{self, Stages};
+use crate::search::entry::update_search;
+use crate::setup::update::update_setup;
+use crate::share::export::export_file;
+use crate::share::model::ExportFormat;
+use crate::share::update::{export_page, open_share_dialog};
+use crate::sheets::update::update_sheets;
+use crate::shell::model::{ShellMsg, Toast};
+use crate::shell::update::{set_fullscreen, set_presenting, update_shell};
+use crate::spacetime::model::DiagramMsg;
+use crate::spacetime::update::{on_diagram_wheel, update_diagram};
+use crate::stage::menu::on_context_menu;
 use crate::stage::model::StageMsg;
-use crate::story::link::story_url;
+use crate::stage::update::{on_stage_pointer, on_stage_wheel, update_stage};
+use crate::story::update::update_story;
+use crate::sweep::update::update_sweep;
+use crate::welcome::update::{apply_welcome_fix, leave_welcome_if_needed, run_welcome_action};
 
 impl App {
     /// Handles a message, unless it must wait for a system to load or the lesson forbids it. Returns whether
     /// the page needs to render.
     pub(super) fn update_guarded(&mut self, msg: Msg) -> bool {
-        if let Some(reason) = self.recording_refusal(&msg) {
+        if let Some(reason) = recording_refusal(&self.cx, &msg) {
             self.stage.menu = None;
-            self.show_toast(Toast::notice(reason, 8000.0));
+            self.cx.show_toast(Toast::notice(reason, 8000.0));
             return true;
         }
-        if self.defer_until_loaded(&msg) {
+        if defer_until_loaded(&mut self.cx, &msg) {
             return false;
         }
-        if let Some(reason) = self.lesson_refusal(&msg) {
-            self.show_toast(Toast::notice(reason, 4000.0));
+        if let Some(reason) = lesson_refusal(&self.cx, &msg) {
+            self.cx.show_toast(Toast::notice(reason, 4000.0));
             return true;
         }
         let needs_render = self.update_and_refresh(msg);
         if needs_render {
-            self.run.refresh_undo_labels();
+            self.cx.run.refresh_undo_labels();
         }
         needs_render
     }
@@ -41,50 +71,58 @@ impl App {
         match msg {
             Msg::Browser(BrowserMsg::KeyDown(event)) => self.on_key_down(&event),
             // Hovering over a chart does not affect the run.
-            Msg::Charts(msg @ ChartMsg::SetReadout(_)) => self.charts.update(msg),
+            Msg::Charts(msg @ ChartMsg::SetReadout(_)) => {
+                self.charts.update(msg, &mut self.cx.run.chart_window_secs)
+            }
             // Neither does typing code.
-            Msg::Code(msg @ CodeMsg::Edit { .. }) => {
-                self.update_code(msg);
+            _ if screens::is_typing(&msg) => {
+                self.update_screen(msg);
                 true
             }
             Msg::Browser(BrowserMsg::StageWheel(event)) => {
-                self.on_stage_wheel(&event);
+                on_stage_wheel(&mut self.stage, &self.surfaces, &self.cx, &event);
                 false
             }
             Msg::Stage(StageMsg::Pointer(pointer)) => {
-                let changed = self.on_stage_pointer(pointer);
+                let changed = on_stage_pointer(&mut self.stage, &mut self.cx, pointer);
                 if changed {
-                    self.leave_welcome_if_needed(&msg);
+                    leave_welcome_if_needed(&mut self.cx, &msg);
                     self.refresh_panels();
                 }
                 changed
             }
             Msg::Diagram(msg) if msg.is_continuous() => {
-                self.update_diagram(&msg);
+                update_diagram(&mut self.diagram, &mut self.diagram_canvas, &mut self.cx, &msg);
                 false
             }
             Msg::Browser(BrowserMsg::DiagramWheel(event)) => {
-                self.on_diagram_wheel(&event);
+                on_diagram_wheel(
+                    &mut self.diagram,
+                    &mut self.diagram_canvas,
+                    &self.surfaces,
+                    &mut self.cx,
+                    &event,
+                );
                 false
             }
             Msg::Browser(BrowserMsg::ContextMenu(event)) => {
-                self.on_context_menu(&event);
+                on_context_menu(&mut self.stage, &mut self.cx, &event);
                 self.stage.menu.is_some()
             }
             // Only leaving fullscreen needs handling, because the browser can do that without the app.
             Msg::Browser(BrowserMsg::FullscreenChanged) if browser::is_fullscreen() => false,
             other => {
-                self.focus.previous = browser::document().active_element();
-                self.leave_welcome_if_needed(&other);
+                self.cx.focus.previous = browser::document().active_element();
+                leave_welcome_if_needed(&mut self.cx, &other);
                 self.route(other);
-                self.needs_redraw = true;
+                self.cx.ui.needs_redraw = true;
                 self.refresh_panels();
                 true
             }
         }
     }
 
-    fn route(&mut self, msg: Msg) {
+    pub(super) fn route(&mut self, msg: Msg) {
         // Any routed message closes the context menu.
         self.stage.menu = None;
         match msg {
@@ -97,60 +135,90 @@ impl App {
                     msg,
                     PlaybackMsg::SetSpeed(_) | PlaybackMsg::StepSpeed { .. } | PlaybackMsg::SetAutoSpeed(_)
                 ) {
-                    self.start_timer(Timer::SaveRun, SAVE_DEBOUNCE_MS);
+                    self.cx.start_timer(Timer::SaveRun, SAVE_DEBOUNCE_MS);
                 }
-                if let Some(toast) = self.run.update_playback(msg) {
-                    self.show_toast(toast);
+                if let Some(toast) = self.cx.run.update_playback(msg) {
+                    self.cx.show_toast(toast);
                 }
             }
-            Msg::Run(msg) => self.update_run(msg, None),
-            Msg::Kubectl(msg) => self.update_kubectl(msg),
-            Msg::Manifest(msg) => self.update_manifest(msg),
-            Msg::Setup(msg) => self.update_setup(msg),
-            Msg::Branch(msg) => self.update_branches(&msg),
-            Msg::Compare(msg) => self.update_comparison(&msg),
-            Msg::Breakpoints(msg) => self.update_breakpoints(msg),
-            Msg::Stage(msg) => self.update_stage(msg),
-            Msg::Charts(msg) => drop(self.charts.update(msg)),
-            Msg::EventLog(msg) => self.update_event_log(msg),
-            Msg::Diagram(msg) => self.update_diagram(&msg),
-            Msg::Sheets(msg) => self.update_sheets(msg),
-            Msg::Sweep(msg) => self.update_sweep(msg),
-            Msg::Search(msg) => self.update_search(msg),
-            Msg::Build(msg) => self.update_build(msg),
-            Msg::Code(msg) => self.update_code(msg),
-            Msg::Dashboard(msg) => self.update_dashboard(msg),
-            Msg::Lesson(msg) => self.update_lesson(&msg),
-            Msg::Story(msg) => self.update_story(msg),
+            Msg::Run(msg) => drop(edit_run(&mut self.cx, msg)),
+            Msg::Setup(msg) => update_setup(&mut self.cx, msg),
+            Msg::Branch(msg) => update_branches(&mut self.cx, &msg),
+            Msg::Compare(msg) => update_comparison(&self.comparison, &mut self.cx, &msg),
+            Msg::Breakpoints(msg) => update_breakpoints(&mut self.cx, msg),
+            Msg::Stage(msg) => update_stage(&mut self.stage, &mut self.cx, msg),
+            Msg::Charts(msg) => drop(self.charts.update(msg, &mut self.cx.run.chart_window_secs)),
+            Msg::EventLog(msg) => update_event_log(&mut self.event_log, &mut self.cx, msg),
+            Msg::Diagram(DiagramMsg::Export(format)) => self.export(format),
+            Msg::Diagram(msg) => {
+                update_diagram(&mut self.diagram, &mut self.diagram_canvas, &mut self.cx, &msg)
+            }
+            Msg::Sheets(msg) => update_sheets(&mut self.sheets, &mut self.cx, msg),
+            Msg::Sweep(msg) => update_sweep(&mut self.sweep, &mut self.sweep_workers, &mut self.cx, msg),
+            Msg::Search(msg) => update_search(&mut self.search, &mut self.cx, msg),
+            Msg::Lesson(msg) => update_lesson(&mut self.cx, &msg),
+            Msg::Story(msg) => update_story(&mut self.cx, msg),
             Msg::OpenGalleryScenario(id) => {
                 // If the gallery page is open, closing it adds the history entry.
-                if self.ui.dialog.is_none() {
+                if self.cx.ui.dialog.is_none() {
                     browser::push_run_url();
                 }
-                self.open_request(request::from_gallery(&id), &story_url(&id));
+                open_request(&mut self.cx, request::from_gallery(&id), &story_url(&id));
                 // On success, no dialog is left open.
-                if self.ui.dialog.is_none() {
+                if self.cx.ui.dialog.is_none() {
                     browser::set_scenario_url(&id);
                 }
             }
-            Msg::Shell(msg) => self.update_shell(msg),
+            Msg::Shell(msg) => self.route_shell(msg),
+            _ => self.update_screen(msg),
+        }
+    }
+
+    /// Routes the shell's messages, some of which are the buttons of other features.
+    fn route_shell(&mut self, msg: ShellMsg) {
+        match msg {
+            ShellMsg::SetLanguage(code) => switch_language(&self.cx, code),
+            ShellMsg::Undo => undo_or_redo(&mut self.cx, HistoryStep::Undo, self.stage.tool.clone()),
+            ShellMsg::Redo => undo_or_redo(&mut self.cx, HistoryStep::Redo, self.stage.tool.clone()),
+            ShellMsg::OpenShareDialog => open_share_dialog(&mut self.cx),
+            ShellMsg::ExportPage => export_page(&self.cx),
+            ShellMsg::RunWelcomeAction => run_welcome_action(&mut self.cx),
+            ShellMsg::ApplyWelcomeFix => apply_welcome_fix(&mut self.cx),
+            ShellMsg::RestartWelcome => {
+                let pattern = self.cx.run.scenario.system.pattern.clone();
+                open_welcome_scenario(&mut self.cx, &pattern);
+            }
+            ShellMsg::RefreshExternalLink => refresh_external_link(&self.cx),
+            _ => update_shell(&mut self.cx, msg),
+        }
+    }
+
+    fn update_screen(&mut self, msg: Msg) {
+        let stages = Stages { stage: &self.stage, comparison: &self.comparison, surfaces: &self.surfaces };
+        self.screens.update(msg, &stages, &mut self.cx);
+    }
+
+    fn export(&mut self, format: ExportFormat) {
+        let stages = Stages { stage: &self.stage, comparison: &self.comparison, surfaces: &self.surfaces };
+        if !self.screens.iter().any(|screen| screen.export(format, &stages, &mut self.cx)) {
+            export_file(&self.diagram, &self.stage, &self.surfaces, &mut self.cx, format);
         }
     }
 
     fn update_browser(&mut self, msg: &BrowserMsg) {
         match msg {
-            BrowserMsg::UrlChanged => self.on_url_changed(),
-            BrowserMsg::ThemeChanged => self.reload_theme(),
+            BrowserMsg::UrlChanged => on_url_changed(&mut self.cx),
+            BrowserMsg::ThemeChanged => self.cx.request(Command::ThemeChanged),
             // This arrives only after the page has left fullscreen.
             BrowserMsg::FullscreenChanged => {
-                self.set_fullscreen(false);
-                if self.ui.presenting {
-                    self.set_presenting(false);
+                set_fullscreen(&mut self.cx, false);
+                if self.cx.ui.presenting {
+                    set_presenting(&mut self.cx, false);
                 }
             }
             BrowserMsg::VisibilityChanged(visible) => self.offscreen = !visible,
-            BrowserMsg::HostMessage(text) => self.on_host_message(text),
-            BrowserMsg::FileChosen(file) => self.open_file(file),
+            BrowserMsg::HostMessage(text) => on_host_message(&self.host, &mut self.cx, text),
+            BrowserMsg::FileChosen(file) => open_file(&mut self.cx, file),
             // `update_and_refresh` has already handled these.
             BrowserMsg::KeyDown(_)
             | BrowserMsg::StageWheel(_)

@@ -11,14 +11,11 @@ use netsplit_lab::teach::lesson;
 use yew::prelude::*;
 
 use super::App;
-use super::surfaces::SHORT_VIEWPORT_QUERY;
-use crate::build::entry::Region;
-use crate::code::entry::CodeRegion;
 use crate::compare::results::{self, ResultsLocation, comparison_results};
 use crate::compare::view::{
     RESULTS_BELOW_STAGES_QUERY, first_run_header, second_run_pane, shows_results_in_panel, shows_two_runs,
 };
-use crate::dashboard::{Slot, add_prometheus_button};
+use crate::context::{Context, SHORT_VIEWPORT_QUERY};
 use crate::embed::view::embed_header;
 use crate::event_log::view::event_log_panel;
 use crate::faults::menu::context_menu;
@@ -28,6 +25,8 @@ use crate::lesson::tracker::goal_tracker;
 use crate::lesson::view::lesson_panel;
 use crate::open_file::view::drop_hint;
 use crate::playback::view::playback_controls;
+use crate::run::title::client_count;
+use crate::screens::{Region, RegionView, Stages, add_prometheus_button};
 use crate::setup::view::pattern_tabs;
 use crate::sheets::model::Sheet;
 use crate::sheets::view::{sheet_main, sheet_side};
@@ -36,7 +35,7 @@ use crate::shell::island::{IslandKind, IslandProps, island};
 use crate::shell::mode::Mode;
 use crate::shell::model::{Drawer, Selection, ShellMsg, Tab};
 use crate::shell::side_panel::{self, side_panel};
-use crate::shell::top_bar::{self, top_bar};
+use crate::shell::top_bar::top_bar;
 use crate::shell::view::{NotesLocation, phone_nav, scenario_notes, toast_view};
 use crate::spacetime::causes::causes_panel;
 use crate::spacetime::view::diagram_view;
@@ -66,30 +65,31 @@ struct StageLayout {
 
 impl App {
     pub(super) fn view_page(&self) -> Html {
-        let Self { run, ui, stage: stage_state, refs, dispatch, .. } = self;
+        let (Context { run, ui, dispatch, .. }, refs) = (&self.cx, &self.surfaces.refs);
+        let Self { stage: stage_state, .. } = self;
         let session = run.session.as_ref();
         let two_runs = shows_two_runs(run, ui);
         let results_below = two_runs && browser::media_matches(RESULTS_BELOW_STAGES_QUERY);
         let layout = StageLayout { two_runs, results_below };
         let welcome = ui.mode == Mode::Welcome;
-        let request_lane = |run| self.view_build(Region::Requests(run));
+        let region: RegionView<'_> = &|region| self.view_region(region);
         let footer = el("footer")
             .class("time")
             .attr("aria-label", raw_message("share-transport"))
             .child(playback_controls(run, ui.mode, refs, dispatch))
             .child(match (ui.has_story_timeline(run), ui.compact) {
-                (true, _) => out_of_line(|| story_timeline(run, ui, refs, dispatch)),
-                (_, true) => compact_timeline(run, ui, request_lane(0), refs, dispatch),
+                (true, _) => out_of_line(|| story_timeline(run, ui, region, refs, dispatch)),
+                (_, true) => compact_timeline(run, ui, region, refs, dispatch),
                 (_, false) => {
-                    out_of_line(|| timeline_view(run, ui, &self.comparison, &request_lane, refs, dispatch))
+                    out_of_line(|| timeline_view(run, ui, &self.comparison, region, refs, dispatch))
                 }
             })
             .child(welcome.then(|| workbench_button(dispatch)));
-        let code_actions = self.view_code(CodeRegion::Actions);
+        let screen_actions = self.view_region(Region::Actions);
         let header = match ui.mode {
-            Mode::Embed => out_of_line(|| embed_header(run, ui, code_actions, dispatch)),
+            Mode::Embed => out_of_line(|| embed_header(run, ui, screen_actions, dispatch)),
             Mode::Workbench | Mode::Welcome | Mode::Story => {
-                top_bar(run, ui, self.view_code(CodeRegion::Title), code_actions, dispatch)
+                top_bar(run, ui, self.view_region(Region::Title), screen_actions, dispatch)
             }
         };
         let rail = self.view_rail();
@@ -123,9 +123,8 @@ impl App {
                     dialogs::dialog_view(
                         run,
                         ui,
-                        self.search.as_deref(),
-                        &|| self.view_manifest(),
-                        self.view_dashboard_dialog(),
+                        self.search.sheet.as_deref(),
+                        self.view_region(Region::Dialog),
                         dispatch,
                         &|kind| self.island_props(kind),
                     )
@@ -143,27 +142,33 @@ impl App {
             .build()
     }
 
+    /// Renders what the screens have for a region, if anything.
+    fn view_region(&self, region: Region<'_>) -> Option<El> {
+        let stages = Stages { stage: &self.stage, comparison: &self.comparison, surfaces: &self.surfaces };
+        self.screens.iter().find_map(|screen| screen.view(region, &stages, &self.cx))
+    }
+
     /// Returns the ids of the left column's label and icon.
     fn rail_label(&self) -> (&'static str, &'static str) {
-        if self.code.is_some() { ("editor-name", "i-code") } else { ("label-setup", "i-sliders") }
+        self.cx.run.screen_layout.rail_label.unwrap_or(("label-setup", "i-sliders"))
     }
 
     /// Builds the left column, which holds the lesson or the setup panel.
     fn view_rail(&self) -> El {
-        let Self { run, ui, refs, dispatch, .. } = self;
+        let (Context { run, ui, dispatch, .. }, refs) = (&self.cx, &self.surfaces.refs);
         let setup_panel = || {
             // With zero clients configured, keep the workload section so that the user can add some.
-            let has_clients = top_bar::client_count(&run.frame) > 0 || run.scenario.workload.clients == 0;
-            fragment().child(island(self.island_props(IslandKind::SetupPanel { has_clients })))
+            let has_clients = client_count(&run.frame) > 0 || run.scenario.workload.clients == 0;
+            let kind =
+                IslandKind::SetupPanel { has_clients, workload_params: run.screen_layout.workload_params };
+            fragment().child(island(self.island_props(kind)))
         };
         let Some(active_lesson) = &ui.lesson else {
             let class = if ui.is_drawer_open(Drawer::Setup) { "rail open" } else { "rail" };
             let content = if ui.mode == Mode::Welcome {
                 pattern_tabs(&run.catalog, &run.scenario.system.pattern, dispatch)
             } else {
-                self.view_build(Region::Palette)
-                    .or_else(|| self.view_code(CodeRegion::Editor))
-                    .unwrap_or_else(setup_panel)
+                self.view_region(Region::Rail).unwrap_or_else(setup_panel)
             };
             return el("aside")
                 .class(class)
@@ -187,21 +192,22 @@ impl App {
     /// Builds the center column: the stages, and everything above and below them.
     fn view_main(&self, layout: StageLayout) -> El {
         let StageLayout { two_runs, results_below } = layout;
-        let Self { run, ui, stage: stage_state, comparison, refs, dispatch, .. } = self;
+        let (Context { run, ui, dispatch, .. }, refs) = (&self.cx, &self.surfaces.refs);
+        let Self { stage: stage_state, comparison, .. } = self;
         let welcome = ui.mode == Mode::Welcome;
         let story_mode = ui.mode == Mode::Story;
         let narrates = ui.narrates(run);
         let snapshot = stage_state.renderer.snapshot();
+        let replaces_map = run.screen_layout.replaces_map;
         // A story has its counters beside the caption.
-        let is_design = self.build.is_some();
-        let has_board_bar = !welcome && !narrates && !is_design;
-        // In the workbench, a design has its fault tools in the left column.
-        let has_tools = !welcome && (!is_design || ui.mode == Mode::Embed || ui.lesson.is_some());
+        let has_board_bar = !welcome && !narrates && !replaces_map;
+        // In the workbench, a screen with its own map has the fault tools in the left column.
+        let has_tools = !welcome && (!replaces_map || ui.mode == Mode::Embed || ui.lesson.is_some());
         let first_pane = el("div")
             .class("half")
             .child(two_runs.then(|| out_of_line(|| first_run_header(run, ui, dispatch))).flatten())
-            .child(stage_view(run, ui, stage_state, refs, dispatch).child(self.view_dashboard(Slot::Stage)))
-            .child(self.view_build(Region::Map(0)))
+            .child(stage_view(run, ui, stage_state, refs, dispatch).child(self.view_region(Region::InStage)))
+            .child(self.view_region(Region::Map(0)))
             .child(
                 has_board_bar
                     .then(|| out_of_line(|| board_bar(snapshot, Some(&stage_state.board), dispatch)))
@@ -211,7 +217,7 @@ impl App {
         let second_pane = two_runs
             .then(|| out_of_line(|| second_run_pane(run, ui, stage_state, comparison, refs, dispatch)))
             .flatten()
-            .map(|pane| pane.child(self.view_build(Region::Map(1))));
+            .map(|pane| pane.child(self.view_region(Region::Map(1))));
         let sheet = |open| {
             out_of_line(|| sheet_main(run, ui, &self.sheets, self.sweep.as_ref(), refs, dispatch, open))
         };
@@ -232,11 +238,11 @@ impl App {
                 (!welcome && !story_mode && ui.sheet.is_none()).then(|| operator_notices(run, ui, dispatch)),
             )
             .child(narrates.then(|| out_of_line(|| narration(run, snapshot, dispatch))))
-            .child(self.view_code(CodeRegion::Goals))
+            .child(self.view_region(Region::AboveFaultTools))
             .child(has_tools.then(|| out_of_line(|| fault_palette(run, ui, stage_state, dispatch))))
-            .child((!welcome && !story_mode).then(|| self.view_kubectl()).flatten())
+            .child((!welcome && !story_mode).then(|| self.view_region(Region::BelowFaultTools)).flatten())
             .child(stages)
-            .child(self.view_dashboard(Slot::BelowStage))
+            .child(self.view_region(Region::BelowStage))
             .child((!welcome).then(|| out_of_line(|| stage_toolbar(run, ui, stage_state, dispatch))))
             .child(
                 results_below
@@ -247,12 +253,12 @@ impl App {
             )
             .child(ui.sheet.map(sheet))
             .child(ui.shows_diagram().then(|| out_of_line(|| diagram_view(&self.diagram, refs, dispatch))))
-            .child(self.view_code(CodeRegion::Console))
+            .child(self.view_region(Region::AboveVerdict))
             .child(match &ui.lesson {
                 Some(active_lesson) => out_of_line(|| goal_tracker(run, active_lesson, dispatch)),
                 None if welcome => fragment(),
                 None => self
-                    .view_build(Region::Verdict)
+                    .view_region(Region::Verdict)
                     .or(comparison_verdict)
                     .unwrap_or_else(|| out_of_line(|| verdict_bar(run, ui, dispatch))),
             })
@@ -261,12 +267,13 @@ impl App {
 
     /// Builds the right column, which holds the open sheet's details or the selected tab.
     fn view_side(&self) -> El {
-        let Self { run, ui, comparison, refs, dispatch, .. } = self;
+        let (Context { run, ui, dispatch, .. }, refs) = (&self.cx, &self.surfaces.refs);
+        let Self { comparison, .. } = self;
         if let Some(open) = ui.sheet {
             let sheet = sheet_side(run, &self.sheets, self.sweep.as_ref(), dispatch, open);
             return empty_side_panel().child(sheet);
         }
-        if let Some(panel) = self.view_build(Region::TraceSide) {
+        if let Some(panel) = self.view_region(Region::SidePanel) {
             return empty_side_panel().child(panel);
         }
         let body = match ui.tab {
@@ -275,30 +282,32 @@ impl App {
             }
             Tab::Metrics => side_panel::metrics_tab(run, &self.charts, dispatch),
             Tab::Inspector => {
-                self.view_build(Region::Inspector).unwrap_or_else(|| inspector_panel(run, ui, dispatch))
+                self.view_region(Region::Inspector).unwrap_or_else(|| inspector_panel(run, ui, dispatch))
             }
             Tab::Events => event_log_panel(run, &self.event_log, refs, dispatch),
             Tab::SpaceTime => causes_panel(run, &self.diagram, dispatch),
         };
-        let can_add =
-            ui.options.editable && self.code.is_none() && ui.lesson.is_none() && !run.frame.nodes.is_empty();
+        let can_add = ui.options.editable
+            && !run.screen_layout.hides_side_panel
+            && ui.lesson.is_none()
+            && !run.frame.nodes.is_empty();
         side_panel(run, ui, dispatch, body)
-            .child(self.view_code(CodeRegion::SideClose))
-            .child(self.view_dashboard(Slot::Side))
+            .child(self.view_region(Region::SideClose))
+            .child(self.view_region(Region::SideFooter))
             .child(add_prometheus_button(&run.scenario, dispatch).filter(|_| can_add))
     }
 
     /// Returns the properties for an island, a component that renders only when they change.
     fn island_props(&self, kind: IslandKind) -> IslandProps {
-        let (catalog, scenario) = (self.run.catalog.clone(), self.run.scenario.clone());
-        IslandProps { kind, catalog, scenario, dispatch: self.dispatch.clone() }
+        let (catalog, scenario) = (self.cx.run.catalog.clone(), self.cx.run.scenario.clone());
+        IslandProps { kind, catalog, scenario, dispatch: self.cx.dispatch.clone() }
     }
 
     /// Returns the CSS classes that expose the app's state to the style sheets.
     fn root_classes(&self, layout: StageLayout) -> String {
-        let ui = &self.ui;
+        let (ui, screens) = (&self.cx.ui, &self.cx.run.screen_layout);
         let mode = ui.mode;
-        let single_line = self.has_single_line_footer();
+        let single_line = self.cx.has_single_line_footer();
         let unlocked_tools = ui.lesson.as_ref().map_or_else(Vec::new, |active_lesson| {
             let (unlocked, _) = lesson::tools(&active_lesson.lesson, active_lesson.step_index);
             unlocked
@@ -308,11 +317,13 @@ impl App {
             (mode == Mode::Welcome, "first"),
             (mode == Mode::Embed, "embed"),
             (mode == Mode::Story, "story"),
-            (ui.narrates(&self.run), "narrated"),
+            (ui.narrates(&self.cx.run), "narrated"),
             (single_line, "oneline"),
             (
                 mode != Mode::Welcome
-                    && (single_line || self.code.is_some() || browser::media_matches(SHORT_VIEWPORT_QUERY)),
+                    && (single_line
+                        || screens.hides_side_panel
+                        || browser::media_matches(SHORT_VIEWPORT_QUERY)),
                 "flat",
             ),
             (!ui.options.show_controls, "bare"),
@@ -327,9 +338,7 @@ impl App {
             (ui.lesson.as_ref().is_some_and(|active_lesson| active_lesson.awaits_answer()), "asking"),
             (ui.lesson.as_ref().is_some_and(|active_lesson| active_lesson.is_step_complete()), "solved"),
             (ui.sheet.is_some(), "sheeted"),
-            (self.build.is_some(), "design"),
-            (self.code.is_some(), self.code.as_ref().map_or("", |workspace| workspace.root_classes())),
-            (self.build.as_ref().is_some_and(|editor| editor.is_tracing()), "tracing"),
+            (!screens.classes.is_empty(), screens.classes),
             (matches!(ui.sheet, Some(Sheet::Cap(_) | Sheet::Sweep)), "costs"),
             (ui.shows_diagram(), "times"),
             (layout.two_runs, "two"),

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::model::branch_title;
 use super::view::click_msg;
-use crate::app::msg::Msg;
+use crate::msg::Msg;
 use crate::run::model::Run;
 use crate::timeline::axis::{Axis, lane_label};
 use crate::timeline::click_without_bubbling;

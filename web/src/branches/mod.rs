@@ -5,5 +5,5 @@
 
 pub mod lane;
 pub mod model;
-mod update;
+pub mod update;
 pub mod view;

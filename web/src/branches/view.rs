@@ -5,10 +5,10 @@ use netsplit_lab::i18n::text::raw_message;
 use yew::prelude::*;
 
 use super::model::{BranchMsg, branch_title};
-use crate::app::msg::Msg;
 use crate::compare::model::CompareMsg;
 use crate::compare::view::shows_two_runs;
 use crate::inspector::view::{action_button, property_row, section_title};
+use crate::msg::Msg;
 use crate::run::model::Run;
 use crate::shell::model::{Selection, ShellMsg, Ui};
 use crate::util::format;

@@ -10,7 +10,7 @@ use netsplit_lab::present::breakpoint_choices::{
 use yew::prelude::*;
 
 use super::model::{BreakpointKind, BreakpointMsg, EVENT_OPTIONS, FormField, GRADE_OPTIONS};
-use crate::app::msg::Msg;
+use crate::msg::Msg;
 use crate::run::model::Run;
 use crate::run::session::Session;
 use crate::widgets::controls::{dropdown, input_value, option};

@@ -4,5 +4,5 @@
 
 mod form;
 pub mod model;
-mod update;
+pub mod update;
 pub mod view;

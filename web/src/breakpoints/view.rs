@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::form::breakpoint_form;
 use super::model::{BreakpointMsg, describe_breakpoint};
-use crate::app::msg::Msg;
+use crate::msg::Msg;
 use crate::run::model::Run;
 use crate::timeline::axis::Axis;
 use crate::util::format;

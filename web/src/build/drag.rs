@@ -6,8 +6,8 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::model::BuildMsg;
-use crate::app::msg::Msg;
 use crate::browser;
+use crate::msg::Msg;
 use crate::widgets::dom::El;
 
 /// Makes `button` dispatch `on_click` when it is activated, and the result of `on_drop` when it is released over

@@ -1,6 +1,6 @@
-//! The link to the Build page, and the calls into it.
+//! The link to the Build page, and its connection to the rest of the app.
 //!
-//! The calls go through function pointers, and happen only for designs. That lets `xtask::split` move the
+//! Calls from outside go through function pointers, and happen only for designs. That lets `xtask::split` move the
 //! editor into a part that is downloaded with the first design.
 
 use std::hint::black_box;
@@ -9,12 +9,15 @@ use netsplit_lab::catalog::design::designs;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::catalogue::ParamDecl;
 
-use super::model::BuildMsg;
+use super::model::{BuildMsg, Editor};
 use super::page::Page;
 use super::{image, inspector, map, palette, trace, update, verdict};
-use crate::app::App;
+use crate::context::Context;
 use crate::loading::systems;
-use crate::share::export::ExportFormat;
+use crate::msg::Msg;
+use crate::screens::{Input, Region, Screen, Stages};
+use crate::share::model::ExportFormat;
+use crate::shell::model::{Selection, Ui};
 use crate::widgets::dom::El;
 
 /// The name of the part with the editor. Loading it also loads [`DESIGN_PART`].
@@ -27,63 +30,77 @@ pub const BUILD_FRAGMENT: &str = "#build";
 pub const EMPTY_DESIGN: &str =
     r#"{"version": 1, "duration": "120s", "network": {"latency": "500us"}, "systems": []}"#;
 
-/// A place in the page that a design fills.
-#[derive(Clone, Copy)]
-pub enum Region {
-    Palette,
-    /// The map of the first or the second run of a comparison.
-    Map(usize),
-    Verdict,
-    Inspector,
-    /// The panel beside a request's trace.
-    TraceSide,
-    /// The timeline's lane of response times, for the first or the second run.
-    Requests(usize),
+/// The Build page. It has an editor while a design is open.
+#[derive(Default)]
+struct BuildScreen {
+    editor: Option<Editor>,
 }
 
-impl App {
-    /// Handles a message from the Build page.
-    pub fn update_build(&mut self, msg: BuildMsg) {
-        black_box::<fn(&mut Self, BuildMsg)>(update::update)(self, msg);
-    }
+pub fn new_screen() -> Box<dyn Screen> {
+    Box::<BuildScreen>::default()
+}
 
-    /// Brings the editor up to date with the run. It exists only while a design is open.
-    pub fn refresh_build(&mut self) {
-        if self.run.scenario.is_design() {
-            black_box::<fn(&mut Self)>(update::refresh)(self);
-        } else {
-            self.build = None;
+impl Screen for BuildScreen {
+    fn update(&mut self, msg: Msg, stages: &Stages<'_>, cx: &mut Context) {
+        if let (Some(editor), Msg::Build(msg)) = (&mut self.editor, msg) {
+            update::update(editor, stages, cx, msg);
         }
     }
 
-    /// Draws the inside of the open card, if there is one. Returns whether the page needs to render.
-    pub fn draw_build(&mut self, wall_ms: f64) -> bool {
-        self.build.is_some() && black_box::<fn(&mut Self, f64) -> bool>(update::draw)(self, wall_ms)
+    fn refresh(&mut self, stages: &Stages<'_>, cx: &mut Context) {
+        if !cx.run.scenario.is_design() {
+            self.editor = None;
+            return;
+        }
+        let editor = self.editor.get_or_insert_default();
+        update::refresh(editor, stages, cx);
+        let layout = &mut cx.run.screen_layout;
+        layout.classes = if editor.trace.is_some() { "design tracing" } else { "design" };
+        layout.default_title_id = Some("build-untitled");
+        (layout.replaces_map, layout.has_request_lane, layout.hides_client_count) = (true, true, true);
     }
 
-    /// Saves the map of the open design as an image in this format.
-    pub fn export_build(&mut self, format: ExportFormat) {
-        black_box::<fn(&mut Self, ExportFormat)>(image::save)(self, format);
+    fn view(&self, region: Region<'_>, stages: &Stages<'_>, cx: &Context) -> Option<El> {
+        let (Context { run, ui, dispatch, .. }, Stages { stage, comparison, surfaces }) = (cx, stages);
+        let (editor, refs) = (self.editor.as_ref()?, &surfaces.refs);
+        let page = &Page { editor, run, comparison, ui, stage, refs, dispatch, map_size: surfaces.map_size };
+        match region {
+            Region::Rail => Some(palette::palette(page)),
+            Region::Map(run) => map::map_view(page, run),
+            Region::Verdict => {
+                trace::counts::counts_strip(page).or_else(|| Some(verdict::verdict_strip(page)))
+            }
+            Region::Requests(run) => Some(trace::lane::request_lane(page, run)),
+            Region::Inspector => inspector::inspector(page),
+            Region::SidePanel => Some(trace::side::side_panel(page, editor.trace.as_ref()?)),
+            _ => None,
+        }
     }
 
-    /// Renders a region, or returns `None` if it has its usual content.
-    pub fn view_build(&self, region: Region) -> Option<El> {
-        let Self { run, comparison, ui, stage, refs, dispatch, .. } = self;
-        let editor = self.build.as_deref()?;
-        let page =
-            Page { editor, run, comparison, ui, stage, refs, dispatch, map_size: self.surfaces.map_size };
-        black_box::<fn(&Page<'_>, Region) -> Option<El>>(view)(&page, region)
+    fn translate_input(&self, input: Input<'_>, ui: &Ui) -> Option<Msg> {
+        self.editor.as_ref()?;
+        match input {
+            Input::Escape if ui.selection == Selection::None => Some(BuildMsg::Cancel.into()),
+            Input::Delete => Some(BuildMsg::RemoveSelected.into()),
+            _ => None,
+        }
     }
-}
 
-fn view(page: &Page<'_>, region: Region) -> Option<El> {
-    match region {
-        Region::Palette => Some(palette::palette(page)),
-        Region::Map(run) => map::map_view(page, run),
-        Region::Verdict => trace::counts::counts_strip(page).or_else(|| Some(verdict::verdict_strip(page))),
-        Region::Requests(run) => Some(trace::lane::request_lane(page, run)),
-        Region::Inspector => inspector::inspector(page),
-        Region::TraceSide => Some(trace::side::side_panel(page, page.editor.trace.as_ref()?)),
+    fn poll(&mut self, wall_ms: f64, _budget_ms: f64, stages: &Stages<'_>, cx: &mut Context) -> bool {
+        let (Some(editor), Some(session)) = (&mut self.editor, &cx.run.session) else { return false };
+        let fork_changed = trace::update::poll_fork(editor, session, wall_ms);
+        let interior = editor.interior.as_mut();
+        fork_changed
+            | interior.is_some_and(|interior| interior.draw(session, wall_ms, stages.surfaces.pixel_ratio))
+    }
+
+    fn export(&self, format: ExportFormat, stages: &Stages<'_>, cx: &mut Context) -> bool {
+        let is_map =
+            self.editor.is_some() && matches!(format, ExportFormat::StagePng | ExportFormat::StageSvg);
+        if is_map {
+            image::save(stages, cx, format);
+        }
+        is_map
     }
 }
 

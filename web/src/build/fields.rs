@@ -8,9 +8,9 @@ use yew::prelude::*;
 
 use super::edit::Edit;
 use super::model::BuildMsg;
-use crate::app::msg::Msg;
-use crate::setup::distributions::{self, DISTRIBUTION_KINDS};
-use crate::setup::params::{self, FieldText};
+use crate::msg::Msg;
+use crate::settings::distributions::{self, DISTRIBUTION_KINDS};
+use crate::settings::params::{self, FieldText};
 use crate::widgets::controls::{dropdown, input_value, option, set_validation_error, switch, text_field};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;

@@ -24,7 +24,7 @@ mod kinds;
 mod layout;
 mod map;
 pub mod model;
-pub mod page;
+mod page;
 mod palette;
 mod placement;
 #[cfg(test)]

@@ -85,11 +85,6 @@ impl Editor {
     pub(super) fn verdicts_of(&self, part: &str) -> &[CheckResult] {
         self.part_verdicts.iter().find(|(name, _)| name == part).map_or(&[], |(_, results)| results)
     }
-
-    /// Returns whether a request's trace has replaced the map.
-    pub fn is_tracing(&self) -> bool {
-        self.trace.is_some()
-    }
 }
 
 /// Returns whether the user may change the design itself, as opposed to injecting faults.

@@ -3,12 +3,12 @@
 use yew::Callback;
 
 use super::model::Editor;
-use crate::app::msg::Msg;
-use crate::app::surfaces::Refs;
 use crate::compare::model::Comparison;
+use crate::msg::Msg;
 use crate::run::model::Run;
 use crate::shell::model::Ui;
 use crate::stage::model::StageState;
+use crate::surfaces::Refs;
 use crate::widgets::dom::{El, el};
 
 /// The models that the page's views read.

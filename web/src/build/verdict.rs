@@ -9,7 +9,7 @@ use netsplit_lab::{CheckResult, Experiment, Grade};
 use super::model::BuildMsg;
 use super::page::Page;
 use super::trace::Subject;
-use crate::app::msg::Msg;
+use crate::msg::Msg;
 use crate::run::actions::RunMsg;
 use crate::verdict::model::{Tone, VerdictCell, grade_label_id, grade_style, verdict_cells};
 use crate::verdict::view::cell_view;

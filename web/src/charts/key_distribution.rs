@@ -9,9 +9,9 @@ use netsplit_lab::{KeyFrame, ShardingFrame};
 use yew::prelude::*;
 
 use super::model::{ChartMsg, ChartSettings};
-use crate::app::msg::Msg;
 use crate::inspector::structures;
 use crate::inspector::view::property_row;
+use crate::msg::Msg;
 use crate::run::model::Run;
 use crate::stage::theme;
 use crate::util::format;

@@ -23,44 +23,37 @@ pub struct Readout {
 }
 
 /// Controls what the Metrics tab shows.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ChartSettings {
     /// The id of the chart whose table of values is open, or an empty string.
     pub table_chart_id: String,
-    /// The length of the time window in seconds. Zero shows the whole run.
-    pub window_secs: u64,
+
     /// The position of the readout. Without one, the charts show their values at the playhead.
     pub readout: Option<Readout>,
     /// The key whose location is shown, or an empty string.
     pub lookup_key: String,
 }
 
-impl Default for ChartSettings {
-    fn default() -> Self {
-        Self { table_chart_id: String::new(), window_secs: 10, readout: None, lookup_key: String::new() }
-    }
-}
-
 impl ChartSettings {
-    /// Applies `msg`, and returns whether anything changed.
-    pub fn update(&mut self, msg: ChartMsg) -> bool {
+    /// Applies `msg`, and returns whether the settings changed. The time window belongs to the run, because links store it.
+    pub fn update(&mut self, msg: ChartMsg, window_secs: &mut u64) -> bool {
         let before = self.clone();
         match msg {
             ChartMsg::ShowTable(id) => self.table_chart_id = id,
-            ChartMsg::SetWindow(seconds) => self.window_secs = seconds,
+            ChartMsg::SetWindow(seconds) => *window_secs = seconds,
             ChartMsg::SetReadout(readout) => self.readout = readout,
             ChartMsg::LookUpKey(key) => self.lookup_key = key,
         }
         *self != before
     }
+}
 
-    /// Picks the shortest window that holds at least 20 samples, given the time between samples. If neither
-    /// 10 nor 30 seconds is enough, picks the whole run.
-    pub fn fit_window_to_bucket(&mut self, bucket_ns: u64) {
-        const MIN_SAMPLES: u64 = 20;
-        let min_secs = bucket_ns / (1_000_000_000 / MIN_SAMPLES);
-        self.window_secs = [10, 30].into_iter().find(|seconds| *seconds >= min_secs).unwrap_or(0);
-    }
+/// Picks the shortest window, in seconds, that holds at least 20 samples, given the time between samples. If neither
+/// 10 nor 30 seconds is enough, picks the whole run.
+pub fn window_for_bucket(bucket_ns: u64) -> u64 {
+    const MIN_SAMPLES: u64 = 20;
+    let min_secs = bucket_ns / (1_000_000_000 / MIN_SAMPLES);
+    [10, 30].into_iter().find(|seconds| *seconds >= min_secs).unwrap_or(0)
 }
 
 #[cfg(test)]
@@ -70,20 +63,19 @@ mod tests {
     #[test]
     fn update_reports_whether_anything_changed() {
         let mut settings = ChartSettings::default();
-        assert!(settings.update(ChartMsg::SetReadout(Some(Readout { time: 5, chart_id: String::new() }))));
-        assert!(!settings.update(ChartMsg::SetReadout(Some(Readout { time: 5, chart_id: String::new() }))));
-        assert!(
-            settings.update(ChartMsg::ShowTable("latency".to_owned()))
-                && settings.update(ChartMsg::SetWindow(2))
-        );
+        let mut window_secs = 10;
+        let mut update = |msg| settings.update(msg, &mut window_secs);
+        let readout = ChartMsg::SetReadout(Some(Readout { time: 5, chart_id: String::new() }));
+        assert!(update(readout.clone()) && !update(readout));
+        assert!(update(ChartMsg::ShowTable("latency".to_owned())));
+        update(ChartMsg::SetWindow(2));
+        assert_eq!(window_secs, 2);
     }
 
     #[test]
     fn a_window_has_at_least_twenty_values() {
-        let mut settings = ChartSettings::default();
         for (bucket_ns, window) in [(50_000_000, 10), (1_000_000_000, 30), (2_000_000_000, 0)] {
-            settings.fit_window_to_bucket(bucket_ns);
-            assert_eq!(settings.window_secs, window, "{bucket_ns}");
+            assert_eq!(window_for_bucket(bucket_ns), window, "{bucket_ns}");
         }
     }
 }

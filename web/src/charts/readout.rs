@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::model::{ChartMsg, Readout};
 use super::window::{PLOT_LEFT, PLOT_RIGHT, TimeWindow};
-use crate::app::msg::Msg;
+use crate::msg::Msg;
 use crate::widgets::dom::El;
 
 /// The width of a chart in SVG units.

@@ -10,7 +10,7 @@ use super::theory_plot::theory_plot;
 use super::time_axis::{fault_strip, time_axis};
 use super::time_series::{LineColors, PLOT_HEIGHT, TimeSeries};
 use super::window::TimeWindow;
-use crate::app::msg::Msg;
+use crate::msg::Msg;
 use crate::run::model::Run;
 use crate::run::session::panels::Panels;
 use crate::util::format;
@@ -116,8 +116,8 @@ fn whole_run_window(run: &Run) -> TimeWindow {
 /// Returns the window that the user selected. A window of fixed length scrolls along with the playhead.
 fn selected_window(run: &Run, settings: &ChartSettings) -> TimeWindow {
     let mut window = whole_run_window(run);
-    if settings.window_secs > 0 {
-        let length = settings.window_secs * SECOND_NS;
+    if run.chart_window_secs > 0 {
+        let length = run.chart_window_secs * SECOND_NS;
         window.from = window.now.saturating_sub(length);
         window.to = window.from + length;
     }

@@ -7,8 +7,8 @@ use netsplit_lab::{Experiment, NodeFrame};
 use super::entry::CrashStop;
 use super::header::tool_toggles;
 use super::model::CodeMsg;
-use super::screen::Screen;
-use crate::setup::params::algorithm_of;
+use super::page::Page;
+use crate::settings::params::algorithm_of;
 use crate::util::format;
 use crate::widgets::controls::option;
 use crate::widgets::dom::{El, el, fragment};
@@ -45,31 +45,31 @@ pub fn crash_cause(crash: &CodeCrash) -> Option<String> {
 }
 
 /// Describes a crash that the editor cannot show at its line.
-pub fn crash_card(screen: &Screen<'_>, crash: &CodeCrash) -> El {
+pub fn crash_card(page: &Page<'_>, crash: &CodeCrash) -> El {
     el("div")
         .class("code-crash")
         .attr("tabindex", "0")
         .child(el("strong").child(&crash.message))
         .child(el("span").child(crash_context(crash)))
         .child(crash_cause(crash).map(|cause| el("code").child(cause)))
-        .child(source_link(screen, crash.location.as_ref()))
+        .child(source_link(page, crash.location.as_ref()))
 }
 
-fn source_link(screen: &Screen<'_>, location: Option<&Location>) -> Option<El> {
+fn source_link(page: &Page<'_>, location: Option<&Location>) -> Option<El> {
     let (file, line) = (location?.file.to_string(), location?.line);
-    let files = &screen.workspace.draft.as_ref()?.code().files;
+    let files = &page.workspace.draft.as_ref()?.code().files;
     let label = if files.len() > 1 {
         format!("{file}:{line}")
     } else {
         translate("editor-line", &[("line", line.to_string())])
     };
-    files.contains_key(&file).then(|| screen.button("link", CodeMsg::RevealLine { file, line }).child(label))
+    files.contains_key(&file).then(|| page.button("link", CodeMsg::RevealLine { file, line }).child(label))
 }
 
-pub fn console_view(screen: &Screen<'_>) -> El {
-    let workspace = screen.workspace;
+pub fn console_view(page: &Page<'_>) -> El {
+    let workspace = page.workspace;
     let is_open = workspace.layout.shows_console;
-    let toggle = screen
+    let toggle = page
         .button("btn sm", CodeMsg::ToggleConsole)
         .attr("aria-expanded", is_open)
         .child(raw_message("editor-console"))
@@ -77,18 +77,18 @@ pub fn console_view(screen: &Screen<'_>) -> El {
     let hint = if is_open && !workspace.lines.is_empty() { raw_message("editor-console-hint") } else { "" };
     let header = el("header")
         .child(el("h2").child(toggle))
-        .child(node_filters(screen))
+        .child(node_filters(page))
         .child(el("span").class("muted").child(el("span").child(hint)))
-        .child(workspace.draft.is_some().then(|| tool_toggles(screen)));
+        .child(workspace.draft.is_some().then(|| tool_toggles(page)));
     el("section")
         .class("code-console")
         .attr("aria-label", raw_message("editor-console"))
         .child(header)
-        .child(is_open.then(|| line_list(screen)))
+        .child(is_open.then(|| line_list(page)))
 }
 
-fn node_filters(screen: &Screen<'_>) -> El {
-    let Screen { workspace, run, dispatch, .. } = *screen;
+fn node_filters(page: &Page<'_>) -> El {
+    let Page { workspace, run, dispatch, .. } = *page;
     let selected = workspace.layout.console_node;
     let count =
         algorithm_of(&run.catalog, &run.scenario).map_or(0, |algorithm| algorithm.node_count(&run.scenario));
@@ -106,7 +106,7 @@ fn node_filters(screen: &Screen<'_>) -> El {
         (count > 0).then(|| translate_count("editor-errors", count))
     };
     let chip =
-        |node| screen.button("chip", CodeMsg::FilterConsole(node)).attr("aria-pressed", node == selected);
+        |node| page.button("chip", CodeMsg::FilterConsole(node)).attr("aria-pressed", node == selected);
     let node_chip = |node: &NodeFrame| {
         let errors = errors(node).map(|errors| fragment().child(" ").child(el("small").child(errors)));
         chip(Some(node.id)).key(node.name.clone()).child(&node.name).child(errors)
@@ -132,8 +132,8 @@ fn node_filters(screen: &Screen<'_>) -> El {
         .child(dropdown)
 }
 
-fn line_list(screen: &Screen<'_>) -> El {
-    let workspace = screen.workspace;
+fn line_list(page: &Page<'_>) -> El {
+    let workspace = page.workspace;
     if workspace.lines.is_empty() {
         let text_id = if workspace.draft.is_some() { "editor-console-empty" } else { "editor-no-stderr" };
         return el("p").class("code-lines muted").child(raw_message(text_id));
@@ -145,7 +145,7 @@ fn line_list(screen: &Screen<'_>) -> El {
             _ => "",
         };
         // A node goes down in the event after the one in which its program failed.
-        let moment = screen
+        let moment = page
             .button("", CodeMsg::GoToEvent { event: line.event + u64::from(line.is_crash), time: line.time })
             .attr("title", raw_message("editor-console-hint"))
             .child(
@@ -161,11 +161,11 @@ fn line_list(screen: &Screen<'_>) -> El {
         el("li")
             .key(format!("{}.{position}", line.event))
             .class(class)
-            .optional_attr("aria-current", (line.time == screen.run.panels.now).then_some(true))
+            .optional_attr("aria-current", (line.time == page.run.panels.now).then_some(true))
             .child(moment)
-            .child(source_link(screen, line.location.as_ref()))
+            .child(source_link(page, line.location.as_ref()))
     };
-    let earlier = || screen.button("btn sm", CodeMsg::ShowEarlierLines).child(raw_message("editor-earlier"));
+    let earlier = || page.button("btn sm", CodeMsg::ShowEarlierLines).child(raw_message("editor-earlier"));
     let content = el("div")
         .child((workspace.lines.len() >= workspace.layout.console_limit).then(earlier))
         .child(el("ol").children(workspace.lines.iter().enumerate().map(row)));

@@ -14,9 +14,9 @@ use super::console::{crash_card, crash_cause, crash_context};
 use super::draft::{Conflict, Draft, SaveState};
 use super::guide;
 use super::model::{CodeMsg, Pane};
-use super::screen::Screen;
-use crate::app::msg::Msg;
+use super::page::Page;
 use crate::browser::{self, Listener};
+use crate::msg::Msg;
 use crate::shell::island::{IslandKind, IslandProps, island};
 use crate::shell::mode::Mode;
 use crate::shell::model::Ui;
@@ -67,13 +67,14 @@ pub fn is_drawer(ui: &Ui) -> bool {
     ui.mode == Mode::Embed || browser::media_matches("(max-width:899px)")
 }
 
-pub fn editor_column(screen: &Screen<'_>) -> El {
-    let Screen { workspace, run, ui, dispatch } = *screen;
+pub fn editor_column(page: &Page<'_>) -> El {
+    let Page { workspace, run, ui, dispatch } = *page;
     let Some(draft) = &workspace.draft else { return fragment() };
     let pane = workspace.layout.pane;
     let settings = || {
         let (catalog, scenario) = (run.catalog.clone(), run.scenario.clone());
-        let kind = IslandKind::SetupPanel { has_clients: true };
+        let kind =
+            IslandKind::SetupPanel { has_clients: true, workload_params: run.screen_layout.workload_params };
         let note = || el("p").class("notice").child(raw_message("editor-settings-note"));
         el("div")
             .class("code-pane")
@@ -84,28 +85,27 @@ pub fn editor_column(screen: &Screen<'_>) -> El {
     let source = el("div")
         .class("code-pane")
         .bool_attr("hidden", pane != Pane::Source)
-        .child(source_view(screen, draft))
-        .child(ui.options.editable.then(|| file_buttons(screen, draft)));
+        .child(source_view(page, draft))
+        .child(ui.options.editable.then(|| file_buttons(page, draft)));
     let panel = el("div")
         .class("code-pane")
         .attr("role", "tabpanel")
         .attr("aria-labelledby", "code-tab")
         .child(source)
-        .child((pane == Pane::MessageFormat).then(|| guide::message_format(screen)))
+        .child((pane == Pane::MessageFormat).then(|| guide::message_format(page)))
         .child((pane == Pane::Settings).then(settings));
     el("div")
         .class("code-pane")
-        .child(workspace.layout.shows_instructions.then(|| guide::instructions(screen)))
-        .child(tab_bar(screen, draft))
-        .child(ui.options.editable.then(|| notices(screen, draft)))
+        .child(workspace.layout.shows_instructions.then(|| guide::instructions(page)))
+        .child(tab_bar(page, draft))
+        .child(ui.options.editable.then(|| notices(page, draft)))
         .child(panel)
 }
 
-fn tab_bar(screen: &Screen<'_>, draft: &Draft) -> El {
-    let (layout, code, is_editable) = (&screen.workspace.layout, draft.code(), screen.ui.options.editable);
+fn tab_bar(page: &Page<'_>, draft: &Draft) -> El {
+    let (layout, code, is_editable) = (&page.workspace.layout, draft.code(), page.ui.options.editable);
     let tab = |msg: CodeMsg, is_selected: bool| {
-        screen
-            .button("", msg)
+        page.button("", msg)
             .attr("role", "tab")
             .optional_attr("id", is_selected.then_some("code-tab"))
             .attr("aria-selected", is_selected)
@@ -130,7 +130,7 @@ fn tab_bar(screen: &Screen<'_>, draft: &Draft) -> El {
         (SaveState::Saved, Some(_)) => raw_message("editor-saved-in-tab"),
         _ => "",
     };
-    let run = screen
+    let run = page
         .button("btn solid sm code-run", CodeMsg::Run)
         .attr("aria-keyshortcuts", "Control+Enter Meta+Enter")
         .child(raw_message("editor-run"))
@@ -142,10 +142,10 @@ fn tab_bar(screen: &Screen<'_>, draft: &Draft) -> El {
         .child(is_editable.then_some(run))
 }
 
-fn notices(screen: &Screen<'_>, draft: &Draft) -> El {
+fn notices(page: &Page<'_>, draft: &Draft) -> El {
     let notice =
         |text_id| el("div").class("notice").attr("role", "alert").child(el("p").child(raw_message(text_id)));
-    let action = |msg: CodeMsg, label_id| screen.button("btn line sm", msg).child(raw_message(label_id));
+    let action = |msg: CodeMsg, label_id| page.button("btn line sm", msg).child(raw_message(label_id));
     let conflict = draft.conflict().map(|conflict| {
         notice(if conflict == Conflict::OtherTab { "editor-other-tab" } else { "editor-other-run" })
             .child(action(CodeMsg::ResolveConflict { keep_draft: false }, "editor-load-saved"))
@@ -156,11 +156,11 @@ fn notices(screen: &Screen<'_>, draft: &Draft) -> El {
     fragment()
         .child(conflict)
         .child((draft.save_state == SaveState::Failed).then(failure))
-        .child(screen.workspace.layout.offers_undo.then(undo))
+        .child(page.workspace.layout.offers_undo.then(undo))
 }
 
-fn source_view(screen: &Screen<'_>, draft: &Draft) -> El {
-    let workspace = screen.workspace;
+fn source_view(page: &Page<'_>, draft: &Draft) -> El {
+    let workspace = page.workspace;
     let file = &workspace.layout.file;
     let text = draft.code().files.get(file).cloned().unwrap_or_default();
     // The line's text lets the editor find it again after edits.
@@ -178,7 +178,7 @@ fn source_view(screen: &Screen<'_>, draft: &Draft) -> El {
     };
     let crash = workspace.marked_crash();
     let inline_crash = crash.filter(|_| HAS_SCRIPT.get()).and_then(describe);
-    let card = crash.filter(|_| inline_crash.is_none()).map(|crash| crash_card(screen, crash));
+    let card = crash.filter(|_| inline_crash.is_none()).map(|crash| crash_card(page, crash));
     let field = if HAS_SCRIPT.get() {
         let reveal = workspace.layout.reveal.map(|line| {
             let mut request = source_line(line);
@@ -203,17 +203,17 @@ fn source_view(screen: &Screen<'_>, draft: &Draft) -> El {
             .value(text)
     };
     let file = file.clone();
-    let on_input = screen.dispatch.filter_reform(move |event: InputEvent| {
+    let on_input = page.dispatch.filter_reform(move |event: InputEvent| {
         let text = js_sys::Reflect::get(&event.target()?.into(), &"value".into()).ok()?.as_string()?;
         Some(CodeMsg::Edit { file: file.clone(), text }.into())
     });
-    let field = field.class("code-source").bool_attr("readonly", !screen.ui.options.editable);
+    let field = field.class("code-source").bool_attr("readonly", !page.ui.options.editable);
     fragment().child(card).child(field.on_input(Callback::from(move |event| _ = on_input.emit(event))))
 }
 
-fn file_buttons(screen: &Screen<'_>, draft: &Draft) -> El {
+fn file_buttons(page: &Page<'_>, draft: &Draft) -> El {
     let button = |msg: CodeMsg, icon_id, label_id, title_id| {
-        let button = screen.button("btn sm", msg).attr("title", raw_message(title_id));
+        let button = page.button("btn sm", msg).attr("title", raw_message(title_id));
         button.child(icon(icon_id, "")).child(raw_message(label_id))
     };
     // `web/openfile.js` handles this button.
@@ -228,7 +228,7 @@ fn file_buttons(screen: &Screen<'_>, draft: &Draft) -> El {
     let restore = || button(CodeMsg::RestorePrevious, "i-undo", "editor-restore", "editor-restore-title");
     el("div")
         .class("code-files")
-        .child((screen.ui.mode != Mode::Embed).then(open))
+        .child((page.ui.mode != Mode::Embed).then(open))
         .child(button(CodeMsg::Download, "i-download", "editor-download", "editor-download-title"))
         .child(button(CodeMsg::Reset, "i-restart", "editor-reset", "editor-reset-title"))
         .child(draft.previous().is_some().then(restore))

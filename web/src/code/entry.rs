@@ -1,6 +1,6 @@
-//! The links to the code screen, and the calls into it.
+//! The links to the code screen, and its connection to the rest of the app.
 //!
-//! The calls go through function pointers, and happen only for runs of the user's code. That lets `xtask::split`
+//! Calls from outside go through function pointers, and happen only for runs of the user's code. That lets `xtask::split`
 //! move the screen into a part that is downloaded on demand.
 
 use std::hint::black_box;
@@ -10,73 +10,89 @@ use netsplit_lab::run::code::Workload;
 use netsplit_lab::scenario::json;
 use netsplit_lab::scenario::url_params::{UrlTarget, parameter, target};
 
-use super::model::CodeMsg;
-use super::screen::Screen;
+use super::model::{CodeMsg, CodeScreen};
+use super::page::Page;
 use super::{check, console, editor, goals, header, refresh, task, update};
-use crate::app::App;
+use crate::context::Context;
 use crate::loading::exercises::{self, EXERCISES_PART};
 use crate::loading::systems;
+use crate::msg::Msg;
 use crate::navigation::request::OpenRequest;
 use crate::open_file::model::ChosenFile;
+use crate::run::model::Run;
+use crate::screens::{Input, Region, Screen, Stages};
+use crate::settings::params;
+use crate::shell::model::Ui;
 use crate::widgets::dom::El;
 use crate::workers::job::Runner;
 
+/// The workload parameters that apply to the clients of the user's code.
+const CODE_WORKLOAD_PARAMS: [&str; 2] = ["clients", "rate"];
+
 /// The URL fragment that opens the exercise that the user last worked on.
 pub const CODE_FRAGMENT: &str = "#code";
+/// The name of the part with the editor and the exercises.
+pub const CODE_PART: &str = "code";
 
-/// A place in the page that the code screen fills.
-#[derive(Clone, Copy)]
-pub enum CodeRegion {
-    Title,
-    /// The screen's own buttons in the top bar.
-    Actions,
-    Editor,
-    Goals,
-    Console,
-    /// The button that closes the side panel.
-    SideClose,
+pub fn new_screen() -> Box<dyn Screen> {
+    Box::<CodeScreen>::default()
 }
 
-impl App {
-    /// Handles a message from the code screen.
-    pub fn update_code(&mut self, msg: CodeMsg) {
-        black_box::<fn(&mut Self, CodeMsg)>(update::update)(self, msg);
-    }
-
-    /// Brings the screen up to date with the run, which creates or removes it if necessary.
-    pub fn refresh_code(&mut self) {
-        if self.code.is_some() || self.run.scenario.system.runs_code() {
-            black_box::<fn(&mut Self)>(refresh::refresh)(self);
+impl Screen for CodeScreen {
+    fn update(&mut self, msg: Msg, _stages: &Stages<'_>, cx: &mut Context) {
+        if let Msg::Code(msg) = msg {
+            update::update(self, cx, msg);
         }
     }
 
-    /// Advances the check of the goals. Returns whether the page needs to render.
-    pub fn poll_code(&mut self, budget_ms: f64) -> bool {
-        self.code.is_some() && black_box::<fn(&mut Self, f64) -> bool>(update::poll)(self, budget_ms)
+    fn refresh(&mut self, _stages: &Stages<'_>, cx: &mut Context) {
+        refresh::refresh(self, cx);
+        let Run { catalog, scenario, screen_layout: layout, .. } = &mut cx.run;
+        if scenario.system.runs_code() {
+            layout.workload_params = Some(&CODE_WORKLOAD_PARAMS);
+            // Services such as lin-kv do not run the user's code.
+            layout.node_count =
+                params::algorithm_of(catalog, scenario).map(|decl| decl.node_count(scenario).into());
+        }
+        if let Some(workspace) = &self.workspace {
+            layout.classes = workspace.root_classes();
+            layout.rail_label = Some(("editor-name", "i-code"));
+            layout.hides_side_panel = true;
+        }
     }
 
-    /// Renders a region, or returns `None` if it has its usual content.
-    pub fn view_code(&self, region: CodeRegion) -> Option<El> {
-        let Self { run, ui, dispatch, .. } = self;
-        let screen = Screen { workspace: self.code.as_deref()?, run, ui, dispatch };
-        black_box::<fn(&Screen<'_>, CodeRegion) -> Option<El>>(view)(&screen, region)
+    fn view(&self, region: Region<'_>, _stages: &Stages<'_>, cx: &Context) -> Option<El> {
+        let Context { run, ui, dispatch, .. } = cx;
+        let page = &Page { workspace: self.workspace.as_ref()?, run, ui, dispatch };
+        match region {
+            Region::Title => header::title(page),
+            Region::Actions => header::actions(page),
+            Region::Rail => Some(editor::editor_column(page)),
+            Region::AboveFaultTools => goals::goals_view(page),
+            Region::AboveVerdict => Some(console::console_view(page)),
+            Region::SideClose => Some(header::side_close_button(page)),
+            _ => None,
+        }
+    }
+
+    fn translate_input(&self, input: Input<'_>, ui: &Ui) -> Option<Msg> {
+        let runs = matches!(input, Input::CtrlEnter) && self.workspace.is_some() && ui.dialog.is_none();
+        runs.then(|| CodeMsg::Run.into())
+    }
+
+    fn poll(&mut self, _wall_ms: f64, budget_ms: f64, stages: &Stages<'_>, cx: &mut Context) -> bool {
+        update::poll(self, stages, cx, budget_ms)
     }
 }
 
-fn view(screen: &Screen<'_>, region: CodeRegion) -> Option<El> {
-    match region {
-        CodeRegion::Title => header::title(screen),
-        CodeRegion::Actions => header::actions(screen),
-        CodeRegion::Editor => Some(editor::editor_column(screen)),
-        CodeRegion::Goals => goals::goals_view(screen),
-        CodeRegion::Console => Some(console::console_view(screen)),
-        CodeRegion::SideClose => Some(header::side_close_button(screen)),
-    }
+/// Returns the parts that a run of the user's code or a recording needs. They are the same for all workloads.
+pub fn workload_parts() -> Vec<&'static str> {
+    systems::for_algorithm("code", Workload::Echo.algorithm_id())
 }
 
 /// Returns everything that must be loaded before an exercise can open.
 pub fn exercise_parts() -> Vec<&'static str> {
-    [systems::for_algorithm("code", Workload::Echo.algorithm_id()), vec![EXERCISES_PART]].concat()
+    [workload_parts(), vec![EXERCISES_PART]].concat()
 }
 
 fn open_when_loaded(open: fn(&str) -> OpenRequest, text: &str) -> OpenRequest {

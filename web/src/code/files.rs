@@ -6,41 +6,42 @@ use netsplit_lab::i18n::text::translate;
 use netsplit_lab::run::code::{Workload, program};
 
 use super::entry::is_script;
-use super::model::Workspace;
+use super::model::{CodeScreen, Workspace};
 use super::task::Task;
 use super::update::{open_task, run};
-use crate::app::App;
 use crate::browser;
+use crate::context::Context;
+use crate::navigation::dialog::set_dialog;
 use crate::open_file::model::{ChosenFile, FileError};
 use crate::shell::model::{Dialog, Toast};
 
 const MEDIA_TYPE: &str = "text/javascript";
 
-pub fn open(app: &mut App, file: &ChosenFile) {
+pub fn open(screen: &mut CodeScreen, cx: &mut Context, file: &ChosenFile) {
     let Ok(text) = &file.text else { return };
     if is_script(file) {
-        return open_script(app, &file.name, text);
+        return open_script(screen, cx, &file.name, text);
     }
     match Task::from_file(text) {
-        Ok(task) => open_task(app, &task),
+        Ok(task) => open_task(screen, cx, &task),
         Err(problems) => {
             let error =
                 FileError { reason: translate("editor-invalid-exercise", &[]), ..file.invalid(&problems) };
-            app.set_dialog(Some(Dialog::BadFile(Rc::new(error))));
+            set_dialog(cx, Some(Dialog::BadFile(Rc::new(error))));
         }
     }
 }
 
 /// Puts a script into the editor and runs it. It replaces the main file, unless the program has or requires a
 /// file with its name.
-fn open_script(app: &mut App, name: &str, text: &str) {
-    if app.code.as_ref().is_none_or(|workspace| workspace.draft.is_none()) {
+fn open_script(screen: &mut CodeScreen, cx: &mut Context, name: &str, text: &str) {
+    if screen.workspace.as_ref().is_none_or(|workspace| workspace.draft.is_none()) {
         // A downloaded file is named after its task.
         let named = Task::all().into_iter().find(|task| task.starter().is_some_and(|code| code.main == name));
-        open_task(app, &named.unwrap_or(Task::FreePlay(Workload::Echo)));
+        open_task(screen, cx, &named.unwrap_or(Task::FreePlay(Workload::Echo)));
     }
-    app.set_dialog(None);
-    let Some(workspace) = app.code.as_mut() else { return };
+    set_dialog(cx, None);
+    let Some(workspace) = screen.workspace.as_mut() else { return };
     let Some(mut code) = workspace.draft.as_ref().map(|draft| draft.code().clone()) else { return };
     let existing = code.files.keys().find(|path| base_name(path) == name).cloned();
     let path =
@@ -48,7 +49,7 @@ fn open_script(app: &mut App, name: &str, text: &str) {
     code.files.insert(path.clone(), text.to_owned());
     workspace.replace_code(Some(code));
     workspace.select_file(&path);
-    run(app);
+    run(screen, cx);
 }
 
 /// Returns the path under which `source` requires a file with this name, as in `require("./lib/node")`.
@@ -70,9 +71,11 @@ pub fn download(workspace: &Workspace) {
 }
 
 /// Downloads the program as one script for Node.js, and says how to test it with Maelstrom.
-pub fn export_for_maelstrom(app: &mut App) {
-    let Some(draft) = app.code.as_ref().and_then(|workspace| workspace.draft.as_ref()) else { return };
-    let workload = Workload::of_algorithm(&app.run.scenario.system.algorithm).map_or("", Workload::name);
+pub fn export_for_maelstrom(screen: &CodeScreen, cx: &mut Context) {
+    let Some(draft) = screen.workspace.as_ref().and_then(|workspace| workspace.draft.as_ref()) else {
+        return;
+    };
+    let workload = Workload::of_algorithm(&cx.run.scenario.system.algorithm).map_or("", Workload::name);
     let name = format!("{workload}-maelstrom.js");
     let message = match program(draft.code()).export_for_maelstrom() {
         Ok(script) => {
@@ -82,5 +85,5 @@ pub fn export_for_maelstrom(app: &mut App) {
         }
         Err(reason) => reason,
     };
-    app.show_toast(Toast::notice(message, 20_000.0));
+    cx.show_toast(Toast::notice(message, 20_000.0));
 }

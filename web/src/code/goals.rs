@@ -5,7 +5,7 @@ use netsplit_lab::teach::exercise::{Exercise, Goal, GoalResult, GoalStatus};
 
 use super::check::{CheckState, GoalCheck};
 use super::model::CodeMsg;
-use super::screen::Screen;
+use super::page::Page;
 use super::task::Task;
 use crate::shell::mode::Mode;
 use crate::util::format;
@@ -16,20 +16,20 @@ use crate::widgets::icons::icon;
 const MARK_POSITION: f64 = 80.0;
 const NO_VALUE: &str = "–";
 
-pub fn goals_view(screen: &Screen<'_>) -> Option<El> {
-    let workspace = screen.workspace;
+pub fn goals_view(page: &Page<'_>) -> Option<El> {
+    let workspace = page.workspace;
     // An embed has little room, so its goals appear only once the reader runs the code.
-    if screen.ui.mode == Mode::Embed && workspace.check.is_none() {
+    if page.ui.mode == Mode::Embed && workspace.check.is_none() {
         return None;
     }
-    let Some(exercise) = &workspace.exercise else { return Some(measurements(screen)) };
-    let tiles = exercise.goals.iter().enumerate().map(|(index, goal)| goal_tile(screen, index, goal));
+    let Some(exercise) = &workspace.exercise else { return Some(measurements(page)) };
+    let tiles = exercise.goals.iter().enumerate().map(|(index, goal)| goal_tile(page, index, goal));
     let section = el("section").class("code-goals").attr("aria-label", raw_message("editor-goals"));
-    Some(section.child(el("ul").children(tiles)).child(status_line(screen, exercise)))
+    Some(section.child(el("ul").children(tiles)).child(status_line(page, exercise)))
 }
 
-fn goal_tile(screen: &Screen<'_>, index: usize, goal: &Goal) -> El {
-    let result = screen.workspace.check.as_ref().and_then(|check| check.goals.get(index));
+fn goal_tile(page: &Page<'_>, index: usize, goal: &Goal) -> El {
+    let result = page.workspace.check.as_ref().and_then(|check| check.goals.get(index));
     let (class, icon_id, status) = match result.map(|result| result.status) {
         Some(GoalStatus::Passed) => ("passed", "i-ok", raw_message("editor-passed")),
         Some(GoalStatus::Failed) => ("failed", "i-bad", raw_message("editor-failed")),
@@ -54,7 +54,7 @@ fn goal_tile(screen: &Screen<'_>, index: usize, goal: &Goal) -> El {
     });
     // The button's hit area is the whole tile.
     let title = match result.and_then(|result| result.run) {
-        Some(_) => screen.button("", CodeMsg::ShowGoal(index)).attr("title", raw_message("editor-show-run")),
+        Some(_) => page.button("", CodeMsg::ShowGoal(index)).attr("title", raw_message("editor-show-run")),
         None => el("span"),
     };
     el("li")
@@ -66,8 +66,8 @@ fn goal_tile(screen: &Screen<'_>, index: usize, goal: &Goal) -> El {
 }
 
 /// Renders the progress of the check, or its outcome and the next step.
-fn status_line(screen: &Screen<'_>, exercise: &Exercise) -> El {
-    let workspace = screen.workspace;
+fn status_line(page: &Page<'_>, exercise: &Exercise) -> El {
+    let workspace = page.workspace;
     let text = |id| fragment().child(raw_message(id));
     let is_edited = workspace.draft.as_ref().is_some_and(|draft| draft.code() != draft.running());
     let (message, action) = match workspace.check.as_ref().map(|check| (check, check.state)) {
@@ -83,11 +83,11 @@ fn status_line(screen: &Screen<'_>, exercise: &Exercise) -> El {
         Some((_, CheckState::Aborted)) => (text("editor-aborted"), None),
         Some((check, CheckState::Finished)) => match check.failed_goal(workspace.open_run) {
             Some(index) => {
-                let reason = failure_reason(screen, exercise, &check.goals[index]);
+                let reason = failure_reason(page, exercise, &check.goals[index]);
                 (reason, Some((CodeMsg::ShowGoal(index), "editor-show-failure")))
             }
             None if is_edited => (text("editor-edited"), None),
-            None => (text("editor-all-passed"), next_exercise(screen).map(|msg| (msg, "editor-next"))),
+            None => (text("editor-all-passed"), next_exercise(page).map(|msg| (msg, "editor-next"))),
         },
     };
     let summary = |check: &GoalCheck| {
@@ -98,29 +98,29 @@ fn status_line(screen: &Screen<'_>, exercise: &Exercise) -> El {
     el("div")
         .class("code-status")
         .child(el("p").attr("role", "status").attr("tabindex", "0").child(summary).child(message))
-        .child(action.map(|(msg, label_id)| screen.button("link", msg).child(raw_message(label_id))))
+        .child(action.map(|(msg, label_id)| page.button("link", msg).child(raw_message(label_id))))
 }
 
-fn failure_reason(screen: &Screen<'_>, exercise: &Exercise, goal: &GoalResult) -> El {
+fn failure_reason(page: &Page<'_>, exercise: &Exercise, goal: &GoalResult) -> El {
     let run = goal.run.and_then(|index| exercise.runs.get(index)).map(|run| {
         let text_id =
-            if goal.run == screen.workspace.open_run { "editor-run-below" } else { "editor-run-name" };
+            if goal.run == page.workspace.open_run { "editor-run-below" } else { "editor-run-name" };
         el("b")
             .child(translate(text_id, &[("title", run.title.clone()), ("seed", run.seed.to_string())]) + " ")
     });
     fragment().child(run).child(goal.failure.as_ref().map(|failure| failure.text.clone()).unwrap_or_default())
 }
 
-fn next_exercise(screen: &Screen<'_>) -> Option<CodeMsg> {
-    let workspace = screen.workspace;
+fn next_exercise(page: &Page<'_>) -> Option<CodeMsg> {
+    let workspace = page.workspace;
     let next = workspace.choices.iter().skip_while(|choice| choice.task != workspace.task).nth(1)?;
-    (matches!(next.task, Task::Exercise(_)) && screen.ui.mode != Mode::Embed)
+    (matches!(next.task, Task::Exercise(_)) && page.ui.mode != Mode::Embed)
         .then(|| CodeMsg::OpenTask(next.task.key()))
 }
 
 /// Renders the figures that Maelstrom reports, for the run up to the cursor.
-fn measurements(screen: &Screen<'_>) -> El {
-    let results = screen.workspace.results.as_ref();
+fn measurements(page: &Page<'_>) -> El {
+    let results = page.workspace.results.as_ref();
     let stable = results.and_then(|results| results.stable_latency.as_ref());
     let latency = stable.or(results.and_then(|results| results.latency.as_ref()));
     let latency_note = if stable.is_some() { "editor-until-visible" } else { "editor-until-reply" };

@@ -5,7 +5,7 @@ use netsplit_lab::run::code::Workload;
 use netsplit_lab::teach::exercise::{Guide, Library, MessageFormat};
 
 use super::model::CodeMsg;
-use super::screen::Screen;
+use super::page::Page;
 use super::task::{Task, library};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
@@ -33,13 +33,13 @@ fn prose(tag: &'static str, text: &str) -> El {
     el(tag).children(text.split('`').enumerate().map(span))
 }
 
-fn workload_guide<'a>(screen: &Screen<'_>, library: Option<&'a Library>) -> Option<&'a Guide> {
-    library?.workload(Workload::of_algorithm(&screen.run.scenario.system.algorithm)?.name())
+fn workload_guide<'a>(page: &Page<'_>, library: Option<&'a Library>) -> Option<&'a Guide> {
+    library?.workload(Workload::of_algorithm(&page.run.scenario.system.algorithm)?.name())
 }
 
-pub fn instructions(screen: &Screen<'_>) -> El {
-    let workspace = screen.workspace;
-    let close = screen
+pub fn instructions(page: &Page<'_>) -> El {
+    let workspace = page.workspace;
+    let close = page
         .button("btn sm sq", CodeMsg::ToggleInstructions)
         .attr("aria-label", raw_message("editor-hide-instructions"))
         .child(icon("i-x", "i16"));
@@ -53,7 +53,7 @@ pub fn instructions(screen: &Screen<'_>) -> El {
         let is_free_play = matches!(workspace.task, Task::FreePlay(_));
         return section
             .child(el("h2").child(raw_message("editor-instructions")))
-            .child(workload_guide(screen, library().as_deref()).map(|guide| prose("p", &guide.summary)))
+            .child(workload_guide(page, library().as_deref()).map(|guide| prose("p", &guide.summary)))
             .child(prose(
                 "p",
                 raw_message(if is_free_play { "editor-free-play-help" } else { "editor-no-exercise" }),
@@ -63,7 +63,7 @@ pub fn instructions(screen: &Screen<'_>) -> El {
     let hints = exercise.hints.iter().take(hint_count).map(|hint| prose("li", hint).attr("tabindex", "-1"));
     let next_hint = (hint_count < exercise.hints.len()).then(|| {
         let args = [("number", (hint_count + 1).to_string()), ("of", exercise.hints.len().to_string())];
-        screen.button("btn line sm", CodeMsg::NextHint).child(translate("editor-hint", &args))
+        page.button("btn line sm", CodeMsg::NextHint).child(translate("editor-hint", &args))
     });
     section
         .child(el("h2").child(&exercise.title))
@@ -86,7 +86,7 @@ fn message_example(message: &MessageFormat) -> El {
     fragment().child(prose("p", &message.description)).child(bodies.class("code-example"))
 }
 
-pub fn message_format(screen: &Screen<'_>) -> El {
+pub fn message_format(page: &Page<'_>) -> El {
     let library = library();
     let section = |heading_id, guide: &Guide| {
         fragment()
@@ -94,7 +94,7 @@ pub fn message_format(screen: &Screen<'_>) -> El {
             .child(prose("p", &guide.summary))
             .children(guide.messages.iter().map(message_example))
     };
-    let exercise = screen.workspace.exercise.as_ref();
+    let exercise = page.workspace.exercise.as_ref();
     let is_allowed =
         |service: &&Guide| exercise.is_none_or(|exercise| exercise.services.contains(&service.name));
     let services = library.iter().flat_map(|library| &library.services).filter(is_allowed);
@@ -105,7 +105,7 @@ pub fn message_format(screen: &Screen<'_>) -> El {
         .class("code-guide")
         .attr("tabindex", "0")
         .child(prose("p", raw_message("editor-envelope")))
-        .child(workload_guide(screen, library.as_deref()).map(|guide| section("editor-workload", guide)))
+        .child(workload_guide(page, library.as_deref()).map(|guide| section("editor-workload", guide)))
         .child(el("h2").child(raw_message("editor-api")))
         .child(el("dl").class("code-api").children(API.map(call)))
         .children(services.map(|guide| section("editor-service", guide)))

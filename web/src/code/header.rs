@@ -3,7 +3,7 @@
 use netsplit_lab::i18n::text::raw_message;
 
 use super::model::{CodeMsg, TaskChoice};
-use super::screen::Screen;
+use super::page::Page;
 use crate::shell::mode::Mode;
 use crate::shell::model::{Drawer, Selection, ShellMsg, Ui};
 use crate::widgets::controls::{dropdown, option};
@@ -11,8 +11,8 @@ use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
 /// Renders the heading and the exercise picker. A recording keeps the ordinary title.
-pub fn title(screen: &Screen<'_>) -> Option<El> {
-    let workspace = screen.workspace;
+pub fn title(page: &Page<'_>) -> Option<El> {
+    let workspace = page.workspace;
     workspace.draft.as_ref()?;
     let entry = |TaskChoice { task, label }: &TaskChoice| {
         option(task.key(), label.clone(), *task == workspace.task).key(task.key())
@@ -20,7 +20,7 @@ pub fn title(screen: &Screen<'_>) -> Option<El> {
     let picker = el("select")
         .class("select sm")
         .attr("aria-label", raw_message("editor-choose"))
-        .emit_on_change(screen.dispatch, CodeMsg::OpenTask)
+        .emit_on_change(page.dispatch, CodeMsg::OpenTask)
         .children(workspace.choices.iter().map(entry));
     Some(fragment().child(el("h1").child(raw_message("editor-title"))).child(dropdown("pick", picker)))
 }
@@ -32,20 +32,20 @@ fn labeled(button: El, icon_id: &str, label_id: &'static str) -> El {
     button.child(icon(icon_id, "")).child(el("span").class("word").child(label))
 }
 
-pub fn actions(screen: &Screen<'_>) -> Option<El> {
-    screen.workspace.draft.as_ref()?;
-    let editor = screen
+pub fn actions(page: &Page<'_>) -> Option<El> {
+    page.workspace.draft.as_ref()?;
+    let editor = page
         .button("btn sm code-open", ShellMsg::ToggleDrawer(Drawer::Setup))
-        .attr("aria-expanded", screen.ui.is_drawer_open(Drawer::Setup));
-    let instructions = screen
+        .attr("aria-expanded", page.ui.is_drawer_open(Drawer::Setup));
+    let instructions = page
         .button("btn code-action", CodeMsg::ToggleInstructions)
-        .attr("aria-expanded", screen.workspace.layout.shows_instructions);
-    let export = screen.button("btn code-action code-export", CodeMsg::ExportForMaelstrom);
+        .attr("aria-expanded", page.workspace.layout.shows_instructions);
+    let export = page.button("btn code-action code-export", CodeMsg::ExportForMaelstrom);
     Some(
         fragment()
             .child(labeled(editor, "i-code", "editor-name"))
             .child(labeled(instructions, "i-book", "editor-instructions"))
-            .child((screen.ui.mode != Mode::Embed).then(|| labeled(export, "i-download", "editor-export"))),
+            .child((page.ui.mode != Mode::Embed).then(|| labeled(export, "i-download", "editor-export"))),
     )
 }
 
@@ -55,22 +55,20 @@ pub fn is_side_panel_open(ui: &Ui) -> bool {
 }
 
 /// Renders the buttons for the fault palette and the side panel, which this screen hides by default.
-pub fn tool_toggles(screen: &Screen<'_>) -> El {
-    let faults = screen
+pub fn tool_toggles(page: &Page<'_>) -> El {
+    let faults = page
         .button("btn sm", CodeMsg::ToggleFaultTools)
-        .attr("aria-expanded", screen.workspace.layout.shows_fault_tools);
-    let panel = screen
-        .button("btn sm", CodeMsg::ToggleSidePanel)
-        .attr("aria-expanded", is_side_panel_open(screen.ui));
+        .attr("aria-expanded", page.workspace.layout.shows_fault_tools);
+    let panel =
+        page.button("btn sm", CodeMsg::ToggleSidePanel).attr("aria-expanded", is_side_panel_open(page.ui));
     el("div")
         .class("code-toggles")
-        .child(screen.ui.options.editable.then(|| labeled(faults, "i-partition", "label-faults")))
+        .child(page.ui.options.editable.then(|| labeled(faults, "i-partition", "label-faults")))
         .child(labeled(panel, "i-chart", "label-analysis"))
 }
 
-pub fn side_close_button(screen: &Screen<'_>) -> El {
-    screen
-        .button("btn sq code-side-close", CodeMsg::ToggleSidePanel)
+pub fn side_close_button(page: &Page<'_>) -> El {
+    page.button("btn sq code-side-close", CodeMsg::ToggleSidePanel)
         .attr("aria-label", raw_message("button-close"))
         .child(icon("i-x", ""))
 }

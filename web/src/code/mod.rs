@@ -18,7 +18,7 @@ mod goals;
 mod guide;
 mod header;
 pub mod model;
+mod page;
 mod refresh;
-mod screen;
 mod task;
 mod update;

@@ -99,7 +99,13 @@ pub(super) struct TaskChoice {
     pub label: String,
 }
 
-/// The code screen, which exists while a run of the user's code or a recording is open.
+/// The code screen.
+#[derive(Default)]
+pub(super) struct CodeScreen {
+    pub workspace: Option<Workspace>,
+}
+
+/// The state of the code screen, which exists while a run of the user's code or a recording is open.
 pub struct Workspace {
     pub(super) task: Task,
     pub(super) exercise: Option<Exercise>,

@@ -4,11 +4,11 @@ use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::Scenario;
 
 use super::draft::{Draft, SaveState};
-use super::model::{CONSOLE_PAGE, CodeMsg, Layout, TaskChoice, Workspace};
+use super::model::{CONSOLE_PAGE, CodeMsg, CodeScreen, Layout, TaskChoice, Workspace};
 use super::task::Task;
 use super::{check, editor};
-use crate::app::App;
 use crate::browser;
+use crate::context::Context;
 use crate::loading::exercises;
 use crate::run::session::Session;
 use crate::shell::mode::Mode;
@@ -17,52 +17,54 @@ use crate::shell::model::Drawer;
 /// Matches windows that have room for both the stage and the console.
 const CONSOLE_FITS_QUERY: &str = "(min-width:600px) and (min-height:660px)";
 
-pub fn refresh(app: &mut App) {
+pub fn refresh(screen: &mut CodeScreen, cx: &mut Context) {
     // A story, such as a counterexample, needs the whole page. The workspace is rebuilt from storage afterward.
-    let has_screen = app.ui.mode != Mode::Story && app.ui.lesson.is_none();
-    let Some(task) = Task::of_scenario(&app.run.scenario).filter(|_| has_screen) else {
-        app.code = None;
+    let has_screen = cx.ui.mode != Mode::Story && cx.ui.lesson.is_none();
+    let Some(task) = Task::of_scenario(&cx.run.scenario).filter(|_| has_screen) else {
+        screen.workspace = None;
         return;
     };
-    if app.code.as_ref().is_none_or(|workspace| workspace.task != task) {
-        let workspace = open_workspace(app, task);
+    if screen.workspace.as_ref().is_none_or(|workspace| workspace.task != task) {
+        let workspace = open_workspace(cx, task);
         // On a small screen, a new exercise starts with its instructions.
-        if workspace.layout.shows_instructions && app.ui.mode != Mode::Embed && editor::is_drawer(&app.ui) {
-            app.ui.drawer = Drawer::Setup;
+        if workspace.layout.shows_instructions && cx.ui.mode != Mode::Embed && editor::is_drawer(&cx.ui) {
+            cx.ui.drawer = Drawer::Setup;
         }
-        app.code = Some(Box::new(workspace));
+        screen.workspace = Some(workspace);
     }
-    let (Some(workspace), Some(session)) = (app.code.as_mut(), app.run.session.as_ref()) else { return };
-    if workspace.scenario != app.run.scenario {
-        workspace.scenario = app.run.scenario.clone();
+    let (Some(workspace), Some(session)) = (screen.workspace.as_mut(), cx.run.session.as_ref()) else {
+        return;
+    };
+    if workspace.scenario != cx.run.scenario {
+        workspace.scenario = cx.run.scenario.clone();
         workspace.adopt_scenario();
     }
-    if workspace.draft.is_some() && (app.ui.mode != Mode::Embed || app.ui.is_drawer_open(Drawer::Setup)) {
-        editor::load_script(&app.dispatch);
+    if workspace.draft.is_some() && (cx.ui.mode != Mode::Embed || cx.ui.is_drawer_open(Drawer::Setup)) {
+        editor::load_script(&cx.dispatch);
     }
     workspace.read_run(session);
     // The side panel is closed by default here, so an action that chooses one of its tabs must open it.
-    if std::mem::replace(&mut workspace.layout.side_tab, app.ui.tab) != app.ui.tab && !app.ui.compact {
-        app.ui.drawer = Drawer::Analysis;
+    if std::mem::replace(&mut workspace.layout.side_tab, cx.ui.tab) != cx.ui.tab && !cx.ui.compact {
+        cx.ui.drawer = Drawer::Analysis;
     }
 }
 
-fn open_workspace(app: &App, task: Task) -> Workspace {
+fn open_workspace(cx: &Context, task: Task) -> Workspace {
     if exercises::text().is_none() {
-        let dispatch = app.dispatch.clone();
+        let dispatch = cx.dispatch.clone();
         exercises::load(Box::new(move |_| dispatch.emit(CodeMsg::ExercisesLoaded.into())));
     }
     let layout = Layout {
         shows_console: browser::media_matches(CONSOLE_FITS_QUERY),
         console_limit: CONSOLE_PAGE,
-        side_tab: app.ui.tab,
+        side_tab: cx.ui.tab,
         ..Layout::default()
     };
     let mut workspace = Workspace {
         task,
         exercise: None,
         choices: Vec::new(),
-        scenario: app.run.scenario.clone(),
+        scenario: cx.run.scenario.clone(),
         draft: None,
         revision: 0,
         check: None,

@@ -4,28 +4,31 @@ use netsplit_lab::scenario::Code;
 
 use super::check::{self, CheckState, GoalCheck};
 use super::draft::Draft;
-use super::model::{CONSOLE_PAGE, CodeMsg, Workspace};
+use super::model::{CONSOLE_PAGE, CodeMsg, CodeScreen, Workspace};
 use super::task::Task;
 use super::{editor, files, header, refresh};
-use crate::app::App;
 use crate::browser;
+use crate::context::{Command, Context};
+use crate::navigation::history::save_run_to_history;
+use crate::navigation::open::{install_session, open_paused, open_request, show_open_error};
 use crate::playback::model::PlayState;
 use crate::run::model::error_toast;
+use crate::screens::Stages;
 use crate::shell::model::{Dialog, Drawer, Selection, Tab};
 
-pub fn update(app: &mut App, msg: CodeMsg) {
+pub fn update(screen: &mut CodeScreen, cx: &mut Context, msg: CodeMsg) {
     if let CodeMsg::OpenFile(file) = &msg {
-        return files::open(app, file);
+        return files::open(screen, cx, file);
     }
-    let Some(workspace) = app.code.as_deref_mut() else { return };
+    let Some(workspace) = screen.workspace.as_mut() else { return };
     let layout = &mut workspace.layout;
     match msg {
         CodeMsg::OpenFile(_) => {}
-        CodeMsg::OpenTask(key) => Task::from_key(&key).iter().for_each(|task| open_task(app, task)),
+        CodeMsg::OpenTask(key) => Task::from_key(&key).iter().for_each(|task| open_task(screen, cx, task)),
         CodeMsg::ExercisesLoaded => workspace.read_library(),
         CodeMsg::EditorLoaded => {
             if browser::element_exists(".code-source:focus") {
-                app.focus.pending_selector = Some(editor::TAG);
+                cx.focus.pending_selector = Some(editor::TAG);
             }
         }
         CodeMsg::Edit { file, text } => {
@@ -34,9 +37,9 @@ pub fn update(app: &mut App, msg: CodeMsg) {
                 draft.edit(file, text);
             }
         }
-        CodeMsg::Run => run(app),
+        CodeMsg::Run => run(screen, cx),
         CodeMsg::CancelCheck => workspace.check.iter_mut().for_each(GoalCheck::cancel),
-        CodeMsg::ShowGoal(index) => drop(show_goal(app, index)),
+        CodeMsg::ShowGoal(index) => drop(show_goal(screen, cx, index)),
         CodeMsg::Reset => workspace.replace_code(workspace.task.starter()),
         CodeMsg::RestorePrevious => {
             let is_undo = layout.offers_undo;
@@ -48,21 +51,21 @@ pub fn update(app: &mut App, msg: CodeMsg) {
             workspace.draft.iter_mut().for_each(|draft| draft.resolve(keep_draft));
             workspace.reload_editor();
             if !keep_draft {
-                run(app);
+                run(screen, cx);
             }
         }
         CodeMsg::Download => files::download(workspace),
-        CodeMsg::ExportForMaelstrom => files::export_for_maelstrom(app),
+        CodeMsg::ExportForMaelstrom => files::export_for_maelstrom(screen, cx),
         CodeMsg::SelectFile(file) => workspace.select_file(&file),
         CodeMsg::SelectPane(pane) => layout.pane = pane,
         CodeMsg::ToggleInstructions => {
-            let is_column_hidden = editor::is_drawer(&app.ui) && !app.ui.is_drawer_open(Drawer::Setup);
+            let is_column_hidden = editor::is_drawer(&cx.ui) && !cx.ui.is_drawer_open(Drawer::Setup);
             layout.shows_instructions = !layout.shows_instructions || is_column_hidden;
-            uncover_editor(app);
+            uncover_editor(screen, cx);
         }
         CodeMsg::NextHint => {
             layout.hint_count += 1;
-            app.focus.pending_selector = Some(".code-hints li:last-child");
+            cx.focus.pending_selector = Some(".code-hints li:last-child");
         }
         CodeMsg::ToggleConsole => layout.shows_console = !layout.shows_console,
         CodeMsg::FilterConsole(node) => {
@@ -72,10 +75,10 @@ pub fn update(app: &mut App, msg: CodeMsg) {
         CodeMsg::ShowEarlierLines => {
             layout.console_limit *= 2;
             workspace.jumped_to = None;
-            app.run.session.iter_mut().for_each(|session| session.playback.set_playing(false));
+            cx.run.session.iter_mut().for_each(|session| session.playback.set_playing(false));
         }
         CodeMsg::GoToEvent { event, time } => {
-            if let Some(session) = &mut app.run.session {
+            if let Some(session) = &mut cx.run.session {
                 if time == 0 {
                     // Between the first events, the nodes that have yet to start would be drawn as down.
                     session.playback.set_playing(false);
@@ -90,14 +93,14 @@ pub fn update(app: &mut App, msg: CodeMsg) {
             workspace.select_file(&file);
             workspace.layout.reveal = Some(line);
             workspace.layout.reveal_count += 1;
-            uncover_editor(app);
+            uncover_editor(screen, cx);
         }
         CodeMsg::ToggleFaultTools => {
             layout.shows_fault_tools = !layout.shows_fault_tools;
-            app.stage.tool = None;
+            cx.request(Command::SetTool(None));
         }
-        CodeMsg::ToggleSidePanel if header::is_side_panel_open(&app.ui) => close_side_panel(app),
-        CodeMsg::ToggleSidePanel => app.ui.drawer = Drawer::Analysis,
+        CodeMsg::ToggleSidePanel if header::is_side_panel_open(&cx.ui) => close_side_panel(screen, cx),
+        CodeMsg::ToggleSidePanel => cx.ui.drawer = Drawer::Analysis,
     }
 }
 
@@ -111,74 +114,76 @@ impl Workspace {
     }
 }
 
-fn close_side_panel(app: &mut App) {
-    (app.ui.drawer, app.ui.selection, app.ui.tab) = (Drawer::Closed, Selection::None, Tab::default());
-    app.code.iter_mut().for_each(|workspace| workspace.layout.side_tab = Tab::default());
+fn close_side_panel(screen: &mut CodeScreen, cx: &mut Context) {
+    (cx.ui.drawer, cx.ui.selection, cx.ui.tab) = (Drawer::Closed, Selection::None, Tab::default());
+    screen.workspace.iter_mut().for_each(|workspace| workspace.layout.side_tab = Tab::default());
 }
 
-fn uncover_editor(app: &mut App) {
-    close_side_panel(app);
-    app.ui.sheet = None;
-    if editor::is_drawer(&app.ui) {
-        app.ui.drawer = Drawer::Setup;
+fn uncover_editor(screen: &mut CodeScreen, cx: &mut Context) {
+    close_side_panel(screen, cx);
+    cx.ui.sheet = None;
+    if editor::is_drawer(&cx.ui) {
+        cx.ui.drawer = Drawer::Setup;
     }
 }
 
 /// Opens a task in a new history entry.
-pub(super) fn open_task(app: &mut App, task: &Task) {
+pub(super) fn open_task(screen: &mut CodeScreen, cx: &mut Context, task: &Task) {
     let Some(request) = task.request() else { return };
     // If a page is open, closing it adds the history entry.
-    if !matches!(app.ui.dialog, Some(Dialog::Page(_))) {
-        app.save_run_to_history();
+    if !matches!(cx.ui.dialog, Some(Dialog::Page(_))) {
+        save_run_to_history(cx);
         browser::push_run_url();
     }
-    app.open_request(request, "");
+    open_request(cx, request, "");
     browser::replace_run_url(&task.url());
     // A file may have replaced the open exercise with a new version of it.
-    let revision = app.code.take().map_or(0, |workspace| workspace.revision);
-    refresh::refresh(app);
-    app.code.iter_mut().for_each(|workspace| workspace.revision += revision);
+    let revision = screen.workspace.take().map_or(0, |workspace| workspace.revision);
+    refresh::refresh(screen, cx);
+    screen.workspace.iter_mut().for_each(|workspace| workspace.revision += revision);
 }
 
 /// Restarts the run with the editor's code, keeping its settings and faults, and starts checking the goals.
-pub(super) fn run(app: &mut App) {
-    let (Some(workspace), Some(session)) = (app.code.as_mut(), app.run.session.as_ref()) else { return };
-    let Some(draft) = workspace.draft.as_mut().filter(|_| app.ui.options.editable) else { return };
+pub(super) fn run(screen: &mut CodeScreen, cx: &mut Context) {
+    let (Some(workspace), Some(session)) = (screen.workspace.as_mut(), cx.run.session.as_ref()) else {
+        return;
+    };
+    let Some(draft) = workspace.draft.as_mut().filter(|_| cx.ui.options.editable) else { return };
     let code = draft.code().clone();
     match session.reopen_with(&mut |scenario| scenario.system.set_code(Some(&code))) {
         Ok(next) => {
             draft.record_run(&code);
             workspace.check = workspace.exercise.as_ref().map(|exercise| GoalCheck::start(exercise, &code));
-            app.install_session(next, PlayState::Playing);
-            if app.ui.is_drawer_open(Drawer::Setup) {
-                app.ui.drawer = Drawer::Closed;
+            install_session(cx, next, PlayState::Playing);
+            if cx.ui.is_drawer_open(Drawer::Setup) {
+                cx.ui.drawer = Drawer::Closed;
             }
         }
-        Err(problems) => app.show_toast(error_toast(&problems)),
+        Err(problems) => cx.show_toast(error_toast(&problems)),
     }
 }
 
 /// Opens the run that decided a goal. If the goal failed at a particular time, the run pauses there.
-fn show_goal(app: &mut App, index: usize) -> Option<()> {
-    let workspace = app.code.as_ref()?;
+fn show_goal(screen: &CodeScreen, cx: &mut Context, index: usize) -> Option<()> {
+    let workspace = screen.workspace.as_ref()?;
     let goal = workspace.check.as_ref()?.goals.get(index)?;
     let time = goal.failure.as_ref().and_then(|failure| failure.time);
     if goal.run != workspace.open_run {
         let scenario = workspace.task.scenario(goal.run?, workspace.draft.as_ref()?.running())?;
-        if !app.open_paused(scenario) {
-            app.show_open_error();
+        if !open_paused(cx, scenario) {
+            show_open_error(cx);
             return None;
         }
     }
-    let session = app.run.session.as_mut()?;
+    let session = cx.run.session.as_mut()?;
     session.playback.set_playing(time.is_none());
     session.seek(time.unwrap_or(0));
     Some(())
 }
 
 /// Advances the check of the goals. Returns whether the page needs to render.
-pub fn poll(app: &mut App, budget_ms: f64) -> bool {
-    let Some(workspace) = app.code.as_deref_mut() else { return false };
+pub fn poll(screen: &mut CodeScreen, stages: &Stages<'_>, cx: &Context, budget_ms: f64) -> bool {
+    let Some(workspace) = screen.workspace.as_mut() else { return false };
     let (Some(check), Some(exercise)) = (&mut workspace.check, &workspace.exercise) else { return false };
     if !check.poll(exercise, budget_ms) {
         return false;
@@ -188,11 +193,11 @@ pub fn poll(app: &mut App, budget_ms: f64) -> bool {
     }
     if let Some(index) = check.failed_goal(workspace.open_run) {
         // Show the failure, unless the user has changed the open run or is examining it.
-        let session = app.run.session.as_ref();
+        let session = cx.run.session.as_ref();
         let is_watching = session.is_some_and(|session| session.playback.playing || session.finished());
-        let is_busy = app.ui.dialog.is_some() || app.ui.sheet.is_some() || app.stage.tool.is_some();
-        if workspace.open_run.is_some() && is_watching && !is_busy && !header::is_side_panel_open(&app.ui) {
-            app.dispatch.emit(CodeMsg::ShowGoal(index).into());
+        let is_busy = cx.ui.dialog.is_some() || cx.ui.sheet.is_some() || stages.stage.tool.is_some();
+        if workspace.open_run.is_some() && is_watching && !is_busy && !header::is_side_panel_open(&cx.ui) {
+            cx.dispatch.emit(CodeMsg::ShowGoal(index).into());
         }
     } else if workspace.draft.as_ref().is_some_and(|draft| draft.conflict().is_none()) {
         check::mark_solved(&workspace.task);

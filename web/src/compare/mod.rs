@@ -1,10 +1,9 @@
 //! Side-by-side comparison of two runs, called A and B.
 //!
-//! Both runs have the same seed, workload and faults, and differ in one thing (`difference`). The session
+//! Both runs have the same seed, workload and faults, and differ in one setting. The session
 //! simulates run B (`run::session::second_run`); this folder has its stage, its controls and the `results`.
 
-pub mod difference;
 pub mod model;
 pub mod results;
-mod update;
+pub mod update;
 pub mod view;

@@ -10,12 +10,12 @@ use netsplit_lab::batch::compare::describe_divergence;
 use netsplit_lab::i18n::text::translate;
 use serde_json::Value;
 
-use super::difference::{self, Difference};
 use crate::run::actions::Effects;
 use crate::run::model::{Run, error_toast};
 use crate::run::session::Session;
 use crate::run::session::panels::ViolationKind;
 use crate::run::session::second_run::ComparisonResults;
+use crate::settings::difference::{self, Difference};
 use crate::shell::model::Selection;
 use crate::stage::render::Renderer;
 use crate::stage::theme::Theme;
@@ -110,7 +110,7 @@ impl Run {
                     description.map(|text| Effects::notice(text, NOTICE_DURATION_MS)).unwrap_or_default();
                 return Effects { select: Some(Selection::None), ..effects };
             }
-            // `App::update_comparison` handles clicks, because they need the stage's layout.
+            // `update_comparison` handles clicks, because they need the stage's layout.
             CompareMsg::ClickStage { .. } => return Effects::default(),
         };
         let Some(spec) = spec else { return Effects::run_changed() };

@@ -4,16 +4,15 @@ use netsplit_lab::batch::compare::{LatencyCurve, MetricComparison, VerdictCompar
 use netsplit_lab::batch::sweep::check_title;
 use netsplit_lab::i18n::labels;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
-use netsplit_lab::scenario::limits;
-use netsplit_lab::{Chart, Consistency, Grade, StringId};
+use netsplit_lab::{Chart, Consistency, Grade, StringId, capabilities_of};
 use yew::prelude::*;
 
 use super::model::{CompareMsg, Comparison};
 use super::view::shows_two_runs;
-use crate::app::msg::Msg;
 use crate::charts::time_series::PLOT_HEIGHT;
 use crate::charts::view::{TimeAxis, comparison_chart};
 use crate::charts::window::{PLOT_LEFT, PLOT_RIGHT};
+use crate::msg::Msg;
 use crate::run::model::Run;
 use crate::run::session::second_run::ComparisonResults;
 use crate::shell::model::Ui;
@@ -280,7 +279,7 @@ pub fn comparison_verdict(
     let unanswered_row = results.rows.iter().find(|row| row.id == "operations.unanswered");
     let violation_counts = [&run.panels.invariant_violations, &results.invariant_violations]
         .map(|marks| marks.iter().filter(|mark| mark.time <= run.panels.now).count() as u64);
-    let has_clients = limits::allows_clients(&run.scenario.system.algorithm);
+    let has_clients = capabilities_of(&run.scenario).accepts_clients;
     let run_summary = |run_index: usize, consistency: &Option<Consistency>| {
         let value_for_run = |row: &MetricComparison| [row.a, row.b][run_index];
         let p99 = p99_row.and_then(value_for_run);

@@ -2,28 +2,28 @@
 //!
 //! Run A is the open run. Run B, the session's `second_run`, differs from it in one setting.
 
+use netsplit_lab::capabilities::FirstDifference;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use netsplit_lab::scenario::catalogue::{AlgorithmDecl, ParamDecl, ParamKind};
-use netsplit_lab::scenario::limits;
-use netsplit_lab::{Frame, NodeFrame};
+use netsplit_lab::{Frame, NodeFrame, capabilities_of};
 use serde_json::Value;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::difference::{self, Difference};
 use super::model::{CompareMsg, Comparison};
-use crate::app::msg::Msg;
-use crate::app::surfaces::Refs;
 use crate::branches::model::branch_title;
 use crate::browser;
+use crate::msg::Msg;
 use crate::run::model::Run;
+use crate::settings::difference::{self, Difference};
+use crate::settings::params::{self, FieldText, Section};
 use crate::setup::model::SetupMsg;
-use crate::setup::params::{self, FieldText, Section};
 use crate::shell::model::{Tab, Ui};
 use crate::stage::board::view::{board_bar, board_text};
 use crate::stage::model::StageState;
 use crate::stage::view::{describe_stage, latest_decision, node_buttons};
+use crate::surfaces::Refs;
 use crate::widgets::controls::{self, dropdown, input_value, option, set_validation_error};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
@@ -106,11 +106,12 @@ fn second_run_header(run: &Run, comparison: &Comparison, dispatch: &Callback<Msg
         (Difference::Nodes, raw_message("label-nodes")),
     ];
     let applies = |candidate: &Difference| match candidate {
-        Difference::Algorithm => limits::allows_clients(&algorithm.id) && !scenario.system.runs_code(),
+        Difference::Algorithm => {
+            matches!(capabilities_of(scenario).first_difference, FirstDifference::Algorithm(_))
+        }
         _ => algorithm.nodes.min < algorithm.nodes.max,
     };
-    let system_options =
-        system_options.into_iter().filter(|(candidate, _)| !scenario.is_design() && applies(candidate));
+    let system_options = system_options.into_iter().filter(|(candidate, _)| applies(candidate));
     let param_options = difference::comparable_params(&declared)
         .map(|decl| difference_option(Difference::Param(decl.id.clone()), decl.label.clone()));
     // Offer every branch except the main one, which comes first, and the current one.

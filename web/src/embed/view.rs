@@ -3,13 +3,12 @@
 use netsplit_lab::i18n::text::raw_message;
 use yew::prelude::*;
 
-use crate::app::msg::Msg;
 use crate::lesson::store;
+use crate::msg::Msg;
 use crate::run::model::Run;
-use crate::search::entry::search_button;
-use crate::search::watch::return_button;
+use crate::run::title::run_title;
+use crate::search::entry::{return_button, search_button};
 use crate::shell::model::{Drawer, ShellMsg, Ui};
-use crate::shell::top_bar;
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
 
@@ -46,7 +45,7 @@ pub fn embed_header(run: &Run, ui: &Ui, actions: Option<El>, dispatch: &Callback
         .on_pointer(refresh_on_press(), Callback::noop(), Callback::noop())
         .child(raw_message("embed-open"))
         .child(icon("i-ext", "i16"));
-    let title = top_bar::run_title(run).title;
+    let title = run_title(run).title;
     el("header")
         .class("top")
         .child(el("h1").attr("title", &title).child(title))

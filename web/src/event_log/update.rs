@@ -6,11 +6,11 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 
-use super::model::{EventLogMsg, ScrollSource, Viewport};
-use crate::app::App;
-use crate::browser;
-use crate::browser::Listener;
+use super::model::{EventLog, EventLogMsg, ScrollSource, Viewport};
+use crate::browser::{self, Listener};
+use crate::context::Context;
 use crate::shell::model::{Selection, Tab};
+use crate::surfaces::Surfaces;
 
 /// A scroll position within this distance of the expected one counts as unchanged (px).
 const SCROLL_TOLERANCE: f64 = 2.0;
@@ -20,85 +20,102 @@ const SCROLL_TOLERANCE: f64 = 2.0;
 pub struct LogScroller {
     panel: Option<Element>,
     listener: Option<Listener>,
-    /// Set by the listener, and cleared by [`App::poll_event_log`].
+    /// Set by the listener, and cleared by [`poll_event_log`].
     has_scrolled: Rc<Cell<bool>>,
     /// The panel's last known `scrollTop`. A scroll event that ends elsewhere was caused by the user.
     expected_scroll_top: f64,
 }
 
-impl App {
-    /// Handles an event log message. Choosing an entry also pauses the run there and selects its node.
-    pub fn update_event_log(&mut self, msg: EventLogMsg) {
-        let Some(session) = self.run.session.as_ref() else { return };
-        if let Some(EventLogMsg::GoToEntry { time, event, node, .. }) =
-            self.event_log.update(msg, session.experiment())
-        {
-            self.run.pause_at(time);
-            self.ui.selection = node.map_or(Selection::None, Selection::Node);
-            self.run.selected_event = Some(event);
-        }
+/// Handles an event log message. Choosing an entry also pauses the run there and selects its node.
+pub fn update_event_log(event_log: &mut EventLog, cx: &mut Context, msg: EventLogMsg) {
+    let Some(session) = cx.run.session.as_ref() else { return };
+    if let Some(EventLogMsg::GoToEntry { time, event, node, .. }) =
+        event_log.update(msg, session.experiment())
+    {
+        cx.run.pause_at(time);
+        cx.ui.selection = node.map_or(Selection::None, Selection::Node);
+        cx.run.selected_event = Some(event);
     }
+}
 
-    /// Updates the list if the Events tab is open.
-    pub fn refresh_event_log(&mut self) {
-        if let Some(session) = self.run.session.as_ref().filter(|_| self.ui.tab == Tab::Events) {
-            self.event_log.choose_default_filter(&self.run.panels.log.counts);
-            self.event_log.refresh(session.experiment());
-        }
+/// Shows the event that was selected in the space-time diagram, if the Events tab is open.
+pub fn reveal_in_event_log(event_log: &mut EventLog, cx: &Context) {
+    if let (Some(session), Some(event), Tab::Events) =
+        (cx.run.session.as_ref(), cx.run.selected_event, cx.ui.tab)
+    {
+        event_log.refresh(session.experiment());
+        event_log.select_event(session.experiment(), event);
     }
+}
 
-    /// Returns the panel, and the distance from the top of its content to the top of the list (px).
-    fn event_log_offset(&self) -> Option<(HtmlElement, f64)> {
-        let panel: HtmlElement = self.log_scroller.panel.clone()?.dyn_into().ok()?;
-        let list = self.refs.event_log.cast::<Element>()?;
-        let on_screen_offset = list.get_bounding_client_rect().top() - panel.get_bounding_client_rect().top();
-        let list_offset = on_screen_offset + f64::from(panel.scroll_top());
-        Some((panel, list_offset))
+/// Updates the list if the Events tab is open.
+pub fn refresh_event_log(event_log: &mut EventLog, cx: &Context) {
+    if let Some(session) = cx.run.session.as_ref().filter(|_| cx.ui.tab == Tab::Events) {
+        event_log.choose_default_filter(&cx.run.panels.log.counts);
+        event_log.refresh(session.experiment());
     }
+}
 
-    /// Reacts to scrolling since the last call, and continues an unfinished search. Returns whether the list must
-    /// be rendered again.
-    pub fn poll_event_log(&mut self) -> bool {
-        let mut needs_render = false;
-        if self.log_scroller.has_scrolled.take()
-            && let Some((panel, list_offset)) = self.event_log_offset()
-            && let Some(session) = self.run.session.as_ref()
-        {
-            let scroll_top = f64::from(panel.scroll_top());
-            let is_unexpected = (scroll_top - self.log_scroller.expected_scroll_top).abs() > SCROLL_TOLERANCE;
-            let source = if is_unexpected { ScrollSource::User } else { ScrollSource::App };
-            self.log_scroller.expected_scroll_top = scroll_top;
-            let was_following = self.event_log.follows_cursor;
-            let viewport =
-                Viewport { top: scroll_top - list_offset, height: f64::from(panel.client_height()) };
-            let rows_changed = self.event_log.on_scroll(session.experiment(), viewport, source);
-            let following_changed = was_following != self.event_log.follows_cursor;
-            needs_render = rows_changed || following_changed;
-        }
-        if !self.event_log.search_complete {
-            self.refresh_event_log();
-            needs_render = true;
-        }
-        needs_render
+/// Returns the panel, and the distance from the top of its content to the top of the list (px).
+fn event_log_offset(log_scroller: &LogScroller, surfaces: &Surfaces) -> Option<(HtmlElement, f64)> {
+    let panel: HtmlElement = log_scroller.panel.clone()?.dyn_into().ok()?;
+    let list = surfaces.refs.event_log.cast::<Element>()?;
+    let on_screen_offset = list.get_bounding_client_rect().top() - panel.get_bounding_client_rect().top();
+    let list_offset = on_screen_offset + f64::from(panel.scroll_top());
+    Some((panel, list_offset))
+}
+
+/// Reacts to scrolling since the last call, and continues an unfinished search. Returns whether the list must
+/// be rendered again.
+pub fn poll_event_log(
+    event_log: &mut EventLog,
+    log_scroller: &mut LogScroller,
+    surfaces: &Surfaces,
+    cx: &Context,
+) -> bool {
+    let mut needs_render = false;
+    if log_scroller.has_scrolled.take()
+        && let Some((panel, list_offset)) = event_log_offset(log_scroller, surfaces)
+        && let Some(session) = cx.run.session.as_ref()
+    {
+        let scroll_top = f64::from(panel.scroll_top());
+        let is_unexpected = (scroll_top - log_scroller.expected_scroll_top).abs() > SCROLL_TOLERANCE;
+        let source = if is_unexpected { ScrollSource::User } else { ScrollSource::App };
+        log_scroller.expected_scroll_top = scroll_top;
+        let was_following = event_log.follows_cursor;
+        let viewport = Viewport { top: scroll_top - list_offset, height: f64::from(panel.client_height()) };
+        let rows_changed = event_log.on_scroll(session.experiment(), viewport, source);
+        let following_changed = was_following != event_log.follows_cursor;
+        needs_render = rows_changed || following_changed;
     }
+    if !event_log.search_complete {
+        refresh_event_log(event_log, cx);
+        needs_render = true;
+    }
+    needs_render
+}
 
-    /// Attaches the scroll listener if the panel is new, and applies any pending scroll. Call this after a render.
-    pub fn sync_event_log_scroll(&mut self) {
-        let panel = browser::document().get_element_by_id("panel");
-        if panel != self.log_scroller.panel {
-            let has_scrolled = self.log_scroller.has_scrolled.clone();
-            self.log_scroller.listener =
-                panel.as_ref().map(|panel| Listener::new(panel, "scroll", move |_| has_scrolled.set(true)));
-            self.log_scroller.panel = panel;
-        }
-        if self.ui.tab == Tab::Events
-            && let Some(offset) = self.event_log.pending_scroll.take()
-            && let Some((panel, list_offset)) = self.event_log_offset()
-        {
-            // A negative offset stands for the top of the panel, so that the filters are visible too.
-            let scrolls_to_panel_top = offset < 0.0;
-            panel.set_scroll_top(if scrolls_to_panel_top { 0 } else { (list_offset + offset) as i32 });
-            self.log_scroller.expected_scroll_top = f64::from(panel.scroll_top());
-        }
+/// Attaches the scroll listener if the panel is new, and applies any pending scroll. Call this after a render.
+pub fn sync_event_log_scroll(
+    event_log: &mut EventLog,
+    log_scroller: &mut LogScroller,
+    surfaces: &Surfaces,
+    cx: &Context,
+) {
+    let panel = browser::document().get_element_by_id("panel");
+    if panel != log_scroller.panel {
+        let has_scrolled = log_scroller.has_scrolled.clone();
+        log_scroller.listener =
+            panel.as_ref().map(|panel| Listener::new(panel, "scroll", move |_| has_scrolled.set(true)));
+        log_scroller.panel = panel;
+    }
+    if cx.ui.tab == Tab::Events
+        && let Some(offset) = event_log.pending_scroll.take()
+        && let Some((panel, list_offset)) = event_log_offset(log_scroller, surfaces)
+    {
+        // A negative offset stands for the top of the panel, so that the filters are visible too.
+        let scrolls_to_panel_top = offset < 0.0;
+        panel.set_scroll_top(if scrolls_to_panel_top { 0 } else { (list_offset + offset) as i32 });
+        log_scroller.expected_scroll_top = f64::from(panel.scroll_top());
     }
 }

@@ -10,10 +10,10 @@ use netsplit_lab::{LogEntry, NodeFrame};
 use yew::prelude::*;
 
 use super::model::{EventLog, EventLogMsg, KindFilter, ROW_HEIGHT};
-use crate::app::msg::Msg;
-use crate::app::surfaces::Refs;
 use crate::breakpoints::view::breakpoint_list;
+use crate::msg::Msg;
 use crate::run::model::Run;
+use crate::surfaces::Refs;
 use crate::util::format;
 use crate::widgets::controls::{dropdown, input_value, option};
 use crate::widgets::dom::{El, el, fragment};

@@ -8,13 +8,13 @@ use netsplit_lab::scenario::{Action, Duration, Fault, Target};
 use netsplit_lab::{FaultType, StringId, no_op_reason};
 use yew::prelude::*;
 
-use super::featured::{featured_actions, is_available, offering_roles};
+use super::featured::{featured_actions, find_featured, is_available};
 use super::tool::{self, Hit};
-use crate::app::msg::Msg;
 use crate::browser;
+use crate::msg::Msg;
 use crate::run::actions::RunMsg;
 use crate::run::model::Run;
-use crate::setup::params;
+use crate::settings::params;
 use crate::shell::model::{Dialog, Selection, ShellMsg};
 use crate::stage::model::{StageMsg, StageState};
 use crate::widgets::dom::{El, el, fragment};
@@ -88,7 +88,7 @@ pub fn node_actions<'a>(run: &'a Run, name: &'a str) -> impl Iterator<Item = (&'
         .flat_map(|algorithm| &algorithm.actions)
         .filter(move |decl| match decl.node {
             NodeUse::Required => accepts_node(&decl.kind, name),
-            _ => offering_roles(&decl.kind).is_some_and(|roles| roles.contains(&role)),
+            _ => find_featured(run, &decl.kind).is_some_and(|action| action.offered_by.contains(&role)),
         })
         .map(move |decl| {
             let node = (decl.node == NodeUse::Required).then(|| name.to_owned());

@@ -9,17 +9,17 @@ use netsplit_lab::scenario::catalogue::{ActionDecl, FaultDecl, NodeUse};
 use netsplit_lab::teach::lesson;
 use yew::prelude::*;
 
-use super::featured::{featured_actions, is_available, offering_roles};
+use super::featured::{featured_actions, find_featured, is_available};
 use super::tool::{
     MEMBERSHIP_ACTIONS, PALETTE, POWER_CUT, PaletteTool, available_faults, fault_icon, no_op_warning,
 };
-use crate::app::msg::Msg;
+use crate::msg::Msg;
 use crate::playback::view::history_button;
 use crate::run::actions::RunMsg;
 use crate::run::model::Run;
 use crate::run::undo::HistoryStep;
 use crate::search::model::SearchMsg;
-use crate::setup::params;
+use crate::settings::params;
 use crate::shell::model::{Dialog, ShellMsg, Ui};
 use crate::stage::model::{StageMsg, StageState};
 use crate::widgets::controls::roving_tabindex;
@@ -216,8 +216,9 @@ impl Palette<'_> {
 
     /// Renders the button that opens the fault dialog. It looks pressed while a tool from that dialog is active.
     fn more_button(&self) -> El {
-        let is_active =
-            self.active_kind.is_some_and(|kind| !has_own_button(kind) && offering_roles(kind).is_none());
+        let is_active = self
+            .active_kind
+            .is_some_and(|kind| !has_own_button(kind) && find_featured(self.run, kind).is_none());
         el("button")
             .class("tool")
             .attr("aria-haspopup", "dialog")

@@ -8,8 +8,8 @@ use netsplit_lab::scenario::catalogue::{ParamDecl, TargetKind};
 use yew::prelude::*;
 
 use super::tool::ActiveTool;
-use crate::app::msg::Msg;
-use crate::setup::params::{self, FieldText};
+use crate::msg::Msg;
+use crate::settings::params::{self, FieldText};
 use crate::stage::model::StageMsg;
 use crate::widgets::controls::{duration_hint, input_value, set_validation_error, switch, text_field};
 use crate::widgets::dom::{El, el};

@@ -7,13 +7,13 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::command::{examples, supported_operations, usage};
 use super::guide;
 use super::view::section_title;
-use crate::app::msg::Msg;
 use crate::browser;
+use crate::msg::Msg;
 use crate::navigation::request::has_guided_steps;
 use crate::run::actions::RunMsg;
+use crate::run::command::{examples, supported_operations, usage};
 use crate::run::model::Run;
 use crate::widgets::dom::{El, el, fragment};
 

@@ -8,10 +8,10 @@ use netsplit_lab::{FaultBlock, no_op_reason};
 use yew::prelude::*;
 
 use super::view::{action_button, property_row, section_title};
-use crate::app::msg::Msg;
+use crate::msg::Msg;
 use crate::run::actions::RunMsg;
 use crate::run::model::Run;
-use crate::setup::params::{self, FieldText};
+use crate::settings::params::{self, FieldText};
 use crate::util::format;
 use crate::widgets::controls::{self, duration_hint, input_value, set_validation_error, switch};
 use crate::widgets::dom::{El, el, fragment};

@@ -5,7 +5,7 @@ use netsplit_lab::i18n::text::raw_message;
 use yew::prelude::*;
 
 use super::view::section_title;
-use crate::app::msg::Msg;
+use crate::msg::Msg;
 use crate::navigation::request::has_guided_steps;
 use crate::run::model::Run;
 use crate::widgets::dom::{El, el};

@@ -7,8 +7,8 @@ use netsplit_lab::i18n::text::{condition_name, invariant_name, raw_message, tran
 use yew::prelude::*;
 
 use super::view::{property_row, section_title};
-use crate::app::msg::Msg;
 use crate::faults::tool::Hit;
+use crate::msg::Msg;
 use crate::run::model::Run;
 use crate::search::entry::simplify_button;
 use crate::sheets::model::SheetMsg;

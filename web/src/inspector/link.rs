@@ -5,8 +5,8 @@ use netsplit_lab::scenario::catalogue::TargetKind;
 use yew::prelude::*;
 
 use super::view::{fault_button, property_row, section_title};
-use crate::app::msg::Msg;
 use crate::faults::tool::link_target;
+use crate::msg::Msg;
 use crate::run::model::Run;
 use crate::widgets::dom::{El, el};
 

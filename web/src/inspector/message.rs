@@ -7,7 +7,7 @@ use netsplit_lab::scenario::Target;
 use yew::prelude::*;
 
 use super::view::{fault_button, property_row, section_title};
-use crate::app::msg::Msg;
+use crate::msg::Msg;
 use crate::run::model::Run;
 use crate::util::format;
 use crate::widgets::dom::{El, el, fragment};

@@ -2,9 +2,8 @@
 //!
 //! `view` picks the page for the selected `node`, `link`, `message`, `fault`, consistency `violation` or
 //! violated `invariant`. A node's page also includes its `last_change`, its `internals`, its data `structures`,
-//! and a `console` for sending it a `command`. With nothing selected, the tab shows the scenario's `guide`.
+//! and a `console` for sending it commands. With nothing selected, the tab shows the scenario's `guide`.
 
-pub mod command;
 mod console;
 mod fault;
 mod guide;

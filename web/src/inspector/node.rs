@@ -3,20 +3,20 @@
 //! A node's `state` is its role in the protocol, such as "Leader", and its `status` says whether its process
 //! is running. Its `facts` are the labeled values that it reports, such as its term.
 
-use netsplit_lab::NodeFrame;
 use netsplit_lab::catalog::defaults::hues_are_shards;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use netsplit_lab::present::frame::NodeStatus;
 use netsplit_lab::scenario::Target;
+use netsplit_lab::{NodeFrame, capabilities_of};
 use yew::prelude::*;
 
-use super::structures::{MAX_ROWS, value_with_swatch};
+use super::structures::{self, MAX_ROWS, value_with_swatch};
 use super::view::{fault_button, property_row, section_title};
-use super::{console, internals, last_change, structures};
-use crate::app::msg::Msg;
+use super::{console, internals, last_change};
 use crate::faults::featured::{featured_actions, is_available};
 use crate::faults::menu::node_actions;
 use crate::faults::tool::POWER_CUT;
+use crate::msg::Msg;
 use crate::run::model::Run;
 use crate::stage::theme;
 use crate::util::format;
@@ -30,7 +30,7 @@ const MAX_LOG_CELLS: usize = 120;
 pub fn view(run: &Run, dispatch: &Callback<Msg>, node: &NodeFrame) -> El {
     let hues_are_shards = hues_are_shards(&run.scenario);
     let diff = last_change::for_node(run, node.id);
-    let accepts_commands = run.has_clients() && !run.scenario.system.runs_code();
+    let accepts_commands = run.has_clients() && capabilities_of(&run.scenario).accepts_operations;
     let console = if !accepts_commands || node.client || is_stopped(node) {
         None
     } else {

@@ -6,9 +6,9 @@ use netsplit_lab::{FaultBlock, NodeFrame};
 use yew::prelude::*;
 
 use super::{fault, guide, invariant, link, message, node, violation};
-use crate::app::msg::Msg;
 use crate::branches::view::{branch_actions, branch_inspector};
 use crate::faults::tool::{self, Hit};
+use crate::msg::Msg;
 use crate::run::actions::RunMsg;
 use crate::run::model::Run;
 use crate::shell::mode::Mode;

@@ -5,7 +5,7 @@ use netsplit_lab::i18n::text::{raw_message, translate};
 use yew::prelude::*;
 
 use super::view::section_title;
-use crate::app::msg::Msg;
+use crate::msg::Msg;
 use crate::playback::model::PlaybackMsg;
 use crate::run::model::Run;
 use crate::search::entry::simplify_button;

@@ -1,48 +1,76 @@
-//! The calls into the Kubernetes controls.
-//!
-//! They go through function pointers, which lets `xtask::split` move the controls out of the main module.
+//! Connects the Kubernetes controls to the rest of the app.
 
 use std::hint::black_box;
 
-use super::model::{KubectlMsg, ManifestMsg, Panel};
-use super::{manifest, update, view};
-use crate::app::App;
+use netsplit_lab::catalog::action_params::KUBERNETES;
+
+use super::model::{KubectlMsg, KubectlState, ManifestMsg, Panel};
+use super::view::{self, Page};
+use super::{manifest, update};
+use crate::browser;
+use crate::context::Context;
+use crate::msg::Msg;
+use crate::run::model::Run;
+use crate::screens::{Input, Region, Screen, Stages};
+use crate::settings::params;
+use crate::shell::model::{Dialog, Ui};
 use crate::widgets::dom::El;
 
 /// The name of the part with the YAML parser and its sheet.
 pub const MANIFEST_PART: &str = "manifest";
+/// The sheet for pasting YAML.
+pub(super) const MANIFEST_DIALOG: Dialog =
+    Dialog::Screen { class: "dlg wide manifest", title_id: "manifest-sheet-title", places_focus: true };
 
-impl App {
-    /// Handles a message from the bar or the console.
-    pub fn update_kubectl(&mut self, msg: KubectlMsg) {
-        black_box::<fn(&mut Self, KubectlMsg)>(update::update)(self, msg);
+/// Returns whether the run has a Kubernetes cluster.
+pub fn has_cluster(run: &Run) -> bool {
+    run.session.as_ref().is_some_and(|session| !session.experiment().kubernetes_clusters().is_empty())
+}
+
+pub fn new_screen() -> Box<dyn Screen> {
+    Box::<KubectlState>::default()
+}
+
+// The calls into `manifest` go through function pointers, because it is a separate download.
+impl Screen for KubectlState {
+    fn update(&mut self, msg: Msg, _stages: &Stages<'_>, cx: &mut Context) {
+        match msg {
+            Msg::Kubectl(msg) => update::update(self, cx, msg),
+            Msg::Manifest(msg) => {
+                black_box::<fn(&mut Self, &mut Context, ManifestMsg)>(manifest::update)(self, cx, msg)
+            }
+            _ => {}
+        }
     }
 
-    /// Handles a message from the YAML sheet.
-    pub fn update_manifest(&mut self, msg: ManifestMsg) {
-        black_box::<fn(&mut Self, ManifestMsg)>(manifest::update)(self, msg);
+    fn refresh(&mut self, _stages: &Stages<'_>, cx: &mut Context) {
+        let run = &mut cx.run;
+        run.screen_layout.shortens_stage = self.panel == Some(Panel::Console) && has_cluster(run);
+        // In Kubernetes, "node" means a worker, and not a process of the control plane.
+        let algorithm =
+            params::algorithm_of(&run.catalog, &run.scenario).filter(|decl| decl.id == KUBERNETES);
+        run.screen_layout.node_count = algorithm.map(|decl| decl.node_count(&run.scenario).into());
     }
 
-    /// Returns whether the run has a Kubernetes cluster.
-    pub fn has_cluster(&self) -> bool {
-        self.run
-            .session
-            .as_ref()
-            .is_some_and(|session| !session.experiment().kubernetes_clusters().is_empty())
+    fn view(&self, region: Region<'_>, _stages: &Stages<'_>, cx: &Context) -> Option<El> {
+        let Context { run, ui, dispatch, .. } = cx;
+        let page = &Page { state: self, run, ui, dispatch };
+        match region {
+            Region::BelowFaultTools if has_cluster(run) => view::bar(page),
+            Region::Dialog if ui.dialog == Some(MANIFEST_DIALOG) => {
+                Some(black_box::<fn(&Page<'_>) -> El>(manifest::sheet)(page))
+            }
+            _ => None,
+        }
     }
 
-    /// Returns whether the console is open below the stage.
-    pub fn has_open_console(&self) -> bool {
-        self.kubectl.panel == Some(Panel::Console) && self.has_cluster()
-    }
-
-    /// Renders the bar, if the run has a cluster.
-    pub fn view_kubectl(&self) -> Option<El> {
-        self.has_cluster().then(|| black_box::<fn(&Self) -> Option<El>>(view::bar)(self))?
-    }
-
-    /// Renders the contents of the YAML sheet.
-    pub fn view_manifest(&self) -> El {
-        black_box::<fn(&Self) -> El>(manifest::sheet)(self)
+    fn translate_input(&self, input: Input<'_>, _ui: &Ui) -> Option<Msg> {
+        match input {
+            Input::Escape if browser::element_exists(".kubectl") => {
+                Some(KubectlMsg::Toggle(self.panel?).into())
+            }
+            Input::TypingPause => Some(ManifestMsg::Check.into()),
+            _ => None,
+        }
     }
 }

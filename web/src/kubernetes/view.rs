@@ -8,8 +8,10 @@ use netsplit_lab::present::kubernetes::{ACTIONS, Kubectl, Response};
 use yew::prelude::*;
 
 use super::manifest;
-use super::model::{KubectlMsg, ManifestMsg, Panel};
-use crate::app::App;
+use super::model::{KubectlMsg, KubectlState, ManifestMsg, Panel};
+use crate::msg::Msg;
+use crate::run::model::Run;
+use crate::shell::model::Ui;
 use crate::widgets::controls::{dropdown, input_value, option};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
@@ -23,16 +25,24 @@ const BUTTONS: [(Panel, &str, &str, &str, &str); 5] = [
     (Panel::DeletePod, "delete_pod", "i-x", "kubernetes-action-delete-pod", "kubectl delete pod"),
 ];
 
+/// The models that the views read.
+pub(super) struct Page<'a> {
+    pub state: &'a KubectlState,
+    pub run: &'a Run,
+    pub ui: &'a Ui,
+    pub dispatch: &'a Callback<Msg>,
+}
+
 /// Renders the bar. During a lesson, it has only the buttons that the lesson has introduced.
-pub(super) fn bar(app: &App) -> Option<El> {
-    let (state, dispatch) = (&app.kubectl, &app.dispatch);
+pub(super) fn bar(page: &Page<'_>) -> Option<El> {
+    let (state, dispatch) = (page.state, page.dispatch);
     let is_unlocked = |kind: &str| {
-        app.ui.lesson.as_ref().is_none_or(|lesson| lesson.has_tool(kind) && !lesson.blocks_playback())
+        page.ui.lesson.as_ref().is_none_or(|lesson| lesson.has_tool(kind) && !lesson.blocks_playback())
     };
-    if !app.ui.options.editable || !ACTIONS.iter().any(|action| is_unlocked(action.id)) {
+    if !page.ui.options.editable || !ACTIONS.iter().any(|action| is_unlocked(action.id)) {
         return None;
     }
-    let cluster = state.cluster(&app.run)?;
+    let cluster = state.cluster(page.run)?;
     let button = |kind: &'static str, icon_id, label_id, command: &'static str| {
         el("button")
             .class("btn line sm")
@@ -49,35 +59,36 @@ pub(super) fn bar(app: &App) -> Option<El> {
     let yaml_button = button("apply", "i-open", "manifest-title", "kubectl apply")
         .attr("aria-haspopup", "dialog")
         .emit_on_click(dispatch, ManifestMsg::Open);
-    let clusters = app.run.session.as_ref()?.experiment().kubernetes_clusters();
+    let clusters = page.run.session.as_ref()?.experiment().kubernetes_clusters();
     let clusters = clusters.into_iter().map(|name| (name.to_owned(), name.to_owned())).collect();
     let buttons = el("div")
         .class("kubectl-buttons")
         .child(el("b").attr("aria-hidden", true).child("kubectl"))
-        .child(select(app, "kubectl-cluster", clusters, &state.cluster, KubectlMsg::SetCluster))
-        .child(service_choice(app, &cluster))
+        .child(select(page, "kubectl-cluster", clusters, &state.cluster, KubectlMsg::SetCluster))
+        .child(service_choice(page, &cluster))
         .children(BUTTONS.into_iter().filter(|(_, kind, ..)| is_unlocked(kind)).map(panel_button))
         .child(is_unlocked("apply").then_some(yaml_button))
         .child(panel_button((Panel::Console, "console", "i-right", "kubectl-console", "kubectl")));
-    let panel = state.panel.map(|open| panel(app, &cluster, open));
+    let panel = state.panel.map(|open| panel(page, &cluster, open));
     // The code for manifests is loaded only if the run has one.
-    let has_notice = app.run.scenario.has_manifest() && state.panel.is_none() && is_unlocked("apply");
-    let notice = has_notice.then(|| black_box::<fn(&App) -> Option<El>>(manifest::notice)(app)).flatten();
+    let has_notice = page.run.scenario.has_manifest() && state.panel.is_none() && is_unlocked("apply");
+    let notice =
+        has_notice.then(|| black_box::<fn(&Page<'_>) -> Option<El>>(manifest::notice)(page)).flatten();
     let class = if state.panel == Some(Panel::Console) { "kubectl console" } else { "kubectl" };
     Some(el("section").class(class).attr("aria-label", "kubectl").child(buttons).child(notice).child(panel))
 }
 
 /// Renders the choice of the Service that users call, if the manifest has several. A lesson keeps its own.
-fn service_choice(app: &App, cluster: &Kubectl<'_>) -> Option<El> {
+fn service_choice(page: &Page<'_>, cluster: &Kubectl<'_>) -> Option<El> {
     let (names, current) = cluster.status.entry_choices();
     let choice = |name: &str| (name.to_owned(), translate("kubectl-calls", &[("name", name.to_owned())]));
-    let choices = names.into_iter().filter(|_| app.ui.lesson.is_none()).map(choice).collect();
-    select(app, "kubectl-service", choices, current, KubectlMsg::SetService)
+    let choices = names.into_iter().filter(|_| page.ui.lesson.is_none()).map(choice).collect();
+    select(page, "kubectl-service", choices, current, KubectlMsg::SetService)
 }
 
 /// Renders a drop-down list, unless there is nothing to choose.
 fn select(
-    app: &App,
+    page: &Page<'_>,
     label_id: &'static str,
     mut choices: Vec<(String, String)>,
     current: &str,
@@ -95,13 +106,13 @@ fn select(
     let select = el("select")
         .class("select sm")
         .attr("aria-label", raw_message(label_id))
-        .emit_on_change(&app.dispatch, to_msg);
+        .emit_on_change(page.dispatch, to_msg);
     Some(dropdown("pick", select.children(options)))
 }
 
 /// Renders a field in which Enter runs the command.
-fn input(app: &App, value: &String, to_msg: fn(String) -> KubectlMsg) -> El {
-    let (dispatch, has_history) = (app.dispatch.clone(), app.kubectl.panel == Some(Panel::Console));
+fn input(page: &Page<'_>, value: &String, to_msg: fn(String) -> KubectlMsg) -> El {
+    let (dispatch, has_history) = (page.dispatch.clone(), page.state.panel == Some(Panel::Console));
     let on_key_down = Callback::from(move |event: KeyboardEvent| {
         let msg = match event.key().as_str() {
             "Enter" if !event.is_composing() => KubectlMsg::Run,
@@ -112,12 +123,12 @@ fn input(app: &App, value: &String, to_msg: fn(String) -> KubectlMsg) -> El {
         event.prevent_default();
         dispatch.emit(msg.into());
     });
-    let on_input = app.dispatch.reform(move |event: InputEvent| to_msg(input_value(&event)).into());
+    let on_input = page.dispatch.reform(move |event: InputEvent| to_msg(input_value(&event)).into());
     el("input").class("box sm").value(value).on_input(on_input).on_key_down(on_key_down)
 }
 
-fn panel(app: &App, cluster: &Kubectl<'_>, panel: Panel) -> El {
-    let state = &app.kubectl;
+fn panel(page: &Page<'_>, cluster: &Kubectl<'_>, panel: Panel) -> El {
+    let state = page.state;
     let (target_label, help) = match panel {
         Panel::Scale => ("kubectl-param-workload", "kubectl-help-scale"),
         Panel::RollOut => ("kubectl-param-workload", "kubectl-help-roll-out"),
@@ -127,21 +138,21 @@ fn panel(app: &App, cluster: &Kubectl<'_>, panel: Panel) -> El {
         Panel::Console => ("", "kubectl-help-console"),
     };
     let value = if panel == Panel::Scale {
-        let replicas = input(app, &state.value, KubectlMsg::SetValue)
+        let replicas = input(page, &state.value, KubectlMsg::SetValue)
             .attr("type", "number")
             .attr("min", "0")
             .attr("max", u64::from(MAX_REPLICAS));
         Some(el("label").child(raw_message("kubectl-param-replicas")).child(replicas))
     } else {
         select(
-            app,
+            page,
             "kubectl-variant",
             panel.values(&cluster.status, &state.target),
             &state.value,
             KubectlMsg::SetValue,
         )
     };
-    let line = input(app, &state.line, KubectlMsg::SetLine)
+    let line = input(page, &state.line, KubectlMsg::SetLine)
         .attr("id", "kubectl-line")
         .attr("aria-label", raw_message("kubectl-line"))
         .attr("aria-describedby", "kubectl-help")
@@ -152,12 +163,12 @@ fn panel(app: &App, cluster: &Kubectl<'_>, panel: Panel) -> El {
         .attr("spellcheck", "false");
     let run = el("button")
         .class("btn solid sm")
-        .emit_on_click(&app.dispatch, KubectlMsg::Run)
+        .emit_on_click(page.dispatch, KubectlMsg::Run)
         .child(raw_message("kubectl-run"));
     let form = el("div")
         .class("kubectl-form")
         .child(select(
-            app,
+            page,
             target_label,
             panel.targets(&cluster.status),
             &state.target,
@@ -173,13 +184,13 @@ fn panel(app: &App, cluster: &Kubectl<'_>, panel: Panel) -> El {
     };
     el("div")
         .class("kubectl-panel")
-        .child((panel == Panel::Console && !state.history.is_empty()).then(|| transcript(app, cluster)))
+        .child((panel == Panel::Console && !state.history.is_empty()).then(|| transcript(page, cluster)))
         .child(form)
         .child(note.attr("id", "kubectl-help").attr("role", "status"))
 }
 
-fn transcript(app: &App, cluster: &Kubectl<'_>) -> El {
-    let history = &app.kubectl.history;
+fn transcript(page: &Page<'_>, cluster: &Kubectl<'_>) -> El {
+    let history = &page.state.history;
     let exchanges = history.iter().enumerate().map(|(index, exchange)| {
         let is_live = exchange.is_watching && index + 1 == history.len();
         let output = match is_live.then(|| cluster.interpret(&exchange.line)) {

@@ -2,35 +2,31 @@
 
 use netsplit_lab::i18n::text::translate;
 
-use crate::app::App;
-use crate::pages::route::Route;
+use crate::context::Context;
+use crate::navigation::history::{WELCOME_HISTORY_PREFIX, share_link};
+use crate::navigation::route::Route;
 use crate::run::session::document::LinkTarget;
 use crate::shell::mode::Mode;
 use crate::shell::model::ShellMsg;
 use crate::{browser, language};
 
-/// A history id with this prefix makes the reloaded app return to the welcome screen.
-pub const WELCOME_HISTORY_PREFIX: &str = "first";
-
-impl App {
-    /// Fetches a language's message bundle, and reloads the page in that language if the fetch succeeds.
-    pub fn switch_language(&self, code: String) {
-        let dispatch = self.dispatch.clone();
-        // The history id identifies the saved run, which the page restores after the reload.
-        let history_id = match self.ui.mode {
-            Mode::Welcome => format!("{WELCOME_HISTORY_PREFIX}{}", browser::new_history_id()),
-            _ => self.history_id.clone(),
-        };
-        let link = self.share_link(LinkTarget::Cursor);
-        language::fetch_locale(&code.clone(), move |bundle| {
-            if bundle.is_empty() {
-                return dispatch.emit(ShellMsg::ShowToast(translate("language-missing", &[])).into());
-            }
-            // A page such as the gallery has its own history entry, which must not store the run.
-            if Route::parse(&browser::url_fragment()).is_none() {
-                browser::save_run(&history_id, &link);
-            }
-            language::reload_in(&code);
-        });
-    }
+/// Fetches a language's message bundle, and reloads the page in that language if the fetch succeeds.
+pub fn switch_language(cx: &Context, code: String) {
+    let dispatch = cx.dispatch.clone();
+    // The history id identifies the saved run, which the page restores after the reload.
+    let history_id = match cx.ui.mode {
+        Mode::Welcome => format!("{WELCOME_HISTORY_PREFIX}{}", browser::new_history_id()),
+        _ => cx.ui.history_id.clone(),
+    };
+    let link = share_link(cx, LinkTarget::Cursor);
+    language::fetch_locale(&code.clone(), move |bundle| {
+        if bundle.is_empty() {
+            return dispatch.emit(ShellMsg::ShowToast(translate("language-missing", &[])).into());
+        }
+        // A page such as the gallery has its own history entry, which must not store the run.
+        if Route::parse(&browser::url_fragment()).is_none() {
+            browser::save_run(&history_id, &link);
+        }
+        language::reload_in(&code);
+    });
 }

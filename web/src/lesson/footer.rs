@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::model::{ActiveLesson, LessonMsg};
 use super::result::view::result_footer;
 use super::view::stuck_notice;
-use crate::app::msg::Msg;
+use crate::msg::Msg;
 use crate::playback::model::PlaybackMsg;
 use crate::run::model::Run;
 use crate::shell::model::Ui;

@@ -1,8 +1,9 @@
 //! Interactive lessons: steps with questions, goals and hints.
 //!
-//! A lesson restricts the available tools and watches the run for the current step's goal. `store`
-//! saves the learner's work between visits, and `result` sums it up at the end.
+//! A lesson restricts the available tools and watches the run for the current step's goal. `entry`
+//! starts it, `store` saves the learner's work between visits, and `result` sums it up at the end.
 
+pub mod entry;
 mod footer;
 mod former_keys;
 pub mod model;

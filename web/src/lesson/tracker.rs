@@ -7,8 +7,8 @@ use netsplit_lab::teach::lesson::Solution;
 use yew::prelude::*;
 
 use super::model::{ActiveLesson, LessonMsg};
-use crate::app::msg::Msg;
 use crate::breakpoints::model::describe_goal_condition;
+use crate::msg::Msg;
 use crate::run::model::Run;
 use crate::util::format;
 use crate::widgets::dom::{El, el};

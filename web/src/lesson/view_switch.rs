@@ -6,7 +6,7 @@ use netsplit_lab::i18n::text::raw_message;
 use yew::prelude::*;
 
 use super::model::{ActiveLesson, LessonMsg};
-use crate::app::msg::Msg;
+use crate::msg::Msg;
 use crate::shell::model::{Drawer, Tab, Ui};
 use crate::widgets::dom::{El, el};
 

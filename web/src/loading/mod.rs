@@ -1,9 +1,10 @@
 //! Loads simulated systems on demand.
 //!
-//! The release build splits each system into its own WebAssembly module. `systems` fetches those modules, and
-//! `update` defers a message until the systems that it needs have arrived.
+//! The release build splits each system into its own WebAssembly module. `systems` fetches those modules.
+//! `update` works out which ones a message needs, and `defer` holds the message back until they have arrived.
 
+pub mod defer;
 pub mod exercises;
 pub mod interpreter;
 pub mod systems;
-mod update;
+pub mod update;

@@ -9,18 +9,16 @@ use std::rc::Rc;
 
 use netsplit_lab::catalog::declarations;
 use netsplit_lab::run::checker::needs_object_checkers;
-use netsplit_lab::scenario::{Scenario, monitoring};
+use netsplit_lab::scenario::Scenario;
 use wasm_bindgen::prelude::*;
 
 use super::exercises::{self, EXERCISES_PART};
 use super::interpreter::{self, INTERPRETER_PART};
-use crate::browser;
-use crate::build::entry::{BUILD_PART, DESIGN_PART, member_systems, mentions_design};
-use crate::dashboard::{DASHBOARD_PART, MONITORING_PARTS};
-use crate::kubernetes::entry::MANIFEST_PART;
+use crate::build::entry::{BUILD_PART, mentions_design};
+use crate::monitoring::entry::DASHBOARD_PART;
+use crate::run::session::Session;
+use crate::{browser, screens};
 
-/// The pattern of user-written nodes, and the part with their editor and exercises.
-const CODE: &str = "code";
 /// The part with the checkers of transactions, locks and other objects that are not registers.
 const CHECKERS_PART: &str = "checkers";
 
@@ -59,39 +57,29 @@ pub fn awaits_designs(document: &str) -> bool {
 /// Returns the parts that implement an algorithm, or an empty list if the algorithm is unknown.
 /// `pattern` is the algorithm's family, such as `leader_election`.
 pub fn for_algorithm(pattern: &str, algorithm: &str) -> Vec<&'static str> {
-    let mut parts: Vec<_> = declarations::folder(pattern, algorithm).into_iter().collect();
-    parts.extend(needs_object_checkers(pattern, algorithm).then_some(CHECKERS_PART));
-    parts.extend((algorithm == monitoring::SYSTEM).then_some(DASHBOARD_PART));
-    if pattern == CODE {
-        parts.extend([CODE, INTERPRETER_PART]);
-    }
-    parts
+    for_scenario(&Scenario::new(pattern, algorithm))
 }
 
 /// Returns the systems that a scenario needs, including the one for an active comparison.
 pub fn for_scenario(scenario: &Scenario) -> Vec<&'static str> {
-    let mut systems = simulated_systems(scenario);
-    systems.extend(scenario.has_manifest().then_some(MANIFEST_PART));
-    systems.extend(scenario.has_monitoring().then_some(MONITORING_PARTS).into_iter().flatten());
-    systems
+    let (pattern, algorithm) = (&scenario.system.pattern, &scenario.system.algorithm);
+    let mut parts: Vec<_> = declarations::folder(pattern, algorithm).into_iter().collect();
+    parts.extend(needs_object_checkers(pattern, algorithm).then_some(CHECKERS_PART));
+    let compare = scenario.compare.as_ref().filter(|_| scenario.view.compare);
+    if let Some(other) = compare.and_then(|compare| compare.algorithm.as_ref()) {
+        parts.extend(for_algorithm(pattern, other));
+    }
+    for part in screens::parts_for_scenario(scenario) {
+        if !parts.contains(&part) {
+            parts.push(part);
+        }
+    }
+    parts
 }
 
 /// Like [`for_scenario`], but for a worker, which draws nothing.
 pub fn for_worker(scenario: &Scenario) -> Vec<&'static str> {
     for_scenario(scenario).into_iter().filter(|part| ![BUILD_PART, DASHBOARD_PART].contains(part)).collect()
-}
-
-fn simulated_systems(scenario: &Scenario) -> Vec<&'static str> {
-    if scenario.is_design() {
-        return [vec![DESIGN_PART, BUILD_PART], member_systems(scenario)].concat();
-    }
-    let system = &scenario.system;
-    let mut systems = for_algorithm(&system.pattern, &system.algorithm);
-    if let Some(other) = scenario.compare.as_ref().filter(|_| scenario.view.compare) {
-        systems
-            .extend(other.algorithm.iter().flat_map(|algorithm| for_algorithm(&system.pattern, algorithm)));
-    }
-    systems
 }
 
 /// Loads systems in parallel, and calls `done` with whether all of them loaded.
@@ -144,4 +132,9 @@ impl<F: FnOnce(bool)> LoadBatch<F> {
             done(self.success.get());
         }
     }
+}
+
+/// Lists the systems that must be loaded before the CAP analysis can run.
+pub fn cap_systems(session: &Session) -> Vec<&'static str> {
+    session.cap_scenarios().iter().flat_map(for_scenario).collect()
 }

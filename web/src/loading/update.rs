@@ -1,145 +1,116 @@
-//! Defers messages until the systems that they need have loaded.
+//! Works out which systems a message needs, and dispatches it again once they have loaded.
 
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::teach::lesson::opening_scenario;
 
-use super::systems;
-use crate::app::App;
-use crate::app::msg::{BrowserMsg, Msg};
-use crate::app::timers::Timer;
-use crate::browser;
+use super::defer::defer_until_systems_loaded;
+use super::systems::{self, cap_systems};
 use crate::build::entry::BUILD_PART;
-use crate::code::entry::exercise_parts;
-use crate::code::model::CodeMsg;
-use crate::compare::difference::{self, Difference};
+use crate::code::entry::workload_parts;
 use crate::compare::model::CompareMsg;
-use crate::dashboard::MONITORING_PARTS;
+use crate::context::Context;
 use crate::embed::protocol::{self, HostCommand};
 use crate::kubernetes::entry::MANIFEST_PART;
+use crate::lesson::entry::resume_lesson;
 use crate::lesson::model::{ActiveLesson, LessonMsg};
-use crate::lesson::update::resume_lesson;
+use crate::msg::{BrowserMsg, Msg};
 use crate::navigation::request::{self, OpenRequest};
-use crate::pages::route::Route;
+use crate::navigation::route::Route;
+use crate::navigation::welcome_scenarios;
 use crate::run::session::Session;
 use crate::search::entry::SEARCH_PART;
+use crate::settings::difference::{self, Difference};
 use crate::setup::model::SetupMsg;
 use crate::sheets::model::{Sheet, SheetMsg};
-use crate::sheets::update::cap_systems;
 use crate::shell::mode::Mode;
 use crate::shell::model::{ShellMsg, Toast};
 use crate::sweep::model::SweepMsg;
-use crate::welcome::scenarios;
+use crate::{browser, screens};
 
-/// The time that loading may take before a notice appears.
-const LOADING_NOTICE_DELAY_MS: f64 = 400.0;
+/// Starts loading any missing systems that `msg` needs. Returns whether it deferred the message, which is
+/// then dispatched again after loading.
+pub fn defer_until_loaded(cx: &mut Context, msg: &Msg) -> bool {
+    defer_until_systems_loaded(cx, &required_systems(cx, msg), msg)
+}
 
-impl App {
-    /// Starts loading any missing systems that `msg` needs. Returns whether it deferred the message, which is
-    /// then dispatched again after loading.
-    pub fn defer_until_loaded(&mut self, msg: &Msg) -> bool {
-        self.defer_until_systems_loaded(&self.required_systems(msg), msg)
-    }
-
-    /// Like [`Self::defer_until_loaded`], but with an explicit list of systems.
-    pub fn defer_until_systems_loaded(&mut self, required: &[&str], msg: &Msg) -> bool {
-        let missing: Vec<&str> =
-            required.iter().copied().filter(|system| !systems::is_loaded(system)).collect();
-        if missing.is_empty() {
-            return false;
+/// Returns the systems that handling `msg` would run.
+fn required_systems(cx: &Context, msg: &Msg) -> Vec<&'static str> {
+    match msg {
+        // The welcome screen has one fixed scenario per pattern, a family such as leader election.
+        Msg::Setup(SetupMsg::ChooseAlgorithm { pattern, .. }) if cx.ui.mode == Mode::Welcome => {
+            systems_for_request(&request::from_gallery(welcome_scenarios::for_pattern(pattern)))
         }
-        self.ui.loading = true;
-        self.start_timer(Timer::LoadingNotice, LOADING_NOTICE_DELAY_MS);
-        let (dispatch, msg) = (self.dispatch.clone(), Box::new(msg.clone()));
-        systems::load_all(&missing, move |success| {
-            dispatch.emit(Msg::SystemsLoaded { success, deferred: Some(msg) })
-        });
-        true
-    }
+        Msg::Setup(SetupMsg::ChooseAlgorithm { pattern, algorithm }) => {
+            systems::for_algorithm(pattern, algorithm)
+        }
+        Msg::Sweep(SweepMsg::SweepGalleryScenario(id)) | Msg::OpenGalleryScenario(id) => {
+            systems_for_request(&request::from_gallery(id))
+        }
+        Msg::Shell(ShellMsg::OpenPastedLink(text)) => systems_for_request(&request::from_link(text)),
+        Msg::Browser(BrowserMsg::HostMessage(text)) => match protocol::parse_request(text).command {
+            Ok(HostCommand::Open(request)) => systems_for_request(&request),
+            _ => Vec::new(),
+        },
 
-    /// Returns the systems that handling `msg` would run.
-    fn required_systems(&self, msg: &Msg) -> Vec<&'static str> {
-        match msg {
-            // The welcome screen has one fixed scenario per pattern, a family such as leader election.
-            Msg::Setup(SetupMsg::ChooseAlgorithm { pattern, .. }) if self.ui.mode == Mode::Welcome => {
-                systems_for_request(&request::from_gallery(scenarios::for_pattern(pattern)))
-            }
-            Msg::Setup(SetupMsg::ChooseAlgorithm { pattern, algorithm }) => {
-                systems::for_algorithm(pattern, algorithm)
-            }
-            Msg::Sweep(SweepMsg::SweepGalleryScenario(id)) | Msg::OpenGalleryScenario(id) => {
-                systems_for_request(&request::from_gallery(id))
-            }
-            Msg::Shell(ShellMsg::OpenPastedLink(text)) => systems_for_request(&request::from_link(text)),
-            Msg::Browser(BrowserMsg::HostMessage(text)) => match protocol::parse_request(text).command {
-                Ok(HostCommand::Open(request)) => systems_for_request(&request),
-                _ => Vec::new(),
-            },
-            // All workloads need the same parts.
-            Msg::Browser(BrowserMsg::FileChosen(file)) if file.is_recording() => {
-                systems::for_algorithm("code", "code_echo")
-            }
-            Msg::Browser(BrowserMsg::FileChosen(file)) if file.needs_import() => vec![MANIFEST_PART],
-            Msg::Browser(BrowserMsg::FileChosen(file)) if file.awaits_designs() => vec![BUILD_PART],
-            Msg::Browser(BrowserMsg::FileChosen(file)) => file.scenario().map_or_else(
-                |_| Vec::new(),
-                |scenario| systems_for_request(&OpenRequest::Scenario(scenario)),
-            ),
-            Msg::Browser(BrowserMsg::UrlChanged) if Route::parse(&browser::url_fragment()).is_none() => {
-                systems_for_request(&request::from_url(&browser::requested_run()))
-            }
-            Msg::Lesson(LessonMsg::GoToStep(step)) => {
-                let scenario = self.ui.lesson.as_deref().and_then(|active: &ActiveLesson| {
+        Msg::Browser(BrowserMsg::FileChosen(file)) if file.is_recording() => workload_parts(),
+        Msg::Browser(BrowserMsg::FileChosen(file)) if file.needs_import() => vec![MANIFEST_PART],
+        Msg::Browser(BrowserMsg::FileChosen(file)) if file.awaits_designs() => vec![BUILD_PART],
+        Msg::Browser(BrowserMsg::FileChosen(file)) => file
+            .scenario()
+            .map_or_else(|_| Vec::new(), |scenario| systems_for_request(&OpenRequest::Scenario(scenario))),
+        Msg::Browser(BrowserMsg::UrlChanged) if Route::parse(&browser::url_fragment()).is_none() => {
+            systems_for_request(&request::from_url(&browser::requested_run()))
+        }
+        Msg::Lesson(LessonMsg::GoToStep(step)) => {
+            let scenario =
+                cx.ui.lesson.as_deref().and_then(|active: &ActiveLesson| {
                     opening_scenario(&active.document, &active.lesson, *step)
                 });
-                scenario.map_or_else(Vec::new, |scenario| systems::for_scenario(&scenario))
-            }
-            Msg::Sheets(SheetMsg::Open(Some(Sheet::Cap(_)))) => {
-                self.run.session.as_ref().map_or_else(Vec::new, cap_systems)
-            }
-            Msg::Story(msg) => {
-                let scenario = self.run.session.as_ref().and_then(|session| msg.scenario(session));
-                scenario.map_or_else(Vec::new, |scenario| systems::for_scenario(&scenario))
-            }
-            Msg::Code(CodeMsg::OpenFile(_) | CodeMsg::OpenTask(_) | CodeMsg::Reset) => exercise_parts(),
-            Msg::Dashboard(_) => MONITORING_PARTS.to_vec(),
-            Msg::Manifest(_) => vec![MANIFEST_PART],
-            Msg::Search(_) => vec![SEARCH_PART],
-            Msg::Compare(msg) => self.systems_for_comparison(msg),
-            _ => Vec::new(),
+            scenario.map_or_else(Vec::new, |scenario| systems::for_scenario(&scenario))
         }
-    }
-
-    /// Returns the system of the second run that `msg` would open.
-    fn systems_for_comparison(&self, msg: &CompareMsg) -> Vec<&'static str> {
-        let system = &self.run.scenario.system;
-        let spec = self.run.session.as_ref().and_then(Session::compare_spec);
-        let current_algorithm = spec.and_then(|spec| spec.algorithm.clone());
-        let default_algorithm = || {
-            difference::default_comparison(*self.run.catalog, &self.run.scenario, &Difference::Algorithm)?
-                .algorithm
-        };
-        let algorithm = match msg {
-            // The value may be an algorithm's id. Any other value matches no system.
-            CompareMsg::SetValue(value) => value.as_str().map(str::to_owned),
-            CompareMsg::Toggle
-            | CompareMsg::GoToDivergence
-            | CompareMsg::GoToFinding { .. }
-            | CompareMsg::ClickStage { .. } => current_algorithm.or_else(default_algorithm),
-            CompareMsg::SetDifference(_) => default_algorithm(),
-        };
-        algorithm.map_or_else(Vec::new, |algorithm| systems::for_algorithm(&system.pattern, &algorithm))
-    }
-
-    /// Dispatches the deferred message, or shows an error if loading failed.
-    pub fn on_systems_loaded(&mut self, success: bool, deferred: Option<Msg>) {
-        self.ui.loading = false;
-        if !success {
-            let is_standalone = browser::element_exists("[data-onefile]");
-            let text = translate(if is_standalone { "file-system-not-saved" } else { "fetch-failed" }, &[]);
-            self.show_toast(Toast::notice(text, 8000.0));
-        } else if let Some(msg) = deferred {
-            self.dispatch.emit(msg);
+        Msg::Sheets(SheetMsg::Open(Some(Sheet::Cap(_)))) => {
+            cx.run.session.as_ref().map_or_else(Vec::new, cap_systems)
         }
+        Msg::Story(msg) => {
+            let scenario = cx.run.session.as_ref().and_then(|session| msg.scenario(session));
+            scenario.map_or_else(Vec::new, |scenario| systems::for_scenario(&scenario))
+        }
+
+        Msg::Search(_) => vec![SEARCH_PART],
+        Msg::Compare(msg) => systems_for_comparison(cx, msg),
+        _ => screens::parts_for_msg(msg),
+    }
+}
+
+/// Returns the system of the second run that `msg` would open.
+fn systems_for_comparison(cx: &Context, msg: &CompareMsg) -> Vec<&'static str> {
+    let system = &cx.run.scenario.system;
+    let spec = cx.run.session.as_ref().and_then(Session::compare_spec);
+    let current_algorithm = spec.and_then(|spec| spec.algorithm.clone());
+    let default_algorithm = || {
+        difference::default_comparison(*cx.run.catalog, &cx.run.scenario, &Difference::Algorithm)?.algorithm
+    };
+    let algorithm = match msg {
+        // The value may be an algorithm's id. Any other value matches no system.
+        CompareMsg::SetValue(value) => value.as_str().map(str::to_owned),
+        CompareMsg::Toggle
+        | CompareMsg::GoToDivergence
+        | CompareMsg::GoToFinding { .. }
+        | CompareMsg::ClickStage { .. } => current_algorithm.or_else(default_algorithm),
+        CompareMsg::SetDifference(_) => default_algorithm(),
+    };
+    algorithm.map_or_else(Vec::new, |algorithm| systems::for_algorithm(&system.pattern, &algorithm))
+}
+
+/// Dispatches the deferred message, or shows an error if loading failed.
+pub fn on_systems_loaded(cx: &mut Context, success: bool, deferred: Option<Msg>) {
+    cx.ui.loading = false;
+    if !success {
+        let is_standalone = browser::element_exists("[data-onefile]");
+        let text = translate(if is_standalone { "file-system-not-saved" } else { "fetch-failed" }, &[]);
+        cx.show_toast(Toast::notice(text, 8000.0));
+    } else if let Some(msg) = deferred {
+        cx.dispatch.emit(msg);
     }
 }
 

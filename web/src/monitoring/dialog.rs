@@ -13,7 +13,7 @@ use super::legend::MAX_SERIES;
 use super::plot::Plot;
 use super::settings::{INTERVALS, RULE_COLUMNS};
 use super::view::Page;
-use crate::dashboard::{DashboardMsg, Setting};
+use crate::monitoring::entry::{DashboardMsg, Setting};
 use crate::util::format;
 use crate::widgets::controls::input_value;
 use crate::widgets::dom::{El, el, fragment};

@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::examples::{EXAMPLES, adapt_to_tiers, is_about_requests, truth_message};
 use super::syntax::tokens;
 use super::view::Page;
-use crate::dashboard::DashboardMsg;
+use crate::monitoring::entry::DashboardMsg;
 use crate::util::format;
 use crate::widgets::controls::{dropdown, option};
 use crate::widgets::dom::{El, el, fragment};

@@ -5,7 +5,7 @@ use netsplit_lab::small::sort_by_key;
 
 use super::alerts::{AlertHistory, Phase, Span};
 use super::model::DashboardState;
-use crate::dashboard::AlertArea;
+use crate::screens::AlertArea;
 use crate::util::format;
 use crate::widgets::dom::{El, el};
 use crate::widgets::svg::{estimate_text_width, path, px, rect, svg_text};
@@ -19,17 +19,17 @@ const MAX_LISTED_ALERTS: usize = 20;
 pub fn draw(state: &DashboardState, area: &AlertArea<'_>) -> El {
     let height = area.height / state.alert_rows.max(1) as f64;
     let area_of = |index: usize| AlertArea { x: area.x, top: area.top + height * index as f64, height };
-    let (shown, hidden) = assign_rows(&state.alerts, state.alert_rows);
+    let (visible_alerts, hidden_alerts) = assign_rows(&state.alerts, state.alert_rows);
     el("g")
         .class("alert-lane")
-        .children(shown.iter().enumerate().map(|(index, history)| row(history, &area_of(index))))
-        .child((!hidden.is_empty()).then(|| count_row(&hidden, &area_of(shown.len()))))
+        .children(visible_alerts.iter().enumerate().map(|(index, history)| row(history, &area_of(index))))
+        .child((!hidden_alerts.is_empty()).then(|| count_row(&hidden_alerts, &area_of(visible_alerts.len()))))
 }
 
 /// Returns the alerts that get a row each, in the order of the document, and the others, which the last row counts.
 /// Active alerts are preferred, and then those that have been active.
 fn assign_rows(alerts: &[AlertHistory], rows: usize) -> (Vec<&AlertHistory>, Vec<&AlertHistory>) {
-    let room = if alerts.len() <= rows { alerts.len() } else { rows.saturating_sub(1) };
+    let row_count = if alerts.len() <= rows { alerts.len() } else { rows.saturating_sub(1) };
     // Alerts that are firing rank the same in every phase, so that they keep their rows as they progress.
     let rank = |history: &AlertHistory| match history.current {
         Some(Phase::Pending) => 1,
@@ -40,27 +40,31 @@ fn assign_rows(alerts: &[AlertHistory], rows: usize) -> (Vec<&AlertHistory>, Vec
     };
     let mut order: Vec<usize> = (0..alerts.len()).collect();
     sort_by_key(&mut order, |index| rank(&alerts[*index]));
-    let rest = order.split_off(room);
+    let rest = order.split_off(row_count);
     sort_by_key(&mut order, |index| *index as u64);
     let histories = |indices: Vec<usize>| indices.into_iter().map(|index| &alerts[index]).collect();
     (histories(order), histories(rest))
 }
 
-fn count_label(hidden: &[&AlertHistory]) -> String {
-    let active = hidden.iter().filter(|history| history.current.is_some()).count();
-    translate("dashboard-more-alerts", &[("count", hidden.len().to_string()), ("active", active.to_string())])
+fn count_label(hidden_alerts: &[&AlertHistory]) -> String {
+    let active = hidden_alerts.iter().filter(|history| history.current.is_some()).count();
+    translate(
+        "dashboard-more-alerts",
+        &[("count", hidden_alerts.len().to_string()), ("active", active.to_string())],
+    )
 }
 
 /// Counts the alerts without a row. The tooltip lists their states.
-fn count_row(hidden: &[&AlertHistory], &AlertArea { x, top, height }: &AlertArea<'_>) -> El {
+fn count_row(hidden_alerts: &[&AlertHistory], &AlertArea { x, top, height }: &AlertArea<'_>) -> El {
     let state = |history: &&AlertHistory| {
-        let idle = raw_message(if history.has_failed { "dashboard-failed" } else { "dashboard-inactive" });
-        format!("{}: {}", history.name, history.current.map_or(idle, Phase::label))
+        let inactive_label =
+            raw_message(if history.has_failed { "dashboard-failed" } else { "dashboard-inactive" });
+        format!("{}: {}", history.name, history.current.map_or(inactive_label, Phase::label))
     };
-    let mut states: Vec<String> = hidden.iter().take(MAX_LISTED_ALERTS).map(state).collect();
-    states.extend((hidden.len() > MAX_LISTED_ALERTS).then(|| "…".to_owned()));
-    let label =
-        svg_text("", px(x(0) + LABEL_PADDING), px(top + height / 2.0 + 3.5)).child(count_label(hidden));
+    let mut states: Vec<String> = hidden_alerts.iter().take(MAX_LISTED_ALERTS).map(state).collect();
+    states.extend((hidden_alerts.len() > MAX_LISTED_ALERTS).then(|| "…".to_owned()));
+    let label = svg_text("", px(x(0) + LABEL_PADDING), px(top + height / 2.0 + 3.5))
+        .child(count_label(hidden_alerts));
     el("g")
         .class("alert-inactive")
         .child(el("title").child(states.join("\n")))
@@ -154,9 +158,12 @@ mod tests {
             ("----rf", "045", Some("3 more alerts (none pending or firing)")),
         ] {
             let alerts = alerts(states);
-            let (shown, hidden) = assign_rows(&alerts, 4);
-            assert_eq!(shown.iter().map(|history| history.name.as_str()).collect::<String>(), expected);
-            assert_eq!((!hidden.is_empty()).then(|| count_label(&hidden)).as_deref(), label);
+            let (visible_alerts, hidden_alerts) = assign_rows(&alerts, 4);
+            assert_eq!(
+                visible_alerts.iter().map(|history| history.name.as_str()).collect::<String>(),
+                expected
+            );
+            assert_eq!((!hidden_alerts.is_empty()).then(|| count_label(&hidden_alerts)).as_deref(), label);
         }
     }
 }

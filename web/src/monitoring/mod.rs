@@ -4,19 +4,20 @@
 //! panel, which consists of the query `editor` and the `chart` with its `legend`. `dialog` has a larger panel and the
 //! `settings`. `alerts` turns Prometheus's alerts into phases, which `lane` draws on the timeline.
 //!
-//! This module is downloaded on demand, so the rest of the page calls it only through `crate::dashboard`.
+//! This module is downloaded on demand, so the rest of the page calls it only through `entry`.
 
 mod alerts;
 mod chart;
-pub mod dialog;
+mod dialog;
 mod editor;
+pub mod entry;
 mod examples;
-pub mod lane;
+mod lane;
 mod legend;
-pub mod model;
-pub mod placement;
+mod model;
+mod placement;
 mod plot;
 mod settings;
 mod syntax;
-pub mod update;
-pub mod view;
+mod update;
+mod view;

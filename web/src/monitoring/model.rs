@@ -94,6 +94,12 @@ impl DashboardState {
     }
 }
 
+/// The dashboard. It has a state while the run is monitored.
+#[derive(Default)]
+pub(super) struct DashboardScreen {
+    pub state: Option<DashboardState>,
+}
+
 #[cfg(test)]
 mod tests {
     use netsplit_lab::Experiment;

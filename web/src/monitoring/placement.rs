@@ -5,7 +5,7 @@
 
 use netsplit_lab::stage::Rect;
 
-use crate::dashboard::Slot;
+use crate::monitoring::entry::Slot;
 
 /// The narrowest window in which the workbench always shows its right column (px).
 const SIDE_COLUMN_WIDTH: f64 = 1180.0;

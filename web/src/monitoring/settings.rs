@@ -5,7 +5,7 @@ use netsplit_lab::i18n::text::{problem_sentence, translate};
 use netsplit_lab::scenario::monitoring::{AlertRule, Monitoring};
 use netsplit_lab::scenario::{Duration, Problem, Problems};
 
-use crate::dashboard::Setting;
+use crate::monitoring::entry::Setting;
 use crate::widgets::controls::duration_hint;
 
 /// The document's name and the label's message id for each interval, and for each column of a rule.

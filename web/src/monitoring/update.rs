@@ -5,25 +5,31 @@ use netsplit_lab::present::monitoring::remove_monitoring;
 use netsplit_lab::scenario::monitoring::{self, Monitoring, Panel};
 use netsplit_lab::scenario::{Duration, Problems, Scenario, limits};
 
+use super::entry::{DASHBOARD_DIALOG, DashboardMsg};
 use super::examples::{adapt_to_tiers, matching_truth, remove_request_queries};
-use super::model::DashboardState;
+use super::model::{DashboardScreen, DashboardState};
 use super::placement::{Layout, Surroundings};
-use crate::app::App;
 use crate::browser;
-use crate::dashboard::DashboardMsg;
+use crate::context::Context;
+use crate::navigation::dialog::set_dialog;
+use crate::navigation::edit::on_run_changed;
 use crate::navigation::history::SEEK_BUDGET_MS;
+use crate::navigation::modes::set_story_mode;
+use crate::navigation::open::install_session;
 use crate::playback::model::PlayState;
 use crate::run::model::error_toast;
+use crate::screens::Stages;
 use crate::shell::mode::Mode;
-use crate::shell::model::{Dialog, Drawer, Tab, Toast};
+use crate::shell::model::{Drawer, Tab, Toast};
+use crate::stage::draw::stage_layout_size;
 
 /// During playback, the dashboard waits this many times as long as its last update took.
 const REST_FACTOR: f64 = 20.0;
 
-pub fn update(app: &mut App, msg: DashboardMsg) {
-    let Some(state) = app.run.dashboard.as_deref_mut() else {
+pub fn update(screen: &mut DashboardScreen, cx: &mut Context, msg: DashboardMsg) {
+    let Some(state) = screen.state.as_mut() else {
         if matches!(msg, DashboardMsg::AddPrometheus) {
-            add_prometheus(app);
+            add_prometheus(cx);
         }
         return;
     };
@@ -31,15 +37,15 @@ pub fn update(app: &mut App, msg: DashboardMsg) {
     match msg {
         DashboardMsg::AddPrometheus => {}
         DashboardMsg::RemovePrometheus | DashboardMsg::ApplySettings => {
-            return apply_settings(app, matches!(msg, DashboardMsg::ApplySettings));
+            return apply_settings(screen, cx, matches!(msg, DashboardMsg::ApplySettings));
         }
-        DashboardMsg::OpenDialog => return app.set_dialog(Some(Dialog::Dashboard)),
+        DashboardMsg::OpenDialog => return set_dialog(cx, Some(DASHBOARD_DIALOG)),
         DashboardMsg::ToggleFolded => state.prefers_folded = Some(!state.placement.is_folded),
         DashboardMsg::EditQuery(text) => state.draft = text,
         // A link with a longer query would not open.
         DashboardMsg::RunQuery if state.draft.chars().count() > limits::TEXT_CHARS => {
             let text = translate("dashboard-too-long", &[("limit", limits::TEXT_CHARS.to_string())]);
-            return app.show_toast(Toast::notice(text, 8000.0));
+            return cx.show_toast(Toast::notice(text, 8000.0));
         }
         DashboardMsg::RunQuery => state.commit_draft(),
         DashboardMsg::ChooseExample(query) => {
@@ -52,16 +58,16 @@ pub fn update(app: &mut App, msg: DashboardMsg) {
         DashboardMsg::EditSetting(field, text) => state.form.edit(field, text),
         DashboardMsg::AddRule => {
             state.form.add_rule();
-            app.focus.pending_selector = Some(".alert-rule:last-of-type input");
+            cx.focus.pending_selector = Some(".alert-rule:last-of-type input");
         }
         DashboardMsg::RemoveRule(row) => state.form.remove_rule(row),
     }
     if state.panel != previous_panel {
         state.is_stale = true;
         // A lesson's run has to stay as its step defines it.
-        if let Some(session) = app.run.session.as_mut().filter(|_| app.ui.lesson.is_none()) {
+        if let Some(session) = cx.run.session.as_mut().filter(|_| cx.ui.lesson.is_none()) {
             session.edited_panel = Some(state.panel.clone());
-            app.on_run_changed();
+            on_run_changed(cx);
         }
     }
 }
@@ -73,65 +79,65 @@ pub fn store_panel(scenario: &mut Scenario, panel: &Panel) {
     }
 }
 
-fn add_prometheus(app: &mut App) {
-    let mut config = Monitoring::for_run(app.run.scenario.duration);
-    config.panel.query = adapt_to_tiers(&config.panel.query, &app.run.scenario);
-    if !app.run.has_clients() {
+fn add_prometheus(cx: &mut Context) {
+    let mut config = Monitoring::for_run(cx.run.scenario.duration);
+    config.panel.query = adapt_to_tiers(&config.panel.query, &cx.run.scenario);
+    if !cx.run.has_clients() {
         remove_request_queries(&mut config);
     }
-    if let Err(problems) = rerun(app, Some(&config), "dashboard-added") {
-        return app.show_toast(error_toast(&problems));
+    if let Err(problems) = rerun(cx, Some(&config), "dashboard-added") {
+        return cx.show_toast(error_toast(&problems));
     }
-    if app.ui.mode == Mode::Story {
-        app.set_story_mode(false);
+    if cx.ui.mode == Mode::Story {
+        set_story_mode(cx, false);
     }
-    (app.ui.drawer, app.ui.tab) = (Drawer::Closed, Tab::Metrics);
+    (cx.ui.drawer, cx.ui.tab) = (Drawer::Closed, Tab::Metrics);
 }
 
 /// Runs the scenario again with the form's settings, or without Prometheus. On failure, the form says why.
-fn apply_settings(app: &mut App, keeps_prometheus: bool) {
-    let Some(state) = app.run.dashboard.as_deref_mut() else { return };
+fn apply_settings(screen: &mut DashboardScreen, cx: &mut Context, keeps_prometheus: bool) {
+    let Some(state) = screen.state.as_mut() else { return };
     let mut config = state.config.clone();
     config.panel = state.panel.clone();
     // If the form is rejected, focusing its invalid field also scrolls that into view.
-    app.focus.pending_selector = Some(".dashboard-settings [aria-invalid=true]");
+    cx.focus.pending_selector = Some(".dashboard-settings [aria-invalid=true]");
     let result = match state.form.parse(config) {
-        _ if !keeps_prometheus => rerun(app, None, "dashboard-removed"),
-        Ok(config) => rerun(app, Some(&config), "dashboard-applied"),
+        _ if !keeps_prometheus => rerun(cx, None, "dashboard-removed"),
+        Ok(config) => rerun(cx, Some(&config), "dashboard-applied"),
         Err(error) => {
             state.form.error = Some(error);
             return;
         }
     };
-    if let (Err(problems), Some(state)) = (result, app.run.dashboard.as_deref_mut()) {
+    if let (Err(problems), Some(state)) = (result, screen.state.as_mut()) {
         state.form.reject(&problems);
     }
 }
 
 /// Opens the run with other monitoring settings, and returns to the cursor's time.
-fn rerun(app: &mut App, config: Option<&Monitoring>, toast_id: &str) -> Result<(), Problems> {
-    let Some(session) = app.run.session.as_ref() else { return Ok(()) };
+fn rerun(cx: &mut Context, config: Option<&Monitoring>, toast_id: &str) -> Result<(), Problems> {
+    let Some(session) = cx.run.session.as_ref() else { return Ok(()) };
     let now = session.seek_target.unwrap_or(session.now());
-    let play_state = PlayState::playing_if(session.playback.playing || app.resume_after_dialog);
+    let play_state = PlayState::playing_if(session.playback.playing || cx.ui.resume_after_dialog);
     let next = session.reopen_with(&mut |scenario| match config {
         Some(_) => scenario.set_monitoring(config),
         None => remove_monitoring(scenario),
     })?;
-    app.set_dialog(None);
-    app.install_session(next, play_state);
-    if let Some(session) = app.run.session.as_mut() {
+    set_dialog(cx, None);
+    install_session(cx, next, play_state);
+    if let Some(session) = cx.run.session.as_mut() {
         session.seek_eagerly(now, SEEK_BUDGET_MS, browser::now_ms);
     }
-    app.show_toast(Toast::undoable(translate(toast_id, &[]), 8000.0));
+    cx.show_toast(Toast::undoable(translate(toast_id, &[]), 8000.0));
     Ok(())
 }
 
-pub fn refresh(app: &mut App) {
-    let previous = app.run.dashboard.take();
-    let Some(session) = app.run.session.as_ref() else { return };
+pub fn refresh(screen: &mut DashboardScreen, stages: &Stages<'_>, cx: &mut Context) {
+    let previous = screen.state.take();
+    let Some(session) = cx.run.session.as_ref() else { return };
     let Some(source) = session.experiment().monitoring() else {
-        if app.ui.dialog == Some(Dialog::Dashboard) {
-            app.set_dialog(None);
+        if cx.ui.dialog == Some(DASHBOARD_DIALOG) {
+            set_dialog(cx, None);
         }
         return;
     };
@@ -148,17 +154,23 @@ pub fn refresh(app: &mut App) {
         state.follow(&source, session.now(), session.duration());
         state.next_query_ms = start_ms + (browser::now_ms() - start_ms) * REST_FACTOR;
     }
-    let placement = surroundings(app, &state, session.finished()).place();
-    app.needs_redraw |= placement != state.placement;
+    let placement = surroundings(stages, cx, &state, session.finished()).place();
+    cx.ui.needs_redraw |= placement != state.placement;
     state.placement = placement;
-    app.run.dashboard = Some(state);
+    screen.state = Some(state);
 }
 
-fn surroundings(app: &App, state: &DashboardState, is_finished: bool) -> Surroundings {
-    let App { run, ui, .. } = app;
-    let is_design = run.scenario.is_design();
-    let board = app.stage.renderer.snapshot().scene.board.as_ref().filter(|_| !is_design);
-    let (stage, pixel_ratio) = app.stage_layout_size(app.surfaces.stage_size);
+fn surroundings(
+    stages: &Stages<'_>,
+    cx: &Context,
+    state: &DashboardState,
+    is_finished: bool,
+) -> Surroundings {
+    let (run, ui) = (&cx.run, &cx.ui);
+    let has_own_map = run.screen_layout.replaces_map;
+    let board = stages.stage.renderer.snapshot().scene.board.as_ref().filter(|_| !has_own_map);
+    let (stage, pixel_ratio) =
+        stage_layout_size(stages.stage, stages.surfaces, cx, stages.surfaces.stage_size);
     let is_narrated = ui.narrates(run);
     let has_end_card = is_narrated && is_finished;
     Surroundings {
@@ -169,9 +181,9 @@ fn surroundings(app: &App, state: &DashboardState, is_finished: bool) -> Surroun
         },
         window: browser::viewport_size(),
         stage,
-        scale: pixel_ratio / app.surfaces.pixel_ratio,
-        can_split_stage: !is_design && !run.is_comparing() && !has_end_card && ui.sheet.is_none(),
-        has_board: board.is_some() && (is_narrated || !app.stage.board.is_folded),
+        scale: pixel_ratio / stages.surfaces.pixel_ratio,
+        can_split_stage: !has_own_map && !run.is_comparing() && !has_end_card && ui.sheet.is_none(),
+        has_board: board.is_some() && (is_narrated || !stages.stage.board.is_folded),
         needs_side_column: ui.tab != Tab::Metrics,
         has_graph: run.scenario.system.algorithm == monitoring::SYSTEM && !run.is_comparing(),
         is_narrated,

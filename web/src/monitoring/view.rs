@@ -5,14 +5,14 @@ use netsplit_lab::scenario::monitoring;
 use yew::Callback;
 
 use super::alerts::AlertHistory;
+use super::entry::{DASHBOARD_DIALOG, DashboardMsg, Slot};
 use super::examples::truth_message;
 use super::model::DashboardState;
 use super::{chart, editor};
-use crate::app::msg::Msg;
-use crate::app::surfaces::Refs;
-use crate::dashboard::{DashboardMsg, Slot};
+use crate::msg::Msg;
 use crate::run::model::Run;
-use crate::shell::model::{Dialog, Ui};
+use crate::shell::model::Ui;
+use crate::surfaces::Refs;
 use crate::util::format;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
@@ -43,7 +43,7 @@ impl Page<'_> {
     }
 
     pub(super) fn is_dialog_open(&self) -> bool {
-        self.ui.dialog == Some(Dialog::Dashboard)
+        self.ui.dialog == Some(DASHBOARD_DIALOG)
     }
 }
 

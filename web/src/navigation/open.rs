@@ -2,144 +2,192 @@
 
 use std::rc::Rc;
 
+use netsplit_lab::gallery;
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::run::recording::bucket_width;
 use netsplit_lab::scenario::Scenario;
 
+use super::dialog::set_dialog;
+use super::edit::{on_run_changed, reset_comparison, reset_for_new_branch};
+use super::history::{clear_run_url, save_as_new_history_entry};
+use super::modes::{choose_story_mode, leave_welcome};
 use super::request::{self, OpenRequest};
-use crate::app::App;
+use super::welcome_scenarios;
 use crate::browser;
+use crate::charts::model::window_for_bucket;
+use crate::context::{Command, Context};
+use crate::lesson::entry::{begin_lesson_step, enter_lesson};
 use crate::playback::model::PlayState;
 use crate::run::model::error_toast;
 use crate::run::session::Session;
 use crate::shell::mode::Mode;
 use crate::shell::model::{Dialog, Drawer, Selection, Tab, Toast};
 
-impl App {
-    /// Opens a scenario and returns whether that succeeded. On failure, the current run stays open and
-    /// `open_error` is set.
-    pub fn open_scenario(&mut self, scenario: Scenario, play_state: PlayState) -> bool {
-        match Session::open(scenario) {
-            Ok(session) => {
-                self.install_session(session, play_state);
-                true
+/// The time budget for finding the start of a story when it opens (ms).
+const FIND_START_BUDGET_MS: f64 = 250.0;
+
+/// Opens a scenario and returns whether that succeeded. On failure, the current run stays open and
+/// `open_error` is set.
+pub fn open_scenario(cx: &mut Context, scenario: Scenario, play_state: PlayState) -> bool {
+    match Session::open(scenario) {
+        Ok(session) => {
+            install_session(cx, session, play_state);
+            true
+        }
+        Err(problems) => {
+            cx.run.open_error = Some(problems);
+            false
+        }
+    }
+}
+
+pub fn open_playing(cx: &mut Context, scenario: Scenario) -> bool {
+    open_scenario(cx, scenario, PlayState::Playing)
+}
+
+pub fn open_paused(cx: &mut Context, scenario: Scenario) -> bool {
+    open_scenario(cx, scenario, PlayState::Paused)
+}
+
+/// Tells the user that the run differs from the one that its link was made from.
+pub fn report_hash_mismatch(cx: &mut Context) {
+    cx.show_toast(Toast::notice(translate("link-differs", &[]), 10_000.0));
+}
+
+/// Makes `session` the current run, and resets the state that belonged to the previous one.
+pub fn install_session(cx: &mut Context, mut session: Session, play_state: PlayState) {
+    session.playback.reduced_motion = browser::media_matches("(prefers-reduced-motion: reduce)");
+    session.playback.set_playing(play_state == PlayState::Playing);
+    if std::mem::take(&mut session.hash_mismatch) {
+        report_hash_mismatch(cx);
+    }
+    // The zoom and the breakpoints refer to particular nodes, so a different cluster resets them.
+    let system = |scenario: &Scenario| (scenario.system.algorithm.clone(), scenario.system.nodes);
+    let has_new_cluster = system(&session.scenario) != system(&cx.run.scenario);
+    if has_new_cluster {
+        cx.run.breakpoints.reset();
+    }
+    let previous_duration = cx.run.session.as_ref().map(Session::duration);
+    if previous_duration != Some(session.duration()) {
+        // Metrics are recorded in time buckets, whose width depends on the length of the run.
+        cx.run.chart_window_secs = window_for_bucket(bucket_width(session.duration()));
+    }
+    if let Some(window) = session.linked_chart_window {
+        cx.run.chart_window_secs = window;
+    }
+    cx.ui.resume_after_dialog = false;
+    let starts_guided_steps =
+        request::has_guided_steps(&session.scenario) && session.scenario.lesson != cx.run.scenario.lesson;
+    cx.run.scenario = session.scenario.clone().into();
+    browser::set_title(&cx.run.scenario.title);
+    cx.run.breakpoints.hit = None;
+    // Breakpoints from a link replace the current ones.
+    if session.breakpoints.is_empty() {
+        session.breakpoints.clone_from(&cx.run.breakpoints.list);
+    } else {
+        cx.run.breakpoints.reset();
+        cx.run.breakpoints.list.clone_from(&session.breakpoints);
+    }
+    prepare_story(cx, &mut session);
+    let selection = session.linked_selection.take();
+    let selection =
+        selection.map(|name| Selection::from_link_name(&name, &session.frame())).unwrap_or_default();
+    cx.run.session = Some(session);
+    cx.request(Command::RunOpened { has_new_cluster });
+    // Guided steps appear in the inspector tab.
+    if starts_guided_steps && cx.ui.mode == Mode::Workbench {
+        cx.ui.tab = Tab::Inspector;
+        cx.ui.drawer = if cx.is_compact() { Drawer::Analysis } else { Drawer::Closed };
+    }
+    cx.run.open_error = None;
+    reset_comparison(cx);
+    reset_for_new_branch(cx);
+    cx.ui.selection = selection;
+    begin_lesson_step(cx);
+    on_run_changed(cx);
+}
+
+/// Opens the scenario from a URL, a pasted link or the gallery, or explains why it cannot be opened. The
+/// parameters of `link` choose between story mode and the workbench.
+pub fn open_request(cx: &mut Context, request: OpenRequest, link: &str) {
+    match request {
+        // `defer_until_loaded` holds back a message until its design can be read.
+        OpenRequest::Empty | OpenRequest::AwaitsDesigns | OpenRequest::AwaitsExercises => {}
+        // Remote scenarios are fetched only at startup.
+        OpenRequest::Remote(_) => browser::reload(),
+        OpenRequest::Scenario(scenario) => {
+            browser::save_cursor();
+            leave_welcome(cx);
+            let scenario = enter_lesson(cx, *scenario);
+            let start_paused = scenario.view.cursor.is_some() || cx.ui.lesson.is_some();
+            choose_story_mode(cx, link, &scenario);
+            if open_scenario(cx, scenario, PlayState::playing_if(!start_paused)) {
+                set_dialog(cx, None);
+                show_notes(cx);
+                clear_run_url();
+                save_as_new_history_entry(cx);
+            } else {
+                cx.ui.lesson = None;
+                show_open_error(cx);
             }
-            Err(problems) => {
-                self.run.open_error = Some(problems);
-                false
-            }
         }
+        OpenRequest::Invalid(bad_link) => set_dialog(cx, Some(Dialog::BadLink(Rc::new(bad_link)))),
     }
+}
 
-    pub fn open_playing(&mut self, scenario: Scenario) -> bool {
-        self.open_scenario(scenario, PlayState::Playing)
+/// Shows a toast with the reason why the last scenario failed to open.
+pub fn show_open_error(cx: &mut Context) {
+    if let Some(toast) = cx.run.open_error.as_ref().map(error_toast) {
+        cx.show_toast(toast);
     }
+}
 
-    pub fn open_paused(&mut self, scenario: Scenario) -> bool {
-        self.open_scenario(scenario, PlayState::Paused)
+/// Shows the scenario's description in the workbench, unless a lesson or guided steps explain it.
+pub fn show_notes(cx: &mut Context) {
+    let is_guided = request::has_guided_steps(&cx.run.scenario) || cx.ui.lesson.is_some();
+    cx.ui.show_notes = !is_guided && cx.ui.mode == Mode::Workbench;
+}
+
+/// Returns the gallery story that `scenario` replays with its fix, if it is such a replay.
+fn original_in_gallery(scenario: &Scenario) -> Option<Box<Scenario>> {
+    scenario.ending().filter(|ending| !ending.has_replay)?;
+    let id = scenario.view.story.as_deref()?;
+    // Searching the text avoids validating the story a second time.
+    gallery::document(id).filter(|document| document.contains("\"replay\":"))?;
+    let OpenRequest::Scenario(original) = request::from_gallery(id) else { return None };
+    Some(original)
+}
+
+/// Seeks a newly opened story to just before its first moment. Leaves story mode if the run is not a story.
+fn prepare_story(cx: &mut Context, session: &mut Session) {
+    let has_moments = !session.scenario.moments.is_empty();
+    if has_moments && session.scenario.view.cursor.is_none() {
+        session.seek_to_story_start(FIND_START_BUDGET_MS, browser::now_ms);
     }
-
-    /// Tells the user that the run differs from the one that its link was made from.
-    pub fn report_hash_mismatch(&mut self) {
-        self.show_toast(Toast::notice(translate("link-differs", &[]), 10_000.0));
+    session.original_story = original_in_gallery(&session.scenario);
+    session.detect_changed_story();
+    if cx.ui.mode == Mode::Story && !has_moments {
+        cx.ui.mode = Mode::Workbench;
     }
+}
 
-    /// Makes `session` the current run, and resets the state that belonged to the previous one.
-    pub fn install_session(&mut self, mut session: Session, play_state: PlayState) {
-        session.playback.reduced_motion = browser::media_matches("(prefers-reduced-motion: reduce)");
-        session.playback.set_playing(play_state == PlayState::Playing);
-        if std::mem::take(&mut session.hash_mismatch) {
-            self.report_hash_mismatch();
-        }
-        // The zoom and the breakpoints refer to particular nodes, so a different cluster resets them.
-        let system = |scenario: &Scenario| (scenario.system.algorithm.clone(), scenario.system.nodes);
-        if system(&session.scenario) != system(&self.run.scenario) {
-            self.stage.renderer.reset_view();
-            self.run.breakpoints.reset();
-        }
-        let previous_duration = self.run.session.as_ref().map(Session::duration);
-        if previous_duration != Some(session.duration()) {
-            // Metrics are recorded in time buckets, whose width depends on the length of the run.
-            self.charts.fit_window_to_bucket(bucket_width(session.duration()));
-        }
-        if let Some(window) = session.linked_chart_window {
-            self.charts.window_secs = window;
-        }
-        self.resume_after_dialog = false;
-        let starts_guided_steps = request::has_guided_steps(&session.scenario)
-            && session.scenario.lesson != self.run.scenario.lesson;
-        self.run.scenario = session.scenario.clone().into();
-        browser::set_title(&self.run.scenario.title);
-        self.run.breakpoints.hit = None;
-        // Breakpoints from a link replace the current ones.
-        if session.breakpoints.is_empty() {
-            session.breakpoints.clone_from(&self.run.breakpoints.list);
-        } else {
-            self.run.breakpoints.reset();
-            self.run.breakpoints.list.clone_from(&session.breakpoints);
-        }
-        self.prepare_story(&mut session);
-        let selection = session.linked_selection.take();
-        let selection =
-            selection.map(|name| Selection::from_link_name(&name, &session.frame())).unwrap_or_default();
-        self.run.session = Some(session);
-        self.run.dashboard.iter_mut().for_each(|dashboard| dashboard.is_new_run = true);
-        // Guided steps appear in the inspector tab.
-        if starts_guided_steps && self.ui.mode == Mode::Workbench {
-            self.ui.tab = Tab::Inspector;
-            self.ui.drawer = if self.is_compact() { Drawer::Analysis } else { Drawer::Closed };
-        }
-        self.run.open_error = None;
-        self.reset_comparison();
-        self.reset_for_new_branch();
-        self.ui.selection = selection;
-        self.begin_lesson_step();
-        self.on_run_changed();
-    }
+/// Returns to the welcome screen that a first visit shows.
+pub fn return_to_welcome(cx: &mut Context) {
+    browser::save_cursor();
+    cx.ui.history_id = browser::new_history_id();
+    cx.ui.mode = Mode::Welcome;
+    let (pattern, _) = welcome_scenarios::first_visit();
+    open_welcome_scenario(cx, pattern);
+}
 
-    /// Opens the scenario from a URL, a pasted link or the gallery, or explains why it cannot be opened. The
-    /// parameters of `link` choose between story mode and the workbench.
-    pub fn open_request(&mut self, request: OpenRequest, link: &str) {
-        match request {
-            // `defer_until_loaded` holds back a message until its design can be read.
-            OpenRequest::Empty | OpenRequest::AwaitsDesigns | OpenRequest::AwaitsExercises => {}
-            // Remote scenarios are fetched only at startup.
-            OpenRequest::Remote(_) => browser::reload(),
-            OpenRequest::Scenario(scenario) => {
-                browser::save_cursor();
-                self.leave_welcome();
-                let scenario = self.enter_lesson(*scenario);
-                let start_paused = scenario.view.cursor.is_some() || self.ui.lesson.is_some();
-                self.choose_story_mode(link, &scenario);
-                if self.open_scenario(scenario, PlayState::playing_if(!start_paused)) {
-                    self.set_dialog(None);
-                    self.show_notes();
-                    self.clear_run_url();
-                    self.save_as_new_history_entry();
-                } else {
-                    self.ui.lesson = None;
-                    self.show_open_error();
-                }
-            }
-            OpenRequest::Invalid(bad_link) => self.set_dialog(Some(Dialog::BadLink(Rc::new(bad_link)))),
+/// Opens and plays the welcome scenario of a pattern.
+pub fn open_welcome_scenario(cx: &mut Context, pattern: &str) {
+    match request::from_gallery(welcome_scenarios::for_pattern(pattern)) {
+        OpenRequest::Scenario(scenario) => {
+            let scenario = enter_lesson(cx, *scenario);
+            open_playing(cx, scenario);
+            clear_run_url();
         }
-    }
-
-    /// Shows a toast with the reason why the last scenario failed to open.
-    pub fn show_open_error(&mut self) {
-        if let Some(toast) = self.run.open_error.as_ref().map(error_toast) {
-            self.show_toast(toast);
-        }
-    }
-
-    /// Shows the scenario's description in the workbench, unless a lesson or guided steps explain it.
-    pub fn show_notes(&mut self) {
-        let is_guided = request::has_guided_steps(&self.run.scenario) || self.ui.lesson.is_some();
-        self.ui.show_notes = !is_guided && self.ui.mode == Mode::Workbench;
-    }
-
-    /// Removes the scenario from the URL, without adding a history entry.
-    pub fn clear_run_url(&mut self) {
-        browser::set_scenario_url("");
+        other => open_request(cx, other, ""),
     }
 }

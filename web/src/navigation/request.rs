@@ -10,7 +10,7 @@ use netsplit_lab::scenario::{
 use netsplit_lab::{gallery, workbench_scenario};
 
 use crate::build::entry::{BUILD_FRAGMENT, BUILD_PART, EMPTY_DESIGN};
-use crate::code;
+use crate::code::entry as code_entry;
 use crate::lesson::result::link::attach_result;
 use crate::loading::systems::awaits_designs;
 
@@ -37,7 +37,7 @@ impl OpenRequest {
     pub fn awaited_parts(&self) -> Option<Vec<&'static str>> {
         match self {
             Self::AwaitsDesigns => Some(vec![BUILD_PART]),
-            Self::AwaitsExercises => Some(code::entry::exercise_parts()),
+            Self::AwaitsExercises => Some(code_entry::exercise_parts()),
             _ => None,
         }
     }
@@ -81,7 +81,7 @@ pub fn from_url(suffix: &str) -> OpenRequest {
     if suffix.ends_with(BUILD_FRAGMENT) {
         return from_json(EMPTY_DESIGN, BUILD_FRAGMENT);
     }
-    if let Some(request) = code::entry::request_from_url(suffix) {
+    if let Some(request) = code_entry::request_from_url(suffix) {
         return request;
     }
     match url_params::target(suffix) {
@@ -135,7 +135,7 @@ pub fn from_gallery(id: &str) -> OpenRequest {
 
 /// Parses a scenario file. `name` identifies it in error messages.
 pub fn from_json(text: &str, name: &str) -> OpenRequest {
-    if let Some(request) = code::entry::request_from_json(text) {
+    if let Some(request) = code_entry::request_from_json(text) {
         return request;
     }
     if awaits_designs(text) {

@@ -2,16 +2,14 @@
 
 use netsplit_lab::scenario::Scenario;
 
-use super::remote;
+use super::history::WELCOME_HISTORY_PREFIX;
 use super::request::{self, OpenRequest};
-use crate::browser;
-use crate::browser::iframe;
-use crate::language::update::WELCOME_HISTORY_PREFIX;
-use crate::lesson::update::resume_lesson;
+use super::story_link::opens_as_story;
+use super::{remote, welcome_scenarios};
+use crate::browser::{self, iframe};
+use crate::lesson::entry::resume_lesson;
 use crate::open_file::recording;
 use crate::shell::mode::{Mode, UrlOptions, Visit};
-use crate::story::link::opens_as_story;
-use crate::welcome::scenarios;
 
 /// The `localStorage` key that is set once the visitor has used the workbench.
 const VISITED_STORAGE_KEY: &str = "netsplit-known";
@@ -44,7 +42,7 @@ pub fn initial_scenario(request: &OpenRequest, mode: Mode) -> Scenario {
         OpenRequest::Scenario(scenario) => resume_lesson(scenario)
             .map_or_else(|| Scenario::clone(scenario), |active_lesson| active_lesson.first_scenario()),
         OpenRequest::Empty if mode == Mode::Welcome => {
-            let (_, gallery_id) = scenarios::first_visit();
+            let (_, gallery_id) = welcome_scenarios::first_visit();
             match request::from_gallery(gallery_id) {
                 OpenRequest::Scenario(welcome) => *welcome,
                 _ => request::fallback_scenario(),

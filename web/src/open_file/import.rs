@@ -5,18 +5,21 @@ use std::rc::Rc;
 use netsplit_lab::catalog::import;
 
 use super::model::{ChosenFile, FileError};
-use crate::app::App;
-use crate::app::msg::BrowserMsg;
-use crate::dashboard::MONITORING_PARTS;
+use crate::context::Context;
+use crate::kubernetes::entry::has_cluster;
 use crate::kubernetes::model::ManifestMsg;
+use crate::loading::defer::defer_until_systems_loaded;
+use crate::monitoring::entry::MONITORING_PARTS;
+use crate::msg::BrowserMsg;
+use crate::navigation::dialog::set_dialog;
 use crate::navigation::request::LinkProblem;
 use crate::shell::model::Dialog;
 
 /// Converts the file and opens the result. If a cluster is open, a manifest goes to the sheet that can apply it.
-pub(super) fn open(app: &mut App, file: &ChosenFile) {
+pub(super) fn open(cx: &mut Context, file: &ChosenFile) {
     let Ok(text) = &file.text else { return };
-    if app.has_cluster() && import::is_manifest(text) {
-        return app.dispatch.emit(ManifestMsg::OpenFile(text.clone()).into());
+    if has_cluster(&cx.run) && import::is_manifest(text) {
+        return cx.dispatch.emit(ManifestMsg::OpenFile(text.clone()).into());
     }
     match import::to_json(text, &file.name) {
         Ok(json) => {
@@ -25,8 +28,8 @@ pub(super) fn open(app: &mut App, file: &ChosenFile) {
             let imported = ChosenFile { name: file.name.clone(), text: Ok(json), source: Some(text.clone()) };
             // A new message loads the systems that the converted file needs.
             let msg = BrowserMsg::FileChosen(Rc::new(imported)).into();
-            if !app.defer_until_systems_loaded(parts, &msg) {
-                app.dispatch.emit(msg);
+            if !defer_until_systems_loaded(cx, parts, &msg) {
+                cx.dispatch.emit(msg);
             }
         }
         Err(reason) => {
@@ -37,7 +40,7 @@ pub(super) fn open(app: &mut App, file: &ChosenFile) {
             } else {
                 FileError { reason, ..file.error("file-invalid") }
             };
-            app.set_dialog(Some(Dialog::BadFile(Rc::new(error))));
+            set_dialog(cx, Some(Dialog::BadFile(Rc::new(error))));
         }
     }
 }

@@ -4,7 +4,7 @@
 //! text that it delivers, `import` converts it if it is not JSON, and `update` opens the run. `view` has the button,
 //! the drop hint and the error dialog.
 
-mod import;
+pub mod import;
 pub mod model;
 pub mod recording;
 pub mod update;

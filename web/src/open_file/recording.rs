@@ -5,8 +5,8 @@ use netsplit_lab::run::code::recording::{Recording, SIGNATURE};
 use netsplit_lab::scenario::{Problems, Scenario};
 
 use super::model::ChosenFile;
-use crate::app::App;
-use crate::app::msg::Msg;
+use crate::context::Context;
+use crate::msg::Msg;
 use crate::navigation::request::{BadLink, OpenRequest};
 use crate::run::actions::RunMsg;
 use crate::sheets::model::{Sheet, SheetMsg};
@@ -38,25 +38,23 @@ pub fn not_loaded() -> OpenRequest {
     })
 }
 
-impl App {
-    /// Returns why `msg` cannot be handled, if the run is a recording.
-    pub fn recording_refusal(&self, msg: &Msg) -> Option<String> {
-        self.run.scenario.system.recording()?;
-        let reason = match msg {
-            Msg::Shell(ShellMsg::OpenShareDialog | ShellMsg::ExportPage) => "file-recording-no-link",
-            // The start of the drag has been refused already.
-            Msg::Run(RunMsg::DragFaultTo(_) | RunMsg::EndFaultDrag) => return None,
-            Msg::Run(_)
-            | Msg::Setup(_)
-            | Msg::Branch(_)
-            | Msg::Compare(_)
-            | Msg::Search(_)
-            | Msg::Sweep(SweepMsg::Start)
-            | Msg::Stage(StageMsg::SelectTool(Some(_)))
-            | Msg::Sheets(SheetMsg::Open(Some(Sheet::Sweep | Sheet::Cap(_))))
-            | Msg::Shell(ShellMsg::SetDialog(Some(Dialog::Faults))) => "file-recording-fixed",
-            _ => return None,
-        };
-        Some(translate(reason, &[]))
-    }
+/// Returns why `msg` cannot be handled, if the run is a recording.
+pub fn recording_refusal(cx: &Context, msg: &Msg) -> Option<String> {
+    cx.run.scenario.system.recording()?;
+    let reason = match msg {
+        Msg::Shell(ShellMsg::OpenShareDialog | ShellMsg::ExportPage) => "file-recording-no-link",
+        // The start of the drag has been refused already.
+        Msg::Run(RunMsg::DragFaultTo(_) | RunMsg::EndFaultDrag) => return None,
+        Msg::Run(_)
+        | Msg::Setup(_)
+        | Msg::Branch(_)
+        | Msg::Compare(_)
+        | Msg::Search(_)
+        | Msg::Sweep(SweepMsg::Start)
+        | Msg::Stage(StageMsg::SelectTool(Some(_)))
+        | Msg::Sheets(SheetMsg::Open(Some(Sheet::Sweep | Sheet::Cap(_))))
+        | Msg::Shell(ShellMsg::SetDialog(Some(Dialog::Faults))) => "file-recording-fixed",
+        _ => return None,
+    };
+    Some(translate(reason, &[]))
 }

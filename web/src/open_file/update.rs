@@ -11,12 +11,15 @@ use yew::Callback;
 
 use super::import;
 use super::model::{ChosenFile, FileError};
-use crate::app::App;
-use crate::app::msg::{BrowserMsg, Msg};
 use crate::browser::{self, Listener};
-use crate::code;
+use crate::code::entry as code_entry;
 use crate::code::model::CodeMsg;
-use crate::lesson::update::resume_lesson;
+use crate::context::Context;
+use crate::lesson::entry::resume_lesson;
+use crate::msg::{BrowserMsg, Msg};
+use crate::navigation::dialog::set_dialog;
+use crate::navigation::history::{restore_cursor, save_run_to_history};
+use crate::navigation::open::open_request;
 use crate::navigation::request::OpenRequest;
 use crate::run::session::Session;
 use crate::shell::model::Dialog;
@@ -34,33 +37,31 @@ pub fn file_listener(dispatch: Callback<Msg>) -> Listener {
     })
 }
 
-impl App {
-    /// Opens the file in a new history entry, so that Back returns to the current run.
-    pub fn open_file(&mut self, file: &ChosenFile) {
-        // Closing an earlier error restores the page that it replaced, such as the gallery.
-        if matches!(self.ui.dialog, Some(Dialog::BadFile(_))) {
-            self.set_dialog(None);
-        }
-        if file.needs_import() {
-            // Calling through a pointer keeps the YAML parser out of the first download.
-            return black_box::<fn(&mut Self, &ChosenFile)>(import::open)(self, file);
-        }
-        if !file.is_recording() && code::entry::opens_file(file) {
-            return self.dispatch.emit(CodeMsg::OpenFile(Rc::new(file.clone())).into());
-        }
-        match runnable_scenario(file) {
-            Ok(scenario) => {
-                // If a page is open, closing it adds the history entry.
-                if !matches!(self.ui.dialog, Some(Dialog::Page(_))) {
-                    self.save_run_to_history();
-                    browser::push_run_url();
-                }
-                self.open_request(OpenRequest::Scenario(scenario), file.link().unwrap_or_default());
-                // A recording opens at its end, where its verdict is known.
-                self.restore_cursor(file.is_recording().then_some(self.run.scenario.duration.0));
+/// Opens the file in a new history entry, so that Back returns to the current run.
+pub fn open_file(cx: &mut Context, file: &ChosenFile) {
+    // Closing an earlier error restores the page that it replaced, such as the gallery.
+    if matches!(cx.ui.dialog, Some(Dialog::BadFile(_))) {
+        set_dialog(cx, None);
+    }
+    if file.needs_import() {
+        // Calling through a pointer keeps the YAML parser out of the first download.
+        return black_box::<fn(&mut Context, &ChosenFile)>(import::open)(cx, file);
+    }
+    if !file.is_recording() && code_entry::opens_file(file) {
+        return cx.dispatch.emit(CodeMsg::OpenFile(Rc::new(file.clone())).into());
+    }
+    match runnable_scenario(file) {
+        Ok(scenario) => {
+            // If a page is open, closing it adds the history entry.
+            if !matches!(cx.ui.dialog, Some(Dialog::Page(_))) {
+                save_run_to_history(cx);
+                browser::push_run_url();
             }
-            Err(error) => self.set_dialog(Some(Dialog::BadFile(Rc::new(error)))),
+            open_request(cx, OpenRequest::Scenario(scenario), file.link().unwrap_or_default());
+            // A recording opens at its end, where its verdict is known.
+            restore_cursor(cx, file.is_recording().then_some(cx.run.scenario.duration.0));
         }
+        Err(error) => set_dialog(cx, Some(Dialog::BadFile(Rc::new(error)))),
     }
 }
 

@@ -4,7 +4,7 @@ use netsplit_lab::i18n::text::raw_message;
 use yew::prelude::*;
 
 use super::model::FileError;
-use crate::app::msg::Msg;
+use crate::msg::Msg;
 use crate::shell::dialogs::error_body;
 use crate::shell::model::ShellMsg;
 use crate::widgets::dom::{El, el, fragment};

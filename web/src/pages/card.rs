@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::PageMsg;
 use super::gallery_index::GalleryItem;
-use crate::story::link::story_url;
+use crate::navigation::story_link::story_url;
 use crate::widgets::icons::icon;
 
 #[derive(Clone, PartialEq, Properties)]

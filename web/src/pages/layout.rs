@@ -7,11 +7,11 @@ use super::PageMsg;
 use super::course::Course;
 use super::gallery::Gallery;
 use super::glossary::Glossary;
-use super::route::Route;
 use crate::browser;
 use crate::build::entry::BUILD_FRAGMENT;
 use crate::code::entry::CODE_FRAGMENT;
 use crate::language::view::language_picker;
+use crate::navigation::route::Route;
 use crate::widgets::icons::icon;
 
 #[derive(Clone, PartialEq, Properties)]

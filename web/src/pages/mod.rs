@@ -1,7 +1,7 @@
 //! The course, the gallery and the glossary.
 //!
-//! These pages cover the run, which stays paused underneath. `route` parses the URL fragment and `layout`
-//! frames the page. `gallery_index` and `terms` hold the content, `search` finds entries in it, and `assets`
+//! These pages cover the run, which stays paused underneath. `layout` frames the page.
+//! `gallery_index` and `terms` hold the content, `search` finds entries in it, and `assets`
 //! fetches the files that only these pages need. The glossary `tooltip` and the "About this model" dialog
 //! (`fidelity`) live here because they use those files too.
 
@@ -16,7 +16,6 @@ mod glossary;
 mod keyboard;
 mod layout;
 mod query;
-pub mod route;
 mod search;
 pub mod terms;
 mod thumbnail;
@@ -24,8 +23,8 @@ mod tooltip;
 
 use yew::prelude::*;
 
-use self::route::Route;
-use crate::app::msg::Msg;
+use crate::msg::Msg;
+use crate::navigation::route::Route;
 use crate::shell::model::ShellMsg;
 use crate::sweep::model::SweepMsg;
 

@@ -5,5 +5,4 @@
 
 pub mod indicators;
 pub mod model;
-pub mod speed;
 pub mod view;

@@ -1,7 +1,7 @@
 //! The playback state, which converts wall-clock time to simulated time, and the playback messages.
 
-use super::speed::{clamp_speed, next_faster, next_slower, round_speeds};
 use crate::run::model::Run;
+use crate::run::speed::{clamp_speed, next_faster, next_slower, round_speeds};
 use crate::shell::model::Toast;
 use crate::util::math;
 
@@ -271,7 +271,7 @@ impl Run {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::playback::speed::{default_for_latency, from_slider, to_slider};
+    use crate::run::speed::{default_for_latency, from_slider, to_slider};
 
     #[test]
     fn cursor_accumulates_fractional_nanoseconds() {

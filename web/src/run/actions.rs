@@ -3,11 +3,11 @@
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::{Action, Fault, Problems, Target};
 
+use super::fault_drag::DragHandle;
 use super::model::{Run, error_toast};
 use super::session::Session;
 use crate::faults::tool;
 use crate::shell::model::{Selection, Toast};
-use crate::timeline::fault_drag::DragHandle;
 
 /// An edit to the run. Each index refers to the scenario's list of faults.
 #[derive(Clone, Debug, PartialEq)]
@@ -50,7 +50,7 @@ pub enum RunMsg {
     },
 }
 
-/// The updates that other features must make after an edit. `App::apply_effects` carries them out.
+/// The updates that other features must make after an edit. `navigation::edit::apply_effects` carries them out.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Effects {
     /// The scenario may have changed.

@@ -6,9 +6,9 @@
 use netsplit_lab::scenario::Duration;
 
 use super::actions::RunMsg;
+use super::fault_drag::{self, DragHandle, FaultDrag, FaultEnd};
 use super::model::Run;
 use super::session::panels::Panels;
-use crate::timeline::fault_drag::{self, DragHandle, FaultDrag, FaultEnd};
 
 impl Run {
     /// Returns whether the fault has a fixed or an open end. Returns `None` for a fault that chaos mode

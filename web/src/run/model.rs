@@ -8,17 +8,18 @@ use netsplit_lab::scenario::catalogue::{ActionDecl, Catalogue, FaultDecl};
 use netsplit_lab::scenario::{Problems, Scenario};
 use netsplit_lab::{Frame, MessageFrame};
 
+use super::fault_drag::FaultDrag;
 use super::session::Session;
 use super::session::panels::Panels;
 use super::undo::{HistoryStep, UndoHistory};
 use crate::breakpoints::model::Breakpoints;
 use crate::faults::tool::{self, action_as_tool};
-use crate::monitoring::model::DashboardState;
+use crate::lesson::model::ActiveLesson;
 use crate::navigation::request;
-use crate::search::watch::SuspendedRun;
-use crate::setup::params;
-use crate::shell::model::Toast;
-use crate::timeline::fault_drag::FaultDrag;
+use crate::screens::model::ScreenLayout;
+use crate::settings::params;
+use crate::shell::mode::Mode;
+use crate::shell::model::{Tab, Toast};
 use crate::util::shared::Shared;
 
 /// The effect of a node's most recent event, cached for one node and one cursor position.
@@ -39,8 +40,10 @@ pub struct Run {
     pub scenario: Shared<Scenario>,
     /// The reason why the last attempt to open a scenario failed.
     pub open_error: Option<Problems>,
-    /// The dashboard, which exists while the run is monitored.
-    pub dashboard: Option<Box<DashboardState>>,
+    /// The changes that the open screens make to the rest of the page.
+    pub screen_layout: ScreenLayout,
+    /// The length of the charts' time window in seconds. Zero shows the whole run.
+    pub chart_window_secs: u64,
     /// The nodes, links and messages at the cursor.
     pub frame: Frame,
     /// The snapshot for the panels, refreshed a few times per second.
@@ -78,7 +81,8 @@ impl Default for Run {
             session: None,
             scenario: request::fallback_scenario().into(),
             open_error: None,
-            dashboard: None,
+            screen_layout: ScreenLayout::default(),
+            chart_window_secs: 10,
             frame: Frame::default(),
             panels: Panels::default().into(),
             trace_hash: String::new(),
@@ -201,4 +205,16 @@ pub fn error_toast(problems: &Problems) -> Toast {
         }
     };
     Toast::notice(message, 8000.0)
+}
+
+/// A run that a story has replaced, with the state that a link to it would not restore.
+pub struct SuspendedRun {
+    /// The id of its browser history entry.
+    pub history_id: String,
+    pub session: Session,
+    pub undo_history: UndoHistory,
+    pub lesson: Option<Box<ActiveLesson>>,
+    pub mode: Mode,
+    pub tab: Tab,
+    pub show_captions: bool,
 }

@@ -4,13 +4,13 @@ use netsplit_lab::default_scenario;
 use netsplit_lab::scenario::{Duration, Fault, Target};
 
 use super::actions::{Effects, RunMsg};
+use super::fault_drag::DragHandle;
 use super::model::Run;
 use super::session::Session;
 use super::session::panels::PanelOptions;
 use super::undo::HistoryStep;
 use crate::playback::model::{Direction, PlaybackMsg};
 use crate::shell::model::Selection;
-use crate::timeline::fault_drag::DragHandle;
 
 /// Returns a Raft run that is paused at 2 s.
 fn raft() -> Run {

@@ -10,25 +10,33 @@ use yew::prelude::*;
 
 use super::model::{SearchMsg, SearchSheet};
 use super::{runner, update, view};
-use crate::app::App;
-use crate::app::msg::Msg;
+use crate::context::Context;
+use crate::msg::Msg;
+use crate::run::model::Run;
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
 use crate::workers::job::Runner;
+use crate::workers::pool::WorkerPool;
 
 /// The name of the part. `search` is taken by a system.
 pub const SEARCH_PART: &str = "finder";
 
-impl App {
-    /// Handles a search message.
-    pub fn update_search(&mut self, msg: SearchMsg) {
-        black_box::<fn(&mut Self, SearchMsg)>(update::update)(self, msg);
-    }
+/// The search's sheet, which is created when it first opens, and the web workers that search and shrink.
+#[derive(Default)]
+pub struct Search {
+    pub sheet: Option<Box<SearchSheet>>,
+    pub(super) workers: WorkerPool,
+}
 
-    /// Advances the search, or stops it if its sheet has closed. Returns whether the page needs to render.
-    pub fn poll_search(&mut self, budget_ms: f64) -> bool {
-        self.search.is_some() && black_box::<fn(&mut Self, f64) -> bool>(update::poll)(self, budget_ms)
-    }
+/// Handles a search message.
+pub fn update_search(search: &mut Search, cx: &mut Context, msg: SearchMsg) {
+    black_box::<fn(&mut Search, &mut Context, SearchMsg)>(update::update)(search, cx, msg);
+}
+
+/// Advances the search, or stops it if its sheet has closed. Returns whether the page needs to render.
+pub fn poll_search(search: &mut Search, cx: &mut Context, budget_ms: f64) -> bool {
+    search.sheet.is_some()
+        && black_box::<fn(&mut Search, &mut Context, f64) -> bool>(update::poll)(search, cx, budget_ms)
 }
 
 /// Renders the body of the sheet.
@@ -61,4 +69,13 @@ pub fn simplify_button(dispatch: &Callback<Msg>) -> El {
         .emit_on_click(dispatch, SearchMsg::Simplify)
         .child(icon("i-shrink", "i16"))
         .child(raw_message("find-simplify"))
+}
+
+/// Renders the button that returns to the suspended run, if there is one.
+pub fn return_button(run: &Run, class: &'static str, dispatch: &Callback<Msg>) -> Option<El> {
+    let is_lesson = run.suspended.last()?.lesson.is_some();
+    let label = raw_message(if is_lesson { "find-back-lesson" } else { "find-back" });
+    let button =
+        el("button").class(class).attr("aria-label", label).emit_on_click(dispatch, SearchMsg::Return);
+    Some(button.child(icon("i-left", "i16")).child(el("span").class("word").child(label)))
 }

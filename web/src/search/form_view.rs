@@ -5,8 +5,8 @@ use yew::prelude::*;
 
 use super::form::{FaultChoice, SearchForm, Target};
 use super::model::SearchMsg;
-use crate::app::msg::Msg;
 use crate::faults::tool::fault_icon;
+use crate::msg::Msg;
 use crate::util::format;
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;

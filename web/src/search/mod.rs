@@ -3,7 +3,6 @@
 //! - `form` holds the user's choices, and `model` follows a search through its stages.
 //! - `runner` simulates, usually in a worker, and `wire` defines the messages between the two.
 //! - `view` lays out the sheet, `form_view` and `result_view` fill its two panes, and `diagram` draws the runs.
-//! - `watch` plays a result as a story, and returns to the user's run.
 //!
 //! The rest of the app goes through `entry`, so that the other modules can be downloaded on demand.
 
@@ -16,5 +15,4 @@ mod result_view;
 mod runner;
 mod update;
 mod view;
-pub mod watch;
 mod wire;

@@ -11,7 +11,7 @@ use super::diagram::{original_run, shrunk_run};
 use super::entry::simplify_button;
 use super::model::{SearchJob, SearchMsg, SearchSheet, Stage};
 use super::view::button;
-use crate::app::msg::Msg;
+use crate::msg::Msg;
 use crate::util::format;
 use crate::verdict::model::{grade_label_id, grade_style};
 use crate::widgets::dom::{El, el, fragment};

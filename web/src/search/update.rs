@@ -5,15 +5,17 @@ use std::rc::Rc;
 
 use netsplit_lab::scenario::Scenario;
 
-use super::entry::SEARCH_PART;
+use super::entry::{SEARCH_PART, Search};
 use super::form::{RUN_LIMITS, SearchForm};
 use super::model::{SearchJob, SearchMsg, SearchSheet, Stage, bare_run};
 use super::wire;
-use crate::app::App;
 use crate::browser;
+use crate::context::Context;
 use crate::loading::systems;
+use crate::navigation::dialog::set_dialog;
+use crate::navigation::story_link::STORY_SUFFIX;
+use crate::navigation::suspend::{return_from_story, watch_story};
 use crate::shell::model::Dialog;
-use crate::story::link::STORY_SUFFIX;
 use crate::workers::job::{Job, SEARCH_RUNNER, runner_setup};
 use crate::workers::pool::MAX_WORKERS;
 
@@ -24,11 +26,11 @@ const WATCH_BUTTON_SELECTOR: &str = ".find-result .solid";
 const RESULT_SELECTOR: &str = ".find-result";
 
 /// Handles a search message.
-pub fn update(app: &mut App, msg: SearchMsg) {
+pub fn update(search: &mut Search, cx: &mut Context, msg: SearchMsg) {
     if matches!(msg, SearchMsg::Open | SearchMsg::Simplify) {
-        open_sheet(app, msg == SearchMsg::Simplify);
+        open_sheet(search, cx, msg == SearchMsg::Simplify);
     }
-    let Some(sheet) = app.search.as_deref_mut() else { return };
+    let Some(sheet) = search.sheet.as_deref_mut() else { return };
     let form = &mut sheet.form;
     match msg {
         SearchMsg::Open => {}
@@ -39,7 +41,7 @@ pub fn update(app: &mut App, msg: SearchMsg) {
         SearchMsg::Simplify => {
             let job = SearchJob::simplify(sheet.scenario.clone(), browser::now_ms);
             sheet.job = Some(Rc::new(RefCell::new(job)));
-            run_job(app);
+            run_job(search, cx);
         }
         SearchMsg::Start | SearchMsg::AllowAllFaults => {
             for choice in &mut form.faults {
@@ -47,41 +49,41 @@ pub fn update(app: &mut App, msg: SearchMsg) {
             }
             let job = SearchJob::search(sheet.scenario.clone(), form, browser::now_ms);
             sheet.job = Some(Rc::new(RefCell::new(job)));
-            run_job(app);
+            run_job(search, cx);
         }
         SearchMsg::Continue(run_limit) => {
             if RUN_LIMITS.contains(&run_limit) {
                 form.run_limit = run_limit;
             }
             sheet.job.iter().for_each(|job| job.borrow_mut().resume(run_limit));
-            run_job(app);
+            run_job(search, cx);
         }
         SearchMsg::Stop | SearchMsg::Clear => {
             sheet.job = sheet.job.take().filter(|job| msg == SearchMsg::Stop && job.borrow_mut().stop());
             if sheet.is_simplifying && sheet.job.is_none() {
-                app.set_dialog(None);
+                set_dialog(cx, None);
             }
-            run_job(app);
+            run_job(search, cx);
         }
         SearchMsg::CopyLink => {
             if let Some(story) = story(sheet) {
-                app.copy_text(&(browser::base_url() + &netsplit_lab::link(story) + STORY_SUFFIX));
+                cx.copy_text(&(browser::base_url() + &netsplit_lab::link(story) + STORY_SUFFIX));
             }
         }
         SearchMsg::Watch => {
             if let Some(story) = story(sheet) {
-                app.watch_story(story);
+                watch_story(cx, story);
             }
         }
-        SearchMsg::Return => app.return_from_story(),
+        SearchMsg::Return => return_from_story(cx),
     }
 }
 
 /// Opens the dialog. It keeps its choices and its result unless the run has changed.
-fn open_sheet(app: &mut App, is_simplifying: bool) {
-    let Some(session) = app.run.session.as_ref() else { return };
+fn open_sheet(search: &mut Search, cx: &mut Context, is_simplifying: bool) {
+    let Some(session) = cx.run.session.as_ref() else { return };
     let scenario = bare_run(session.current_branch_document());
-    let mut sheet = app.search.take().filter(|sheet| sheet.scenario == scenario).unwrap_or_else(|| {
+    let mut sheet = search.sheet.take().filter(|sheet| sheet.scenario == scenario).unwrap_or_else(|| {
         let form = SearchForm::new(&scenario, session.experiment());
         Box::new(SearchSheet { scenario, form, offers_simplify: false, job: None, is_simplifying })
     });
@@ -89,27 +91,27 @@ fn open_sheet(app: &mut App, is_simplifying: bool) {
         (sheet.is_simplifying, sheet.job) = (is_simplifying, None);
     }
     sheet.form.now = Some(session.now()).filter(|now| (1..session.duration()).contains(now));
-    let panels = &app.run.panels;
+    let panels = &cx.run.panels;
     let has_violation = !panels.violations.is_empty() || !panels.invariant_violations.is_empty();
     sheet.offers_simplify =
-        has_violation && app.ui.lesson.as_ref().is_none_or(|lesson| lesson.has_tool("simplify"));
-    app.search = Some(sheet);
-    app.set_dialog(Some(Dialog::Search));
+        has_violation && cx.ui.lesson.as_ref().is_none_or(|lesson| lesson.has_tool("simplify"));
+    search.sheet = Some(sheet);
+    set_dialog(cx, Some(Dialog::Search));
 }
 
 /// Stops the workers, and starts new ones if the sheet's job is running.
-fn run_job(app: &mut App) {
-    app.search_workers.stop();
-    let Some(sheet) = app.search.as_ref().filter(|_| app.ui.dialog == Some(Dialog::Search)) else { return };
+fn run_job(search: &mut Search, cx: &mut Context) {
+    search.workers.stop();
+    let Some(sheet) = search.sheet.as_ref().filter(|_| cx.ui.dialog == Some(Dialog::Search)) else { return };
     // The button that was pressed may be gone after the next render.
-    app.focus.pending_selector = Some(START_BUTTON_SELECTOR);
+    cx.focus.pending_selector = Some(START_BUTTON_SELECTOR);
     let Some(job) = sheet.job.as_ref().filter(|job| job.borrow().is_running()) else { return };
     let mut parts = systems::for_worker(&sheet.scenario);
     parts.push(SEARCH_PART);
     let setup = runner_setup(SEARCH_RUNNER, &parts, &wire::encode(&job.borrow().subject));
     // Each step of shrinking depends on the previous one.
     let max_workers = if job.borrow().stage == Stage::Searching { MAX_WORKERS } else { 1 };
-    app.search_workers.start(job.clone(), setup, max_workers);
+    search.workers.start(job.clone(), setup, max_workers);
 }
 
 /// Returns the story of the violation that the sheet shows.
@@ -121,20 +123,20 @@ fn story(sheet: &SearchSheet) -> Option<Scenario> {
 }
 
 /// Advances the job, or stops it if the dialog has closed. Returns whether the page needs to render.
-pub fn poll(app: &mut App, budget_ms: f64) -> bool {
-    let Some(sheet) = app.search.as_deref_mut() else { return false };
-    if app.ui.dialog != Some(Dialog::Search) {
-        app.search_workers.stop();
+pub fn poll(search: &mut Search, cx: &mut Context, budget_ms: f64) -> bool {
+    let Some(sheet) = search.sheet.as_deref_mut() else { return false };
+    if cx.ui.dialog != Some(Dialog::Search) {
+        search.workers.stop();
         sheet.job = sheet.job.take().filter(|job| job.borrow_mut().stop() && !job.borrow().is_running());
         return false;
     }
-    let needs_render = app.search_workers.poll(budget_ms);
+    let needs_render = search.workers.poll(budget_ms);
     if needs_render
         && sheet.is_simplifying
         && sheet.job.as_ref().is_some_and(|job| !job.borrow().is_running())
     {
         // The Stop button, which had the focus, is about to disappear.
-        app.focus.pending_selector =
+        cx.focus.pending_selector =
             Some(if story(sheet).is_some() { WATCH_BUTTON_SELECTOR } else { RESULT_SELECTOR });
     }
     needs_render

@@ -7,7 +7,7 @@ use super::form::RUN_LIMITS;
 use super::form_view::{assumptions_note, form_fields};
 use super::model::{SearchMsg, SearchSheet, Stage};
 use super::result_view::result_pane;
-use crate::app::msg::Msg;
+use crate::msg::Msg;
 use crate::util::format;
 use crate::widgets::controls::{dropdown, option};
 use crate::widgets::dom::{El, el, fragment};

@@ -5,17 +5,16 @@
 use std::rc::Rc;
 
 use netsplit_lab::i18n::text::{raw_message, translate};
-use netsplit_lab::scenario::Distribution;
-use netsplit_lab::scenario::ParamKind;
 use netsplit_lab::scenario::catalogue::{Control, ParamDecl};
 use netsplit_lab::scenario::json::parse_number;
+use netsplit_lab::scenario::{Distribution, ParamKind};
 use serde_json::Value;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::density::{CurveTick, density_curve};
-use super::params::{self, FieldText};
-use super::{distributions, slider};
+use crate::settings::params::{self, FieldText};
+use crate::settings::{distributions, slider};
 use crate::shell::island::IslandMsg;
 use crate::widgets::controls::{dropdown, input_value, option, set_validation_error, switch};
 use crate::widgets::dom::{El, el, fragment};

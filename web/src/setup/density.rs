@@ -81,7 +81,7 @@ mod tests {
     use netsplit_lab::scenario::{Distribution, Duration};
 
     use super::*;
-    use crate::setup::distributions;
+    use crate::settings::distributions;
 
     fn curve_for(distribution: &Distribution) -> DensityCurve {
         density_curve(&netsplit_lab::quantiles(distribution), 200.0, 30.0)

@@ -4,8 +4,8 @@ use netsplit_lab::scenario::catalogue::Catalogue;
 use netsplit_lab::scenario::{Duration, Scenario, Seed, limits};
 use serde_json::Value;
 
-use super::params::{self, Section};
-use super::presets;
+use crate::settings::params::{self, Section};
+use crate::settings::presets;
 
 /// A change to the setup. Applying it restarts the run.
 #[derive(Clone, Debug, PartialEq)]

@@ -4,7 +4,6 @@
 //! the "rail". It is an island (see `shell::island`), which keeps the value of a slider during a drag.
 
 use netsplit_lab::catalog::advice::{Advice, advice};
-use netsplit_lab::check_membership_changes;
 use netsplit_lab::i18n::text::{lookup, raw_message, translate, translate_count};
 use netsplit_lab::present::kubernetes::REPLACED_BY_MANIFEST;
 use netsplit_lab::scenario::Duration;
@@ -12,16 +11,17 @@ use netsplit_lab::scenario::catalogue::{
     AlgorithmDecl, Catalogue, Control, ParamDecl, ParamKind, PatternDecl, PresetValueDecl,
 };
 use netsplit_lab::scenario::document::Mode;
-use netsplit_lab::workbench_scenario;
+use netsplit_lab::{check_membership_changes, workbench_scenario};
 use serde_json::Value;
 use yew::prelude::*;
 
 use super::controls::{ParamControl, param_control};
 use super::model::SetupMsg;
-use super::params::{self, Section};
-use super::presets;
-use crate::app::msg::Msg;
 use crate::lesson::model::Setting;
+use crate::msg::Msg;
+use crate::screens;
+use crate::settings::params::{self, Section};
+use crate::settings::presets;
 use crate::shell::island::{IslandMsg, IslandProps};
 use crate::shell::model::{Dialog, ShellMsg};
 use crate::sweep::view::sweep_button;
@@ -50,8 +50,6 @@ pub fn pattern_icon(pattern: &str) -> &'static str {
 /// The network and workload parameters that are always visible. The others are collapsed under "More".
 const MAIN_NETWORK_PARAMS: [&str; 2] = ["latency", "loss"];
 const MAIN_WORKLOAD_PARAMS: [&str; 6] = ["clients", "mode", "rate", "think", "read_share", "skew"];
-/// The workload parameters that apply to the clients of the user's code.
-const CODE_WORKLOAD_PARAMS: [&str; 2] = ["clients", "rate"];
 
 /// The state that the panel's controls are rendered from.
 struct SetupPanel<'a> {
@@ -115,15 +113,15 @@ pub fn selected_settings(
 pub fn setup_panel(
     props: &IslandProps,
     has_clients: bool,
+    workload_params: Option<&[&str]>,
     draft: &Option<(String, Value)>,
     on_edit: &Callback<IslandMsg>,
 ) -> El {
     let IslandProps { catalog, scenario, dispatch, .. } = props;
     let panel = SetupPanel { props, draft, on_edit, advice: advice(scenario) };
-    if scenario.is_design() {
+    if let Some(declared) = screens::declared_params(scenario) {
         // Only a lesson shows this panel for a design. Each part's settings are one group.
-        let declared = params::system_params(catalog, scenario);
-        return el("div").class("scroll").child(panel.param_groups(&Vec::from_iter(&*declared)));
+        return el("div").class("scroll").child(panel.param_groups(&Vec::from_iter(&declared)));
     }
     let system = &scenario.system;
     let algorithm = params::algorithm_of(catalog, scenario);
@@ -131,9 +129,8 @@ pub fn setup_panel(
     let about_button = about_button
         .emit_on_click(dispatch, ShellMsg::SetDialog(Some(Dialog::AboutModel)))
         .child(raw_message("fidelity-title"));
-    if system.runs_code() {
-        let controls =
-            catalog.workload.iter().filter(|decl| CODE_WORKLOAD_PARAMS.contains(&decl.id.as_str()));
+    if let Some(ids) = workload_params {
+        let controls = catalog.workload.iter().filter(|decl| ids.contains(&decl.id.as_str()));
         let workload = el("section")
             .class("sec")
             .child(el("h2").child(raw_message("rail-workload")))

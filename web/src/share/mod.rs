@@ -3,5 +3,5 @@
 pub mod export;
 pub mod model;
 mod standalone;
-mod update;
+pub mod update;
 pub mod view;

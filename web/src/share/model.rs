@@ -186,6 +186,46 @@ fn escape_attribute(text: &str) -> String {
     out
 }
 
+/// A kind of file that the user can download.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ExportFormat {
+    /// The scenario document.
+    Scenario,
+    /// The space-time diagram as a vector image.
+    DiagramSvg,
+    /// The space-time diagram as a bitmap.
+    DiagramPng,
+    /// The stage as a vector image.
+    StageSvg,
+    /// The stage as a bitmap.
+    StagePng,
+    /// The trace, with one JSON object per event.
+    JsonLines,
+    /// The trace with vector clocks, for the ShiViz visualizer.
+    ShiViz,
+    /// The charts' values.
+    Csv,
+    /// The metrics in Prometheus's text format.
+    Prometheus,
+}
+
+impl ExportFormat {
+    /// Returns the `data-save` attribute of the format's button.
+    pub fn id(self) -> &'static str {
+        match self {
+            Self::Scenario => "scenario",
+            Self::DiagramSvg => "svg",
+            Self::DiagramPng => "png",
+            Self::StageSvg => "stage-svg",
+            Self::StagePng => "stage-png",
+            Self::JsonLines => "jsonl",
+            Self::ShiViz => "shiviz",
+            Self::Csv => "csv",
+            Self::Prometheus => "prometheus",
+        }
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use netsplit_lab::scenario::url_params::parameter;

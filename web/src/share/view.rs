@@ -6,10 +6,9 @@
 use netsplit_lab::i18n::text::{raw_message, translate_count};
 use yew::prelude::*;
 
-use super::export::ExportFormat;
-use super::model::{EMBED_WIDTHS, EmbedOptions, Platform, PlatformOption, ShareInfo};
-use crate::app::msg::Msg;
+use super::model::{EMBED_WIDTHS, EmbedOptions, ExportFormat, Platform, PlatformOption, ShareInfo};
 use crate::language;
+use crate::msg::Msg;
 use crate::shell::island::{IslandMsg, IslandProps};
 use crate::shell::model::ShellMsg;
 use crate::spacetime::model::DiagramMsg;

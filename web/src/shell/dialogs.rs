@@ -5,13 +5,13 @@ use yew::prelude::*;
 
 use super::island::{IslandKind, IslandProps, island};
 use super::model::{Dialog, ShellMsg, Ui};
-use super::top_bar::{self, RunTitle};
-use crate::app::msg::Msg;
 use crate::faults::dialog::FaultTargets;
+use crate::msg::Msg;
 use crate::navigation::request::{BadLink, LinkProblem};
 use crate::open_file::view::file_error_dialog;
 use crate::pages;
 use crate::run::model::Run;
+use crate::run::title::{RunTitle, run_title};
 use crate::search::entry::search_body;
 use crate::search::model::SearchSheet;
 use crate::widgets::dom::{El, el, fragment};
@@ -25,8 +25,7 @@ pub fn dialog_view(
     run: &Run,
     ui: &Ui,
     search: Option<&SearchSheet>,
-    manifest_sheet: &dyn Fn() -> El,
-    dashboard: Option<El>,
+    screen_body: Option<El>,
     dispatch: &Callback<Msg>,
     island_props: &dyn Fn(IslandKind) -> IslandProps,
 ) -> El {
@@ -70,14 +69,8 @@ pub fn dialog_view(
             let title = raw_message(if sheet.is_simplifying { "find-simplify" } else { "find-title" });
             ("dlg find", "dialog", title, search_body(sheet, dispatch))
         }
-        Dialog::Dashboard => (
-            "dlg wide dashboard-dialog",
-            "dialog",
-            raw_message("dashboard-title"),
-            fragment().child(dashboard),
-        ),
-        Dialog::Manifest => {
-            ("dlg wide manifest", "dialog", raw_message("manifest-sheet-title"), manifest_sheet())
+        Dialog::Screen { class, title_id, .. } => {
+            (*class, "dialog", raw_message(title_id), fragment().child(screen_body))
         }
         Dialog::BadLink(link) => {
             ("dlg msg mid", "alertdialog", "", bad_link_body(run, dispatch, link, autofocus))
@@ -93,13 +86,14 @@ pub fn dialog_view(
             .attr("aria-label", raw_message("button-close"))
             .emit_on_click(dispatch, ShellMsg::SetDialog(None))
             .child(icon("i-x", ""));
-        let subtitle =
-            matches!(dialog, Dialog::Search).then(|| el("p").child(top_bar::run_title(run).subtitle));
-        el("header")
-            .child(el("h2").attr("id", "dialog-title").child(title))
-            .child(subtitle)
-            // The YAML sheet focuses its editor instead.
-            .child(if *dialog == Dialog::Manifest { close.build() } else { autofocus(close) })
+        let subtitle = matches!(dialog, Dialog::Search).then(|| el("p").child(run_title(run).subtitle));
+        el("header").child(el("h2").attr("id", "dialog-title").child(title)).child(subtitle).child(
+            if matches!(dialog, Dialog::Screen { places_focus: true, .. }) {
+                close.build()
+            } else {
+                autofocus(close)
+            },
+        )
     };
     let section = el("section")
         .class(class)
@@ -187,7 +181,7 @@ fn bad_link_body(run: &Run, dispatch: &Callback<Msg>, link: &BadLink, autofocus:
         .child((!link.requested_by_name).then(|| paste_link_form(dispatch)));
     // Another run is open behind the dialog. Name it, so that it is not mistaken for the linked one.
     let fallback_note = el("span").class("grow").child(run.session.is_some().then(|| {
-        let RunTitle { title, subtitle } = top_bar::run_title(run);
+        let RunTitle { title, subtitle } = run_title(run);
         fragment()
             .child(raw_message("link-instead"))
             .child(" ")

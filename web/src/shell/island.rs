@@ -9,10 +9,10 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use crate::app::msg::Msg;
 use crate::browser;
 use crate::faults::dialog::{FaultForm, FaultFormMsg, FaultTargets, fault_dialog};
 use crate::lesson::model::Setting;
+use crate::msg::Msg;
 use crate::setup::view::{network_panel, selected_settings, setup_panel};
 use crate::share::model::ShareInfo;
 use crate::share::view::{ShareForm, ShareFormMsg, share_dialog};
@@ -23,7 +23,7 @@ use crate::widgets::dom::el;
 #[derive(Clone, PartialEq)]
 pub enum IslandKind {
     /// The setup panel. It has a workload section only if the run has clients.
-    SetupPanel { has_clients: bool },
+    SetupPanel { has_clients: bool, workload_params: Option<&'static [&'static str]> },
     /// The network settings and the seed, which are all that a design needs from the setup panel.
     NetworkPanel,
     /// The setup controls that a lesson step needs.
@@ -100,8 +100,8 @@ impl Component for Island {
         let props = ctx.props();
         let on_edit = ctx.link().callback(|msg| msg);
         match &props.kind {
-            IslandKind::SetupPanel { has_clients } => {
-                setup_panel(props, *has_clients, &self.draft, &on_edit).build()
+            IslandKind::SetupPanel { has_clients, workload_params } => {
+                setup_panel(props, *has_clients, *workload_params, &self.draft, &on_edit).build()
             }
             IslandKind::NetworkPanel => network_panel(props, &self.draft, &on_edit).build(),
             IslandKind::LessonSettings(settings) => {

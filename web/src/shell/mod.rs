@@ -10,5 +10,5 @@ pub mod mode;
 pub mod model;
 pub mod side_panel;
 pub mod top_bar;
-mod update;
+pub mod update;
 pub mod view;

@@ -8,8 +8,8 @@ use super::announcer::Announcer;
 use super::mode::{Mode, UrlOptions};
 use crate::lesson::model::ActiveLesson;
 use crate::navigation::request::BadLink;
+use crate::navigation::route::Route;
 use crate::open_file::model::FileError;
-use crate::pages::route::Route;
 use crate::run::model::Run;
 use crate::share::model::ShareInfo;
 use crate::sheets::model::Sheet;
@@ -98,10 +98,13 @@ pub enum Dialog {
     Faults,
     /// "Try to break it" or "Simplify this run".
     Search,
-    /// The dashboard, with the settings of Prometheus.
-    Dashboard,
-    /// The sheet for pasting Kubernetes YAML.
-    Manifest,
+    /// A dialog whose body a screen renders.
+    Screen {
+        class: &'static str,
+        title_id: &'static str,
+        /// Whether the screen places the focus. Otherwise the close button gets it.
+        places_focus: bool,
+    },
     /// The error for a link that cannot be opened.
     BadLink(Rc<BadLink>),
     /// The error for a file that cannot be opened.
@@ -229,6 +232,12 @@ pub struct Ui {
     pub alert: String,
     /// The narration of notable events for screen readers.
     pub announcer: Announcer,
+    /// Forces a redraw on the next animation frame, even if playback is paused.
+    pub needs_redraw: bool,
+    /// The id of the browser history entry that stores this run.
+    pub history_id: String,
+    /// Whether playback resumes when the open dialog closes.
+    pub resume_after_dialog: bool,
 }
 
 impl Ui {
@@ -253,6 +262,9 @@ impl Ui {
             loading: false,
             alert: String::new(),
             announcer: Announcer::default(),
+            needs_redraw: true,
+            history_id: String::new(),
+            resume_after_dialog: false,
         }
     }
 

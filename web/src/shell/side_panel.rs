@@ -5,10 +5,10 @@ use yew::prelude::*;
 
 use super::model::{Drawer, ShellMsg, Tab, Ui};
 use super::view::{NotesLocation, scenario_notes};
-use crate::app::msg::Msg;
 use crate::charts::key_distribution::key_distribution;
 use crate::charts::model::{ChartMsg, ChartSettings};
 use crate::charts::view::chart_list;
+use crate::msg::Msg;
 use crate::run::model::Run;
 use crate::widgets::controls::{dropdown, option};
 use crate::widgets::dom::{El, el, fragment};
@@ -65,7 +65,7 @@ pub fn metrics_tab(run: &Run, charts: &ChartSettings, dispatch: &Callback<Msg>) 
                 0 => raw_message("side-whole").to_owned(),
                 seconds => translate("side-last", &[("time", format!("{seconds} s"))]),
             };
-            option(seconds.to_string(), name, charts.window_secs == seconds)
+            option(seconds.to_string(), name, run.chart_window_secs == seconds)
         }));
     fragment()
         .child(

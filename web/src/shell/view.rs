@@ -4,8 +4,8 @@ use netsplit_lab::i18n::text::raw_message;
 use yew::prelude::*;
 
 use super::model::{Drawer, ShellMsg, Tab, Ui};
-use crate::app::msg::Msg;
 use crate::browser;
+use crate::msg::Msg;
 use crate::run::model::Run;
 use crate::search::model::SearchMsg;
 use crate::widgets::dom::{El, el, fragment};

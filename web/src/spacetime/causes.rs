@@ -14,9 +14,9 @@ use netsplit_lab::present::spacetime::Lane;
 use yew::prelude::*;
 
 use super::model::{CauseGroup, Diagram, DiagramMsg, group_repeated_causes};
-use crate::app::msg::Msg;
+use crate::msg::Msg;
 use crate::run::model::Run;
-use crate::share::export::ExportFormat;
+use crate::share::model::ExportFormat;
 use crate::util::format;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::{decorative_svg, icon, message_glyph};

@@ -5,13 +5,14 @@
 //! "none". The *cursor* is the current playback time, and the *frontier* is the latest time that has been
 //! simulated. This module does not use the DOM, so it can be tested natively.
 
-use crate::share::export::ExportFormat;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use netsplit_lab::Experiment;
 use netsplit_lab::present::causality::{self, CausalPast, CausalStep};
 use netsplit_lab::present::spacetime::{EventDot, Lane, SpaceTime, SpaceTimeBuilder, lane_index};
+use netsplit_lab::{Experiment, capabilities_of};
+
+use crate::share::model::ExportFormat;
 
 /// The maximum number of events in the diagram.
 const MAX_EVENTS: usize = 20_000;
@@ -195,7 +196,7 @@ impl Diagram {
             DiagramMsg::Scale { factor, anchor } => self.zoom(factor, anchor),
             DiagramMsg::Pan(fraction) => self.pan(fraction),
             DiagramMsg::LoadOlderCauses => self.load_older_causes(experiment),
-            // `App::update_diagram` handles these, because they reach beyond the diagram.
+            // `update_diagram` handles these, because they reach beyond the diagram.
             DiagramMsg::GoToSelected | DiagramMsg::Export(_) => {}
         }
         None
@@ -205,7 +206,7 @@ impl Diagram {
     pub fn build_now(&mut self, experiment: &Experiment) {
         const UNLIMITED_EVENTS: u64 = u64::MAX;
         // User-written code is too slow for that, so later frames complete the build.
-        if experiment.document().system.runs_code() {
+        if capabilities_of(experiment.document()).has_slow_events {
             self.pending_build = None;
             self.start_build(experiment);
             return;

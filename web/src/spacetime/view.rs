@@ -6,9 +6,9 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::model::{Diagram, DiagramMsg, DiagramPress, Touch, plot_width};
-use crate::app::msg::Msg;
-use crate::app::surfaces::Refs;
+use crate::msg::Msg;
 use crate::stage::view::{PointerHandlers, capture_canvas_press};
+use crate::surfaces::Refs;
 use crate::util::format;
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;

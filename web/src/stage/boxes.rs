@@ -6,8 +6,8 @@ use yew::prelude::*;
 
 use super::model::StageMsg;
 use super::render::Renderer;
-use crate::app::msg::Msg;
 use crate::faults::tool::{Hit, NodeBox};
+use crate::msg::Msg;
 use crate::widgets::dom::{El, el};
 
 /// Describes a box as a target. Returns `None` if it contains no server.

@@ -4,8 +4,9 @@ use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::scene::{Board, Marker};
 use netsplit_lab::stage::{Snapshot, Spotlight};
 
+use super::model::StageState;
 use super::render::is_crowd;
-use crate::app::App;
+use crate::context::Context;
 use crate::out_of_line;
 use crate::run::session::Session;
 use crate::shell::mode::Mode;
@@ -15,58 +16,48 @@ use crate::shell::model::Selection;
 const SNAPSHOT_INTERVAL_MS: f64 = 100.0;
 const CROWD_SNAPSHOT_INTERVAL_MS: f64 = 850.0;
 
-impl App {
-    /// Returns whether the snapshot is out of date, and has been on screen long enough to be replaced.
-    pub fn is_snapshot_due(&self, wall_ms: f64, is_running: bool) -> bool {
-        let is_costly = is_crowd(&self.run.frame) && self.stage.renderer.snapshot().scene.topology.is_none();
-        let interval_ms = if is_costly { CROWD_SNAPSHOT_INTERVAL_MS } else { SNAPSHOT_INTERVAL_MS };
-        self.stage.snapshot_stale && (!is_running || wall_ms - self.stage.snapshot_taken_ms >= interval_ms)
-    }
+/// Returns whether the snapshot is out of date, and has been on screen long enough to be replaced.
+pub fn is_snapshot_due(stage: &StageState, cx: &Context, wall_ms: f64, is_running: bool) -> bool {
+    let is_costly = is_crowd(&cx.run.frame) && stage.renderer.snapshot().scene.topology.is_none();
+    let interval_ms = if is_costly { CROWD_SNAPSHOT_INTERVAL_MS } else { SNAPSHOT_INTERVAL_MS };
+    stage.snapshot_stale && (!is_running || wall_ms - stage.snapshot_taken_ms >= interval_ms)
+}
 
-    /// Takes a snapshot of each run on display. The frames must be up to date.
-    pub fn take_stage_snapshots(&mut self, wall_ms: f64) {
-        let Some(session) = self.run.session.as_ref() else { return };
-        let (experiment, frame) = (session.experiment(), &self.run.frame);
-        self.stage.board.is_adjustable =
-            self.ui.mode == Mode::Workbench && !self.ui.presenting && self.ui.sheet.is_none();
-        if self.stage.board.is_adjustable {
-            out_of_line(|| self.stage.board.list_available(experiment, frame));
-        }
-        let (spotlight, board) = self.spotlight_and_board(session);
-        let mut snapshot = experiment.stage_snapshot(frame, board.as_deref(), &spotlight.subjects);
-        if let Some(position) = frame.sought {
-            mark_key(&mut snapshot, position, &self.charts.lookup_key);
-        }
-        if self.run.dashboard.as_ref().is_some_and(|dashboard| dashboard.placement.has_chart)
-            && !self.run.is_comparing()
-        {
-            remove_graph(&mut snapshot);
-        }
-        self.stage.renderer.set_snapshot(snapshot);
-        if let Some(second_run) = session.second_run() {
-            let frame = &self.comparison.frame;
-            let snapshot =
-                second_run.experiment().stage_snapshot(frame, board.as_deref(), &spotlight.subjects);
-            self.comparison.renderer.set_snapshot(snapshot);
-        }
-        self.stage.overlay.framing.spotlight = spotlight;
-        (self.stage.snapshot_taken_ms, self.stage.snapshot_stale) = (wall_ms, false);
+/// Takes a snapshot of the run, whose frame must be up to date. Returns the id of the board, if one was chosen.
+pub fn take_snapshot(stage: &mut StageState, cx: &Context, wall_ms: f64, lookup_key: &str) -> Option<String> {
+    let session = cx.run.session.as_ref()?;
+    let (experiment, frame) = (session.experiment(), &cx.run.frame);
+    stage.board.is_adjustable = cx.ui.mode == Mode::Workbench && !cx.ui.presenting && cx.ui.sheet.is_none();
+    if stage.board.is_adjustable {
+        out_of_line(|| stage.board.list_available(experiment, frame));
     }
+    let (spotlight, board) = spotlight_and_board(stage, cx, session);
+    let mut snapshot = experiment.stage_snapshot(frame, board.as_deref(), &spotlight.subjects);
+    if let Some(position) = frame.sought {
+        mark_key(&mut snapshot, position, lookup_key);
+    }
+    if cx.run.screen_layout.replaces_graph && !cx.run.is_comparing() {
+        remove_graph(&mut snapshot);
+    }
+    stage.renderer.set_snapshot(snapshot);
 
-    /// Returns the story's spotlight and board while it is narrated, and otherwise the user's.
-    fn spotlight_and_board(&self, session: &Session) -> (Spotlight, Option<String>) {
-        if let Some(moment) = self.ui.narrates(&self.run).then(|| session.spotlight()).flatten() {
-            // The end card is about the whole run, not about its last moment.
-            let spotlight = Spotlight { subjects: moment.subjects, callout: moment.callout };
-            return (if session.finished() { Spotlight::default() } else { spotlight }, moment.board);
-        }
-        let selected =
-            self.run.frame.nodes.iter().filter(|node| self.ui.selection == Selection::Node(node.id));
-        let spotlight =
-            Spotlight { subjects: selected.map(|node| node.name.clone()).collect(), callout: String::new() };
-        let choice = self.stage.board.choice.clone().filter(|_| self.ui.mode == Mode::Workbench);
-        (spotlight, choice.or_else(|| session.scenario.board()))
+    stage.overlay.framing.spotlight = spotlight;
+    (stage.snapshot_taken_ms, stage.snapshot_stale) = (wall_ms, false);
+    board
+}
+
+/// Returns the story's spotlight and board while it is narrated, and otherwise the user's.
+fn spotlight_and_board(stage: &StageState, cx: &Context, session: &Session) -> (Spotlight, Option<String>) {
+    if let Some(moment) = cx.ui.narrates(&cx.run).then(|| session.spotlight()).flatten() {
+        // The end card is about the whole run, not about its last moment.
+        let spotlight = Spotlight { subjects: moment.subjects, callout: moment.callout };
+        return (if session.finished() { Spotlight::default() } else { spotlight }, moment.board);
     }
+    let selected = cx.run.frame.nodes.iter().filter(|node| cx.ui.selection == Selection::Node(node.id));
+    let spotlight =
+        Spotlight { subjects: selected.map(|node| node.name.clone()).collect(), callout: String::new() };
+    let choice = stage.board.choice.clone().filter(|_| cx.ui.mode == Mode::Workbench);
+    (spotlight, choice.or_else(|| session.scenario.board()))
 }
 
 /// Removes a board's graph with its query and its counters. The dashboard's chart replaces them, and may have

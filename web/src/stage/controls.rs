@@ -4,11 +4,11 @@ use netsplit_lab::stage::Rect;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 
-use super::keyboard::SECOND_PANE_SELECTOR;
 use super::layout::NodePosition;
+use super::model::StageState;
 use super::render::Renderer;
-use crate::app::App;
 use crate::browser;
+use crate::surfaces::Surfaces;
 
 /// The smallest size of a button, and the size that it has on a touch screen if its neighbors leave room.
 const MIN_TARGET: f64 = 28.0;
@@ -16,49 +16,42 @@ const TOUCH_TARGET: f64 = 44.0;
 /// A narrower stage is probably on a touch screen.
 const TOUCH_WIDTH: f64 = 600.0;
 
-impl App {
-    /// Positions the controls of the main run's stage.
-    pub fn position_stage_controls(&self) {
-        let renderer = &self.stage.renderer;
-        self.position_node_buttons(".half:first-child", renderer);
-        for (button, index) in self.find_numbered(".boxes button", "data-box") {
-            if let Some(place) = renderer.picture().boxes.get(index as usize) {
-                let title = Rect { height: place.header.height, ..place.area };
-                place_element(&button, renderer.camera.rect_to_screen(title), renderer.scale, MIN_TARGET);
-            }
-        }
-        if let Some(y) = self.stage.board.divider_y(renderer.picture()) {
-            for (divider, _) in self.find_numbered(".stage .divider", "tabindex") {
-                browser::set_style(&divider, "top", &format!("{y:.1}px"));
-            }
-        }
-        self.position_welcome_pointer();
-    }
-
-    /// Positions the controls of the second run's stage.
-    pub fn position_second_stage_controls(&self) {
-        self.position_node_buttons(SECOND_PANE_SELECTOR, &self.comparison.renderer);
-    }
-
-    fn position_node_buttons(&self, pane_selector: &str, renderer: &Renderer) {
-        for (button, id) in self.find_numbered(&format!("{pane_selector} .nodes button"), "data-node") {
-            let Some(node) = renderer.layout.position_of(id) else { continue };
-            place_element(&button, node.bounds(3.0), renderer.scale, target_size(renderer, &node));
-            browser::set_style(&button, "border-radius", if node.card_aspect.is_some() { "8px" } else { "" });
+/// Positions the controls of the main run's stage.
+pub fn position_stage_controls(stage: &StageState, surfaces: &Surfaces) {
+    let renderer = &stage.renderer;
+    position_node_buttons(surfaces, ".half:first-child", renderer);
+    for (button, index) in find_numbered(surfaces, ".boxes button", "data-box") {
+        if let Some(place) = renderer.picture().boxes.get(index as usize) {
+            let title = Rect { height: place.header.height, ..place.area };
+            place_element(&button, renderer.camera.rect_to_screen(title), renderer.scale, MIN_TARGET);
         }
     }
-
-    /// Returns the elements that match a selector, each with the number in one of its attributes.
-    fn find_numbered(&self, selector: &str, attribute: &str) -> Vec<(Element, u32)> {
-        let list = self.refs.root.cast::<Element>().and_then(|root| root.query_selector_all(selector).ok());
-        let Some(list) = list else { return Vec::new() };
-        let numbered = |index: u32| {
-            let element: Element = list.get(index)?.dyn_into().ok()?;
-            let number = element.get_attribute(attribute)?.parse().ok()?;
-            Some((element, number))
-        };
-        (0..list.length()).filter_map(numbered).collect()
+    if let Some(y) = stage.board.divider_y(renderer.picture()) {
+        for (divider, _) in find_numbered(surfaces, ".stage .divider", "tabindex") {
+            browser::set_style(&divider, "top", &format!("{y:.1}px"));
+        }
     }
+}
+
+/// Positions the nodes' buttons in the pane that matches a selector.
+pub fn position_node_buttons(surfaces: &Surfaces, pane_selector: &str, renderer: &Renderer) {
+    for (button, id) in find_numbered(surfaces, &format!("{pane_selector} .nodes button"), "data-node") {
+        let Some(node) = renderer.layout.position_of(id) else { continue };
+        place_element(&button, node.bounds(3.0), renderer.scale, target_size(renderer, &node));
+        browser::set_style(&button, "border-radius", if node.card_aspect.is_some() { "8px" } else { "" });
+    }
+}
+
+/// Returns the elements that match a selector, each with the number in one of its attributes.
+fn find_numbered(surfaces: &Surfaces, selector: &str, attribute: &str) -> Vec<(Element, u32)> {
+    let list = surfaces.refs.root.cast::<Element>().and_then(|root| root.query_selector_all(selector).ok());
+    let Some(list) = list else { return Vec::new() };
+    let numbered = |index: u32| {
+        let element: Element = list.get(index)?.dyn_into().ok()?;
+        let number = element.get_attribute(attribute)?.parse().ok()?;
+        Some((element, number))
+    };
+    (0..list.length()).filter_map(numbered).collect()
 }
 
 /// Returns the smallest width and height of a node's button.

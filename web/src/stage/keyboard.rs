@@ -5,9 +5,12 @@
 
 use web_sys::Element;
 
+use super::model::StageState;
 use super::neighbors::{self, nearest_in_direction};
-use crate::app::App;
 use crate::browser;
+use crate::compare::model::Comparison;
+use crate::context::Context;
+use crate::surfaces::Surfaces;
 
 /// Selects the pane of the second run in a comparison.
 pub const SECOND_PANE_SELECTOR: &str = ".half+.half";
@@ -19,51 +22,60 @@ pub struct FocusMove {
     node_id: Option<u32>,
 }
 
-impl App {
-    /// Returns the move for a navigation key, or `None` if `target` is not a node to which such keys apply.
-    ///
-    /// `key` must be Home, End or an arrow key. Any other key is treated as `ArrowDown`.
-    pub fn focus_move_for_key(&self, target: &Element, key: &str) -> Option<FocusMove> {
-        let container = if self.stage.tool.is_some() { ".nodes" } else { ".crowd" };
-        if !browser::is_inside(target, container) {
-            return None;
-        }
-        let in_second_run = browser::is_inside(target, SECOND_PANE_SELECTOR);
-        let (frame, layout) = if in_second_run {
-            (&self.comparison.frame, &self.comparison.renderer.layout)
-        } else {
-            (&self.run.frame, &self.stage.renderer.layout)
-        };
-        let current_id: u32 = target.get_attribute("data-node")?.parse().ok()?;
-        let current = frame.nodes.iter().position(|node| node.id == current_id)?;
-        let is_placed = |index: &usize| layout.positions.get(*index).is_some_and(|node| node.is_placed());
-        let next = match key {
-            "Home" => (0..frame.nodes.len()).find(is_placed),
-            "End" => (0..frame.nodes.len()).rev().find(is_placed),
-            "ArrowLeft" => nearest_in_direction(layout, current, neighbors::LEFT),
-            "ArrowRight" => nearest_in_direction(layout, current, neighbors::RIGHT),
-            "ArrowUp" => nearest_in_direction(layout, current, neighbors::UP),
-            _ => nearest_in_direction(layout, current, neighbors::DOWN),
-        };
-        let node_id = next.and_then(|index| frame.nodes.get(index)).map(|node| node.id);
-        Some(FocusMove { in_second_run, node_id })
+/// Returns the move for a navigation key, or `None` if `target` is not a node to which such keys apply.
+///
+/// `key` must be Home, End or an arrow key. Any other key is treated as `ArrowDown`.
+pub fn focus_move_for_key(
+    comparison: &Comparison,
+    stage: &StageState,
+    cx: &Context,
+    target: &Element,
+    key: &str,
+) -> Option<FocusMove> {
+    let container = if stage.tool.is_some() { ".nodes" } else { ".crowd" };
+    if !browser::is_inside(target, container) {
+        return None;
     }
+    let in_second_run = browser::is_inside(target, SECOND_PANE_SELECTOR);
+    let (frame, layout) = if in_second_run {
+        (&comparison.frame, &comparison.renderer.layout)
+    } else {
+        (&cx.run.frame, &stage.renderer.layout)
+    };
+    let current_id: u32 = target.get_attribute("data-node")?.parse().ok()?;
+    let current = frame.nodes.iter().position(|node| node.id == current_id)?;
+    let is_placed = |index: &usize| layout.positions.get(*index).is_some_and(|node| node.is_placed());
+    let next = match key {
+        "Home" => (0..frame.nodes.len()).find(is_placed),
+        "End" => (0..frame.nodes.len()).rev().find(is_placed),
+        "ArrowLeft" => nearest_in_direction(layout, current, neighbors::LEFT),
+        "ArrowRight" => nearest_in_direction(layout, current, neighbors::RIGHT),
+        "ArrowUp" => nearest_in_direction(layout, current, neighbors::UP),
+        _ => nearest_in_direction(layout, current, neighbors::DOWN),
+    };
+    let node_id = next.and_then(|index| frame.nodes.get(index)).map(|node| node.id);
+    Some(FocusMove { in_second_run, node_id })
+}
 
-    /// Focuses the node's button. If that does not exist yet, it is focused after the next render.
-    pub fn move_node_focus(&mut self, focus_move: &FocusMove) {
-        let Some(id) = focus_move.node_id else { return };
-        let pane = if focus_move.in_second_run { SECOND_PANE_SELECTOR } else { "" };
-        self.stage.focused_node = id;
-        // In a crowd, the next render makes `focused_node` the only button with a tabindex of 0.
-        if !browser::focus(&format!("{pane} .nodes [data-node='{id}']")) {
-            self.focus.pending_selector = Some(if focus_move.in_second_run {
-                ".half+.half .nodes [tabindex='0']"
-            } else {
-                ".nodes [tabindex='0']"
-            });
-        }
-        // The node's neighbors may get new buttons, which have to be positioned.
-        self.surfaces.stage.buttons_placed = false;
-        self.surfaces.second_stage.buttons_placed = false;
+/// Focuses the node's button. If that does not exist yet, it is focused after the next render.
+pub fn move_node_focus(
+    stage: &mut StageState,
+    surfaces: &mut Surfaces,
+    cx: &mut Context,
+    focus_move: &FocusMove,
+) {
+    let Some(id) = focus_move.node_id else { return };
+    let pane = if focus_move.in_second_run { SECOND_PANE_SELECTOR } else { "" };
+    stage.focused_node = id;
+    // In a crowd, the next render makes `focused_node` the only button with a tabindex of 0.
+    if !browser::focus(&format!("{pane} .nodes [data-node='{id}']")) {
+        cx.focus.pending_selector = Some(if focus_move.in_second_run {
+            ".half+.half .nodes [tabindex='0']"
+        } else {
+            ".nodes [tabindex='0']"
+        });
     }
+    // The node's neighbors may get new buttons, which have to be positioned.
+    surfaces.stage.buttons_placed = false;
+    surfaces.second_stage.buttons_placed = false;
 }

@@ -2,7 +2,8 @@
 //!
 //! The stage is drawn on canvases, outside the virtual DOM. `content` takes snapshots of the run, `render` turns
 //! them into a [`netsplit_lab::stage::Picture`] and paints it, `layout` has the nodes' positions, `camera` pans
-//! and zooms, and `hit` finds what is under the pointer. `model` turns pointer input into gestures.
+//! and zooms, and `hit` finds what is under the pointer. `model` turns pointer input into gestures, and `draw`
+//! paints each frame.
 //!
 //! Nodes and `boxes` also get transparent buttons for the keyboard and for screen readers (`view`, `controls`,
 //! `keyboard`). Beyond the first 256 nodes, only the focused node and its `neighbors` have one. The `legend`, the
@@ -21,19 +22,20 @@
 pub mod board;
 mod boxes;
 mod camera;
-mod content;
-mod controls;
+pub mod content;
+pub mod controls;
 pub mod counters;
 mod crowd;
+pub mod draw;
 pub mod hit;
 pub mod keyboard;
 mod layout;
 pub mod legend;
-mod menu;
+pub mod menu;
 pub mod model;
 mod neighbors;
 pub mod render;
 pub mod theme;
-mod update;
+pub mod update;
 pub mod view;
 pub mod wheel;

@@ -19,16 +19,16 @@ use super::legend::legend;
 use super::model::{PointerInput, PointerPhase, StageMsg, StageState, ZoomStep};
 use super::neighbors::with_neighbors;
 use super::render::{Renderer, is_crowd};
-use crate::app::msg::Msg;
-use crate::app::surfaces::Refs;
 use crate::compare::view::compare_button;
 use crate::faults::tool::{Hit, no_op_warning, unaffected_nodes_note};
 use crate::faults::tool_options::tool_options;
+use crate::msg::Msg;
 use crate::out_of_line;
 use crate::run::model::{Run, error_toast};
+use crate::run::title::{client_count, server_count};
 use crate::shell::mode::Mode;
 use crate::shell::model::{Selection, ShellMsg, Ui};
-use crate::shell::top_bar;
+use crate::surfaces::Refs;
 use crate::util::format;
 use crate::widgets::controls::roving_tabindex;
 use crate::widgets::dom::{El, el};
@@ -98,7 +98,9 @@ fn with_layout_report(element: El, renderer: &Renderer, spotlight: &Spotlight) -
 /// Renders the system's latest decision below the stage. A load balancer's line is always there, so that the
 /// stage keeps its size.
 pub fn latest_decision(run: &Run, frame: &Frame) -> Option<El> {
-    let has_line = frame.line.is_some() || run.scenario.system.pattern == "load_balancing";
+    let algorithm = run.catalog.algorithm(&run.scenario.system.pattern, &run.scenario.system.algorithm);
+    let has_balancer = algorithm.is_some_and(|decl| decl.roles.iter().any(|role| role.id == "balancer"));
+    let has_line = frame.line.is_some() || has_balancer;
     let with_subject = |line: &String| format!("{} {line}", raw_message("role-balancer"));
     let text = frame.line.as_ref().map(with_subject).unwrap_or_default();
     has_line.then(|| el("p").class("decision").attr("title", &text).child(text))
@@ -211,8 +213,8 @@ fn view_buttons(ui: &Ui, dispatch: &Callback<Msg>) -> El {
 /// Returns a stage's accessible name, which counts the nodes and mentions any partition.
 pub fn describe_stage(frame: &Frame) -> String {
     let args = [
-        ("nodes", translate_count("count-nodes", top_bar::server_count(frame))),
-        ("clients", translate_count("count-clients", top_bar::client_count(frame))),
+        ("nodes", translate_count("count-nodes", server_count(frame))),
+        ("clients", translate_count("count-clients", client_count(frame))),
     ];
     let description = translate("stage-is", &args);
     if frame.partitions.is_empty() {

@@ -1,7 +1,11 @@
 //! Converts wheel events to distances and zoom factors, for the stage and the space-time diagram.
 
-use web_sys::WheelEvent;
+use wasm_bindgen::JsCast;
+use web_sys::{Event, WheelEvent};
 
+use crate::browser::{self, iframe};
+use crate::context::Context;
+use crate::shell::mode::Mode;
 use crate::util::math;
 
 /// The assumed size in pixels of each `deltaMode` unit: a pixel, a line and a page.
@@ -20,4 +24,17 @@ pub fn delta_in_pixels(event: &WheelEvent) -> (f64, f64) {
 /// Returns the zoom factor for a vertical scroll distance in pixels. Scrolling up zooms in.
 pub fn zoom_factor(delta_y: f64) -> f64 {
     math::pow(2.0, -delta_y.clamp(-MAX_PIXELS_PER_EVENT, MAX_PIXELS_PER_EVENT) / PIXELS_PER_DOUBLING)
+}
+
+/// Returns whether a wheel event should zoom instead of scrolling the page.
+///
+/// With Ctrl or Cmd held, it always zooms. Otherwise it scrolls the host page in an embed, and also when
+/// the full app is in an iframe that the user has not clicked yet.
+pub fn captures_wheel(cx: &Context, event: &Event) -> bool {
+    let target = event.target().and_then(|target| target.dyn_into().ok());
+    if target.is_some_and(|target| browser::is_inside(&target, ".dashboard")) {
+        return false;
+    }
+    let owns_wheel = cx.ui.mode != Mode::Embed && !iframe::host_owns_wheel();
+    owns_wheel || event.dyn_ref::<WheelEvent>().is_some_and(|event| event.ctrl_key() || event.meta_key())
 }

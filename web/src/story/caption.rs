@@ -4,10 +4,10 @@ use netsplit_lab::i18n::text::translate;
 use netsplit_lab::stage::Snapshot;
 use yew::prelude::*;
 
-use super::lookahead::MomentCue;
-use super::update::StoryMsg;
-use crate::app::msg::Msg;
+use super::model::StoryMsg;
+use crate::msg::Msg;
 use crate::playback::model::PlaybackMsg;
+use crate::run::lookahead::MomentCue;
 use crate::run::model::Run;
 use crate::run::session::Session;
 use crate::stage::counters::counters;

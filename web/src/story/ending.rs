@@ -10,13 +10,13 @@ use netsplit_lab::teach::counterexample::STORY_TOPIC;
 use yew::prelude::*;
 
 use super::impact::impact_summary;
-use super::update::StoryMsg;
+use super::model::StoryMsg;
 use super::view::session_and_lookahead;
-use crate::app::msg::Msg;
-use crate::dashboard::add_prometheus_button;
+use crate::msg::Msg;
 use crate::playback::model::PlaybackMsg;
 use crate::run::model::Run;
-use crate::search::watch::return_button;
+use crate::screens::add_prometheus_button;
+use crate::search::entry::return_button;
 use crate::shell::mode::Mode;
 use crate::shell::model::Ui;
 use crate::widgets::dom::{El, el, fragment};

@@ -4,7 +4,7 @@ use netsplit_lab::check::client_impact::{ClientImpact, RequestWait, format_wait}
 use netsplit_lab::i18n::numbers::format_count;
 use netsplit_lab::i18n::text::translate;
 
-use super::lookahead::Lookahead;
+use crate::run::lookahead::Lookahead;
 use crate::run::model::Run;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::svg::{estimate_text_width, path, px, rect, svg_text};

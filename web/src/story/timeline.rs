@@ -13,15 +13,15 @@ use netsplit_lab::i18n::text::translate;
 use netsplit_lab::teach::story::Segment;
 use yew::prelude::*;
 
-use super::lookahead::Lookahead;
 use super::view::session_and_lookahead;
-use crate::app::msg::Msg;
-use crate::app::surfaces::Refs;
-use crate::dashboard::{AlertArea, alert_lane, alert_rows};
+use crate::msg::Msg;
 use crate::playback::model::PlaybackMsg;
+use crate::run::lookahead::Lookahead;
 use crate::run::model::Run;
+use crate::screens::{AlertArea, Region, RegionView};
 use crate::shell::mode::Mode;
 use crate::shell::model::Ui;
+use crate::surfaces::Refs;
 use crate::timeline::axis::{Axis, Gutters};
 use crate::timeline::scrub::{scrub_handlers_with, story_slider};
 use crate::util::format;
@@ -65,7 +65,13 @@ impl LabelRow {
 }
 
 /// Renders the story timeline: a bar for each segment of the playback plan and a marker for each moment.
-pub fn story_timeline(run: &Run, ui: &Ui, refs: &Refs, dispatch: &Callback<Msg>) -> El {
+pub fn story_timeline(
+    run: &Run,
+    ui: &Ui,
+    region: RegionView<'_>,
+    refs: &Refs,
+    dispatch: &Callback<Msg>,
+) -> El {
     let Some((session, lookahead)) = session_and_lookahead(run) else {
         return el("div").class("line-area sline").node_ref(&refs.timeline);
     };
@@ -122,13 +128,13 @@ pub fn story_timeline(run: &Run, ui: &Ui, refs: &Refs, dispatch: &Callback<Msg>)
     };
     let (top, row_height) =
         if is_narrow { (NARROW_HEIGHT, NARROW_ALERT_HEIGHT) } else { (HEIGHT, ALERT_HEIGHT) };
-    let alerts = AlertArea { x: &x, top, height: row_height * alert_rows(run) as f64 };
+    let alerts = AlertArea { x: &x, top, height: row_height * run.screen_layout.alert_rows as f64 };
     let height = top + alerts.height;
     let slider = story_slider(run, dispatch, session.duration())
         .attr("viewBox", format!("0 0 {width:.0} {height:.0}"))
         .attr("preserveAspectRatio", "none")
         .children(segments)
-        .child(alert_lane(run, &alerts))
+        .child(region(Region::Alerts(&alerts)))
         .children(lookahead.moments().map(moment_marker));
 
     // Scrubbing maps a fraction of the width to a time, and snaps to a nearby moment.

@@ -6,9 +6,9 @@
 use netsplit_lab::i18n::text::{translate, translate_count};
 use yew::prelude::*;
 
-use super::lookahead::Lookahead;
-use crate::app::msg::Msg;
+use crate::msg::Msg;
 use crate::playback::model::{Direction, PlaybackMsg};
+use crate::run::lookahead::Lookahead;
 use crate::run::model::Run;
 use crate::run::session::Session;
 use crate::util::format;

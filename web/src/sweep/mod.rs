@@ -5,6 +5,6 @@
 
 pub mod model;
 pub mod runner;
-mod update;
+pub mod update;
 pub mod view;
 mod wire;

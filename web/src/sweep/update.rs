@@ -5,85 +5,95 @@ use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::encode;
 
 use super::model::{DEFAULT_SEED_COUNT, SweepMsg, SweepSheet};
-use crate::app::App;
 use crate::browser;
+use crate::context::{Command, Context};
 use crate::loading::systems;
+use crate::navigation::history::clear_run_url;
+use crate::navigation::open::{open_paused, open_request};
 use crate::navigation::request;
-use crate::sheets::model::Sheet;
+use crate::sheets::model::{Sheet, SheetMsg};
 use crate::shell::model::Toast;
 use crate::workers::job::{SWEEP_RUNNER, runner_setup};
-use crate::workers::pool::MAX_WORKERS;
+use crate::workers::pool::{MAX_WORKERS, WorkerPool};
 
 /// Selects the button that starts or cancels the sweep.
 const START_BUTTON_SELECTOR: &str = ".sweepgo";
 
-impl App {
-    /// Handles a sweep message.
-    pub fn update_sweep(&mut self, msg: SweepMsg) {
-        if let SweepMsg::SweepGalleryScenario(id) = msg {
-            self.open_request(request::from_gallery(&id), "?story=0");
-            // An open dialog means that the scenario failed to load.
-            if self.ui.dialog.is_none() {
-                browser::set_scenario_url(&id);
-                self.ui.toast = None;
-                self.open_sheet(Some(Sheet::Sweep));
-                self.refresh_sweep();
-                self.update_sweep(SweepMsg::Start);
-            }
-            return;
+/// Handles a sweep message.
+pub fn update_sweep(
+    sweep: &mut Option<SweepSheet>,
+    sweep_workers: &mut WorkerPool,
+    cx: &mut Context,
+    msg: SweepMsg,
+) {
+    if let SweepMsg::SweepGalleryScenario(id) = msg {
+        open_request(cx, request::from_gallery(&id), "?story=0");
+        // An open dialog means that the scenario failed to load.
+        if cx.ui.dialog.is_none() {
+            browser::set_scenario_url(&id);
+            cx.ui.toast = None;
+            refresh_sweep(sweep, sweep_workers, cx);
+            cx.request(Command::Route(SheetMsg::Open(Some(Sheet::Sweep)).into()));
+            cx.request(Command::Route(SweepMsg::Start.into()));
         }
-        let Some(sweep_sheet) = self.sweep.as_mut() else { return };
-        sweep_sheet.update(msg.clone());
-        match msg {
-            SweepMsg::Start => {
-                let setup = sweep_sheet.with_sweep(|sweep| {
-                    let link = format!("#s={}", encode(&sweep.scenario));
-                    runner_setup(SWEEP_RUNNER, &systems::for_worker(&sweep.scenario), &link)
-                });
-                self.sweep_workers.start(sweep_sheet.sweep.clone(), setup, MAX_WORKERS);
-                self.focus.pending_selector = Some(START_BUTTON_SELECTOR);
-            }
-            SweepMsg::Cancel => {
-                self.sweep_workers.stop();
-                self.focus.pending_selector = Some(START_BUTTON_SELECTOR);
-            }
-            SweepMsg::OpenSeed(seed) => {
-                let mut scenario = sweep_sheet.with_sweep(|sweep| with_seed(&sweep.scenario, seed));
-                // Keep the playback speed if the user has chosen one.
-                let playback = self.run.session.as_ref().map(|session| &session.playback);
-                scenario.view.speed =
-                    playback.filter(|playback| !playback.auto_speed).map(|playback| playback.speed);
-                if self.open_paused(scenario) {
-                    self.clear_run_url();
-                    let text = translate("anew-of-many", &[("seed", seed.to_string())]);
-                    self.show_toast(Toast::undoable(text, 6000.0));
-                    self.focus.pending_selector = Some(".play");
-                }
-            }
-            _ => {}
-        }
+        return;
     }
+    let Some(sweep_sheet) = sweep.as_mut() else { return };
+    sweep_sheet.update(msg.clone());
+    match msg {
+        SweepMsg::Start => {
+            let setup = sweep_sheet.with_sweep(|sweep| {
+                let link = format!("#s={}", encode(&sweep.scenario));
+                runner_setup(SWEEP_RUNNER, &systems::for_worker(&sweep.scenario), &link)
+            });
+            sweep_workers.start(sweep_sheet.sweep.clone(), setup, MAX_WORKERS);
+            cx.focus.pending_selector = Some(START_BUTTON_SELECTOR);
+        }
+        SweepMsg::Cancel => {
+            sweep_workers.stop();
+            cx.focus.pending_selector = Some(START_BUTTON_SELECTOR);
+        }
+        SweepMsg::OpenSeed(seed) => {
+            let mut scenario = sweep_sheet.with_sweep(|sweep| with_seed(&sweep.scenario, seed));
+            // Keep the playback speed if the user has chosen one.
+            let playback = cx.run.session.as_ref().map(|session| &session.playback);
+            scenario.view.speed =
+                playback.filter(|playback| !playback.auto_speed).map(|playback| playback.speed);
+            if open_paused(cx, scenario) {
+                clear_run_url();
+                let text = translate("anew-of-many", &[("seed", seed.to_string())]);
+                cx.show_toast(Toast::undoable(text, 6000.0));
+                cx.focus.pending_selector = Some(".play");
+            }
+        }
+        _ => {}
+    }
+}
 
-    /// Replaces the sweep with a new one if the open scenario has changed.
-    pub fn refresh_sweep(&mut self) {
-        let Some(session) = self.run.session.as_ref() else { return };
-        let document = session.current_branch_document();
-        let is_current = |sweep_sheet: &SweepSheet| sweep_sheet.with_sweep(|sweep| sweep.matches(&document));
-        if !self.sweep.as_ref().is_some_and(is_current) {
-            let seed_count = self.sweep.as_ref().map_or(DEFAULT_SEED_COUNT, |old| old.seed_count);
-            self.sweep_workers.stop();
-            self.sweep = Some(SweepSheet::new(&document, seed_count));
-        }
+/// Replaces the sweep with a new one if the open scenario has changed.
+pub fn refresh_sweep(sweep: &mut Option<SweepSheet>, sweep_workers: &mut WorkerPool, cx: &Context) {
+    let Some(session) = cx.run.session.as_ref() else { return };
+    let document = session.current_branch_document();
+    let is_current = |sweep_sheet: &SweepSheet| sweep_sheet.with_sweep(|sweep| sweep.matches(&document));
+    if !sweep.as_ref().is_some_and(is_current) {
+        let seed_count = sweep.as_ref().map_or(DEFAULT_SEED_COUNT, |old| old.seed_count);
+        sweep_workers.stop();
+        *sweep = Some(SweepSheet::new(&document, seed_count));
     }
+}
 
-    /// Advances the sweep while its sheet is open. Returns whether the sheet should be rendered again.
-    pub fn poll_sweep(&mut self, budget_ms: f64) -> bool {
-        let is_open = self.ui.sheet == Some(Sheet::Sweep);
-        let Some(sweep_sheet) = self.sweep.as_mut().filter(|_| is_open) else { return false };
-        let needs_render = self.sweep_workers.poll(budget_ms);
-        if needs_render {
-            sweep_sheet.worker_count = self.sweep_workers.worker_count();
-        }
-        needs_render
+/// Advances the sweep while its sheet is open. Returns whether the sheet should be rendered again.
+pub fn poll_sweep(
+    sweep: &mut Option<SweepSheet>,
+    sweep_workers: &mut WorkerPool,
+    cx: &Context,
+    budget_ms: f64,
+) -> bool {
+    let is_open = cx.ui.sheet == Some(Sheet::Sweep);
+    let Some(sweep_sheet) = sweep.as_mut().filter(|_| is_open) else { return false };
+    let needs_render = sweep_workers.poll(budget_ms);
+    if needs_render {
+        sweep_sheet.worker_count = sweep_workers.worker_count();
     }
+    needs_render
 }

@@ -15,12 +15,12 @@ use super::model::{
     DEFAULT_SEED_COUNT, SEED_COUNTS, SweepMsg, SweepProgress, SweepSheet, SweepStatus, default_metric,
     metric_label,
 };
-use crate::app::msg::Msg;
+use crate::msg::Msg;
 use crate::run::model::Run;
+use crate::run::title::{RunTitle, run_title};
 use crate::sheets::model::{Sheet, SheetMsg};
 use crate::sheets::view::{sheet_toolbar, side_header};
 use crate::shell::model::Ui;
-use crate::shell::top_bar::{self, RunTitle};
 use crate::util::format;
 use crate::widgets::controls::{dropdown, input_value, option};
 use crate::widgets::dom::{El, el, fragment};
@@ -460,7 +460,7 @@ fn grade_bar(dispatch: &Callback<Msg>, title: String, seeds_by_grade: &[(String,
 
 /// Renders the side panel of the sheet: the scenario's description and links to notable runs.
 pub fn sweep_side(run: &Run, sweep_sheet: Option<&SweepSheet>, dispatch: &Callback<Msg>) -> El {
-    let RunTitle { title, subtitle } = top_bar::run_title(run);
+    let RunTitle { title, subtitle } = run_title(run);
     let notes = &run.scenario.notes;
     let about = el("section")
         .class("pad")

@@ -9,12 +9,12 @@ use super::axis::{Axis, Extent, LaneArea, fault_extent};
 use super::bands::lane_bands;
 use super::scrub::{attach_scrubbing, time_slider};
 use super::violations;
-use crate::app::msg::Msg;
-use crate::app::surfaces::Refs;
 use crate::breakpoints::view::breakpoint_markers;
-use crate::dashboard::{AlertArea, alert_lane, alert_rows};
+use crate::msg::Msg;
 use crate::run::model::Run;
+use crate::screens::{AlertArea, Region, RegionView};
 use crate::shell::model::Ui;
+use crate::surfaces::Refs;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::svg::{hatch, px, rect};
 
@@ -22,20 +22,20 @@ use crate::widgets::svg::{hatch, px, rect};
 const HEIGHT: f64 = 32.0;
 const FAULT_LANE_HEIGHT: f64 = 11.0;
 
-/// Renders the strip. Dragging on it moves the playhead. A design's `request_lane` goes above it.
+/// Renders the strip. Dragging on it moves the playhead. A screen's lane of response times goes above it.
 pub fn compact_timeline(
     run: &Run,
     ui: &Ui,
-    request_lane: Option<El>,
+    region: RegionView<'_>,
     refs: &Refs,
     dispatch: &Callback<Msg>,
 ) -> El {
     let Some(session) = run.session.as_ref() else { return fragment() };
     let axis = Axis::new(run, ui);
     let hues_are_shards = hues_are_shards(&run.scenario);
-    let lane_height =
-        (HEIGHT - FAULT_LANE_HEIGHT - 2.0) / (session.lanes.len() + alert_rows(run)).max(1) as f64;
-    let alerts_height = lane_height * alert_rows(run) as f64;
+    let lane_height = (HEIGHT - FAULT_LANE_HEIGHT - 2.0)
+        / (session.lanes.len() + run.screen_layout.alert_rows).max(1) as f64;
+    let alerts_height = lane_height * run.screen_layout.alert_rows as f64;
     let alerts =
         AlertArea { x: &|time| axis.x(time), top: HEIGHT - 1.0 - alerts_height, height: alerts_height };
     let lane = |(index, (id, _label)): (usize, &(String, String))| {
@@ -56,7 +56,7 @@ pub fn compact_timeline(
         .child(simulated_shading)
         .children(run.panels.faults.iter().map(fault_block))
         .children(session.lanes.iter().enumerate().map(lane))
-        .child(alert_lane(run, &alerts))
+        .child(region(Region::Alerts(&alerts)))
         .child(violations::compact_markers(run, &axis, (FAULT_LANE_HEIGHT + HEIGHT) / 2.0))
         .child((!run.breakpoints.list.is_empty()).then(|| breakpoint_markers(run, &axis, HEIGHT)));
     let strip = attach_scrubbing(el("div"), run, ui, refs, dispatch)
@@ -64,5 +64,5 @@ pub fn compact_timeline(
         .node_ref(&refs.timeline)
         .child(drawing)
         .child(el("div").class("head").node_ref(&refs.playhead).attr("aria-hidden", true));
-    fragment().child(request_lane).child(strip)
+    fragment().child(region(Region::Requests(0))).child(strip)
 }

@@ -10,9 +10,9 @@ use yew::prelude::*;
 
 use super::axis::{Axis, Extent, fault_extent};
 use super::click_without_bubbling;
-use super::fault_drag::DragHandle;
-use crate::app::msg::Msg;
+use crate::msg::Msg;
 use crate::run::actions::RunMsg;
+use crate::run::fault_drag::DragHandle;
 use crate::shell::model::{Selection, ShellMsg, Ui};
 use crate::util::format;
 use crate::widgets::dom::{El, el, fragment};

@@ -7,11 +7,11 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::axis::{Gutters, gutters};
-use crate::app::msg::Msg;
-use crate::app::surfaces::Refs;
+use crate::msg::Msg;
 use crate::playback::model::{Direction, PlaybackMsg};
 use crate::run::model::Run;
 use crate::shell::model::Ui;
+use crate::surfaces::Refs;
 use crate::util::format;
 use crate::widgets::dom::{El, el};
 

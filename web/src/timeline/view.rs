@@ -19,15 +19,15 @@ use super::bands::lane_bands;
 use super::faults::{fault_block, fault_button};
 use super::scrub::{attach_scrubbing, time_slider};
 use super::violations::{self, RunFindings};
-use crate::app::msg::Msg;
-use crate::app::surfaces::Refs;
 use crate::branches::lane::{branch_buttons, branch_lane, branch_lane_height};
 use crate::breakpoints::view::breakpoint_markers;
 use crate::compare::model::Comparison;
-use crate::dashboard::{AlertArea, alert_lane, alert_rows};
+use crate::msg::Msg;
 use crate::run::model::Run;
+use crate::screens::{AlertArea, Region, RegionView};
 use crate::shell::model::Ui;
 use crate::story::timeline::moment_markers;
+use crate::surfaces::Refs;
 use crate::util::{format, scale};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::svg::{path, px, rect, svg_text};
@@ -35,23 +35,21 @@ use crate::widgets::svg::{path, px, rect, svg_text};
 /// The height of the lane of response times, in ordinary lanes.
 const REQUEST_LANE_SPAN: usize = 2;
 
-/// A design shows no amounts, and a system without clients has no failed requests.
-fn visible_amounts(amounts: &[AmountLane], is_design: bool, has_clients: bool) -> &[AmountLane] {
+/// A lane of response times replaces all amounts, and a system without clients has no failed requests.
+fn visible_amounts(amounts: &[AmountLane], has_requests: bool, has_clients: bool) -> &[AmountLane] {
     match amounts {
-        _ if is_design => &[],
+        _ if has_requests => &[],
         [others @ .., last] if last.is_failures() && !has_clients => others,
         _ => amounts,
     }
 }
 
 /// Renders the timeline as an SVG drawing, with buttons and the playhead's canvas on top of it.
-///
-/// `request_lane` renders the response times of run 0 or 1, if it is a design.
 pub fn timeline_view(
     run: &Run,
     ui: &Ui,
     comparison: &Comparison,
-    request_lane: &dyn Fn(usize) -> Option<El>,
+    region: RegionView<'_>,
     refs: &Refs,
     dispatch: &Callback<Msg>,
 ) -> El {
@@ -61,26 +59,26 @@ pub fn timeline_view(
     let compared = comparison.results.as_deref().zip(session.second_run());
 
     let role = if compared.is_some() { RunRole::A } else { RunRole::Only };
-    let is_design = run.scenario.is_design();
+    let has_requests = run.screen_layout.has_request_lane;
     let has_clients = run.has_clients();
     let lanes_a = SystemLanes {
         role,
         band_lanes: &session.lanes,
         bands: &panels.bands,
-        amounts: visible_amounts(&panels.amounts, is_design, has_clients),
+        amounts: visible_amounts(&panels.amounts, has_requests, has_clients),
         startup_failures: panels
             .startup
             .filter(|_| compared.is_none())
             .map_or(0, |it| it.failed_with_warm_up),
-        has_requests: is_design,
+        has_requests,
     };
     let lanes_b = compared.map(|(results, second_run)| SystemLanes {
         role: RunRole::B,
         band_lanes: &second_run.lanes,
         bands: &results.bands,
-        amounts: visible_amounts(&results.amounts, is_design, has_clients),
+        amounts: visible_amounts(&results.amounts, has_requests, has_clients),
         startup_failures: 0,
-        has_requests: is_design,
+        has_requests,
     });
 
     // A run gets a violation lane if it has a consistency check or has violated an invariant.
@@ -100,7 +98,7 @@ pub fn timeline_view(
     }
 
     // Lane 0 is the fault lane, and any alerts follow it.
-    let first_lane_a = 1 + alert_rows(run);
+    let first_lane_a = 1 + run.screen_layout.alert_rows;
     let top = axis.lane_top(1);
     let alerts = AlertArea { x: &|time| axis.x(time), top, height: axis.lane_top(first_lane_a) - top };
     let first_lane_b = first_lane_a + lanes_a.count();
@@ -130,7 +128,7 @@ pub fn timeline_view(
             (first_lane_a > 1)
                 .then(|| lane_label(&axis, &role.prefix_label(raw_message("dashboard-alerts")), 1)),
         )
-        .child(alert_lane(run, &alerts))
+        .child(region(Region::Alerts(&alerts)))
         .child(lanes_a.draw(&axis, first_lane_a, lanes_b.as_ref(), hues_are_shards))
         .child(
             lanes_b
@@ -155,15 +153,15 @@ pub fn timeline_view(
         let top = axis.lane_top(next_lane - REQUEST_LANE_SPAN);
         let height = axis.lane_top(next_lane) - top;
         let area = format!("left:{}px;top:{top}px;width:{}px;height:{height}px", axis.left, axis.width);
-        Some(request_lane(run_index)?.attr("data-css", area))
+        Some(region(Region::Requests(run_index))?.attr("data-css", area))
     };
     attach_scrubbing(el("div"), run, ui, refs, dispatch)
         .class("line-area")
         .node_ref(&refs.timeline)
         .attr("data-css", format!("--lanes-h:{height}px"))
         .child(drawing)
-        .child(is_design.then(|| requests(0, first_lane_b)).flatten())
-        .child((is_design && lanes_b.is_some()).then(|| requests(1, first_violation_lane)).flatten())
+        .child(has_requests.then(|| requests(0, first_lane_b)).flatten())
+        .child((has_requests && lanes_b.is_some()).then(|| requests(1, first_violation_lane)).flatten())
         .children(fault_buttons)
         .children(violation_buttons)
         .child(has_branches.then(|| branch_buttons(run, dispatch, &axis, branch_lane_index)))

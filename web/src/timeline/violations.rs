@@ -10,8 +10,8 @@ use yew::prelude::*;
 
 use super::axis::{Axis, lane_label};
 use super::{RunRole, click_without_bubbling};
-use crate::app::msg::Msg;
 use crate::compare::model::CompareMsg;
+use crate::msg::Msg;
 use crate::playback::model::PlaybackMsg;
 use crate::run::model::Run;
 use crate::run::session::panels::{EventMark, Grades, ViolationKind};

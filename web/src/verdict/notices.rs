@@ -3,7 +3,7 @@
 use netsplit_lab::check::remedy::Remedy;
 use yew::prelude::*;
 
-use crate::app::msg::Msg;
+use crate::msg::Msg;
 use crate::run::actions::RunMsg;
 use crate::run::model::Run;
 use crate::shell::model::Ui;

@@ -1,13 +1,13 @@
 //! Renders the verdict bar under the stage. Its cells always appear in the same order.
 
 use netsplit_lab::i18n::text::raw_message;
-use netsplit_lab::{Consistency, FaultType, Grade, InvariantViolation};
+use netsplit_lab::{Consistency, FaultType, Grade, InvariantViolation, capabilities_of};
 use yew::prelude::*;
 
 use super::model::{
     Tone, VerdictCell, guarantees_cell, invariant_cell, verdict_cells, with_lost_writes, with_process_faults,
 };
-use crate::app::msg::Msg;
+use crate::msg::Msg;
 use crate::run::actions::RunMsg;
 use crate::run::model::Run;
 use crate::run::session::panels::EventMark;
@@ -47,8 +47,9 @@ pub fn verdict_bar(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
     };
     let why_link = why_msg.map(|msg| link(msg.into(), raw_message("verdict-why")));
 
-    let offers_cap_sheet =
-        consistency.is_some() && !run.scenario.system.runs_code() && !matches!(ui.sheet, Some(Sheet::Cap(_)));
+    let offers_cap_sheet = consistency.is_some()
+        && !capabilities_of(&run.scenario).has_slow_events
+        && !matches!(ui.sheet, Some(Sheet::Cap(_)));
     let cost_link = offers_cap_sheet.then(|| {
         link(SheetMsg::Open(Some(Sheet::Cap(latest_partition(run)))).into(), raw_message("verdict-cost"))
     });

@@ -4,7 +4,7 @@ use netsplit_lab::i18n::text::translate;
 use netsplit_lab::teach::first_screen::{FirstScreen, Outcome};
 use yew::prelude::*;
 
-use crate::app::msg::Msg;
+use crate::msg::Msg;
 use crate::run::model::Run;
 use crate::run::session::Session;
 use crate::shell::model::ShellMsg;

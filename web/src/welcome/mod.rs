@@ -6,6 +6,5 @@
 mod action;
 #[cfg(test)]
 mod prerender;
-pub mod scenarios;
-mod update;
+pub mod update;
 pub mod view;

@@ -9,10 +9,9 @@ use netsplit_lab::stage::{Align, Figure, NodePlace, Options, Picture, Shape, Sna
 use yew::prelude::*;
 use yew::virtual_dom::VNode;
 
-use super::scenarios;
 use super::view::{welcome_view, workbench_button};
-use crate::app::surfaces::Refs;
 use crate::navigation::request::{self, OpenRequest};
+use crate::navigation::welcome_scenarios;
 use crate::playback::view::playback_controls;
 use crate::run::model::Run;
 use crate::run::session::Session;
@@ -21,6 +20,7 @@ use crate::shell::mode::{Mode, UrlOptions};
 use crate::shell::model::Ui;
 use crate::shell::top_bar::top_bar;
 use crate::stage::legend::with_style;
+use crate::surfaces::Refs;
 use crate::widgets::dom::{El, el, fragment};
 
 const UPDATE_COMMAND: &str = "NETSPLIT_DOCS=write cargo test -p netsplit-web --lib prerender";
@@ -71,7 +71,7 @@ fn shape_element(shape: &Shape) -> El {
 }
 
 fn welcome_page() -> El {
-    let (pattern, id) = scenarios::first_visit();
+    let (pattern, id) = welcome_scenarios::first_visit();
     let OpenRequest::Scenario(scenario) = request::from_gallery(id) else {
         panic!("{id} is not in the gallery")
     };

@@ -8,8 +8,8 @@ use netsplit_lab::teach::first_screen::FirstScreen;
 use yew::prelude::*;
 
 use super::action::{first_edit_time, suggested_action};
-use crate::app::msg::Msg;
 use crate::code::entry::CODE_FRAGMENT;
+use crate::msg::Msg;
 use crate::run::model::Run;
 use crate::run::session::Session;
 use crate::shell::model::ShellMsg;

@@ -11,9 +11,11 @@ use wasm_bindgen::prelude::*;
 use web_sys::{Element, HtmlCanvasElement};
 
 use self::tracer::trace;
-use crate::app::App;
 use crate::browser;
-use crate::share::export::ExportFormat;
+use crate::context::Context;
+use crate::screens::Stages;
+use crate::share::export::report_export;
+use crate::share::model::ExportFormat;
 use crate::shell::model::Toast;
 
 /// The space around the map and below its headline (px). Badges reach into it.
@@ -40,21 +42,21 @@ extern "C" {
     fn draw_image(this: &Painter, image: &Image, x: f64, y: f64, width: f64, height: f64);
 }
 
-pub(super) fn save(app: &mut App, format: ExportFormat) {
-    let background = app.stage.renderer.theme().background.clone();
-    let Some((svg, size)) = draw(app, &background) else {
-        return app.show_toast(Toast::notice(translate("build-image-no-map", &[]), NOTICE_MS));
+pub(super) fn save(stages: &Stages<'_>, cx: &mut Context, format: ExportFormat) {
+    let background = stages.stage.renderer.theme().background.clone();
+    let Some((svg, size)) = draw(stages, cx, &background) else {
+        return cx.show_toast(Toast::notice(translate("build-image-no-map", &[]), NOTICE_MS));
     };
     if format == ExportFormat::StageSvg {
-        app.report_export(browser::download_text(&svg, "design.svg", "image/svg+xml"), "design.svg");
+        report_export(cx, browser::download_text(&svg, "design.svg", "image/svg+xml"), "design.svg");
     } else {
-        app.report_export(download_as_png(&svg, size, background, "design.png").is_some(), "design.png");
+        report_export(cx, download_as_png(&svg, size, background, "design.png").is_some(), "design.png");
     }
 }
 
 /// Returns the headline and the whole map as an SVG document with its size, or `None` if the page shows no map.
-fn draw(app: &App, background: &str) -> Option<(String, (f64, f64))> {
-    let screen = app.refs.design_map.cast::<Element>()?.parent_element()?;
+fn draw(stages: &Stages<'_>, cx: &Context, background: &str) -> Option<(String, (f64, f64))> {
+    let screen = stages.surfaces.refs.design_map.cast::<Element>()?.parent_element()?;
     let find = |selector: &str| screen.query_selector(selector).ok().flatten();
     let map = find(".build-canvas")?;
     let font = tracer::Style::of(&map).get("font-family");
@@ -65,7 +67,7 @@ fn draw(app: &App, background: &str) -> Option<(String, (f64, f64))> {
         (width, height) = (width.max(size.0), height + size.1 + MARGIN);
     }
     let (width, height) = ((width + 2.0 * MARGIN).ceil(), height.ceil());
-    let title = &app.run.scenario.title;
+    let title = &cx.run.scenario.title;
     let title = escape(&if title.is_empty() { translate("build-diagram", &[]) } else { title.clone() });
     let svg = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\" \

@@ -12,7 +12,7 @@ use crate::build::edit::{Edit, WHEN};
 use crate::build::fields::{Form, select};
 use crate::build::model::BuildMsg;
 use crate::build::page::Page;
-use crate::setup::params::describe_value;
+use crate::settings::params::describe_value;
 use crate::widgets::controls::{dropdown, input_value};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
@@ -83,14 +83,14 @@ fn summary(step: &Step) -> String {
 /// Lists the other parts in these categories as `(name, label)`, after an empty choice if it is `optional`.
 pub(super) fn part_options(
     page: &Page<'_>,
-    own: &Part,
+    caller: &Part,
     categories: &[Category],
     optional: bool,
 ) -> Vec<(String, String)> {
     let fits = |part: &&Part| {
         let cluster = page.editor.design().cluster_of(designs(), &part.name);
-        part.name != own.name
-            && cluster.is_none_or(|cluster| cluster.name == own.name)
+        part.name != caller.name
+            && cluster.is_none_or(|cluster| cluster.name == caller.name)
             && designs().find(&part.system).is_some_and(|decl| decl.is_any(categories))
     };
     let parts = page

@@ -83,7 +83,7 @@ pub(super) fn arrange(sizes: &[(f64, f64)], edges: &[Edge], width: f64) -> Layou
         Wire { edge: edge.clone(), points }
     };
     let wires = edges.iter().enumerate().map(wire).collect();
-    Layout::around(vertices[..sizes.len()].iter().map(|vertex| vertex.bounds).collect(), wires)
+    Layout::enclosing(vertices[..sizes.len()].iter().map(|vertex| vertex.bounds).collect(), wires)
 }
 
 /// Returns the cards, followed by the waypoints, and the hops between them.

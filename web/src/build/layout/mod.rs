@@ -165,7 +165,7 @@ impl Layout {
         Self { scale: fit(&layout).max(MIN_COMPACT_SCALE), ..layout }
     }
 
-    fn around(cards: Vec<Rect>, wires: Vec<Wire>) -> Self {
+    fn enclosing(cards: Vec<Rect>, wires: Vec<Wire>) -> Self {
         let points = || wires.iter().flat_map(|wire| &wire.points);
         let width = cards.iter().map(|card| card.x + card.width).fold(0.0, f64::max) + MARGIN;
         let bottoms = cards.iter().map(|card| card.y + card.height).chain(points().map(|point| point.y));

@@ -63,7 +63,7 @@ pub(super) fn arrange(sizes: &[(f64, f64)], edges: &[Edge], width: f64) -> Layou
         Wire { edge: edge.clone(), points }
     };
     let wires = edges.iter().map(wire).collect();
-    Layout { style: Style::Rows, ..Layout::around(cards, wires) }
+    Layout { style: Style::Rows, ..Layout::enclosing(cards, wires) }
 }
 
 /// Appends `part` if all of its callers are in `order`, and then the parts that it calls.

@@ -67,7 +67,7 @@ impl Card<'_> {
         let bar = el("span")
             .class("build-load")
             .attr("data-css", format!("--load:{:.2}", stats.load.unwrap_or(0.0)));
-        let face = page
+        let select_button = page
             .button("build-face", BuildMsg::ClickPart(part.name.clone()))
             .attr("aria-pressed", page.editor.selected.as_ref() == Some(&part.name))
             .child(icon(icon_of(part), "i20"))
@@ -100,7 +100,7 @@ impl Card<'_> {
             .optional_attr("id", self.interior.map(|_| "build-open"))
             .attr("data-part", &part.name)
             .attr("data-css", format!("left:{x}px;top:{y}px;width:{width}px;height:{height}px"))
-            .child(face)
+            .child(select_button)
             .child(has_chips.then(|| node_chips(page, nodes, category_of(part))))
             .child(badge(status, index))
             .child(is_closed.then(|| state_badge(page, status, index)).flatten())

@@ -35,7 +35,7 @@ pub(super) fn node_chips(page: &Page<'_>, nodes: &[NodeState], category: Categor
     };
     let mut spare = places.saturating_sub(nodes.iter().filter(|node| is_notable(node)).count());
     let mut takes_spare = || spare.checked_sub(1).map(|rest| spare = rest).is_some();
-    let shown = nodes.iter().filter(|node| is_notable(node) || takes_spare()).take(places);
+    let visible_nodes = nodes.iter().filter(|node| is_notable(node) || takes_spare()).take(places);
     let chip = |node: &NodeState| {
         let tool = page.stage.tool.as_ref();
         let is_picked = tool.is_some_and(|tool| tool.picked_nodes.contains(&node.name));
@@ -57,7 +57,7 @@ pub(super) fn node_chips(page: &Page<'_>, nodes: &[NodeState], category: Categor
     };
     let mut zone = "";
     let mut chips = Vec::new();
-    for node in shown {
+    for node in visible_nodes {
         if std::mem::replace(&mut zone, &node.zone) != node.zone {
             chips.push(el("small").child(&node.zone));
         }

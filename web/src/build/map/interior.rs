@@ -6,13 +6,13 @@ use netsplit_lab::present::frame::FrameUpdate;
 use netsplit_lab::{Experiment, Frame, LegendEntry, NodeFrame};
 use yew::NodeRef;
 
-use crate::app::surfaces::StageCanvases;
 use crate::build::page::Page;
 use crate::faults::tool::Hit;
 use crate::run::session::Session;
 use crate::stage::board::view::board_text;
 use crate::stage::model::{StageMsg, StageState};
 use crate::stage::render::{Overlay, Renderer};
+use crate::surfaces::StageCanvases;
 use crate::widgets::dom::{El, el};
 use crate::widgets::svg::px;
 

@@ -4,8 +4,8 @@ use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::scenario::design::PATTERN;
 use netsplit_lab::{GalleryEntry, gallery, small};
 
-use crate::app::msg::Msg;
 use crate::build::page::Page;
+use crate::msg::Msg;
 use crate::widgets::dom::{El, el};
 
 /// The blueprint that is listed first.

@@ -9,7 +9,7 @@ use serde_json::Value;
 
 use super::waterfall::Row;
 use super::{Case, Subject};
-use crate::setup::params::describe_value;
+use crate::settings::params::describe_value;
 
 const MAX_FIXES: usize = 4;
 /// The number of consecutive failures after which a suggested circuit breaker opens.

@@ -114,15 +114,18 @@ impl RequestLog {
             Subject::Lost => self.losses.iter().map(|loss| loss.request).collect(),
             _ => subject.requests(experiment),
         });
-        let known = std::mem::take(&mut self.flagged);
+        let previous_samples = std::mem::take(&mut self.flagged);
         for requests in &self.found {
             // With a power of two, the sample keeps most of its members as the list grows.
             let stride = requests.len().div_ceil(MAX_FLAGGED).next_power_of_two();
             for request in requests.iter().step_by(stride) {
-                let sample = known.iter().find(|sample| sample.request == *request).copied().or_else(|| {
-                    let root = *run.trace(*request)?.root();
-                    (root.ending != Ending::Open).then(|| Sample::new(*request, &root))
-                });
+                let sample =
+                    previous_samples.iter().find(|sample| sample.request == *request).copied().or_else(
+                        || {
+                            let root = *run.trace(*request)?.root();
+                            (root.ending != Ending::Open).then(|| Sample::new(*request, &root))
+                        },
+                    );
                 self.flagged.extend(sample);
             }
         }

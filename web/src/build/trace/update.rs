@@ -5,12 +5,14 @@ use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::{Compare, Scenario};
 
 use super::{Subject, TraceSheet};
-use crate::app::App;
-use crate::app::msg::Msg;
 use crate::browser;
 use crate::build::edit::Edit;
 use crate::build::model::{BuildMsg, Editor, can_edit};
+use crate::context::Context;
+use crate::msg::Msg;
+use crate::navigation::edit::apply_effects;
 use crate::navigation::history::SEEK_BUDGET_MS;
+use crate::navigation::open::install_session;
 use crate::playback::model::PlayState;
 use crate::run::actions::Effects;
 use crate::run::model::error_toast;
@@ -63,69 +65,69 @@ pub(super) fn experiment_of(session: &Session, run: usize) -> Option<&Experiment
     if run == 0 { Some(session.experiment()) } else { Some(session.second_run()?.experiment()) }
 }
 
-pub fn update(app: &mut App, msg: &TraceMsg) {
-    let Some(session) = app.run.session.as_mut() else { return };
+pub fn update(editor: &mut Editor, cx: &mut Context, msg: &TraceMsg) {
+    let Some(session) = cx.run.session.as_mut() else { return };
     match *msg {
         TraceMsg::Show { run, request, until } => {
             if session.now() < until {
                 session.seek(until);
             }
-            show(app, run, Some(request), None);
+            show(editor, cx, run, Some(request), None);
         }
         TraceMsg::Find { run, subject } => {
             let request = experiment_of(session, run).and_then(|run| subject.requests(run).pop());
-            show(app, run, request, Some(subject));
+            show(editor, cx, run, request, Some(subject));
         }
         TraceMsg::SelectFix(index) => {
-            if let Some(sheet) = app.build.as_mut().and_then(|editor| editor.trace.as_mut()) {
+            if let Some(sheet) = editor.trace.as_mut() {
                 sheet.selected_fix = index;
             }
         }
-        TraceMsg::Fork if can_edit(&app.ui) => fork(app),
-        TraceMsg::KeepFork if can_edit(&app.ui) => keep_fork(app),
+        TraceMsg::Fork if can_edit(&cx.ui) => fork(editor, cx),
+        TraceMsg::KeepFork if can_edit(&cx.ui) => keep_fork(cx),
         TraceMsg::Fork | TraceMsg::KeepFork => {}
     }
 }
 
-fn show(app: &mut App, run: usize, request: Option<u32>, subject: Option<Subject>) {
-    let Some((editor, session)) = app.build.as_deref_mut().zip(app.run.session.as_mut()) else { return };
+fn show(editor: &mut Editor, cx: &mut Context, run: usize, request: Option<u32>, subject: Option<Subject>) {
+    let Some(session) = cx.run.session.as_mut() else { return };
     let sheet = request.zip(experiment_of(session, run)).and_then(|(request, experiment)| {
         let subject = subject.or(editor.trace.as_ref().map(|sheet| sheet.subject));
         editor.requests[run].read_findings(experiment);
         TraceSheet::new((run, request), subject, experiment, &editor.runs[run].design, &editor.requests[run])
     });
     let Some(sheet) = sheet else {
-        return app.show_toast(Toast::notice(translate("build-trace-none", &[]), NOTICE_MS));
+        return cx.show_toast(Toast::notice(translate("build-trace-none", &[]), NOTICE_MS));
     };
     session.playback.set_playing(false);
     if editor.trace.replace(sheet).is_none() {
-        app.focus.pending_selector = Some(".build-trace h2");
+        cx.focus.pending_selector = Some(".build-trace h2");
     }
-    (app.ui.drawer, app.ui.sheet) = (Drawer::Closed, None);
-    if app.ui.shows_diagram() {
-        app.ui.tab = Tab::Metrics;
+    (cx.ui.drawer, cx.ui.sheet) = (Drawer::Closed, None);
+    if cx.ui.shows_diagram() {
+        cx.ui.tab = Tab::Metrics;
     }
-    app.needs_redraw = true;
+    cx.ui.needs_redraw = true;
 }
 
-fn fork(app: &mut App) {
-    let Some((editor, session)) = app.build.as_deref_mut().zip(app.run.session.as_mut()) else { return };
+fn fork(editor: &mut Editor, cx: &mut Context) {
+    let Some(session) = cx.run.session.as_mut() else { return };
     let Some(fix) = editor.trace.as_ref().and_then(|sheet| sheet.fixes.get(sheet.selected_fix)) else {
         return;
     };
     let mut compare = Compare { title: fix.title.clone(), ..Compare::default() };
     compare.params.insert(fix.key.clone(), fix.value.clone());
     if let Err(problems) = session.start_comparison(compare) {
-        return app.show_toast(error_toast(&problems));
+        return cx.show_toast(error_toast(&problems));
     }
     editor.trace = None;
-    app.apply_effects(Effects { comparison_started: true, ..Effects::run_changed() });
+    apply_effects(cx, Effects { comparison_started: true, ..Effects::run_changed() });
     browser::announce(&translate("build-forked", &[]));
-    app.focus.pending_selector = Some(".build-counts");
+    cx.focus.pending_selector = Some(".build-counts");
 }
 
-fn keep_fork(app: &mut App) {
-    let Some(session) = app.run.session.as_ref() else { return };
+fn keep_fork(cx: &mut Context) {
+    let Some(session) = cx.run.session.as_ref() else { return };
     let reopened = session.reopen_with(&mut |scenario: &mut Scenario| {
         scenario.view.compare = false;
         for (key, value) in &scenario.compare.take().unwrap_or_default().params {
@@ -134,13 +136,13 @@ fn keep_fork(app: &mut App) {
     });
     let now = session.now();
     match reopened {
-        Ok(next) => app.install_session(next, PlayState::Paused),
-        Err(problems) => return app.show_toast(error_toast(&problems)),
+        Ok(next) => install_session(cx, next, PlayState::Paused),
+        Err(problems) => return cx.show_toast(error_toast(&problems)),
     }
-    if let Some(session) = app.run.session.as_mut() {
+    if let Some(session) = cx.run.session.as_mut() {
         session.seek_eagerly(now, SEEK_BUDGET_MS, browser::now_ms);
     }
-    app.show_toast(Toast::undoable(translate("build-fork-kept", &[]), NOTICE_MS));
+    cx.show_toast(Toast::undoable(translate("build-fork-kept", &[]), NOTICE_MS));
 }
 
 /// Brings the samples of requests and the open trace up to the cursor.
@@ -173,10 +175,7 @@ pub fn refresh(editor: &mut Editor, session: &Session, wall_ms: f64) {
 
 /// Lets the second run's parts catch up, because a write counts as lost only once its part has seen the loss.
 /// Returns whether the page needs to render.
-pub fn poll_fork(app: &mut App, wall_ms: f64) -> bool {
-    let Some((editor, session)) = app.build.as_deref_mut().zip(app.run.session.as_ref()) else {
-        return false;
-    };
+pub fn poll_fork(editor: &mut Editor, session: &Session, wall_ms: f64) -> bool {
     let has_arrived = editor.progress.is_fork_behind && advance_fork(session, PART_EVENTS_PER_FRAME);
     if has_arrived {
         refresh(editor, session, wall_ms);

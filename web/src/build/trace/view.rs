@@ -9,7 +9,7 @@ use super::update::TraceMsg;
 use super::{Subject, TraceSheet};
 use crate::build::model::BuildMsg;
 use crate::build::page::Page;
-use crate::setup::params::describe_int_range;
+use crate::settings::params::describe_int_range;
 use crate::shell::model::ShellMsg;
 use crate::util::format;
 use crate::widgets::controls::{input_value, text_field};

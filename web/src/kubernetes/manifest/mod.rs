@@ -6,15 +6,17 @@ mod view;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlTextAreaElement, Storage};
 
+use super::entry::MANIFEST_DIALOG;
+use super::model::{KubectlState, ManifestMsg, Report};
+use super::update::{confirm, perform};
+use crate::browser;
+use crate::context::{Context, Timer};
+use crate::navigation::dialog::set_dialog;
+use crate::run::model::Run;
+use crate::setup::model::SetupMsg;
+
 pub(super) use self::report::notice;
 pub(super) use self::view::sheet;
-use super::model::{ManifestMsg, Report};
-use super::update::{confirm, perform};
-use crate::app::App;
-use crate::app::timers::Timer;
-use crate::browser;
-use crate::setup::model::SetupMsg;
-use crate::shell::model::Dialog;
 
 const EDITOR_SELECTOR: &str = ".manifest textarea";
 const DRAFT_KEY: &str = "netsplit-manifest";
@@ -22,61 +24,65 @@ const DRAFT_KEY: &str = "netsplit-manifest";
 const MAX_BYTES_CHECKED_AT_ONCE: usize = 50_000;
 const TYPING_PAUSE_MS: f64 = 500.0;
 
-pub(super) fn update(app: &mut App, msg: ManifestMsg) {
-    let text = app.kubectl.manifest_text.clone();
-    app.kubectl.error = None;
+pub(super) fn update(state: &mut KubectlState, cx: &mut Context, msg: ManifestMsg) {
+    let text = state.manifest_text.clone();
+    state.error = None;
     match msg {
         ManifestMsg::Open => {
             let stored = draft_storage().and_then(|storage| storage.get_item(DRAFT_KEY).ok()?);
-            let candidates = [Some(text), stored, manifest_of_run(app).map(str::to_owned)];
-            open(app, candidates.into_iter().flatten().find(|text| !text.is_empty()).unwrap_or_default());
+            let candidates = [Some(text), stored, manifest_of_run(&cx.run).map(str::to_owned)];
+            open(
+                state,
+                cx,
+                candidates.into_iter().flatten().find(|text| !text.is_empty()).unwrap_or_default(),
+            );
         }
-        ManifestMsg::Review => open(app, manifest_of_run(app).unwrap_or_default().to_owned()),
+        ManifestMsg::Review => open(state, cx, manifest_of_run(&cx.run).unwrap_or_default().to_owned()),
         ManifestMsg::DismissNotice => {
-            if let Some(notice) = app.kubectl.notice.get_mut() {
+            if let Some(notice) = state.notice.get_mut() {
                 notice.text = None;
             }
             browser::focus(".kubectl-buttons button");
         }
         ManifestMsg::OpenFile(file) => {
-            let appends = app.ui.dialog == Some(Dialog::Manifest) && !text.trim().is_empty();
+            let appends = cx.ui.dialog == Some(MANIFEST_DIALOG) && !text.trim().is_empty();
             // A text area stores line breaks as LF.
             let file = file.replace("\r\n", "\n");
-            open(app, if appends { format!("{text}\n---\n{file}") } else { file });
-            save_draft(&app.kubectl.manifest_text);
+            open(state, cx, if appends { format!("{text}\n---\n{file}") } else { file });
+            save_draft(&state.manifest_text);
         }
         ManifestMsg::Edit(text) => {
-            (app.kubectl.manifest_text, app.kubectl.is_report_outdated) = (text, true);
-            if app.kubectl.manifest_text.len() > MAX_BYTES_CHECKED_AT_ONCE {
-                app.start_timer(Timer::CheckManifest, TYPING_PAUSE_MS);
+            (state.manifest_text, state.is_report_outdated) = (text, true);
+            if state.manifest_text.len() > MAX_BYTES_CHECKED_AT_ONCE {
+                cx.start_timer(Timer::TypingPause, TYPING_PAUSE_MS);
             } else {
-                check_edits(app);
+                check_edits(state, cx);
             }
-            app.focus.pending_selector = Some(EDITOR_SELECTOR);
+            cx.focus.pending_selector = Some(EDITOR_SELECTOR);
         }
-        ManifestMsg::Check => check_edits(app),
+        ManifestMsg::Check => check_edits(state, cx),
         ManifestMsg::ShowLine(line) => select_line(line),
         ManifestMsg::Apply => {
-            check_edits(app);
-            let Some(action) = app.kubectl.cluster(&app.run).map(|cluster| cluster.apply(&text)) else {
+            check_edits(state, cx);
+            let Some(action) = state.cluster(&cx.run).map(|cluster| cluster.apply(&text)) else {
                 return;
             };
-            app.kubectl.error = perform(app, vec![action]).err();
-            if app.kubectl.error.is_none() {
-                app.set_dialog(None);
-                confirm(app, true);
+            state.error = perform(cx, vec![action]).err();
+            if state.error.is_none() {
+                set_dialog(cx, None);
+                confirm(cx, true);
             }
         }
         ManifestMsg::Restart => {
-            check_edits(app);
-            let Some(Ok(Report { manifest, .. })) = &app.kubectl.report else { return };
-            app.kubectl.error = manifest.initial_objects().err().map(|error| error.text);
-            if app.kubectl.error.is_none() {
-                let mut system = app.run.scenario.system.clone();
+            check_edits(state, cx);
+            let Some(Ok(Report { manifest, .. })) = &state.report else { return };
+            state.error = manifest.initial_objects().err().map(|error| error.text);
+            if state.error.is_none() {
+                let mut system = cx.run.scenario.system.clone();
                 manifest.add_workers(&mut system);
-                app.kubectl.panel = None;
-                app.set_dialog(None);
-                app.dispatch.emit(SetupMsg::SetManifest(text, system.nodes).into());
+                state.panel = None;
+                set_dialog(cx, None);
+                cx.dispatch.emit(SetupMsg::SetManifest(text, system.nodes).into());
             }
         }
     }
@@ -88,8 +94,8 @@ fn draft_storage() -> Option<Storage> {
 }
 
 /// Returns the manifest that the run started from, or else the last one that it applied.
-fn manifest_of_run(app: &App) -> Option<&str> {
-    let scenario = app.run.session.as_ref()?.experiment().document();
+fn manifest_of_run(run: &Run) -> Option<&str> {
+    let scenario = run.session.as_ref()?.experiment().document();
     let applied = || scenario.actions.iter().rev().find_map(|action| action.params.get("manifest")?.as_str());
     scenario.system.manifest().or_else(applied)
 }
@@ -99,24 +105,24 @@ fn save_draft(text: &str) {
     let _ = draft_storage().map(|storage| storage.set_item(DRAFT_KEY, text));
 }
 
-fn open(app: &mut App, text: String) {
-    app.kubectl.manifest_text = text;
-    check(app);
-    app.set_dialog(Some(Dialog::Manifest));
-    app.focus.pending_selector = Some(EDITOR_SELECTOR);
+fn open(state: &mut KubectlState, cx: &mut Context, text: String) {
+    state.manifest_text = text;
+    check(state, cx);
+    set_dialog(cx, Some(MANIFEST_DIALOG));
+    cx.focus.pending_selector = Some(EDITOR_SELECTOR);
 }
 
-fn check_edits(app: &mut App) {
-    if app.kubectl.is_report_outdated {
-        save_draft(&app.kubectl.manifest_text);
-        check(app);
+fn check_edits(state: &mut KubectlState, cx: &Context) {
+    if state.is_report_outdated {
+        save_draft(&state.manifest_text);
+        check(state, cx);
     }
 }
 
-fn check(app: &mut App) {
-    let text = &app.kubectl.manifest_text;
-    app.kubectl.report = (!text.trim().is_empty()).then(|| report::check(text, &app.run.scenario.system));
-    app.kubectl.is_report_outdated = false;
+fn check(state: &mut KubectlState, cx: &Context) {
+    let text = &state.manifest_text;
+    state.report = (!text.trim().is_empty()).then(|| report::check(text, &cx.run.scenario.system));
+    state.is_report_outdated = false;
 }
 
 fn select_line(line: usize) {

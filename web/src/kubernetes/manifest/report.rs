@@ -5,8 +5,8 @@ use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::scenario::System;
 
 use super::manifest_of_run;
-use crate::app::App;
 use crate::kubernetes::model::{ManifestMsg, Notice, Report};
+use crate::kubernetes::view::Page;
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
 
@@ -69,21 +69,21 @@ fn summarize(manifest_text: &str, system: &System) -> Notice {
 }
 
 /// Renders the notice, if the run has a manifest with warnings or with fields that are not simulated.
-pub fn notice(app: &App) -> Option<El> {
-    let (manifest_text, system) = (manifest_of_run(app)?, &app.run.scenario.system);
-    let mut cached = app.kubectl.notice.borrow_mut();
+pub fn notice(page: &Page<'_>) -> Option<El> {
+    let (manifest_text, system) = (manifest_of_run(page.run)?, &page.run.scenario.system);
+    let mut cached = page.state.notice.borrow_mut();
     cached.take_if(|notice| notice.manifest_text != manifest_text || notice.system != *system);
     let notice = cached.get_or_insert_with(|| summarize(manifest_text, system));
     let text = notice.text.as_ref()?;
     let review = el("button")
         .class("btn line sm")
         .attr("aria-haspopup", "dialog")
-        .emit_on_click(&app.dispatch, ManifestMsg::Review)
+        .emit_on_click(page.dispatch, ManifestMsg::Review)
         .child(raw_message("manifest-review"));
     let dismiss = el("button")
         .class("btn sm sq")
         .attr("aria-label", raw_message("button-close"))
-        .emit_on_click(&app.dispatch, ManifestMsg::DismissNotice)
+        .emit_on_click(page.dispatch, ManifestMsg::DismissNotice)
         .child(icon("i-x", "i16"));
     let symbol = notice.is_warning.then(|| el("span").class("c-warn").child(icon("i-warn", "i16")));
     let line = el("p").attr("role", "status").attr("title", text).child(text);

@@ -5,16 +5,16 @@ use netsplit_lab::i18n::text::{raw_message, translate};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use crate::app::App;
 use crate::kubernetes::model::{ManifestMsg, Report};
+use crate::kubernetes::view::Page;
 use crate::widgets::dom::{El, el, fragment};
 
 const EXAMPLE: &str = include_str!("example.yaml");
 /// The most items under one heading of the report.
 const MAX_ITEMS: usize = 100;
 
-pub fn sheet(app: &App) -> El {
-    let (state, dispatch) = (&app.kubectl, &app.dispatch);
+pub fn sheet(page: &Page<'_>) -> El {
+    let (state, dispatch) = (page.state, page.dispatch);
     let on_input = dispatch.reform(|event: InputEvent| {
         ManifestMsg::Edit(event.target_unchecked_into::<HtmlTextAreaElement>().value()).into()
     });
@@ -43,13 +43,13 @@ pub fn sheet(app: &App) -> El {
             None => fragment()
                 .child(el("p").class("lead").child(raw_message("manifest-lead")))
                 .child(button("btn line", "manifest-example", ManifestMsg::Edit(EXAMPLE.to_owned()))),
-            Some(Err(errors)) => notes(app, "manifest-invalid", "c-bad", errors),
-            Some(Ok(valid)) => report(app, valid),
+            Some(Err(errors)) => notes(page, "manifest-invalid", "c-bad", errors),
+            Some(Ok(valid)) => report(page, valid),
         };
     let report = el("div").class("manifest-report").attr("aria-live", "polite").child(report);
 
     let is_invalid = !matches!(state.report, Some(Ok(_)));
-    let can_restart = !app.run.scenario.is_design() && app.ui.lesson.is_none();
+    let can_restart = !page.run.scenario.is_design() && page.ui.lesson.is_none();
     let note = match &state.error {
         Some(error) => el("span").class("grow c-bad").child(error),
         None => el("span").class("grow").child(raw_message("manifest-shared")),
@@ -63,20 +63,20 @@ pub fn sheet(app: &App) -> El {
     fragment().child(el("div").class("body").child(editor).child(report)).child(footer)
 }
 
-fn report(app: &App, report: &Report) -> El {
+fn report(page: &Page<'_>, report: &Report) -> El {
     let Report { manifest, cluster_warnings, warnings, entry, ignored: [consequential, routine] } = report;
     let objects =
         manifest.objects.iter().map(|object| el("li").child(format!("{} {}", object.kind(), object.name())));
     let has_warnings = !cluster_warnings.is_empty() || !warnings.is_empty();
     let warnings: Vec<El> = (cluster_warnings.iter().map(|text| el("li").child(text)))
-        .chain(warnings.iter().map(|warning| note(app, "", warning)))
+        .chain(warnings.iter().map(|warning| note(page, "", warning)))
         .collect();
     fragment()
         .child(entry.as_ref().map(|text| el("p").child(text)))
         .child(has_warnings.then(|| list("manifest-warnings", warnings.into_iter())))
-        .child(notes(app, "manifest-consequential", "mono", consequential))
+        .child(notes(page, "manifest-consequential", "mono", consequential))
         .child(list("manifest-simulated", objects))
-        .child(notes(app, "manifest-ignored", "mono", routine))
+        .child(notes(page, "manifest-ignored", "mono", routine))
 }
 
 /// Lists the first items under a heading, and counts the others.
@@ -89,18 +89,18 @@ fn list(heading_id: &'static str, items: impl ExactSizeIterator<Item = El>) -> E
 }
 
 /// Lists notes under a heading, unless there are none.
-fn notes(app: &App, heading_id: &'static str, class: &'static str, notes: &[Note]) -> El {
+fn notes(page: &Page<'_>, heading_id: &'static str, class: &'static str, notes: &[Note]) -> El {
     if notes.is_empty() {
         return fragment();
     }
-    list(heading_id, notes.iter().map(|item| note(app, class, item)))
+    list(heading_id, notes.iter().map(|item| note(page, class, item)))
 }
 
 /// Renders a note with a button that selects its line.
-fn note(app: &App, class: &'static str, note: &Note) -> El {
+fn note(page: &Page<'_>, class: &'static str, note: &Note) -> El {
     let line = el("button")
         .class("btn sm")
-        .emit_on_click(&app.dispatch, ManifestMsg::ShowLine(note.line))
+        .emit_on_click(page.dispatch, ManifestMsg::ShowLine(note.line))
         .child(translate("manifest-line", &[("line", note.line.to_string())]));
     // A long path wraps after one of its dots.
     let segments =

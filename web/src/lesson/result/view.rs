@@ -6,8 +6,8 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::model::{ResultCard, Suggestion};
-use crate::app::msg::Msg;
 use crate::lesson::model::{ActiveLesson, LessonMsg};
+use crate::msg::Msg;
 use crate::shell::mode::Mode;
 use crate::util::format;
 use crate::widgets::controls::input_value;

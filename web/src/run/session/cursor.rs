@@ -3,7 +3,7 @@
 //! The *cursor* is the simulated time on display (ns). The *lookahead* is a copy of the run that simulates
 //! ahead of it, to choose the automatic speed. The *second run* is the other run of a comparison.
 
-use netsplit_lab::SeekTarget;
+use netsplit_lab::{SeekTarget, capabilities_of};
 
 use super::{EVENTS_PER_CHUNK, EVENTS_PER_EDIT, EVENTS_PER_SEEK, Session};
 use crate::playback::model::Direction;
@@ -50,8 +50,9 @@ impl Session {
             if self.playback.step_due(wall_ms, next_still.is_some()) {
                 match next_still {
                     Some(time) => {
-                        let runs_code = self.scenario.system.runs_code();
-                        let budget_ms = if runs_code { CODE_STILL_BUDGET_MS } else { UNLIMITED_BUDGET_MS };
+                        let has_slow_events = capabilities_of(&self.scenario).has_slow_events;
+                        let budget_ms =
+                            if has_slow_events { CODE_STILL_BUDGET_MS } else { UNLIMITED_BUDGET_MS };
                         self.advance_to(self.limit_to_next_moment(time), budget_ms, clock);
                     }
                     None => self.step_with_breakpoints(),
@@ -225,7 +226,7 @@ impl Session {
     pub fn go_to_event(&mut self, event: u64, time: u64) {
         self.playback.set_playing(false);
         self.cancel_seek();
-        if self.scenario.system.runs_code() {
+        if capabilities_of(&self.scenario).has_slow_events {
             self.seek_toward(SeekTarget::Event(event), time, EVENTS_PER_SEEK);
             return;
         }

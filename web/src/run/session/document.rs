@@ -4,8 +4,8 @@ use netsplit_lab::run::breakpoints;
 use netsplit_lab::scenario::{Duration, Problems, Scenario, limits};
 
 use super::Session;
-use crate::compare::difference;
-use crate::dashboard::store_panel;
+use crate::monitoring::entry::store_panel;
+use crate::settings::difference;
 
 /// The point in the run at which a link opens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -6,13 +6,12 @@
 //! User-written code is too slow to replay during an edit. There, an edit leaves the cursor at a snapshot, and a
 //! seek brings it back over several frames.
 
-use netsplit_lab::SeekTarget;
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::{Action, Fault, Problems};
-use netsplit_lab::{BranchFrame, Experiment};
+use netsplit_lab::{BranchFrame, Experiment, SeekTarget, capabilities_of};
 
 use super::{EVENTS_PER_CHUNK, EVENTS_PER_EDIT, Session};
-use crate::inspector::command;
+use crate::run::command;
 
 impl Session {
     /// Injects a fault at the cursor and returns its index.
@@ -127,7 +126,7 @@ impl Session {
     /// Brings the cursor back to `time` after an edit, and updates the second run.
     fn finish_edit(&mut self, time: u64) -> Result<(), Problems> {
         self.cancel_seek();
-        if self.scenario.system.runs_code() {
+        if capabilities_of(&self.scenario).has_slow_events {
             self.seek_toward(SeekTarget::Time(time), time, EVENTS_PER_EDIT);
         }
         self.rebuild_second_run()
@@ -157,7 +156,7 @@ impl Session {
     pub fn fork(&mut self) -> Result<u32, Problems> {
         let time = self.edit_time();
         self.fault_being_edited = None;
-        let id = if self.scenario.system.runs_code() {
+        let id = if capabilities_of(&self.scenario).has_slow_events {
             self.branches.fork_without_replay(time)?
         } else {
             self.branches.fork()?
@@ -235,12 +234,12 @@ impl Session {
     /// far.
     fn reveal_edit(&mut self) {
         if !self.playback.playing {
-            let runs_code = self.scenario.system.runs_code();
+            let has_slow_events = capabilities_of(&self.scenario).has_slow_events;
             // A JavaScript node takes another nanosecond to restart.
-            let next = self.edit_time() + 1 + u64::from(runs_code);
+            let next = self.edit_time() + 1 + u64::from(has_slow_events);
             let has_arrived = self.seek_target.is_none()
                 && self.branches.current_mut().advance(next, EVENTS_PER_CHUNK).done;
-            if !has_arrived && runs_code {
+            if !has_arrived && has_slow_events {
                 self.seek_toward(SeekTarget::Time(next), next, 0);
             }
             self.sync_second_run();
@@ -249,9 +248,9 @@ impl Session {
     }
 }
 
-/// Applies `change` at `time`. Unless the nodes run user-written code, the cursor is already there.
+/// Applies `change` at `time`. Unless events are slow, the cursor is already there.
 fn edit_at<R>(experiment: &mut Experiment, time: u64, change: impl FnOnce(&mut Experiment) -> R) -> R {
-    if experiment.document().system.runs_code() {
+    if capabilities_of(experiment.document()).has_slow_events {
         experiment.edit_without_replay(time, change)
     } else {
         change(experiment)

@@ -38,16 +38,16 @@ use netsplit_lab::scenario::monitoring::Panel;
 use netsplit_lab::scenario::{Fault, Problems, Scenario, limits};
 use netsplit_lab::{
     Branches, CapAnalysis, CheckResult, Experiment, Finding, Frame, LegendEntry, LogEntry, SeekTarget,
-    WitnessContext,
+    WitnessContext, capabilities_of,
 };
 
 use self::narration::Narration;
 use self::second_run::SecondRun;
-use crate::compare::difference::Difference;
+use super::lookahead::{Lookahead, WaitCondition};
+use super::speed::{SLOW_SYSTEM_SCALE, default_for_latency};
 use crate::playback::model::Playback;
-use crate::playback::speed::{SLOW_SYSTEM_SCALE, default_for_latency};
-use crate::setup::distributions;
-use crate::story::lookahead::{Lookahead, WaitCondition};
+use crate::settings::difference::Difference;
+use crate::settings::distributions;
 
 /// The number of events to simulate between checks of the time budget.
 const EVENTS_PER_CHUNK: u64 = 512;
@@ -138,18 +138,17 @@ impl Session {
         let experiment = branches.current_mut();
         let latency = distributions::typical_value(&scenario.network.latency);
         // User-written code can take arbitrarily long to reach the cursor.
-        let deferred_cursor = experiment.saved_cursor().filter(|_| scenario.system.runs_code());
+        let deferred_cursor =
+            experiment.saved_cursor().filter(|_| capabilities_of(&scenario).has_slow_events);
         // It also gets no warm-up, because playback must be able to pause at its first error.
-        let skips_warm_up = scenario.system.runs_code() && scenario.moments.is_empty();
+        let skips_warm_up = capabilities_of(&scenario).has_slow_events && scenario.moments.is_empty();
         if deferred_cursor.is_none() && !skips_warm_up {
             experiment.seek_to_opening();
         }
         let hash_mismatch = deferred_cursor.is_none() && experiment.matches_saved_hash() == Some(false);
-        // A design or a test of the user's code is about its traffic rather than single messages, so it plays in real
-        // time unless it is a story.
-        let real_time = ((scenario.is_design() || scenario.system.runs_code())
-            && scenario.moments.is_empty())
-        .then_some(1.0);
+        // A story sets its own pace.
+        let real_time =
+            (capabilities_of(&scenario).plays_in_real_time && scenario.moments.is_empty()).then_some(1.0);
         // A slow system takes one step a second, even if its cluster is too large for automatic speed.
         let (default_speed, speed_scale) = match step_interval(&scenario) {
             0 => (default_for_latency(latency), 1.0),

@@ -7,9 +7,9 @@ use netsplit_lab::teach::story::opening_time;
 use super::Session;
 use crate::navigation::request::has_guided_steps;
 use crate::playback::model::Direction;
-use crate::playback::speed::default_for_latency;
-use crate::setup::distributions;
-use crate::story::lookahead::{Lookahead, MomentCue};
+use crate::run::lookahead::{Lookahead, MomentCue};
+use crate::run::speed::default_for_latency;
+use crate::settings::distributions;
 
 /// How long playback rests at a moment, per character of its caption and in total (wall-clock ms). The caption
 /// stays on screen afterward.

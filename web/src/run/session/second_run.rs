@@ -3,21 +3,22 @@
 //!
 //! A run's *cursor* is the simulated time on display, and its *frontier* is the latest time simulated so far.
 
-use netsplit_lab::SeekTarget;
 use netsplit_lab::batch::compare::{
     Comparison, LatencyCurve, MetricComparison, VerdictComparison, default_titles,
 };
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::i18n::text::{translate, translate_count};
 use netsplit_lab::scenario::{Compare, Problems};
-use netsplit_lab::{AmountLane, Band, Chart, Consistency, Experiment, Grade, LegendEntry};
+use netsplit_lab::{
+    AmountLane, Band, Chart, Consistency, Experiment, Grade, LegendEntry, SeekTarget, capabilities_of,
+};
 
 use super::panels::{EventMark, Grades, ViolationKind};
 use super::stops::{CHECKER_STEPS_PER_FRAME, StopReason};
 use super::{EVENTS_PER_CHUNK, Session};
 use crate::branches::model::branch_title;
-use crate::compare::difference::Difference;
-use crate::setup::params::{self, Section};
+use crate::settings::difference::Difference;
+use crate::settings::params::{self, Section};
 
 /// One value for each of the two compared runs: A is the main run, B the second one.
 #[derive(Clone, Debug)]
@@ -134,7 +135,7 @@ impl Session {
             lanes,
             reported_kinds: Vec::new(),
             checked_until,
-            is_starting: self.scenario.system.runs_code(),
+            is_starting: capabilities_of(&self.scenario).has_slow_events,
         });
         Ok(())
     }

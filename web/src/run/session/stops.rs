@@ -7,12 +7,12 @@
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::run::breakpoints::Breakpoint;
 use netsplit_lab::scenario::BreakpointSpec;
-use netsplit_lab::{Experiment, Grade};
+use netsplit_lab::{Experiment, Grade, capabilities_of};
 
 use super::Session;
 use super::panels::ViolationKind;
 use crate::code::entry::crash_since;
-use crate::story::lookahead::WaitCondition;
+use crate::run::lookahead::WaitCondition;
 
 /// The checker's step budget per animation frame.
 pub(super) const CHECKER_STEPS_PER_FRAME: u64 = 4_096;
@@ -158,8 +158,10 @@ impl Session {
         } else {
             self.reported_kinds.extend(reason.finding_id);
             // A seek through user-written code may stop short of the violation, where it cannot be described.
-            let fallback =
-                self.scenario.system.runs_code().then(|| reason.describe(self.experiment())).flatten();
+            let fallback = capabilities_of(&self.scenario)
+                .has_slow_events
+                .then(|| reason.describe(self.experiment()))
+                .flatten();
             self.seek(reason.time);
             let description =
                 if self.seek_target.is_some() { fallback } else { reason.describe(self.experiment()) };

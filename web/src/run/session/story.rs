@@ -4,7 +4,7 @@
 //! time, as measured by `clock`.
 
 use super::Session;
-use crate::story::lookahead::Lookahead;
+use crate::run::lookahead::Lookahead;
 
 impl Session {
     /// Returns whether automatic speed or the story needs more lookahead. It is suspended while playback

@@ -17,7 +17,7 @@ use self::quadrants::quadrant_chart;
 use self::table::measurement_table;
 use super::model::{Sheet, SheetData, SheetMsg};
 use super::view::{sheet_toolbar, side_header};
-use crate::app::msg::Msg;
+use crate::msg::Msg;
 use crate::run::model::Run;
 use crate::shell::model::ShellMsg;
 use crate::util::format;

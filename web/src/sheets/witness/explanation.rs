@@ -9,7 +9,7 @@ use netsplit_lab::{CheckResult, Dependency, Finding, Grade, WitnessOperation};
 use yew::prelude::*;
 
 use super::arrows::dependency_letter;
-use crate::app::msg::Msg;
+use crate::msg::Msg;
 use crate::playback::model::PlaybackMsg;
 use crate::run::model::Run;
 use crate::search::entry::simplify_button;

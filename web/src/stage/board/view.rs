@@ -6,7 +6,7 @@ use netsplit_lab::stage::{Picture, Snapshot, describe_board};
 use yew::prelude::*;
 
 use super::{BoardState, MAP_SHARES};
-use crate::app::msg::Msg;
+use crate::msg::Msg;
 use crate::stage::counters::counters;
 use crate::stage::model::StageMsg;
 use crate::widgets::dom::{El, el};
@@ -17,8 +17,8 @@ const KEY_STEP: f64 = 0.05;
 
 /// Returns the id of the board in a snapshot.
 pub fn board_id(snapshot: &Snapshot) -> Option<&'static str> {
-    let shown = snapshot.scene.board.as_ref().map(Board::kind)?;
-    BoardKind::ALL.iter().find(|(kind, _)| *kind == shown).map(|(_, id)| *id)
+    let visible_kind = snapshot.scene.board.as_ref().map(Board::kind)?;
+    BoardKind::ALL.iter().find(|(kind, _)| *kind == visible_kind).map(|(_, id)| *id)
 }
 
 /// Renders the divider between the map and the board. During a drag, the render loop moves it.

@@ -317,3 +317,8 @@ impl Renderer {
 fn hash_text(text: &str) -> u64 {
     text.bytes().fold(7, |sum: u64, byte| sum.wrapping_mul(31).wrapping_add(byte.into()))
 }
+
+/// Returns whether a frame has too many nodes or messages to draw in full detail every time.
+pub fn is_crowded(frame: &Frame) -> bool {
+    frame.nodes.len() > CROWD_THRESHOLD || frame.messages.len() > MAX_GLYPHS
+}

@@ -16,7 +16,7 @@ pub const SLOW_SYSTEM_SCALE: f64 = 1000.0;
 pub const SLIDER_STEPS: f64 = 1000.0;
 
 /// Limits a speed to the supported range. NaN and infinity become real time.
-pub(super) fn clamp_speed(speed: f64) -> f64 {
+pub fn clamp_speed(speed: f64) -> f64 {
     if speed.is_finite() { speed.clamp(MIN_SPEED, MAX_SPEED) } else { 1.0 }
 }
 
@@ -27,11 +27,11 @@ pub fn round_speeds() -> impl Iterator<Item = f64> {
         .filter(|speed| *speed <= MAX_SPEED)
 }
 
-pub(super) fn next_faster(speed: f64) -> f64 {
+pub fn next_faster(speed: f64) -> f64 {
     round_speeds().find(|round| *round > speed * (1.0 + TOLERANCE)).unwrap_or(MAX_SPEED)
 }
 
-pub(super) fn next_slower(speed: f64) -> f64 {
+pub fn next_slower(speed: f64) -> f64 {
     round_speeds().filter(|round| *round < speed * (1.0 - TOLERANCE)).last().unwrap_or(MIN_SPEED)
 }
 

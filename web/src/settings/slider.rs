@@ -59,7 +59,7 @@ fn bounds(decl: &ParamDecl) -> (f64, f64) {
 
 /// Returns 0 if that is the parameter's minimum, and `f64::MAX` otherwise. A logarithmic scale cannot reach
 /// 0, so the slider's left end takes the smaller of this and the range's minimum.
-pub(super) fn lowest_value(decl: &ParamDecl) -> f64 {
+pub fn lowest_value(decl: &ParamDecl) -> f64 {
     let (min, _) = bounds(decl);
     if min == 0.0 { 0.0 } else { f64::MAX }
 }

@@ -1,14 +1,13 @@
 //! The one setting in which run B differs from run A, and how to build a comparison from it.
 
+use netsplit_lab::capabilities::FirstDifference;
+use netsplit_lab::capabilities_of;
 use netsplit_lab::scenario::catalogue::{AlgorithmDecl, Catalogue, ParamDecl, ParamKind};
-use netsplit_lab::scenario::{Compare, Scenario, limits};
+use netsplit_lab::scenario::{Compare, Scenario};
 use serde_json::Value;
 
-use crate::setup::params::{self, Section};
-use crate::setup::slider;
-
-/// The parameters that a comparison varies at first, one for each system without clients.
-const CLIENTLESS_PARAMS: [&str; 3] = ["shuffle_service", "sink", "attack"];
+use super::params::{self, Section};
+use super::slider;
 
 /// The setting that differs between the two compared runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -100,47 +99,41 @@ pub fn default_comparison(
 ) -> Option<Compare> {
     let system = &scenario.system;
     let algorithm = params::algorithm_of(catalog, scenario)?;
-    match difference {
-        Difference::Branch(name) => Some(Compare { branch: Some(name.clone()), ..Compare::default() }),
-        // A design has neither of its own. The size of a worker pool is a setting that most designs have.
-        // A program solves only one workload.
-        Difference::Algorithm if scenario.system.runs_code() => {
-            default_comparison(catalog, scenario, &Difference::Nodes)
-        }
-        Difference::Algorithm | Difference::Nodes if scenario.is_design() => {
+    let first_difference = capabilities_of(scenario).first_difference;
+    let has_fixed_size = algorithm.nodes.min == algorithm.nodes.max;
+    match (difference, first_difference) {
+        (Difference::Branch(name), _) => Some(Compare { branch: Some(name.clone()), ..Compare::default() }),
+        (Difference::Algorithm | Difference::Nodes, FirstDifference::Param(id))
+            if *difference == Difference::Algorithm || has_fixed_size =>
+        {
             let declared = params::system_params(catalog, scenario);
-            let workers = declared.iter().find(|decl| decl.id.ends_with(".workers"));
-            let decl = workers.or_else(|| comparable_params(&declared).next())?;
+            let preferred = declared.iter().find(|decl| decl.id.rsplit('.').next() == Some(id));
+            let decl = preferred.or_else(|| comparable_params(&declared).next())?;
             default_comparison(catalog, scenario, &Difference::Param(decl.id.clone()))
         }
-        // No other algorithm could run the same faults and actions.
-        Difference::Algorithm if !limits::allows_clients(&system.algorithm) => {
-            let decl = algorithm.params.iter().find(|decl| CLIENTLESS_PARAMS.contains(&decl.id.as_str()))?;
-            default_comparison(catalog, scenario, &Difference::Param(decl.id.clone()))
-        }
-        Difference::Algorithm => {
+        (Difference::Algorithm, FirstDifference::Algorithm(preferred_id)) => {
             let pattern = catalog.pattern(&system.pattern)?;
             let offered: Vec<&AlgorithmDecl> =
                 pattern.offered().filter(|other| is_alternative(scenario, other)).collect();
             let current_id = pattern.offered_id(&system.algorithm);
             let current_index = offered.iter().position(|candidate| candidate.id == current_id)?;
-            // Power of two choices is the usual alternative when comparing load balancers.
-            let two_choices = offered
+            let preferred = offered
                 .iter()
-                .find(|candidate| candidate.id == "two_choices" && candidate.id != system.algorithm);
+                .find(|other| Some(other.id.as_str()) == preferred_id && other.id != system.algorithm);
             if offered.len() == 1 {
                 // There is no other algorithm, so vary the cluster size instead.
                 return default_comparison(catalog, scenario, &Difference::Nodes);
             }
-            let other = two_choices.copied().unwrap_or(offered[(current_index + 1) % offered.len()]);
+            let other = preferred.copied().unwrap_or(offered[(current_index + 1) % offered.len()]);
             Some(with_value(scenario, difference, &Value::from(other.id.as_str())))
         }
-        Difference::Nodes => {
+        (Difference::Algorithm, _) => default_comparison(catalog, scenario, &Difference::Nodes),
+        (Difference::Nodes, _) => {
             let current = algorithm.node_count(scenario);
             let other = if current + 2 <= algorithm.nodes.max { current + 2 } else { algorithm.nodes.min };
             Some(with_value(scenario, difference, &Value::from(other)))
         }
-        Difference::Param(id) => {
+        (Difference::Param(id), _) => {
             let decl = &params::system_param(catalog, scenario, id)?;
             let current = params::get(scenario, Section::System, decl);
             Some(with_value(scenario, difference, &other_value(decl, &current)))

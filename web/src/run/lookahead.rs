@@ -6,6 +6,7 @@
 
 use std::rc::Rc;
 
+use netsplit_lab::capabilities_of;
 use netsplit_lab::check::client_impact::ClientImpact;
 use netsplit_lab::scenario::document::View;
 use netsplit_lab::scenario::{BreakpointSpec, Moment, Scenario};
@@ -206,7 +207,7 @@ impl Lookahead {
             let done = self.simulation.advance(EVENTS_PER_SLICE);
             self.collect_results(done);
             // User-written code can take arbitrarily long, so later frames continue the search.
-            if self.scenario.system.runs_code() {
+            if capabilities_of(&self.scenario).has_slow_events {
                 break;
             }
         }

@@ -4,17 +4,17 @@ use std::rc::Rc;
 
 use web_sys::Event;
 
-use super::timers::Timer;
 use crate::branches::model::BranchMsg;
 use crate::breakpoints::model::BreakpointMsg;
 use crate::build::model::BuildMsg;
 use crate::charts::model::ChartMsg;
 use crate::code::model::CodeMsg;
 use crate::compare::model::CompareMsg;
-use crate::dashboard::DashboardMsg;
+use crate::context::Timer;
 use crate::event_log::model::EventLogMsg;
 use crate::kubernetes::model::{KubectlMsg, ManifestMsg};
 use crate::lesson::model::LessonMsg;
+use crate::monitoring::entry::DashboardMsg;
 use crate::open_file::model::ChosenFile;
 use crate::playback::model::PlaybackMsg;
 use crate::run::actions::RunMsg;
@@ -24,7 +24,7 @@ use crate::sheets::model::SheetMsg;
 use crate::shell::model::ShellMsg;
 use crate::spacetime::model::DiagramMsg;
 use crate::stage::model::StageMsg;
-use crate::story::update::StoryMsg;
+use crate::story::model::StoryMsg;
 use crate::sweep::model::SweepMsg;
 
 /// A message to the root component.

@@ -9,11 +9,11 @@ use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::catalogue::{AlgorithmDecl, Catalogue, ParamDecl, ParamKind};
 use netsplit_lab::scenario::json::parse_number;
 use netsplit_lab::scenario::record::Field;
-use netsplit_lab::scenario::{Duration, Scenario, from_value, limits, to_value};
-use netsplit_lab::workbench_scenario;
+use netsplit_lab::scenario::{Duration, Scenario, from_value, to_value};
+use netsplit_lab::{capabilities_of, workbench_scenario};
 use serde_json::Value;
 
-use crate::build::entry::design_params;
+use crate::screens;
 use crate::util::format;
 
 /// The part of a scenario that a parameter belongs to.
@@ -34,8 +34,8 @@ pub fn algorithm_of<'a>(catalog: &'a Catalogue, scenario: &Scenario) -> Option<&
 
 /// Declares the parameters of a scenario's system. A design has those of its parts and steps.
 pub fn system_params<'a>(catalog: &'a Catalogue, scenario: &Scenario) -> Cow<'a, [ParamDecl]> {
-    if scenario.is_design() {
-        return design_params(scenario).into();
+    if let Some(declared) = screens::declared_params(scenario) {
+        return declared.into();
     }
     algorithm_of(catalog, scenario).map_or(&[][..], |algorithm| &algorithm.params).into()
 }
@@ -112,8 +112,8 @@ pub fn switch_algorithm(scenario: &Scenario, pattern: &str, algorithm: &str, def
 /// has its own nodes, and needs its own length of run to show anything.
 pub fn is_comparable(scenario: &Scenario, pattern: &str, algorithm: &str) -> bool {
     scenario.system.pattern == pattern
-        && limits::allows_clients(&scenario.system.algorithm)
-        && limits::allows_clients(algorithm)
+        && capabilities_of(scenario).accepts_clients
+        && capabilities_of(&Scenario::new(pattern, algorithm)).accepts_clients
 }
 
 /// Replaces the algorithm with another of the same pattern and drops the parameters that it does not declare.
@@ -245,11 +245,11 @@ mod tests {
     use serde_json::json;
 
     use super::*;
-    use crate::setup::distributions::{
+    use crate::settings::distributions::{
         DISTRIBUTION_KINDS, DistributionKind, convert, from_fields, to_fields,
     };
-    use crate::setup::presets::{CUSTOM_PRESET, apply, current};
-    use crate::setup::slider::{STEP_COUNT, SliderRange, lowest_value, position_in, range, value_at};
+    use crate::settings::presets::{CUSTOM_PRESET, apply, current};
+    use crate::settings::slider::{STEP_COUNT, SliderRange, lowest_value, position_in, range, value_at};
 
     fn find_decl(table: Vec<ParamDecl>, id: &str) -> ParamDecl {
         table.into_iter().find(|decl| decl.id == id).unwrap_or_else(|| panic!("{id} is not declared"))

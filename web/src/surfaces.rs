@@ -1,17 +1,10 @@
 //! The DOM elements and canvases that the render loop updates directly, and their measured sizes.
 
-use web_sys::Element;
+use web_sys::{Element, HtmlCanvasElement};
 use yew::NodeRef;
 
-use super::App;
-use crate::browser;
-use crate::browser::{CachedCanvas, ResizeWatcher};
-use crate::playback::indicators::TimeIndicators;
-use crate::shell::mode::Mode;
+use crate::browser::{self, CachedCanvas, ResizeWatcher};
 use crate::stage::render::{Layers, Renderer};
-
-/// Matches wide but short viewports, such as a projector's, where the layout saves vertical space.
-pub(super) const SHORT_VIEWPORT_QUERY: &str = "(max-height:699px) and (min-width:600px)";
 
 /// References to the elements that are accessed outside the virtual DOM.
 #[derive(Clone, Default)]
@@ -81,12 +74,13 @@ impl StageCanvases {
 
 /// The canvases that the render loop draws on, and their sizes in CSS pixels.
 pub struct Surfaces {
+    pub refs: Refs,
     /// Device pixels per CSS pixel, as of the latest frame.
     pub pixel_ratio: f64,
     pub stage: StageCanvases,
     pub second_stage: StageCanvases,
     pub preview: StageCanvases,
-    pub indicators: TimeIndicators,
+
     /// The prerendered welcome screen from `first.html`, until the app replaces it.
     pub placeholder: Option<Element>,
     pub stage_size: (f64, f64),
@@ -104,11 +98,12 @@ pub struct Surfaces {
 impl Default for Surfaces {
     fn default() -> Self {
         Self {
+            refs: Refs::default(),
             pixel_ratio: 1.0,
             stage: StageCanvases::default(),
             second_stage: StageCanvases::default(),
             preview: StageCanvases::default(),
-            indicators: TimeIndicators::default(),
+
             placeholder: browser::document().query_selector(".boot.first").ok().flatten(),
             stage_size: (0.0, 0.0),
             second_stage_size: (0.0, 0.0),
@@ -124,69 +119,55 @@ impl Default for Surfaces {
 
 impl Surfaces {
     /// Watches an element for size changes.
-    pub(super) fn watch(&self, element: &Element) {
+    pub fn watch(&self, element: &Element) {
         self.resize_watcher.watch(element);
     }
-}
 
-impl App {
-    /// Picks up the elements and the stage controls that a render has replaced.
-    pub(super) fn sync_surfaces(&mut self) {
-        let Self { refs, surfaces, .. } = self;
+    /// Returns the lower of the stage's two stacked canvases, or `None` before the first render.
+    pub fn stage_canvas(&self) -> Option<HtmlCanvasElement> {
+        self.refs.stage_lower.cast()
+    }
+
+    /// Removes the prerendered welcome screen. If `first.js` made it visible, it has covered the app until the
+    /// stage was first drawn.
+    pub fn remove_placeholder(&mut self) {
+        if let Some(placeholder) = self.placeholder.take() {
+            placeholder.remove();
+        }
+    }
+
+    /// Picks up the elements that a render has replaced. Returns whether the stages' controls have changed.
+    pub fn sync(&mut self) -> bool {
+        let refs = &self.refs;
         let elements =
             [&refs.timeline, &refs.second_stage_lower, &refs.sheet, &refs.design_map, &refs.dashboard_chart]
                 .map(NodeRef::cast::<Element>);
-        for (current, watched) in elements.into_iter().zip(&mut surfaces.watched) {
+        for (current, watched) in elements.into_iter().zip(&mut self.watched) {
             if current != *watched {
-                current.iter().for_each(|element| surfaces.resize_watcher.watch(element));
+                current.iter().for_each(|element| self.resize_watcher.watch(element));
                 *watched = current;
             }
         }
         let controls = browser::document().query_selector_all(".stage button, .stage .divider");
         let control_count = controls.map_or(0, |controls| controls.length() as usize);
-        if std::mem::replace(&mut surfaces.control_count, control_count) != control_count {
-            self.position_stage_controls();
-            self.position_second_stage_controls();
-        }
+        std::mem::replace(&mut self.control_count, control_count) != control_count
     }
 
     /// Measures the surfaces if a watched element was resized, and returns whether one was.
-    pub(super) fn measure_if_resized(&mut self) -> bool {
-        let changed = self.surfaces.resize_watcher.take_changed();
+    pub fn measure_if_resized(&mut self) -> bool {
+        let changed = self.resize_watcher.take_changed();
         if changed {
-            let size =
-                |node: &NodeRef| node.cast::<Element>().as_ref().map_or((0.0, 0.0), browser::client_size);
-            self.surfaces.stage_size = size(&self.refs.stage_lower);
-            self.surfaces.clock_size = size(&self.refs.clock);
-            self.surfaces.second_stage_size = size(&self.refs.second_stage_lower);
-            self.surfaces.map_size = size(&self.refs.design_map);
-            self.surfaces.dashboard_chart_size = size(&self.refs.dashboard_chart);
-            self.ui.timeline_size = size(&self.refs.timeline);
-            if self.refs.sheet.get().is_some() {
-                self.sheets.drawing_size = size(&self.refs.sheet);
-            }
-            self.ui.compact = self.is_compact();
+            self.stage_size = size_of_element(&self.refs.stage_lower);
+            self.clock_size = size_of_element(&self.refs.clock);
+            self.second_stage_size = size_of_element(&self.refs.second_stage_lower);
+            self.map_size = size_of_element(&self.refs.design_map);
+            self.dashboard_chart_size = size_of_element(&self.refs.dashboard_chart);
         }
         changed
     }
+}
 
-    /// Returns whether the playback controls and the timeline share one line.
-    pub(super) fn has_single_line_footer(&self) -> bool {
-        match self.ui.mode {
-            Mode::Welcome | Mode::Embed => true,
-            Mode::Story => false,
-            // A lesson needs the room for its text and its picture.
-            Mode::Workbench if self.ui.lesson.is_some() => true,
-            // A comparison doubles the number of lanes, so it needs a taller viewport.
-            Mode::Workbench if self.run.is_comparing() => browser::media_matches(SHORT_VIEWPORT_QUERY),
-            Mode::Workbench => browser::media_matches("(max-height:559px) and (min-width:600px)"),
-        }
-    }
-
-    /// Returns whether the compact timeline replaces the full one.
-    pub fn is_compact(&self) -> bool {
-        self.has_single_line_footer()
-            || self.ui.mode == Mode::Story
-            || browser::media_matches("(max-width:599px)")
-    }
+/// Returns an element's width and height in CSS pixels, or zeros if it does not exist.
+pub fn size_of_element(node: &NodeRef) -> (f64, f64) {
+    node.cast::<Element>().as_ref().map_or((0.0, 0.0), browser::client_size)
 }

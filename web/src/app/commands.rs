@@ -1,0 +1,62 @@
+//! Carries out the commands that the features have queued.
+
+use super::App;
+use crate::browser;
+use crate::context::Command;
+use crate::event_log::update::reveal_in_event_log;
+use crate::spacetime::update::reveal_in_diagram;
+use crate::stage::theme::Theme;
+
+impl App {
+    /// Runs the queued commands in order, and then any that they have queued in turn.
+    pub(super) fn run_commands(&mut self) {
+        while !self.cx.commands.is_empty() {
+            for command in std::mem::take(&mut self.cx.commands) {
+                self.run_command(command);
+            }
+        }
+    }
+
+    fn run_command(&mut self, command: Command) {
+        match command {
+            Command::Route(msg) => self.route(msg),
+            Command::StartTimer(timer, delay_ms) => {
+                self.timers.start(timer, delay_ms, self.cx.dispatch.clone())
+            }
+            Command::NotifyHost(message) => self.host.iter().for_each(|host| host.send(&message)),
+            Command::SetTool(tool) => self.stage.tool = tool,
+            Command::FoldBoard(is_folded) => self.stage.board.is_folded = is_folded,
+            Command::RunOpened { has_new_cluster } => {
+                if has_new_cluster {
+                    self.stage.renderer.reset_view();
+                }
+                self.screens.iter_mut().for_each(|screen| screen.invalidate(true));
+            }
+            Command::RunChanged => {
+                self.sheets.invalidate();
+                self.diagram.invalidate();
+                self.event_log.invalidate();
+                self.screens.iter_mut().for_each(|screen| screen.invalidate(false));
+            }
+            Command::BranchSwitched => {
+                self.stage.renderer.clear_history();
+                self.stage.overlay.drawn_lines.clear();
+                (self.stage.board.available, self.stage.tool) = (None, None);
+                self.diagram.reset();
+            }
+            Command::ComparisonChanged => {
+                self.comparison.reset(self.stage.renderer.theme());
+                self.stage.overlay.dragged_line = None;
+            }
+            Command::TabSelected => {
+                reveal_in_diagram(&mut self.diagram, &self.cx);
+                reveal_in_event_log(&mut self.event_log, &self.cx);
+            }
+            Command::ThemeChanged => {
+                self.stage.renderer.set_theme(Theme::from_css(browser::resolve_color));
+                self.comparison.renderer.set_theme(self.stage.renderer.theme().clone());
+                self.diagram.needs_redraw = true;
+            }
+        }
+    }
+}

@@ -1,0 +1,137 @@
+//! The state that all features share, and the commands through which they reach one another.
+//!
+//! A feature's `update` gets its own model and a [`Context`]. It cannot change the model of another feature, so it
+//! queues a [`Command`], which `app` carries out as soon as the update returns.
+
+use netsplit_lab::i18n::text::translate;
+use web_sys::Element;
+use yew::Callback;
+
+use crate::browser;
+use crate::faults::tool::ActiveTool;
+use crate::msg::Msg;
+use crate::run::model::Run;
+use crate::shell::mode::Mode;
+use crate::shell::model::{ShellMsg, Toast, Ui};
+
+/// The delay before a change to the view is saved.
+pub const SAVE_DEBOUNCE_MS: f64 = 400.0;
+
+/// Matches wide but short viewports, such as a projector's, where the layout saves vertical space.
+pub const SHORT_VIEWPORT_QUERY: &str = "(max-height:699px) and (min-width:600px)";
+
+/// The open run, the interface around it, and the commands that are waiting for `app`.
+pub struct Context {
+    pub run: Run,
+    pub ui: Ui,
+    pub focus: FocusState,
+    /// Sends a message to the app. It is created once, because a new callback would rerender the setup panel
+    /// and discard any text being typed there.
+    pub dispatch: Callback<Msg>,
+    pub commands: Vec<Command>,
+}
+
+/// A request from a feature to `app`.
+pub enum Command {
+    /// Routes a message to its feature at once, without the checks that a message from the user has to pass.
+    Route(Msg),
+    /// Starts a timer with this delay (ms), canceling any earlier one of the same kind.
+    StartTimer(Timer, f64),
+    /// Sends an encoded message to the page that embeds the app, if there is one.
+    NotifyHost(String),
+    /// Replaces the stage's active tool.
+    SetTool(Option<ActiveTool>),
+    /// Folds or unfolds the stage's board.
+    FoldBoard(bool),
+    /// Another run has replaced the open one. It may have a different system or number of nodes.
+    RunOpened { has_new_cluster: bool },
+    /// The run's scenario may have changed, so cached views of it are out of date.
+    RunChanged,
+    /// Another branch is now current.
+    BranchSwitched,
+    /// A comparison may have started or ended.
+    ComparisonChanged,
+    /// The user has chosen a tab of the side panel.
+    TabSelected,
+    /// The theme's colors may have changed.
+    ThemeChanged,
+}
+
+/// The purpose of a timer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Timer {
+    /// Hides the toast.
+    HideToast,
+    /// Opens the context menu after a long press on the stage.
+    LongPress,
+    /// Enables the context menu's items shortly after the finger that opened it is lifted.
+    UnlockMenu,
+    /// Shows a notice if a system is still loading.
+    LoadingNotice,
+    /// Sends the next queued announcement to screen readers.
+    Announce,
+    /// Saves the run to its history entry. This is debounced, because browsers rate-limit history updates.
+    SaveRun,
+    /// Tells the screens that the user has stopped typing.
+    TypingPause,
+}
+
+/// Focus changes that have to wait until Yew has updated the DOM.
+#[derive(Default)]
+pub struct FocusState {
+    /// The element that opened the current dialog or menu.
+    pub opener: Option<Element>,
+    /// The element that had the focus before the latest message.
+    pub previous: Option<Element>,
+    /// A selector for the element to focus after the next render.
+    pub pending_selector: Option<&'static str>,
+    /// The id of an element to scroll into view after the next render.
+    pub scroll_to_id: Option<&'static str>,
+}
+
+impl Context {
+    /// Queues a command.
+    pub fn request(&mut self, command: Command) {
+        self.commands.push(command);
+    }
+
+    /// Starts a timer, canceling any earlier one of the same kind.
+    pub fn start_timer(&mut self, timer: Timer, delay_ms: f64) {
+        self.request(Command::StartTimer(timer, delay_ms));
+    }
+
+    /// Shows a toast, replacing the current one.
+    pub fn show_toast(&mut self, toast: Toast) {
+        self.start_timer(Timer::HideToast, toast.duration_ms);
+        self.ui.toast = Some(toast);
+    }
+
+    /// Copies text to the clipboard and reports the result in a toast.
+    pub fn copy_text(&self, text: &str) {
+        let dispatch = self.dispatch.clone();
+        browser::copy_to_clipboard(text, move |succeeded| {
+            let text_id = if succeeded { "copy-done" } else { "copy-refused" };
+            dispatch.emit(ShellMsg::ShowToast(translate(text_id, &[])).into());
+        });
+    }
+
+    /// Returns whether the playback controls and the timeline share one line.
+    pub fn has_single_line_footer(&self) -> bool {
+        match self.ui.mode {
+            Mode::Welcome | Mode::Embed => true,
+            Mode::Story => false,
+            // A lesson needs the room for its text and its picture.
+            Mode::Workbench if self.ui.lesson.is_some() => true,
+            // A comparison doubles the number of lanes, so it needs a taller viewport.
+            Mode::Workbench if self.run.is_comparing() => browser::media_matches(SHORT_VIEWPORT_QUERY),
+            Mode::Workbench => browser::media_matches("(max-height:559px) and (min-width:600px)"),
+        }
+    }
+
+    /// Returns whether the compact timeline replaces the full one.
+    pub fn is_compact(&self) -> bool {
+        self.has_single_line_footer()
+            || self.ui.mode == Mode::Story
+            || browser::media_matches("(max-width:599px)")
+    }
+}

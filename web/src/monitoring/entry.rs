@@ -1,0 +1,128 @@
+//! The dashboard's messages, and its connection to the rest of the app.
+
+use std::hint::black_box;
+
+use netsplit_lab::scenario::Scenario;
+use netsplit_lab::scenario::monitoring::{self, Panel};
+
+use super::model::{DashboardScreen, DashboardState};
+use super::view::{self, Page};
+use super::{dialog, lane, update};
+use crate::browser;
+use crate::context::Context;
+use crate::msg::Msg;
+use crate::screens::{Input, Region, Screen, Stages};
+use crate::shell::model::{Dialog, Ui};
+use crate::widgets::dom::El;
+
+/// The name of the part that draws the dashboard.
+pub const DASHBOARD_PART: &str = "dashboard";
+/// The parts that a monitored run needs: PromQL, the Prometheus server and the dashboard.
+pub const MONITORING_PARTS: [&str; 3] = ["monitoring", monitoring::SYSTEM, DASHBOARD_PART];
+/// The larger panel, with the settings of Prometheus.
+pub(super) const DASHBOARD_DIALOG: Dialog =
+    Dialog::Screen { class: "dlg wide dashboard-dialog", title_id: "dashboard-title", places_focus: false };
+
+#[derive(Clone, Debug)]
+pub enum DashboardMsg {
+    AddPrometheus,
+    RemovePrometheus,
+    /// Folds the panel into one line, or unfolds it.
+    ToggleFolded,
+    OpenDialog,
+    EditQuery(String),
+    RunQuery,
+    /// Runs a query from the list of examples.
+    ChooseExample(String),
+    /// Sets the step in nanoseconds. `None` chooses it automatically.
+    SetStep(Option<u64>),
+    /// Sets the id of the true series that the query is drawn over.
+    SetTruth(String),
+    EditSetting(Setting, String),
+    AddRule,
+    RemoveRule(usize),
+    /// Simulates the run again with the settings in the form.
+    ApplySettings,
+}
+
+/// A field of the settings form.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Setting {
+    Interval(usize),
+    Buckets,
+    Rule { row: usize, column: usize },
+}
+
+/// A place in the page that can hold the panel.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Slot {
+    /// Beside the map and below the board.
+    Stage,
+    /// At the bottom of the right column.
+    Side,
+    #[default]
+    BelowStage,
+}
+
+pub fn new_screen() -> Box<dyn Screen> {
+    Box::<DashboardScreen>::default()
+}
+
+impl Screen for DashboardScreen {
+    fn update(&mut self, msg: Msg, _stages: &Stages<'_>, cx: &mut Context) {
+        if let Msg::Dashboard(msg) = msg {
+            update::update(self, cx, msg);
+        }
+    }
+
+    fn refresh(&mut self, stages: &Stages<'_>, cx: &mut Context) {
+        update::refresh(self, stages, cx);
+        let Some(DashboardState { placement, alert_rows, .. }) = &self.state else { return };
+        let monitors =
+            cx.run.frame.nodes.iter().filter(|node| monitoring::NODES.contains(&node.name.as_str()));
+        let layout = &mut cx.run.screen_layout;
+        layout.observer_count = monitors.count() as u64;
+        layout.alert_rows = *alert_rows;
+        layout.stage_panel = placement.area;
+        (layout.replaces_board, layout.replaces_graph) = (placement.replaces_board, placement.has_chart);
+    }
+
+    fn view(&self, region: Region<'_>, stages: &Stages<'_>, cx: &Context) -> Option<El> {
+        let (Context { run, ui, dispatch, .. }, surfaces) = (cx, stages.surfaces);
+        let state = self.state.as_ref()?;
+        let page = &Page {
+            state,
+            run,
+            ui,
+            refs: &surfaces.refs,
+            dispatch,
+            chart_size: surfaces.dashboard_chart_size,
+        };
+        match (region, state.placement.slot) {
+            (Region::InStage, Slot::Stage)
+            | (Region::SideFooter, Slot::Side)
+            | (Region::BelowStage, Slot::BelowStage) => view::panel(page),
+            (Region::Alerts(area), _) => Some(lane::draw(state, area)),
+            (Region::Dialog, _) => dialog::body(page),
+            _ => None,
+        }
+    }
+
+    fn translate_input(&self, input: Input<'_>, _ui: &Ui) -> Option<Msg> {
+        let is_in_query =
+            matches!(input, Input::Enter(element) if browser::is_inside(element, ".query-text"));
+        is_in_query.then(|| DashboardMsg::RunQuery.into())
+    }
+
+    fn invalidate(&mut self, is_new_run: bool) {
+        if let Some(state) = &mut self.state {
+            state.is_stale = true;
+            state.is_new_run |= is_new_run;
+        }
+    }
+}
+
+/// Replaces the panel of a monitored scenario.
+pub fn store_panel(scenario: &mut Scenario, panel: &Panel) {
+    black_box::<fn(&mut Scenario, &Panel)>(update::store_panel)(scenario, panel);
+}

@@ -1,0 +1,67 @@
+//! The heading of a run, and the numbers of nodes that it mentions.
+
+use netsplit_lab::Frame;
+use netsplit_lab::i18n::text::{translate, translate_count};
+
+use super::model::Run;
+use crate::settings::params;
+
+/// Counts the clients on the stage. This can differ from the workload's setting, which some systems ignore.
+pub fn client_count(frame: &Frame) -> u64 {
+    frame.nodes.iter().filter(|node| node.client && node.is_present()).count() as u64
+}
+
+/// Counts the nodes on the stage that are not clients, including routers and controllers.
+pub fn server_count(frame: &Frame) -> u64 {
+    frame.nodes.iter().filter(|node| !node.client && node.is_present()).count() as u64
+}
+
+/// The heading of a run.
+pub struct RunTitle {
+    pub title: String,
+    /// The algorithm and the size of the cluster, or what is being compared.
+    pub subtitle: String,
+}
+
+/// Builds the heading. A scenario without a title uses the name of its pattern, such as "Leader election".
+pub fn run_title(run: &Run) -> RunTitle {
+    let scenario = &run.scenario;
+    let algorithm = params::algorithm_of(&run.catalog, scenario);
+    let name =
+        algorithm.map_or_else(|| scenario.system.algorithm.clone(), |algorithm| algorithm.label.clone());
+    let layout = &run.screen_layout;
+    let servers =
+        layout.node_count.unwrap_or_else(|| server_count(&run.frame).saturating_sub(layout.observer_count));
+    let mut subtitle = format!("{name}, {}", translate_count("count-nodes", servers));
+    let clients = client_count(&run.frame);
+    if clients > 0 && !layout.hides_client_count {
+        subtitle = format!("{subtitle}, {}", translate_count("count-clients", clients));
+    }
+    let second_run = run.session.as_ref().and_then(|session| session.second_run());
+    // The runs' titles are just "A" and "B" if there is nothing more descriptive to call them.
+    let subtitle = second_run.map_or(subtitle, |second_run| {
+        let (first, second) = (&second_run.titles.a, &second_run.titles.b);
+        let args = [("name", name.clone()), ("first", first.clone()), ("second", second.clone())];
+        if first == "A" && second == "B" {
+            // "{name}, two runs"
+            translate("top-two", &args)
+        } else if first == "A" {
+            // "{name}, compared: {second}"
+            translate("top-compared", &args)
+        } else if *first == name {
+            // "{first} against {second}"
+            translate("top-against", &args)
+        } else {
+            format!("{name}: {}", translate("top-against", &args))
+        }
+    });
+    let title = match (scenario.title.as_str(), layout.default_title_id) {
+        ("", Some(title_id)) => translate(title_id, &[]),
+        ("", None) => run
+            .catalog
+            .pattern(&scenario.system.pattern)
+            .map_or_else(String::new, |pattern| pattern.label.clone()),
+        (title, _) => title.to_owned(),
+    };
+    RunTitle { title, subtitle }
+}

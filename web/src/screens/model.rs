@@ -1,0 +1,41 @@
+//! The changes that the open screens make to the rest of the page.
+
+use netsplit_lab::stage::Rect;
+
+/// What the shared views need to know about the open screens. The default is the ordinary workbench.
+#[derive(Default)]
+pub struct ScreenLayout {
+    /// CSS classes for the page's root.
+    pub classes: &'static str,
+    /// The ids of the left column's label and icon, if it holds something other than the setup.
+    pub rail_label: Option<(&'static str, &'static str)>,
+    /// The workload's settings, if the setup panel offers only these and no choice of algorithm.
+    pub workload_params: Option<&'static [&'static str]>,
+    /// Whether the side panel is closed until the user asks for it. The footer is then flat as well.
+    pub hides_side_panel: bool,
+
+    /// Whether a screen draws its own map in place of the stage, and has the fault tools in the left column.
+    pub replaces_map: bool,
+    /// Whether a screen takes much of the stage's height.
+    pub shortens_stage: bool,
+    /// The area of the stage that is kept free for a panel.
+    pub stage_panel: Option<Rect>,
+    /// Whether that panel takes the place of the whole board.
+    pub replaces_board: bool,
+    /// Whether a chart takes the place of the board's graph.
+    pub replaces_graph: bool,
+
+    /// Whether the timeline has a lane of response times instead of the lanes of amounts.
+    pub has_request_lane: bool,
+    /// The number of rows that alerts take on the timeline.
+    pub alert_rows: usize,
+
+    /// The message id of the heading of a scenario without a title.
+    pub default_title_id: Option<&'static str>,
+    /// The size of the cluster, if it is not the number of servers on the stage.
+    pub node_count: Option<u64>,
+    /// The number of servers on the stage that only observe the cluster.
+    pub observer_count: u64,
+    /// Whether the heading omits the number of clients.
+    pub hides_client_count: bool,
+}

@@ -1,0 +1,139 @@
+//! The list of screens: when each one applies, what it downloads, and the links that lead to it.
+//!
+//! Everything here runs before a screen's part has loaded.
+
+use std::hint::black_box;
+
+use netsplit_lab::i18n::text::raw_message;
+use netsplit_lab::scenario::Scenario;
+use netsplit_lab::scenario::catalogue::ParamDecl;
+use yew::Callback;
+
+use super::Screen;
+use crate::build::entry::{BUILD_FRAGMENT, BUILD_PART, DESIGN_PART, design_params, member_systems};
+use crate::code::entry::{CODE_FRAGMENT, CODE_PART, exercise_parts};
+use crate::code::model::CodeMsg;
+use crate::kubernetes::entry::{MANIFEST_PART, has_cluster};
+use crate::loading::interpreter::INTERPRETER_PART;
+use crate::monitoring::entry::{DashboardMsg, MONITORING_PARTS};
+use crate::msg::Msg;
+use crate::run::model::Run;
+use crate::shell::mode::Mode;
+use crate::widgets::dom::{El, el, fragment};
+use crate::widgets::icons::icon;
+
+#[derive(Clone, Copy)]
+pub(super) enum Kind {
+    Kubernetes,
+    Build,
+    Code,
+    /// It comes last, because it fits itself into the room that the others leave.
+    Dashboard,
+}
+
+impl Kind {
+    pub(super) const ALL: [Self; 4] = [Self::Kubernetes, Self::Build, Self::Code, Self::Dashboard];
+
+    pub(super) fn applies_to(self, run: &Run) -> bool {
+        match self {
+            Self::Kubernetes => has_cluster(run),
+            _ => self.is_required_by(&run.scenario),
+        }
+    }
+
+    /// Returns whether a scenario needs the screen's [`Self::parts`].
+    fn is_required_by(self, scenario: &Scenario) -> bool {
+        match self {
+            Self::Kubernetes => scenario.has_manifest(),
+            Self::Build => scenario.is_design(),
+            Self::Code => scenario.system.runs_code(),
+            Self::Dashboard => scenario.has_monitoring(),
+        }
+    }
+
+    fn parts(self, scenario: &Scenario) -> Vec<&'static str> {
+        match self {
+            // The bar and the console are in the part of the system itself.
+            Self::Kubernetes => vec![MANIFEST_PART],
+            Self::Build => [vec![DESIGN_PART, BUILD_PART], member_systems(scenario)].concat(),
+            Self::Code => vec![CODE_PART, INTERPRETER_PART],
+            Self::Dashboard => MONITORING_PARTS.to_vec(),
+        }
+    }
+
+    pub(super) fn of_msg(msg: &Msg) -> Option<Self> {
+        match msg {
+            Msg::Kubectl(_) | Msg::Manifest(_) => Some(Self::Kubernetes),
+            Msg::Build(_) => Some(Self::Build),
+            Msg::Code(_) => Some(Self::Code),
+            Msg::Dashboard(_) => Some(Self::Dashboard),
+            _ => None,
+        }
+    }
+
+    pub(super) fn create(self) -> Box<dyn Screen> {
+        // A direct call would pull the screen into the main module.
+        black_box::<fn() -> Box<dyn Screen>>(match self {
+            Self::Kubernetes => crate::kubernetes::entry::new_screen,
+            Self::Build => crate::build::entry::new_screen,
+            Self::Code => crate::code::entry::new_screen,
+            Self::Dashboard => crate::monitoring::entry::new_screen,
+        })()
+    }
+}
+
+/// Returns the parts that the screens need before a scenario can open.
+pub fn parts_for_scenario(scenario: &Scenario) -> Vec<&'static str> {
+    let mut parts = Vec::new();
+    for kind in Kind::ALL {
+        if kind.is_required_by(scenario) {
+            parts.extend(kind.parts(scenario));
+        }
+    }
+    parts
+}
+
+/// Returns the parts that a screen needs before it can handle `msg`.
+pub fn parts_for_msg(msg: &Msg) -> Vec<&'static str> {
+    match msg {
+        Msg::Manifest(_) => vec![MANIFEST_PART],
+        Msg::Code(CodeMsg::OpenFile(_) | CodeMsg::OpenTask(_) | CodeMsg::Reset) => exercise_parts(),
+        Msg::Dashboard(_) => MONITORING_PARTS.to_vec(),
+        _ => Vec::new(),
+    }
+}
+
+/// Returns whether `msg` only reports typing in a screen, so that the panels need no refresh.
+pub fn is_typing(msg: &Msg) -> bool {
+    matches!(msg, Msg::Code(CodeMsg::Edit { .. }))
+}
+
+/// Returns the settings that a screen declares for a scenario, in place of those in the catalog.
+pub fn declared_params(scenario: &Scenario) -> Option<Vec<ParamDecl>> {
+    Kind::Build.is_required_by(scenario).then(|| design_params(scenario))
+}
+
+/// Renders the top bar's links to the screens that are not open.
+pub fn top_bar_links(run: &Run, mode: Mode) -> El {
+    let link = |href: &'static str, icon_id, label_id| {
+        let label = el("span").class("word").child(raw_message(label_id));
+        el("a").class("btn").attr("href", href).child(icon(icon_id, "")).child(label)
+    };
+    let offers_build = !Kind::Build.applies_to(run) || mode == Mode::Story;
+    let code_link =
+        || link(CODE_FRAGMENT, "i-code", "editor-name").attr("title", raw_message("editor-title"));
+    fragment()
+        .child(offers_build.then(|| link(BUILD_FRAGMENT, "i-service", "build-name")))
+        .child((!Kind::Code.applies_to(run)).then(code_link))
+}
+
+/// Renders "What would your dashboard have shown?", unless the run is already monitored.
+pub fn add_prometheus_button(scenario: &Scenario, dispatch: &Callback<Msg>) -> Option<El> {
+    (!Kind::Dashboard.is_required_by(scenario)).then(|| {
+        el("button")
+            .class("btn line dashboard-add")
+            .emit_on_click(dispatch, DashboardMsg::AddPrometheus)
+            .child(icon("i-chart", "i16"))
+            .child(raw_message("side-add-prometheus"))
+    })
+}
