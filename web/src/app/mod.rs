@@ -93,7 +93,6 @@ pub struct App {
     diagram_canvas: DiagramCanvas,
     /// The web workers that run seed sweeps.
     sweep_workers: WorkerPool,
-
     /// The connection to the host page, if the app runs in an iframe.
     host: Option<HostConnection>,
     /// The timestamp of the latest animation frame. This and the next three fields are wall-clock times.
@@ -104,12 +103,10 @@ pub struct App {
     nodes_updated_ms: f64,
     /// When the work for the latest animation frame ended.
     work_finished_ms: f64,
-
     /// Whether the page has rendered since [`Self::finish_render`] last ran.
     has_unfinished_render: Cell<bool>,
     /// Whether the app's iframe is scrolled out of view, which suspends playback.
     offscreen: bool,
-
     /// Never read, but dropping it would stop the animation frames.
     _animation_loop: AnimationLoop,
     /// The listeners registered outside of Yew. Dropping one removes it.

@@ -99,7 +99,7 @@ impl App {
         }
         report_breakpoint_hit(&mut self.cx);
         let turn_offered = narrates && out_of_line(|| offer_turn(&mut self.cx));
-        // Borrow the session again, because the calls above needed all of `self`.
+        // Borrow the session again, because the calls above needed the whole context.
         let Some(session) = self.cx.run.session.as_mut() else { return false };
         let playing = session.playback.playing;
         let busy = playing || session.seek_target.is_some() || session.is_catching_up();
@@ -134,10 +134,10 @@ impl App {
         // While paused, no regular refresh brings the DOM up to date with a new picture.
         let picture_changed = !busy && (snapshot_due || resized);
         if moved || playing || snapshot_due || resized || self.stage.view_changed {
-            let nodes_moved = draw_stage(&mut self.stage, &mut self.surfaces, &self.cx, wall_ms);
+            let controls_are_stale = draw_stage(&mut self.stage, &mut self.surfaces, &self.cx, wall_ms);
             // Draw these before moving any element, because setting a canvas's font flushes pending style changes.
             draw_time_indicators(&mut self.indicators, &self.stage, &self.surfaces, &self.cx);
-            if nodes_moved {
+            if controls_are_stale {
                 self.position_controls();
             }
             if (self.cx.ui.needs_redraw || resized) && self.cx.ui.lesson.is_some() {
@@ -175,7 +175,7 @@ impl App {
         panels_due || background_changed || log_scrolled || picture_changed
     }
 
-    /// Advances the space-time diagram, the sheets, the screens and the lookahead, none of which the welcome screen needs.
+    /// Advances the diagram, the sheets, the screens and the lookahead, none of which the welcome screen needs.
     /// Returns whether any of them has something new to show.
     fn run_background_work(&mut self, wall_ms: f64, budget_ms: f64, budget_scale: f64) -> bool {
         let diagram_moved = poll_diagram(&mut self.diagram, &mut self.diagram_canvas, &self.cx, wall_ms);

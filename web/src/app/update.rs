@@ -141,7 +141,7 @@ impl App {
                     self.cx.show_toast(toast);
                 }
             }
-            Msg::Run(msg) => drop(edit_run(&mut self.cx, msg)),
+            Msg::Run(msg) => _ = edit_run(&mut self.cx, msg),
             Msg::Setup(msg) => update_setup(&mut self.cx, msg),
             Msg::Branch(msg) => update_branches(&mut self.cx, &msg),
             Msg::Compare(msg) => update_comparison(&self.comparison, &mut self.cx, &msg),
@@ -170,6 +170,7 @@ impl App {
                 }
             }
             Msg::Shell(msg) => self.route_shell(msg),
+            // Any other message belongs to a screen.
             _ => self.update_screen(msg),
         }
     }

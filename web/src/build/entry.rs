@@ -36,6 +36,7 @@ struct BuildScreen {
     editor: Option<Editor>,
 }
 
+/// Creates the screen. Its part must have loaded.
 pub fn new_screen() -> Box<dyn Screen> {
     Box::<BuildScreen>::default()
 }

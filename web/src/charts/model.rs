@@ -35,7 +35,7 @@ pub struct ChartSettings {
 }
 
 impl ChartSettings {
-    /// Applies `msg`, and returns whether the settings changed. The time window belongs to the run, because links store it.
+    /// Applies `msg`, and returns whether the settings changed. The window is kept with the run, for links.
     pub fn update(&mut self, msg: ChartMsg, window_secs: &mut u64) -> bool {
         let before = self.clone();
         match msg {

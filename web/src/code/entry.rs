@@ -1,7 +1,7 @@
 //! The links to the code screen, and its connection to the rest of the app.
 //!
-//! Calls from outside go through function pointers, and happen only for runs of the user's code. That lets `xtask::split`
-//! move the screen into a part that is downloaded on demand.
+//! Calls from outside go through function pointers, and happen only for runs of the user's code. That lets
+//! `xtask::split` move the screen into a part that is downloaded on demand.
 
 use std::hint::black_box;
 
@@ -34,6 +34,7 @@ pub const CODE_FRAGMENT: &str = "#code";
 /// The name of the part with the editor and the exercises.
 pub const CODE_PART: &str = "code";
 
+/// Creates the screen. Its part must have loaded.
 pub fn new_screen() -> Box<dyn Screen> {
     Box::<CodeScreen>::default()
 }

@@ -27,6 +27,7 @@ pub fn has_cluster(run: &Run) -> bool {
     run.session.as_ref().is_some_and(|session| !session.experiment().kubernetes_clusters().is_empty())
 }
 
+/// Creates the screen. Its part must have loaded.
 pub fn new_screen() -> Box<dyn Screen> {
     Box::<KubectlState>::default()
 }

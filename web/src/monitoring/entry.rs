@@ -64,6 +64,7 @@ pub enum Slot {
     BelowStage,
 }
 
+/// Creates the screen. Its part must have loaded.
 pub fn new_screen() -> Box<dyn Screen> {
     Box::<DashboardScreen>::default()
 }

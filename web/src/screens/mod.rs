@@ -60,7 +60,7 @@ pub struct Stages<'a> {
     pub surfaces: &'a Surfaces,
 }
 
-/// A place in the page that a screen can fill. An index is 0 for the open run, and 1 for the second run of a comparison.
+/// A place in the page that a screen can fill. An index is 0 for the open run, and 1 for a compared run.
 #[derive(Clone, Copy)]
 pub enum Region<'a> {
     /// The heading in the top bar.

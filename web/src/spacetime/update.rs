@@ -190,7 +190,7 @@ fn draw_diagram(
     {
         let painter = Painter {
             canvas: &context,
-            diagram: diagram,
+            diagram,
             projection: diagram.projection(size),
             legend: &session.legend,
             faults: &cx.run.panels.faults,

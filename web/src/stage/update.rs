@@ -150,7 +150,7 @@ fn update_tool(stage: &mut StageState, cx: &mut Context, msg: StageMsg) {
 
 /// Passes a click to the active tool. Without a tool, a click on a node opens it in the inspector, and
 /// one on a box's button opens its menu.
-pub fn click_target(stage: &mut StageState, cx: &mut Context, hit: Option<Hit>) {
+fn click_target(stage: &mut StageState, cx: &mut Context, hit: Option<Hit>) {
     if stage.tool.is_some() {
         return update_tool(stage, cx, StageMsg::Click(hit));
     }
