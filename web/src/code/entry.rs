@@ -51,6 +51,9 @@ impl Screen for CodeScreen {
         let Run { catalog, scenario, screen_layout: layout, .. } = &mut cx.run;
         if scenario.system.runs_code() {
             layout.workload_params = Some(&CODE_WORKLOAD_PARAMS);
+            layout.grades_requirements = true;
+            layout.keeps_crashed_state = true;
+            layout.hides_slow_button = true;
             // Services such as lin-kv do not run the user's code.
             layout.node_count =
                 params::algorithm_of(catalog, scenario).map(|decl| decl.node_count(scenario).into());

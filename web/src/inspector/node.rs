@@ -39,7 +39,7 @@ pub fn view(run: &Run, dispatch: &Callback<Msg>, node: &NodeFrame) -> El {
     let facts = || {
         // A crashed node has lost its memory, so its facts describe its disk.
         el("section")
-            .child(el("h3").child(if is_crashed(node) && !run.scenario.system.runs_code() {
+            .child(el("h3").child(if is_crashed(node) && !run.screen_layout.keeps_crashed_state {
                 raw_message("node-on-disk")
             } else {
                 raw_message("field-state")
@@ -130,9 +130,9 @@ fn summary(run: &Run, dispatch: &Callback<Msg>, node: &NodeFrame) -> El {
         fragment().children(["crash", POWER_CUT, "pause"].map(button))
     };
     let slow_button =
-        (!is_stopped(node) && !node.client && !run.scenario.system.runs_code()).then(|| button("slow"));
+        (!is_stopped(node) && !node.client && !run.screen_layout.hides_slow_button).then(|| button("slow"));
     // The toolbar's faults hit a whole machine, so the actions on its containers need buttons here.
-    let has_containers = run.scenario.system.pattern == "operations";
+    let has_containers = netsplit_lab::capabilities_of(&run.scenario).has_containers;
     let has_buttons = has_containers || featured_actions(run).next().is_some();
     let action_buttons = node_actions(run, &node.name).filter(|_| has_buttons).map(|(decl, msg)| {
         let button = el("button").class("btn line sm").bool_attr("disabled", !is_available(run, &decl.kind));

@@ -30,6 +30,13 @@ pub struct ScreenLayout {
     /// The number of rows that alerts take on the timeline.
     pub alert_rows: usize,
 
+    /// Whether the verdicts are about a workload's requirements, and not about a system's guarantees.
+    pub grades_requirements: bool,
+    /// Whether a crashed node still shows its last state, and not its disk.
+    pub keeps_crashed_state: bool,
+    /// Whether the inspector omits the button that slows a node down.
+    pub hides_slow_button: bool,
+
     /// The message id of the heading of a scenario without a title.
     pub default_title_id: Option<&'static str>,
     /// The size of the cluster, if it is not the number of servers on the stage.

@@ -57,16 +57,16 @@ fn message_kind_item(kinds: &[LegendEntry], index: usize, run: &Run, stage: &Sta
     if !owns_visible_item {
         return None;
     }
-    // In the user's code, unrelated kinds share a glyph, so the item names those that are in flight.
-    let runs_code = run.scenario.system.runs_code();
-    let listed = same_glyph().filter(|(other, _)| !runs_code || stage.legend_shows_kind(*other));
+    // Among the kinds that the user names, unrelated ones share a glyph, so the item names those that are in flight.
+    let is_verbatim = netsplit_lab::capabilities_of(&run.scenario).has_verbatim_messages;
+    let listed = same_glyph().filter(|(other, _)| !is_verbatim || stage.legend_shows_kind(*other));
     let labels = listed.map(|(_, other)| other.label.as_str()).collect::<Vec<_>>().join(", ");
     // The key lets the item keep the focus while other items come and go.
     let item = el("li")
         .key(format!("{} {}", kind.role, kind.shape))
         .attr("title", &labels)
         .child(message_glyph(kind))
-        .child(link_first_term(if runs_code { &labels } else { &kind.label }));
+        .child(link_first_term(if is_verbatim { &labels } else { &kind.label }));
     Some(item)
 }
 

@@ -103,7 +103,7 @@ fn actions(scenario: &Scenario) -> Vec<(String, &Action)> {
 /// The comment stays when the run is edited and saved again, whereas its semantics numbers do not.
 fn exempt_saved_manifests(scenario: &mut Scenario) {
     // Only Kubernetes's own number says whether it validated manifests, but no later version saves an invalid one.
-    let has_own_number = scenario.system.algorithm == KUBERNETES;
+    let has_own_number = scenario.system.algorithm == KUBERNETES.id;
     if !scenario.semantics.is_some_and(|saved| !has_own_number || saved.algorithm < VALIDATED_SINCE) {
         return;
     }

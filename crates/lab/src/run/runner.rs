@@ -1,7 +1,7 @@
 //! [`Runner`]: how a scenario becomes a simulation.
 //!
-//! A scenario names a built-in system, a design or the user's code. This module is the only one that asks which. The
-//! answer selects a [`Runner`], and in the layers above a grader and a presenter.
+//! A scenario names a built-in system, a design or the user's code. That choice selects a
+//! [`Runner`], and in the layers above a grader and a presenter.
 //!
 //! The page downloads the code for designs and for the user's programs on demand, so their implementations only forward
 //! to it.
@@ -41,6 +41,13 @@ impl Definition {
             Self::Design => &DesignRunner,
             Self::UserCode => &CodeRunner,
         }
+    }
+}
+
+impl Experiment {
+    /// See [`Runner::is_judged_by_workload`].
+    pub(crate) fn is_judged_by_workload(&self) -> bool {
+        self.definition.runner().is_judged_by_workload()
     }
 }
 

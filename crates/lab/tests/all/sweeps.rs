@@ -15,7 +15,9 @@ fn full_verdicts(scenario: &Scenario, seed: u64) -> Vec<(String, String)> {
         // For a system without clients, and for a design's end-to-end guarantees, a sweep also counts the runs in which an
         // unpromised property held.
         let is_end_to_end = experiment.design().is_some() && !verdict.promise.contains('.');
-        let has_held = (is_end_to_end || !experiment.instance().has_clients()) && !verdict.promised && verdict.number == 0;
+        let has_held = (is_end_to_end || !experiment.instance().has_clients())
+            && !verdict.promised
+            && verdict.number == 0;
         verdicts.push((verdict.promise, if has_held { "kept".to_owned() } else { verdict.verdict }));
     }
     verdicts.sort();

@@ -59,6 +59,8 @@ pub struct Capabilities {
     /// Whether the user names its kinds of message, so that they are not translated. The first kind stands for all
     /// that have none of their own.
     pub has_verbatim_messages: bool,
+    /// Whether its nodes are machines that run containers.
+    pub has_containers: bool,
     /// The length of its longest run.
     pub max_duration: Nanos,
     /// The length of a run whose document gives none, if that is not the usual one.
@@ -94,6 +96,7 @@ impl Capabilities {
         mixes_transports: false,
         shows_rates: false,
         has_verbatim_messages: false,
+        has_containers: false,
         max_duration: 24 * 3_600 * SECOND,
         default_duration: None,
         step_interval_param: None,
@@ -186,6 +189,12 @@ impl Capabilities {
     #[must_use]
     pub const fn with_verbatim_messages(self) -> Self {
         Self { has_verbatim_messages: true, ..self }
+    }
+
+    /// Sets [`Self::has_containers`].
+    #[must_use]
+    pub const fn with_containers(self) -> Self {
+        Self { has_containers: true, ..self }
     }
 
     /// Sets [`Self::default_duration`] and [`Self::max_duration`].

@@ -56,8 +56,7 @@ fn model_definition_id(verdict: &CheckResult) -> Option<String> {
 
 /// Lists the consistency models, strongest first, each with its verdict on the run up to the playhead.
 fn model_picker(run: &Run, sheets: &SheetData, dispatch: &Callback<Msg>) -> El {
-    // The user's code is checked only against its workload.
-    if run.session.as_ref().is_some_and(|session| session.experiment().document().system.runs_code()) {
+    if run.screen_layout.grades_requirements {
         return fragment();
     }
     let verdicts = &sheets.model_verdicts;
@@ -155,6 +154,6 @@ pub fn explanation_panel(run: &Run, sheets: &SheetData, dispatch: &Callback<Msg>
 
 /// Renders the system's guarantee. A workload's rule gets a label, or it would read as a claim about this run.
 fn promise_note(run: &Run, promise: &str) -> El {
-    let label = run.scenario.system.runs_code().then(|| translate("why-requirement", &[]) + " ");
+    let label = run.screen_layout.grades_requirements.then(|| translate("why-requirement", &[]) + " ");
     el("p").class("muted").child(label.unwrap_or_default() + promise)
 }

@@ -47,10 +47,12 @@ impl Coverage {
         let scenario = experiment.document();
         let mut coverage = Self {
             nodes: experiment.timeline.servers.len() as u32,
-            clients: match experiment.design() {
-                Some(_) => clients(experiment).len() as u32,
-                None if !experiment.instance().has_clients() => 0,
-                None => scenario.workload.clients,
+            clients: if experiment.capabilities.has_own_traffic {
+                clients(experiment).len() as u32
+            } else if experiment.instance().has_clients() {
+                scenario.workload.clients
+            } else {
+                0
             },
             duration: scenario.duration.0,
             from,

@@ -578,35 +578,34 @@ pub fn compared_scenario(scenario: &Scenario) -> Result<Scenario, Problems> {
     };
     compared.branches.clear();
     compared.compare = None;
-    if compared.is_design() {
-        // The parameters of a design are overrides, such as `checkout.workers`.
-        compared.system.params.extend(compare.params.clone());
-        return Ok(compared);
+    if let Some(algorithm) = compare.algorithm.as_ref().filter(|id| **id != compared.system.algorithm) {
+        switch_algorithm(&mut compared, algorithm);
     }
-
     let system = &mut compared.system;
-    let old_algorithm = registry::find(&system.pattern, &system.algorithm);
-    if let Some(algorithm) = &compare.algorithm {
-        system.algorithm.clone_from(algorithm);
-    }
-    let new_algorithm = registry::find(&system.pattern, &system.algorithm);
+    let is_resizable = registry::find(&system.pattern, &system.algorithm)
+        .is_some_and(|algorithm| algorithm.nodes.0 < algorithm.nodes.1);
+    system.nodes = compare.nodes.filter(|_| is_resizable).or(system.nodes);
+    system.params.extend(compare.params.clone());
+    Ok(compared)
+}
 
-    // Keep the first run's node count even if it was a default, because the other algorithm's default may
-    // differ.
+/// Replaces the algorithm with another of the same pattern, and drops the settings that the new one does not have.
+fn switch_algorithm(scenario: &mut Scenario, id: &str) {
+    let system = &mut scenario.system;
+    let old_algorithm = registry::find(&system.pattern, &system.algorithm);
+    let new_algorithm = registry::find(&system.pattern, id);
+    id.clone_into(&mut system.algorithm);
+
+    // Keep the node count even if it was a default, because the other algorithm's default may differ.
     let old_nodes =
         system.nodes.or(old_algorithm.map(|algorithm| algorithm.nodes).map(|(_, _, default)| default));
     let (min_nodes, max_nodes, _) = new_algorithm.map_or((0, u32::MAX, 0), |algorithm| algorithm.nodes);
-    system.nodes = compare.nodes.or(old_nodes.map(|nodes| nodes.clamp(min_nodes, max_nodes)));
+    system.nodes = old_nodes.map(|nodes| nodes.clamp(min_nodes, max_nodes));
 
-    // Drop the parameters and message latencies that the other algorithm does not have.
     let params = new_algorithm.map_or(&[][..], |algorithm| algorithm.params);
     system.retain_params(&|id| params.iter().any(|param| param.id == id));
-    if system.algorithm != crate::catalog::action_params::KUBERNETES {
-        system.set_manifest(None);
-    }
-    system.params.extend(compare.params.clone());
-    compared.retain_message_latencies(&new_algorithm.map(message_labels).unwrap_or_default());
-    Ok(compared)
+    system.set_manifest(None);
+    scenario.retain_message_latencies(&new_algorithm.map(message_labels).unwrap_or_default());
 }
 
 #[cfg(test)]

@@ -16,15 +16,12 @@ use netsplit_sim::small;
 use serde::Serialize;
 
 use super::rules::{error_reason, exceeded_limits, explain_query_error, invalid_rules, require_vector};
-use crate::catalog::action_params::KUBERNETES;
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
 
 /// The labels whose possible values are known before a run, and those that depend on the targets.
 const FIXED_LABELS: [&str; 3] = ["code", "le", "quantile"];
 const TARGET_LABELS: [&str; 2] = ["job", "instance"];
-/// The systems whose targets are containers instead of nodes.
-const ORCHESTRATORS: [&str; 2] = [KUBERNETES, "docker"];
 /// The most reasons that are spelled out for one cause.
 const MAX_REASONS: usize = 4;
 /// The most rules, and the most labels or values, that one sentence names.
@@ -289,7 +286,10 @@ pub(crate) fn query_warnings(experiment: &Experiment) -> Vec<String> {
 
 /// Returns whether the system or one of its parts is an orchestrator, whose containers become targets as they start.
 fn runs_containers(experiment: &Experiment) -> bool {
-    experiment.instances().iter().any(|instance| ORCHESTRATORS.contains(&instance.algorithm().id))
+    let mut algorithms = experiment.instances().iter().map(|instance| instance.algorithm());
+    algorithms.any(|algorithm| {
+        netsplit_protocols::registry::capabilities(algorithm.pattern.id, algorithm.id).has_containers
+    })
 }
 
 /// Checks the syntax of the queries in a story's replay and in the steps of a lesson.

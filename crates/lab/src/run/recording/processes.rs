@@ -5,8 +5,7 @@
 //! because that operation may still take effect.
 
 use netsplit_checker::{Call, History, ObjectCall};
-use netsplit_protocols::operations::{self, Model, Object};
-use netsplit_protocols::systems::maelstrom::workload::EXPECTS_ZERO;
+use netsplit_protocols::operations::{self, EXPECTS_ZERO, Model, Object};
 use netsplit_sim::history::{Function, Operation, Outcome};
 use netsplit_sim::small::Map;
 

@@ -12,7 +12,7 @@ use netsplit_scenario::{BreakpointSpec, Scenario};
 use crate::catalog::declarations::message_labels;
 use crate::check::warnings::Diagnostics;
 use crate::i18n::text;
-use crate::run::breakpoints::COMMON_METRICS;
+use crate::present::breakpoint_choices::metric_choices;
 use crate::run::breakpoints::spec::from_specs;
 use crate::run::experiment::Experiment;
 use crate::teach::lesson::{self, opening_scenario, opening_step};
@@ -107,8 +107,11 @@ fn find_suspect<'a>(experiment: &Experiment, condition: &'a BreakpointSpec) -> O
         return suspect_unless_listed("warning-metric", metric, metric_names(experiment));
     }
     if let Some(name) = &condition.message {
-        let candidates =
-            message_labels(experiment.instance().algorithm()).into_iter().map(str::to_owned).collect();
+        let mut candidates = Vec::new();
+        for instance in experiment.instances() {
+            candidates
+                .extend(message_labels(instance.algorithm()).into_iter().map(|id| instance.qualify(id)));
+        }
         let is_unknown = from_specs(experiment, std::slice::from_ref(condition)).is_empty();
         return is_unknown.then_some(Suspect { message_id: "warning-message", name, candidates });
     }
@@ -129,12 +132,11 @@ fn find_suspect<'a>(experiment: &Experiment, condition: &'a BreakpointSpec) -> O
     }
 }
 
-/// The common metrics, the system's declared series, and any other values that it reports at the cursor.
+/// The common metrics, the series of all instances, and any other values that the system reports at the cursor.
 fn metric_names(experiment: &Experiment) -> Vec<String> {
-    let series = experiment.instance().algorithm().series.iter().map(|series| series.id);
+    let declared = metric_choices(experiment).into_iter().map(|(id, _)| id);
     let reported = experiment.simulation.overview().values.into_iter().map(|(id, _)| id);
-    let mut names: Vec<String> =
-        COMMON_METRICS.into_iter().chain(series).chain(reported).map(str::to_owned).collect();
+    let mut names: Vec<String> = declared.chain(reported.map(str::to_owned)).collect();
     names.sort_unstable();
     names.dedup();
     names

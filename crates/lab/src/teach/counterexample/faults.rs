@@ -188,13 +188,14 @@ fn describe_fault(experiment: &Experiment, fault: &Fault, violation_time: u64) -
     }
     if let Some(name) = fault.message {
         subjects = node_names(experiment, &[name.from, name.to]);
-        let mut in_flight = experiment.simulation.core().in_flight();
-        let found = in_flight.find(|message| {
-            (message.from, message.to, message.sent, message.count)
-                == (name.from, name.to, name.sent, name.count)
+        let kind = experiment.cores(experiment.simulation.as_ref()).find_map(|(instance, core)| {
+            let numbering = &instance.numbering;
+            let found = core.in_flight().find(|message| {
+                (numbering.node(message.from.0), numbering.node(message.to.0), message.sent, message.count)
+                    == (name.from.0, name.to.0, name.sent, name.count)
+            });
+            Some(experiment.message_label(numbering.kind(found?.kind)))
         });
-        let kind =
-            found.map(|message| labels::message_by_index(experiment.instance().algorithm(), message.kind));
         let id = if kind.is_some() { "message-of-kind" } else { "message" };
         let ends =
             [("from", subjects[0].clone()), ("to", subjects[1].clone()), ("kind", kind.unwrap_or_default())];

@@ -122,7 +122,7 @@ fn account(experiment: &Experiment, result: &CheckResult) -> Account {
         result.operations.iter().filter_map(|invoke| Operation::new(experiment, *invoke)).collect();
     let account = match (result.id.as_str(), witness.first()) {
         (_, None) => violated_invariant(experiment, result),
-        (id, _) if experiment.document().system.runs_code() && id != LINEARIZABLE => {
+        (id, _) if experiment.is_judged_by_workload() && id != LINEARIZABLE => {
             Some(workload_failure(experiment, result))
         }
         (_, Some(first)) if result.aspect() == Some(Aspect::Liveness) => stall(experiment, first),

@@ -3,7 +3,7 @@
 use netsplit_parts::capabilities::{Capabilities, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT;
+pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT.with_containers();
 
 /// What its nodes can show.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY

@@ -11,8 +11,7 @@ use serde_json::{Map, Value, json};
 use super::Workload;
 use crate::text::excerpt;
 
-/// The [`Operation::expected`] of a compare-and-set that expects the value 0, because 0 there means no value.
-pub const EXPECTS_ZERO: u64 = 1 << 63;
+pub use netsplit_parts::operations::EXPECTS_ZERO;
 
 /// The number of characters of a node's JSON that are kept for messages.
 const EXCERPT_LEN: usize = 120;
