@@ -53,6 +53,25 @@ test('a dot in the timeline opens its trace, from which any other request can be
   errors.none();
 });
 
+test('a request can be followed into the replication of its database, where a message can be dropped', async () => {
+  const checkout = { name: 'checkout', system: 'service', nodes: 1, steps: [{ do: 'write', to: 'db' }] };
+  const users = { name: 'users', system: 'users', params: { rate: 20 }, calls: 'checkout' };
+  const db = { name: 'db', title: 'PostgreSQL', system: 'postgresql', nodes: 3 };
+  const view = { cursor: { time: '3s', events: 0 } };
+  const { page, errors } = await site.open(linkTo({ version: 1, duration: '5s', systems: [users, checkout, db], view }), STILL);
+  await button(page, 'Trace the request nearest to the playhead').press('Enter');
+  await button(page, 'Previous request').click();
+  await page.locator('.build-waterfall').getByRole('button', { name: 'PostgreSQL' }).click();
+  await page.locator('.causes').getByText(/^users\./).first().waitFor();
+  await page.locator('.effects').getByRole('button', { name: /db\.n2.*Replicate/ }).first().click();
+  await shot(page, 'build-follow');
+  await noViolations(page);
+  await button(page, 'Inspect this message').click();
+  await button(page, 'Drop').click();
+  await page.locator('.toast', { hasText: /db\.n1.*db\.n2/ }).waitFor();
+  errors.none();
+});
+
 test('a fix forks the run, and the fork can be kept and undone', async () => {
   const { page, errors } = await site.open(ORDERS, STILL);
   await button(page, 'Show why').click();

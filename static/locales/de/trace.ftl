@@ -1,5 +1,7 @@
 ## The trace of a request
 
+build-follow = Im Raum-Zeit-Diagramm verfolgen
+build-follow-hint = Ein Klick auf einen Namen zeigt die Nachrichten der Anfrage im Raum-Zeit-Diagramm.
 build-back = Zurück zur Karte
 build-request = Anfrage { $number }
 build-lane = Antwortzeit

@@ -1,5 +1,7 @@
 ## The trace of a request
 
+build-follow = Follow in the space-time diagram
+build-follow-hint = Click a name to follow the request’s messages in the space-time diagram.
 build-back = Back to the map
 build-request = Request { $number }
 build-lane = Response time

@@ -1,5 +1,7 @@
 ## The trace of a request
 
+build-follow = Seguir en el diagrama espacio-tiempo
+build-follow-hint = Haz clic en un nombre para seguir los mensajes de la petición en el diagrama espacio-tiempo.
 build-back = Volver al mapa
 build-request = Petición { $number }
 build-lane = Latencia

@@ -1,6 +1,5 @@
 //! The editor's state, and the messages that change it.
 
-use netsplit_lab::CheckResult;
 use netsplit_lab::scenario::design::{Category, Design, Part};
 
 use super::edit::Edit;
@@ -9,6 +8,7 @@ use super::status::Status;
 use super::trace::log::RequestLog;
 use super::trace::update::{Progress, TraceMsg};
 use super::trace::{Subject, TraceSheet};
+use super::verdict::PartVerdict;
 use crate::shell::mode::Mode;
 use crate::shell::model::Ui;
 
@@ -60,7 +60,7 @@ pub struct Editor {
     pub(super) wire_start: Option<String>,
     pub(super) interior: Option<Interior>,
     /// The verdicts of the open and the selected part, by name.
-    pub(super) part_verdicts: Vec<(String, Vec<CheckResult>)>,
+    pub(super) part_verdicts: Vec<(String, Vec<PartVerdict>)>,
     /// The wall-clock time at which `part_verdicts` was computed, and the number of events up to the cursor.
     pub(super) parts_graded_at: (f64, u64),
     pub(super) trace: Option<TraceSheet>,
@@ -82,7 +82,7 @@ impl Editor {
         self.design().parts.iter().enumerate().find(|(_, part)| part.name == *name)
     }
 
-    pub(super) fn verdicts_of(&self, part: &str) -> &[CheckResult] {
+    pub(super) fn verdicts_of(&self, part: &str) -> &[PartVerdict] {
         self.part_verdicts.iter().find(|(name, _)| name == part).map_or(&[], |(_, results)| results)
     }
 }

@@ -11,6 +11,7 @@ use super::page::Page;
 use super::trace::Subject;
 use crate::msg::Msg;
 use crate::run::actions::RunMsg;
+use crate::util::format;
 use crate::verdict::model::{Tone, VerdictCell, grade_label_id, grade_style, verdict_cells};
 use crate::verdict::view::cell_view;
 use crate::widgets::dom::{El, el, fragment};
@@ -87,20 +88,30 @@ pub(super) fn findings_cell(experiment: &Experiment) -> (VerdictCell, Option<Sub
     (cell(tone, "i-ok", title, short_title, detail), None)
 }
 
+/// The result for one of a part's own guarantees.
+pub struct PartVerdict {
+    pub result: CheckResult,
+    /// The operations that demonstrate a violation, as `(time, sentence)`.
+    evidence: Vec<(u64, String)>,
+}
+
 /// Checks a part's own guarantees. One that has no name gets its statement as its title.
-pub fn grade_part(part: &Experiment, step_budget: u64) -> Vec<CheckResult> {
-    let mut results = check_declared(part, step_budget);
-    for result in results.iter_mut().filter(|result| result.title == result.id.replace('_', " ")) {
-        if let Some(statement) = promise_outcome(part.instance().algorithm(), &result.id, true) {
+pub fn grade_part(part: &Experiment, step_budget: u64) -> Vec<PartVerdict> {
+    let to_verdict = |mut result: CheckResult| {
+        if result.title == result.id.replace('_', " ")
+            && let Some(statement) = promise_outcome(part.instance().algorithm(), &result.id, true)
+        {
             result.title = statement;
         }
-    }
-    results
+        PartVerdict { evidence: part.checks().evidence(&result), result }
+    };
+    check_declared(part, step_budget).into_iter().map(to_verdict).collect()
 }
 
 /// Renders one line about a part's own guarantees: the most serious violation, or that all of them hold.
-pub fn part_summary(results: &[CheckResult]) -> El {
-    let with_grade = |grade: Grade| results.iter().find(|result| result.grade == grade);
+pub fn part_summary(verdicts: &[PartVerdict]) -> El {
+    let with_grade =
+        |grade: Grade| verdicts.iter().map(|verdict| &verdict.result).find(|result| result.grade == grade);
     let violations = [Grade::Broken, Grade::AssumptionBroken, Grade::NeverPromised];
     let (grade, text) = match violations.into_iter().find_map(with_grade) {
         Some(result) => (result.grade, verdict_title(result)),
@@ -114,16 +125,24 @@ pub fn part_summary(results: &[CheckResult]) -> El {
         .child(el("span").child(text))
 }
 
-/// Renders each of a part's guarantees with its grade.
-pub fn part_verdicts(results: &[CheckResult]) -> El {
-    let item = |result: &CheckResult| {
+/// Renders each of a part's guarantees with its grade, and the evidence for a violation.
+pub fn part_verdicts(verdicts: &[PartVerdict]) -> El {
+    let step = |(time, sentence): &(u64, String)| {
+        el("li").child(el("time").child(format::time(*time))).child(el("span").child(sentence))
+    };
+    let item = |PartVerdict { result, evidence }: &PartVerdict| {
+        let why = (!evidence.is_empty()).then(|| {
+            let summary = el("summary").child(raw_message("verdict-why"));
+            el("details").child(summary).child(el("ol").children(evidence.iter().map(step)))
+        });
         let (tone, icon_id) = grade_style(result.grade);
         el("li")
             .child(icon(icon_id, tone.css_class()))
             .child(el("b").child(verdict_title(result)))
             .child(el("small").child(&result.sentence))
+            .child(why)
     };
-    el("ul").class("build-verdicts").children(results.iter().map(item))
+    el("ul").class("build-verdicts").children(verdicts.iter().map(item))
 }
 
 fn verdict_title(result: &CheckResult) -> String {

@@ -3,6 +3,7 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
+use netsplit_lab::present::event_log::FilteredLog;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 
@@ -29,9 +30,10 @@ pub struct LogScroller {
 /// Handles an event log message. Choosing an entry also pauses the run there and selects its node.
 pub fn update_event_log(event_log: &mut EventLog, cx: &mut Context, msg: EventLogMsg) {
     let Some(session) = cx.run.session.as_ref() else { return };
-    if let Some(EventLogMsg::GoToEntry { time, event, node, .. }) =
+    if let Some(EventLogMsg::GoToEntry { time, event, node, line }) =
         event_log.update(msg, session.experiment())
     {
+        let event = FilteredLog::event_of_line(session.experiment(), line).unwrap_or(event);
         cx.run.pause_at(time);
         cx.ui.selection = node.map_or(Selection::None, Selection::Node);
         cx.run.selected_event = Some(event);

@@ -1,4 +1,4 @@
-//! The side panel with the selected event's causal chain and logical clocks.
+//! The side panel with the selected event's causes, effects and logical clocks.
 //!
 //! The *causal past* is every event that happened before the selected one, in Lamport's sense. The *chain* is
 //! the sequence of causes that led to it. An *interval* is a lease, lock or wait. Intervals are called
@@ -78,8 +78,10 @@ pub fn causes_panel(run: &Run, diagram: &Diagram, dispatch: &Callback<Msg>) -> E
             el("div")
                 .class("row")
                 .child(button("why-here", DiagramMsg::GoToSelected))
+                .child(diagram.selected_arrival().map(|_| button("why-message", DiagramMsg::InspectMessage)))
                 .child(button("why-all", DiagramMsg::ClearSelection)),
         )
+        .child(effect_list(run, &diagram.effects, dispatch))
         .child(clock_list(diagram, selected))
         .child(el("p").class("small").child(raw_message("why-clocks")))
         .child(interval_legend(diagram))
@@ -89,7 +91,11 @@ pub fn causes_panel(run: &Run, diagram: &Diagram, dispatch: &Callback<Msg>) -> E
 /// Renders a group's steps once, followed by its repetitions in a collapsed `<details>` element.
 fn cause_group(run: &Run, past: &CausalPast, group: CauseGroup, dispatch: &Callback<Msg>) -> El {
     let CauseGroup { start, len, repeats } = group;
-    let items = |indices: Range<usize>| indices.map(|index| cause_item(run, past, index, dispatch));
+    let item = |index: usize| {
+        let step = &past.chain[index];
+        step_item(run, step, (index + 1).to_string(), step.event == past.event, dispatch)
+    };
+    let items = |indices: Range<usize>| indices.map(item);
     let repetitions = || {
         let args = [("steps", translate_count("count-steps", len as u64)), ("times", repeats.to_string())];
         let summary = el("summary").child(translate("causes-again", &args));
@@ -101,9 +107,18 @@ fn cause_group(run: &Run, past: &CausalPast, group: CauseGroup, dispatch: &Callb
     fragment().children(items(start..start + len)).child((repeats > 0).then(repetitions))
 }
 
-/// Renders one step of the chain as a button that selects its event.
-fn cause_item(run: &Run, past: &CausalPast, index: usize, dispatch: &Callback<Msg>) -> El {
-    let step = &past.chain[index];
+/// Renders the events that the selected one led to, if there are any.
+fn effect_list(run: &Run, effects: &[CausalStep], dispatch: &Callback<Msg>) -> Option<El> {
+    let items = effects.iter().map(|step| step_item(run, step, "↓".to_owned(), false, dispatch));
+    (!effects.is_empty()).then(|| {
+        let heading = raw_message("why-effects");
+        let list = el("ol").class("effects").attr("aria-label", heading).children(items);
+        fragment().child(el("h4").child(heading)).child(list)
+    })
+}
+
+/// Renders a cause or an effect as a button that selects its event.
+fn step_item(run: &Run, step: &CausalStep, badge: String, is_selected: bool, dispatch: &Callback<Msg>) -> El {
     let message_kind = step.message.and_then(|kind| run.session.as_ref()?.legend.get(usize::from(kind)));
     let symbol = match message_kind {
         Some(kind) => message_glyph(kind),
@@ -114,9 +129,9 @@ fn cause_item(run: &Run, past: &CausalPast, index: usize, dispatch: &Callback<Ms
         el("span").child(el("b").child(step.name.clone())).child(" ").child(step.sentence.clone());
     el("li").key(step.event.to_string()).child(
         el("button")
-            .attr("aria-current", if step.event == past.event { "true" } else { "false" })
+            .attr("aria-current", is_selected)
             .emit_on_click(dispatch, DiagramMsg::SelectEvent(step.event))
-            .child(el("i").child((index + 1).to_string()))
+            .child(el("i").child(badge))
             .child(symbol)
             .child(description)
             .child(el("time").child(format::time(step.time))),

@@ -9,7 +9,9 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use netsplit_lab::present::causality::{self, CausalPast, CausalStep};
-use netsplit_lab::present::spacetime::{EventDot, Lane, SpaceTime, SpaceTimeBuilder, lane_index};
+use netsplit_lab::present::spacetime::{
+    EventDot, Lane, MessageArrow, SpaceTime, SpaceTimeBuilder, lane_index,
+};
 use netsplit_lab::{Experiment, capabilities_of};
 
 use crate::share::model::ExportFormat;
@@ -27,6 +29,8 @@ const ZOOM_STEP_FACTOR: f64 = 1.5;
 const HIT_TOLERANCE: f64 = 14.0;
 /// The longest cycle that is recognized in a causal chain. A heartbeat's round trip takes four steps.
 const MAX_CYCLE_LEN: usize = 6;
+/// The number of events that are listed as effects of the selected one.
+const MAX_EFFECTS: usize = 8;
 
 /// The space for the lanes' names, in CSS pixels.
 pub const MARGIN_LEFT: f64 = 58.0;
@@ -70,6 +74,8 @@ pub enum DiagramMsg {
     Pan(f64),
     /// Moves the playback cursor to the selected event.
     GoToSelected,
+    /// Shows the message that arrived in the selected event in the inspector, while it is still in flight.
+    InspectMessage,
     /// Extends the causal chain further into the past.
     LoadOlderCauses,
     /// Downloads a file.
@@ -134,6 +140,8 @@ pub struct Diagram {
     pub window_length: u64,
     /// The selected event, with the events that happened before it in Lamport's sense.
     pub causal_past: Option<CausalPast>,
+    /// The first events in the window whose causes lead back to the selected one.
+    pub effects: Vec<CausalStep>,
     /// The range that `data` covers.
     built: Option<BuildRange>,
     /// The build that will replace `data`.
@@ -197,7 +205,7 @@ impl Diagram {
             DiagramMsg::Pan(fraction) => self.pan(fraction),
             DiagramMsg::LoadOlderCauses => self.load_older_causes(experiment),
             // `update_diagram` handles these, because they reach beyond the diagram.
-            DiagramMsg::GoToSelected | DiagramMsg::Export(_) => {}
+            DiagramMsg::GoToSelected | DiagramMsg::InspectMessage | DiagramMsg::Export(_) => {}
         }
         None
     }
@@ -293,19 +301,38 @@ impl Diagram {
         past.chain.iter().find(|step| step.event == past.event)
     }
 
-    /// Selects an event and computes its causal past. Centers the window on the event if it is not visible.
+    /// Returns the message that arrived in the selected event.
+    pub fn selected_arrival(&self) -> Option<&MessageArrow> {
+        let event = self.selected_event()?;
+        self.data.arrows.iter().find(|arrow| arrow.event == event && arrow.from != arrow.to)
+    }
+
+    /// Selects an event, and finds its causes and effects. Centers the window on the event if it is not visible.
     pub fn select_event(&mut self, experiment: &Experiment, event: u64) {
-        // Search back to the start of the window, but not beyond the lookback limit.
-        let first_visible = self.data.events.first().map_or(event, |dot| dot.event).min(event);
-        let lookback_limit = event.saturating_sub(causality::DEFAULT_LOOKBACK_EVENTS);
-        self.causal_past = causality::causal_past(experiment, event, first_visible.max(lookback_limit));
-        self.needs_redraw = true;
-        if let Some(step) = self.causal_past.as_ref().and_then(|past| past.chain.last())
-            && (step.time < self.window_start || step.time > self.window_end())
+        if self.dot_index(event).is_none()
+            && let Some(step) = causality::causal_chain(experiment, event, 1).pop()
+            && !(self.window_start..=self.window_end()).contains(&step.time)
         {
             self.window_start = step.time.saturating_sub(self.window_length / 2);
             self.build_now(experiment);
         }
+        // Search back to the start of the window, but not beyond the lookback limit.
+        let lookback = causality::DEFAULT_LOOKBACK_EVENTS as usize;
+        let first = self.dot_index(event).map(|index| self.data.events[index.saturating_sub(lookback)].event);
+        self.causal_past = causality::causal_past(experiment, event, first.unwrap_or(event));
+        self.effects = causality::describe_events(experiment, &self.effects_of(event));
+        self.needs_redraw = true;
+    }
+
+    /// Returns the first events in the window that an event caused, directly or through others.
+    fn effects_of(&self, event: u64) -> Vec<u64> {
+        let mut effects = Vec::new();
+        for dot in self.data.events.iter().filter(|dot| dot.node != NO_NODE) {
+            if effects.len() < MAX_EFFECTS && (dot.cause == event || effects.contains(&dot.cause)) {
+                effects.push(dot.event);
+            }
+        }
+        effects
     }
 
     fn clear_selection(&mut self) {
@@ -324,9 +351,13 @@ impl Diagram {
         self.needs_redraw = true;
     }
 
+    /// Finds an event in the data. Each instance numbers its own events, so the numbers are not in ascending order.
+    fn dot_index(&self, event: u64) -> Option<usize> {
+        self.data.events.iter().position(|dot| dot.event == event)
+    }
+
     fn find_dot(&self, event: u64) -> Option<&EventDot> {
-        let index = self.data.events.partition_point(|dot| dot.event < event);
-        self.data.events.get(index).filter(|dot| dot.event == event)
+        self.data.events.get(self.dot_index(event)?)
     }
 
     /// Returns the starting point for the arrow keys: the selected event, or the last one up to the cursor.
@@ -346,7 +377,7 @@ impl Diagram {
             return Some(origin.event);
         }
         let in_same_lane = |dot: &&EventDot| dot.node == origin.node;
-        let index = self.data.events.partition_point(|dot| dot.event < origin.event);
+        let index = self.dot_index(origin.event)?;
         let next = if forward {
             self.data.events.get(index + 1..)?.iter().find(in_same_lane)
         } else {

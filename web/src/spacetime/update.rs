@@ -51,7 +51,17 @@ pub fn update_diagram(
                 session.go_to_event(step.event, step.time);
             }
         }
-
+        DiagramMsg::InspectMessage => {
+            let Some(arrow) = diagram.selected_arrival() else { return };
+            session.playback.set_playing(false);
+            // The cursor is before all events at its time, and the message does not exist yet at `sent`.
+            session.seek(arrow.sent + 1);
+            let sending = (arrow.from, arrow.to, arrow.sent, arrow.kind);
+            let mut in_flight = session.frame().messages.into_iter();
+            if let Some(message) = in_flight.find(|it| (it.from, it.to, it.sent, it.kind) == sending) {
+                cx.ui.inspect(Selection::Message(Box::new(message)));
+            }
+        }
         _ => {
             let size = diagram_canvas.size;
             let Some(event) = diagram.update(msg, session.experiment(), size) else { return };

@@ -141,6 +141,18 @@ pub fn causal_chain(experiment: &Experiment, event: u64, max_steps: usize) -> Ve
     steps
 }
 
+/// Describes events, which must be in the order in which they happened. Returns nothing if user-written code makes the
+/// replay slow.
+#[must_use]
+pub fn describe_events(experiment: &Experiment, events: &[u64]) -> Vec<CausalStep> {
+    let (Some(&first), Some(&last)) = (events.first(), events.last()) else { return Vec::new() };
+    if TraceWindow::work(experiment, last) > MAX_CHAIN_WORK {
+        return Vec::new();
+    }
+    let window = TraceWindow::replay(experiment, first, last);
+    events.iter().filter_map(|event| Some(to_step(experiment, &window, window.event(*event)?))).collect()
+}
+
 /// Finds the last event that a node of any instance has at this time (ns).
 #[must_use]
 pub fn event_at(experiment: &Experiment, node: u32, time: u64) -> Option<u64> {

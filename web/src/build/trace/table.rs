@@ -1,12 +1,13 @@
 //! Renders the rows of a waterfall, with the numbers of the explanation at their bars.
 
 use netsplit_lab::i18n::text::{raw_message, translate};
-use netsplit_lab::run::design::{Effect, Ending, SegmentKind, SpanKind};
+use netsplit_lab::run::design::{Effect, Ending, SegmentKind, Span, SpanKind};
 use netsplit_lab::scenario::design::Part;
 
 use super::TraceSheet;
 use super::explain::Anchor;
 use super::side::reason_badge;
+use super::update::TraceMsg;
 use super::waterfall::{Bar, Row};
 use crate::build::kinds::icon_of;
 use crate::build::page::Page;
@@ -27,6 +28,7 @@ const MAX_TICKS: usize = 6;
 const BADGE_WIDTH: f64 = 0.07;
 
 struct Table<'a> {
+    page: &'a Page<'a>,
     sheet: &'a TraceSheet,
     parts: &'a [Part],
     start: u64,
@@ -35,7 +37,7 @@ struct Table<'a> {
 
 pub fn waterfall_table(page: &Page<'_>, sheet: &TraceSheet) -> El {
     let (start, length) = (sheet.rows[0].span.start, sheet.axis_length());
-    let table = Table { sheet, parts: &page.editor.runs[sheet.run].design.parts, start, length };
+    let table = Table { page, sheet, parts: &page.editor.runs[sheet.run].design.parts, start, length };
     let ticks = scale::time_ticks(0, length, MAX_TICKS);
     let tick =
         |time: &u64| el("span").attr("data-css", table.left(start + time)).child(format::duration(*time));
@@ -129,10 +131,18 @@ impl Table<'_> {
             let part = &self.parts[row.part()];
             (icon_of(part), part.label().to_owned(), details.join(", "))
         };
+        // The diagram shows only a single run.
+        let title = if self.page.run.is_comparing() {
+            el("b").child(title)
+        } else {
+            let Span { node, start: time, .. } = row.work.unwrap_or(row.span);
+            let link = self.page.button("link", TraceMsg::Follow { node, time });
+            el("b").child(link.attr("title", translate("build-follow", &[])).child(title))
+        };
         el("div")
             .attr("data-css", format!("--depth:{}", row.depth.min(6)))
             .child(icon(icon_id, "i16"))
-            .child(el("b").child(title))
+            .child(title)
             .child(el("small").attr("title", &detail).child(detail))
     }
 

@@ -2,13 +2,14 @@
 
 use netsplit_lab::Experiment;
 use netsplit_lab::i18n::text::translate;
+use netsplit_lab::present::causality::event_at;
 use netsplit_lab::scenario::{Compare, Scenario};
 
 use super::{Subject, TraceSheet};
 use crate::browser;
 use crate::build::edit::Edit;
 use crate::build::model::{BuildMsg, Editor, can_edit};
-use crate::context::Context;
+use crate::context::{Command, Context};
 use crate::msg::Msg;
 use crate::navigation::edit::apply_effects;
 use crate::navigation::history::SEEK_BUDGET_MS;
@@ -17,7 +18,7 @@ use crate::playback::model::PlayState;
 use crate::run::actions::Effects;
 use crate::run::model::error_toast;
 use crate::run::session::Session;
-use crate::shell::model::{Drawer, Tab, Toast};
+use crate::shell::model::{Drawer, ShellMsg, Tab, Toast};
 
 const NOTICE_MS: f64 = 8000.0;
 /// The wall-clock time between two searches for end-to-end problems while the cursor moves.
@@ -38,6 +39,11 @@ pub enum TraceMsg {
     Find {
         run: usize,
         subject: Subject,
+    },
+    /// Shows the event that a node has at this time in the space-time diagram.
+    Follow {
+        node: u32,
+        time: u64,
     },
     SelectFix(usize),
     /// Opens a second run with the selected fix beside the original.
@@ -77,6 +83,12 @@ pub fn update(editor: &mut Editor, cx: &mut Context, msg: &TraceMsg) {
         TraceMsg::Find { run, subject } => {
             let request = experiment_of(session, run).and_then(|run| subject.requests(run).pop());
             show(editor, cx, run, request, Some(subject));
+        }
+        TraceMsg::Follow { node, time } => {
+            cx.run.selected_event = event_at(session.experiment(), node, time);
+            editor.trace = None;
+            cx.request(Command::Route(ShellMsg::SelectTab(Tab::SpaceTime).into()));
+            cx.focus.pending_selector = Some(".because [aria-current=true]");
         }
         TraceMsg::SelectFix(index) => {
             if let Some(sheet) = editor.trace.as_mut() {

@@ -38,6 +38,10 @@ pub fn trace_view(page: &Page<'_>, sheet: &TraceSheet) -> El {
         .child(caption)
         .child(waterfall_table(page, sheet))
         .child(breakdown(sheet))
+        .child(
+            (!page.run.is_comparing())
+                .then(|| el("p").class("hint").child(translate("build-follow-hint", &[]))),
+        )
 }
 
 fn request_name(request: u32) -> String {
