@@ -27,7 +27,8 @@
 //!    crate's `RECORDS`. The page, the command line and the shared tests learn everything from it.
 //! 4. **State its [promises](record::Algorithm::promises),** and check its
 //!    [invariants](record::Invariant) in a [`Watch`](netsplit_sim::watch::Watch). Export a
-//!    [`FAULT_MODEL`](fault_model) that says which nodes they depend on, and how long recovery takes.
+//!    [`FAULT_MODEL`](fault_model) that says which nodes they depend on, and how long recovery takes. Also export
+//!    its [`CAPABILITIES` and `VOCABULARY`](capabilities).
 //! 5. **Write its [texts](#texts)** in `en.ftl`.
 //! 6. **Add [planted bugs](#planted-bugs)** for learners to find.
 //!
