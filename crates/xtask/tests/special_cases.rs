@@ -22,8 +22,16 @@ const SHARED_FOLDERS: [&str; 8] = [
 const DEDICATED_MODULES: [&str; 8] =
     ["design", "build", "code", "exercise", "maelstrom", "kubernetes", "manifest", "monitoring"];
 /// The ways to ask what kind of run this is.
-const KIND_CHECKS: [&str; 5] =
-    ["is_design(", "runs_code(", ".design()", ".design.is_", "Definition::Design =>"];
+const KIND_CHECKS: [&str; 8] = [
+    "design::PATTERN",
+    "code::PATTERN",
+    "has_cluster(",
+    "is_design(",
+    "runs_code(",
+    ".design()",
+    ".design.is_",
+    "Definition::Design =>",
+];
 /// The ids of systems that are also ordinary words, patterns or formats, and so count only in an import.
 const AMBIGUOUS_IDS: [&str; 8] =
     ["chain", "design", "leases", "load_balancing", "ping", "prometheus", "ring", "search"];
@@ -34,12 +42,12 @@ const EXCEPTIONS: &[(&str, usize)] = &[
     ("crates/lab/src/run/runner.rs", 1),
     ("crates/lab/src/check/grader.rs", 1),
     ("crates/lab/src/present/presenter.rs", 1),
-    ("web/src/screens/table.rs", 2),
+    ("web/src/screens/table.rs", 3),
     // Designs and programs have fields of their own in the document format.
-    ("crates/scenario/src/catalogue.rs", 1),
+    ("crates/scenario/src/catalogue.rs", 2),
     ("crates/scenario/src/document.rs", 1),
-    ("crates/scenario/src/schema/mod.rs", 1),
-    ("crates/scenario/src/validate/document.rs", 2),
+    ("crates/scenario/src/schema/mod.rs", 2),
+    ("crates/scenario/src/validate/document.rs", 3),
     ("crates/scenario/src/validate/shorthand.rs", 1),
     ("crates/scenario/src/validate/timeline.rs", 2),
     ("crates/lab/src/catalog/declarations.rs", 1),
@@ -49,11 +57,16 @@ const EXCEPTIONS: &[(&str, usize)] = &[
     ("crates/cli/src/commands/compare.rs", 1),
     ("crates/lab/src/run/branches/diff.rs", 1),
     ("crates/lab/src/teach/lesson/edits.rs", 1),
+    ("web/src/lesson/model.rs", 1),
     ("web/src/settings/difference.rs", 2),
     // A manifest or a rule file opens as a run of its system.
     ("crates/lab/src/catalog/import/mod.rs", 1),
     ("crates/lab/src/catalog/import/rules.rs", 1),
     ("crates/lab/src/catalog/import/source.rs", 1),
+    ("web/src/open_file/import.rs", 1),
+    // The gallery lists designs as a category of their own.
+    ("crates/lab/src/catalog/gallery.rs", 1),
+    ("web/src/pages/gallery_index.rs", 2),
     // Released names and documents.
     ("crates/lab/src/catalog/action_params.rs", 2),
     ("crates/lab/src/check/warnings.rs", 1),
