@@ -16,7 +16,7 @@ use netsplit_parts::{choices, parameters};
 parameters! {
     /// Settings of a table and of the service.
     pub struct Config {
-        client_reads: Reads = Reads::OPTION,
+        reads: Reads = Reads::OPTION,
         partitions: u32 = count(4, 1, 8),
         index: bool = switch(false),
         regions: u32 = count(1, 1, 3),
@@ -144,7 +144,7 @@ impl Layout {
             }
         }
         let reads = (0..setup.workload.clients)
-            .map(|client| Config::of(setup.settings_of(&format!("c{}", client + 1))).client_reads);
+            .map(|client| Config::of(setup.settings_of(&format!("c{}", client + 1))).reads);
         Self { regions, client_reads: reads.collect(), config, role_counts: counts }
     }
 
@@ -172,7 +172,7 @@ impl Layout {
     /// How a client reads.
     pub(super) fn reads(&self, client: NodeId) -> Reads {
         let index = client.0.saturating_sub(self.nodes()) as usize;
-        self.client_reads.get(index).copied().unwrap_or(self.config.client_reads)
+        self.client_reads.get(index).copied().unwrap_or(self.config.reads)
     }
 
     /// The region of a node.
@@ -190,7 +190,7 @@ impl Layout {
     pub fn index(&self) -> Option<u32> {
         let has_index = self.config.index
             || self.client_reads.contains(&Reads::Index)
-            || self.config.client_reads == Reads::Index;
+            || self.config.reads == Reads::Index;
         has_index.then_some(self.config.partitions)
     }
 
@@ -269,12 +269,12 @@ pub(super) fn warnings(setup: &Setup) -> Vec<Text> {
 pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);
     let is_single_region = config.regions == 1;
-    let is_strong = config.client_reads == Reads::Strong && is_single_region;
+    let is_strong = config.reads == Reads::Strong && is_single_region;
     let mut promises = vec![
         Promise {
             promised: is_strong,
             assuming: &[Condition::NoDiskLost, Condition::DriftBounded],
-            sentence: match (is_strong, is_single_region, config.client_reads) {
+            sentence: match (is_strong, is_single_region, config.reads) {
                 (true, ..) => "",
                 (_, false, _) => "linearizable-regions",
                 (.., Reads::Index) => "linearizable-index",
