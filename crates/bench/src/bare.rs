@@ -1,4 +1,7 @@
-//! The limit: a loop over the library's heap, with no nodes, links, faults, trace or hash.
+//! The bare loop: a minimal event loop that gives an upper bound on the engine's speed.
+//!
+//! It runs the workloads directly on the standard library's binary heap, without nodes, links, faults, a
+//! trace or a trace hash.
 
 use std::cmp::Reverse;
 use std::collections::{BinaryHeap, VecDeque};
@@ -7,160 +10,186 @@ use netsplit_sim::distribution::Distribution;
 use netsplit_sim::draw;
 use netsplit_sim::time::Nanos;
 
-use crate::workload::{BETWEEN, LATENCY, LEAST, MOST, NODES, Run, SERVICE, WIRE, Workload};
+use crate::workload::{
+    LATENCY, MAX_DELAY, MEAN_INTERARRIVAL_TIME, MEAN_SERVICE_TIME, MIN_DELAY, NODES, Run, SOURCE_LATENCY,
+    Workload,
+};
 
 /// Starts a workload.
 #[must_use]
 pub fn start(workload: Workload) -> Box<dyn Run> {
-    let mut queue = Queue::default();
+    let mut queue = EventQueue::default();
     match workload {
         Workload::PingPong => {
-            queue.push(0, Event { from: 1, to: 0, content: 0 });
+            queue.push(0, Event { from: 1, to: 0, payload: 0 });
             Box::new(PingPong { queue, received: [0; 2] })
         }
         Workload::Random => {
-            (0..NODES).for_each(|to| queue.push(0, Event { from: to, to, content: 0 }));
-            Box::new(Random { queue, draws: Draws::default(), received: vec![0; NODES as usize] })
+            (0..NODES).for_each(|node| queue.push(0, Event { from: node, to: node, payload: 0 }));
+            Box::new(Random { queue, rng: Rng::default(), received: vec![0; NODES as usize] })
         }
         Workload::Queue => {
-            queue.push(0, event(TIMER, 0));
-            Box::new(Server { queue, draws: Draws::default(), busy: false, waiting: VecDeque::new() })
+            queue.push(0, server_event(TIMER, 0));
+            Box::new(Server { queue, rng: Rng::default(), busy: false, waiting: VecDeque::new() })
         }
     }
 }
 
+/// The number of low bits of a heap key that hold the index of the event's slot.
 const SLOT_BITS: u32 = 24;
-const NONE: u32 = u32::MAX;
+/// Marks the end of the free list.
+const NO_SLOT: u32 = u32::MAX;
 
-/// An event: what a handler gets.
+/// A message or a timer.
 #[derive(Clone, Copy)]
 struct Event {
     from: u32,
+    /// The receiver. The M/M/1 workload has no use for one, and stores the kind of event here.
     to: u32,
-    /// Number of the ball, or service time of the customer (ns).
-    content: u64,
+    /// The ball's hop count, or the customer's service time in nanoseconds.
+    payload: u64,
 }
 
-/// Keys of 16 bytes in the heap (time, then sequence and slot), events in a slab with a free list.
-struct Queue {
+/// An entry of the slab.
+struct Slot {
+    event: Event,
+    /// While the slot is free: the next free slot, or `NO_SLOT`.
+    next_free: u32,
+}
+
+/// A priority queue of events. The events are stored in a slab with a free list, so that the heap has to move
+/// only 16-byte keys.
+struct EventQueue {
+    /// Each key is the event's time, followed by its sequence number and slot packed into one `u64`.
     heap: BinaryHeap<Reverse<(Nanos, u64)>>,
-    slab: Vec<(Event, u32)>,
-    free: u32,
+    slab: Vec<Slot>,
+    first_free: u32,
+    /// The number of events pushed so far. It orders events that have the same time.
     sequence: u64,
 }
 
-impl Default for Queue {
+impl Default for EventQueue {
     fn default() -> Self {
-        Self { heap: BinaryHeap::new(), slab: Vec::new(), free: NONE, sequence: 0 }
+        Self { heap: BinaryHeap::new(), slab: Vec::new(), first_free: NO_SLOT, sequence: 0 }
     }
 }
 
-/// Called, not inlined: with one event pending, a compiler that sees both sides folds the heap away.
-impl Queue {
+// These methods must not be inlined. With only one event pending, the compiler could otherwise optimize the
+// heap away.
+impl EventQueue {
     #[inline(never)]
-    fn push(&mut self, at: Nanos, event: Event) {
-        let slot = self.free;
-        let slot = if slot == NONE {
-            self.slab.push((event, NONE));
+    fn push(&mut self, time: Nanos, event: Event) {
+        let slot = self.first_free;
+        let slot = if slot == NO_SLOT {
+            self.slab.push(Slot { event, next_free: NO_SLOT });
             self.slab.len() as u32 - 1
         } else {
-            self.free = self.slab[slot as usize].1;
-            self.slab[slot as usize].0 = event;
+            self.first_free = self.slab[slot as usize].next_free;
+            self.slab[slot as usize].event = event;
             slot
         };
         self.sequence += 1;
-        self.heap.push(Reverse((at, (self.sequence << SLOT_BITS) | u64::from(slot))));
+        self.heap.push(Reverse((time, (self.sequence << SLOT_BITS) | u64::from(slot))));
     }
 
     #[inline(never)]
     fn pop(&mut self) -> Option<(Nanos, Event)> {
-        let Reverse((at, low)) = self.heap.pop()?;
-        let slot = low as u32 & ((1 << SLOT_BITS) - 1);
+        let Reverse((time, sequence_and_slot)) = self.heap.pop()?;
+        let slot = sequence_and_slot as u32 & ((1 << SLOT_BITS) - 1);
         let entry = &mut self.slab[slot as usize];
-        entry.1 = self.free;
-        self.free = slot;
-        Some((at, entry.0))
+        entry.next_free = self.first_free;
+        self.first_free = slot;
+        Some((time, entry.event))
     }
 }
 
+/// A counter-based random number generator.
 #[derive(Default)]
-struct Draws(u64);
+struct Rng(u64);
 
-impl Draws {
-    fn word(&mut self) -> u64 {
+impl Rng {
+    fn next_u64(&mut self) -> u64 {
         self.0 += 1;
         draw::keyed(7, self.0)
     }
 }
 
 struct PingPong {
-    queue: Queue,
+    queue: EventQueue,
     received: [u64; 2],
 }
 
 impl Run for PingPong {
     fn advance(&mut self, events: u64) {
         for _ in 0..events {
-            let Some((now, Event { from, to, content })) = self.queue.pop() else { return };
+            let Some((now, Event { from, to, payload })) = self.queue.pop() else { return };
             self.received[to as usize] += 1;
-            self.queue.push(now + LATENCY, Event { from: to, to: from, content: content + 1 });
+            self.queue.push(now + LATENCY, Event { from: to, to: from, payload: payload + 1 });
         }
     }
 }
 
 struct Random {
-    queue: Queue,
-    draws: Draws,
+    queue: EventQueue,
+    rng: Rng,
     received: Vec<u64>,
 }
 
 impl Run for Random {
     fn advance(&mut self, events: u64) {
-        let delay = Distribution::Uniform { min: LEAST, max: MOST };
+        let delay = Distribution::Uniform { min: MIN_DELAY, max: MAX_DELAY };
         for _ in 0..events {
-            let Some((now, Event { to: from, content, .. })) = self.queue.pop() else { return };
-            self.received[from as usize] += 1;
-            let to = draw::below(self.draws.word(), NODES);
-            self.queue.push(now + delay.sample(self.draws.word()), Event { from, to, content });
+            let Some((now, Event { to: node, payload, .. })) = self.queue.pop() else { return };
+            self.received[node as usize] += 1;
+            let to = draw::below(self.rng.next_u64(), NODES);
+            self.queue.push(now + delay.sample(self.rng.next_u64()), Event { from: node, to, payload });
         }
     }
 }
 
+// The kinds of event in the M/M/1 workload.
 const TIMER: u32 = 0;
 const ARRIVAL: u32 = 1;
 const COMPLETION: u32 = 2;
 
-fn event(what: u32, content: u64) -> Event {
-    Event { from: 0, to: what, content }
+/// Creates an event of the M/M/1 workload, with its kind in the `to` field.
+fn server_event(kind: u32, payload: u64) -> Event {
+    Event { from: 0, to: kind, payload }
 }
 
+/// The M/M/1 workload: both the source of customers and the server.
 struct Server {
-    queue: Queue,
-    draws: Draws,
+    queue: EventQueue,
+    rng: Rng,
     busy: bool,
-    /// Service times of those who wait (ns).
+    /// The service times of the waiting customers.
     waiting: VecDeque<Nanos>,
 }
 
 impl Run for Server {
     fn advance(&mut self, events: u64) {
-        let (between, service) =
-            (Distribution::Exponential { mean: BETWEEN }, Distribution::Exponential { mean: SERVICE });
+        let (interarrival, service) = (
+            Distribution::Exponential { mean: MEAN_INTERARRIVAL_TIME },
+            Distribution::Exponential { mean: MEAN_SERVICE_TIME },
+        );
         for _ in 0..events {
-            let Some((now, Event { to: what, content, .. })) = self.queue.pop() else { return };
-            match what {
+            let Some((now, Event { to: kind, payload, .. })) = self.queue.pop() else { return };
+            match kind {
                 TIMER => {
-                    let takes = service.sample(self.draws.word());
-                    self.queue.push(now + WIRE, event(ARRIVAL, takes));
-                    self.queue.push(now + between.sample(self.draws.word()), event(TIMER, 0));
+                    let service_time = service.sample(self.rng.next_u64());
+                    self.queue.push(now + SOURCE_LATENCY, server_event(ARRIVAL, service_time));
+                    self.queue.push(now + interarrival.sample(self.rng.next_u64()), server_event(TIMER, 0));
                 }
-                ARRIVAL if self.busy => self.waiting.push_back(content),
+                ARRIVAL if self.busy => self.waiting.push_back(payload),
                 ARRIVAL => {
                     self.busy = true;
-                    self.queue.push(now + content, event(COMPLETION, content));
+                    self.queue.push(now + payload, server_event(COMPLETION, payload));
                 }
+                // `COMPLETION`: serve the next customer, if there is one.
                 _ => match self.waiting.pop_front() {
-                    Some(takes) => self.queue.push(now + takes, event(COMPLETION, takes)),
+                    Some(service_time) => {
+                        self.queue.push(now + service_time, server_event(COMPLETION, service_time))
+                    }
                     None => self.busy = false,
                 },
             }

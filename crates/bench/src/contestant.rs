@@ -1,4 +1,4 @@
-//! Who takes part: engines in this process and engines in a process of their own.
+//! Runs and times an engine, either in this process or in a subprocess.
 
 use std::io::{BufRead, BufReader, Write};
 use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
@@ -6,41 +6,43 @@ use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
 use cpu_time::ProcessTime;
 use netsplit_bench::{Run, Workload};
 
-/// Something that handles events and can tell how long that took.
+/// An engine that the benchmark can time.
 pub trait Contestant {
-    /// Processor-seconds for so many more events of a workload.
-    fn seconds(&mut self, workload: Workload, events: u64) -> Result<f64, String>;
+    /// Processes the next `events` events of a workload, and returns the CPU time in seconds.
+    fn measure(&mut self, workload: Workload, events: u64) -> Result<f64, String>;
 }
 
 /// An engine in this process.
-pub struct Native {
+pub struct InProcess {
     start: fn(Workload) -> Box<dyn Run>,
+    /// The run of each workload, which is started on first use.
     runs: [Option<Box<dyn Run>>; 3],
 }
 
-impl Native {
+impl InProcess {
     pub fn new(start: fn(Workload) -> Box<dyn Run>) -> Self {
         Self { start, runs: [None, None, None] }
     }
 }
 
-impl Contestant for Native {
-    fn seconds(&mut self, workload: Workload, events: u64) -> Result<f64, String> {
+impl Contestant for InProcess {
+    fn measure(&mut self, workload: Workload, events: u64) -> Result<f64, String> {
         let run = self.runs[workload as usize].get_or_insert_with(|| (self.start)(workload));
-        let begin = ProcessTime::now();
+        let start_time = ProcessTime::now();
         run.advance(events);
-        Ok(begin.elapsed().as_secs_f64())
+        Ok(start_time.elapsed().as_secs_f64())
     }
 }
 
-/// An engine in a process that reads lines "WORKLOAD EVENTS" and answers each with processor-seconds.
-pub struct Apart {
+/// An engine in a subprocess. It reads lines of the form "WORKLOAD EVENTS", and answers each with the CPU
+/// time in seconds.
+pub struct Subprocess {
     child: Child,
-    to: ChildStdin,
-    from: BufReader<ChildStdout>,
+    stdin: ChildStdin,
+    stdout: BufReader<ChildStdout>,
 }
 
-impl Apart {
+impl Subprocess {
     pub fn spawn(command: &mut Command) -> Result<Self, String> {
         let program = command.get_program().to_string_lossy().into_owned();
         let mut child = command
@@ -48,23 +50,23 @@ impl Apart {
             .stdout(Stdio::piped())
             .spawn()
             .map_err(|error| format!("{program} does not start: {error}"))?;
-        let (Some(to), Some(from)) = (child.stdin.take(), child.stdout.take()) else {
+        let (Some(stdin), Some(stdout)) = (child.stdin.take(), child.stdout.take()) else {
             return Err(format!("{program} has no pipes"));
         };
-        Ok(Self { child, to, from: BufReader::new(from) })
+        Ok(Self { child, stdin, stdout: BufReader::new(stdout) })
     }
 }
 
-impl Contestant for Apart {
-    fn seconds(&mut self, workload: Workload, events: u64) -> Result<f64, String> {
+impl Contestant for Subprocess {
+    fn measure(&mut self, workload: Workload, events: u64) -> Result<f64, String> {
         let mut answer = String::new();
-        writeln!(self.to, "{} {events}", workload as usize).map_err(|error| error.to_string())?;
-        self.from.read_line(&mut answer).map_err(|error| error.to_string())?;
+        writeln!(self.stdin, "{} {events}", workload as usize).map_err(|error| error.to_string())?;
+        self.stdout.read_line(&mut answer).map_err(|error| error.to_string())?;
         answer.trim().parse().map_err(|_| format!("it answered {answer:?}"))
     }
 }
 
-impl Drop for Apart {
+impl Drop for Subprocess {
     fn drop(&mut self) {
         let _ = self.child.kill();
         let _ = self.child.wait();

@@ -1,4 +1,4 @@
-//! What the WebAssembly module offers to `runners/wasm.mjs`.
+//! The function that the WebAssembly module exports to `runners/wasm.mjs`.
 
 use std::cell::RefCell;
 
@@ -8,11 +8,12 @@ use crate::workload::{Run, Workload};
 use crate::{bare, netsplit};
 
 thread_local! {
+    /// The runs by engine and workload. Each is started on first use.
     static RUNS: RefCell<[[Option<Box<dyn Run>>; 3]; 2]> = RefCell::default();
 }
 
-/// Handles so many more events of a workload (its place in [`Workload::ALL`]) on engine 0 (netsplit) or 1
-/// (the bare loop).
+/// Processes the next `events` events. `engine` is 0 for netsplit or 1 for the bare loop, and `workload` is
+/// an index into [`Workload::ALL`].
 #[wasm_bindgen]
 pub fn advance(engine: u32, workload: u32, events: u32) {
     RUNS.with_borrow_mut(|runs| {

@@ -1,5 +1,5 @@
-//! The three workloads on the engine and on the bare loop that is its limit, for native code and WebAssembly
-//! alike. The peers and the measuring are in the binary.
+//! Implements the three workloads on the netsplit engine and on a bare event loop. This library compiles to
+//! both native code and WebAssembly. The other simulators and the timing code are in the binary.
 
 pub mod bare;
 pub mod netsplit;

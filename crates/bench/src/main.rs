@@ -1,12 +1,15 @@
-//! The engine's speed beside other simulators': three workloads, one table, and the ratios aimed for. Below it whole systems of
-//! the project, which have no peers.
+//! Compares the engine's speed with that of other simulators on three workloads, and checks the ratios
+//! against targets. It also measures some of netsplit's whole systems, which have no counterpart in the other
+//! simulators.
 //!
-//! Everyone does the same work in the same run: rounds alternate between rows, processor time is measured,
-//! warm-up and set-up are not, and an event is what [`netsplit_bench::workload`] says. Everyone is compiled
-//! with cargo's plain release profile, as their users have them; with fat link-time optimisation
-//! (`CARGO_PROFILE_RELEASE_LTO=fat`) simcore and nexosim gain most. The bare
-//! loop is a limit, not a peer: heap, slab and the model's own work, without nodes, links, faults, trace or
-//! hash. A row that this machine cannot run is skipped with the reason.
+//! Each engine is one row of the table, and all do the same work. The rows take turns within each round. The
+//! benchmark measures CPU time, without setup and warm-up. [`netsplit_bench::workload`] defines what counts
+//! as an event. If this machine cannot run a row, the row is skipped and the reason is printed.
+//!
+//! All engines are compiled with Cargo's default release profile, as their users would compile them. simcore
+//! and nexosim gain the most from fat link-time optimization (`CARGO_PROFILE_RELEASE_LTO=fat`).
+//!
+//! The bare loop is an upper bound rather than a competitor. See [`netsplit_bench::bare`].
 
 mod contestant;
 mod peers;
@@ -34,7 +37,7 @@ struct Options {
 }
 
 fn main() -> ExitCode {
-    let result = match options(std::env::args().skip(1)) {
+    let result = match parse_options(std::env::args().skip(1)) {
         Ok(Some(options)) => run(&options),
         Ok(None) => {
             print!("{USAGE}");
@@ -51,13 +54,16 @@ fn main() -> ExitCode {
     }
 }
 
-fn options(mut args: impl Iterator<Item = String>) -> Result<Option<Options>, String> {
-    let mut options =
-        Options { effort: Effort { rounds: 101, turn: 0.02, runs: 5 }, only: Vec::new(), json: None };
+fn parse_options(mut args: impl Iterator<Item = String>) -> Result<Option<Options>, String> {
+    let mut options = Options {
+        effort: Effort { rounds: 101, turn_seconds: 0.02, system_runs: 5 },
+        only: Vec::new(),
+        json: None,
+    };
     while let Some(arg) = args.next() {
         let mut value = || args.next().ok_or_else(|| format!("{arg} needs a value"));
         match arg.as_str() {
-            "--quick" => options.effort = Effort { rounds: 9, turn: 0.02, runs: 3 },
+            "--quick" => options.effort = Effort { rounds: 9, turn_seconds: 0.02, system_runs: 3 },
             "--only" => options.only.push(value()?),
             "--json" => options.json = Some(value()?),
             "--help" | "-h" => return Ok(None),
@@ -68,12 +74,12 @@ fn options(mut args: impl Iterator<Item = String>) -> Result<Option<Options>, St
 }
 
 fn run(options: &Options) -> Result<(), String> {
-    let mut rows = rows::chosen(&options.only);
-    let named = |name: &str| {
+    let mut rows = rows::select(&options.only);
+    let is_selected = |name: &str| {
         let lower = |text: &str| text.to_lowercase();
         options.only.is_empty() || options.only.iter().any(|part| lower(name).contains(&lower(part)))
     };
-    let systems: Vec<&System> = SYSTEMS.iter().filter(|system| named(system.name)).collect();
+    let systems: Vec<&System> = SYSTEMS.iter().filter(|system| is_selected(system.name)).collect();
     if rows.is_empty() && systems.is_empty() {
         return Err("no row has such a name".into());
     }
@@ -86,7 +92,7 @@ fn run(options: &Options) -> Result<(), String> {
         report::print_outcomes(&outcomes);
     }
     let systems: Vec<(&System, f64)> =
-        systems.into_iter().map(|system| (system, system.speed(options.effort.runs))).collect();
+        systems.into_iter().map(|system| (system, system.speed(options.effort.system_runs))).collect();
     report::print_systems(&systems);
     if let Some(path) = &options.json {
         let text = format!("{:#}\n", report::json(&scores, &outcomes, &systems));

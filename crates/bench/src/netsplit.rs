@@ -1,4 +1,5 @@
-//! The engine as every algorithm uses it: nodes, contexts, network, processors, trace and hash.
+//! The workloads on the netsplit engine, with everything that a real algorithm uses: nodes, contexts, the
+//! network, processors, the trace and the trace hash.
 
 use netsplit_sim::core::NodeMeta;
 use netsplit_sim::distribution::Distribution;
@@ -9,12 +10,15 @@ use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Body, Detail, NodeView};
 use netsplit_sim::{Cluster, Simulation, digest};
 
-use crate::workload::{BETWEEN, LATENCY, LEAST, MOST, NODES, Run, SERVICE, WIRE, Workload};
+use crate::workload::{
+    LATENCY, MAX_DELAY, MEAN_INTERARRIVAL_TIME, MEAN_SERVICE_TIME, MIN_DELAY, NODES, Run, SOURCE_LATENCY,
+    Workload,
+};
 
 const SEED: u64 = 1;
 const SERVER: NodeId = NodeId(1);
-const TO: Purpose = Purpose::named("bench.to");
-const NEXT: Purpose = Purpose::named("bench.next");
+const DESTINATION: Purpose = Purpose::named("bench.to");
+const NEXT_ARRIVAL: Purpose = Purpose::named("bench.next");
 const DEMAND: Purpose = Purpose::named("bench.demand");
 
 /// Starts a workload.
@@ -25,14 +29,15 @@ pub fn start(workload: Workload) -> Box<dyn Run> {
             Box::new(cluster(Distribution::Constant(LATENCY), vec![Player { received: 0 }; 2]))
         }
         Workload::Random => Box::new(cluster(
-            Distribution::Uniform { min: LEAST, max: MOST },
-            vec![Passer { received: 0 }; NODES as usize],
+            Distribution::Uniform { min: MIN_DELAY, max: MAX_DELAY },
+            vec![Forwarder { received: 0 }; NODES as usize],
         )),
         Workload::Queue => {
-            let between = Distribution::Exponential { mean: BETWEEN };
-            let service = Distribution::Exponential { mean: SERVICE };
-            let nodes = vec![Station::Source { between, sent: 0 }, Station::Server { service, served: 0 }];
-            let mut cluster = cluster(Distribution::Constant(WIRE), nodes);
+            let interarrival = Distribution::Exponential { mean: MEAN_INTERARRIVAL_TIME };
+            let service = Distribution::Exponential { mean: MEAN_SERVICE_TIME };
+            let nodes =
+                vec![Station::Source { interarrival, sent: 0 }, Station::Server { service, served: 0 }];
+            let mut cluster = cluster(Distribution::Constant(SOURCE_LATENCY), nodes);
             cluster.set_workers(SERVER, 1, 0);
             Box::new(cluster)
         }
@@ -40,9 +45,9 @@ pub fn start(workload: Workload) -> Box<dyn Run> {
 }
 
 fn cluster<N: Node>(latency: Distribution, nodes: Vec<N>) -> Cluster<N> {
-    let named = |(i, node)| (NodeMeta::new(format!("n{}", i + 1), 0), node);
+    let with_name = |(i, node)| (NodeMeta::new(format!("n{}", i + 1), 0), node);
     let network = Network::uniform(Profile::new(latency, Transport::Datagram));
-    Cluster::new(SEED, network, nodes.into_iter().enumerate().map(named).collect())
+    Cluster::new(SEED, network, nodes.into_iter().enumerate().map(with_name).collect())
 }
 
 impl<N: Node> Run for Cluster<N> {
@@ -68,10 +73,11 @@ impl Message for Ball {
     }
 }
 
-fn dot() -> NodeView {
+fn plain_view() -> NodeView {
     NodeView::new(Body::Ring, "role-server")
 }
 
+/// A node of the ping-pong workload.
 #[derive(Clone)]
 struct Player {
     received: u64,
@@ -97,16 +103,17 @@ impl Node for Player {
         digest::of(&[self.received])
     }
     fn observe(&self, _: &NodeStatus, _: Detail) -> NodeView {
-        dot()
+        plain_view()
     }
 }
 
+/// A node of the random workload.
 #[derive(Clone)]
-struct Passer {
+struct Forwarder {
     received: u64,
 }
 
-impl Node for Passer {
+impl Node for Forwarder {
     type Message = Ball;
     type Timer = ();
     type Disk = ();
@@ -117,7 +124,7 @@ impl Node for Passer {
     }
     fn receive(&mut self, _: NodeId, ball: Ball, ctx: &mut Ctx<'_, Self>) {
         self.received += 1;
-        let to = draw::below(ctx.draw(TO, self.received), NODES);
+        let to = draw::below(ctx.draw(DESTINATION, self.received), NODES);
         ctx.send(NodeId(to), ball);
     }
     fn timer(&mut self, (): (), _: &mut Ctx<'_, Self>) {}
@@ -125,11 +132,11 @@ impl Node for Passer {
         digest::of(&[self.received])
     }
     fn observe(&self, _: &NodeStatus, _: Detail) -> NodeView {
-        dot()
+        plain_view()
     }
 }
 
-/// A customer carries the quantile of the service that it wants; the server knows the law.
+/// A customer of the M/M/1 queue. The server converts `quantile`, a uniform random number, to a service time.
 #[derive(Clone)]
 struct Customer {
     number: u64,
@@ -145,9 +152,10 @@ impl Message for Customer {
     }
 }
 
+/// A node of the M/M/1 workload.
 #[derive(Clone)]
 enum Station {
-    Source { between: Distribution, sent: u64 },
+    Source { interarrival: Distribution, sent: u64 },
     Server { service: Distribution, served: u64 },
 }
 
@@ -167,13 +175,14 @@ impl Node for Station {
             *served += 1;
         }
     }
-    // Compiled into the loop, as the handlers of the other two workloads are without being asked: 4 % fewer instructions.
+    // Inlining saves 4% of the instructions. The compiler inlines the other two workloads' handlers without a
+    // hint.
     #[inline]
     fn timer(&mut self, (): (), ctx: &mut Ctx<'_, Self>) {
-        if let Self::Source { between, sent } = self {
+        if let Self::Source { interarrival, sent } = self {
             *sent += 1;
             ctx.send(SERVER, Customer { number: *sent, quantile: ctx.draw(DEMAND, *sent) });
-            ctx.set_timer(between.sample(ctx.draw(NEXT, *sent)), ());
+            ctx.set_timer(interarrival.sample(ctx.draw(NEXT_ARRIVAL, *sent)), ());
         }
     }
     fn demand(&self, _: NodeId, customer: &Customer) -> Nanos {
@@ -189,6 +198,6 @@ impl Node for Station {
         }
     }
     fn observe(&self, _: &NodeStatus, _: Detail) -> NodeView {
-        dot()
+        plain_view()
     }
 }

@@ -1,4 +1,4 @@
-//! The table, the aims and the numbers as JSON.
+//! Prints the results, compares them with the targets ("aims" in the output), and converts them to JSON.
 
 use netsplit_bench::Workload;
 use serde_json::{Map, Value, json};
@@ -7,59 +7,62 @@ use crate::rounds::Score;
 use crate::rows::{BARE, NETSPLIT, NETSPLIT_WASM, SIMCORE};
 use crate::systems::System;
 
-/// A speed of a row that is to reach so many times another row's, or so many million events a second.
-struct Aim {
+/// The speed that a row should reach.
+struct Target {
     row: &'static str,
-    than: Option<&'static str>,
-    /// By workload; no number is no aim.
-    least: [Option<f64>; 3],
+    /// The row to compare with. If there is none, `minimum` is in millions of events per second instead of a
+    /// ratio.
+    baseline: Option<&'static str>,
+    /// The minimum for each workload, or `None` if that workload has no target.
+    minimum: [Option<f64>; 3],
 }
 
-const AIMS: [Aim; 4] = [
-    Aim { row: NETSPLIT, than: Some(SIMCORE), least: [Some(2.0); 3] },
-    Aim { row: NETSPLIT, than: Some(BARE), least: [Some(0.5); 3] },
-    Aim { row: NETSPLIT_WASM, than: Some(NETSPLIT), least: [Some(0.5); 3] },
-    Aim { row: NETSPLIT_WASM, than: None, least: [Some(5.0), None, Some(5.0)] },
+const TARGETS: [Target; 4] = [
+    Target { row: NETSPLIT, baseline: Some(SIMCORE), minimum: [Some(2.0); 3] },
+    Target { row: NETSPLIT, baseline: Some(BARE), minimum: [Some(0.5); 3] },
+    Target { row: NETSPLIT_WASM, baseline: Some(NETSPLIT), minimum: [Some(0.5); 3] },
+    Target { row: NETSPLIT_WASM, baseline: None, minimum: [Some(5.0), None, Some(5.0)] },
 ];
 
-/// What became of an aim on one workload.
+/// The result for one target on one workload.
 pub struct Outcome {
-    what: String,
+    label: String,
     workload: Workload,
-    is: f64,
-    least: f64,
+    measured: f64,
+    minimum: f64,
     unit: &'static str,
 }
 
 impl Outcome {
     fn passes(&self) -> bool {
-        self.is >= self.least
+        self.measured >= self.minimum
     }
 }
 
-/// Every aim whose rows were measured.
+/// Evaluates every target whose rows were measured.
 pub fn outcomes(scores: &[Score]) -> Vec<Outcome> {
     let score = |row: &str| scores.iter().find(|score| score.name == row);
-    let mut all = Vec::new();
-    for aim in &AIMS {
+    let mut outcomes = Vec::new();
+    for target in &TARGETS {
         for workload in Workload::ALL {
-            let Some(least) = aim.least[workload as usize] else { continue };
-            let Some(own) = score(aim.row) else { continue };
-            let (what, is, unit) = match aim.than {
-                None => (aim.row.to_owned(), own.speed(workload).ok(), " M/s"),
+            let Some(minimum) = target.minimum[workload as usize] else { continue };
+            let Some(row_score) = score(target.row) else { continue };
+            let (label, measured, unit) = match target.baseline {
+                None => (target.row.to_owned(), row_score.speed(workload).ok(), " M/s"),
                 Some(other) => {
-                    let is = score(other).and_then(|other| own.beside(other, workload));
-                    (format!("{} / {other}", aim.row), is, "x")
+                    let measured =
+                        score(other).and_then(|other| row_score.speed_relative_to(other, workload));
+                    (format!("{} / {other}", target.row), measured, "x")
                 }
             };
-            let Some(is) = is else { continue };
-            all.push(Outcome { what, workload, is, least, unit });
+            let Some(measured) = measured else { continue };
+            outcomes.push(Outcome { label, workload, measured, minimum, unit });
         }
     }
-    all
+    outcomes
 }
 
-/// Prints the table.
+/// Prints the speed of each row on each workload.
 pub fn print_table(scores: &[Score]) {
     println!("Millions of events per processor-second, median round\n");
     print!("{:18}", "");
@@ -82,37 +85,41 @@ pub fn print_table(scores: &[Score]) {
     }
 }
 
-/// Prints the aims.
+/// Prints whether each target was met.
 pub fn print_outcomes(outcomes: &[Outcome]) {
     println!("\nAims\n");
-    for o in outcomes {
-        let verdict = if o.passes() { "pass" } else { "SHORT" };
-        let (title, unit) = (o.workload.title(), o.unit);
-        println!("{:30}{title:14}{:>8.2}{unit:4} (aim {}{unit})  {verdict}", o.what, o.is, o.least);
+    for outcome in outcomes {
+        let verdict = if outcome.passes() { "pass" } else { "SHORT" };
+        let (title, unit) = (outcome.workload.title(), outcome.unit);
+        println!(
+            "{:30}{title:14}{:>8.2}{unit:4} (aim {}{unit})  {verdict}",
+            outcome.label, outcome.measured, outcome.minimum
+        );
     }
-    let short = outcomes.iter().filter(|outcome| !outcome.passes()).count();
-    println!("\n{} of {} aims reached", outcomes.len() - short, outcomes.len());
+    let missed = outcomes.iter().filter(|outcome| !outcome.passes()).count();
+    println!("\n{} of {} aims reached", outcomes.len() - missed, outcomes.len());
 }
 
-/// Prints how fast whole systems are.
+/// Prints the speed of each whole system.
 pub fn print_systems(systems: &[(&System, f64)]) {
     if !systems.is_empty() {
         println!("\nWhole systems, millions of events per processor-second\n");
     }
-    for (System { name, least, .. }, speed) in systems {
-        let verdict = if speed >= least { "pass" } else { "SHORT" };
-        println!("{name:30}{speed:>8.2} M/s (aim {least} M/s)  {verdict}");
+    for (System { name, min_speed, .. }, speed) in systems {
+        let verdict = if speed >= min_speed { "pass" } else { "SHORT" };
+        println!("{name:30}{speed:>8.2} M/s (aim {min_speed} M/s)  {verdict}");
     }
 }
 
-/// All numbers.
+/// Returns all results as JSON.
 pub fn json(scores: &[Score], outcomes: &[Outcome], systems: &[(&System, f64)]) -> Value {
     let rows: Map<String, Value> = scores
         .iter()
         .map(|score| {
             let speeds = Workload::ALL.into_iter().map(|workload| {
-                let value =
-                    score.speed(workload).map_or_else(|reason| json!({ "skipped": reason }), |s| json!(s));
+                let value = score
+                    .speed(workload)
+                    .map_or_else(|reason| json!({ "skipped": reason }), |speed| json!(speed));
                 (workload.title().to_owned(), value)
             });
             (score.name.to_owned(), Value::Object(speeds.collect()))
@@ -120,7 +127,15 @@ pub fn json(scores: &[Score], outcomes: &[Outcome], systems: &[(&System, f64)]) 
         .collect();
     let aims: Vec<Value> = outcomes
         .iter()
-        .map(|o| json!({ "what": o.what, "workload": o.workload.title(), "is": o.is, "aim": o.least, "passes": o.passes() }))
+        .map(|outcome| {
+            json!({
+                "what": outcome.label,
+                "workload": outcome.workload.title(),
+                "is": outcome.measured,
+                "aim": outcome.minimum,
+                "passes": outcome.passes(),
+            })
+        })
         .collect();
     let systems: Map<String, Value> =
         systems.iter().map(|(system, speed)| (system.name.to_owned(), json!(speed))).collect();

@@ -1,5 +1,5 @@
-//! Whole systems, as every face runs them: with processors, disks, watch, trace and hash. They have no peers; each has a speed
-//! of its own to reach.
+//! Measures whole systems as every frontend runs them: with processors, disks, invariant checks, the trace
+//! and the trace hash. The other simulators have no counterpart, so each system has an absolute speed target.
 
 use cpu_time::ProcessTime;
 use netsplit_protocols::parts::workload::Workload;
@@ -13,28 +13,28 @@ use netsplit_sim::node::{Action, NodeId};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
-/// A system under its load.
+/// A system and its workload.
 pub struct System {
     /// Its name in the table.
     pub name: &'static str,
-    /// Millions of events per processor-second that it is to reach.
-    pub least: f64,
+    /// The target speed, in millions of events per CPU second.
+    pub min_speed: f64,
     start: fn(u64) -> Box<dyn Simulation>,
     until: Nanos,
 }
 
-/// All of them.
+/// The systems to measure.
 pub const SYSTEMS: [System; 2] = [
     System {
         name: "10,000 gossiping nodes",
-        least: 2.0,
+        min_speed: 2.0,
         start: |seed| gossip(seed, "push"),
         until: 30 * SECOND,
     },
-    // The heaviest way: every node turns to another one in each cycle, whether it has news or not.
+    // The most expensive mode: every node contacts another in each cycle, even if it has no update to spread.
     System {
         name: "10,000 nodes, push and pull",
-        least: 2.0,
+        min_speed: 2.0,
         start: |seed| gossip(seed, "push_pull"),
         until: 10 * SECOND,
     },
@@ -42,12 +42,12 @@ pub const SYSTEMS: [System; 2] = [
 
 const SITES: u32 = 10_000;
 
-/// One update that one of 10,000 sites has, and that spreads as a rumor until nobody tells it any more; `way` is the
-/// algorithm's parameter `rumors`.
-fn gossip(seed: u64, way: &'static str) -> Box<dyn Simulation> {
+/// Builds a run in which one of 10,000 sites receives an update, which spreads as a rumor until no site
+/// passes it on. `mode` is the value of the algorithm's `rumors` parameter.
+fn gossip(seed: u64, mode: &'static str) -> Box<dyn Simulation> {
     let latency = Distribution::Uniform { min: MILLISECOND, max: 20 * MILLISECOND };
     let mut settings = Settings::defaults(Config::TABLE);
-    settings.set("rumors", Value::Choice(way)).expect("epidemics has this parameter");
+    settings.set("rumors", Value::Choice(mode)).expect("epidemics has this parameter");
     let mut cluster: Cluster<_> = epidemics::cluster(&Setup {
         seed,
         nodes: SITES,
@@ -66,15 +66,15 @@ fn gossip(seed: u64, way: &'static str) -> Box<dyn Simulation> {
 }
 
 impl System {
-    /// Millions of events per processor-second: the best of so many runs, each with a seed of its own.
+    /// Returns the best speed of `runs` runs with different seeds, in millions of events per CPU second.
     #[must_use]
-    pub fn speed(&self, rounds: u32) -> f64 {
-        let run = |seed| {
-            let mut run = (self.start)(u64::from(seed));
-            let begin = ProcessTime::now();
-            run.run(self.until, u64::MAX);
-            run.events() as f64 / 1e6 / begin.elapsed().as_secs_f64()
+    pub fn speed(&self, runs: u32) -> f64 {
+        let measure = |seed| {
+            let mut simulation = (self.start)(u64::from(seed));
+            let start_time = ProcessTime::now();
+            simulation.run(self.until, u64::MAX);
+            simulation.events() as f64 / 1e6 / start_time.elapsed().as_secs_f64()
         };
-        (1..=rounds).map(run).fold(0.0, f64::max)
+        (1..=runs).map(measure).fold(0.0, f64::max)
     }
 }

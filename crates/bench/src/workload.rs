@@ -1,43 +1,43 @@
-//! What is measured: three workloads, the same for everyone.
+//! The three workloads that every engine runs.
 //!
-//! An event is one arrival, one timer or one completion that the model handles. Whatever an engine does
-//! besides (a wake-up, a second hop inside) is its own affair and does not count.
+//! An event is one message arrival, timer or service completion that the model handles. An engine's internal
+//! steps, such as a wake-up or an extra hop, do not count as events.
 
 use netsplit_sim::time::{MILLISECOND, Nanos};
 
-/// Nodes of [`Workload::Random`].
+/// The number of nodes in [`Workload::Random`].
 pub const NODES: u32 = 1024;
-/// Latency of [`Workload::PingPong`] (ns).
+/// The message latency in [`Workload::PingPong`].
 pub const LATENCY: Nanos = MILLISECOND;
-/// Least delay of [`Workload::Random`] (ns).
-pub const LEAST: Nanos = MILLISECOND / 2;
-/// Greatest delay of [`Workload::Random`] (ns).
-pub const MOST: Nanos = MILLISECOND * 3 / 2;
-/// Mean time between arrivals of [`Workload::Queue`] (ns).
-pub const BETWEEN: Nanos = MILLISECOND;
-/// Mean service time of [`Workload::Queue`] (ns): load 0.9.
-pub const SERVICE: Nanos = MILLISECOND * 9 / 10;
-/// Way from the source to the server of [`Workload::Queue`] (ns).
-pub const WIRE: Nanos = MILLISECOND / 10;
+/// The minimum message delay in [`Workload::Random`].
+pub const MIN_DELAY: Nanos = MILLISECOND / 2;
+/// The maximum message delay in [`Workload::Random`].
+pub const MAX_DELAY: Nanos = MILLISECOND * 3 / 2;
+/// The mean time between two customers in [`Workload::Queue`].
+pub const MEAN_INTERARRIVAL_TIME: Nanos = MILLISECOND;
+/// The mean service time in [`Workload::Queue`], which gives a utilization of 0.9.
+pub const MEAN_SERVICE_TIME: Nanos = MILLISECOND * 9 / 10;
+/// The latency from the source to the server in [`Workload::Queue`].
+pub const SOURCE_LATENCY: Nanos = MILLISECOND / 10;
 
-/// A workload.
+/// A model that each engine implements.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Workload {
-    /// Two nodes send one ball to and fro with a constant latency. One event a hop.
+    /// Two nodes send one message, the ball, back and forth with a constant latency. Each hop is one event.
     PingPong,
-    /// 1,024 nodes begin with one message each; whoever gets one passes it on to a node drawn at random,
-    /// after a delay drawn uniformly. 1,024 events are pending; one event a hop.
+    /// 1,024 nodes start with one message each. A node forwards every message that it receives to a random
+    /// node, with a uniformly distributed delay. Each hop is one event, and 1,024 events are always pending.
     Random,
-    /// M/M/1 at load 0.9: a source's timer sends a customer to one first-come-first-served server. Three
-    /// events a customer: timer, arrival, completion.
+    /// An M/M/1 queue at a utilization of 0.9. Whenever its timer fires, a source sends a customer to a
+    /// first-come, first-served server. Each customer causes three events: timer, arrival and completion.
     Queue,
 }
 
 impl Workload {
-    /// All, in the order of the table's columns.
+    /// All workloads, in the order of the table's columns.
     pub const ALL: [Self; 3] = [Self::PingPong, Self::Random, Self::Queue];
 
-    /// Heading of its column.
+    /// Returns the heading of the workload's column.
     #[must_use]
     pub const fn title(self) -> &'static str {
         match self {
@@ -48,12 +48,12 @@ impl Workload {
     }
 }
 
-/// One workload under way on one engine; it never ends.
+/// A workload that is running on one engine. It never runs out of events.
 pub trait Run {
-    /// Handles so many more events.
+    /// Processes the next `events` events.
     fn advance(&mut self, events: u64);
 
-    /// Customers waiting or in service, for [`Workload::Queue`].
+    /// Returns the number of customers that are waiting or being served. Applies only to [`Workload::Queue`].
     fn in_system(&self) -> usize {
         0
     }

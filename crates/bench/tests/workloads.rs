@@ -1,11 +1,11 @@
-//! The workloads are what they say.
+//! Checks that the M/M/1 workload behaves like an M/M/1 queue.
 
 use netsplit_bench::{Run, Workload, bare, netsplit};
 
-/// Mean number of customers at load 0.9 is 9; seen just after an arrival it is 10, and a third of the events
-/// are arrivals.
+/// At a utilization of 0.9, the mean number of customers is 9 over time, but 10 just after an arrival. The
+/// test samples after events, a third of which are arrivals, so it accepts a range around both.
 #[test]
-fn the_queue_is_as_long_as_theory_says() {
+fn the_mean_queue_length_matches_queueing_theory() {
     for start in [netsplit::start as fn(Workload) -> Box<dyn Run>, bare::start] {
         let mut run = start(Workload::Queue);
         let samples = 60_000;

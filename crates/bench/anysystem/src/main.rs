@@ -1,7 +1,8 @@
-//! The row of anysystem 0.3. Reads lines "WORKLOAD EVENTS", answers each with the processor-seconds it took.
+//! Runs the workloads on anysystem 0.3. Reads lines of the form "WORKLOAD EVENTS", and answers each with the
+//! CPU time in seconds.
 //!
-//! Its log keeps every message for ever, so each line gets a new system; building it is not timed. It has no
-//! processors: on M/M/1 the server keeps its queue itself and sets timers.
+//! anysystem logs every message and never frees the log, so each line gets a new system. Building it is not
+//! timed. anysystem does not model processors, so the M/M/1 server manages its own queue with timers.
 
 use std::collections::VecDeque;
 use std::io::BufRead;
@@ -17,31 +18,33 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
         let line = line?;
         let (workload, events) = line.split_once(' ').ok_or("a line is: WORKLOAD EVENTS")?;
         let mut system = build(workload);
-        let begin = ProcessTime::now();
+        let start_time = ProcessTime::now();
         system.steps(events.parse()?);
-        println!("{}", begin.elapsed().as_secs_f64());
+        println!("{}", start_time.elapsed().as_secs_f64());
     }
     Ok(())
 }
 
-/// The system of a workload, by its place in the table. Times are in milliseconds.
+/// Builds the system for a workload: "0" is ping-pong, "1" is random forwarding, and "2" is the M/M/1 queue.
+/// Times are in milliseconds.
 fn build(workload: &str) -> System {
     let mut system = System::new(1);
     let names: Vec<String> = (0..if workload == "1" { NODES } else { 2 }).map(|i| format!("n{i}")).collect();
-    let (least, most) = [(1.0, 1.0), (0.5, 1.5), (0.1, 0.1)][workload.parse::<usize>().unwrap_or(0).min(2)];
-    system.network().set_delays(least, most);
+    let (min_delay, max_delay) =
+        [(1.0, 1.0), (0.5, 1.5), (0.1, 0.1)][workload.parse::<usize>().unwrap_or(0).min(2)];
+    system.network().set_delays(min_delay, max_delay);
     for (i, name) in names.iter().enumerate() {
         system.add_node(name);
         let process: Box<dyn Process> = match (workload, i) {
             ("0", _) => Box::new(Player),
-            ("1", _) => Box::new(Passer { names: names.clone() }),
+            ("1", _) => Box::new(Forwarder { names: names.clone() }),
             (_, 0) => Box::new(Source),
             _ => Box::new(Server { busy: false, waiting: VecDeque::new() }),
         };
         system.add_process(name, process, name);
     }
-    let starters = if workload == "1" { NODES } else { 1 };
-    for name in &names[..starters] {
+    let initial_senders = if workload == "1" { NODES } else { 1 };
+    for name in &names[..initial_senders] {
         system.send_local_message(name, Message::new("GO", ""));
     }
     system
@@ -73,11 +76,11 @@ impl Process for Player {
 }
 
 #[derive(Clone)]
-struct Passer {
+struct Forwarder {
     names: Vec<String>,
 }
 
-impl Process for Passer {
+impl Process for Forwarder {
     fn on_message(&mut self, message: Message, _: String, ctx: &mut Context) -> Result<(), String> {
         let to = (ctx.rand() * self.names.len() as f64) as usize;
         ctx.send(message, self.names[to].clone());
@@ -109,7 +112,7 @@ impl Process for Source {
     }
 }
 
-/// Draws a service time when service begins; first come, first served.
+/// A first-come, first-served server. It samples each service time when the service begins.
 #[derive(Clone)]
 struct Server {
     busy: bool,
@@ -122,8 +125,8 @@ impl Process for Server {
             self.waiting.push_back(message);
         } else {
             self.busy = true;
-            let takes = exponential(ctx, 0.9);
-            ctx.set_timer("done", takes);
+            let service_time = exponential(ctx, 0.9);
+            ctx.set_timer("done", service_time);
         }
         Ok(())
     }
@@ -133,8 +136,8 @@ impl Process for Server {
     fn on_timer(&mut self, _: String, ctx: &mut Context) -> Result<(), String> {
         self.busy = self.waiting.pop_front().is_some();
         if self.busy {
-            let takes = exponential(ctx, 0.9);
-            ctx.set_timer("done", takes);
+            let service_time = exponential(ctx, 0.9);
+            ctx.set_timer("done", service_time);
         }
         Ok(())
     }

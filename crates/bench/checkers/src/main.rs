@@ -1,7 +1,9 @@
-//! The linearizability checker's speed beside others': the same histories, one table with ratios.
+//! Compares the speed of netsplit's linearizability checker with that of other checkers, on the same
+//! histories.
 //!
-//! Processor time of one check, best of many, in a process of its own with a limit: some never end. What each
-//! needs to read the history in its own form is not measured, but ours begins with the history of all keys.
+//! Each figure is the best CPU time of many checks. It is measured in a subprocess with a timeout, because
+//! some checks would never finish. Converting a history to another checker's format is not timed, but
+//! netsplit's time includes splitting the history by key.
 
 mod peers;
 mod workload;
@@ -18,11 +20,12 @@ use workload::{CASES, Case};
 
 const ROWS: [&str; 5] = ["netsplit", "netsplit, live", "porcupine-rs", "todc-utils", "stateright"];
 
-/// Seconds that one row may take for one case.
-const LIMIT: u32 = 10;
+/// The time limit for one checker on one case.
+const TIMEOUT_SECONDS: u32 = 10;
 
 fn main() -> ExitCode {
     let args: Vec<usize> = std::env::args().skip(1).filter_map(|arg| arg.parse().ok()).collect();
+    // With two arguments, this is the subprocess that measures one cell of the table.
     if let [row, case] = args[..] {
         return match measure(row, CASES[case]) {
             Some(seconds) => {
@@ -36,16 +39,16 @@ fn main() -> ExitCode {
     print!("{:42}", "");
     ROWS.iter().for_each(|row| print!("{row:>22}"));
     println!();
-    for (number, case) in CASES.iter().enumerate() {
+    for (case_index, case) in CASES.iter().enumerate() {
         print!("{:42}", case.name);
-        let mut ours = None;
+        let mut netsplit_seconds = None;
         for row in 0..ROWS.len() {
-            match apart(row, number) {
+            match measure_in_subprocess(row, case_index) {
                 Ok(seconds) => {
-                    let ours = *ours.get_or_insert(seconds);
-                    print!("{:>12.3} {:>8.1}x", seconds * 1e3, seconds / ours);
+                    let netsplit_seconds = *netsplit_seconds.get_or_insert(seconds);
+                    print!("{:>12.3} {:>8.1}x", seconds * 1e3, seconds / netsplit_seconds);
                 }
-                Err(why) => print!("{why:>22}"),
+                Err(reason) => print!("{reason:>22}"),
             }
         }
         println!();
@@ -53,8 +56,8 @@ fn main() -> ExitCode {
     ExitCode::SUCCESS
 }
 
-/// Measures in a process of its own.
-fn apart(row: usize, case: usize) -> Result<f64, String> {
+/// Calls [`measure`] in a subprocess, which is killed after the timeout.
+fn measure_in_subprocess(row: usize, case: usize) -> Result<f64, String> {
     let program = std::env::current_exe().map_err(|error| error.to_string())?;
     let mut child = Command::new(program)
         .args([row.to_string(), case.to_string()])
@@ -62,7 +65,7 @@ fn apart(row: usize, case: usize) -> Result<f64, String> {
         .stderr(Stdio::null())
         .spawn()
         .map_err(|error| error.to_string())?;
-    for _ in 0..LIMIT * 50 {
+    for _ in 0..TIMEOUT_SECONDS * 50 {
         match child.try_wait() {
             Ok(None) => std::thread::sleep(Duration::from_millis(20)),
             Ok(Some(status)) if status.success() => {
@@ -77,10 +80,11 @@ fn apart(row: usize, case: usize) -> Result<f64, String> {
     }
     let _ = child.kill();
     let _ = child.wait();
-    Err(format!("over {LIMIT} s"))
+    Err(format!("over {TIMEOUT_SECONDS} s"))
 }
 
-/// Processor-seconds of one check; nothing if the verdict is wrong.
+/// Returns the best CPU time of one check in seconds, or `None` if the verdict is wrong or undecided. `row`
+/// is an index into [`ROWS`].
 fn measure(row: usize, case: Case) -> Option<f64> {
     let history = workload::history(case);
     let keys = peers::operations(&history);
@@ -88,39 +92,39 @@ fn measure(row: usize, case: Case) -> Option<f64> {
     let todc: Vec<_> = keys.iter().map(|(_, ops)| peers::todc::prepare(ops)).collect();
     let (mut best, mut total) = (f64::INFINITY, 0.0);
     while total < 0.3 {
-        let copies = todc.clone();
+        let todc_histories = todc.clone();
         let testers: Vec<_> = if row == 4 {
             keys.iter().map(|(_, ops)| peers::stateright::prepare(ops)).collect()
         } else {
             Vec::new()
         };
-        let begin = ProcessTime::now();
-        let fine = match row {
+        let start_time = ProcessTime::now();
+        let is_linearizable = match row {
             0 => {
-                let verdicts = registers(black_box(history.records()))
+                let first_failure = registers(black_box(history.records()))
                     .iter()
                     .map(|(_, ops)| check(ops, Model::Register, BUDGET))
                     .find(|verdict| *verdict != Verdict::Linearizable);
-                if verdicts == Some(Verdict::Undecided) {
+                if first_failure == Some(Verdict::Undecided) {
                     return None;
                 }
-                verdicts.is_none()
+                first_failure.is_none()
             }
             1 => {
                 let mut live = LiveChecker::new();
                 while !live.feed(black_box(&history), 1_000_000) {}
-                let seen = live.as_of(u64::MAX);
-                if seen.undecided > 0 {
+                let status = live.as_of(u64::MAX);
+                if status.undecided > 0 {
                     return None;
                 }
-                seen.violations == 0
+                status.violations == 0
             }
             2 => peers::porcupine::check(black_box(&porcupine)),
-            3 => copies.into_iter().all(|steps| peers::todc::check(black_box(steps))),
+            3 => todc_histories.into_iter().all(|steps| peers::todc::check(black_box(steps))),
             _ => testers.iter().all(|tester| peers::stateright::check(black_box(tester))),
         };
-        let seconds = begin.elapsed().as_secs_f64();
-        if fine == case.stale {
+        let seconds = start_time.elapsed().as_secs_f64();
+        if is_linearizable == case.has_stale_read {
             return None;
         }
         total += seconds;

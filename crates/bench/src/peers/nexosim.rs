@@ -1,11 +1,16 @@
-//! nexosim 1.0 on one thread. A model can delay only what it sends to itself, so a message on its way is an
-//! event that its sender schedules on itself and passes on when it is due. Ports are wired before the run:
-//! 1,024 nodes that can all reach each other go through one model that is the network.
+//! The workloads on nexosim 1.0, with one thread.
+//!
+//! A nexosim model can delay only the events that it sends to itself. A sender therefore schedules each
+//! message on itself, and forwards it when it is due. Ports must be connected before the run, so the 1,024
+//! nodes reach each other through a single `Network` model.
 
 use std::collections::VecDeque;
 use std::time::Duration;
 
-use netsplit_bench::workload::{BETWEEN, LATENCY, LEAST, MOST, NODES, Run, SERVICE, WIRE, Workload};
+use netsplit_bench::workload::{
+    LATENCY, MAX_DELAY, MEAN_INTERARRIVAL_TIME, MEAN_SERVICE_TIME, MIN_DELAY, NODES, Run, SOURCE_LATENCY,
+    Workload,
+};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::draw;
 use nexosim::model::{Context, Model, schedulable};
@@ -21,33 +26,35 @@ pub fn start(workload: Workload) -> Box<dyn Run> {
         Workload::Random => random(),
         Workload::Queue => queue(),
     };
-    Box::new(Nexosim(sim.expect("the bench is assembled rightly")))
+    Box::new(Nexosim(sim.expect("the models are connected correctly")))
 }
 
 struct Nexosim(Simulation);
 
 impl Run for Nexosim {
-    /// One step runs all that is due at one nanosecond: nearly always one event.
+    /// One step processes all events that are due in the same nanosecond, which is almost always a single
+    /// event.
     fn advance(&mut self, events: u64) {
         for _ in 0..events {
-            self.0.step().expect("the simulation goes on");
+            self.0.step().expect("the step succeeds");
         }
     }
 }
 
-/// A span drawn from this law; 0 cannot be scheduled.
-fn span(law: &Distribution, draws: &mut u64) -> Duration {
-    *draws += 1;
-    Duration::from_nanos(law.sample(draw::keyed(7, *draws)).max(1))
+/// Samples a duration of at least 1 ns, because nexosim cannot schedule an event with a delay of 0.
+fn sample_duration(distribution: &Distribution, draw_count: &mut u64) -> Duration {
+    *draw_count += 1;
+    Duration::from_nanos(distribution.sample(draw::keyed(7, *draw_count)).max(1))
 }
 
 fn ping_pong() -> Result<Simulation, SimulationError> {
-    let mut players = [true, false].map(|serves| Player { serves, ball: Output::default(), received: 0 });
-    let boxes = [(); 2].map(|()| Mailbox::new());
-    players[0].ball.connect(Player::receive, &boxes[1]);
-    players[1].ball.connect(Player::receive, &boxes[0]);
+    let mut players =
+        [true, false].map(|sends_first| Player { sends_first, ball: Output::default(), received: 0 });
+    let mailboxes = [(); 2].map(|()| Mailbox::new());
+    players[0].ball.connect(Player::receive, &mailboxes[1]);
+    players[1].ball.connect(Player::receive, &mailboxes[0]);
     let mut bench = SimInit::with_num_threads(1);
-    for ((player, mailbox), name) in players.into_iter().zip(boxes).zip(["a", "b"]) {
+    for ((player, mailbox), name) in players.into_iter().zip(mailboxes).zip(["a", "b"]) {
         bench = bench.add_model(player, mailbox, name);
     }
     bench.init(MonotonicTime::EPOCH)
@@ -55,7 +62,7 @@ fn ping_pong() -> Result<Simulation, SimulationError> {
 
 #[derive(Serialize, Deserialize)]
 struct Player {
-    serves: bool,
+    sends_first: bool,
     ball: Output<u64>,
     received: u64,
 }
@@ -64,7 +71,7 @@ struct Player {
 impl Player {
     #[nexosim(init)]
     async fn init(&mut self, cx: &Context<Self>) {
-        if self.serves {
+        if self.sends_first {
             self.receive(0, cx);
         }
     }
@@ -72,7 +79,7 @@ impl Player {
     fn receive(&mut self, ball: u64, cx: &Context<Self>) {
         self.received += 1;
         let latency = Duration::from_nanos(LATENCY);
-        cx.schedule_event(latency, schedulable!(Self::arrive), ball + 1).expect("in the future");
+        cx.schedule_event(latency, schedulable!(Self::arrive), ball + 1).expect("the delay is positive");
     }
 
     #[nexosim(schedulable)]
@@ -82,29 +89,29 @@ impl Player {
 }
 
 fn random() -> Result<Simulation, SimulationError> {
-    let mut wires = Wires { to: Vec::new(), draws: 0 };
-    let wires_box = Mailbox::new();
+    let mut network = Network { links: Vec::new(), draw_count: 0 };
+    let network_mailbox = Mailbox::new();
     let mut bench = SimInit::with_num_threads(1);
     for me in 0..NODES {
-        let (mut node, mailbox) = (Passer { me, out: Output::default(), received: 0 }, Mailbox::new());
-        node.out.connect(Wires::carry, &wires_box);
-        let mut wire = Output::default();
-        wire.connect(Passer::receive, &mailbox);
-        wires.to.push(wire);
+        let (mut node, mailbox) = (Forwarder { me, out: Output::default(), received: 0 }, Mailbox::new());
+        node.out.connect(Network::transmit, &network_mailbox);
+        let mut link = Output::default();
+        link.connect(Forwarder::receive, &mailbox);
+        network.links.push(link);
         bench = bench.add_model(node, mailbox, &format!("n{me}"));
     }
-    bench.add_model(wires, wires_box, "wires").init(MonotonicTime::EPOCH)
+    bench.add_model(network, network_mailbox, "wires").init(MonotonicTime::EPOCH)
 }
 
 #[derive(Serialize, Deserialize)]
-struct Passer {
+struct Forwarder {
     me: u32,
     out: Output<(u32, u64)>,
     received: u64,
 }
 
 #[Model]
-impl Passer {
+impl Forwarder {
     #[nexosim(init)]
     async fn init(&mut self) {
         self.receive(u64::from(self.me)).await;
@@ -118,39 +125,40 @@ impl Passer {
 }
 
 #[derive(Serialize, Deserialize)]
-struct Wires {
-    to: Vec<Output<u64>>,
-    draws: u64,
+struct Network {
+    links: Vec<Output<u64>>,
+    draw_count: u64,
 }
 
 #[Model]
-impl Wires {
-    fn carry(&mut self, message: (u32, u64), cx: &Context<Self>) {
-        let delay = span(&Distribution::Uniform { min: LEAST, max: MOST }, &mut self.draws);
-        cx.schedule_event(delay, schedulable!(Self::arrive), message).expect("in the future");
+impl Network {
+    fn transmit(&mut self, message: (u32, u64), cx: &Context<Self>) {
+        let delay =
+            sample_duration(&Distribution::Uniform { min: MIN_DELAY, max: MAX_DELAY }, &mut self.draw_count);
+        cx.schedule_event(delay, schedulable!(Self::arrive), message).expect("the delay is positive");
     }
 
     #[nexosim(schedulable)]
     async fn arrive(&mut self, (to, ball): (u32, u64)) {
-        self.to[to as usize].send(ball).await;
+        self.links[to as usize].send(ball).await;
     }
 }
 
 fn queue() -> Result<Simulation, SimulationError> {
-    let mut source = Source { customer: Output::default(), draws: 0 };
+    let mut source = Source { customer: Output::default(), draw_count: 0 };
     let server = Server { busy: false, waiting: VecDeque::new() };
-    let (source_box, server_box) = (Mailbox::new(), Mailbox::new());
-    source.customer.connect(Server::arrive, &server_box);
+    let (source_mailbox, server_mailbox) = (Mailbox::new(), Mailbox::new());
+    source.customer.connect(Server::arrive, &server_mailbox);
     SimInit::with_num_threads(1)
-        .add_model(source, source_box, "source")
-        .add_model(server, server_box, "server")
+        .add_model(source, source_mailbox, "source")
+        .add_model(server, server_mailbox, "server")
         .init(MonotonicTime::EPOCH)
 }
 
 #[derive(Serialize, Deserialize)]
 struct Source {
     customer: Output<Duration>,
-    draws: u64,
+    draw_count: u64,
 }
 
 #[Model]
@@ -162,45 +170,49 @@ impl Source {
 
     #[nexosim(schedulable)]
     fn next(&mut self, (): (), cx: &Context<Self>) {
-        let takes = span(&Distribution::Exponential { mean: SERVICE }, &mut self.draws);
-        let wire = Duration::from_nanos(WIRE);
-        cx.schedule_event(wire, schedulable!(Self::arrive), takes).expect("in the future");
-        let next = span(&Distribution::Exponential { mean: BETWEEN }, &mut self.draws);
-        cx.schedule_event(next, schedulable!(Self::next), ()).expect("in the future");
+        let service_time =
+            sample_duration(&Distribution::Exponential { mean: MEAN_SERVICE_TIME }, &mut self.draw_count);
+        let latency = Duration::from_nanos(SOURCE_LATENCY);
+        cx.schedule_event(latency, schedulable!(Self::arrive), service_time).expect("the delay is positive");
+        let next = sample_duration(
+            &Distribution::Exponential { mean: MEAN_INTERARRIVAL_TIME },
+            &mut self.draw_count,
+        );
+        cx.schedule_event(next, schedulable!(Self::next), ()).expect("the delay is positive");
     }
 
     #[nexosim(schedulable)]
-    async fn arrive(&mut self, takes: Duration) {
-        self.customer.send(takes).await;
+    async fn arrive(&mut self, service_time: Duration) {
+        self.customer.send(service_time).await;
     }
 }
 
 #[derive(Serialize, Deserialize)]
 struct Server {
     busy: bool,
-    /// Service times of those who wait.
+    /// The service times of the waiting customers.
     waiting: VecDeque<Duration>,
 }
 
 #[Model]
 impl Server {
-    fn arrive(&mut self, takes: Duration, cx: &Context<Self>) {
+    fn arrive(&mut self, service_time: Duration, cx: &Context<Self>) {
         if self.busy {
-            self.waiting.push_back(takes);
+            self.waiting.push_back(service_time);
         } else {
-            self.begin(takes, cx);
+            self.start_service(service_time, cx);
         }
     }
 
-    fn begin(&mut self, takes: Duration, cx: &Context<Self>) {
+    fn start_service(&mut self, service_time: Duration, cx: &Context<Self>) {
         self.busy = true;
-        cx.schedule_event(takes, schedulable!(Self::complete), ()).expect("in the future");
+        cx.schedule_event(service_time, schedulable!(Self::complete), ()).expect("the delay is positive");
     }
 
     #[nexosim(schedulable)]
     fn complete(&mut self, (): (), cx: &Context<Self>) {
         match self.waiting.pop_front() {
-            Some(takes) => self.begin(takes, cx),
+            Some(service_time) => self.start_service(service_time, cx),
             None => self.busy = false,
         }
     }

@@ -1,11 +1,14 @@
-//! simcore 0.1 with callbacks: a component per node, events emitted with a delay. It has no network of its
-//! own, and needs none here.
+//! The workloads on simcore 0.1, with its callback API. Each node is a component. simcore has no network
+//! model, so a message is an event that is emitted with a delay.
 
 use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use netsplit_bench::workload::{BETWEEN, LATENCY, LEAST, MOST, NODES, Run, SERVICE, WIRE, Workload};
+use netsplit_bench::workload::{
+    LATENCY, MAX_DELAY, MEAN_INTERARRIVAL_TIME, MEAN_SERVICE_TIME, MIN_DELAY, NODES, Run, SOURCE_LATENCY,
+    Workload,
+};
 use serde::Serialize;
 use simcore::{Event, EventHandler, Id, Simulation, SimulationContext, cast};
 
@@ -28,13 +31,13 @@ pub fn start(workload: Workload) -> Box<dyn Run> {
             let ids: Rc<[Id]> = contexts.iter().map(SimulationContext::id).collect();
             for (ctx, name) in contexts.into_iter().zip(&names) {
                 ctx.emit_self_now(Ball { number: 0 });
-                let passer = Passer { ctx, ids: ids.clone(), received: 0 };
-                sim.add_handler(name, Rc::new(RefCell::new(passer)));
+                let forwarder = Forwarder { ctx, ids: ids.clone(), received: 0 };
+                sim.add_handler(name, Rc::new(RefCell::new(forwarder)));
             }
         }
         Workload::Queue => {
             let (source, server) = (sim.create_context("source"), sim.create_context("server"));
-            source.emit_self_now(Next {});
+            source.emit_self_now(NextCustomer {});
             sim.add_handler("source", Rc::new(RefCell::new(Source { ctx: source, server: server.id() })));
             let server = Server { ctx: server, busy: false, waiting: VecDeque::new(), served: 0 };
             sim.add_handler("server", Rc::new(RefCell::new(server)));
@@ -56,13 +59,13 @@ struct Ball {
     number: u64,
 }
 #[derive(Clone, Serialize)]
-struct Next {}
+struct NextCustomer {}
 #[derive(Clone, Serialize)]
 struct Customer {
-    takes: f64,
+    service_time: f64,
 }
 #[derive(Clone, Serialize)]
-struct Done {}
+struct ServiceDone {}
 
 struct Player {
     ctx: SimulationContext,
@@ -81,19 +84,19 @@ impl EventHandler for Player {
     }
 }
 
-struct Passer {
+struct Forwarder {
     ctx: SimulationContext,
     ids: Rc<[Id]>,
     received: u64,
 }
 
-impl EventHandler for Passer {
+impl EventHandler for Forwarder {
     fn on(&mut self, event: Event) {
         cast!(match event.data {
             Ball { number } => {
                 self.received += 1;
                 let to = self.ids[self.ctx.gen_range(0..NODES) as usize];
-                let delay = self.ctx.gen_range(seconds(LEAST)..seconds(MOST));
+                let delay = self.ctx.gen_range(seconds(MIN_DELAY)..seconds(MAX_DELAY));
                 self.ctx.emit(Ball { number }, to, delay);
             }
         });
@@ -108,10 +111,13 @@ struct Source {
 impl EventHandler for Source {
     fn on(&mut self, event: Event) {
         cast!(match event.data {
-            Next {} => {
-                let takes = exponential(self.ctx.rand(), seconds(SERVICE));
-                self.ctx.emit(Customer { takes }, self.server, seconds(WIRE));
-                self.ctx.emit_self(Next {}, exponential(self.ctx.rand(), seconds(BETWEEN)));
+            NextCustomer {} => {
+                let service_time = exponential(self.ctx.rand(), seconds(MEAN_SERVICE_TIME));
+                self.ctx.emit(Customer { service_time }, self.server, seconds(SOURCE_LATENCY));
+                self.ctx.emit_self(
+                    NextCustomer {},
+                    exponential(self.ctx.rand(), seconds(MEAN_INTERARRIVAL_TIME)),
+                );
             }
         });
     }
@@ -120,7 +126,7 @@ impl EventHandler for Source {
 struct Server {
     ctx: SimulationContext,
     busy: bool,
-    /// Service times of those who wait (s).
+    /// The service times of the waiting customers, in seconds.
     waiting: VecDeque<f64>,
     served: u64,
 }
@@ -128,19 +134,19 @@ struct Server {
 impl EventHandler for Server {
     fn on(&mut self, event: Event) {
         cast!(match event.data {
-            Customer { takes } => {
+            Customer { service_time } => {
                 if self.busy {
-                    self.waiting.push_back(takes);
+                    self.waiting.push_back(service_time);
                 } else {
                     self.busy = true;
-                    self.ctx.emit_self(Done {}, takes);
+                    self.ctx.emit_self(ServiceDone {}, service_time);
                 }
             }
-            Done {} => {
+            ServiceDone {} => {
                 self.served += 1;
                 match self.waiting.pop_front() {
-                    Some(takes) => {
-                        self.ctx.emit_self(Done {}, takes);
+                    Some(service_time) => {
+                        self.ctx.emit_self(ServiceDone {}, service_time);
                     }
                     None => self.busy = false,
                 }
