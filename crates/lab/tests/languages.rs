@@ -1,4 +1,5 @@
-//! Documents mean the same in every language: what they ask of a node has English names, whatever the page says.
+//! Checks that scenario documents work in every language. They refer to a node's facts by their English
+//! names, even if the page displays a translation.
 
 use std::path::Path;
 
@@ -10,34 +11,35 @@ use netsplit_lab::teach::counterexample::explain;
 use netsplit_lab::teach::story::Lookahead;
 use netsplit_lab::{Experiment, gallery};
 
-/// Events between two looks.
-const SLICE: u64 = 100_000;
+/// The number of events to simulate in each call to `Lookahead::advance`.
+const EVENTS_PER_STEP: u64 = 100_000;
 
 fn install_spanish() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
-    let spanish = netsplit_words::load(&root, "es").expect("its files can be read");
+    let spanish = netsplit_words::load(&root, "es").expect("the locale files are readable");
     bundle::install(Box::leak(spanish.bundle().into_boxed_str()));
 }
 
 #[test]
-fn a_story_is_told_and_a_node_is_asked_in_spanish() {
+fn stories_and_breakpoints_use_english_facts_when_the_language_is_spanish() {
     install_spanish();
     assert_eq!((text::language().as_str(), text::to_english("Líder").as_str()), ("es", "Leader"));
 
-    // Its moments wait for states of nodes.
-    let document = gallery::document("leader-crash").expect("a story of the gallery");
+    // This story's moments are triggered by node states, which the document names in English.
+    let document = gallery::document("leader-crash").expect("the story is in the gallery");
     assert!(document.contains(r#""fact":"state""#));
-    let scenario = read(document, declarations::catalog()).expect("it is valid");
-    let mut ahead = Lookahead::new(&scenario).expect("it runs");
-    while !ahead.advance(SLICE) {}
-    assert!(ahead.moments().iter().all(|falls| falls.at().is_some()), "{:?}", ahead.moments());
+    let scenario = read(document, declarations::catalog()).expect("the story is valid");
+    let mut lookahead = Lookahead::new(&scenario).expect("the story runs");
+    while !lookahead.advance(EVENTS_PER_STEP) {}
+    assert!(lookahead.moments().iter().all(|moment| moment.at().is_some()), "{:?}", lookahead.moments());
 
-    let mut x = Experiment::open(&scenario).expect("it runs");
-    x.seek(1_000_000_000);
-    let leader = x.frame().nodes.into_iter().find(|node| node.state == "Líder").expect("somebody leads");
+    let mut experiment = Experiment::open(&scenario).expect("the story runs");
+    experiment.seek(1_000_000_000);
+    let leader =
+        experiment.frame().nodes.into_iter().find(|node| node.state == "Líder").expect("there is a leader");
     assert!(leader.caption.starts_with("mandato "), "{}", leader.caption);
-    let said = fact_choices(&x, leader.id);
-    assert!(said.contains(&("state".to_owned(), "Leader".to_owned())), "{said:?}");
+    let choices = fact_choices(&experiment, leader.id);
+    assert!(choices.contains(&("state".to_owned(), "Leader".to_owned())), "{choices:?}");
     assert_eq!(fact_label("state"), "estado");
 }
 

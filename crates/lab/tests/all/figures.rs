@@ -114,7 +114,7 @@ fn check_moment(experiment: &Experiment, at: &str) {
     let longest_finished = quantile(counted.clone(), 1.0).unwrap_or(1000.0);
     ages.sort_by(|a, b| b.total_cmp(a));
     let (waiting, young) =
-        ages.split_at(metrics.latency_ms.map_or(0, |it| it.count as usize) - counted.len());
+        ages.split_at(metrics.latency_ms.map_or(0, |latency| latency.count as usize) - counted.len());
     assert!(waiting.len() as u64 >= overdue && young.iter().all(|age| *age <= longest_finished), "{at}");
     counted.extend(waiting);
     assert_latency(metrics.latency_ms, &counted, at);
@@ -122,15 +122,19 @@ fn check_moment(experiment: &Experiment, at: &str) {
     if let Some(outage) = metrics.longest_write_outage.filter(|outage| outage.ms > 0.0) {
         check_outage(&all, outage, now, at);
     }
-    let durable = report.verdicts.iter().find(|it| it.promise == "durable").map(|it| it.number);
+    let durable =
+        report.verdicts.iter().find(|verdict| verdict.promise == "durable").map(|verdict| verdict.number);
     let charted = metrics.own.get("lost_writes").map(|lost| *lost as u64);
     if let Some((charted, durable)) = charted.zip(durable) {
         assert_eq!(charted, durable, "{at}");
     }
     // If writes can conflict, the counter shows those that the conflicts have overwritten.
-    let has_conflicts = report.verdicts.iter().any(|it| it.promise == "no_write_dropped");
-    let lost =
-        if has_conflicts { metrics.own.get("dropped").map(|it| *it as u64) } else { charted.or(durable) };
+    let has_conflicts = report.verdicts.iter().any(|verdict| verdict.promise == "no_write_dropped");
+    let lost = if has_conflicts {
+        metrics.own.get("dropped").map(|dropped| *dropped as u64)
+    } else {
+        charted.or(durable)
+    };
     let second = experiment.last_second();
     let expected = [
         (text!("scene-requests-answered"), Some(ok_count)),
@@ -150,11 +154,13 @@ fn check_moment(experiment: &Experiment, at: &str) {
 /// Compares the status line's waiting and overdue requests, and its last second, with the history.
 fn check_status_line(experiment: &Experiment, requests: &[Request], at: &str) {
     let (now, tally) = (experiment.now(), experiment.tally());
-    let with = |succeeded: Option<bool>| requests.iter().filter(move |it| it.succeeded() == succeeded);
+    let with =
+        |succeeded: Option<bool>| requests.iter().filter(move |request| request.succeeded() == succeeded);
     assert_eq!(tally.open_count(), with(None).count() as u64, "{at}");
     let is_recent = |request: &&Request| request.end.is_some_and(|(end, _)| end + SECOND > now);
-    let [ok, failed]: [Vec<f64>; 2] = [true, false]
-        .map(|succeeded| with(Some(succeeded)).filter(is_recent).map(|it| it.millis(now)).collect());
+    let [ok, failed]: [Vec<f64>; 2] = [true, false].map(|succeeded| {
+        with(Some(succeeded)).filter(is_recent).map(|request| request.millis(now)).collect()
+    });
     let second = experiment.last_second();
     assert_eq!((second.ok, second.unsuccessful()), (ok.len() as u64, failed.len() as u64), "{at}");
     assert!(agrees(second.p50, quantile([&ok[..], &failed].concat(), 0.5)), "{at}");
@@ -162,13 +168,14 @@ fn check_status_line(experiment: &Experiment, requests: &[Request], at: &str) {
         agrees(second.p99_ok, quantile(ok, 0.99)) && agrees(second.p99_failed, quantile(failed, 0.99)),
         "{at}"
     );
-    let total: u64 = with(Some(true)).filter_map(|it| Some(it.end?.0 - it.start)).sum();
+    let total: u64 = with(Some(true)).filter_map(|request| Some(request.end?.0 - request.start)).sum();
     let limit =
         total.checked_div(with(Some(true)).count() as u64).map_or(SECOND, |mean| SECOND.min(8 * mean));
-    let overdue_with_warm_up = with(None).filter(|it| now - it.start > limit).count();
+    let overdue_with_warm_up = with(None).filter(|request| now - request.start > limit).count();
     assert_eq!(tally.overdue_count(now), overdue_with_warm_up as u64, "{at}");
     let warm_up = experiment.document().workload.warm_up.0;
-    let overdue = with(None).filter(|it| it.start >= warm_up && now - it.start > limit).count();
+    let overdue =
+        with(None).filter(|request| request.start >= warm_up && now - request.start > limit).count();
     assert_eq!(experiment.operation_counts().2, overdue as u64, "{at}");
 }
 
@@ -177,7 +184,8 @@ fn ended_between(requests: &[Request], from: u64, to: u64) -> [Vec<f64>; 2] {
     let is_inside =
         |request: &&Request| request.end.is_some_and(|(end, _)| (from + 1..=to).contains(&end.max(1)));
     [true, false].map(|succeeded| {
-        let matching = requests.iter().filter(is_inside).filter(|it| it.succeeded() == Some(succeeded));
+        let matching =
+            requests.iter().filter(is_inside).filter(|request| request.succeeded() == Some(succeeded));
         matching.map(|request| request.millis(to)).collect()
     })
 }
@@ -215,8 +223,9 @@ fn check_dashboard(experiment: &Experiment, id: &str) {
         assert!(agrees(millis(3), quantile(durations, 0.5)), "{id} at {time}");
         // The p99 also includes the oldest of the requests that are waiting at that time.
         let mut counted = window(500).0.concat();
-        let mut waiting =
-            all.iter().filter(|it| it.start <= time && it.end.is_none_or(|(end, _)| end > time));
+        let mut waiting = all
+            .iter()
+            .filter(|request| request.start <= time && request.end.is_none_or(|(end, _)| end > time));
         while !agrees(millis(5), quantile(counted.clone(), 0.99)) {
             let oldest = waiting.next().unwrap_or_else(|| panic!("{id} at {time}: p99 is {:?}", millis(5)));
             counted.push((time - oldest.start) as f64 / 1e6);
@@ -242,7 +251,9 @@ fn check_outage(requests: &[Request], outage: WriteOutage, now: u64, at: &str) {
 /// Compares each complete bucket of the charts and of the timeline's lane of failures with the history.
 fn check_charts(experiment: &Experiment, id: &str) {
     let charts = experiment.time_series().charts();
-    let line = |chart: &str, line: usize| Some(&charts.iter().find(|it| it.id == chart)?.lines[line].1);
+    let line = |chart: &str, line: usize| {
+        Some(&charts.iter().find(|candidate| candidate.id == chart)?.lines[line].1)
+    };
     let lane = experiment.time_series().amounts().pop().expect("the lane of failures");
     let width = lane.bucket;
     let mut buckets = vec![[Vec::new(), Vec::new()]; (experiment.now() / width) as usize];
@@ -359,7 +370,7 @@ fn the_counters_of_queues_and_shards_count_the_lost_writes_in_the_history() {
         check_moment(&experiment, &scenario.title);
         let counters = scene(&experiment).counters;
         assert!(
-            counters.iter().any(|it| it.label == label && it.value != count(0)),
+            counters.iter().any(|counter| counter.label == label && counter.value != count(0)),
             "{}: {counters:?}",
             scenario.title
         );
@@ -463,7 +474,8 @@ fn a_design_has_one_p99_on_its_card_report_picture_and_chart() {
     let mut experiment = stalling_design("3s", 11);
     assert!(experiment.monitoring().is_some());
     check_dashboard(&experiment, "a stalling design");
-    let chart = experiment.time_series().charts().into_iter().find(|it| it.id == "latency").expect("a chart");
+    let chart =
+        experiment.time_series().charts().into_iter().find(|chart| chart.id == "latency").expect("a chart");
     assert_eq!(chart.bucket, SECOND);
     // At 3 s, the only slow requests are those that are still waiting.
     assert!(chart.lines[1].1[2] > Some(250.0), "{chart:?}");
@@ -491,8 +503,8 @@ fn the_rows_of_a_comparison_equal_each_history() {
         let mut all = requests(experiment);
         all.retain(|request| request.start >= SECOND);
         let [ok, failed] = ended_between(&all, 0, 10 * SECOND);
-        let is_timeout = |it: &&Request| {
-            matches!(it.end, Some((_, Outcome::Fail(Cause::Timeout) | Outcome::Unknown(Cause::Timeout))))
+        let is_timeout = |request: &&Request| {
+            matches!(request.end, Some((_, Outcome::Fail(Cause::Timeout) | Outcome::Unknown(Cause::Timeout))))
         };
         let timed_out = all.iter().filter(is_timeout).count();
         assert_eq!((timed_out > 0, failed.len() > timed_out), (side == 0, true));
@@ -539,7 +551,7 @@ fn running_to_an_event_stops_there_after_a_fault_on_many_nodes() {
     assert_eq!(experiment.events(), crash_event - 1);
     // The search for the first difference replays both runs to many events.
     let pair = Pair::new(seek_to_end(&early), seek_to_end(&late));
-    assert_eq!(pair.comparison().divergence().map(|it| it.event), Some(crash_event));
+    assert_eq!(pair.comparison().divergence().map(|divergence| divergence.event), Some(crash_event));
 }
 
 #[test]
@@ -559,7 +571,7 @@ fn a_crash_does_not_reset_the_count_of_writes_lost_to_conflicts() {
 fn a_run_in_the_workbench_starts_healthy() {
     let algorithms = registry::ALL_PATTERNS.iter().flat_map(registry::algorithms_of);
     let mut scenarios: Vec<Scenario> =
-        algorithms.map(|it| workbench_scenario(it.pattern.id, it.id)).collect();
+        algorithms.map(|algorithm| workbench_scenario(algorithm.pattern.id, algorithm.id)).collect();
     let first_screens =
         include_str!("../../../../web/starts.txt").lines().filter_map(|line| line.split_once(' '));
     scenarios.extend(first_screens.map(|(_, id)| story(id)));

@@ -29,7 +29,9 @@ fn with_fault(document: &Value, time: u64, fault: &Value) -> Value {
 /// The results that prove a violation of safety.
 fn violations(experiment: &Experiment) -> Vec<CheckResult> {
     let mut results = experiment.checks().results(DEFAULT_STEP_BUDGET);
-    results.retain(|it| it.aspect != "liveness" && !matches!(it.grade, Grade::Kept | Grade::Undecided));
+    results.retain(|result| {
+        result.aspect != "liveness" && !matches!(result.grade, Grade::Kept | Grade::Undecided)
+    });
     results
 }
 
@@ -55,7 +57,9 @@ fn assert_one_number(experiment: &Experiment, context: &str) {
         }
     }
     let announcements = experiment.checks().invariant_violations();
-    let latest = announcements.iter().rfind(|it| it.is_lost_write() && it.event <= experiment.events());
+    let latest = announcements
+        .iter()
+        .rfind(|announcement| announcement.is_lost_write() && announcement.event <= experiment.events());
     if let Some(latest) = latest.filter(|_| lost > 0) {
         let first_word = latest.sentence.split(' ').next().unwrap_or_default();
         // "An acknowledged write was lost" has no digits.
@@ -80,7 +84,11 @@ fn assert_violations_survive(
             assert!(later.iter().any(survives), "{context}: {before:?} became {later:#?}");
             // A loss keeps its time, so the later fault does not excuse it.
             if before.id == "durable" {
-                assert_eq!(durability(&experiment).map(|it| it.grade), Some(before.grade), "{context}");
+                assert_eq!(
+                    durability(&experiment).map(|result| result.grade),
+                    Some(before.grade),
+                    "{context}"
+                );
             }
         }
         assert_one_number(&experiment, &context);

@@ -4,28 +4,28 @@ use std::path::Path;
 
 use netsplit_lab::i18n::text;
 
-/// The files of this kind in a folder and in those within it, with their texts.
-fn sources(folder: &Path, kind: &str, into: &mut Vec<(String, String)>) {
+/// Appends the path and text of each file with this extension in `folder` and its subfolders.
+fn collect_files(folder: &Path, extension: &str, files: &mut Vec<(String, String)>) {
     let mut entries: Vec<_> =
         std::fs::read_dir(folder).expect("a folder").filter_map(|e| Some(e.ok()?.path())).collect();
     entries.sort();
     for path in entries {
         if path.is_dir() {
-            sources(&path, kind, into);
-        } else if path.extension().is_some_and(|e| e == kind) {
+            collect_files(&path, extension, files);
+        } else if path.extension().is_some_and(|e| e == extension) {
             let text = std::fs::read_to_string(&path).expect("text");
-            // What follows is for tests only.
+            // Leave out the test code at the end of the file.
             let shipped = text.split("#[cfg(test)]").next().unwrap_or_default().to_owned();
-            into.push((path.display().to_string(), shipped));
+            files.push((path.display().to_string(), shipped));
         }
     }
 }
 
-/// The literals right after each occurrence of `before`.
-fn literals<'a>(source: &'a str, before: &str) -> Vec<&'a str> {
+/// Returns the string literals that directly follow an occurrence of `marker`.
+fn literals_after<'a>(source: &'a str, marker: &str) -> Vec<&'a str> {
     source
-        .match_indices(before)
-        .filter_map(|(at, _)| source[at + before.len()..].trim_start().strip_prefix('"')?.split('"').next())
+        .match_indices(marker)
+        .filter_map(|(at, _)| source[at + marker.len()..].trim_start().strip_prefix('"')?.split('"').next())
         .collect()
 }
 
@@ -33,10 +33,10 @@ fn literals<'a>(source: &'a str, before: &str) -> Vec<&'a str> {
 fn no_message_is_missing() {
     let mut files = Vec::new();
     let protocols = Path::new(env!("CARGO_MANIFEST_DIR")).join("../protocols");
-    sources(&protocols, "rs", &mut files);
+    collect_files(&protocols, "rs", &mut files);
     let mut missing = Vec::new();
     for (path, source) in &files {
-        let mut ids = literals(source, "Text::new(");
+        let mut ids = literals_after(source, "Text::new(");
         let labels = [
             "Item::Fact(",
             "Item::Timer(",
@@ -46,7 +46,7 @@ fn no_message_is_missing() {
             "Item::Table(",
             "Item::Matrix(",
         ];
-        let labels = labels.iter().flat_map(|before| literals(source, before));
+        let labels = labels.iter().flat_map(|marker| literals_after(source, marker));
         ids.extend(labels.filter(|label| label.contains('-')));
         for prefix in ["\"role-", "\"phrase-", "\"scene-"] {
             let texts =
@@ -60,7 +60,7 @@ fn no_message_is_missing() {
 }
 
 #[test]
-fn the_labels_of_this_crate_are_there() {
+fn the_labs_own_labels_have_messages() {
     for id in [
         "status-crashed",
         "status-kept",
@@ -76,41 +76,46 @@ fn the_labels_of_this_crate_are_there() {
 }
 
 #[test]
-fn every_system_says_why_no_server_comes_by_hand() {
+fn every_system_that_cannot_add_a_server_explains_why() {
     for algorithm in
         netsplit_lab::catalog::declarations::catalog().patterns.iter().flat_map(|pattern| &pattern.algorithms)
     {
-        let said = netsplit_lab::catalog::no_op_faults::check_membership_changes(algorithm).err();
-        assert!(!said.is_some_and(|said| said.starts_with("members-")), "{}", algorithm.id);
+        let explanation = netsplit_lab::catalog::no_op_faults::check_membership_changes(algorithm).err();
+        // If the message is missing, the explanation is just its id.
+        assert!(
+            !explanation.is_some_and(|explanation| explanation.starts_with("members-")),
+            "{}",
+            algorithm.id
+        );
     }
 }
 
 #[test]
-fn names_of_invariants_are_those_of_invariants() {
+fn every_invariant_name_belongs_to_an_existing_invariant() {
     let mut files = Vec::new();
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
-    sources(&root.join("crates/protocols"), "rs", &mut files);
+    collect_files(&root.join("crates/protocols"), "rs", &mut files);
     let mut locales = Vec::new();
-    sources(&root.join("crates/protocols"), "ftl", &mut locales);
+    collect_files(&root.join("crates/protocols"), "ftl", &mut locales);
     locales.retain(|(path, _)| path.ends_with("en.ftl"));
-    let mut names = 0;
+    let mut checked_names = 0;
     for (path, messages) in &locales {
         for line in messages.lines().filter_map(|line| line.strip_prefix("invariant-")) {
             let (id, name) = line.split_once(" = ").expect("a message");
             let invariant = id.replace('-', "_");
-            let known = files.iter().any(|(_, source)| source.contains(&format!("\"{invariant}\"")));
-            assert!(known, "{path}: no algorithm watches {invariant}");
+            let is_used = files.iter().any(|(_, source)| source.contains(&format!("\"{invariant}\"")));
+            assert!(is_used, "{path}: no algorithm watches {invariant}");
             assert_eq!(text::invariant_name(&invariant), name);
-            names += 1;
+            checked_names += 1;
         }
     }
-    assert!(names > 0);
-    // One that has no name is called by its id.
+    assert!(checked_names > 0);
+    // An invariant without a message gets a name derived from its id.
     assert_eq!(text::invariant_name("total_order"), "total order");
 }
 
-/// Words in the names of messages that the field uses in every language.
-const FIELD: [&str; 55] = [
+/// Technical terms in the names of message kinds, which stay in English in every language.
+const UNTRANSLATED_TERMS: [&str; 55] = [
     "abort",
     "accept",
     "accepted",
@@ -169,28 +174,31 @@ const FIELD: [&str; 55] = [
 ];
 
 #[test]
-fn kinds_of_message_with_plain_names_have_one_in_each_language() {
+fn message_kinds_with_plain_english_names_are_translated() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let slug = |name: &str| -> String {
         name.chars().map(|c| if c.is_ascii_alphanumeric() { c.to_ascii_lowercase() } else { '-' }).collect()
     };
-    // "AppendEntries", "osd_map" and "FULLRESYNC" are the protocol's own.
-    let plain = |word: &str| {
+    // Only ordinary words are translated. Identifiers from a protocol, such as "AppendEntries", "osd_map" and
+    // "FULLRESYNC", are not.
+    let needs_translation = |word: &str| {
         let rest = word.trim_matches(|c: char| !c.is_alphabetic()).get(1..).unwrap_or_default();
         !rest.is_empty()
             && rest.chars().all(|c| c.is_ascii_lowercase() || matches!(c, '-' | '\''))
-            && !FIELD.contains(&word.trim_matches(|c: char| !c.is_alphabetic()).to_ascii_lowercase().as_str())
+            && !UNTRANSLATED_TERMS
+                .contains(&word.trim_matches(|c: char| !c.is_alphabetic()).to_ascii_lowercase().as_str())
     };
-    let known = netsplit_lab::catalog::declarations::catalog();
-    let all = known.patterns.iter().flat_map(|pattern| &pattern.algorithms);
-    let names: std::collections::BTreeSet<&String> = all.flat_map(|algorithm| &algorithm.messages).collect();
+    let catalog = netsplit_lab::catalog::declarations::catalog();
+    let algorithms = catalog.patterns.iter().flat_map(|pattern| &pattern.algorithms);
+    let names: std::collections::BTreeSet<&String> =
+        algorithms.flat_map(|algorithm| &algorithm.messages).collect();
     for code in netsplit_words::languages(&root).expect("the folder of the locales") {
-        let words = netsplit_words::load(&root, &code).expect("its files can be read");
+        let locale = netsplit_words::load(&root, &code).expect("the locale files are readable");
         let missing: Vec<String> = names
             .iter()
-            .filter(|name| code != netsplit_words::ENGLISH && name.split([' ', ',']).any(plain))
+            .filter(|name| code != netsplit_words::ENGLISH && name.split([' ', ',']).any(needs_translation))
             .map(|name| format!("{}{}", netsplit_words::messages::KIND_PREFIX, slug(name)))
-            .filter(|id| words.message(id).is_none())
+            .filter(|id| locale.message(id).is_none())
             .collect();
         assert!(missing.is_empty(), "the system's {code}.ftl lacks {missing:?}");
     }

@@ -1,6 +1,6 @@
 //! Checks that clients send the operations that a system declares, and find the right server for each key.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_protocols::operations::Object;
 use netsplit_protocols::parts::workload::{Arrivals, Workload};
@@ -19,17 +19,18 @@ fn baseline(algorithm: &Algorithm) -> SetupBuilder {
     SetupBuilder::new(algorithm).seed(3).spares(algorithm.spares).workload(workload)
 }
 
-fn seen(setup: &Setup, algorithm: &Algorithm) -> Vec<Observation> {
+/// Runs the system for 10 s, and returns its observations.
+fn run_and_observe(setup: &Setup, algorithm: &Algorithm) -> Vec<Observation> {
     let mut sim = (algorithm.build)(setup);
     sim.run(10 * SECOND, u64::MAX);
     engine::observations(&mut *sim)
 }
 
-/// How often each function was asked for.
-fn asked(seen: &[Observation]) -> BTreeMap<Function, u64> {
+/// Counts the invocations of each function.
+fn count_invocations(observations: &[Observation]) -> BTreeMap<Function, u64> {
     let mut counts = BTreeMap::new();
-    for what in seen {
-        if let ObservationKind::Invoke(operation, _) = what.what {
+    for observation in observations {
+        if let ObservationKind::Invoke(operation, _) = observation.what {
             *counts.entry(operation.function).or_default() += 1;
         }
     }
@@ -37,9 +38,9 @@ fn asked(seen: &[Observation]) -> BTreeMap<Function, u64> {
 }
 
 #[test]
-fn the_workload_asks_what_the_record_declares() {
+fn the_workload_invokes_every_declared_function_and_no_other() {
     for algorithm in toy_system::ALL {
-        let counts = asked(&seen(&baseline(algorithm).nodes(1).build(), algorithm));
+        let counts = count_invocations(&run_and_observe(&baseline(algorithm).nodes(1).build(), algorithm));
         println!("{}: {counts:?}", algorithm.id);
         let declared = algorithm.operations[0].functions;
         assert!(declared.iter().all(|(function, _)| counts[function] > 100), "{counts:?}");
@@ -48,98 +49,108 @@ fn the_workload_asks_what_the_record_declares() {
 }
 
 #[test]
-fn every_system_is_asked_only_what_it_declares() {
+fn clients_of_every_system_invoke_only_declared_functions() {
     for algorithm in algorithms() {
         let mut setup = baseline(algorithm).nodes(algorithm.nodes.2).build();
         setup.network =
             Network::uniform(Profile::new(Distribution::Constant(MILLISECOND), algorithm.transport));
-        for function in asked(&seen(&setup, algorithm)).into_keys() {
-            let known = netsplit_protocols::operations::object_for(algorithm.operations, function);
-            assert!(known.is_some(), "{}: {function:?}", algorithm.id);
+        for function in count_invocations(&run_and_observe(&setup, algorithm)).into_keys() {
+            let object = netsplit_protocols::operations::object_for(algorithm.operations, function);
+            assert!(object.is_some(), "{}: {function:?}", algorithm.id);
         }
     }
 }
 
 #[test]
-fn a_client_learns_whom_to_ask_for_which_key() {
+fn a_client_remembers_the_server_for_each_key() {
     let mut setup = baseline(&toy_system::COUNTER).nodes(4).build();
     setup.workload.timeout = 100 * MILLISECOND;
-    let all = seen(&setup, &toy_system::COUNTER);
-    let mut keys: BTreeMap<(NodeId, u64), Operation> = BTreeMap::new();
-    let mut first: BTreeMap<(NodeId, u64), u64> = BTreeMap::new();
-    let mut began = BTreeMap::new();
-    let mut later = Vec::new();
-    for what in &all {
-        match what.what {
+    let observations = run_and_observe(&setup, &toy_system::COUNTER);
+    let mut operations: BTreeMap<(NodeId, u64), Operation> = BTreeMap::new();
+    let mut accessed_keys: BTreeSet<(NodeId, u64)> = BTreeSet::new();
+    let mut start_times = BTreeMap::new();
+    // The latencies of operations on a key that the same client has accessed before.
+    let mut repeat_latencies = Vec::new();
+    for observation in &observations {
+        match observation.what {
             ObservationKind::Invoke(operation, _) => {
-                keys.insert((what.node, operation.number), operation);
-                began.insert((what.node, operation.number), what.time);
+                operations.insert((observation.node, operation.number), operation);
+                start_times.insert((observation.node, operation.number), observation.time);
             }
             ObservationKind::Complete(number, Outcome::Ok(_), _) => {
-                let key = keys[&(what.node, number)].key;
-                let took = what.time - began[&(what.node, number)];
-                if first.insert((what.node, key), took).is_some() {
-                    later.push(took);
+                let key = operations[&(observation.node, number)].key;
+                let latency = observation.time - start_times[&(observation.node, number)];
+                if !accessed_keys.insert((observation.node, key)) {
+                    repeat_latencies.push(latency);
                 }
             }
             _ => {}
         }
     }
-    // There and back; and once more where the first one asked was another.
-    assert!(later.len() > 500);
-    let slow = later.iter().filter(|took| **took > 2 * MILLISECOND).count();
-    assert!(slow < 10, "{slow} of {} went astray", later.len());
+    assert!(repeat_latencies.len() > 500);
+    // A request that goes straight to the right server takes one round trip of 2 ms. A redirect adds another.
+    let redirected = repeat_latencies.iter().filter(|latency| **latency > 2 * MILLISECOND).count();
+    assert!(redirected < 10, "{redirected} of {} operations were redirected", repeat_latencies.len());
 }
 
 #[test]
-fn a_person_asks_for_what_is_offered_and_nothing_else() {
+fn a_manual_operation_is_rejected_unless_clients_may_invoke_it() {
     use netsplit_sim::Simulation;
     let setup = baseline(&toy_system::LOCK).nodes(1).build();
+    // Clients may use only the queues: `aside` reserves the locks for the system's own nodes, and no object
+    // offers `Write`.
     let mut sim = toy_system::cluster(&setup, &[Object { aside: true, ..Object::LOCKS }, Object::QUEUES]);
     sim.listen(true);
     let client = Some(NodeId(1));
-    for (at, function) in [Function::Acquire, Function::Enqueue, Function::Write].into_iter().enumerate() {
+    for (index, function) in [Function::Acquire, Function::Enqueue, Function::Write].into_iter().enumerate() {
         let args = vec![function as u64, 1, 7, 0, 0];
         let action = netsplit_sim::node::Action { id: "operation".to_owned(), node: client, args };
-        sim.schedule_action((1 + at as u64) * MILLISECOND, action);
+        sim.schedule_action((1 + index as u64) * MILLISECOND, action);
     }
     sim.run(10 * MILLISECOND, u64::MAX);
-    let seen = engine::observations(&mut sim);
-    let refused = seen.iter().filter(|seen| matches!(seen.what, ObservationKind::NoEffect(_))).count();
-    let enqueued = seen.iter().filter(|seen| {
+    let observations = engine::observations(&mut sim);
+    let rejected = observations
+        .iter()
+        .filter(|observation| matches!(observation.what, ObservationKind::NoEffect(_)))
+        .count();
+    let enqueued = observations.iter().filter(|observation| {
         matches!(
-            seen.what,
+            observation.what,
             ObservationKind::Invoke(Operation { function: Function::Enqueue, value: 7, .. }, _)
         )
     });
-    assert_eq!((refused, enqueued.count()), (2, 1));
+    assert_eq!((rejected, enqueued.count()), (2, 1));
 }
 
 #[test]
-fn what_a_transaction_reads_comes_back_by_its_name() {
+fn a_transaction_returns_one_list_for_each_read_step() {
     use netsplit_sim::Simulation;
     use netsplit_sim::history::Step;
     let mut setup = baseline(&toy_system::LISTS).nodes(1).build();
-    setup.settings.set("buggy", Value::Bool(false)).expect("declared");
+    setup.settings.set("buggy", Value::Bool(false)).expect("the toy system has this parameter");
     let mut sim = toy_system::cluster(&setup, toy_system::LISTS.operations);
     sim.run(2 * SECOND, u64::MAX);
-    let seen = engine::observations(&mut sim);
-    let mut asked = BTreeMap::new();
-    let mut reads = 0;
-    for what in seen {
-        match what.what {
+    let observations = engine::observations(&mut sim);
+    // A transaction's steps and its result are lists in the simulation's list table. The history has only
+    // their ids.
+    let mut step_list_ids = BTreeMap::new();
+    let mut nonempty_reads = 0;
+    for observation in observations {
+        match observation.what {
             ObservationKind::Invoke(operation, _) => {
-                asked.insert((what.node, operation.number), operation.value);
+                step_list_ids.insert((observation.node, operation.number), operation.value);
             }
-            ObservationKind::Complete(number, Outcome::Ok(Some(answer)), _) => {
-                let (steps, answer) =
-                    (sim.core().lists.get(asked[&(what.node, number)]), sim.core().lists.get(answer));
-                let wanted = Step::decode(&steps).filter(|step| step.append == 0).count();
-                assert_eq!(Step::decode_reads(&answer).len(), wanted);
-                reads += Step::decode_reads(&answer).iter().filter(|seen| !seen.is_empty()).count();
+            ObservationKind::Complete(number, Outcome::Ok(Some(result_id)), _) => {
+                let (steps, result) = (
+                    sim.core().lists.get(step_list_ids[&(observation.node, number)]),
+                    sim.core().lists.get(result_id),
+                );
+                let read_steps = Step::decode(&steps).filter(|step| step.append == 0).count();
+                assert_eq!(Step::decode_reads(&result).len(), read_steps);
+                nonempty_reads += Step::decode_reads(&result).iter().filter(|list| !list.is_empty()).count();
             }
             _ => {}
         }
     }
-    assert!(reads > 50, "{reads}");
+    assert!(nonempty_reads > 50, "{nonempty_reads}");
 }

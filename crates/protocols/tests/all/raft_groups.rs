@@ -18,13 +18,14 @@ use netsplit_sim::view::{Body, Detail, NodeView};
 use netsplit_sim::{Cluster, Simulation};
 use netsplit_testkit::faults;
 
-/// More than a set of 128 bits could number.
+/// The number of nodes, and of groups. It exceeds 128, so node ids do not fit in a 128-bit set.
 const NODES: u32 = 150;
 
+/// A Raft message and the number of its group.
 #[derive(Clone, Debug)]
-struct ToGroup(u32, Raft);
+struct GroupMessage(u32, Raft);
 
-impl Message for ToGroup {
+impl Message for GroupMessage {
     fn kind(&self) -> u8 {
         self.1.kind()
     }
@@ -33,6 +34,7 @@ impl Message for ToGroup {
     }
 }
 
+/// A node's disk contents, by group.
 #[derive(Clone, Debug, Default)]
 struct Disks(Map<u32, Disk>);
 
@@ -43,17 +45,22 @@ impl Storage for Disks {
     }
 }
 
-/// A node with a replica of each group in which it has a seat.
+/// A node with one replica for each group that it belongs to, as `(group, replica)`.
 #[derive(Clone, Debug)]
 struct Host(Vec<(u32, Replica)>);
 
 impl Host {
-    fn each(&mut self, ctx: &mut Ctx<'_, Self>, run: impl Fn(u32, &mut Replica, &mut RaftCtx<'_>)) {
+    /// Calls `run` for each replica, with a context that tags its messages, timers and writes with its group.
+    fn for_each_replica(
+        &mut self,
+        ctx: &mut Ctx<'_, Self>,
+        run: impl Fn(u32, &mut Replica, &mut RaftCtx<'_>),
+    ) {
         for (group, replica) in &mut self.0 {
             let number = *group;
             ctx.scoped(
                 u64::from(number),
-                &|message| ToGroup(number, message),
+                &|message| GroupMessage(number, message),
                 &|timer| (number, timer),
                 &|write| (number, write),
                 |ctx| run(number, replica, ctx),
@@ -63,25 +70,32 @@ impl Host {
 }
 
 impl Node for Host {
-    type Message = ToGroup;
+    type Message = GroupMessage;
     type Timer = (u32, Timer);
     type Disk = Disks;
     type Watch = ();
 
     fn start(&mut self, disk: &Disks, ctx: &mut Ctx<'_, Self>) {
         let empty = Disk::default();
-        self.each(ctx, |group, replica, ctx| replica.start(disk.0.get(&group).unwrap_or(&empty), ctx));
+        self.for_each_replica(ctx, |group, replica, ctx| {
+            replica.start(disk.0.get(&group).unwrap_or(&empty), ctx)
+        });
     }
-    fn receive(&mut self, from: NodeId, ToGroup(to, message): ToGroup, ctx: &mut Ctx<'_, Self>) {
-        self.each(ctx, |group, replica, ctx| {
-            if group == to {
+    fn receive(
+        &mut self,
+        from: NodeId,
+        GroupMessage(target_group, message): GroupMessage,
+        ctx: &mut Ctx<'_, Self>,
+    ) {
+        self.for_each_replica(ctx, |group, replica, ctx| {
+            if group == target_group {
                 replica.receive(from, message.clone(), ctx);
             }
         });
     }
-    fn timer(&mut self, (of, timer): (u32, Timer), ctx: &mut Ctx<'_, Self>) {
-        self.each(ctx, |group, replica, ctx| {
-            if group == of {
+    fn timer(&mut self, (timer_group, timer): (u32, Timer), ctx: &mut Ctx<'_, Self>) {
+        self.for_each_replica(ctx, |group, replica, ctx| {
+            if group == timer_group {
                 replica.timer(timer, ctx);
                 if replica.role == Role::Leader {
                     replica.propose(Payload::Noop, ctx);
@@ -90,7 +104,7 @@ impl Node for Host {
         });
     }
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Self>) {
-        self.each(ctx, |_, replica, ctx| replica.synced(ticket, ctx));
+        self.for_each_replica(ctx, |_, replica, ctx| replica.synced(ticket, ctx));
     }
     fn digest(&self) -> u64 {
         self.0.iter().fold(Digest::new(), |digest, (_, replica)| digest.add(replica.digest())).end()
@@ -100,7 +114,7 @@ impl Node for Host {
     }
 }
 
-fn rules() -> RaftConfig {
+fn raft_config() -> RaftConfig {
     RaftConfig {
         election_min: 150 * MILLISECOND,
         election_max: 300 * MILLISECOND,
@@ -123,52 +137,56 @@ fn rules() -> RaftConfig {
     }
 }
 
-/// Group g sits on node g and on two others far away, so that each node is in three groups.
-fn seats(group: u32) -> [NodeId; 3] {
-    [0, 53, 107].map(|away| NodeId((group + away) % NODES))
+/// Returns the members of a group: the node with the same number, and two distant ones. Each node is
+/// therefore in three groups.
+fn group_nodes(group: u32) -> [NodeId; 3] {
+    [0, 53, 107].map(|offset| NodeId((group + offset) % NODES))
 }
 
 fn cluster(seed: u64) -> Cluster<Host> {
-    let rules = Arc::new(rules());
+    let config = Arc::new(raft_config());
     let node = |me: NodeId| {
-        let groups = (0..NODES).filter(|group| seats(*group).contains(&me));
+        let groups = (0..NODES).filter(|group| group_nodes(*group).contains(&me));
         let replicas = groups.map(|group| {
-            let all = Roster::of(&seats(group));
-            let members = all.members(seats(group));
-            (group, Replica::new(me, Arc::clone(&rules), members).in_group(group, all))
+            let roster = Roster::of(&group_nodes(group));
+            let members = roster.members(group_nodes(group));
+            (group, Replica::new(me, Arc::clone(&config), members).in_group(group, roster))
         });
-        // Syncs of a node's groups take their time, and overlap.
+        // Syncs are slow, so that those of a node's different groups overlap.
         let sync = Distribution::Uniform { min: MILLISECOND, max: 30 * MILLISECOND };
         (NodeMeta { sync, ..NodeMeta::new(format!("n{}", me.0 + 1), 0) }, Host(replicas.collect()))
     };
     let network = Network::uniform(Profile::new(Distribution::Constant(MILLISECOND), Transport::Datagram));
-    Cluster::new(seed, network, (0..NODES).map(|at| node(NodeId(at))).collect())
+    Cluster::new(seed, network, (0..NODES).map(|index| node(NodeId(index))).collect())
 }
 
-/// What a replica takes for durable is on its own disk, whatever other groups of the node have synced.
-fn disks_hold_what_replicas_believe(sim: &Cluster<Host>) {
-    for (at, host) in sim.nodes().iter().enumerate() {
+/// Checks that every entry that a replica considers durable is on its group's disk. A sync by another group
+/// on the same node must not count.
+fn assert_stable_entries_are_on_disk(sim: &Cluster<Host>) {
+    for (index, host) in sim.nodes().iter().enumerate() {
         assert_eq!(host.0.len(), 3);
         for (group, replica) in &host.0 {
-            let disk = sim.disk(NodeId(at as u32)).0.get(group);
+            let disk = sim.disk(NodeId(index as u32)).0.get(group);
             let on_disk = disk.map_or(0, |disk| disk.log.last_index());
-            assert!(replica.stable <= on_disk, "n{} group {group}: {} {on_disk}", at + 1, replica.stable);
+            assert!(replica.stable <= on_disk, "n{} group {group}: {} {on_disk}", index + 1, replica.stable);
         }
     }
 }
 
 #[test]
-fn each_group_has_a_leader_of_its_own_and_commits() {
+fn each_group_elects_one_leader_and_commits() {
     let mut sim = cluster(7);
     sim.schedule_fault(faults::on_nodes(SECOND, 300 * MILLISECOND, FaultKind::Crash { host: false }, &[149]));
     for step in 1..=300 {
         sim.run(step * 10 * MILLISECOND, u64::MAX);
-        disks_hold_what_replicas_believe(&sim);
+        assert_stable_entries_are_on_disk(&sim);
     }
     for group in 0..NODES {
-        let replicas: Vec<&Replica> = seats(group)
+        let replicas: Vec<&Replica> = group_nodes(group)
             .iter()
-            .filter_map(|node| sim.nodes()[node.index()].0.iter().find(|(of, _)| *of == group))
+            .filter_map(|node| {
+                sim.nodes()[node.index()].0.iter().find(|(replica_group, _)| *replica_group == group)
+            })
             .map(|(_, replica)| replica)
             .collect();
         let leaders = replicas.iter().filter(|replica| replica.role == Role::Leader).count();

@@ -134,8 +134,8 @@ fn run_one(algorithm: &Algorithm, seed: u64) -> Result<Tally, String> {
     // Excuse a violation if its promise was not made, or rests on an assumption that the faults can break.
     let breaks = |condition: &Condition| condition.broken_by().iter().any(|kind| chaos::KINDS.contains(kind));
     let excused = |invariant: &str| {
-        let known = algorithm.invariants.iter().find(|known| known.id == invariant);
-        let promise_id = known.map_or(invariant, |known| known.promise);
+        let declared = algorithm.invariants.iter().find(|declared| declared.id == invariant);
+        let promise_id = declared.map_or(invariant, |declared| declared.promise);
         let promise = promises.iter().find(|promise| promise.id == promise_id);
         promise.is_some_and(|promise| !promise.promised || promise.assuming.iter().any(breaks))
     };

@@ -16,14 +16,20 @@ fn fault_models_name_only_what_their_systems_declare() {
         let model = registry::fault_model(records[0]);
         let name = records[0].id;
         for role in model.dependencies.iter().flat_map(|dependency| dependency.roles) {
-            assert!(records.iter().flat_map(|it| it.roles).any(|it| it.id == *role), "{name}: {role}");
+            assert!(
+                records.iter().flat_map(|record| record.roles).any(|declared| declared.id == *role),
+                "{name}: {role}"
+            );
         }
         for id in model.failure_timeout.iter().chain(model.timers) {
-            assert!(records.iter().flat_map(|it| it.params).any(|it| it.id == *id), "{name}: {id}");
+            assert!(
+                records.iter().flat_map(|record| record.params).any(|declared| declared.id == *id),
+                "{name}: {id}"
+            );
         }
         for action in model.actions {
             assert!(
-                records.iter().flat_map(|it| it.actions).any(|it| it.id == action.id),
+                records.iter().flat_map(|record| record.actions).any(|declared| declared.id == action.id),
                 "{name}: {action:?}"
             );
         }

@@ -17,8 +17,8 @@ fn results(experiment: &Experiment) -> Vec<CheckResult> {
 /// A story's document with further faults.
 fn story_with(id: &str, faults: &[Value]) -> Value {
     let mut document = serde_json::to_value(story(id)).expect("serializable");
-    let own = document["faults"].as_array().cloned().unwrap_or_default();
-    document["faults"] = [&own, faults].concat().into();
+    let story_faults = document["faults"].as_array().cloned().unwrap_or_default();
+    document["faults"] = [&story_faults, faults].concat().into();
     document
 }
 
@@ -108,7 +108,7 @@ fn an_invariant_and_a_model_with_one_id_share_a_result() {
 }
 
 #[test]
-fn what_is_not_guaranteed_has_no_assumption_to_break() {
+fn a_property_that_was_never_promised_keeps_that_grade_under_faults() {
     for faults in [json!([]), json!([{"at": "1ms", "kind": "disk_lost", "node": "n1"}])] {
         let document =
             json!({"duration": "3s", "system": "crdt_counter", "network": {"loss": 0.1}, "faults": faults});

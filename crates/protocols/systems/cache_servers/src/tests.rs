@@ -70,8 +70,12 @@ fn a_hit_takes_one_round_trip_a_miss_two_and_a_query_and_a_write_deletes_all_cop
                 _ => {}
             }
         }
-        let arrived =
-            sim.core().trace.iter().filter(|it| it.kind == Kind::Arrive && it.node != it.peer).count();
+        let arrived = sim
+            .core()
+            .trace
+            .iter()
+            .filter(|record| record.kind == Kind::Arrive && record.node != record.peer)
+            .count();
         println!("{copies} copies: {kinds:?} hits, misses, writes, {messages} messages");
         assert!(kinds.iter().all(|count| *count > 5), "{kinds:?}");
         assert_eq!(arrived as u64, messages);
@@ -112,7 +116,7 @@ fn no_write_is_lost_when_servers_join_leave_and_crash() {
     let seeds = seeds(24, 60);
     let (mut acknowledged, mut after) = (0, 0);
     for seed in seeds {
-        let random = |what: u64| draw::keyed(draw::mix(seed), what);
+        let random = |purpose: u64| draw::keyed(draw::mix(seed), purpose);
         let placement = ["ring", "modulo", "rendezvous", "jump"][(random(0) % 4) as usize];
         let params = [
             ("placement", Value::Choice(placement)),

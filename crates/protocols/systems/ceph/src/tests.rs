@@ -52,7 +52,7 @@ fn run_and_observe(
 struct Completed {
     key: u64,
     is_write: bool,
-    began: Nanos,
+    start_time: Nanos,
     latency: Nanos,
     is_ok: bool,
 }
@@ -61,18 +61,18 @@ fn operations(observations: &[Observation]) -> Vec<Completed> {
     let mut all = Vec::new();
     for Observation { time, node, what, .. } in observations {
         let ObservationKind::Complete(number, outcome, _) = what else { continue };
-        let began = observations.iter().find_map(|other| match &other.what {
+        let invocation = observations.iter().find_map(|other| match &other.what {
             ObservationKind::Invoke(operation, _) if other.node == *node && operation.number == *number => {
                 Some((operation, other.time))
             }
             _ => None,
         });
-        let (operation, began) = began.expect("begun");
+        let (operation, start_time) = invocation.expect("the operation was invoked");
         all.push(Completed {
             key: operation.key,
             is_write: operation.function == Function::Write,
-            began,
-            latency: time - began,
+            start_time,
+            latency: time - start_time,
             is_ok: matches!(outcome, Outcome::Ok(_)),
         });
     }
@@ -134,10 +134,14 @@ fn a_write_takes_the_client_round_trip_plus_the_slowest_replica() {
     let kinds = &Ceph::KINDS;
     let arrived = |name: &str| {
         let first = REQUESTS.len() as u8;
-        let label = |it: &netsplit_sim::trace::Record| {
-            kinds.get(usize::from(it.label.wrapping_sub(first))).map(|kind| kind.label)
+        let label = |record: &netsplit_sim::trace::Record| {
+            kinds.get(usize::from(record.label.wrapping_sub(first))).map(|kind| kind.label)
         };
-        sim.core().trace.iter().filter(|it| it.kind == Kind::Arrive && label(it) == Some(name)).count()
+        sim.core()
+            .trace
+            .iter()
+            .filter(|record| record.kind == Kind::Arrive && label(record) == Some(name))
+            .count()
     };
     assert_eq!([arrived("osd_repop"), arrived("osd_repop_reply")], [2 * writes; 2]);
     assert_eq!(arrived("osd_op"), arrived("osd_op_reply"));
@@ -161,7 +165,7 @@ fn a_crashed_process_is_marked_down_at_once_and_a_silent_host_after_20_s() {
                 process_crashes.push((down[0] - at) / MILLISECOND)
             }
             assert!(
-                operations(&observations).iter().all(|it| it.is_ok)
+                operations(&observations).iter().all(|operation| operation.is_ok)
                     && violated_invariants(&observations).is_empty(),
                 "{seed}"
             );
@@ -197,7 +201,7 @@ fn an_osd_that_is_down_for_ten_minutes_is_marked_out_and_backfilled() {
         let osds = sim.nodes().iter().filter_map(|node| node.server()?.osd()).filter(|osd| osd.me != 3);
         let copies: usize = osds.flat_map(|osd| osd.groups.values()).map(|pg| pg.held.objects.len()).sum();
         let written = sim.data().versions.expect("all are served").len();
-        assert_eq!(copies, 3 * (120 + written), "nobody keeps what is no longer his");
+        assert_eq!(copies, 3 * (120 + written), "an OSD deletes the copies that have moved elsewhere");
     }
 }
 
@@ -215,9 +219,12 @@ fn lost_writes(min_size: i64) -> (usize, usize) {
         &[crash, faults::on_nodes(24 * SECOND, None, FaultKind::LoseDisk, &[3])],
         60 * SECOND,
     );
-    let done = operations(&observations).into_iter().filter(|it| it.is_write && it.is_ok).count();
+    let acked_writes = operations(&observations)
+        .into_iter()
+        .filter(|operation| operation.is_write && operation.is_ok)
+        .count();
     let versions = sim.data().versions.expect("all groups are served");
-    (done - versions.first().map_or(0, |(_, values)| values.len()).min(done), done)
+    (acked_writes - versions.first().map_or(0, |(_, values)| values.len()).min(acked_writes), acked_writes)
 }
 
 #[test]
@@ -233,13 +240,13 @@ fn one_full_disk_stops_all_writes_and_no_read() {
     let setup = baseline().params(&[("capacity", Value::Int(60))]).workload(workload).build();
     let (sim, observations) = run_and_observe(&setup, &[], 60 * SECOND);
     let full = note_times(&observations, "ceph-pool-full")[0];
-    let late = operations(&observations).into_iter().filter(|it| it.began > full + SECOND);
-    let (writes, reads): (Vec<_>, Vec<_>) = late.partition(|it| it.is_write);
+    let late = operations(&observations).into_iter().filter(|operation| operation.start_time > full + SECOND);
+    let (writes, reads): (Vec<_>, Vec<_>) = late.partition(|operation| operation.is_write);
     let shares = sim.overview().split.shares;
     let mean = shares.iter().map(|share| share.keys).sum::<u64>() as f64 / 12.0 / 60.0 * 100.0;
     println!("full at {} ms, when disks are full at {mean:.0} % on average", full / MILLISECOND);
-    assert!(writes.len() > 100 && writes.iter().all(|it| !it.is_ok));
-    assert!(reads.len() > 100 && reads.iter().all(|it| it.is_ok));
+    assert!(writes.len() > 100 && writes.iter().all(|operation| !operation.is_ok));
+    assert!(reads.len() > 100 && reads.iter().all(|operation| operation.is_ok));
     assert!(mean < 85.0 && violated_invariants(&observations).is_empty());
 }
 
@@ -259,14 +266,16 @@ fn an_osd_that_is_marked_out_serves_until_backfill_completes() {
     let osd = |node: usize| sim.nodes()[node].server().and_then(Member::osd).expect("there");
     assert!(osd(3).groups.is_empty(), "{:?}", osd(3).groups.keys().collect::<Vec<_>>());
     let longest_wait_ms =
-        operations(&observations).iter().map(|it| it.latency).max().expect("some") / MILLISECOND;
+        operations(&observations).iter().map(|operation| operation.latency).max().expect("some")
+            / MILLISECOND;
     let moved = sim.overview().split.moved.expect("one is out");
     println!("nobody waited for more than {longest_wait_ms} ms; {moved:?}");
     assert!(
         (0.05..0.16).contains(&moved.share) && (moved.theory - 1.0 / 12.0).abs() < 1e-9 && moved.modulo > 0.9
     );
     assert!(
-        operations(&observations).iter().all(|it| it.is_ok) && violated_invariants(&observations).is_empty()
+        operations(&observations).iter().all(|operation| operation.is_ok)
+            && violated_invariants(&observations).is_empty()
     );
     assert_eq!(["degraded", "misplaced", "inactive"].map(|id| metric(&sim, id)), [0; 3]);
 }
@@ -300,7 +309,11 @@ fn clients_are_served_without_monitors_until_the_next_failure() {
         run_and_observe(&baseline().workload(workload).build(), &[monitors, crash], 60 * SECOND);
     let all = operations(&observations);
     let failed = |from: Nanos, to: Nanos| {
-        all.iter().filter(|it| (from * SECOND..to * SECOND).contains(&it.began) && !it.is_ok).count()
+        all.iter()
+            .filter(|operation| {
+                (from * SECOND..to * SECOND).contains(&operation.start_time) && !operation.is_ok
+            })
+            .count()
     };
     let counts = [failed(0, 19), failed(20, 43), failed(50, 60)];
     println!("without an answer: {counts:?} before n4 crashes, until the monitors are back, and later");
@@ -321,7 +334,7 @@ fn random_faults(seed: u64, nodes: u32) -> Vec<Fault> {
 /// invariant is violated and that everything ends up fully replicated. Returns the numbers of answered
 /// operations and of PGs that got new primaries.
 fn run_with_random_faults(seed: u64, broken: &'static str) -> Result<(usize, usize), String> {
-    let random = |what: u64| draw::keyed(draw::mix(seed), what);
+    let random = |purpose: u64| draw::keyed(draw::mix(seed), purpose);
     let workload = Workload { clients: 4, rate: 60.0, keys: 20, stop: 12 * SECOND, ..Workload::default() };
     let params = [
         ("scale", Value::Int(100)),
@@ -347,7 +360,7 @@ fn run_with_random_faults(seed: u64, broken: &'static str) -> Result<(usize, usi
     if possible && metrics != [0; 3] || metrics[2] != 0 {
         return Err(format!("seed {seed}: {metrics:?} in the end"));
     }
-    let answered = operations(&observations).iter().filter(|it| it.is_ok).count();
+    let answered = operations(&observations).iter().filter(|operation| operation.is_ok).count();
     Ok((answered, note_times(&observations, "ceph-active").len()))
 }
 
@@ -386,11 +399,14 @@ fn clients_are_served_soon_after_random_faults() {
         setup.nodes = 3 + (seed % 14) as u32;
         let (_, observations) = run_and_observe(&setup, &random_faults(seed, setup.nodes), 24 * SECOND);
         assert_eq!(violated_invariants(&observations).len(), 0, "{seed}");
-        let done: Vec<Nanos> =
-            operations(&observations).iter().filter(|it| it.is_ok).map(|it| it.began).collect();
-        let late_answers = done.iter().filter(|began| **began > 16 * SECOND).count();
+        let start_times: Vec<Nanos> = operations(&observations)
+            .iter()
+            .filter(|operation| operation.is_ok)
+            .map(|operation| operation.start_time)
+            .collect();
+        let late_answers = start_times.iter().filter(|start_time| **start_time > 16 * SECOND).count();
         assert!(late_answers > 50, "{seed}: {late_answers} of about 96 answered, {} disks", setup.nodes);
-        (all, late) = (all + done.len(), late + late_answers);
+        (all, late) = (all + start_times.len(), late + late_answers);
     }
     println!("24 storms: {all} answers, {late} of them after the storm");
 }

@@ -167,8 +167,8 @@ fn run_with_faults(algorithm: &Algorithm, seed: u64, choices: &[Choice]) -> Chao
     }
     sim.run(45 * SECOND, u64::MAX);
     let observations = engine::observations(&mut sim);
-    let violation = |what: ObservationKind| {
-        if let ObservationKind::Breach(violation) = what { Some(violation.invariant) } else { None }
+    let violation = |kind: ObservationKind| {
+        if let ObservationKind::Breach(violation) = kind { Some(violation.invariant) } else { None }
     };
     let all_replicas: Vec<&Replica> = replicas(&sim).collect();
     let values = |replica: &Replica| -> Vec<(u64, Value)> {

@@ -232,8 +232,10 @@ fn requests_take_as_long_as_their_quorum() {
                 let request_labels = REQUESTS.len()..REQUESTS.len() + 9;
                 let is_counted = |label: u8| request_labels.contains(&usize::from(label));
                 let trace = &sim.core().trace;
-                let arrived =
-                    trace.iter().filter(|it| it.kind == Kind::Arrive && is_counted(it.label)).count();
+                let arrived = trace
+                    .iter()
+                    .filter(|record| record.kind == Kind::Arrive && is_counted(record.label))
+                    .count();
                 assert_eq!(
                     arrived,
                     completed.len() * messages_per_request,
@@ -266,7 +268,7 @@ fn each_repair_mechanism_alone_updates_a_stale_replica() {
     const MECHANISMS: [&str; 3] = ["hinted_handoff", "read_repair", "anti_entropy"];
     for mechanism in [None, Some("hinted_handoff"), Some("read_repair"), Some("anti_entropy")] {
         let mut params = vec![("interval", Value::Duration(SECOND))];
-        params.extend(MECHANISMS.map(|it| (it, Value::Bool(Some(it) == mechanism))));
+        params.extend(MECHANISMS.map(|id| (id, Value::Bool(Some(id) == mechanism))));
         let (mut sim, homes) = cluster_with_stale_replica(&params);
         let hints = |sim: &Cluster<Hosted<Server>>| -> usize {
             (0..NODES).map(|node| server(sim, node).store.hints.len()).sum()

@@ -111,7 +111,7 @@ fn storage(sim: &Cluster<Hosted<Member>>, node: usize) -> &Server {
 fn serving_node(sim: &Cluster<Hosted<Member>>) -> Option<usize> {
     let serves = |node: &usize| {
         let replica = storage(sim, *node).replica(0);
-        replica.and_then(|it| it.reign.as_ref()).is_some_and(|leader_state| leader_state.serves)
+        replica.and_then(|replica| replica.reign.as_ref()).is_some_and(|leader_state| leader_state.serves)
     };
     (0..3).find(serves)
 }
@@ -120,13 +120,13 @@ const HOST_CRASH: FaultKind = FaultKind::Crash { host: true };
 
 /// The event notes and their times.
 fn notes(sim: &mut Cluster<Hosted<Member>>) -> Vec<(&'static str, Nanos)> {
-    let seen = engine::observations(sim);
-    let note = |seen: Observation| match seen.what {
-        ObservationKind::Note(text, _) => Some((text.id, seen.time)),
+    let observations = engine::observations(sim);
+    let note = |observation: Observation| match observation.what {
+        ObservationKind::Note(text, _) => Some((text.id, observation.time)),
         ObservationKind::Breach(violation) => panic!("{violation:?}"),
         _ => None,
     };
-    seen.into_iter().filter_map(note).collect()
+    observations.into_iter().filter_map(note).collect()
 }
 
 fn first_note_after(notes: &[(&'static str, Nanos)], id: &str, after: Nanos) -> Nanos {
@@ -264,18 +264,18 @@ fn a_partition_is_throttled_even_if_the_table_has_capacity() {
 /// The client history: each operation with its start time, end time and result.
 type History = Vec<(Operation, Nanos, Option<(Nanos, Option<u64>)>)>;
 
-fn client_history(seen: &[Observation]) -> History {
+fn client_history(observations: &[Observation]) -> History {
     let mut open: BTreeMap<(u32, u64), usize> = BTreeMap::new();
     let mut history: History = Vec::new();
-    for seen in seen {
-        match &seen.what {
+    for observation in observations {
+        match &observation.what {
             ObservationKind::Invoke(operation, _) => {
-                open.insert((seen.node.0, operation.number), history.len());
-                history.push((*operation, seen.time, None));
+                open.insert((observation.node.0, operation.number), history.len());
+                history.push((*operation, observation.time, None));
             }
             ObservationKind::Complete(number, Outcome::Ok(value), _) => {
-                if let Some(at) = open.get(&(seen.node.0, *number)) {
-                    history[*at].2 = Some((seen.time, *value));
+                if let Some(at) = open.get(&(observation.node.0, *number)) {
+                    history[*at].2 = Some((observation.time, *value));
                 }
             }
             _ => {}

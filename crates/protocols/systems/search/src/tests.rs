@@ -82,7 +82,12 @@ fn a_search_takes_four_hops_and_two_messages_per_shard() {
         results.len() > 80 && results.iter().all(|(latency, _)| *latency == 4 * LATENCY + 7 * MILLISECOND),
         "{results:?}"
     );
-    let arrived = sim.core().trace.iter().filter(|it| it.kind == Kind::Arrive && it.node != it.peer).count();
+    let arrived = sim
+        .core()
+        .trace
+        .iter()
+        .filter(|record| record.kind == Kind::Arrive && record.node != record.peer)
+        .count();
     assert_eq!(arrived, results.len() * (2 + 2 * 4));
 }
 
@@ -177,7 +182,8 @@ fn a_refusing_leaf_fails_over_and_a_silent_shard_causes_timeouts_partial_results
             .any(|observation| matches!(&observation.what, ObservationKind::Breach(it) if it.invariant == "best_hits"));
         assert!(!has_wrong_hits);
         let results = completions(observations);
-        let count_outcomes = |what: fn(&Outcome) -> bool| results.iter().filter(|(_, end)| what(end)).count();
+        let count_outcomes =
+            |is_match: fn(&Outcome) -> bool| results.iter().filter(|(_, end)| is_match(end)).count();
         let answered = count_outcomes(|end| matches!(end, Outcome::Ok(_)));
         let errors = count_outcomes(|end| matches!(end, Outcome::Fail(Cause::Unavailable)));
         let late = count_outcomes(|end| matches!(end, Outcome::Fail(Cause::Timeout)));
@@ -219,8 +225,9 @@ fn probation_and_adaptive_selection_avoid_a_slow_leaf() {
 
 /// Runs with crashed, paused, slow and unreachable leaves, and reports any invariant violation.
 fn run_with_faults(seed: u64, bug: &'static str) -> (usize, Option<Violation>) {
-    let random = |what: u64| draw::keyed(draw::mix(seed), what);
-    let one_of = |ids: &[&'static str], what| Value::Choice(ids[(random(what) % ids.len() as u64) as usize]);
+    let random = |purpose: u64| draw::keyed(draw::mix(seed), purpose);
+    let one_of =
+        |ids: &[&'static str], purpose| Value::Choice(ids[(random(purpose) % ids.len() as u64) as usize]);
     let params = [
         ("replicas", Value::Int(1 + (random(0) % 3) as i64)),
         ("choice", one_of(&["turn", "adaptive", "probation"], 1)),

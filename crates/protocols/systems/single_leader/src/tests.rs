@@ -65,7 +65,7 @@ fn costs(mut setup: Setup) -> Vec<(Nanos, usize)> {
 #[test]
 fn write_latency_follows_the_durability_settings() {
     let synchronous = ("replication", choice("synchronous"));
-    let confirm = |what| ("confirm", choice(what));
+    let confirm = |level| ("confirm", choice(level));
     // A round trip to the leader plus its sync. Waiting for a follower adds a round trip and the follower's
     // work.
     let alone = 2 * HOP + SYNC;
@@ -116,7 +116,7 @@ fn followers_acknowledge_as_often_as_in_postgres_and_mysql() {
 #[test]
 fn a_write_waits_for_the_fastest_followers_or_for_the_first() {
     // n2 is far away.
-    let takes = |count: i64, standbys: &'static str| {
+    let write_latency = |count: i64, standbys: &'static str| {
         let params = [
             ("replication", choice("synchronous")),
             ("confirmations", Value::Int(count)),
@@ -133,8 +133,11 @@ fn a_write_waits_for_the_fastest_followers_or_for_the_first() {
         all[0].0
     };
     let (near, far) = (4 * HOP + 2 * SYNC, 12 * HOP + 2 * SYNC);
-    assert_eq!([takes(1, "any"), takes(2, "any"), takes(3, "any")], [near, near, far]);
-    assert_eq!(takes(1, "first"), far);
+    assert_eq!(
+        [write_latency(1, "any"), write_latency(2, "any"), write_latency(3, "any")],
+        [near, near, far]
+    );
+    assert_eq!(write_latency(1, "first"), far);
 }
 
 /// The outcome of a run under random faults: lost acknowledged writes, lost writes that had been read,

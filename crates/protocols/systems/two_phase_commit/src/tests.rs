@@ -156,12 +156,12 @@ fn cost(read_share: f64) -> (Vec<Nanos>, usize, u64, usize) {
         cluster(&baseline().latency(Distribution::Constant(10 * MILLISECOND)).workload(workload).build());
     cluster.run(10 * SECOND, u64::MAX);
     let observations = engine::observations(&mut cluster);
-    let times = |wanted: fn(&ObservationKind) -> bool| {
-        observations.iter().filter(move |event: &&Observation| wanted(&event.what)).map(|event| event.time)
+    let times = |is_match: fn(&ObservationKind) -> bool| {
+        observations.iter().filter(move |event: &&Observation| is_match(&event.what)).map(|event| event.time)
     };
-    let begun = times(|what| matches!(what, ObservationKind::Invoke(..)));
-    let done = times(|what| matches!(what, ObservationKind::Complete(_, Outcome::Ok(_), _)));
-    let latencies = done.zip(begun).map(|(done, begun)| done - begun).collect();
+    let start_times = times(|kind| matches!(kind, ObservationKind::Invoke(..)));
+    let end_times = times(|kind| matches!(kind, ObservationKind::Complete(_, Outcome::Ok(_), _)));
+    let latencies = end_times.zip(start_times).map(|(end, start)| end - start).collect();
     let events = |kind| cluster.core().trace.iter().filter(|record| record.kind == kind).count();
     let writes = (0..3).map(|node| cluster.core().write_counts(NodeId(node)).0).sum();
     (latencies, events(Kind::Arrive), writes, events(Kind::Synced))

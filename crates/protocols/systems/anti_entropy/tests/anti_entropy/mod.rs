@@ -28,7 +28,7 @@ fn stored_values(sim: &dyn Simulation, node: u32) -> BTreeMap<String, String> {
 fn replicas_converge_once_faults_and_writes_stop() {
     let algorithm = &ANTI_ENTROPY;
     for seed in seeds(30, 100) {
-        let random = |what: u64| draw::keyed(draw::mix(seed), what);
+        let random = |purpose: u64| draw::keyed(draw::mix(seed), purpose);
         let mut setup = mixed::baseline(algorithm)
             .spares(algorithm.spares)
             .workload(Workload { clients: 3, arrivals: Arrivals::Open, rate: 60.0, ..Workload::default() })

@@ -7,14 +7,17 @@ use netsplit_testkit::{documents, results};
 use serde_json::{Value, json};
 
 /// The log entry for the result of the last scripted operation.
-fn last_answer(x: &Experiment) -> String {
-    x.event_log().page(Some("answer"), 100, 0).rows.pop().expect("an answer").sentence
+fn last_answer(experiment: &Experiment) -> String {
+    experiment.event_log().page(Some("answer"), 100, 0).rows.pop().expect("an answer").sentence
 }
 
 /// The nodes that have logged a sentence with this text, in order.
-fn nodes_that_logged(x: &Experiment, text: &str) -> Vec<String> {
-    let entries =
-        x.event_log().entries(0, usize::MAX).into_iter().filter(|entry| entry.sentence.contains(text));
+fn nodes_that_logged(experiment: &Experiment, text: &str) -> Vec<String> {
+    let entries = experiment
+        .event_log()
+        .entries(0, usize::MAX)
+        .into_iter()
+        .filter(|entry| entry.sentence.contains(text));
     entries.map(|entry| entry.node).collect()
 }
 
@@ -55,9 +58,9 @@ fn levels_count_the_replicas_of_all_datacenters() {
 fn one_replica_per_datacenter_is_no_majority() {
     let mut document = documents::load("cassandra", "cassandra-two-datacenters");
     document["system"]["params"] = json!({"zones": "datacenters", "replication": 1});
-    let x = documents::run(&document);
+    let experiment = documents::run(&document);
     for promise in ["overlap", "no_way_back", "durable"] {
-        assert!(!results::verdict(&x, promise).promised, "{promise}");
+        assert!(!results::verdict(&experiment, promise).promised, "{promise}");
     }
 }
 
@@ -96,16 +99,18 @@ fn a_second_join_is_refused_until_the_operator_retries() {
         let mut document = documents::load("cassandra", "cassandra-two-joins");
         document["actions"][1]["at"] = json!(second_start);
         document["duration"] = json!("190s");
-        let mut x = documents::open(&document);
-        documents::advance(&mut x, 55 * SECOND);
-        assert_eq!(x.remedy(), None, "n4 is still joining");
-        documents::advance(&mut x, 120 * SECOND);
-        assert_eq!(nodes_that_logged(&x, "refuses to join"), ["n5"]);
-        assert_eq!(nodes_that_logged(&x, "is a member of the ring"), ["n4"]);
-        x.inject_action(x.remedy().expect("a restart of n5").to_action()).expect("a valid action");
-        documents::advance(&mut x, u64::MAX);
-        assert_eq!(nodes_that_logged(&x, "is a member of the ring"), ["n4", "n5"]);
-        assert_eq!(x.remedy(), None);
+        let mut experiment = documents::open(&document);
+        documents::advance(&mut experiment, 55 * SECOND);
+        assert_eq!(experiment.remedy(), None, "n4 is still joining");
+        documents::advance(&mut experiment, 120 * SECOND);
+        assert_eq!(nodes_that_logged(&experiment, "refuses to join"), ["n5"]);
+        assert_eq!(nodes_that_logged(&experiment, "is a member of the ring"), ["n4"]);
+        experiment
+            .inject_action(experiment.remedy().expect("a restart of n5").to_action())
+            .expect("a valid action");
+        documents::advance(&mut experiment, u64::MAX);
+        assert_eq!(nodes_that_logged(&experiment, "is a member of the ring"), ["n4", "n5"]);
+        assert_eq!(experiment.remedy(), None);
     }
 }
 
@@ -127,16 +132,16 @@ fn restarted_nodes_remember_who_has_joined() {
         {"at": "12s", "kind": "crash", "node": "n4"},
         {"at": "12s", "for": "1s", "kind": "crash", "host": true, "nodes": ["n1", "n2", "n3"]},
     ]);
-    let mut x = documents::open(&document);
-    let owners = |x: &Experiment| -> Vec<_> {
-        (0..40).map(|key| x.locate_key(&format!("k{key}")).expect("a key").owner).collect()
+    let mut experiment = documents::open(&document);
+    let owners = |experiment: &Experiment| -> Vec<_> {
+        (0..40).map(|key| experiment.locate_key(&format!("k{key}")).expect("a key").owner).collect()
     };
-    let before_join = owners(&x);
-    documents::advance(&mut x, 11 * SECOND);
-    let after_join = owners(&x);
+    let before_join = owners(&experiment);
+    documents::advance(&mut experiment, 11 * SECOND);
+    let after_join = owners(&experiment);
     assert_ne!(after_join, before_join);
-    documents::advance(&mut x, u64::MAX);
-    assert_eq!(owners(&x), after_join);
+    documents::advance(&mut experiment, u64::MAX);
+    assert_eq!(owners(&experiment), after_join);
 }
 
 #[test]
@@ -146,9 +151,10 @@ fn a_kill_loses_at_most_100_ms_and_a_power_failure_seconds() {
             json!([{"at": "9s", "for": "1s", "kind": "crash", "nodes": ["n1", "n2", "n3"], "host": host}]);
         let mut document = writing(&json!({"commitlog_sync": commitlog_sync}), &crash);
         document["duration"] = json!("11s");
-        let x = documents::run_seed(&document, seed);
-        let last_100_ms = results::completed(&x, 9 * SECOND - SECOND / 10..9 * SECOND + SECOND / 100);
-        (results::verdict(&x, "durable").number, last_100_ms.len() as u64)
+        let experiment = documents::run_seed(&document, seed);
+        let last_100_ms =
+            results::completed(&experiment, 9 * SECOND - SECOND / 10..9 * SECOND + SECOND / 100);
+        (results::verdict(&experiment, "durable").number, last_100_ms.len() as u64)
     };
     for seed in 0..3 {
         let (killed, in_100_ms) = lost("periodic", false, seed);
@@ -161,27 +167,29 @@ fn a_kill_loses_at_most_100_ms_and_a_power_failure_seconds() {
 #[test]
 fn a_full_disk_stops_a_node_until_it_is_restarted() {
     let full = json!([{"at": "2s", "for": "4s", "kind": "disk_full", "nodes": ["n1", "n2", "n3"]}]);
-    let mut x = documents::open(&writing(&json!({}), &full));
-    documents::advance(&mut x, 5 * SECOND);
-    assert_eq!(x.remedy(), None, "a restart would not help yet");
-    documents::advance(&mut x, 12 * SECOND);
-    assert_eq!(results::successes(&x, 3..12), 0);
+    let mut experiment = documents::open(&writing(&json!({}), &full));
+    documents::advance(&mut experiment, 5 * SECOND);
+    assert_eq!(experiment.remedy(), None, "a restart would not help yet");
+    documents::advance(&mut experiment, 12 * SECOND);
+    assert_eq!(results::successes(&experiment, 3..12), 0);
     for second in 13..16 {
-        x.inject_action(x.remedy().expect("a restart").to_action()).expect("a valid action");
-        documents::advance(&mut x, second * SECOND);
+        experiment
+            .inject_action(experiment.remedy().expect("a restart").to_action())
+            .expect("a valid action");
+        documents::advance(&mut experiment, second * SECOND);
     }
-    documents::advance(&mut x, 28 * SECOND);
-    assert!(results::successes(&x, 26..28) > 40);
-    assert_eq!((x.remedy(), results::verdict(&x, "durable").number), (None, 0));
+    documents::advance(&mut experiment, 28 * SECOND);
+    assert!(results::successes(&experiment, 26..28) > 40);
+    assert_eq!((experiment.remedy(), results::verdict(&experiment, "durable").number), (None, 0));
 }
 
 #[test]
 fn a_hung_disk_blocks_writes_once_the_sync_lags_by_15_s() {
     let hung = json!([{"at": "0s", "for": "25s", "kind": "disk_stalled", "nodes": ["n1", "n2", "n3"]}]);
-    let mut x = documents::open(&writing(&json!({}), &hung));
-    documents::advance(&mut x, 29 * SECOND);
-    assert!(results::successes(&x, 12..14) > 40 && results::successes(&x, 27..29) > 40);
-    let blocked = results::completed(&x, 18 * SECOND..25 * SECOND);
+    let mut experiment = documents::open(&writing(&json!({}), &hung));
+    documents::advance(&mut experiment, 29 * SECOND);
+    assert!(results::successes(&experiment, 12..14) > 40 && results::successes(&experiment, 27..29) > 40);
+    let blocked = results::completed(&experiment, 18 * SECOND..25 * SECOND);
     assert!(blocked.len() > 150 && blocked.iter().all(|write| matches!(write.outcome, Outcome::Unknown(_))));
 }
 
@@ -197,13 +205,13 @@ fn more_replicas_than_nodes_get_a_warning() {
 
 #[test]
 fn keys_are_not_expected_to_be_reachable_while_their_replicas_wait_for_an_operator() {
-    let x = documents::run(&json!({
+    let experiment = documents::run(&json!({
         "duration": "25s",
         "system": "cassandra",
         "faults": [{"at": "100ms", "for": "100ms", "kind": "disk_full", "nodes": ["n1", "n3", "n6"]}],
     }));
-    assert!(x.remedy().is_some() && results::errors(&x) > 0);
-    assert_eq!(x.checks().invariant_violations(), []);
+    assert!(experiment.remedy().is_some() && results::errors(&experiment) > 0);
+    assert_eq!(experiment.checks().invariant_violations(), []);
 }
 
 /// A read through n4 of a row whose nearest replica, n6, has just crashed.
@@ -225,9 +233,9 @@ fn read_past_a_dead_replica(params: &Value, more_faults: &[Value]) -> Value {
 #[test]
 fn a_speculative_retry_saves_the_first_read_from_a_dead_replica() {
     for level in ["one", "quorum"] {
-        let x = documents::run(&read_past_a_dead_replica(&json!({"read": level}), &[]));
-        assert_eq!(last_answer(&x), "c1 read x = 1", "{level}");
-        assert_eq!(nodes_that_logged(&x, "no response from n6 after 20.1 ms"), ["n4"], "{level}");
+        let experiment = documents::run(&read_past_a_dead_replica(&json!({"read": level}), &[]));
+        assert_eq!(last_answer(&experiment), "c1 read x = 1", "{level}");
+        assert_eq!(nodes_that_logged(&experiment, "no response from n6 after 20.1 ms"), ["n4"], "{level}");
     }
 }
 
@@ -238,20 +246,21 @@ fn a_read_that_times_out_names_the_silent_replica() {
         (read_past_a_dead_replica(&json!({}), &[restart]), "no response from n6 after 2.5 s"),
         (read_past_a_dead_replica(&json!({"speculative_retry": false}), &[]), "n6 has not responded"),
     ] {
-        let mut x = documents::run_until(&document, 12 * SECOND);
+        let mut experiment = documents::run_until(&document, 12 * SECOND);
         for until in [12, 16] {
-            documents::advance(&mut x, until * SECOND);
-            let actors = x.stage_snapshot(&x.frame(), None, &[]).actors;
+            documents::advance(&mut experiment, until * SECOND);
+            let actors = experiment.stage_snapshot(&experiment.frame(), None, &[]).actors;
             assert!(actors.iter().any(|actor| actor.state.text == "no reply from n6"), "{sentence}");
         }
-        assert_eq!(nodes_that_logged(&x, sentence), ["n4"]);
+        assert_eq!(nodes_that_logged(&experiment, sentence), ["n4"]);
     }
 }
 
 #[test]
 fn a_row_may_vanish_after_a_delete_that_was_never_acknowledged() {
     // The delete reaches n2 just before its tombstone expires.
-    let x = documents::run(&json!({"seed": 55, "duration": "11200ms", "network": {"latency": "10ms"},
+    let experiment =
+        documents::run(&json!({"seed": 55, "duration": "11200ms", "network": {"latency": "10ms"},
         "system": {"algorithm": "cassandra", "nodes": 3,
             "params": {"days": 86400, "read": "quorum", "scale": 5, "write": "quorum"}},
         "workload": {"clients": 2, "think": "1m", "start": "11200ms"},
@@ -262,5 +271,5 @@ fn a_row_may_vanish_after_a_delete_that_was_never_acknowledged() {
         "faults": [
             {"at": "800ms", "for": "200ms", "kind": "crash", "node": "n3"},
             {"at": "500ms", "for": "200ms", "kind": "latency", "link": "n1<>n2", "add": "9900ms"}]}));
-    assert!(!results::verdict(&x, "overlap").is_violated(), "{}", last_answer(&x));
+    assert!(!results::verdict(&experiment, "overlap").is_violated(), "{}", last_answer(&experiment));
 }

@@ -88,7 +88,7 @@ fn shows_line(sim: &Cluster<Hosted<Shard>>, node: u32, what: &str) -> bool {
 /// Runs one random schedule. A server joins in two of three runs, and several may leave, in sequence or at
 /// once.
 fn run_schedule(seed: u64, crashes: bool) -> Result<Run, String> {
-    let random = |what: u64| draw::keyed(draw::mix(seed), 1000 + what);
+    let random = |purpose: u64| draw::keyed(draw::mix(seed), 1000 + purpose);
     let nodes = 2 + (random(0) % 5) as u32;
     let algorithm = &consistent_hashing::CONSISTENT_HASHING;
     let mut setup =

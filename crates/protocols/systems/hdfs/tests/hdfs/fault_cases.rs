@@ -19,38 +19,38 @@ fn writers(params: &Value, faults: &Value) -> Value {
 }
 
 /// Checks that the suggested remedy is `action` on `node`, applies it and runs for another `seconds`.
-fn take_remedy(x: &mut Experiment, action: &str, node: &str, seconds: u64) {
-    let remedy = x.remedy().expect("a remedy");
+fn take_remedy(experiment: &mut Experiment, action: &str, node: &str, seconds: u64) {
+    let remedy = experiment.remedy().expect("a remedy");
     assert_eq!((remedy.action.as_str(), remedy.node.as_deref()), (action, Some(node)));
-    x.inject_action(remedy.to_action()).expect("the action is valid");
-    let until = x.now() + seconds * SECOND;
-    documents::advance(x, until);
+    experiment.inject_action(remedy.to_action()).expect("the action is valid");
+    let until = experiment.now() + seconds * SECOND;
+    documents::advance(experiment, until);
 }
 
 #[test]
 fn a_restarted_namenode_waits_for_a_failover() {
     let document = documents::load("hdfs", "namenode-restart");
     for seed in 38..44 {
-        let x = documents::run_seed(&document, seed);
-        assert_eq!(results::successes(&x, 8..45), 0);
-        assert_eq!(x.remedy().map(|remedy| remedy.action).as_deref(), Some("failover"));
-        results::assert_no_broken_promise(&x);
+        let experiment = documents::run_seed(&document, seed);
+        assert_eq!(results::successes(&experiment, 8..45), 0);
+        assert_eq!(experiment.remedy().map(|remedy| remedy.action).as_deref(), Some("failover"));
+        results::assert_no_broken_promise(&experiment);
     }
     assert!(documents::run_until(&document, 5 * SECOND).remedy().is_none());
-    let mut x = documents::run_until(&document, 30 * SECOND);
-    take_remedy(&mut x, "failover", "nn2", 10);
-    assert!(x.remedy().is_none() && results::successes(&x, 32..40) > 10);
-    results::assert_no_broken_promise(&x);
+    let mut experiment = documents::run_until(&document, 30 * SECOND);
+    take_remedy(&mut experiment, "failover", "nn2", 10);
+    assert!(experiment.remedy().is_none() && results::successes(&experiment, 32..40) > 10);
+    results::assert_no_broken_promise(&experiment);
 }
 
 #[test]
 fn clients_leave_a_namenode_that_has_lost_power() {
-    let mut x = documents::run_until(
+    let mut experiment = documents::run_until(
         &writers(&json!({}), &json!([{"at": "5s", "kind": "crash", "node": "nn1", "host": true}])),
         6 * SECOND,
     );
-    take_remedy(&mut x, "failover", "nn2", 30);
-    assert!(results::successes(&x, 6..24) == 0 && results::successes(&x, 28..36) > 10);
+    take_remedy(&mut experiment, "failover", "nn2", 30);
+    assert!(results::successes(&experiment, 6..24) == 0 && results::successes(&experiment, 28..36) > 10);
 }
 
 #[test]
@@ -58,11 +58,13 @@ fn a_lone_namenode_recovers_on_its_own_after_safe_mode() {
     let faults = json!([{"at": "5s", "for": "2s", "kind": "crash", "node": "nn1"}]);
     let mut document = writers(&json!({"namenodes": 1}), &faults);
     document["workload"] = json!({"clients": 2, "mode": "open", "rate": 5, "read_share": 0});
-    let x = documents::run_until(&document, 60 * SECOND);
+    let experiment = documents::run_until(&document, 60 * SECOND);
     assert!(
-        x.remedy().is_none() && results::successes(&x, 6..36) == 0 && results::successes(&x, 50..60) > 10
+        experiment.remedy().is_none()
+            && results::successes(&experiment, 6..36) == 0
+            && results::successes(&experiment, 50..60) > 10
     );
-    results::assert_no_broken_promise(&x);
+    results::assert_no_broken_promise(&experiment);
 }
 
 #[test]
@@ -71,19 +73,22 @@ fn full_datanodes_take_no_blocks() {
         let mut document = documents::load("hdfs", "hdfs-disks-full");
         document["system"]["params"] = json!({"hsync": hsync});
         document["duration"] = json!("30s");
-        let x = documents::run(&document);
-        assert!(results::successes(&x, 2..20) == 0 && results::successes(&x, 24..30) > 10, "hsync: {hsync}");
-        results::assert_no_broken_promise(&x);
+        let experiment = documents::run(&document);
+        assert!(
+            results::successes(&experiment, 2..20) == 0 && results::successes(&experiment, 24..30) > 10,
+            "hsync: {hsync}"
+        );
+        results::assert_no_broken_promise(&experiment);
     }
 }
 
 #[test]
 fn writes_avoid_one_full_datanode() {
-    let x = documents::run_until(
+    let experiment = documents::run_until(
         &writers(&json!({}), &json!([{"at": "2s", "kind": "disk_full", "node": "n1"}])),
         20 * SECOND,
     );
-    let operations = results::completed(&x, 0..u64::MAX);
+    let operations = results::completed(&experiment, 0..u64::MAX);
     assert!(operations.len() > 40 && operations.iter().all(Completed::is_ok));
 }
 
@@ -102,9 +107,11 @@ fn hung_datanode_disks_stop_only_writers_that_sync() {
 #[test]
 fn a_hung_namenode_disk_blocks_writes_until_it_recovers() {
     let faults = json!([{"at": "2s", "for": "25s", "kind": "disk_stalled", "node": "nn1"}]);
-    let x = documents::run_until(&writers(&json!({}), &faults), 40 * SECOND);
+    let experiment = documents::run_until(&writers(&json!({}), &faults), 40 * SECOND);
     assert!(
-        x.remedy().is_none() && results::successes(&x, 3..27) == 0 && results::successes(&x, 30..40) > 10
+        experiment.remedy().is_none()
+            && results::successes(&experiment, 3..27) == 0
+            && results::successes(&experiment, 30..40) > 10
     );
 }
 
@@ -116,11 +123,11 @@ fn a_full_namenode_stays_in_safe_mode_until_an_operator_ends_it() {
         documents::run_until(&document, 11 * SECOND).remedy().is_none(),
         "leaving safe mode does not help while the disk is full"
     );
-    let mut x = documents::run_until(&document, 50 * SECOND);
-    assert_eq!(results::successes(&x, 6..50), 0);
-    take_remedy(&mut x, "leave_safe_mode", "nn1", 10);
-    assert!(results::successes(&x, 50..60) > 10);
-    results::assert_no_broken_promise(&x);
+    let mut experiment = documents::run_until(&document, 50 * SECOND);
+    assert_eq!(results::successes(&experiment, 6..50), 0);
+    take_remedy(&mut experiment, "leave_safe_mode", "nn1", 10);
+    assert!(results::successes(&experiment, 50..60) > 10);
+    results::assert_no_broken_promise(&experiment);
 }
 
 #[test]
@@ -130,10 +137,10 @@ fn full_journalnodes_end_the_namenode_only_as_a_majority() {
         documents::run_until(&writers(&json!({"namenodes": 1}), &faults), 8 * SECOND)
     };
     assert!(results::completed(&full(&["jn1"]), 0..u64::MAX).iter().all(Completed::is_ok));
-    let mut x = full(&["jn1", "jn2"]);
-    assert_eq!(results::successes(&x, 3..8), 0);
-    take_remedy(&mut x, "start_namenode", "nn1", 52);
-    assert!(results::successes(&x, 50..60) > 10);
+    let mut experiment = full(&["jn1", "jn2"]);
+    assert_eq!(results::successes(&experiment, 3..8), 0);
+    take_remedy(&mut experiment, "start_namenode", "nn1", 52);
+    assert!(results::successes(&experiment, 50..60) > 10);
 }
 
 #[test]
@@ -142,10 +149,10 @@ fn missing_blocks_keep_a_restarted_namenode_in_safe_mode() {
         {"at": "10s", "for": "1s", "kind": "crash", "role": "datanode", "host": true},
         {"at": "10s", "for": "1s", "kind": "crash", "node": "nn1", "host": true},
     ]);
-    let mut x = documents::run_until(&writers(&json!({"namenodes": 1}), &faults), 60 * SECOND);
-    assert_eq!(results::successes(&x, 11..60), 0);
-    take_remedy(&mut x, "leave_safe_mode", "nn1", 10);
-    assert!(results::successes(&x, 60..70) > 10);
+    let mut experiment = documents::run_until(&writers(&json!({"namenodes": 1}), &faults), 60 * SECOND);
+    assert_eq!(results::successes(&experiment, 11..60), 0);
+    take_remedy(&mut experiment, "leave_safe_mode", "nn1", 10);
+    assert!(results::successes(&experiment, 60..70) > 10);
 }
 
 /// Whether each operation of a document succeeded.
@@ -183,12 +190,12 @@ fn unsynced_blocks_survive_killed_datanodes_but_not_a_power_failure() {
 /// Each resend carries the whole log, so a steady stream of them makes a run's cost quadratic in its length.
 #[test]
 fn a_healthy_namenode_never_resends_its_edit_log() {
-    let x = documents::run(
+    let experiment = documents::run(
         &json!({"duration": "10s", "system": "hdfs", "workload": {"mode": "open", "rate": 100}}),
     );
-    assert!(results::successes(&x, 0..10) > 500);
+    assert!(results::successes(&experiment, 0..10) > 500);
     let (mut events, mut resends) = (0, 0);
-    json_lines(&x, 0, x.duration(), &mut |line| {
+    json_lines(&experiment, 0, experiment.duration(), &mut |line| {
         events += 1;
         resends += line.matches("acceptRecovery").count();
     });

@@ -192,7 +192,7 @@ fn unusual_objects_that_the_api_accepts_open() {
 }
 
 #[test]
-fn what_the_api_accepts_opens() {
+fn manifests_that_the_api_accepts_can_be_opened() {
     for (from, to) in [
         ("      app: shop\n", "      app: other\n      app: shop\n"),
         ("{name: db}", "{name: shop}"),
@@ -241,7 +241,7 @@ fn what_the_api_accepts_opens() {
 }
 
 #[test]
-fn what_the_api_rejects_is_an_error() {
+fn manifests_that_the_api_rejects_are_errors() {
     let in_container = |container: Value| deployment(json!({"container": container}));
     let mut outdated = deployment(json!({}));
     outdated["apiVersion"] = json!("extensions/v1beta1");

@@ -16,8 +16,8 @@ fn figures_match_the_real_products() {
 
 #[test]
 fn only_an_http_check_notices_a_frozen_backend() {
-    let x = documents::run(&documents::load("load_balancing", "haproxy-frozen-backend"));
-    assert!(seconds_until_down(&x).is_infinite() && timeouts(&x) > 25);
+    let experiment = documents::run(&documents::load("load_balancing", "haproxy-frozen-backend"));
+    assert!(seconds_until_down(&experiment).is_infinite() && timeouts(&experiment) > 25);
     for kind in ["shallow", "deep"] {
         let down = seconds_until_down(&documents::run(&with_check("haproxy-frozen-backend", kind)));
         assert!((10.0..12.0).contains(&down), "{kind}: {down}");
@@ -42,11 +42,15 @@ fn waiting_connections_follow_their_own_syn_timers() {
             let mut document = with_fault("nginx-silent-host", fault.clone());
             document["system"]["params"]["service"] = json!(service);
             for seed in 0..3 {
-                let x = documents::run_seed(&document, seed);
-                let times = late_answers(&x);
+                let experiment = documents::run_seed(&document, seed);
+                let times = late_answers(&experiment);
                 let spread = times[times.len() - 1] - times[0];
                 assert!(spread > SECOND && spread < 2100 * MILLISECOND, "{fault} {service} {seed}: {spread}");
-                assert!(largest_burst(&x) < 10, "{fault} {service} {seed}: {}", largest_burst(&x));
+                assert!(
+                    largest_burst(&experiment) < 10,
+                    "{fault} {service} {seed}: {}",
+                    largest_burst(&experiment)
+                );
             }
         }
     }
@@ -96,8 +100,8 @@ fn backends_set_to_answer_errors_break_an_assumption_and_not_a_promise() {
     for (field, value) in [("params", failing.clone()), ("overrides", json!({"b1": failing}))] {
         let mut system = json!({"pattern": "load_balancing", "algorithm": "round_robin", "nodes": 1});
         system[field] = value;
-        let x = documents::run(&json!({"version": 1, "duration": "20s", "system": system}));
-        assert_eq!(results::verdict(&x, "answers").verdict, "assumption_broken", "{field}");
+        let experiment = documents::run(&json!({"version": 1, "duration": "20s", "system": system}));
+        assert_eq!(results::verdict(&experiment, "answers").verdict, "assumption_broken", "{field}");
     }
 }
 

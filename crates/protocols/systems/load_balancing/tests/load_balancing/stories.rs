@@ -157,8 +157,8 @@ fn clients_that_wait_hide_the_delay() {
         assert!(intended > 5.0 * p99(&report) && intended > 3000.0);
         let mut open = scenario;
         open.workload.mode = Mode::Open;
-        let seen = p99(&run_to_end(&open).report());
-        assert!((seen / intended - 1.0).abs() < 0.15, "an open loop sees {seen}");
+        let open_loop_p99 = p99(&run_to_end(&open).report());
+        assert!((open_loop_p99 / intended - 1.0).abs() < 0.15, "an open loop sees {open_loop_p99}");
     }
 }
 
@@ -219,11 +219,14 @@ fn a_dead_balancer_moves_few_clients_by_maglev() {
     let moved = |scenario: &Scenario| -> u32 {
         let x = run_until(scenario, 15);
         let entries = x.event_log().page(None, 100_000, 0).rows;
-        let said = entries.iter().find(|entry| entry.sentence.contains("which moves")).expect("it is said");
-        println!("{} ms: {}", said.time / 1_000_000, said.sentence);
-        let words: Vec<&str> = said.sentence.split(' ').collect();
-        let of = words.iter().position(|word| *word == "of").unwrap();
-        words[of - 1].parse().unwrap()
+        let entry = entries
+            .iter()
+            .find(|entry| entry.sentence.contains("which moves"))
+            .expect("the log reports the move");
+        println!("{} ms: {}", entry.time / 1_000_000, entry.sentence);
+        let words: Vec<&str> = entry.sentence.split(' ').collect();
+        let of_index = words.iter().position(|word| *word == "of").unwrap();
+        words[of_index - 1].parse().unwrap()
     };
     let (ecmp, maglev) = (moved(&story("front-tier")), moved(&alternative("front-tier")));
     assert!(ecmp >= 20 && maglev <= 12, "{ecmp} {maglev}");

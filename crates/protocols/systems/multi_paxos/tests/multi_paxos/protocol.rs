@@ -158,7 +158,7 @@ fn planted_bugs_are_caught() {
     for bug in ["acceptor_forgets", "adopts_any"] {
         let caught: Vec<String> =
             (0..200).filter_map(|seed| run_schedule(seed, bug).err()).take(20).collect();
-        let count_of = |what: &str| caught.iter().filter(|error| error.contains(what)).count();
+        let count_of = |text: &str| caught.iter().filter(|error| error.contains(text)).count();
         println!(
             "paxos, {bug}: stopped after {} hits: promise {}, chosen {}, agreement {}, validity {}, clients {}, durability {}",
             caught.len(),
@@ -197,7 +197,11 @@ fn an_unproposed_decision_is_reported_once() {
         violations
             .extend(watch.after(sim.nodes(), NodeId(index), &[true; 5]).map(|violation| violation.invariant));
     }
-    assert_eq!(violations.iter().filter(|it| **it == "paxos_validity").count(), 1, "{violations:?}");
+    assert_eq!(
+        violations.iter().filter(|invariant| **invariant == "paxos_validity").count(),
+        1,
+        "{violations:?}"
+    );
 }
 
 fn most_decided(sim: &Cluster<Hosted<Server>>) -> u64 {

@@ -50,7 +50,7 @@ fn check_estimates(sim: &mut Cluster<Machine>, end: Nanos) -> (u64, [u64; 3]) {
 
 /// Gives each direction of each link its own latency distribution.
 fn network(seed: u64, nodes: u32) -> (Network, Nanos) {
-    let random = |what| draw::keyed(draw::mix(seed), what);
+    let random = |purpose| draw::keyed(draw::mix(seed), purpose);
     let min_delay = random(1) % (3 * MILLISECOND);
     let mut network =
         Network::uniform(Profile::new(Distribution::Constant(MILLISECOND), Transport::Datagram));
@@ -77,7 +77,7 @@ fn no_estimate_is_off_by_more_than_its_bound() {
     let seeds = seeds(48, 150);
     let mut checked = 0;
     for seed in seeds {
-        let random = |what| draw::keyed(draw::mix(seed ^ 0xc10c), what);
+        let random = |purpose| draw::keyed(draw::mix(seed ^ 0xc10c), purpose);
         let nodes = 2 + (seed % 3) as u32;
         let (network, min_delay) = network(seed, nodes);
         let drift = random(0) % 2_000;
@@ -91,8 +91,9 @@ fn no_estimate_is_off_by_more_than_its_bound() {
             &SetupBuilder::new(&ping::PING).seed(seed).nodes(nodes).network(network).params(&values).build(),
         );
         for node in 0..nodes {
-            let signed =
-                |what: u64, max: u64| (random(what + u64::from(node)) % (2 * max + 1)) as i64 - max as i64;
+            let signed = |purpose: u64, max: u64| {
+                (random(purpose + u64::from(node)) % (2 * max + 1)) as i64 - max as i64
+            };
             // A clock cannot go below 0, so all offsets are positive, but they differ.
             let ahead = 300 * MILLISECOND as i64 + signed(100, 300 * MILLISECOND);
             sim.schedule_fault(faults::on_nodes(0, None, FaultKind::ClockOffset(ahead), &[node]));

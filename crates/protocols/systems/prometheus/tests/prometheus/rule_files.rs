@@ -144,7 +144,7 @@ fn rules_survive_a_link_and_have_the_durations_of_prometheus() {
 }
 
 #[test]
-fn what_prometheus_refuses_is_refused_with_a_sentence() {
+fn rule_files_that_prometheus_rejects_are_rejected_with_an_explanation() {
     for (rule, expected) in [
         (
             json!({"alert": "A", "expr": "sum(rate(up[1m])"}),

@@ -369,12 +369,15 @@ fn text(wire_message: &WireMessage) -> String {
     match wire_message {
         Envelope::Server(Raft::Append(a)) => {
             let entries: Vec<String> = a.entries.iter().map(entry).collect();
-            let what = if entries.is_empty() {
+            let summary = if entries.is_empty() {
                 "heartbeat".into()
             } else {
                 format!("append [{}]", entries.join(" "))
             };
-            format!("{what} of term {} after {}/{} commit {}", a.term, a.previous, a.previous_term, a.commit)
+            format!(
+                "{summary} of term {} after {}/{} commit {}",
+                a.term, a.previous, a.previous_term, a.commit
+            )
         }
         Envelope::Server(Raft::Appended { term, success, index, round, .. }) => {
             let round = if *round > 0 { format!(", round {round}") } else { String::new() };
@@ -388,13 +391,13 @@ fn text(wire_message: &WireMessage) -> String {
             )
         }
         Envelope::Server(Raft::Vote { term, granted, pre, .. }) => {
-            let what = match (granted, pre) {
+            let summary = match (granted, pre) {
                 (true, false) => "vote granted",
                 (true, true) => "vote would be granted",
                 (false, false) => "vote denied",
                 (false, true) => "vote would be denied",
             };
-            format!("{what}, term {term}")
+            format!("{summary}, term {term}")
         }
         Envelope::Server(Raft::TimeoutNow { term }) => format!("stand now, term {term}"),
         Envelope::Server(Raft::Install { term, snapshot, offset, length, .. }) => {

@@ -110,7 +110,7 @@ fn an_isolated_follower_does_not_count_as_time_without_a_leader() {
         {"at": "5s", "for": "15s", "kind": "loss", "link": "n3>n2", "p": 0.5}
     ]"#;
     let away = r#"[{"at": "5s", "for": "15s", "kind": "partition", "groups": [["n3"], ["n1", "n2", "c1", "c2", "c3"]]}]"#;
-    for (what, faults) in [("deaf", deaf), ("away", away)] {
+    for (case, faults) in [("deaf", deaf), ("away", away)] {
         let json = format!(
             r#"{{"version": 1, "seed": 4, "duration": "30s",
             "system": {{"pattern": "leader_election", "algorithm": "raft", "nodes": 3,
@@ -122,7 +122,7 @@ fn an_isolated_follower_does_not_count_as_time_without_a_leader() {
             netsplit_lab::scenario::read(&json, &netsplit_lab::catalog::declarations::owned_catalog())
                 .expect("valid");
         let overrides = run_to_end(&scenario).report().metrics.own;
-        println!("{what}: {} ms, {} terms", overrides["without_leader"], overrides["split_terms"]);
-        assert!(overrides["without_leader"] < 1000.0, "{what}");
+        println!("{case}: {} ms, {} terms", overrides["without_leader"], overrides["split_terms"]);
+        assert!(overrides["without_leader"] < 1000.0, "{case}");
     }
 }

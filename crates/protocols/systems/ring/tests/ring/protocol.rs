@@ -113,7 +113,7 @@ fn the_planted_bug_is_caught() {
 fn all_agree_after_many_crashes_at_once() {
     let mut agreed = 0;
     for seed in seeds(72, 300) {
-        let random = |what: u64, k: u64| draw::keyed(draw::join(draw::mix(seed), what), k);
+        let random = |purpose: u64, k: u64| draw::keyed(draw::join(draw::mix(seed), purpose), k);
         let nodes = 2 + (seed % 9) as u32;
         let mut setup = crashes::baseline(&RING).seed(seed).nodes(nodes).rate(0.5).build();
         let latency = Distribution::Uniform { min: MILLISECOND, max: 97 * MILLISECOND };

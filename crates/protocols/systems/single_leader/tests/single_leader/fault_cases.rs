@@ -17,14 +17,14 @@ fn writing(params: &Value, faults: &Value, seconds: u64) -> Value {
 }
 
 /// The number of lost writes, which the verdict and the series must agree on.
-fn lost_writes(x: &Experiment) -> u64 {
-    let lost = results::verdict(x, "durable").number;
-    assert_eq!(x.report().metrics.own["lost_writes"] as u64, lost);
+fn lost_writes(experiment: &Experiment) -> u64 {
+    let lost = results::verdict(experiment, "durable").number;
+    assert_eq!(experiment.report().metrics.own["lost_writes"] as u64, lost);
     lost
 }
 
-fn last_outcome(x: &Experiment) -> Outcome {
-    results::completed(x, 0..u64::MAX).last().expect("an operation").outcome
+fn last_outcome(experiment: &Experiment) -> Outcome {
+    results::completed(experiment, 0..u64::MAX).last().expect("an operation").outcome
 }
 
 #[test]
@@ -35,9 +35,9 @@ fn a_backup_that_is_cut_off_does_not_replace_the_primary() {
             &json!({"acks": acks}),
         );
         (document["faults"][0]["node"], document["duration"]) = (json!(node), json!("25s"));
-        let x = documents::run(&document);
-        assert_eq!(lost_writes(&x), 0, "{acks}, {node}");
-        assert!(results::successes(&x, 20..25) > 50, "{acks}, {node}");
+        let experiment = documents::run(&document);
+        assert_eq!(lost_writes(&experiment), 0, "{acks}, {node}");
+        assert!(results::successes(&experiment, 20..25) > 50, "{acks}, {node}");
     }
 }
 
@@ -49,9 +49,9 @@ fn a_synchronous_backup_takes_over_only_with_every_acknowledged_write() {
         {"at": "2s", "kind": "cut", "link": "n1<>n2"},
         {"at": "8s", "kind": "crash", "node": "n1", "host": true},
     ]);
-    let x = documents::run(&document);
-    assert_eq!(lost_writes(&x), 0);
-    assert!(results::successes(&x, 16..20) > 40);
+    let experiment = documents::run(&document);
+    assert_eq!(lost_writes(&experiment), 0);
+    assert!(results::successes(&experiment, 16..20) > 40);
 }
 
 #[test]
@@ -60,18 +60,18 @@ fn a_backup_with_a_full_disk_acknowledges_nothing() {
         documents::with_params(documents::load("single_leader", "backup-cut-off"), &json!({"acks": "all"}));
     (document["duration"], document["workload"]) = (json!("16s"), json!({"read_share": 0, "timeout": "1s"}));
     document["faults"] = json!([{"at": "3s", "for": "6s", "kind": "disk_full", "node": "n2"}]);
-    let x = documents::run(&document);
-    assert_eq!(results::successes(&x, 4..9), 0);
-    assert!(results::successes(&x, 12..16) > 0);
+    let experiment = documents::run(&document);
+    assert_eq!(results::successes(&experiment, 4..9), 0);
+    assert!(results::successes(&experiment, 12..16) > 0);
 }
 
 #[test]
 fn a_restarted_primary_exposes_a_commit_that_the_failover_loses() {
     let mut document = documents::load("single_leader", "postgres-read-then-lost");
-    let x = documents::run(&document);
-    let verdict = results::verdict(&x, "read_lasts");
+    let experiment = documents::run(&document);
+    let verdict = results::verdict(&experiment, "read_lasts");
     assert_eq!((verdict.verdict.as_str(), verdict.number), ("assumption_broken", 1));
-    assert_eq!(lost_writes(&x), 0, "the write was never acknowledged");
+    assert_eq!(lost_writes(&experiment), 0, "the write was never acknowledged");
 
     document["faults"].as_array_mut().expect("a list").remove(1);
     assert_eq!(results::verdict(&documents::run(&document), "read_lasts").verdict, "kept");
@@ -103,15 +103,15 @@ fn a_switchover_flushes_asynchronous_commits() {
     let mut document = writing(&json!({"failover": "by_hand", "own_disk": false}), &json!([]), 6);
     document["workload"]["rate"] = json!(200);
     document["actions"] = json!([{"at": "2190ms", "kind": "promote", "node": "n2"}]);
-    let x = documents::run(&document);
-    assert_eq!(lost_writes(&x), 0);
-    assert!(results::successes(&x, 4..6) > 300);
+    let experiment = documents::run(&document);
+    assert_eq!(lost_writes(&experiment), 0);
+    assert!(results::successes(&experiment, 4..6) > 300);
 }
 
 #[test]
 fn an_operator_can_promote_the_last_standby() {
-    let x = documents::run(&documents::load("single_leader", "postgres-promote-last"));
-    assert_eq!(last_outcome(&x), Outcome::Ok(Some(2)));
+    let experiment = documents::run(&documents::load("single_leader", "postgres-promote-last"));
+    assert_eq!(last_outcome(&experiment), Outcome::Ok(Some(2)));
 }
 
 #[test]
@@ -120,25 +120,27 @@ fn promoting_a_standby_that_lags_loses_writes() {
         json!([{"at": "2s", "kind": "cut", "link": "n1<>n2"}, {"at": "4s", "kind": "crash", "node": "n1"}]);
     let mut document = writing(&json!({"failover": "by_hand", "replication": "synchronous"}), &faults, 10);
     document["actions"] = json!([{"at": "5s", "kind": "promote", "node": "n2"}]);
-    let x = documents::run(&document);
-    assert!(lost_writes(&x) > 20);
-    assert_eq!(results::verdict(&x, "durable").verdict, "assumption_broken");
+    let experiment = documents::run(&document);
+    assert!(lost_writes(&experiment) > 20);
+    assert_eq!(results::verdict(&experiment, "durable").verdict, "assumption_broken");
 }
 
 #[test]
 fn a_dead_primary_asks_for_the_promotion_of_the_most_advanced_standby() {
     let faults =
         json!([{"at": "2s", "kind": "cut", "link": "n1<>n2"}, {"at": "4s", "kind": "crash", "node": "n1"}]);
-    let mut x = documents::open(&writing(&json!({"failover": "by_hand"}), &faults, 15));
-    documents::advance(&mut x, 3 * SECOND);
-    assert_eq!(x.remedy(), None);
-    documents::advance(&mut x, 10 * SECOND);
-    let remedy = x.remedy().expect("no server leads");
+    let mut experiment = documents::open(&writing(&json!({"failover": "by_hand"}), &faults, 15));
+    documents::advance(&mut experiment, 3 * SECOND);
+    assert_eq!(experiment.remedy(), None);
+    documents::advance(&mut experiment, 10 * SECOND);
+    let remedy = experiment.remedy().expect("no server leads");
     assert_eq!((remedy.action.as_str(), remedy.node.as_deref()), ("promote", Some("n3")));
-    x.inject_action(remedy.to_action()).expect("a valid action");
-    documents::advance(&mut x, u64::MAX);
+    experiment.inject_action(remedy.to_action()).expect("a valid action");
+    documents::advance(&mut experiment, u64::MAX);
     assert!(
-        x.remedy().is_none() && results::successes(&x, 5..10) == 0 && results::successes(&x, 12..15) > 40
+        experiment.remedy().is_none()
+            && results::successes(&experiment, 5..10) == 0
+            && results::successes(&experiment, 12..15) > 40
     );
 
     let mut automatic = documents::open(&writing(&json!({}), &faults, 15));
@@ -150,12 +152,12 @@ fn a_dead_primary_asks_for_the_promotion_of_the_most_advanced_standby() {
 fn a_canceled_commit_is_visible_without_a_standby() {
     for (cancels, value) in [(false, 1), (true, 2)] {
         let params = json!({"cancel_on_timeout": cancels});
-        let x = documents::run(&documents::with_params(
+        let experiment = documents::run(&documents::with_params(
             documents::load("single_leader", "postgres-cancelled-commit"),
             &params,
         ));
-        assert_eq!(last_outcome(&x), Outcome::Ok(Some(value)));
-        assert_eq!(results::verdict(&x, "read_lasts").promised, !cancels);
+        assert_eq!(last_outcome(&experiment), Outcome::Ok(Some(value)));
+        assert_eq!(results::verdict(&experiment, "read_lasts").promised, !cancels);
     }
 }
 
@@ -182,12 +184,16 @@ fn a_full_disk_rejects_writes_stops_postgres_and_blocks_mysql() {
     let faults = json!([{"at": "2s", "for": "4s", "kind": "disk_full", "node": "n1"}]);
     for (full_disk, is_up, resumes) in [("reject", true, 6), ("panic", false, 7), ("wait", true, 6)] {
         let params = json!({"failover": "by_hand", "fencing": "none", "full_disk": full_disk});
-        let mut x = documents::open(&writing(&params, &faults, 12));
-        documents::advance(&mut x, 5 * SECOND);
-        assert_eq!(x.remedy().is_none(), is_up, "{full_disk}");
-        documents::advance(&mut x, u64::MAX);
-        assert_eq!((results::successes(&x, 3..resumes), lost_writes(&x)), (0, 0), "{full_disk}");
-        assert!(results::successes(&x, 9..12) > 40, "{full_disk}");
+        let mut experiment = documents::open(&writing(&params, &faults, 12));
+        documents::advance(&mut experiment, 5 * SECOND);
+        assert_eq!(experiment.remedy().is_none(), is_up, "{full_disk}");
+        documents::advance(&mut experiment, u64::MAX);
+        assert_eq!(
+            (results::successes(&experiment, 3..resumes), lost_writes(&experiment)),
+            (0, 0),
+            "{full_disk}"
+        );
+        assert!(results::successes(&experiment, 9..12) > 40, "{full_disk}");
     }
 }
 
@@ -223,12 +229,12 @@ fn the_chart_of_lost_writes_ends_at_the_number_in_the_verdict() {
     let restart = json!({"at": "20s", "for": "1s", "kind": "crash", "node": "n1"});
     restarted["faults"].as_array_mut().expect("a list").push(restart);
     for document in [story("first-in-line"), unhealed, restarted] {
-        let x = documents::run(&document);
-        let charts = x.time_series().charts();
+        let experiment = documents::run(&document);
+        let charts = experiment.time_series().charts();
         let chart = charts.iter().find(|chart| chart.id == "lost_writes").expect("a chart");
         let last = chart.lines[0].1.iter().flatten().last().expect("a value");
-        assert!(lost_writes(&x) > 10);
-        assert_eq!(last.round() as u64, lost_writes(&x));
+        assert!(lost_writes(&experiment) > 10);
+        assert_eq!(last.round() as u64, lost_writes(&experiment));
     }
 }
 
@@ -238,11 +244,11 @@ fn a_write_on_the_disk_of_a_stopped_leader_is_not_lost_before_a_failover() {
         {"at": "2s", "for": "2s", "kind": "partition", "groups": [["n1", "c1", "c2"], ["n2", "n3"]]},
         {"at": "3s", "for": "2s", "kind": "crash", "node": "n1"},
     ]);
-    let mut x = documents::open(&writing(&json!({"failover": "by_hand"}), &faults, 10));
-    documents::advance(&mut x, 3500 * MILLISECOND);
-    assert_eq!(lost_writes(&x), 0);
-    documents::advance(&mut x, u64::MAX);
-    assert!(lost_writes(&x) == 0 && x.checks().invariant_violations().is_empty());
+    let mut experiment = documents::open(&writing(&json!({"failover": "by_hand"}), &faults, 10));
+    documents::advance(&mut experiment, 3500 * MILLISECOND);
+    assert_eq!(lost_writes(&experiment), 0);
+    documents::advance(&mut experiment, u64::MAX);
+    assert!(lost_writes(&experiment) == 0 && experiment.checks().invariant_violations().is_empty());
 }
 
 #[test]
@@ -252,18 +258,18 @@ fn entries_that_arrive_during_a_poll_do_not_leave_two_primaries() {
             {"at": "2s", "for": "2s", "kind": "latency", "node": "n1", "add": delay},
             {"at": "4s", "kind": "crash", "node": "n1", "host": true},
         ]);
-        let x = documents::run(&writing(&json!({"fencing": "none"}), &faults, 15));
-        assert_eq!((results::counter(&x, "primaries"), x.remedy()), (1, None), "{delay}");
+        let experiment = documents::run(&writing(&json!({"fencing": "none"}), &faults, 15));
+        assert_eq!((results::counter(&experiment, "primaries"), experiment.remedy()), (1, None), "{delay}");
     }
 }
 
 #[test]
 fn an_operator_is_asked_to_demote_a_leader_that_ignores_its_successor() {
     let faults = json!([{"at": "1s", "for": "5s", "kind": "partition", "groups": [["n1"]]}]);
-    let mut x = documents::run_until(&writing(&json!({"fencing": "none"}), &faults, 12), 8 * SECOND);
-    let remedy = x.remedy().expect("there are two leaders");
+    let mut experiment = documents::run_until(&writing(&json!({"fencing": "none"}), &faults, 12), 8 * SECOND);
+    let remedy = experiment.remedy().expect("there are two leaders");
     assert_eq!((remedy.action.as_str(), remedy.node.as_deref()), ("demote", Some("n1")));
-    x.inject_action(remedy.to_action()).expect("the action is valid");
-    documents::advance(&mut x, 12 * SECOND);
-    assert_eq!((results::counter(&x, "primaries"), x.remedy()), (1, None));
+    experiment.inject_action(remedy.to_action()).expect("the action is valid");
+    documents::advance(&mut experiment, 12 * SECOND);
+    assert_eq!((results::counter(&experiment, "primaries"), experiment.remedy()), (1, None));
 }

@@ -10,50 +10,50 @@ use serde_json::json;
 #[test]
 fn commits_stop_while_every_disk_is_full_or_hung_and_then_resume() {
     for (kind, from) in [("disk_full", 0), ("disk_full", 2), ("disk_stalled", 0), ("disk_stalled", 2)] {
-        let x = documents::run(&json!({
+        let experiment = documents::run(&json!({
             "version": 1,
             "duration": "30s",
             "system": {"pattern": "replication", "algorithm": "spanner", "params": {"lease": "2s"}},
             "workload": {"read_share": 0, "keys": 100},
             "faults": [{"at": format!("{from}s"), "for": "6s", "kind": kind, "role": "server"}],
         }));
-        let commits = |from: u64, to: u64| results::successes(&x, from..to);
+        let commits = |from: u64, to: u64| results::successes(&experiment, from..to);
         assert_eq!(commits(from + 1, from + 6), 0, "{kind} at {from} s");
         assert!(commits(25, 30) > 30, "{kind} at {from} s");
-        assert_eq!(results::verdict(&x, "strict_serializable").verdict, "kept");
+        assert_eq!(results::verdict(&experiment, "strict_serializable").verdict, "kept");
     }
 }
 
 #[test]
 fn the_next_poll_corrects_a_clock_that_jumped() {
     for (node, back) in [("n1", false), ("n1", true), ("c1", false)] {
-        let x = documents::run(&json!({
+        let experiment = documents::run(&json!({
             "version": 1,
             "duration": "20s",
             "system": {"pattern": "replication", "algorithm": "spanner", "params": {"poll": "5s"}},
             "workload": {"keys": 100},
             "faults": [{"at": "2s", "kind": "clock_jump", "node": node, "by": "2s", "back": back}],
         }));
-        let operations = results::completed(&x, 12 * SECOND..u64::MAX);
+        let operations = results::completed(&experiment, 12 * SECOND..u64::MAX);
         assert!(operations.len() > 50 && operations.iter().all(Completed::is_ok), "{node}, back {back}");
     }
 }
 
 #[test]
 fn a_clock_that_is_far_behind_delays_commits_by_its_error() {
-    let x = documents::run(&json!({
+    let experiment = documents::run(&json!({
         "duration": "45s",
         "system": "spanner",
         "faults": [{"at": "100ms", "kind": "clock_jump", "node": "n1", "by": "35s", "back": true}],
     }));
-    assert_eq!(results::verdict(&x, "live").verdict, Grade::AssumptionBroken.id());
-    assert!(results::successes(&x, 40..45) > 30);
+    assert_eq!(results::verdict(&experiment, "live").verdict, Grade::AssumptionBroken.id());
+    assert!(results::successes(&experiment, 40..45) > 30);
 }
 
 /// n1 accepts a commit alone, n2 takes over and serves a later read, and then n1 leads again and revives the commit.
 #[test]
 fn a_deposed_leaders_commit_stays_void_after_a_later_leader_has_served_a_read() {
-    let x = documents::run(&json!({
+    let experiment = documents::run(&json!({
         "seed": 765,
         "duration": "25s",
         "system": "spanner",
@@ -67,18 +67,20 @@ fn a_deposed_leaders_commit_stays_void_after_a_later_leader_has_served_a_read() 
             {"at": "15600ms", "kind": "partition", "groups": [["leader"]]},
         ],
     }));
-    assert_eq!(x.leader().as_deref(), Some("n1"));
-    assert_eq!(x.checks().invariant_violations(), []);
+    assert_eq!(experiment.leader().as_deref(), Some("n1"));
+    assert_eq!(experiment.checks().invariant_violations(), []);
 }
 
 /// Some commit requests wait for locks and for participants before they are replicated.
 #[test]
 fn the_board_never_shows_a_timestamp_before_the_arrival_of_its_write() {
-    let mut x = documents::open(&json!({"duration": "20s", "system": "spanner"}));
+    let mut experiment = documents::open(&json!({"duration": "20s", "system": "spanner"}));
     let mut delayed = 0;
     for second in 2..20 {
-        documents::advance(&mut x, second * SECOND);
-        let Some(Board::Clocks(board)) = x.stage_snapshot(&x.frame(), None, &[]).scene.board else {
+        documents::advance(&mut experiment, second * SECOND);
+        let Some(Board::Clocks(board)) =
+            experiment.stage_snapshot(&experiment.frame(), None, &[]).scene.board
+        else {
             continue;
         };
         let (replication, arrival) = (&board.rows[0].spans[0], &board.rows[2].spans[0]);

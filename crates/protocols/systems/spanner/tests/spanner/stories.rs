@@ -21,22 +21,22 @@ fn random_fault_scenario(seed: u64) -> Scenario {
 }
 
 fn run_and_check(scenario: &Scenario) -> Experiment {
-    let mut x = run_until(scenario, u64::MAX);
-    while !x.run_checker(u64::MAX) {}
-    x
+    let mut experiment = run_until(scenario, u64::MAX);
+    while !experiment.run_checker(u64::MAX) {}
+    experiment
 }
 
 #[test]
 fn transactions_are_strictly_serializable_under_random_faults() {
     let (mut operations, mut unknown) = (0, 0);
     for seed in 1..=30 {
-        let x = run_and_check(&random_fault_scenario(seed));
-        let result = x.checks().consistency().expect("transactions are judged");
+        let experiment = run_and_check(&random_fault_scenario(seed));
+        let result = experiment.checks().consistency().expect("transactions are judged");
         assert_eq!(result.grade, Grade::Kept, "seed {seed}: {result:?}");
         assert!(
-            x.checks().invariant_violations().is_empty(),
+            experiment.checks().invariant_violations().is_empty(),
             "seed {seed}: {:?}",
-            x.checks().invariant_violations()
+            experiment.checks().invariant_violations()
         );
         (operations, unknown) = (operations + result.operations, unknown + result.unknown);
     }
@@ -60,17 +60,17 @@ fn stale_reads_violate_strict_serializability() {
 
 #[test]
 fn a_clock_outside_its_uncertainty_is_reported_as_a_cycle() {
-    let x = run_and_check(&story("spanner-lying-clock"));
-    let result = x.checks().consistency().expect("judged");
+    let experiment = run_and_check(&story("spanner-lying-clock"));
+    let result = experiment.checks().consistency().expect("judged");
     println!("{} {}", result.title, result.sentence);
     assert_eq!((result.grade, result.violations), (Grade::AssumptionBroken, 1));
-    let finding = x.checks().finding(0).expect("it is explained");
+    let finding = experiment.checks().finding(0).expect("it is explained");
     println!("{}. {} {}", finding.title, finding.sentence, finding.because);
     // c1's write, c2's later write, and the reader that saw only the later one.
     let clients: Vec<&str> = finding.shown.iter().map(|op| op.client.as_str()).collect();
     let reasons: Vec<&str> = finding.links.iter().map(|link| link.kind).collect();
     assert_eq!((clients, reasons), (vec!["c1", "c2", "c3"], vec!["realtime", "wr", "rw"]), "{finding:?}");
-    let rows = x.checks().results(u64::MAX);
+    let rows = experiment.checks().results(u64::MAX);
     let kept = |id: &str| rows.iter().find(|row| row.id == id).map(|row| row.grade == Grade::Kept);
     let models = ["strict_serializable", "strong_snapshot_isolation", "serializable", "read_uncommitted"];
     assert_eq!(models.map(kept), [Some(false), Some(false), Some(true), Some(true)]);

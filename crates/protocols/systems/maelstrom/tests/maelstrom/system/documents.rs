@@ -53,7 +53,7 @@ fn invalid_code_is_rejected() {
 }
 
 #[test]
-fn what_does_not_apply_to_a_program_is_refused() {
+fn options_that_do_not_apply_to_a_program_are_rejected() {
     for (field, value, expected) in [
         ("monitoring", json!({}), "your own code"),
         ("operations", json!([{"at": "1s", "client": "c1", "f": "read"}]), "your own code"),
