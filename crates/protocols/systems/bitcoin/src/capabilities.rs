@@ -20,7 +20,7 @@ pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
     .with_actions(&[ActionRules::on_roles(&[crate::STOP_MINING, crate::START_MINING], &["miner"])])
     .with_one_time_action(&PAYMENT);
 
-/// What its nodes can show.
+/// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
     .with_states("role-bitcoin-attacker role-bitcoin-customer role-bitcoin-miner role-bitcoin-shop")
     .with_facts(

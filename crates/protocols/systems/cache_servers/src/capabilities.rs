@@ -6,7 +6,7 @@ use netsplit_parts::capabilities::{ActionRules, Capabilities, Vocabulary};
 pub static CAPABILITIES: Capabilities =
     Capabilities::DEFAULT.with_actions(&[ActionRules::on_roles(&["decommission"], &["cache"])]);
 
-/// What its nodes can show.
+/// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
     .including(&[&Vocabulary::CLIENT])
     .with_states("role-cache role-cache-source")

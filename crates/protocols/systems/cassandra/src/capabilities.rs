@@ -6,9 +6,9 @@ use netsplit_parts::capabilities::{Capabilities, PartRules, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities =
-    Capabilities::DEFAULT.with_part_rules(&PartRules::DEFAULT.ignoring(IGNORED));
+    Capabilities::DEFAULT.with_part_rules(&PartRules::DEFAULT.ignoring(IGNORED_PARAMS));
 
-/// What its nodes can show.
+/// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
     .including(&[&Vocabulary::CLIENT])
     .with_states("role-cassandra")
@@ -20,7 +20,9 @@ pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
          phrase-transaction-ballot phrase-up phrase-value-at-time",
     );
 
-const IGNORED: &[Rule] = &[
+/// Each rule lists parameters and the condition under which they have no effect. Spaces separate ids and
+/// alternative values.
+const IGNORED_PARAMS: &[Rule] = &[
     ("read read_repair speculative_retry", NO_READS),
     ("write timestamps", NO_WRITES),
     // A SERIAL read runs Paxos, which writes to the commit log.

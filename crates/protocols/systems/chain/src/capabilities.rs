@@ -5,7 +5,7 @@ use netsplit_parts::capabilities::{Capabilities, Vocabulary};
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT;
 
-/// What its nodes can show.
+/// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
     .including(&[&Vocabulary::CLIENT])
     .with_states("role-head role-joining role-master role-middle role-only role-out role-tail")

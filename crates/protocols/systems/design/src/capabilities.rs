@@ -13,7 +13,7 @@ pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
     .mixing_transports()
     .showing_rates();
 
-/// What its nodes can show.
+/// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
     .including(&[&Vocabulary::CLIENT])
     .with_states("role-design-api role-design-cache role-design-cdn role-design-service");

@@ -6,9 +6,9 @@ use netsplit_parts::capabilities::{Capabilities, PartRules, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities =
-    Capabilities::DEFAULT.with_part_rules(&PartRules::DEFAULT.ignoring(IGNORED));
+    Capabilities::DEFAULT.with_part_rules(&PartRules::DEFAULT.ignoring(IGNORED_PARAMS));
 
-/// What its nodes can show.
+/// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
     .including(&[&Vocabulary::CLIENT])
     .with_states("role-leader role-log-node role-memds role-replica role-router")
@@ -22,5 +22,7 @@ pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
          region",
     );
 
-const IGNORED: &[Rule] =
+/// Each rule lists parameters and the condition under which they have no effect. Spaces separate ids and
+/// alternative values.
+const IGNORED_PARAMS: &[Rule] =
     &[("reads read_units", NO_READS), ("write_units", NO_WRITES), ("index", Is("reads", "index"))];

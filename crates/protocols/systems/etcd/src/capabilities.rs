@@ -6,9 +6,9 @@ use netsplit_parts::capabilities::{Capabilities, PartRules, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities =
-    Capabilities::DEFAULT.with_part_rules(&PartRules::DEFAULT.ignoring(IGNORED));
+    Capabilities::DEFAULT.with_part_rules(&PartRules::DEFAULT.ignoring(IGNORED_PARAMS));
 
-/// What its nodes can show.
+/// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
     .including(&[&Vocabulary::CLIENT, &Vocabulary::RAFT])
     .with_states("role-lock-holder role-resting role-waiting role-watcher")
@@ -17,4 +17,7 @@ pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
          etcd-member etcd-reads-waiting etcd-revision etcd-seen etcd-waits-for etcd-watchers",
     );
 
-const IGNORED: &[Rule] = &[("reads", Both(&NO_READS, &Off("contenders"))), ("ttl hold", Off("contenders"))];
+/// Each rule lists parameters and the condition under which they have no effect. Spaces separate ids and
+/// alternative values.
+const IGNORED_PARAMS: &[Rule] =
+    &[("reads", Both(&NO_READS, &Off("contenders"))), ("ttl hold", Off("contenders"))];

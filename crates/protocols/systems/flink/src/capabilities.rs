@@ -9,9 +9,9 @@ pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
     .without_clients()
     .featuring(&[FeaturedAction::new("submit_job").offered_by(&["jobmanager"]).only_as_remedy()])
     .comparing(FirstDifference::Param("sink"))
-    .with_part_rules(&PartRules::DEFAULT.replacing(&["log", "store"], TOPIC_PARAMS).ignoring(IGNORED));
+    .with_part_rules(&PartRules::DEFAULT.replacing(&["log", "store"], TOPIC_PARAMS).ignoring(IGNORED_PARAMS));
 
-/// What its nodes can show.
+/// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
     .with_states(
         "role-flink-counter role-flink-job-manager role-flink-log role-flink-sink role-flink-source \
@@ -39,8 +39,11 @@ const TOPIC_PARAMS: &[&str] = &[
     "silent_from",
 ];
 
+/// Each rule lists parameters and the condition under which they have no effect. Spaces separate ids and
+/// alternative values.
+///
 /// Flink itself warns about the settings of a restart strategy that is not in effect.
-const IGNORED: &[Rule] = &[
+const IGNORED_PARAMS: &[Rule] = &[
     ("window allowed_lateness out_of_orderness idle_timeout", Is("aggregation", "running")),
     ("unaligned checkpoint_timeout tolerable_failures snapshot_time", Off("checkpoint_interval")),
 ];

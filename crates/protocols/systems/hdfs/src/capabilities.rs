@@ -8,7 +8,7 @@ pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT.with_actions(&[Act
     &["namenode"],
 )]);
 
-/// What its nodes can show.
+/// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
     .including(&[&Vocabulary::CLIENT])
     .with_states(

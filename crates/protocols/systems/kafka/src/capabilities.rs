@@ -9,10 +9,10 @@ pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT.with_part_rules(
     &PartRules::DEFAULT
         .replacing(&["consumer", "reader"], &["consumers", "processing", "readers"])
         .with_connectors()
-        .ignoring(IGNORED),
+        .ignoring(IGNORED_PARAMS),
 );
 
-/// What its nodes can show.
+/// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
     .including(&[&Vocabulary::CLIENT])
     .with_states(
@@ -33,7 +33,9 @@ pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
          phrase-works-on",
     );
 
-const IGNORED: &[Rule] = &[
+/// Each rule lists parameters and the condition under which they have no effect. Spaces separate ids and
+/// alternative values.
+const IGNORED_PARAMS: &[Rule] = &[
     ("acks idempotence records", Because("design-ignored-no-publisher", Fact::NoPublisher)),
     ("idempotence", Is("acks", "0 1")),
     ("commits max_poll sharing join poll_interval member_session", NO_CONSUMER),

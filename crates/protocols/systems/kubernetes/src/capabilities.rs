@@ -11,9 +11,9 @@ use crate::spec::MAX_REPLICAS;
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
     .with_containers()
     .with_actions(ACTION_RULES)
-    .with_part_rules(&PartRules::DEFAULT.replacing(&[], APPLICATION_PARAMS).ignoring(IGNORED));
+    .with_part_rules(&PartRules::DEFAULT.replacing(&[], APPLICATION_PARAMS).ignoring(IGNORED_PARAMS));
 
-/// What its nodes can show.
+/// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
     .including(&[&Vocabulary::CLIENT, &Vocabulary::RAFT])
     .with_states(
@@ -62,7 +62,9 @@ const ACTION_RULES: &[ActionRules] = &[
 /// The parameters that describe the demo application. In a design, the deployed service takes its place.
 const APPLICATION_PARAMS: &[&str] = &["request_time", "database_writes"];
 
-const IGNORED: &[Rule] = &[
+/// Each rule lists parameters and the condition under which they have no effect. Spaces separate ids and
+/// alternative values.
+const IGNORED_PARAMS: &[Rule] = &[
     ("min_replicas max_replicas target_utilization", Off("autoscaler")),
     ("max_surge max_unavailable progress_deadline", Is("kind", "stateful_set")),
     (

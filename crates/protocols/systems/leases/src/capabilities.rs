@@ -5,7 +5,7 @@ use netsplit_parts::capabilities::{Capabilities, Vocabulary};
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT;
 
-/// What its nodes can show.
+/// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
     .including(&[&Vocabulary::CLIENT, &Vocabulary::PAXOS])
     .with_states("role-holder role-store role-waiter")

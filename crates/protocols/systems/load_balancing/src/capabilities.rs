@@ -9,10 +9,10 @@ pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
     .comparing(FirstDifference::Algorithm(Some("two_choices")))
     .with_actions(&[ActionRules::on_roles(&["decommission"], &["backend"])])
     .with_part_rules(
-        &PartRules::DEFAULT.replacing(&["backend", "database"], BACKEND_PARAMS).ignoring(IGNORED),
+        &PartRules::DEFAULT.replacing(&["backend", "database"], BACKEND_PARAMS).ignoring(IGNORED_PARAMS),
     );
 
-/// What its nodes can show.
+/// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
     .including(&[&Vocabulary::CLIENT])
     .with_states("role-backend role-balancer role-database role-front-router")
@@ -50,7 +50,9 @@ const WITHOUT_SLOW_START: Fact =
 const WITH_LOAD_COUNTS: Fact =
     Fact::Runs("least_connections two_choices least_response_time peak_ewma bounded_hash");
 
-const IGNORED: &[Rule] = &[
+/// Each rule lists parameters and the condition under which they have no effect. Spaces separate ids and
+/// alternative values.
+const IGNORED_PARAMS: &[Rule] = &[
     ("weight", Because("design-ignored-same-for-all", Fact::Always)),
     (
         "max_fails fail_timeout hedge hedge_after sticky ranking choices ewma_decay hash_on points table_size",

@@ -14,7 +14,7 @@ pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
     .without_assumptions()
     .with_verbatim_messages();
 
-/// What its nodes can show.
+/// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
     .including(&[&Vocabulary::CLIENT])
     .with_states("role-code-node role-code-service role-code-starting")

@@ -7,9 +7,9 @@ use netsplit_parts::capabilities::{ActionRules, Capabilities, PartRules, Vocabul
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
     .with_actions(&[ActionRules::on_roles(&["resync", "initiate"], &["server", "mongod", "config"])])
-    .with_part_rules(&PartRules::DEFAULT.ignoring(IGNORED));
+    .with_part_rules(&PartRules::DEFAULT.ignoring(IGNORED_PARAMS));
 
-/// What its nodes can show.
+/// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
     .including(&[&Vocabulary::CLIENT])
     .with_states(
@@ -28,7 +28,9 @@ pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
          sharded-gives-up sharded-writes-wait",
     );
 
-const IGNORED: &[Rule] = &[
+/// Each rule lists parameters and the condition under which they have no effect. Spaces separate ids and
+/// alternative values.
+const IGNORED_PARAMS: &[Rule] = &[
     ("read_concern read_preference", NO_READS),
     ("write_concern journaled wtimeout same range document", NO_WRITES),
     ("priority", Because("design-ignored-same-for-all", Fact::IsOn("priority"))),

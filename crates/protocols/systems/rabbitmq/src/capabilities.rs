@@ -8,10 +8,10 @@ use netsplit_parts::capabilities::{ActionRules, Capabilities, PartRules, Vocabul
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
     .with_actions(&[ActionRules::on_roles(&["restart_broker", "add_capacity"], &["server"])])
     .with_part_rules(
-        &PartRules::DEFAULT.replacing(&["consumer"], &["consumers", "processing"]).ignoring(IGNORED),
+        &PartRules::DEFAULT.replacing(&["consumer"], &["consumers", "processing"]).ignoring(IGNORED_PARAMS),
     );
 
-/// What its nodes can show.
+/// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
     .including(&[&Vocabulary::CLIENT, &Vocabulary::RAFT])
     .with_states("role-rabbitmq-broker role-rabbitmq-consumer role-rabbitmq-home role-rabbitmq-paused")
@@ -24,7 +24,9 @@ pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
          phrase-silent phrase-stored phrase-unreachable-consumer phrase-waits phrase-works-on",
     );
 
-const IGNORED: &[Rule] = &[
+/// Each rule lists parameters and the condition under which they have no effect. Spaces separate ids and
+/// alternative values.
+const IGNORED_PARAMS: &[Rule] = &[
     (
         "prefetch join recovery answers poison trouble delivery_limit letters ack_timeout away_timeout",
         NO_CONSUMER,

@@ -6,9 +6,9 @@ use netsplit_parts::capabilities::{Capabilities, PartRules, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities =
-    Capabilities::DEFAULT.with_part_rules(&PartRules::DEFAULT.caching().ignoring(IGNORED));
+    Capabilities::DEFAULT.with_part_rules(&PartRules::DEFAULT.caching().ignoring(IGNORED_PARAMS));
 
-/// What its nodes can show.
+/// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
     .including(&[&Vocabulary::CLIENT])
     .with_states("role-redis-master role-redis-replica")
@@ -18,4 +18,6 @@ pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
          phrase-up phrase-value-in-slot",
     );
 
-const IGNORED: &[Rule] = &[("validity", Off("replicas")), ("wait appendonly", NO_WRITES)];
+/// Each rule lists parameters and the condition under which they have no effect. Spaces separate ids and
+/// alternative values.
+const IGNORED_PARAMS: &[Rule] = &[("validity", Off("replicas")), ("wait appendonly", NO_WRITES)];

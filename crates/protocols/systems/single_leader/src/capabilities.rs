@@ -6,16 +6,18 @@ use netsplit_parts::capabilities::{Capabilities, PartRules, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities =
-    Capabilities::DEFAULT.with_part_rules(&PartRules::DEFAULT.ignoring(IGNORED));
+    Capabilities::DEFAULT.with_part_rules(&PartRules::DEFAULT.ignoring(IGNORED_PARAMS));
 
-/// What its nodes can show.
+/// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
     .including(&[&Vocabulary::CLIENT])
     .with_states("role-backup role-follower role-leader role-primary")
     .with_facts("sl-applied sl-awaited sl-lost sl-writes")
     .with_values("phrase-epoch phrase-no-longer-waits phrase-node-epoch phrase-part-of-total phrase-stored");
 
-const IGNORED: &[Rule] = &[
+/// Each rule lists parameters and the condition under which they have no effect. Spaces separate ids and
+/// alternative values.
+const IGNORED_PARAMS: &[Rule] = &[
     (
         "confirmations standbys wal_sender_timeout successor apply",
         Because("design-ignored-one-node", Fact::OneNode),

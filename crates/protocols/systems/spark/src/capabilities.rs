@@ -12,7 +12,7 @@ pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
     .comparing(FirstDifference::Param("shuffle_service"))
     .with_actions(&[ActionRules::on_roles(&[crate::KILL_EXECUTOR], &["host"])]);
 
-/// What its nodes can show.
+/// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
     .with_states("role-spark-driver role-spark-host role-spark-store")
     .with_facts(

@@ -6,7 +6,7 @@ use netsplit_parts::capabilities::{ActionRules, Capabilities, Vocabulary};
 pub static CAPABILITIES: Capabilities =
     Capabilities::DEFAULT.with_actions(&[ActionRules::on_roles(&["close_session"], &["contender"])]);
 
-/// What its nodes can show.
+/// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
     .including(&[&Vocabulary::CLIENT])
     .with_states("role-away role-follower role-leader role-lock-holder role-looking role-waiting")
