@@ -21,10 +21,12 @@ use crate::run::monitors::unreachable_keys::UnreachableKeyMonitor;
 use crate::run::numbering::Numbering;
 use crate::run::time_travel::Position;
 
-/// Reading the stored data takes time in proportion to the history. Beyond this many records, a fault that closely
-/// follows another therefore shares its reading.
+/// The history length up to which [`Instance::preserve_evidence`] reads the nodes' stored data before every
+/// fault and action. That takes time in proportion to the history, so in a longer one it skips calls that
+/// follow each other closely.
 const SHORT_HISTORY_RECORDS: usize = 10_000;
-/// In a longer history, two such readings are at least one event apart for this many records.
+/// Limits how often [`Instance::preserve_evidence`] runs in a longer history. It skips a call unless at least
+/// `records / RECORDS_PER_EVENT` events have happened since it last recorded evidence.
 const RECORDS_PER_EVENT: u64 = 4;
 
 /// One system within an experiment: its configuration, its nodes, and what its clients have seen.
@@ -92,8 +94,8 @@ impl Instance {
         &self.name
     }
 
-    /// Returns the id of one of the instance's promises, metrics or kinds of message in the whole run. That of a nested
-    /// instance starts with its name, as in `db.durable`.
+    /// Makes the id of a promise, metric or message kind unique within the run. A nested instance adds its
+    /// name as a prefix, so `durable` becomes `db.durable`. The main instance returns the id unchanged.
     pub(crate) fn qualify(&self, id: &str) -> String {
         if self.numbering.is_nested() { format!("{}.{id}", self.name) } else { id.to_owned() }
     }

@@ -1,4 +1,8 @@
 //! Builds the simulation of a design from its document.
+//!
+//! A *member* is a part that runs as a nested [instance](crate::run::instance), such as a PostgreSQL database
+//! or a Kafka cluster. Each member is built from a scenario of its own. The design simulates the other parts,
+//! such as users and services, itself.
 
 use netsplit_protocols::systems::design::params::StepConfig;
 use netsplit_protocols::systems::design::spec::{self, MemberNeeds};
@@ -16,38 +20,40 @@ use crate::run::setup::{self, BuiltSystem, build_network, find_algorithm, node_i
 /// Builds the simulation of a validated design.
 pub(in crate::run) fn build(scenario: &Scenario) -> Assembly {
     let document = scenario.design().unwrap_or_default();
-    let designs = catalog().designs().expect("the lab's catalog accepts designs");
-    let nodes = document.nodes(designs);
+    let design_catalog = catalog().designs().expect("the lab's catalog accepts designs");
+    let nodes = document.nodes(design_catalog);
     let scenario = &Scenario { topology: with_process_names(&scenario.topology, &nodes), ..scenario.clone() };
 
-    let standalone = |part: &Part| {
-        let scenario = standalone_scenario(scenario, &part.name, designs.system(part)?);
+    let algorithm_and_scenario = |part: &Part| {
+        let scenario = standalone_scenario(scenario, &part.name, design_catalog.system(part)?);
         Some((find_algorithm(&scenario).ok()?, scenario))
     };
-    let systems: Vec<_> = document.parts.iter().map(standalone).collect();
-    let categories = systems.iter().map(|system| Category::of(system.as_ref()?.0));
+    // One entry per part: the algorithm and scenario of a member, or `None` for any other part.
+    let member_sources: Vec<_> = document.parts.iter().map(algorithm_and_scenario).collect();
+    let categories = member_sources.iter().map(|source| Category::of(source.as_ref()?.0));
     let parts = document.parts.iter().zip(categories);
     let mut spec =
         spec::Design::new(parts.map(|(part, category)| to_part(&document, part, category)).collect());
     spec.warm_up = scenario.workload.warm_up.0;
-    for (index, processes) in nodes.parts().iter().enumerate() {
+    for (index, part_nodes) in nodes.parts().iter().enumerate() {
         if spec.cluster_of(index).is_some() {
-            spec.parts[index].nodes = processes.nodes.len() as u32;
+            spec.parts[index].nodes = part_nodes.nodes.len() as u32;
         }
-        if let Some((algorithm, member)) = &systems[index] {
-            spec.parts[index].settings = resolve_settings(algorithm.params, &[&member.system.params]);
+        if let Some((algorithm, member_scenario)) = &member_sources[index] {
+            spec.parts[index].settings =
+                resolve_settings(algorithm.params, &[&member_scenario.system.params]);
         }
     }
 
     let mut members = Vec::new();
     let mut workloads = Vec::new();
-    for (index, system) in systems.into_iter().enumerate() {
-        let Some((algorithm, mut member)) = system else { continue };
+    for (index, source) in member_sources.into_iter().enumerate() {
+        let Some((algorithm, mut member_scenario)) = source else { continue };
         let (name, needs) = (spec.parts[index].name.clone(), spec.member_needs(index, algorithm));
-        apply_needs(&mut member, &name, &needs);
-        let mut settings = resolve_settings(algorithm.params, &[&member.system.params]);
+        apply_needs(&mut member_scenario, &name, &needs);
+        let mut settings = resolve_settings(algorithm.params, &[&member_scenario.system.params]);
         settings.set_attachment(needs.attachment);
-        members.push(MemberSetup { name, algorithm, settings, scenario: member });
+        members.push(MemberSetup { name, algorithm, settings, scenario: member_scenario });
         workloads.push(needs.workload);
     }
     let build_members = || {
@@ -75,7 +81,8 @@ pub(in crate::run) fn build(scenario: &Scenario) -> Assembly {
     assemble(BuiltSystem { settings: setup.settings, simulation }, spec.promises(), nodes, members)
 }
 
-/// Converts a part. `member_category` is its category if it is an existing system.
+/// Converts a part of the document to the simulator's form, in which parts refer to each other by index.
+/// `member_category` is `Some` for a member. Any other part gets its category from `PART_KINDS`.
 fn to_part(design: &Design, part: &Part, member_category: Option<Category>) -> spec::Part {
     let kind = PART_KINDS.iter().find(|kind| kind.category.id() == part.system);
     let category = member_category.or(kind.map(|kind| kind.category)).expect("the part's system is valid");
@@ -99,39 +106,43 @@ fn to_part(design: &Design, part: &Part, member_category: Option<Category>) -> s
     converted
 }
 
-/// A scenario that runs only `system`, on the design's network. Each part has its own seed, so that two equal
-/// databases do not behave identically.
-fn standalone_scenario(design: &Scenario, name: &str, system: System) -> Scenario {
+/// Returns the scenario of a member: only `system`, on the design's network. Each member has its own seed, so
+/// that two equal databases do not behave identically.
+fn standalone_scenario(design_scenario: &Scenario, name: &str, system: System) -> Scenario {
     let mut scenario = Scenario {
-        seed: Seed::from_value(draw::join(design.seed.value(), draw::hash_bytes(name.as_bytes()))),
-        duration: design.duration,
+        seed: Seed::from_value(draw::join(design_scenario.seed.value(), draw::hash_bytes(name.as_bytes()))),
+        duration: design_scenario.duration,
         system,
-        topology: design.topology.clone(),
-        network: design.network.clone(),
+        topology: design_scenario.topology.clone(),
+        network: design_scenario.network.clone(),
         ..Scenario::default()
     };
-    scenario.workload.warm_up = design.workload.warm_up;
+    scenario.workload.warm_up = design_scenario.workload.warm_up;
     scenario
 }
 
-/// Gives a member's scenario what the design determines, and renames the processes in its topology.
-fn apply_needs(member: &mut Scenario, name: &str, needs: &MemberNeeds) {
-    member.system.nodes = needs.nodes.or(member.system.nodes);
+/// Updates a member's scenario with the values that the rest of the design determines: its number of servers,
+/// some parameters, and its clients. Also translates the topology from the design's process names (`db.n1`)
+/// to the member's node names (`n1`).
+fn apply_needs(scenario: &mut Scenario, member_name: &str, needs: &MemberNeeds) {
+    scenario.system.nodes = needs.nodes.or(scenario.system.nodes);
     for (id, value) in &needs.params {
-        member.system.params.insert((*id).to_owned(), value_to_json(value));
+        scenario.system.params.insert((*id).to_owned(), value_to_json(value));
     }
-    member.workload.clients = needs.workload.clients;
-    member.workload.keys = needs.workload.keys as u32;
-    member.workload.timeout = Duration(needs.workload.timeout);
+    scenario.workload.clients = needs.workload.clients;
+    scenario.workload.keys = needs.workload.keys as u32;
+    scenario.workload.timeout = Duration(needs.workload.timeout);
 
-    let own_nodes = |process: &str| -> Vec<String> {
-        let server = process.split_once('.').filter(|(part, _)| *part == name).map(|(_, node)| node);
+    // A process can be one of the member's servers. It can also host attached nodes, such as the client
+    // through which a service calls the member.
+    let nodes_in_process = |process: &str| -> Vec<String> {
+        let server = process.split_once('.').filter(|(part, _)| *part == member_name).map(|(_, node)| node);
         let attached =
             needs.attached.iter().filter(|(_, host)| host == process).map(|(node, _)| node.as_str());
-        // A cluster's worker node is both.
+        // A cluster's worker node is both a server and an attached node, and must be listed only once.
         server.into_iter().chain(attached.filter(|node| Some(*node) != server)).map(str::to_owned).collect()
     };
-    member.topology = rename_nodes(&member.topology, &own_nodes);
+    scenario.topology = rename_nodes(&scenario.topology, &nodes_in_process);
 }
 
 /// Replaces the parts and machines in a topology with their processes.

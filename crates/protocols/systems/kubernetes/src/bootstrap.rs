@@ -135,7 +135,7 @@ fn initial_pods(workload: &Workload) -> (Option<ReplicaSet>, Vec<Pod>) {
     (set, pods)
 }
 
-/// The workers that the pods of a manifest need. Returned by [`capacity`].
+/// The cluster size that the pods of a manifest need. Returned by [`capacity`].
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Capacity {
@@ -146,10 +146,13 @@ pub struct Capacity {
     pub oversized: Vec<String>,
 }
 
-/// Finds out how many workers with these settings a manifest needs, starting from `workers`. If that number is too
-/// small, the result also leaves room for rollouts.
+/// Computes how many worker nodes with these settings the pods of the manifests need.
+///
+/// If the pods fit on `initial_workers` nodes, that is the result. Otherwise the cluster grows in steps of
+/// 25% until they fit, and then by one more step to leave room for rollouts. It never grows beyond the
+/// maximum cluster size.
 #[must_use]
-pub fn capacity(manifests: &[Definition], settings: &Settings, workers: u32) -> Capacity {
+pub fn capacity(manifests: &[Definition], settings: &Settings, initial_workers: u32) -> Capacity {
     let config = Config::of(settings);
     let (mut pods, mut oversized) = (Vec::new(), Vec::new());
     for object in initial_specs(manifests) {
@@ -162,12 +165,13 @@ pub fn capacity(manifests: &[Definition], settings: &Settings, workers: u32) -> 
             oversized.push(workload.meta.name.to_string());
         }
     }
-    // More workers do not help a pod that is waiting for another pod.
+    // A pod with an affinity rule may be waiting for another pod. More workers would not help it, so it
+    // counts as fitting.
     let has_affinity =
         |pod: &Pod| pod.template.details.placement.iter().any(|rule| rule.kind == PlacementKind::Affinity);
-    let fits = |workers: &u32| {
+    let all_pods_fit = |size: &u32| {
         let (mut objects, mut allocation) = (Objects::default(), Allocation::default());
-        for id in (0..*workers).map(NodeId) {
+        for id in (0..*size).map(NodeId) {
             objects.apply(&Object::from(node(id, "", 0, &config)).into());
         }
         pods.iter().all(|pod| {
@@ -176,9 +180,11 @@ pub fn capacity(manifests: &[Definition], settings: &Settings, workers: u32) -> 
         })
     };
     let (_, max_workers, _) = crate::KUBERNETES.nodes;
-    let grown = |workers: u32| (workers + workers.div_ceil(4)).min(max_workers);
-    let mut sizes = std::iter::successors(Some(workers), |size| (*size < max_workers).then(|| grown(*size)));
-    let workers = sizes.find(fits).map(|size| if size == workers { size } else { grown(size) });
+    let next_size = |size: u32| (size + size.div_ceil(4)).min(max_workers);
+    let mut sizes =
+        std::iter::successors(Some(initial_workers), |size| (*size < max_workers).then(|| next_size(*size)));
+    let workers =
+        sizes.find(all_pods_fit).map(|size| if size == initial_workers { size } else { next_size(size) });
     Capacity { workers, oversized }
 }
 
@@ -222,39 +228,48 @@ impl Bootstrap {
         self.objects.revision = self.store.revision;
     }
 
+    /// Stores a workload with its pods and, for a Deployment, its ReplicaSet. Schedules the pods that fit.
     fn deploy(&mut self, workload: Workload, allocation: &mut Allocation) {
         let (set, desired_pods) = initial_pods(&workload);
         let is_ordered = matches!(workload.policy, Policy::StatefulSet { is_parallel: false, .. });
         let defects = [ImageBehavior::Crashes, ImageBehavior::Missing];
-        let works = defects.iter().all(|defect| workload.template.image_that(*defect).is_none())
+        let can_become_ready = defects.iter().all(|defect| workload.template.image_that(*defect).is_none())
             && workload.template.details.undefined_probe_port.is_none();
-        let (mut pods, mut ready) = (0, 0);
+        let (mut created_pods, mut ready_pods) = (0, 0);
         for mut pod in desired_pods {
-            if is_ordered && ready < pods {
+            // An ordered StatefulSet creates a pod only when all earlier ones are ready.
+            if is_ordered && ready_pods < created_pods {
                 break;
             }
             pod.node = allocation.choose(&pod, &self.objects).ok();
             if let Some(node) = pod.node {
                 allocation.add(&Arc::new(pod.clone()), node);
-                if works {
+                if can_become_ready {
                     pod.status = PodStatus { phase: Phase::Running, is_ready: true, restarts: 0 };
-                    ready += 1;
+                    ready_pods += 1;
                 }
             }
-            pods += 1;
+            created_pods += 1;
             self.put(pod);
         }
         if let Some(set) = set {
-            self.put(ReplicaSet { status: ReplicaSetStatus { pods, ready, last_pod_number: pods }, ..set });
+            self.put(ReplicaSet {
+                status: ReplicaSetStatus {
+                    pods: created_pods,
+                    ready: ready_pods,
+                    last_pod_number: created_pods,
+                },
+                ..set
+            });
         }
-        let is_settled = ready == workload.replicas;
+        let is_settled = ready_pods == workload.replicas;
         let status = WorkloadStatus {
             observed_generation: workload.meta.generation,
             observed_revision: workload.revision,
-            pods,
-            updated: pods,
-            ready,
-            available: ready,
+            pods: created_pods,
+            updated: created_pods,
+            ready: ready_pods,
+            available: ready_pods,
             is_settled,
             rollout: if is_settled { Rollout::Complete } else { Rollout::Progressing },
         };

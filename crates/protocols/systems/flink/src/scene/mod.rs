@@ -1,4 +1,7 @@
 //! The picture: the job's tasks and channels, above its event time or its output, and its latest checkpoint.
+//!
+//! The output is drawn from the *ledger*, the output store's record of which results are pending, visible,
+//! duplicated or lost. A job in a design writes to another part instead of the store, so it has no ledger.
 
 mod channels;
 mod checkpoints;
@@ -50,8 +53,8 @@ pub(crate) fn build(job: Job<'_>, context: &SceneContext<'_>) -> Scene {
         scene.legend.extend(output::legend(config));
     }
     scene.counters = match job.ledger() {
-        Some(_) => counters(job, shows_event_time, context),
-        // In a design, the topics and the consumer have the other counts.
+        Some(_) => scene_counters(job, shows_event_time, context),
+        // A job in a design has no ledger. Its topics and their consumer show the other figures.
         None => Vec::from_iter(config.has_checkpoints().then(|| checkpoints::counter(job, context))),
     };
     scene
@@ -59,59 +62,66 @@ pub(crate) fn build(job: Job<'_>, context: &SceneContext<'_>) -> Scene {
 
 /// Returns a task's name in the picture, such as "Counter 2".
 fn title(task: TaskId) -> String {
-    let id = ["scene-flink-source-task", "scene-flink-counter-task", "scene-flink-sink-task"]
+    let message_id = ["scene-flink-source-task", "scene-flink-counter-task", "scene-flink-sink-task"]
         [task.operator as usize];
-    text!(id, number = task.index + 1)
+    text!(message_id, number = task.index + 1)
 }
 
-/// Returns a message that names the task on a node. Its `time` is optional.
-fn about_task(id: &'static str, config: &Config, node: NodeId, time: &str) -> String {
+/// Formats a message about the task that runs on `node`. `time` may be empty if the message does not use it.
+fn task_message(message_id: &'static str, config: &Config, node: NodeId, time: &str) -> String {
     let task = config.task_on(node);
-    text!(id, operator = task.operator.id(), number = task.index + 1, time = time)
+    text!(message_id, operator = task.operator.id(), number = task.index + 1, time = time)
 }
 
-/// Says what caused the latest failover. The messages are for a failed task and for a failed checkpoint.
-fn failure(
+/// Describes the cause of the latest failover, if there was one. Uses the first message id if a task failed,
+/// and the second if a checkpoint failed.
+fn describe_failover(
     job: Job<'_>,
-    [task_id, checkpoint_id]: [&'static str; 2],
+    [task_message_id, checkpoint_message_id]: [&'static str; 2],
     context: &SceneContext<'_>,
 ) -> Option<String> {
     let (cause, at) = job.manager.last_failure.0?;
     let age = context.status(JOB_MANAGER.0).elapsed.saturating_sub(at);
     let time = duration(context.now().saturating_sub(age));
     Some(match cause {
-        Cause::Task(node) => about_task(task_id, &job.manager.config, node, &time),
-        Cause::Checkpoint => text!(checkpoint_id, time = time),
+        Cause::Task(node) => task_message(task_message_id, &job.manager.config, node, &time),
+        Cause::Checkpoint => text!(checkpoint_message_id, time = time),
     })
 }
 
 fn job_state(job: Job<'_>, context: &SceneContext<'_>) -> Note {
     let (manager, checkpoints) = (job.manager, &job.manager.checkpoints);
-    let awaited = manager.slots.iter().position(|slot| !slot.is_alive || slot.state != SlotState::Free);
-    match (manager.state, checkpoints.pending(), awaited) {
+    let awaited_slot = manager.slots.iter().position(|slot| !slot.is_alive || slot.state != SlotState::Free);
+    match (manager.state, checkpoints.pending(), awaited_slot) {
         _ if !context.is_up(JOB_MANAGER.0) => Note::default(),
         (JobState::Running, Some(pending), _) => {
             text!("scene-flink-job-checkpoint", number = pending.id).into()
         }
-        (JobState::Running, ..) => {
-            failure(job, ["scene-flink-restarted-task", "scene-flink-restarted-checkpoint"], context)
-                .unwrap_or_else(|| text!("scene-flink-job-running"))
-                .into()
-        }
+        (JobState::Running, ..) => describe_failover(
+            job,
+            ["scene-flink-restarted-task", "scene-flink-restarted-checkpoint"],
+            context,
+        )
+        .unwrap_or_else(|| text!("scene-flink-job-running"))
+        .into(),
         (JobState::Failed, ..) => Note::new(text!("scene-flink-job-failed"), Tone::Bad),
         (JobState::Restarting, ..) => {
-            let text =
-                failure(job, ["scene-flink-restarting-task", "scene-flink-restarting-checkpoint"], context);
+            let text = describe_failover(
+                job,
+                ["scene-flink-restarting-task", "scene-flink-restarting-checkpoint"],
+                context,
+            );
             Note::new(text.unwrap_or_default(), Tone::Warning)
         }
         (JobState::WaitingForSlots, _, Some(slot)) => Note::new(
-            about_task("scene-flink-job-waiting", &manager.config, node_of_slot(slot), ""),
+            task_message("scene-flink-job-waiting", &manager.config, node_of_slot(slot), ""),
             Tone::Warning,
         ),
         (JobState::WaitingForSlots | JobState::Deploying, ..) => text!("scene-flink-job-deploying").into(),
     }
 }
 
+/// Returns the labels of the input log and the output store, if the job has them.
 fn external_labels(job: Job<'_>) -> impl Iterator<Item = NodeLabel> {
     let config = &job.manager.config;
     let log = job.log().map(|log| {
@@ -146,32 +156,36 @@ fn external_labels(job: Job<'_>) -> impl Iterator<Item = NodeLabel> {
     log.into_iter().chain(store)
 }
 
-fn counters(job: Job<'_>, shows_event_time: bool, context: &SceneContext<'_>) -> Vec<Counter> {
+/// Returns the three figures that the scene displays. A [`Counter`] is such a figure, and is unrelated to the
+/// job's counting operator, [`OperatorKind::Counter`].
+fn scene_counters(job: Job<'_>, shows_event_time: bool, context: &SceneContext<'_>) -> Vec<Counter> {
     let config = &job.manager.config;
     let total = |fate| job.ledger().map_or(0, |ledger| ledger.total(fate));
-    let first = if config.has_checkpoints() {
+    let progress = if config.has_checkpoints() {
         checkpoints::counter(job, context)
     } else {
         Counter::count(text!("scene-flink-results"), total(Fate::Visible) + total(Fate::Duplicate))
     };
     let replayed = job.log().map_or(0, |log| log.replayed);
-    let counters =
+    let counting_operators =
         config.tasks_of(OperatorKind::Counter).filter_map(|task| job.task(task)?.operator.as_counter());
-    let second = match counters.map(|counter| context.now().saturating_sub(counter.valve.watermark)).max() {
-        Some(lag) if shows_event_time && replayed == 0 => {
-            // Normally, it is little more than the out-of-orderness bound.
-            let tone =
-                if lag > config.out_of_orderness + config.window { Tone::Warning } else { Tone::Normal };
-            Counter::new(text!("scene-flink-watermark-lag"), duration(lag)).tone(tone)
-        }
-        _ => Counter::count(text!("scene-flink-replayed"), replayed),
-    };
-    let third = match (total(Fate::Lost), total(Fate::Duplicate)) {
+    let lag_or_replays =
+        match counting_operators.map(|operator| context.now().saturating_sub(operator.valve.watermark)).max()
+        {
+            Some(lag) if shows_event_time && replayed == 0 => {
+                // Normally, it is little more than the out-of-orderness bound.
+                let tone =
+                    if lag > config.out_of_orderness + config.window { Tone::Warning } else { Tone::Normal };
+                Counter::new(text!("scene-flink-watermark-lag"), duration(lag)).tone(tone)
+            }
+            _ => Counter::count(text!("scene-flink-replayed"), replayed),
+        };
+    let problems = match (total(Fate::Lost), total(Fate::Duplicate)) {
         (0, 0) if shows_event_time => {
             Counter::problem(text!("scene-flink-late"), job.late_records(), Tone::Bad)
         }
         (0, duplicates) => Counter::problem(text!("scene-flink-duplicates"), duplicates, Tone::Warning),
         (lost, _) => Counter::problem(text!("scene-flink-lost-results"), lost, Tone::Bad),
     };
-    vec![first, second, third]
+    vec![progress, lag_or_replays, problems]
 }

@@ -6,7 +6,7 @@ use netsplit_sim::scene::{
 use netsplit_sim::text;
 use netsplit_sim::time::{Nanos, SECOND};
 
-use super::{about_task, channels, title};
+use super::{channels, task_message, title};
 use crate::message::{Failure, TaskState};
 use crate::operators::{Operator, Source};
 use crate::params::Config;
@@ -74,7 +74,7 @@ pub(super) fn label(job: Job<'_>, id: TaskId, context: &SceneContext<'_>) -> Nod
     let state = match (job.task(id), job.task_manager(id).state) {
         (Some(task), _) => running_state(job, id, task, context.status(node).elapsed),
         (_, TaskState::Failed(Failure::Channel(peer))) => {
-            failed(about_task("scene-flink-failed-channel", &job.manager.config, peer, ""))
+            failed(task_message("scene-flink-failed-channel", &job.manager.config, peer, ""))
         }
         (_, TaskState::Failed(Failure::JobManagerLost)) => failed(text!("scene-flink-failed-heartbeat")),
         (_, TaskState::Failed(Failure::Write)) => failed(text!("scene-flink-failed-write")),

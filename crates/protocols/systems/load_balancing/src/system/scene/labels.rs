@@ -56,8 +56,8 @@ pub(super) fn state(pool: &Pool<'_>, member: &Member<'_>) -> Note {
         let text =
             text!("scene-lb-ejected-by", count = member.ejected_by.len(), total = pool.live_balancers());
         Note::new(text, Tone::Warning)
-    } else if member.unanswered > 0 {
-        bad(text!("scene-lb-unanswered", count = count(member.unanswered)))
+    } else if member.undelivered_attempts > 0 {
+        bad(text!("scene-lb-unanswered", count = count(member.undelivered_attempts)))
     } else if !pool.context.is_up(member.node) {
         if server.is_database() { Note::default() } else { bad(text!("scene-lb-still-in-rotation")) }
     } else if server.failing {

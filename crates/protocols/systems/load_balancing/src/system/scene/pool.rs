@@ -18,13 +18,14 @@ pub(super) struct Member<'a> {
     pub jobs: Jobs,
     /// The balancers that have taken it out of rotation.
     pub ejected_by: Vec<u32>,
-    /// The attempts that balancers are waiting for, but that have not reached it.
-    pub unanswered: u64,
+    /// The number of attempts that balancers are waiting for, but that have not reached this server, because
+    /// it is unreachable or has not accepted the connection. The scene labels them as unanswered.
+    pub undelivered_attempts: u64,
     /// The attempts that balancers sent to it in the last second.
     pub recent_attempts: u64,
 }
 
-/// All servers, by tier.
+/// All servers, grouped by role. The routers and balancers are paired with their node indices.
 pub(super) struct Pool<'a> {
     pub context: SceneContext<'a>,
     pub config: &'a BalancerConfig,
@@ -34,11 +35,13 @@ pub(super) struct Pool<'a> {
     pub backends: Vec<Member<'a>>,
     pub database: Option<Member<'a>>,
     live_balancers: usize,
-    recent_attempts: u64,
+    /// The sum of `recent_attempts` over all backends.
+    total_recent_attempts: u64,
 }
 
 impl<'a> Pool<'a> {
-    /// Returns `None` if there is no balancer.
+    /// Groups the servers by role. Each comes as its node index and a [`Tier`], the enum of the three roles:
+    /// router, balancer and backend. Returns `None` if there is no balancer.
     pub(super) fn new(servers: &[(usize, &'a Tier)], context: &SceneContext<'a>) -> Option<Self> {
         let mut pool = Self {
             context: *context,
@@ -48,9 +51,11 @@ impl<'a> Pool<'a> {
             backends: Vec::new(),
             database: None,
             live_balancers: 0,
-            recent_attempts: 0,
+            total_recent_attempts: 0,
         };
-        // Senders come before their receivers in node order.
+        // In node order, the balancers come before the backends, and the backends before the database.
+        // `member` relies on this: it asks the sender of each job whether the job is still awaited, so the
+        // sender must already be in the pool.
         for (index, server) in servers {
             let node = *index as u32;
             match server {
@@ -63,7 +68,7 @@ impl<'a> Pool<'a> {
             }
         }
         for (node, balancer) in pool.balancers.clone().into_iter().filter(|(node, _)| context.is_up(*node)) {
-            pool.add_view_of(node, balancer);
+            pool.add_balancer_state(node, balancer);
         }
         Some(pool)
     }
@@ -71,7 +76,7 @@ impl<'a> Pool<'a> {
     fn member(&self, node: u32, server: &'a Backend) -> Member<'a> {
         let jobs =
             server.jobs(self.context.status(node).elapsed, &|from, ticket| self.is_awaited(from, ticket));
-        Member { node, server, jobs, ejected_by: Vec::new(), unanswered: 0, recent_attempts: 0 }
+        Member { node, server, jobs, ejected_by: Vec::new(), undelivered_attempts: 0, recent_attempts: 0 }
     }
 
     /// Returns whether a client still needs the result of a balancer's request or a backend's query.
@@ -79,6 +84,7 @@ impl<'a> Pool<'a> {
         if let Some((node, balancer)) = self.balancers.get(from.index()) {
             return balancer.awaits(ticket, self.context.status(*node).elapsed);
         }
+        // The sender is a backend, and the backends' node indices follow those of the balancers.
         self.backends.get(from.index() - self.balancers.len()).is_some_and(|backend| {
             let origin = backend.server.origin_of_query(ticket);
             backend.server.is_probe(ticket)
@@ -86,7 +92,8 @@ impl<'a> Pool<'a> {
         })
     }
 
-    fn add_view_of(&mut self, node: u32, balancer: &Balancer) {
+    /// Adds one live balancer's traffic, ejections and undelivered attempts to the backends' totals.
+    fn add_balancer_state(&mut self, node: u32, balancer: &Balancer) {
         let context = self.context;
         let now = context.status(node).elapsed;
         self.live_balancers += 1;
@@ -94,15 +101,18 @@ impl<'a> Pool<'a> {
         for (index, ((backend, peer), is_ejected)) in backends.enumerate() {
             let attempts = balancer.recent_attempts(index, now);
             backend.recent_attempts += attempts;
-            self.recent_attempts += attempts;
+            self.total_recent_attempts += attempts;
             backend.ejected_by.extend(is_ejected.then_some(node));
+            // If the backend is unreachable, every open attempt that is not among its jobs is undelivered.
             if !context.can_reach(node, backend.node) {
-                backend.unanswered += u64::from(peer.open).saturating_sub(backend.jobs.total());
+                backend.undelivered_attempts += u64::from(peer.open).saturating_sub(backend.jobs.total());
             }
         }
+        // An attempt can also be stuck connecting to a reachable backend. Unreachable backends are skipped
+        // here, because the loop above has already counted their attempts.
         for index in balancer.stalled_connections(now) {
             let backend = &mut self.backends[index as usize];
-            backend.unanswered += u64::from(context.can_reach(node, backend.node));
+            backend.undelivered_attempts += u64::from(context.can_reach(node, backend.node));
         }
     }
 
@@ -127,7 +137,7 @@ impl<'a> Pool<'a> {
 
     /// Returns a backend's percentage of the last second's traffic, unless there was too little.
     pub(super) fn share(&self, backend: &Member<'_>) -> Option<u64> {
-        let total = self.recent_attempts;
+        let total = self.total_recent_attempts;
         (total >= MIN_RATE_FOR_SHARES).then(|| (backend.recent_attempts * 100 + total / 2) / total)
     }
 }

@@ -60,6 +60,6 @@ fn tray(pool: &Pool<'_>, member: &Member<'_>, header: Header) -> Tray {
         .with(errors + jobs.abandoned(), REQUEST_HUE, Fill::Lost)
         .with(jobs.running - jobs.running_abandoned, REQUEST_HUE, Fill::Hatched)
         .with(jobs.queued - jobs.queued_abandoned, REQUEST_HUE, Fill::Solid)
-        .with(member.unanswered, REQUEST_HUE, Fill::Pending)
+        .with(member.undelivered_attempts, REQUEST_HUE, Fill::Pending)
         .note(labels::state(pool, member))
 }
