@@ -65,7 +65,7 @@ pub fn causes_panel(run: &Run, diagram: &Diagram, dispatch: &Callback<Msg>) -> E
     let groups = group_repeated_causes(&past.chain);
     el("div")
         .class("because")
-        .child(el("h3").attr("aria-live", "polite").child(title.trim_end().to_owned()))
+        .child(el("h2").attr("aria-live", "polite").child(title.trim_end().to_owned()))
         .child(el("p").child(translate("why-past", &counts)))
         .child(has_older_causes.then(|| button("why-older", DiagramMsg::LoadOlderCauses)))
         .child(
@@ -113,7 +113,7 @@ fn effect_list(run: &Run, effects: &[CausalStep], dispatch: &Callback<Msg>) -> O
     (!effects.is_empty()).then(|| {
         let heading = raw_message("why-effects");
         let list = el("ol").class("effects").attr("aria-label", heading).children(items);
-        fragment().child(el("h4").child(heading)).child(list)
+        fragment().child(el("h3").child(heading)).child(list)
     })
 }
 
@@ -227,6 +227,6 @@ fn export_buttons(dispatch: &Callback<Msg>) -> El {
         .class("files")
         .attr("role", "group")
         .attr("aria-label", raw_message("button-save"))
-        .child(el("h4").child(raw_message("button-save")))
+        .child(el("h3").child(raw_message("button-save")))
         .children(EXPORT_FORMATS.map(button))
 }

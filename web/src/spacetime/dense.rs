@@ -11,7 +11,7 @@ use netsplit_raster::{Color, Raster};
 use wasm_bindgen::{Clamped, JsCast};
 use web_sys::{HtmlCanvasElement, ImageData};
 
-use super::model::{Diagram, DiagramVersion, MARGIN_LEFT, NO_NODE, Projection, TimeWindow};
+use super::model::{Diagram, DiagramVersion, NO_NODE, Projection, TimeWindow};
 use super::render::{LOST_ARROW_FRACTION, Painter, Pass, arrow_path};
 use crate::browser;
 
@@ -91,7 +91,7 @@ impl DenseRenderer {
         };
         if let (Some(key), Some(image)) = (layer.finished.filter(is_usable), &layer.canvas) {
             let stretch = key.window.length as f64 / wanted.window.length as f64;
-            let x = painter.projection.x(key.window.start) - MARGIN_LEFT * stretch;
+            let x = painter.projection.x(key.window.start) - painter.projection.margin_left * stretch;
             let canvas = painter.canvas;
             let _ = canvas.draw_image_with_html_canvas_element_and_dw_and_dh(
                 image,

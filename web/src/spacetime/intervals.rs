@@ -8,7 +8,7 @@ use netsplit_lab::present::spacetime::interval_layout::{
 };
 use web_sys::CanvasRenderingContext2d as Canvas;
 
-use super::model::{MARGIN_LEFT, MARGIN_RIGHT};
+use super::model::MARGIN_RIGHT;
 use super::render::{Painter, stroke_line};
 use crate::stage::render::shapes::{circle_path, set_dash};
 use crate::stage::theme::Theme;
@@ -30,7 +30,7 @@ pub fn draw_bars(painter: &Painter<'_>) -> Vec<Label> {
         x: &|time| projection.x(time),
         y: &|node| projection.y(node),
         lane: projection.lane_height,
-        left: MARGIN_LEFT,
+        left: projection.margin_left,
         right: painter.width - MARGIN_RIGHT,
         wide: &text_width,
     };

@@ -32,8 +32,9 @@ const MAX_CYCLE_LEN: usize = 6;
 /// The number of events that are listed as effects of the selected one.
 const MAX_EFFECTS: usize = 8;
 
-/// The space for the lanes' names, in CSS pixels.
-pub const MARGIN_LEFT: f64 = 58.0;
+/// The limits of the space for the lanes' names, in CSS pixels.
+const MIN_MARGIN_LEFT: f64 = 58.0;
+const MAX_MARGIN_LEFT: f64 = 160.0;
 /// The space for the buttons and the time axis, in CSS pixels.
 pub const MARGIN_TOP: f64 = 70.0;
 pub const MARGIN_RIGHT: f64 = 20.0;
@@ -72,6 +73,8 @@ pub enum DiagramMsg {
     },
     /// Moves the window by a fraction of its length.
     Pan(f64),
+    /// Shows this period, wherever the playback cursor is.
+    ShowWindow(TimeWindow),
     /// Moves the playback cursor to the selected event.
     GoToSelected,
     /// Shows the message that arrived in the selected event in the inspector, while it is still in flight.
@@ -90,7 +93,7 @@ impl DiagramMsg {
 }
 
 /// A range of simulated time.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TimeWindow {
     pub start: u64,
     pub length: u64,
@@ -203,6 +206,11 @@ impl Diagram {
             DiagramMsg::Zoom { zoom_in: false, anchor } => self.zoom(1.0 / ZOOM_STEP_FACTOR, anchor),
             DiagramMsg::Scale { factor, anchor } => self.zoom(factor, anchor),
             DiagramMsg::Pan(fraction) => self.pan(fraction),
+            DiagramMsg::ShowWindow(window) => {
+                (self.window_start, self.window_length) = (window.start, window.length);
+                self.cursor = experiment.now();
+                self.clear_selection();
+            }
             DiagramMsg::LoadOlderCauses => self.load_older_causes(experiment),
             // `update_diagram` handles these, because they reach beyond the diagram.
             DiagramMsg::GoToSelected | DiagramMsg::InspectMessage | DiagramMsg::Export(_) => {}
@@ -426,9 +434,14 @@ impl Diagram {
         (distance_squared(&nearest) <= HIT_TOLERANCE * HIT_TOLERANCE).then_some(nearest.event)
     }
 
+    /// Returns the space for the lanes' names, in CSS pixels.
+    pub fn margin_left(&self) -> f64 {
+        self.data.name_column_width().clamp(MIN_MARGIN_LEFT, MAX_MARGIN_LEFT)
+    }
+
     /// Converts an x coordinate on a canvas of the given width to a fraction of the window, from 0 to 1.
-    pub fn fraction_at(x: f64, canvas_width: f64) -> f64 {
-        ((x - MARGIN_LEFT) / plot_width(canvas_width)).clamp(0.0, 1.0)
+    pub fn fraction_at(x: f64, canvas_width: f64, margin_left: f64) -> f64 {
+        ((x - margin_left) / plot_width(canvas_width, margin_left)).clamp(0.0, 1.0)
     }
 
     /// Returns the projection of the current window onto a canvas of the given size.
@@ -438,10 +451,11 @@ impl Diagram {
 
     /// Returns the projection of any window onto a canvas of the given size.
     pub fn projection_for(&self, window: TimeWindow, (width, height): (f64, f64)) -> Projection<'_> {
-        let lanes = &self.data.lanes[..];
+        let (lanes, margin_left) = (&self.data.lanes[..], self.margin_left());
         Projection {
+            margin_left,
             start_time: window.start as f64,
-            pixels_per_ns: plot_width(width) / window.length.max(1) as f64,
+            pixels_per_ns: plot_width(width, margin_left) / window.length.max(1) as f64,
             lane_height: (height - MARGIN_TOP - MARGIN_BOTTOM).max(1.0) / lanes.len().max(1) as f64,
             lanes,
         }
@@ -449,8 +463,8 @@ impl Diagram {
 }
 
 /// Returns the width between the left and right margins.
-pub fn plot_width(canvas_width: f64) -> f64 {
-    (canvas_width - MARGIN_LEFT - MARGIN_RIGHT).max(1.0)
+pub fn plot_width(canvas_width: f64, margin_left: f64) -> f64 {
+    (canvas_width - margin_left - MARGIN_RIGHT).max(1.0)
 }
 
 /// Maps times and nodes to canvas coordinates, in CSS pixels.
@@ -460,12 +474,13 @@ pub struct Projection<'a> {
     pixels_per_ns: f64,
     lanes: &'a [Lane],
     pub lane_height: f64,
+    pub margin_left: f64,
 }
 
 impl Projection<'_> {
     /// Returns the x coordinate of a time.
     pub fn x(&self, time: u64) -> f64 {
-        MARGIN_LEFT + (time as f64 - self.start_time) * self.pixels_per_ns
+        self.margin_left + (time as f64 - self.start_time) * self.pixels_per_ns
     }
 
     /// Returns the y coordinate of a node's line, in the middle of its lane.
@@ -530,7 +545,7 @@ mod tests {
         assert!(shows_cursor(&diagram) && diagram.cursor == 1_000_000_000);
         // Zooming keeps the time under the pointer fixed.
         let before = diagram.projection((800.0, 400.0)).x(1_000_000_000);
-        diagram.zoom(ZOOM_STEP_FACTOR, (before - MARGIN_LEFT) / (800.0 - MARGIN_LEFT - MARGIN_RIGHT));
+        diagram.zoom(ZOOM_STEP_FACTOR, Diagram::fraction_at(before, 800.0, diagram.margin_left()));
         let after = diagram.projection((800.0, 400.0)).x(1_000_000_000);
         assert!((before - after).abs() < 1.0, "{before} {after}");
     }

@@ -11,7 +11,7 @@ use web_sys::CanvasRenderingContext2d as Canvas;
 
 use super::dense::DenseRenderer;
 use super::intervals;
-use super::model::{Diagram, MARGIN_BOTTOM, MARGIN_LEFT, MARGIN_RIGHT, MARGIN_TOP, NO_NODE, Projection};
+use super::model::{Diagram, MARGIN_BOTTOM, MARGIN_RIGHT, MARGIN_TOP, NO_NODE, Projection};
 use crate::stage::render::shapes::{polyline_path, set_dash};
 use crate::stage::theme::{MESSAGE_ROLES, Theme};
 use crate::util::format;
@@ -147,11 +147,13 @@ impl Painter<'_> {
         let plot_right = self.width - MARGIN_RIGHT;
         let plot_height = self.height - MARGIN_TOP - MARGIN_BOTTOM;
         for fault in self.faults {
-            let left = self.projection.x(fault.from).max(MARGIN_LEFT);
+            let left = self.projection.x(fault.from).max(self.projection.margin_left);
             let right = self.projection.x(fault.to).min(plot_right);
             let is_instantaneous = fault.from == fault.to;
             let has_visible_width = right > left;
-            if has_visible_width || (is_instantaneous && (MARGIN_LEFT..plot_right).contains(&left)) {
+            if has_visible_width
+                || (is_instantaneous && (self.projection.margin_left..plot_right).contains(&left))
+            {
                 canvas.set_fill_style_str(&self.theme.fault);
                 canvas.set_global_alpha(0.07);
                 canvas.fill_rect(left, MARGIN_TOP, (right - left).max(1.0), plot_height);
@@ -167,7 +169,7 @@ impl Painter<'_> {
         let Self { canvas, theme, projection, .. } = *self;
         let lanes_per_line =
             if projection.lane_height < MIN_LINE_SPACING { self.lanes_per_name() } else { 1 };
-        let clamped_x = |time: u64| projection.x(time).max(MARGIN_LEFT);
+        let clamped_x = |time: u64| projection.x(time).max(self.projection.margin_left);
         for (index, lane) in self.diagram.data.lanes.iter().enumerate() {
             let y = projection.y(lane.node);
             canvas.set_line_width(1.0);
@@ -212,13 +214,17 @@ impl Painter<'_> {
     fn draw_lane_names(&self) {
         let Self { canvas, theme, .. } = *self;
         canvas.set_fill_style_str(&theme.background);
-        canvas.fill_rect(0.0, MARGIN_TOP, MARGIN_LEFT - 8.0, self.height);
+        canvas.fill_rect(0.0, MARGIN_TOP, self.projection.margin_left - 8.0, self.height);
         canvas.set_font(&format!("600 12px {}", theme.font));
         canvas.set_text_align("right");
         for lane in self.diagram.data.lanes.iter().step_by(self.lanes_per_name()) {
             let has_joined = self.join_time(lane).is_some();
             canvas.set_fill_style_str(if has_joined { &theme.text } else { &theme.text_faint });
-            let _ = canvas.fill_text(&lane.name, MARGIN_LEFT - 12.0, self.projection.y(lane.node) + 4.0);
+            let _ = canvas.fill_text(
+                &lane.name,
+                self.projection.margin_left - 12.0,
+                self.projection.y(lane.node) + 4.0,
+            );
         }
     }
 

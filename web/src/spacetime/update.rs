@@ -8,7 +8,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlCanvasElement, WheelEvent};
 
 use super::dense::DenseRenderer;
-use super::model::{Diagram, DiagramMsg, MARGIN_LEFT, MARGIN_RIGHT, NO_NODE};
+use super::model::{Diagram, DiagramMsg, MARGIN_RIGHT, NO_NODE};
 use super::render::Painter;
 use crate::browser::{self, Listener};
 use crate::context::Context;
@@ -124,7 +124,11 @@ pub fn on_diagram_wheel(
         let distance = if dx == 0.0 { dy } else { dx };
         DiagramMsg::Pan(distance / rect.width().max(1.0))
     } else {
-        let anchor = Diagram::fraction_at(f64::from(wheel_event.client_x()) - rect.left(), rect.width());
+        let anchor = Diagram::fraction_at(
+            f64::from(wheel_event.client_x()) - rect.left(),
+            rect.width(),
+            diagram.margin_left(),
+        );
         DiagramMsg::Scale { factor: wheel::zoom_factor(dy), anchor }
     };
     update_diagram(diagram, diagram_canvas, cx, &msg);
@@ -215,7 +219,7 @@ fn draw_diagram(
     }
     if let Some(cursor) = surfaces.refs.diagram_cursor.cast::<Element>() {
         let x = diagram.projection(size).x(session.now());
-        let is_visible = x >= MARGIN_LEFT && x <= width - MARGIN_RIGHT;
+        let is_visible = x >= diagram.margin_left() && x <= width - MARGIN_RIGHT;
         browser::set_style(&cursor, "transform", &format!("translateX({x:.1}px)"));
         browser::set_style(&cursor, "visibility", if is_visible { "visible" } else { "hidden" });
     }

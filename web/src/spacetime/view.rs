@@ -132,10 +132,11 @@ fn pointer_handlers(diagram: &Diagram, refs: &Refs, dispatch: &Callback<Msg>) ->
         let locate = locate.clone();
         let press = diagram.press.clone();
         let touches = diagram.touches.clone();
-        let dispatch = dispatch.clone();
+        let (dispatch, margin_left) = (dispatch.clone(), diagram.margin_left());
         Callback::from(move |event: PointerEvent| {
             let Some(CanvasPoint { x, canvas_width, .. }) = locate(&event) else { return };
-            let pinch = update_pinch(&mut touches.borrow_mut(), event.pointer_id(), x, canvas_width);
+            let pinch =
+                update_pinch(&mut touches.borrow_mut(), event.pointer_id(), x, canvas_width, margin_left);
             if let Some(Pinch { zoom, pan }) = pinch {
                 dispatch.emit(zoom.into());
                 dispatch.emit(pan.into());
@@ -169,7 +170,13 @@ struct Pinch {
 }
 
 /// Records that a pointer has moved to `x`, if it is one of exactly two that are down.
-fn update_pinch(touches: &mut [Touch], pointer_id: i32, x: f64, canvas_width: f64) -> Option<Pinch> {
+fn update_pinch(
+    touches: &mut [Touch],
+    pointer_id: i32,
+    x: f64,
+    canvas_width: f64,
+    margin_left: f64,
+) -> Option<Pinch> {
     let (moved, other) = match touches {
         [first, second] if first.pointer_id == pointer_id => (first, second),
         [first, second] if second.pointer_id == pointer_id => (second, first),
@@ -178,9 +185,9 @@ fn update_pinch(touches: &mut [Touch], pointer_id: i32, x: f64, canvas_width: f6
     let old_x = std::mem::replace(&mut moved.x, x);
     let distance = |x: f64| (x - other.x).abs().max(MIN_PINCH_DISTANCE);
     let midpoint = |x: f64| (x + other.x) / 2.0;
-    let anchor = Diagram::fraction_at(midpoint(old_x), canvas_width);
+    let anchor = Diagram::fraction_at(midpoint(old_x), canvas_width, margin_left);
     Some(Pinch {
         zoom: DiagramMsg::Scale { factor: distance(x) / distance(old_x), anchor },
-        pan: DiagramMsg::Pan((midpoint(old_x) - midpoint(x)) / plot_width(canvas_width)),
+        pan: DiagramMsg::Pan((midpoint(old_x) - midpoint(x)) / plot_width(canvas_width, margin_left)),
     })
 }

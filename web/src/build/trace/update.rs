@@ -19,12 +19,16 @@ use crate::run::actions::Effects;
 use crate::run::model::error_toast;
 use crate::run::session::Session;
 use crate::shell::model::{Drawer, ShellMsg, Tab, Toast};
+use crate::spacetime::model::{DiagramMsg, TimeWindow};
 
 const NOTICE_MS: f64 = 8000.0;
 /// The wall-clock time between two searches for end-to-end problems while the cursor moves.
 const FINDINGS_INTERVAL_MS: f64 = 1000.0;
 /// The number of events by which a part of the second run catches up in one frame.
 const PART_EVENTS_PER_FRAME: u64 = 4000;
+/// The limits of the time that the space-time diagram shows before and after a followed call (ns).
+const MIN_FOLLOW_MARGIN: u64 = 10_000_000;
+const MAX_FOLLOW_MARGIN: u64 = 200_000_000;
 
 /// A user action on a trace. `run` is 0 for the open run, and 1 for the second run of a comparison.
 #[derive(Clone, Debug)]
@@ -86,7 +90,10 @@ pub fn update(editor: &mut Editor, cx: &mut Context, msg: &TraceMsg) {
         }
         TraceMsg::Follow { node, time } => {
             cx.run.selected_event = event_at(session.experiment(), node, time);
-            editor.trace = None;
+            let latency = editor.trace.take().map_or(0, |sheet| sheet.rows[0].duration());
+            let margin = latency.clamp(MIN_FOLLOW_MARGIN, MAX_FOLLOW_MARGIN);
+            let window = TimeWindow { start: time.saturating_sub(margin), length: 2 * margin };
+            cx.request(Command::Route(DiagramMsg::ShowWindow(window).into()));
             cx.request(Command::Route(ShellMsg::SelectTab(Tab::SpaceTime).into()));
             cx.focus.pending_selector = Some(".because [aria-current=true]");
         }

@@ -133,6 +133,13 @@ pub fn lane_index(lanes: &[Lane], node: u32) -> usize {
 }
 
 impl SpaceTime {
+    /// Estimates the width that the longest name of a lane needs in bold 12-pixel type, with its padding (px).
+    #[must_use]
+    pub fn name_column_width(&self) -> f64 {
+        let longest = self.lanes.iter().map(|lane| lane.name.len()).max().unwrap_or(0);
+        16.0 + 7.0 * longest as f64
+    }
+
     /// Returns the logical clocks of `event`, or `None` if it is not in the diagram.
     #[must_use]
     pub fn logical_time(&self, event: u64) -> Option<LogicalTime> {

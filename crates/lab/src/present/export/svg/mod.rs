@@ -46,15 +46,16 @@ const ROLE_COLORS: [(&str, &str); 6] = [
 struct SvgWriter(String);
 
 impl SvgWriter {
-    fn new(width: f64, height: f64, title: &str, description: &str) -> Self {
-        let (width, height) = (coordinate(width), coordinate(height));
+    /// Starts a document whose x coordinates range from `left` to `right`.
+    fn new((left, right): (f64, f64), height: f64, title: &str, description: &str) -> Self {
+        let [left, width, height] = [left, right - left, height].map(coordinate);
         Self(format!(
-            "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" height=\"{height}\" \
+            "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"{left} 0 {width} {height}\" width=\"{width}\" height=\"{height}\" \
              role=\"img\" aria-labelledby=\"title desc\" font-family=\"system-ui, sans-serif\" font-size=\"12\">\n\
              <title id=\"title\">{}</title>\n<desc id=\"desc\">{}</desc>\n\
              <defs><marker id=\"head\" viewBox=\"0 0 8 8\" refX=\"7\" refY=\"4\" markerWidth=\"6\" markerHeight=\"6\" \
              orient=\"auto\"><path d=\"M0 0 8 4 0 8z\" fill=\"{MUTED}\"/></marker></defs>\n\
-             <rect width=\"100%\" height=\"100%\" fill=\"#ffffff\"/>\n",
+             <rect x=\"{left}\" width=\"100%\" height=\"100%\" fill=\"#ffffff\"/>\n",
             escape(title),
             escape(description)
         ))
@@ -105,6 +106,8 @@ pub fn space_time(diagram: &SpaceTime, legend: &[LegendEntry], title: &str, past
         LEFT_MARGIN + (time as f64 - diagram.from as f64) / span * (WIDTH - LEFT_MARGIN - RIGHT_MARGIN)
     };
     let y = |node: u32| TOP_MARGIN + LANE_HEIGHT * (lane_index(&diagram.lanes, node) as f64 + 0.5);
+    // Long names, such as `checkout.n1`, extend the picture to the left.
+    let left = (LEFT_MARGIN - diagram.name_column_width()).min(0.0);
     let lost = diagram.arrows.iter().filter(|arrow| arrow.lost).count();
     let args = [
         ("from", format_time(diagram.from)),
@@ -114,7 +117,7 @@ pub fn space_time(diagram: &SpaceTime, legend: &[LegendEntry], title: &str, past
         ("messages", diagram.arrows.len().to_string()),
         ("lost", lost.to_string()),
     ];
-    let mut out = SvgWriter::new(WIDTH, height, title, &translate("svg-space-time", &args));
+    let mut out = SvgWriter::new((left, WIDTH), height, title, &translate("svg-space-time", &args));
     for tick in 0..=TICKS {
         let time = diagram.from + (span * tick as f64 / TICKS as f64) as u64;
         out.line((x(time), TOP_MARGIN - 8.0), (x(time), height - 8.0), GRID, "");
