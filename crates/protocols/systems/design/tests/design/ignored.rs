@@ -121,8 +121,12 @@ fn an_exported_trace_credits_each_note_to_its_own_node() {
     });
     trace::shiviz(&experiment, 1, u64::MAX, &mut |line| shiviz.push_str(line));
     let log = experiment.event_log().entries(0, usize::MAX);
-    let notes: Vec<_> =
-        log.iter().filter(|entry| entry.node.starts_with("db.") && entry.time > 1_000_000_000).collect();
+    let notes: Vec<_> = log
+        .iter()
+        .filter(|entry| {
+            entry.kind == "notable" && entry.node.starts_with("db.") && entry.time > 1_000_000_000
+        })
+        .collect();
     assert!(!notes.is_empty());
     for note in notes {
         let has_text =
