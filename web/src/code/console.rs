@@ -96,6 +96,7 @@ fn node_filters(page: &Page<'_>) -> El {
     // The selected node and the latest one to crash always get a button.
     let mut featured: Vec<u32> = Vec::new();
     for node in selected.into_iter().chain(workspace.crashes.last().map(|crash| crash.node)).chain(0..count) {
+        // A dropdown with one entry would save no space.
         if !featured.contains(&node) && (featured.len() < NODE_BUTTONS || count as usize == NODE_BUTTONS + 1)
         {
             featured.push(node);

@@ -162,7 +162,7 @@ pub fn check(records: &[Record], versions: Versions, budget: u64) -> Report {
 /// Whether the operations satisfy all four guarantees, provided that they are linearizable. This is much
 /// cheaper than [`check`].
 ///
-/// Linearizability alone is not enough, because it allows any version order, and `order` may be another one.
+/// A linearization may order the writes differently from `order`, so the operations must also agree with `order`.
 #[must_use]
 pub fn hold_if_linearizable(operations: &Operations, order: Option<&Order>) -> bool {
     !operations.has_overlapping_process

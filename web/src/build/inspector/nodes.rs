@@ -70,17 +70,18 @@ fn action_buttons(page: &Page<'_>, part: &Part) -> El {
 
 /// Renders the worker nodes of a cluster, which belong to the service that it runs.
 pub(super) fn worker_list(page: &Page<'_>, cluster: &Part) -> Option<El> {
-    let name = cluster.calls.as_ref().filter(|_| category_of(cluster) == Category::Cluster)?;
+    let service_name = cluster.calls.as_ref().filter(|_| category_of(cluster) == Category::Cluster)?;
     let mut parts = page.editor.design().parts.iter().zip(&page.editor.runs[0].nodes);
-    parts.find(|(part, _)| part.name == *name).map(|(service, nodes)| node_list(page, service, nodes))
+    parts.find(|(part, _)| part.name == *service_name).map(|(service, nodes)| node_list(page, service, nodes))
 }
 
 /// Renders the collapsed settings that put the nodes on shared machines and in zones.
 fn placement(page: &Page<'_>, part: &Part, nodes: &[NodeState]) -> El {
     let form = Form { prefix: part.name.clone(), dispatch: page.dispatch };
-    let all = page.editor.design().nodes(designs());
+    let design_nodes = page.editor.design().nodes(designs());
     let row = |node: &NodeState| {
-        let machine = all.machine_of(&node.name).map(|machine| format!(" ({machine})")).unwrap_or_default();
+        let machine =
+            design_nodes.machine_of(&node.name).map(|machine| format!(" ({machine})")).unwrap_or_default();
         el("div")
             .class("prow build-field")
             .child(el("span").class("lab").child(format!("{}{machine}", node.name)))

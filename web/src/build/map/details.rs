@@ -22,20 +22,21 @@ const MIN_SHOWN_QUEUE: u32 = 5;
 pub(super) fn node_chips(page: &Page<'_>, nodes: &[NodeState], category: Category) -> El {
     let has_names = category != Category::Users;
     let subjects = &page.stage.overlay.framing.spotlight.subjects;
-    let is_subject = |node: &NodeState| page.ui.narrates(page.run) && subjects.contains(&node.name);
-    let is_notable =
-        |node: &NodeState| !node.is_running || node.is_leader || !node.faults.is_empty() || is_subject(node);
-    // If they do not all fit, a number shows how many are left out, and notable nodes get the others first.
-    let places = match category {
+    let is_spotlighted = |node: &NodeState| page.ui.narrates(page.run) && subjects.contains(&node.name);
+    let is_notable = |node: &NodeState| {
+        !node.is_running || node.is_leader || !node.faults.is_empty() || is_spotlighted(node)
+    };
+    // Notable nodes get the slots first. A label such as "+3" counts the nodes that do not fit.
+    let slots = match category {
         // The names of a cluster's nodes are long, and those of a job's even longer.
         Category::Cluster => 2,
         Category::Processor => 1,
         _ if nodes.len() > MAX_CHIPS => MAX_CHIPS - 2,
         _ => MAX_CHIPS,
     };
-    let mut spare = places.saturating_sub(nodes.iter().filter(|node| is_notable(node)).count());
+    let mut spare = slots.saturating_sub(nodes.iter().filter(|node| is_notable(node)).count());
     let mut takes_spare = || spare.checked_sub(1).map(|rest| spare = rest).is_some();
-    let visible_nodes = nodes.iter().filter(|node| is_notable(node) || takes_spare()).take(places);
+    let visible_nodes = nodes.iter().filter(|node| is_notable(node) || takes_spare()).take(slots);
     let chip = |node: &NodeState| {
         let tool = page.stage.tool.as_ref();
         let is_picked = tool.is_some_and(|tool| tool.picked_nodes.contains(&node.name));

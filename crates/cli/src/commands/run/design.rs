@@ -87,9 +87,9 @@ pub(super) fn write_parts(design: &DesignReport, out: &mut String) {
         ]);
     }
     let _ = writeln!(out, "  whole run: {}", design.summary);
-    // The summary always describes a single incident, although it may leave out its number of failures.
-    let listed = if design.incidents.len() > 1 { &design.incidents[..] } else { &[] };
-    let mut others = listed.iter().filter(|incident| !design.summary.contains(&incident.summary));
+    // If there is only one incident, the summary already describes it.
+    let candidates = if design.incidents.len() > 1 { &design.incidents[..] } else { &[] };
+    let mut others = candidates.iter().filter(|incident| !design.summary.contains(&incident.summary));
     for incident in others.by_ref().take(MAX_LISTED_INCIDENTS) {
         let _ = writeln!(out, "    {}", incident.summary);
     }

@@ -1,9 +1,11 @@
 //! Snapshots of the simulation, which make seeking fast.
 //!
-//! A snapshot is taken after every few milliseconds of simulation work. When there are too many, or they
+//! A snapshot is taken after every few milliseconds of computation. When there are too many, or they
 //! exceed their memory budget, the one whose neighbors are closest together is dropped, so the rest stay
 //! evenly spread over the run. Sizes are estimated by `Simulation::footprint`, which relies on each system's
 //! `Node::heap`.
+//!
+//! *Work* is the JavaScript interpreter's estimate of its own time (µs). It is 0 without the user's code.
 
 use std::ops::Range;
 use std::rc::Rc;
@@ -24,7 +26,7 @@ const MIN_SNAPSHOTS: usize = 3;
 const PREALLOCATED_SIZES: Range<usize> = 1 << 19..1 << 23;
 /// The least work of the interpreter between two snapshots. See [`pacing`](crate::run::experiment::pacing).
 const MIN_WORK_SPACING: u64 = 40_000;
-/// Large snapshots are further apart, so that copying stays a small part of the time.
+/// Snapshots are at least their size divided by this apart, so that copying stays a small part of the time.
 const BYTES_PER_WORK: u64 = 100;
 
 /// The minimum number of events between two snapshots.
@@ -120,6 +122,7 @@ impl Snapshots {
 
     /// Drops the snapshot whose neighbors are closest together. Never drops the first or the last.
     fn drop_most_redundant(&mut self) {
+        // An event takes about a microsecond, so this estimates the time to replay up to a snapshot.
         let cost = |index: usize| self.list[index].events + self.list[index].work;
         let gap_without = |index: &usize| cost(index + 1) - cost(index - 1);
         if let Some(index) = (1..self.list.len() - 1).min_by_key(gap_without) {

@@ -95,6 +95,7 @@ impl FullNode {
         };
         if is_paid && !std::mem::replace(&mut self.saved.wallet.is_delivered, true) {
             self.save(ctx);
+            // The goods ship once the sale is on disk: `synced` calls `ship_goods`.
             ctx.sync(0);
         }
     }

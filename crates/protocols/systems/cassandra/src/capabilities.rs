@@ -1,4 +1,4 @@
-//! What shared code needs to know about this system.
+//! Declares this system's capabilities for shared code.
 
 use netsplit_parts::capabilities::ignored::Condition::{Because, Both, Off};
 use netsplit_parts::capabilities::ignored::{Fact, NO_READS, NO_WRITES, Rule};
@@ -20,8 +20,8 @@ pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
          phrase-transaction-ballot phrase-up phrase-value-at-time",
     );
 
-/// Each rule lists parameters and the condition under which they have no effect. Spaces separate ids and
-/// alternative values.
+/// Each rule lists parameters and the condition under which they have no effect. One string can hold
+/// several parameter ids, or several values, separated by spaces.
 const IGNORED_PARAMS: &[Rule] = &[
     ("read read_repair speculative_retry", NO_READS),
     ("write timestamps", NO_WRITES),

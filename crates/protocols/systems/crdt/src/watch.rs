@@ -21,6 +21,11 @@ const MAX_CHECKED_UPDATES: usize = 500;
 
 /// The invariants. Each is reported at most once.
 const INVARIANTS: [&str; 4] = ["as_updates_say", "same_updates_same_value", "not_below_zero", "latest_seen"];
+// Their indices in that list.
+const MATCHES_SPECIFICATION: usize = 0;
+const CONVERGES: usize = 1;
+const NOT_BELOW_ZERO: usize = 2;
+const READS_SEE_ACKNOWLEDGED: usize = 3;
 
 /// Records all updates and checks the invariants.
 #[derive(Clone, Debug, Default)]
@@ -112,30 +117,37 @@ impl<N: AsServer<Replica>> watch::Watch<N> for Watch {
                 .with("key", names::format_key(key))
                 .with("value", replica.value(key).words())
         };
-        let me = node_id.index();
-        if !self.reported[0]
+        let own_index = node_id.index();
+        if !self.reported[MATCHES_SPECIFICATION]
             && let Some((key, expected)) = self.find_spec_violation(replica)
         {
             let text = text("breach-crdt-odd", key).with("expected", expected.words());
-            return self.report(0, &[me], text);
+            return self.report(MATCHES_SPECIFICATION, &[own_index], text);
         }
         let has_changed = happened.news || !happened.changed.is_empty();
-        if !self.reported[1]
+        if !self.reported[CONVERGES]
             && has_changed
             && let Some((peer, key, other_value)) = find_divergent_peer(nodes, replica, up)
         {
             let text =
                 text("breach-crdt-apart", key).with("peer", NodeId(peer as u32)).with("other", other_value);
-            return self.report(1, &[me, peer], text);
+            return self.report(CONVERGES, &[own_index, peer], text);
         }
         let is_negative = |key: &&u64| matches!(replica.value(**key), Value::Number(sum) if sum < 0);
-        let negative_key =
-            happened.changed.iter().filter(|_| replica.checks && !self.reported[2]).find(is_negative);
+        let negative_key = happened
+            .changed
+            .iter()
+            .filter(|_| replica.checks && !self.reported[NOT_BELOW_ZERO])
+            .find(is_negative);
         if let Some(key) = negative_key.copied() {
-            return self.report(2, &[me], text("breach-crdt-below-zero", key));
+            return self.report(NOT_BELOW_ZERO, &[own_index], text("breach-crdt-below-zero", key));
         }
-        let key = happened.read.filter(|_| !self.reported[3])?;
+        let key = happened.read.filter(|_| !self.reported[READS_SEE_ACKNOWLEDGED])?;
         let missed = Some(self.missed(replica)).filter(|missed| *missed > 0)?;
-        self.report(3, &[me], text("breach-crdt-missed", key).with("count", missed as u64))
+        self.report(
+            READS_SEE_ACKNOWLEDGED,
+            &[own_index],
+            text("breach-crdt-missed", key).with("count", missed as u64),
+        )
     }
 }

@@ -1,4 +1,4 @@
-//! What shared code needs to know about this system.
+//! Declares this system's capabilities for shared code.
 
 use netsplit_parts::capabilities::ignored::Condition::Is;
 use netsplit_parts::capabilities::ignored::{NO_READS, NO_WRITES, Rule};
@@ -22,7 +22,11 @@ pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
          region",
     );
 
-/// Each rule lists parameters and the condition under which they have no effect. Spaces separate ids and
-/// alternative values.
-const IGNORED_PARAMS: &[Rule] =
-    &[("reads read_units", NO_READS), ("write_units", NO_WRITES), ("index", Is("reads", "index"))];
+/// Each rule lists parameters and the condition under which they have no effect. One string can hold
+/// several parameter ids, or several values, separated by spaces.
+const IGNORED_PARAMS: &[Rule] = &[
+    ("reads read_units", NO_READS),
+    ("write_units", NO_WRITES),
+    // Reading from the index creates it, whatever this switch says.
+    ("index", Is("reads", "index")),
+];

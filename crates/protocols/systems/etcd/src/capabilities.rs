@@ -1,4 +1,4 @@
-//! What shared code needs to know about this system.
+//! Declares this system's capabilities for shared code.
 
 use netsplit_parts::capabilities::ignored::Condition::{Both, Off};
 use netsplit_parts::capabilities::ignored::{NO_READS, Rule};
@@ -17,7 +17,7 @@ pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
          etcd-member etcd-reads-waiting etcd-revision etcd-seen etcd-waits-for etcd-watchers",
     );
 
-/// Each rule lists parameters and the condition under which they have no effect. Spaces separate ids and
-/// alternative values.
+/// Each rule lists parameters and the condition under which they have no effect. One string can hold
+/// several parameter ids, or several values, separated by spaces.
 const IGNORED_PARAMS: &[Rule] =
     &[("reads", Both(&NO_READS, &Off("contenders"))), ("ttl hold", Off("contenders"))];

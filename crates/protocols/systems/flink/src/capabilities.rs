@@ -1,4 +1,4 @@
-//! What shared code needs to know about this system.
+//! Declares this system's capabilities for shared code.
 
 use netsplit_parts::capabilities::ignored::Condition::{Is, Off};
 use netsplit_parts::capabilities::ignored::Rule;
@@ -39,8 +39,8 @@ const TOPIC_PARAMS: &[&str] = &[
     "silent_from",
 ];
 
-/// Each rule lists parameters and the condition under which they have no effect. Spaces separate ids and
-/// alternative values.
+/// Each rule lists parameters and the condition under which they have no effect. One string can hold
+/// several parameter ids, or several values, separated by spaces.
 ///
 /// Flink itself warns about the settings of a restart strategy that is not in effect.
 const IGNORED_PARAMS: &[Rule] = &[

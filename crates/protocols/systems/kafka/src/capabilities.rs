@@ -1,4 +1,4 @@
-//! What shared code needs to know about this system.
+//! Declares this system's capabilities for shared code.
 
 use netsplit_parts::capabilities::ignored::Condition::{Because, Both, Is};
 use netsplit_parts::capabilities::ignored::{Fact, NO_CONSUMER, Rule};
@@ -33,8 +33,8 @@ pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
          phrase-works-on",
     );
 
-/// Each rule lists parameters and the condition under which they have no effect. Spaces separate ids and
-/// alternative values.
+/// Each rule lists parameters and the condition under which they have no effect. One string can hold
+/// several parameter ids, or several values, separated by spaces.
 const IGNORED_PARAMS: &[Rule] = &[
     ("acks idempotence records", Because("design-ignored-no-publisher", Fact::NoPublisher)),
     ("idempotence", Is("acks", "0 1")),

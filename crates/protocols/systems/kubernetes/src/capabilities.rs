@@ -1,4 +1,4 @@
-//! What shared code needs to know about this system.
+//! Declares this system's capabilities for shared code.
 
 use netsplit_parts::capabilities::ActionParamKind::{Count, File, Flag, Name, Text};
 use netsplit_parts::capabilities::ignored::Condition::{Because, Both, Is, Off};
@@ -62,8 +62,8 @@ const ACTION_RULES: &[ActionRules] = &[
 /// The parameters that describe the demo application. In a design, the deployed service takes its place.
 const APPLICATION_PARAMS: &[&str] = &["request_time", "database_writes"];
 
-/// Each rule lists parameters and the condition under which they have no effect. Spaces separate ids and
-/// alternative values.
+/// Each rule lists parameters and the condition under which they have no effect. One string can hold
+/// several parameter ids, or several values, separated by spaces.
 const IGNORED_PARAMS: &[Rule] = &[
     ("min_replicas max_replicas target_utilization", Off("autoscaler")),
     ("max_surge max_unavailable progress_deadline", Is("kind", "stateful_set")),

@@ -1,4 +1,4 @@
-//! What shared code needs to know about this system.
+//! Declares this system's capabilities for shared code.
 
 use netsplit_parts::capabilities::ignored::Condition::{AllOff, Because, Both, Is, Off};
 use netsplit_parts::capabilities::ignored::{Condition, Fact, Rule};
@@ -50,8 +50,8 @@ const WITHOUT_SLOW_START: Fact =
 const WITH_LOAD_COUNTS: Fact =
     Fact::Runs("least_connections two_choices least_response_time peak_ewma bounded_hash");
 
-/// Each rule lists parameters and the condition under which they have no effect. Spaces separate ids and
-/// alternative values.
+/// Each rule lists parameters and the condition under which they have no effect. One string can hold
+/// several parameter ids, or several values, separated by spaces.
 const IGNORED_PARAMS: &[Rule] = &[
     ("weight", Because("design-ignored-same-for-all", Fact::Always)),
     (

@@ -1,4 +1,4 @@
-//! What shared code needs to know about this system.
+//! Declares this system's capabilities for shared code.
 
 use netsplit_parts::capabilities::ignored::Condition::{Because, Is, Off};
 use netsplit_parts::capabilities::ignored::{Fact, NO_READS, NO_WRITES, Rule};
@@ -28,8 +28,8 @@ pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
          sharded-gives-up sharded-writes-wait",
     );
 
-/// Each rule lists parameters and the condition under which they have no effect. Spaces separate ids and
-/// alternative values.
+/// Each rule lists parameters and the condition under which they have no effect. One string can hold
+/// several parameter ids, or several values, separated by spaces.
 const IGNORED_PARAMS: &[Rule] = &[
     ("read_concern read_preference", NO_READS),
     ("write_concern journaled wtimeout same range document", NO_WRITES),

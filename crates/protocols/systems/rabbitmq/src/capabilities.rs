@@ -1,4 +1,4 @@
-//! What shared code needs to know about this system.
+//! Declares this system's capabilities for shared code.
 
 use netsplit_parts::capabilities::ignored::Condition::{Is, Off};
 use netsplit_parts::capabilities::ignored::{NO_CONSUMER, Rule};
@@ -24,8 +24,8 @@ pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
          phrase-silent phrase-stored phrase-unreachable-consumer phrase-waits phrase-works-on",
     );
 
-/// Each rule lists parameters and the condition under which they have no effect. Spaces separate ids and
-/// alternative values.
+/// Each rule lists parameters and the condition under which they have no effect. One string can hold
+/// several parameter ids, or several values, separated by spaces.
 const IGNORED_PARAMS: &[Rule] = &[
     (
         "prefetch join recovery answers poison trouble delivery_limit letters ack_timeout away_timeout",

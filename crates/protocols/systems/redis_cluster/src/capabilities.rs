@@ -1,4 +1,4 @@
-//! What shared code needs to know about this system.
+//! Declares this system's capabilities for shared code.
 
 use netsplit_parts::capabilities::ignored::Condition::Off;
 use netsplit_parts::capabilities::ignored::{NO_WRITES, Rule};
@@ -18,6 +18,6 @@ pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
          phrase-up phrase-value-in-slot",
     );
 
-/// Each rule lists parameters and the condition under which they have no effect. Spaces separate ids and
-/// alternative values.
+/// Each rule lists parameters and the condition under which they have no effect. One string can hold
+/// several parameter ids, or several values, separated by spaces.
 const IGNORED_PARAMS: &[Rule] = &[("validity", Off("replicas")), ("wait appendonly", NO_WRITES)];

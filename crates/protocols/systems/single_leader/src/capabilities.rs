@@ -1,4 +1,4 @@
-//! What shared code needs to know about this system.
+//! Declares this system's capabilities for shared code.
 
 use netsplit_parts::capabilities::ignored::Condition::{Because, Is};
 use netsplit_parts::capabilities::ignored::{Fact, NO_READS, NO_WRITES, Rule};
@@ -15,8 +15,8 @@ pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
     .with_facts("sl-applied sl-awaited sl-lost sl-writes")
     .with_values("phrase-epoch phrase-no-longer-waits phrase-node-epoch phrase-part-of-total phrase-stored");
 
-/// Each rule lists parameters and the condition under which they have no effect. Spaces separate ids and
-/// alternative values.
+/// Each rule lists parameters and the condition under which they have no effect. One string can hold
+/// several parameter ids, or several values, separated by spaces.
 const IGNORED_PARAMS: &[Rule] = &[
     (
         "confirmations standbys wal_sender_timeout successor apply",

@@ -13,8 +13,8 @@
 //!   which names no release. source/common/upstream/outlier_detection_impl.cc confirms that no host is
 //!   ejected from a cluster of fewer than ten.
 //!
-//! "Not stated" in a source means that the product has no such setting or documents no default. The value is
-//! then our own or comes from the documentation's examples, and the source says which.
+//! A value's `source` field says "Not stated" if the product has no such setting or documents no default. The field
+//! then says whether we chose the value or took it from an example in the documentation.
 //!
 //! The presets enable two optional features that most users turn on, with their default values: HAProxy's
 //! `check` and Envoy's `outlier_detection`.

@@ -85,11 +85,11 @@ fn prometheus_stays_with_the_majority_unless_a_partition_names_it() {
 #[test]
 fn a_crash_of_prometheus_leaves_a_gap_and_a_power_cut_also_loses_samples() {
     let healthy = documents::run(&raft(&json!([]))).report();
-    for (host, scrapes) in [(false, 7.0), (true, 4.0)] {
+    for (is_power_cut, surviving_samples) in [(false, 7.0), (true, 4.0)] {
         let run = documents::run(&raft(
-            &json!([{"at": "2.5s", "for": "3s", "kind": "crash", "node": "prom1", "host": host}]),
+            &json!([{"at": "2.5s", "for": "3s", "kind": "crash", "node": "prom1", "host": is_power_cut}]),
         ));
-        assert_eq!(value(&run, "max(count_over_time(up[1m]))", 9), Some(scrapes));
+        assert_eq!(value(&run, "max(count_over_time(up[1m]))", 9), Some(surviving_samples));
         let report = run.report();
         assert_eq!((report.no_effect.len(), &report.metrics), (0, &healthy.metrics));
         assert!(report.verdicts.iter().zip(&healthy.verdicts).all(|(a, b)| a.verdict == b.verdict));
