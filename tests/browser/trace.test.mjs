@@ -63,12 +63,15 @@ test('a request can be followed into the replication of its database, where a me
   await button(page, 'Previous request').click();
   await page.locator('.build-waterfall').getByRole('button', { name: 'PostgreSQL' }).click();
   await page.locator('.causes').getByText(/^users\./).first().waitFor();
+  await page.locator('.causes [aria-current=true]', { hasText: 'db.n1' }).waitFor();
   await page.locator('.effects').getByRole('button', { name: /db\.n2.*Replicate/ }).first().click();
   await shot(page, 'build-follow');
   await noViolations(page);
+  const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Trace (JSON Lines)').click()]);
+  assert.match(readFileSync(await download.path(), 'utf8'), /"instance":"db".*"message":"Replicate"/);
   await button(page, 'Inspect this message').click();
   await button(page, 'Drop').click();
-  await page.locator('.toast', { hasText: /db\.n1.*db\.n2/ }).waitFor();
+  await page.getByText('TCP sends the message again').waitFor();
   errors.none();
 });
 

@@ -478,6 +478,7 @@ message-takes = Latenz
 message-from = Von
 message-to = An
 message-sent = Gesendet
+message-retransmitted = Der erste Versuch kam nicht durch, deshalb sendet TCP die Nachricht erneut.
 message-drop = Verwerfen
 message-delay = Verzögern
 message-duplicate = Duplizieren

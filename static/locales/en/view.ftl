@@ -481,6 +481,7 @@ message-takes = Latency
 message-from = From
 message-to = To
 message-sent = Sent at
+message-retransmitted = The first attempt did not get through, so TCP sends the message again.
 message-drop = Drop
 message-delay = Delay
 message-duplicate = Duplicate

@@ -484,6 +484,7 @@ message-takes = Latencia
 message-from = De
 message-to = Para
 message-sent = Envío
+message-retransmitted = El primer intento no llegó, así que TCP vuelve a enviar el mensaje.
 message-drop = Descartar
 message-delay = Retrasar
 message-duplicate = Duplicar

@@ -234,7 +234,7 @@ fn grade_parts(editor: &mut Editor, session: &Session, wall_ms: f64) {
         return;
     }
     let has_caught_up = wanted.iter().all(|name| experiment.advance_part(name, GRADING_STEPS));
-    let grade = |name: &str| Some((name.to_owned(), grade_part(&*experiment.part(name)?, GRADING_STEPS)));
+    let grade = |name: &str| Some((name.to_owned(), grade_part(experiment, name, GRADING_STEPS)?));
     editor.part_verdicts = wanted.into_iter().filter_map(grade).collect();
     editor.parts_graded_at = (wall_ms, if has_caught_up { experiment.events() } else { u64::MAX });
 }

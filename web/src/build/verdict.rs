@@ -91,21 +91,25 @@ pub(super) fn findings_cell(experiment: &Experiment) -> (VerdictCell, Option<Sub
 /// The result for one of a part's own guarantees.
 pub struct PartVerdict {
     pub result: CheckResult,
-    /// The operations that demonstrate a violation, as `(time, sentence)`.
+    /// The steps toward a violation, as `(time, sentence)`.
     evidence: Vec<(u64, String)>,
 }
 
 /// Checks a part's own guarantees. One that has no name gets its statement as its title.
-pub fn grade_part(part: &Experiment, step_budget: u64) -> Vec<PartVerdict> {
+pub fn grade_part(design: &Experiment, name: &str, step_budget: u64) -> Option<Vec<PartVerdict>> {
+    let (algorithm, results) = {
+        let part = design.part(name)?;
+        (part.instance().algorithm(), check_declared(&part, step_budget))
+    };
     let to_verdict = |mut result: CheckResult| {
         if result.title == result.id.replace('_', " ")
-            && let Some(statement) = promise_outcome(part.instance().algorithm(), &result.id, true)
+            && let Some(statement) = promise_outcome(algorithm, &result.id, true)
         {
             result.title = statement;
         }
-        PartVerdict { evidence: part.checks().evidence(&result), result }
+        PartVerdict { evidence: design.part_evidence(name, &result), result }
     };
-    check_declared(part, step_budget).into_iter().map(to_verdict).collect()
+    Some(results.into_iter().map(to_verdict).collect())
 }
 
 /// Renders one line about a part's own guarantees: the most serious violation, or that all of them hold.

@@ -21,7 +21,11 @@ pub fn view(run: &Run, dispatch: &Callback<Msg>, message: &MessageFrame) -> El {
     let kind = run.session.as_ref().and_then(|session| session.legend.get(message.kind as usize));
     let label = kind.map_or("", |kind| &kind.label);
     let glyph = kind.map_or_else(unknown_message_glyph, message_glyph);
-    let is_in_flight = run.frame.messages.iter().any(|other| other.is_same_message(message) && !other.lost);
+    let current = run.frame.messages.iter().find(|other| other.is_same_message(message) && !other.lost);
+    let is_in_flight = current.is_some();
+    // A fault may have changed the arrival time since the message was selected.
+    let due = current.unwrap_or(message).due;
+    let is_retransmitted = current.is_some_and(|current| current.left > current.sent && !current.held);
     let state = raw_message(if is_in_flight {
         "message-flying"
     } else if message.lost {
@@ -37,12 +41,10 @@ pub fn view(run: &Run, dispatch: &Callback<Msg>, message: &MessageFrame) -> El {
         fault_button(dispatch, kind, raw_message(label_id), target).bool_attr("disabled", !accepts_faults)
     };
     let arrival_rows = || {
-        fragment().child(property_row(raw_message("message-arrives"), format::time(message.due))).child(
-            property_row(
-                raw_message("message-takes"),
-                format::duration(message.due.saturating_sub(message.sent)),
-            ),
-        )
+        fragment().child(property_row(raw_message("message-arrives"), format::time(due))).child(property_row(
+            raw_message("message-takes"),
+            format::duration(due.saturating_sub(message.sent)),
+        ))
     };
     let kind_label = el("b").class("kind").child(glyph).child(label.to_owned());
     let section = el("section")
@@ -52,6 +54,7 @@ pub fn view(run: &Run, dispatch: &Callback<Msg>, message: &MessageFrame) -> El {
         .child(property_row(raw_message("message-to"), node_name(message.to)))
         .child(property_row(raw_message("message-sent"), format::time(message.sent)))
         .child((!message.lost).then(arrival_rows))
+        .child(is_retransmitted.then(|| el("p").class("hint").child(raw_message("message-retransmitted"))))
         .child(
             el("div")
                 .class("acts")

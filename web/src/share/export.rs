@@ -33,10 +33,9 @@ pub fn export_file(
     let title = &experiment.document().title;
     let title = if title.is_empty() { "netsplit" } else { title };
     let mut text = String::new();
-    let diagram_events = &diagram.data.events;
     // Traces cover the events in the diagram if it is open, and the whole run otherwise.
-    let event_range = match (diagram_events.first(), diagram_events.last()) {
-        (Some(first), Some(last)) if cx.ui.shows_diagram() => first.event..last.event + 1,
+    let event_range = match diagram.data.main_events() {
+        Some((first, last)) if cx.ui.shows_diagram() => first..last + 1,
         _ => ALL_EVENTS,
     };
     let (file_name, media_type) = match format {

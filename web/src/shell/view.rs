@@ -93,12 +93,17 @@ pub fn phone_nav(
     let nav_button = |label_id: &'static str, icon_id: &'static str, pressed: bool| {
         el("button").attr("aria-pressed", pressed).child(icon(icon_id, "i22")).child(raw_message(label_id))
     };
+    // With the drawer already closed, the diagram is what covers the map.
+    let show_map = if drawer == Drawer::Closed && ui.shows_diagram() {
+        ShellMsg::SelectTab(Tab::Metrics)
+    } else {
+        ShellMsg::ToggleDrawer(Drawer::Closed)
+    };
     el("nav")
         .class("mnav")
         .attr("aria-label", raw_message("nav-name"))
         .child(
-            nav_button("label-stage", "i-elect", drawer == Drawer::Closed)
-                .emit_on_click(dispatch, ShellMsg::ToggleDrawer(Drawer::Closed)),
+            nav_button("label-stage", "i-elect", drawer == Drawer::Closed).emit_on_click(dispatch, show_map),
         )
         .child(
             nav_button(rail_label_id, rail_icon, drawer == Drawer::Setup)

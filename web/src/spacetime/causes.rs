@@ -47,7 +47,7 @@ pub fn causes_panel(run: &Run, diagram: &Diagram, dispatch: &Callback<Msg>) -> E
         return fragment()
             .child(el("p").class("empty").child(raw_message("why-none")))
             .child(interval_legend(diagram))
-            .child(export_buttons(dispatch));
+            .child(export_buttons(run, dispatch));
     };
     let title =
         translate("why-event", &[("who", selected.name.clone()), ("what", selected.sentence.clone())]);
@@ -85,7 +85,7 @@ pub fn causes_panel(run: &Run, diagram: &Diagram, dispatch: &Callback<Msg>) -> E
         .child(clock_list(diagram, selected))
         .child(el("p").class("small").child(raw_message("why-clocks")))
         .child(interval_legend(diagram))
-        .child(export_buttons(dispatch))
+        .child(export_buttons(run, dispatch))
 }
 
 /// Renders a group's steps once, followed by its repetitions in a collapsed `<details>` element.
@@ -134,7 +134,7 @@ fn step_item(run: &Run, step: &CausalStep, badge: String, is_selected: bool, dis
             .child(el("i").child(badge))
             .child(symbol)
             .child(description)
-            .child(el("time").child(format::time(step.time))),
+            .child(el("time").child(format::precise_time(step.time))),
     )
 }
 
@@ -215,7 +215,11 @@ fn interval_legend(diagram: &Diagram) -> Option<El> {
     Some(el("ul").class("lasting").attr("aria-label", translate("lasting-key", &[])).children(items))
 }
 
-fn export_buttons(dispatch: &Callback<Msg>) -> El {
+fn export_buttons(run: &Run, dispatch: &Callback<Msg>) -> El {
+    // A screen's own map can be saved only while it is visible.
+    let is_offered = |(format, _): &(ExportFormat, &str)| {
+        !(run.screen_layout.replaces_map && matches!(format, ExportFormat::StageSvg | ExportFormat::StagePng))
+    };
     let button = |(format, label_id): (ExportFormat, &'static str)| {
         el("button")
             .class("btn sm")
@@ -228,5 +232,5 @@ fn export_buttons(dispatch: &Callback<Msg>) -> El {
         .attr("role", "group")
         .attr("aria-label", raw_message("button-save"))
         .child(el("h3").child(raw_message("button-save")))
-        .children(EXPORT_FORMATS.map(button))
+        .children(EXPORT_FORMATS.into_iter().filter(is_offered).map(button))
 }

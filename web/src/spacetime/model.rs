@@ -61,6 +61,8 @@ pub enum DiagramMsg {
     FollowMessage {
         forward: bool,
     },
+    /// Selects the selected event's first effect in this part of a design, unless the event is already in that part.
+    SelectEffectIn(String),
     /// Zooms by one step.
     Zoom {
         zoom_in: bool,
@@ -197,6 +199,10 @@ impl Diagram {
             DiagramMsg::SelectEvent(event) => return Some(event),
             DiagramMsg::StepAlongLane { forward } => return self.next_on_lane(forward),
             DiagramMsg::FollowMessage { forward } => return self.other_end_of_message(forward),
+            DiagramMsg::SelectEffectIn(ref part) => {
+                let mut steps = self.selected_step().into_iter().chain(&self.effects);
+                return steps.find(|step| step.name.split('.').next() == Some(part)).map(|step| step.event);
+            }
             DiagramMsg::Click { x, y } => match self.event_at(x, y, size) {
                 Some(event) => return Some(event),
                 None => self.clear_selection(),

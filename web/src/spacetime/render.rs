@@ -152,7 +152,8 @@ impl Painter<'_> {
             let is_instantaneous = fault.from == fault.to;
             let has_visible_width = right > left;
             if has_visible_width
-                || (is_instantaneous && (self.projection.margin_left..plot_right).contains(&left))
+                || (is_instantaneous
+                    && (self.projection.margin_left..plot_right).contains(&self.projection.x(fault.from)))
             {
                 canvas.set_fill_style_str(&self.theme.fault);
                 canvas.set_global_alpha(0.07);

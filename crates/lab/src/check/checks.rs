@@ -85,16 +85,6 @@ impl Checks<'_> {
         Some(self.experiment.grader().finding(self.experiment, self.violation_mark(index)?))
     }
 
-    /// The operations that demonstrate a result, as `(start time in ns, sentence)`.
-    #[must_use]
-    pub fn evidence(&self, result: &CheckResult) -> Vec<(u64, String)> {
-        let (run, records) = (self.experiment, self.experiment.instance().history().records());
-        let describe = |invoke: &usize| {
-            Some((records.get(*invoke)?.time, run.grader().describe_operation(run, *invoke)))
-        };
-        result.operations.iter().filter_map(describe).collect()
-    }
-
     /// The operations surrounding a violation, laid out for a diagram.
     #[must_use]
     pub fn witness_context(&self, index: usize) -> Option<WitnessContext> {

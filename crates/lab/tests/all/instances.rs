@@ -1,8 +1,10 @@
 //! Every tool reaches every instance of a run: a design's databases and queues, and the Prometheus that monitors it.
 
+use netsplit_lab::check::promises::check_one;
 use netsplit_lab::present::breakpoint_choices::{message_choices, metric_choices, promise_choices};
 use netsplit_lab::present::causality::{causal_chain, event_at};
 use netsplit_lab::present::event_log::{FilteredLog, LogFilter};
+use netsplit_lab::present::export::metrics;
 use netsplit_lab::present::spacetime::{MessageArrow, SpaceTime, space_time};
 use netsplit_lab::run::breakpoints::{from_specs, to_spec};
 use netsplit_lab::scenario::record::from_value;
@@ -155,4 +157,44 @@ fn breakpoints_fire_inside_parts() {
     );
     let last = alerted.event_log().entries(0, usize::MAX).pop().expect("an entry");
     assert_eq!(last.node, "prom1");
+}
+
+#[test]
+fn exported_metrics_include_the_parts() {
+    let experiment = seek_to_end(&design());
+    let (table, header) = (metrics::csv(&experiment), |table: &str| table.lines().next().unwrap().to_owned());
+    assert!(header(&table).contains(",db: ") && header(&table).contains(",kafka: "));
+    let charts = |run: &Experiment| run.time_series().charts()[0].bucket;
+    assert_eq!(charts(&experiment), charts(&experiment.part("db").expect("a part")));
+    assert!(
+        metrics::prometheus(&experiment).contains("netsplit_instance_metric{name=\"db\",metric=\"lag\"}")
+    );
+}
+
+#[test]
+fn a_parts_lost_writes_are_explained_with_the_designs_names() {
+    let document = json!({
+        "duration": "9s",
+        "systems": [
+            {"name": "users", "system": "users", "params": {"rate": 50}, "calls": "shop"},
+            {"name": "shop", "system": "service", "nodes": 1, "steps": [{"do": "write", "to": "db"}]},
+            {"name": "db", "system": "postgresql", "nodes": 3, "params": {"failover": "timeout", "patience": "2s"}}],
+        "faults": [
+            {"at": "2s", "for": "3s", "kind": "partition", "groups": [["db.n1", "users", "shop"], ["db.n2", "db.n3"]]},
+            {"at": "2.6s", "kind": "crash", "node": "db.n1", "host": true}]});
+    let experiment = seek_to_end(
+        &netsplit_lab::scenario::validate(document, netsplit_lab::catalog::declarations::catalog())
+            .expect("valid"),
+    );
+    while !experiment.advance_part("db", u64::MAX) {}
+    let result = check_one(&experiment.part("db").expect("a part"), "durable", u64::MAX).expect("declared");
+    let steps: Vec<String> =
+        experiment.part_evidence("db", &result).into_iter().map(|(_, text)| text).collect();
+    let position =
+        |text: &str| steps.iter().position(|step| step.contains(text)).unwrap_or_else(|| panic!("{steps:?}"));
+    assert!(
+        position("Partition") < position("shop.n1 wrote")
+            && position("shop.n1 wrote") < position("Power cut")
+    );
+    assert_eq!(steps.last(), Some(&result.sentence));
 }

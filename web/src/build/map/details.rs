@@ -47,7 +47,7 @@ pub(super) fn node_chips(page: &Page<'_>, nodes: &[NodeState], category: Categor
             _ => "",
         };
         el("span")
-            .class(format!("{state}{}", if is_picked || is_subject(node) { " on" } else { "" }))
+            .class(format!("{state}{}", if is_picked || is_spotlighted(node) { " on" } else { "" }))
             .attr("data-node", &node.name)
             .emit_on_click(page.dispatch, StageMsg::Click(Some(Hit::Node(node.name.clone()))))
             .child(node.is_leader.then(|| icon("i-elect", "")))
@@ -64,8 +64,7 @@ pub(super) fn node_chips(page: &Page<'_>, nodes: &[NodeState], category: Categor
         }
         chips.extend(has_names.then(|| chip(node)));
     }
-    let rest =
-        (has_names && nodes.len() > places).then(|| el("b").child(format!("+{}", nodes.len() - places)));
+    let rest = (has_names && nodes.len() > slots).then(|| el("b").child(format!("+{}", nodes.len() - slots)));
     // The inspector lists the same nodes for keyboards and screen readers.
     el("div").class("build-chips").attr("aria-hidden", true).children(chips).child(rest)
 }

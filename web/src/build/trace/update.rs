@@ -44,8 +44,9 @@ pub enum TraceMsg {
         run: usize,
         subject: Subject,
     },
-    /// Shows the event that a node has at this time in the space-time diagram.
+    /// Shows the event that a node has at this time in the space-time diagram, or its first effect in the part that it calls.
     Follow {
+        part: usize,
         node: u32,
         time: u64,
     },
@@ -88,13 +89,18 @@ pub fn update(editor: &mut Editor, cx: &mut Context, msg: &TraceMsg) {
             let request = experiment_of(session, run).and_then(|run| subject.requests(run).pop());
             show(editor, cx, run, request, Some(subject));
         }
-        TraceMsg::Follow { node, time } => {
+        TraceMsg::Follow { part, node, time } => {
             cx.run.selected_event = event_at(session.experiment(), node, time);
             let latency = editor.trace.take().map_or(0, |sheet| sheet.rows[0].duration());
             let margin = latency.clamp(MIN_FOLLOW_MARGIN, MAX_FOLLOW_MARGIN);
             let window = TimeWindow { start: time.saturating_sub(margin), length: 2 * margin };
             cx.request(Command::Route(DiagramMsg::ShowWindow(window).into()));
             cx.request(Command::Route(ShellMsg::SelectTab(Tab::SpaceTime).into()));
+            let name = editor.runs[0].design.parts[part].name.clone();
+            cx.request(Command::Route(DiagramMsg::SelectEffectIn(name).into()));
+            if cx.ui.compact {
+                cx.ui.drawer = Drawer::Analysis;
+            }
             cx.focus.pending_selector = Some(".because [aria-current=true]");
         }
         TraceMsg::SelectFix(index) => {

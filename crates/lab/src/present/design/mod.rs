@@ -3,6 +3,7 @@
 //! The field names are JSON keys, so compatibility fixes them.
 
 mod diagnosis;
+mod evidence;
 pub(super) mod stats;
 mod waterfall;
 

@@ -31,10 +31,17 @@ fn csv_field(text: &str) -> String {
 }
 
 /// Exports all charts as far as the run has been simulated, with a header row, a row per time bucket and a
-/// column per line. Missing values are empty.
+/// column per line. Missing values are empty. The charts of a design's parts come last, and end at the cursor.
 #[must_use]
 pub fn csv(experiment: &Experiment) -> String {
-    let charts = experiment.time_series().charts();
+    let mut charts = experiment.time_series().charts();
+    for name in experiment.member_names() {
+        while !experiment.advance_part(name, u64::MAX) {}
+        for mut chart in experiment.part(name).map_or_else(Vec::new, |part| part.time_series().charts()) {
+            chart.label = format!("{name}: {}", chart.label);
+            charts.push(chart);
+        }
+    }
     let mut columns: Vec<(String, &[Option<f64>])> = Vec::new();
     for chart in &charts {
         for (label, values) in &chart.lines {
@@ -170,6 +177,18 @@ pub fn prometheus(experiment: &Experiment) -> String {
         let help = format!("{}.", labels::metric(experiment.instance().algorithm(), id));
         out.family(&name, if is_counter { "counter" } else { "gauge" }, &help);
         out.sample(&name, &[], *value);
+    }
+    let nested = &experiment.instances()[1..];
+    if !nested.is_empty() {
+        let name = "netsplit_instance_metric";
+        out.family(name, "gauge", "A metric of a design's part, or of the Prometheus that monitors the run.");
+        for instance in nested {
+            for (id, value) in
+                instance.numbering.simulation_in(experiment.simulation.as_ref()).overview().values
+            {
+                out.sample(name, &[("name", instance.name()), ("metric", id)], value);
+            }
+        }
     }
     out.0
 }

@@ -9,6 +9,7 @@ pub mod intervals;
 
 use crate::catalog::ids::EventKind;
 use crate::catalog::ids::StringId;
+use crate::run::numbering::EVENTS_PER_INSTANCE;
 use serde::Serialize;
 
 use clocks::LogicalClocks;
@@ -133,6 +134,14 @@ pub fn lane_index(lanes: &[Lane], node: u32) -> usize {
 }
 
 impl SpaceTime {
+    /// Returns the first and the last of the main instance's events, by which a range of the trace is chosen.
+    #[must_use]
+    pub fn main_events(&self) -> Option<(u64, u64)> {
+        let mut events = self.events.iter().map(|dot| dot.event).filter(|event| *event < EVENTS_PER_INSTANCE);
+        let first = events.next()?;
+        Some((first, events.next_back().unwrap_or(first)))
+    }
+
     /// Estimates the width that the longest name of a lane needs in bold 12-pixel type, with its padding (px).
     #[must_use]
     pub fn name_column_width(&self) -> f64 {

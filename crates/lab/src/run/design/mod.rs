@@ -117,6 +117,19 @@ impl Experiment {
         self.part_after(name, 0)
     }
 
+    /// A copy of [`Self::part`] whose nodes have their names in the design, such as `checkout.n1` for its first client.
+    pub(crate) fn part_with_design_names(&self, name: &str) -> Option<Self> {
+        let mut part = self.part(name)?.fork();
+        let numbering = &self
+            .instances()
+            .iter()
+            .find(|instance| instance.name() == name && instance.standalone.is_some())?
+            .numbering;
+        part.node_names =
+            (0..part.node_names.len() as u32).map(|node| self.node_name(numbering.node(node))).collect();
+        Some(part)
+    }
+
     /// Brings a part toward the cursor, running about `budget_events` of its events at most. Returns whether it
     /// has caught up, which is also the case if [`Self::part`] has no such part.
     pub fn advance_part(&self, name: &str, budget_events: u64) -> bool {

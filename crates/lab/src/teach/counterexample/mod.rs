@@ -153,13 +153,8 @@ pub fn explain(scenario: &Scenario, promise: &str) -> Result<Counterexample, Pro
 /// For an id such as `db.durable`, returns the part and its own id. The part's nodes get their names in the design,
 /// such as `db.n1`, so that all steps use the same names.
 fn violated_part<'a>(design: &Experiment, id: &'a str) -> (Option<Experiment>, &'a str) {
-    let Some((part, own_id)) = design.part_of_check(id, u64::MAX) else { return (None, id) };
-    let mut part = part.fork();
-    let mut members = design.member_names().zip(design.simulation.members());
-    if let Some((_, member)) = members.find(|(name, _)| *name == part_name(id)) {
-        part.node_names = member.wiring().hosts.iter().map(|host| design.node_name(host.0)).collect();
-    }
-    (Some(part), own_id)
+    let Some((_, own_id)) = design.part_of_check(id, u64::MAX) else { return (None, id) };
+    (design.part_with_design_names(part_name(id)), own_id)
 }
 
 fn headline(disturbances: &Disturbances, violation: &Violation) -> String {

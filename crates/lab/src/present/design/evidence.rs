@@ -1,0 +1,37 @@
+//! Tells what happened before one of a part's own guarantees was violated.
+
+use netsplit_sim::small;
+
+use crate::check::promises::CheckResult;
+use crate::present::event_log::LogKind;
+use crate::run::experiment::Experiment;
+
+/// The number of faults, of operations and of notable events that are listed.
+const MAX_OF_EACH: usize = 3;
+
+impl Experiment {
+    /// Lists the steps toward a violation as `(time in ns, sentence)`: the first operations that demonstrate it, and the
+    /// faults and the part's notable events from then on. `result` comes from checking [`Self::part`].
+    #[must_use]
+    pub fn part_evidence(&self, name: &str, result: &CheckResult) -> Vec<(u64, String)> {
+        let Some((_, end)) = result.first else { return Vec::new() };
+        let Some(part) = self.part_with_design_names(name) else { return Vec::new() };
+        let describe = |invoke: &usize| {
+            let record = part.instance().history().records().get(*invoke)?;
+            Some((record.time, part.grader().describe_operation(&part, *invoke)))
+        };
+        let mut steps: Vec<_> = result.operations.iter().filter_map(describe).take(MAX_OF_EACH).collect();
+        let start = steps.iter().map(|(time, _)| *time).min().unwrap_or(end);
+
+        let faults = self.faults().into_iter();
+        let faults = faults.filter(|fault| !fault.no_effect && fault.from <= end && start <= fault.to);
+        steps.extend(faults.take(MAX_OF_EACH).map(|fault| (fault.from, fault.label)));
+        let log = part.event_log().entries(0, usize::MAX).into_iter().rev();
+        let notable =
+            log.filter(|entry| entry.kind() == LogKind::Notable && (start..=end).contains(&entry.time));
+        steps.extend(notable.take(MAX_OF_EACH).map(|entry| (entry.time, entry.sentence)));
+        small::sort_by_key(&mut steps, |(time, _)| *time);
+        steps.push((end, result.sentence.clone()));
+        steps
+    }
+}
