@@ -215,7 +215,7 @@ impl Diagram {
             DiagramMsg::ShowWindow(window) => {
                 (self.window_start, self.window_length) = (window.start, window.length);
                 self.cursor = experiment.now();
-                self.clear_selection();
+                self.build_now(experiment);
             }
             DiagramMsg::LoadOlderCauses => self.load_older_causes(experiment),
             // `update_diagram` handles these, because they reach beyond the diagram.

@@ -90,14 +90,19 @@ pub fn update(editor: &mut Editor, cx: &mut Context, msg: &TraceMsg) {
             show(editor, cx, run, request, Some(subject));
         }
         TraceMsg::Follow { part, node, time } => {
-            cx.run.selected_event = event_at(session.experiment(), node, time);
+            let Some(event) = event_at(session.experiment(), node, time) else { return };
             let latency = editor.trace.take().map_or(0, |sheet| sheet.rows[0].duration());
             let margin = latency.clamp(MIN_FOLLOW_MARGIN, MAX_FOLLOW_MARGIN);
             let window = TimeWindow { start: time.saturating_sub(margin), length: 2 * margin };
-            cx.request(Command::Route(DiagramMsg::ShowWindow(window).into()));
-            cx.request(Command::Route(ShellMsg::SelectTab(Tab::SpaceTime).into()));
             let name = editor.runs[0].design.parts[part].name.clone();
-            cx.request(Command::Route(DiagramMsg::SelectEffectIn(name).into()));
+            for msg in [
+                DiagramMsg::ShowWindow(window),
+                DiagramMsg::SelectEvent(event),
+                DiagramMsg::SelectEffectIn(name),
+            ] {
+                cx.request(Command::Route(msg.into()));
+            }
+            cx.request(Command::Route(ShellMsg::SelectTab(Tab::SpaceTime).into()));
             if cx.ui.compact {
                 cx.ui.drawer = Drawer::Analysis;
             }
