@@ -21,11 +21,21 @@ pub fn view(run: &Run, dispatch: &Callback<Msg>, message: &MessageFrame) -> El {
     let kind = run.session.as_ref().and_then(|session| session.legend.get(message.kind as usize));
     let label = kind.map_or("", |kind| &kind.label);
     let glyph = kind.map_or_else(unknown_message_glyph, message_glyph);
-    let current = run.frame.messages.iter().find(|other| other.is_same_message(message) && !other.lost);
-    let is_in_flight = current.is_some();
-    // A fault may have changed the arrival time since the message was selected.
-    let due = current.unwrap_or(message).due;
-    let is_retransmitted = current.is_some_and(|current| current.left > current.sent && !current.held);
+    let target = message.id.parse().map(Target::Message).unwrap_or_default();
+    let has_fault = |kind: &str| {
+        let mut faults = run.scenario.faults.iter();
+        faults.any(|fault| fault.kind == kind && fault.target == target && fault.at.0 <= run.panels.now)
+    };
+    // A delay postpones the arrival, and so does a drop on a TCP connection.
+    let may_be_postponed = has_fault("drop_message") || has_fault("delay_message");
+    let is_postponed = |other: &MessageFrame| {
+        let sending = |message: &MessageFrame| (message.from, message.to, message.sent, message.kind);
+        may_be_postponed && other.due > message.due && sending(other) == sending(message)
+    };
+    let mut in_flight = run.frame.messages.iter().filter(|other| !other.lost);
+    let current = in_flight.find(|other| other.is_same_message(message) || is_postponed(other));
+    let (is_in_flight, due) = (current.is_some(), current.unwrap_or(message).due);
+    let is_retransmitted = due > message.due && has_fault("drop_message");
     let state = raw_message(if is_in_flight {
         "message-flying"
     } else if message.lost {
@@ -37,14 +47,13 @@ pub fn view(run: &Run, dispatch: &Callback<Msg>, message: &MessageFrame) -> El {
     });
     let accepts_faults = is_in_flight && !run.is_immune(message.from) && !run.is_immune(message.to);
     let button = |kind: &'static str, label_id: &'static str| {
-        let target = message.id.parse().map(Target::Message).unwrap_or_default();
-        fault_button(dispatch, kind, raw_message(label_id), target).bool_attr("disabled", !accepts_faults)
+        fault_button(dispatch, kind, raw_message(label_id), target.clone())
+            .bool_attr("disabled", !accepts_faults)
     };
     let arrival_rows = || {
-        fragment().child(property_row(raw_message("message-arrives"), format::time(due))).child(property_row(
-            raw_message("message-takes"),
-            format::duration(due.saturating_sub(message.sent)),
-        ))
+        fragment().child(property_row(raw_message("message-arrives"), format::precise_time(due))).child(
+            property_row(raw_message("message-takes"), format::duration(due.saturating_sub(message.sent))),
+        )
     };
     let kind_label = el("b").class("kind").child(glyph).child(label.to_owned());
     let section = el("section")
@@ -52,7 +61,7 @@ pub fn view(run: &Run, dispatch: &Callback<Msg>, message: &MessageFrame) -> El {
         .child(el("div").class("kv").child(el("span").child(raw_message("label-kind"))).child(kind_label))
         .child(property_row(raw_message("message-from"), node_name(message.from)))
         .child(property_row(raw_message("message-to"), node_name(message.to)))
-        .child(property_row(raw_message("message-sent"), format::time(message.sent)))
+        .child(property_row(raw_message("message-sent"), format::precise_time(message.sent)))
         .child((!message.lost).then(arrival_rows))
         .child(is_retransmitted.then(|| el("p").class("hint").child(raw_message("message-retransmitted"))))
         .child(

@@ -196,5 +196,4 @@ fn a_parts_lost_writes_are_explained_with_the_designs_names() {
         position("Partition") < position("shop.n1 wrote")
             && position("shop.n1 wrote") < position("Power cut")
     );
-    assert_eq!(steps.last(), Some(&result.sentence));
 }

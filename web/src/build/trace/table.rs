@@ -136,7 +136,9 @@ impl Table<'_> {
             el("b").child(title)
         } else {
             let Span { node, start: time, .. } = row.work.unwrap_or(row.span);
-            let link = self.page.button("link", TraceMsg::Follow { part: row.part(), node, time });
+            let link = self
+                .page
+                .button("link", TraceMsg::Follow { part: row.part(), node, time, duration: row.duration() });
             el("b").child(link.attr("title", translate("build-follow", &[])).child(title))
         };
         el("div")

@@ -49,6 +49,8 @@ pub enum TraceMsg {
         part: usize,
         node: u32,
         time: u64,
+        /// How long the call took.
+        duration: u64,
     },
     SelectFix(usize),
     /// Opens a second run with the selected fix beside the original.
@@ -89,10 +91,10 @@ pub fn update(editor: &mut Editor, cx: &mut Context, msg: &TraceMsg) {
             let request = experiment_of(session, run).and_then(|run| subject.requests(run).pop());
             show(editor, cx, run, request, Some(subject));
         }
-        TraceMsg::Follow { part, node, time } => {
+        TraceMsg::Follow { part, node, time, duration } => {
             let Some(event) = event_at(session.experiment(), node, time) else { return };
-            let latency = editor.trace.take().map_or(0, |sheet| sheet.rows[0].duration());
-            let margin = latency.clamp(MIN_FOLLOW_MARGIN, MAX_FOLLOW_MARGIN);
+            editor.trace = None;
+            let margin = (2 * duration).clamp(MIN_FOLLOW_MARGIN, MAX_FOLLOW_MARGIN);
             let window = TimeWindow { start: time.saturating_sub(margin), length: 2 * margin };
             let name = editor.runs[0].design.parts[part].name.clone();
             for msg in [

@@ -235,8 +235,9 @@ impl Session {
     fn reveal_edit(&mut self) {
         if !self.playback.playing {
             let has_slow_events = capabilities_of(&self.scenario).has_slow_events;
-            // A JavaScript node takes another nanosecond to restart.
-            let next = self.edit_time() + 1 + u64::from(has_slow_events);
+            // A JavaScript node takes another nanosecond to restart, and a fault to reach a nested instance.
+            let takes_longer = has_slow_events || self.experiment().instances().len() > 1;
+            let next = self.edit_time() + 1 + u64::from(takes_longer);
             let has_arrived = self.seek_target.is_none()
                 && self.branches.current_mut().advance(next, EVENTS_PER_CHUNK).done;
             if !has_arrived && has_slow_events {

@@ -1,5 +1,6 @@
 //! Tells what happened before one of a part's own guarantees was violated.
 
+use netsplit_sim::declare::Aspect;
 use netsplit_sim::small;
 
 use crate::check::promises::CheckResult;
@@ -14,7 +15,9 @@ impl Experiment {
     /// faults and the part's notable events from then on. `result` comes from checking [`Self::part`].
     #[must_use]
     pub fn part_evidence(&self, name: &str, result: &CheckResult) -> Vec<(u64, String)> {
-        let Some((_, end)) = result.first else { return Vec::new() };
+        let Some((_, first_time)) = result.first else { return Vec::new() };
+        // For durability, that is the time of the first write. The loss happens later.
+        let end = if result.aspect() == Some(Aspect::Durability) { self.now() } else { first_time };
         let Some(part) = self.part_with_design_names(name) else { return Vec::new() };
         let describe = |invoke: &usize| {
             let record = part.instance().history().records().get(*invoke)?;
@@ -26,12 +29,11 @@ impl Experiment {
         let faults = self.faults().into_iter();
         let faults = faults.filter(|fault| !fault.no_effect && fault.from <= end && start <= fault.to);
         steps.extend(faults.take(MAX_OF_EACH).map(|fault| (fault.from, fault.label)));
-        let log = part.event_log().entries(0, usize::MAX).into_iter().rev();
+        let log = part.event_log().entries(0, usize::MAX).into_iter();
         let notable =
             log.filter(|entry| entry.kind() == LogKind::Notable && (start..=end).contains(&entry.time));
         steps.extend(notable.take(MAX_OF_EACH).map(|entry| (entry.time, entry.sentence)));
         small::sort_by_key(&mut steps, |(time, _)| *time);
-        steps.push((end, result.sentence.clone()));
         steps
     }
 }

@@ -146,7 +146,7 @@ impl SpaceTime {
     #[must_use]
     pub fn name_column_width(&self) -> f64 {
         let longest = self.lanes.iter().map(|lane| lane.name.len()).max().unwrap_or(0);
-        16.0 + 7.0 * longest as f64
+        16.0 + 8.0 * longest as f64
     }
 
     /// Returns the logical clocks of `event`, or `None` if it is not in the diagram.
