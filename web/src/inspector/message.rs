@@ -23,7 +23,7 @@ pub fn view(run: &Run, dispatch: &Callback<Msg>, message: &MessageFrame) -> El {
     let glyph = kind.map_or_else(unknown_message_glyph, message_glyph);
     let target = message.id.parse().map(Target::Message).unwrap_or_default();
     let has_fault = |kind: &str| {
-        let mut faults = run.scenario.faults.iter();
+        let mut faults = run.session.iter().flat_map(|session| &session.experiment().document().faults);
         faults.any(|fault| fault.kind == kind && fault.target == target && fault.at.0 <= run.panels.now)
     };
     // A delay postpones the arrival, and so does a drop on a TCP connection.
