@@ -196,4 +196,7 @@ fn a_parts_lost_writes_are_explained_with_the_designs_names() {
         position("Partition") < position("shop.n1 wrote")
             && position("shop.n1 wrote") < position("Power cut")
     );
+    assert!(
+        position("Power cut") < position(" takes over") && steps[position(" takes over")].starts_with("db.n")
+    );
 }

@@ -32,7 +32,10 @@ impl Experiment {
         let log = part.event_log().entries(0, usize::MAX).into_iter();
         let notable =
             log.filter(|entry| entry.kind() == LogKind::Notable && (start..=end).contains(&entry.time));
-        steps.extend(notable.take(MAX_OF_EACH).map(|entry| (entry.time, entry.sentence)));
+        steps.extend(notable.take(MAX_OF_EACH).map(|entry| {
+            let parts = entry.sentence_parts();
+            (entry.time, format!("{}{}", parts.subject, parts.predicate))
+        }));
         small::sort_by_key(&mut steps, |(time, _)| *time);
         steps
     }
