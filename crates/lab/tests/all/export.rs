@@ -114,8 +114,11 @@ fn charts_are_csv() {
     for experiment in run_all() {
         let csv = export::metrics::csv(&experiment);
         let rows: Vec<Vec<&str>> = csv.split_terminator("\r\n").map(|row| row.split(',').collect()).collect();
-        let columns: usize =
-            1 + experiment.time_series().charts().iter().map(|chart| chart.lines.len()).sum::<usize>();
+        let lines_of = |run: &Experiment| {
+            run.time_series().charts().iter().map(|chart| chart.lines.len()).sum::<usize>()
+        };
+        let parts = experiment.member_names().filter_map(|name| experiment.part(name));
+        let columns = 1 + lines_of(&experiment) + parts.map(|part| lines_of(&part)).sum::<usize>();
         assert!(rows.len() > 20 && rows.iter().all(|row| row.len() == columns), "{csv}");
         if !experiment.instance().has_clients() {
             continue;

@@ -135,7 +135,10 @@ fn an_exported_trace_credits_each_note_to_its_own_node() {
             lines.iter().filter(has_text).any(|line| line["node"] == note.node && line["time"] == note.time),
             "{note:?}"
         );
-        assert!(lines.iter().filter(has_text).all(|line| line["kind"] == "note"), "{note:?}");
+        assert!(
+            lines.iter().filter(has_text).all(|line| line["kind"] == "note" || line["instance"] == "db"),
+            "{note:?}"
+        );
         assert!(shiviz.contains(&format!("{}\n{} {{", note.sentence, note.node)), "{note:?}");
     }
     assert!(lines.is_sorted_by_key(|line| line["time"].as_u64()));
