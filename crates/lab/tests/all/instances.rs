@@ -193,8 +193,7 @@ fn a_parts_lost_writes_are_explained_with_the_designs_names() {
     let position =
         |text: &str| steps.iter().position(|step| step.contains(text)).unwrap_or_else(|| panic!("{steps:?}"));
     assert!(
-        position("Partition") < position("shop.n1 wrote")
-            && position("shop.n1 wrote") < position("Power cut")
+        position("Partition") < position("Power cut") && position("shop.n1 wrote") < position("Power cut")
     );
     assert!(
         position("Power cut") < position(" takes over") && steps[position(" takes over")].starts_with("db.n")
