@@ -139,7 +139,13 @@ fn an_exported_trace_credits_each_note_to_its_own_node() {
             lines.iter().filter(has_text).all(|line| line["kind"] == "note" || line["instance"] == "db"),
             "{note:?}"
         );
-        assert!(shiviz.contains(&format!("{}\n{} {{", note.sentence, note.node)), "{note:?}");
+        // In the ShiViz log, the line after an event's description starts with its node.
+        let mut line_pairs = shiviz.lines().zip(shiviz.lines().skip(1));
+        let host = format!("{} {{", note.node);
+        assert!(
+            line_pairs.any(|(text, next)| text.contains(&note.sentence) && next.starts_with(&host)),
+            "{note:?}"
+        );
     }
     assert!(lines.is_sorted_by_key(|line| line["time"].as_u64()));
 }
