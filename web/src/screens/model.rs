@@ -2,7 +2,7 @@
 
 use netsplit_lab::stage::Rect;
 
-/// What the shared views need to know about the open screens. The default is the ordinary workbench.
+/// The open screens' changes to the shared views. The default is the ordinary workbench.
 #[derive(Default)]
 pub struct ScreenLayout {
     /// CSS classes for the page's root.

@@ -54,7 +54,7 @@ pub fn update_diagram(
         DiagramMsg::InspectMessage => {
             let Some(arrow) = diagram.selected_arrival() else { return };
             session.playback.set_playing(false);
-            // The cursor is before all events at its time, and the message does not exist yet at `sent`.
+            // Just after it was sent, the message is in flight.
             session.seek(arrow.sent + 1);
             let sending = (arrow.from, arrow.to, arrow.sent, arrow.kind);
             let mut in_flight = session.frame().messages.into_iter();

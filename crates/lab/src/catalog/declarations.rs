@@ -43,7 +43,7 @@ pub(crate) fn runs_as_current_engine(engine: u32, scenario: &Scenario) -> bool {
     engine == ENGINE_SEMANTICS || (engine == 5 && faults.all(|fault| fault.kind != "restart"))
 }
 
-/// What the scenario's system can do.
+/// Returns the capabilities of the scenario's system.
 #[must_use]
 pub fn capabilities_of(scenario: &Scenario) -> &'static Capabilities {
     registry::capabilities(&scenario.system.pattern, &scenario.system.algorithm)

@@ -25,7 +25,7 @@ pub use actions::{ActionParam, ActionParamKind, ActionRules, OneTimeAction};
 pub use part::PartRules;
 pub use vocabulary::Vocabulary;
 
-/// What the page, the command line and the analyses need to know about one system. Start from [`Self::DEFAULT`].
+/// The facts about one system that the page, the command line and the analyses use. Start from [`Self::DEFAULT`].
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Capabilities {

@@ -26,7 +26,7 @@ const PROMISE_CHECK_STEPS: u64 = 100_000;
 /// servers than this.
 const MAX_SERVERS_FOR_REACHABILITY: usize = 256;
 
-/// What happened since the conditions were last evaluated.
+/// The events since the conditions were last evaluated.
 pub(crate) struct Step<'a> {
     /// The time at which the step began (ns).
     pub start: u64,

@@ -77,7 +77,7 @@ pub struct Experiment {
     /// The simulation at the cursor.
     pub(crate) simulation: Box<dyn Simulation>,
     pub(crate) definition: Definition,
-    /// What the main instance's system can do.
+    /// The capabilities of the main instance's system.
     pub(crate) capabilities: &'static Capabilities,
     /// The systems in the run, starting with the main one.
     pub(super) instances: Vec<Instance>,

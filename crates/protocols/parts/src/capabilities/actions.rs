@@ -1,4 +1,4 @@
-//! What a system declares about its operator actions, beyond their ids.
+//! The targets and parameters of a system's operator actions.
 
 use netsplit_sim::declare::Settings;
 

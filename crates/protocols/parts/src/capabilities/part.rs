@@ -1,4 +1,4 @@
-//! What a system declares about being a part of a design.
+//! The rules for a system that runs as a part of a design.
 
 use netsplit_wiring::SystemRecord;
 

@@ -16,12 +16,12 @@ impl Vocabulary {
     /// A vocabulary without any names.
     pub const EMPTY: Self = Self { included: &[], states: "", facts: "", values: "" };
 
-    /// What [`crate::client::Client`] shows.
+    /// The vocabulary of [`crate::client::Client`].
     pub const CLIENT: Self = Self::EMPTY
         .with_states("role-client")
         .with_facts("client-answered client-failed client-in-flight client-session client-unknown");
 
-    /// What [`crate::raft::views::node_view`] shows.
+    /// The vocabulary of [`crate::raft::views::node_view`].
     pub const RAFT: Self = Self::EMPTY
         .with_states("role-candidate role-follower role-leader role-observer role-pre-candidate")
         .with_facts(
@@ -32,7 +32,7 @@ impl Vocabulary {
             "phrase-joint-configuration phrase-nobody phrase-part-of-total phrase-term phrase-unknown",
         );
 
-    /// What [`crate::paxos::views::log_view`] shows.
+    /// The vocabulary of [`crate::paxos::views::log_view`].
     pub const PAXOS: Self = Self::EMPTY
         .with_states("role-acceptor role-leader role-proposer")
         .with_facts("paxos-decided paxos-order-lost paxos-promised paxos-refused-writes")

@@ -34,7 +34,7 @@ fn steady(rate: f64) -> Workload {
     Workload { clients: 2, arrivals: Arrivals::Open, rate, timeout: 5 * SECOND, ..Workload::default() }
 }
 
-/// What happened in a run.
+/// The outcome of a run.
 struct Summary {
     /// Each write's latency, and whether it was acknowledged.
     writes: Vec<(Nanos, bool)>,

@@ -12,12 +12,12 @@ use netsplit_parts::host::AsServer;
 use netsplit_parts::paxos::ChosenValues;
 use netsplit_parts::paxos::{Ballot, Command, Value, ballot_name};
 
-/// What the checker remembers about one server.
+/// The checker's record of one server.
 #[derive(Clone, Debug, Default)]
 struct ServerState {
     /// The number of its decided decrees that have been compared.
     compared: usize,
-    /// The highest ballot in which it has answered, for each open decree.
+    /// The highest ballot in which it has answered, by open decree.
     answered: Map<u64, Ballot>,
 }
 
