@@ -73,8 +73,11 @@ pub struct Capabilities {
     pub one_time_action: Option<&'static OneTimeAction>,
     /// How it behaves as a part of a design.
     pub as_part: &'static PartRules,
-    /// The actions that are as central to the system as faults are. They get buttons of their own.
+    /// The actions that are as central to the system as faults are. They come first in a node's menu.
     pub featured_actions: &'static [FeaturedAction],
+    /// The ids of the settings that matter most, separated by spaces; `nodes` is the size of the cluster. The page shows
+    /// the first four that an algorithm has above the map.
+    pub key_settings: &'static str,
     /// The setting that a new comparison varies.
     pub first_difference: FirstDifference,
 }
@@ -104,6 +107,7 @@ impl Capabilities {
         one_time_action: None,
         as_part: &PartRules::DEFAULT,
         featured_actions: &[],
+        key_settings: "nodes",
         first_difference: FirstDifference::Algorithm(None),
     };
 
@@ -233,6 +237,12 @@ impl Capabilities {
         Self { featured_actions, ..self }
     }
 
+    /// Sets [`Self::key_settings`].
+    #[must_use]
+    pub const fn with_key_settings(self, key_settings: &'static str) -> Self {
+        Self { key_settings, ..self }
+    }
+
     /// Sets [`Self::first_difference`].
     #[must_use]
     pub const fn comparing(self, first_difference: FirstDifference) -> Self {
@@ -252,7 +262,7 @@ impl Capabilities {
     }
 }
 
-/// An action that gets a button in the fault palette and in the inspector.
+/// An action that comes first in a node's menu, and gets a button in the inspector.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct FeaturedAction {

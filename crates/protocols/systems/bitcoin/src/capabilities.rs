@@ -7,6 +7,7 @@ use netsplit_sim::time::{Nanos, SECOND};
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
+    .with_key_settings("confirmations attack attacker_share propagation_delay")
     .without_clients()
     .featuring(&[
         FeaturedAction::new(crate::PAY).offered_by(&["customer", "shop"]),

@@ -5,8 +5,9 @@ use netsplit_parts::capabilities::ignored::{Fact, NO_READS, NO_WRITES, Rule};
 use netsplit_parts::capabilities::{Capabilities, PartRules, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities =
-    Capabilities::DEFAULT.with_part_rules(&PartRules::DEFAULT.ignoring(IGNORED_PARAMS));
+pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
+    .with_key_settings("write read replication hinted_handoff")
+    .with_part_rules(&PartRules::DEFAULT.ignoring(IGNORED_PARAMS));
 
 /// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY

@@ -3,10 +3,11 @@
 use netsplit_parts::capabilities::{ActionRules, Capabilities, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT.with_actions(&[
-    ActionRules::on_roles(&["mark_out", "mark_in"], &["osd"]),
-    ActionRules::on_roles(&["rebuild_store"], &["monitor"]),
-]);
+pub static CAPABILITIES: Capabilities =
+    Capabilities::DEFAULT.with_key_settings("size min_size pgs apart").with_actions(&[
+        ActionRules::on_roles(&["mark_out", "mark_in"], &["osd"]),
+        ActionRules::on_roles(&["rebuild_store"], &["monitor"]),
+    ]);
 
 /// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY

@@ -3,7 +3,8 @@
 use netsplit_parts::capabilities::{Capabilities, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT.with_containers();
+pub static CAPABILITIES: Capabilities =
+    Capabilities::DEFAULT.with_key_settings("restart depends_on health_check live_restore").with_containers();
 
 /// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY

@@ -5,8 +5,9 @@ use netsplit_parts::capabilities::ignored::{NO_READS, NO_WRITES, Rule};
 use netsplit_parts::capabilities::{Capabilities, PartRules, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities =
-    Capabilities::DEFAULT.with_part_rules(&PartRules::DEFAULT.ignoring(IGNORED_PARAMS));
+pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
+    .with_key_settings("client_reads partitions regions")
+    .with_part_rules(&PartRules::DEFAULT.ignoring(IGNORED_PARAMS));
 
 /// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY

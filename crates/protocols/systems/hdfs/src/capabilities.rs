@@ -3,10 +3,10 @@
 use netsplit_parts::capabilities::{ActionRules, Capabilities, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT.with_actions(&[ActionRules::on_roles(
-    &["failover", "start_namenode", "leave_safe_mode"],
-    &["namenode"],
-)]);
+pub static CAPABILITIES: Capabilities =
+    Capabilities::DEFAULT.with_key_settings("replication hsync namenodes").with_actions(&[
+        ActionRules::on_roles(&["failover", "start_namenode", "leave_safe_mode"], &["namenode"]),
+    ]);
 
 /// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY

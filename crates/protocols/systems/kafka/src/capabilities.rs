@@ -5,12 +5,13 @@ use netsplit_parts::capabilities::ignored::{Fact, NO_CONSUMER, Rule};
 use netsplit_parts::capabilities::{Capabilities, PartRules, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT.with_part_rules(
-    &PartRules::DEFAULT
-        .replacing(&["consumer", "reader"], &["consumers", "processing", "readers"])
-        .with_connectors()
-        .ignoring(IGNORED_PARAMS),
-);
+pub static CAPABILITIES: Capabilities =
+    Capabilities::DEFAULT.with_key_settings("acks min_insync unclean").with_part_rules(
+        &PartRules::DEFAULT
+            .replacing(&["consumer", "reader"], &["consumers", "processing", "readers"])
+            .with_connectors()
+            .ignoring(IGNORED_PARAMS),
+    );
 
 /// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY

@@ -9,6 +9,7 @@ use crate::spec::MAX_REPLICAS;
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
+    .with_key_settings("replicas readiness_probe pre_stop autoscaler")
     .with_containers()
     .with_actions(ACTION_RULES)
     .with_part_rules(&PartRules::DEFAULT.replacing(&[], APPLICATION_PARAMS).ignoring(IGNORED_PARAMS));

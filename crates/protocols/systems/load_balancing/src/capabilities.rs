@@ -6,6 +6,7 @@ use netsplit_parts::capabilities::{ActionRules, Capabilities, FirstDifference, P
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
+    .with_key_settings("nodes service retries check_interval")
     .comparing(FirstDifference::Algorithm(Some("two_choices")))
     .with_actions(&[ActionRules::on_roles(&["decommission"], &["backend"])])
     .with_part_rules(

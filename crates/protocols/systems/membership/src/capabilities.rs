@@ -3,7 +3,8 @@
 use netsplit_parts::capabilities::{Capabilities, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT;
+pub static CAPABILITIES: Capabilities =
+    Capabilities::DEFAULT.with_key_settings("detector period suspicion lifeguard");
 
 /// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY

@@ -6,6 +6,7 @@ use netsplit_parts::capabilities::{ActionRules, Capabilities, PartRules, Vocabul
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
+    .with_key_settings("shard_key balancer write_concern read_concern read_preference journaled")
     .with_actions(&[ActionRules::on_roles(&["resync", "initiate"], &["server", "mongod", "config"])])
     .with_part_rules(&PartRules::DEFAULT.ignoring(IGNORED_PARAMS));
 

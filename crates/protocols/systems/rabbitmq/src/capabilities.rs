@@ -6,6 +6,7 @@ use netsplit_parts::capabilities::{ActionRules, Capabilities, PartRules, Vocabul
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
+    .with_key_settings("kind delivery_mode prefetch")
     .with_actions(&[ActionRules::on_roles(&["restart_broker", "add_capacity"], &["server"])])
     .with_part_rules(
         &PartRules::DEFAULT.replacing(&["consumer"], &["consumers", "processing"]).ignoring(IGNORED_PARAMS),

@@ -4,6 +4,7 @@ use netsplit_parts::capabilities::{ActionRules, Capabilities, FeaturedAction, Fi
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
+    .with_key_settings("job shuffle_service speculation")
     .without_clients()
     .featuring(&[
         FeaturedAction::new(crate::KILL_EXECUTOR),
