@@ -12,7 +12,7 @@ use crate::faults::tool::ActiveTool;
 use crate::msg::Msg;
 use crate::run::model::Run;
 use crate::shell::mode::Mode;
-use crate::shell::model::{ShellMsg, Toast, Ui};
+use crate::shell::model::{OpenMenu, ShellMsg, Toast, Ui};
 
 /// The delay before a change to the view is saved.
 pub const SAVE_DEBOUNCE_MS: f64 = 400.0;
@@ -98,6 +98,16 @@ impl Context {
     /// Starts a timer, canceling any earlier one of the same kind.
     pub fn start_timer(&mut self, timer: Timer, delay_ms: f64) {
         self.request(Command::StartTimer(timer, delay_ms));
+    }
+
+    /// Opens and focuses a menu. When it closes, the focus returns to where it was.
+    pub fn open_menu(&mut self, open: OpenMenu) {
+        let focused = browser::focused_element().filter(|element| !browser::is_inside(element, ".menu"));
+        if self.ui.dialog.is_none() {
+            self.focus.opener = focused.or(self.focus.opener.take());
+        }
+        self.focus.pending_selector = Some(".menu");
+        self.ui.menu = Some(open);
     }
 
     /// Shows a toast, replacing the current one.

@@ -44,8 +44,8 @@ const LAYERS: &[&[&str]] = &[
 /// The modules that form a feature's interface. Every layer but the lowest may import them.
 const INTERFACES: [&str; 2] = ["model", "entry"];
 /// Further modules with types that several features share, to which the same applies.
-const SHARED_MODULES: [&str; 5] =
-    ["faults::tool", "shell::island", "shell::mode", "stage::theme", "timeline::axis"];
+const SHARED_MODULES: [&str; 6] =
+    ["faults::tool", "shell::island", "shell::menu", "shell::mode", "stage::theme", "timeline::axis"];
 
 /// The imports that still point upward, as pairs of a file and a module. Do not add to this list.
 const UPWARD_IMPORTS: &[(&str, &str)] = &[

@@ -40,6 +40,8 @@ enum KeyAction {
         element: HtmlElement,
         click: bool,
     },
+    /// Clicks a menu item.
+    Click(HtmlElement),
     /// Focuses another node on the stage.
     MoveNodeFocus(FocusMove),
     /// Moves the node with this id, or pans the stage if no node has the focus.
@@ -70,7 +72,7 @@ impl App {
                 set_story_mode(&mut self.cx, false);
                 self.cx.dispatch.emit(msg);
             }
-            Some(KeyAction::Focus { element, click: true }) => element.click(),
+            Some(KeyAction::Focus { element, click: true } | KeyAction::Click(element)) => element.click(),
             Some(KeyAction::MoveNodeFocus(step)) => {
                 move_node_focus(&mut self.stage, &mut self.surfaces, &mut self.cx, &step);
                 return true;
@@ -129,6 +131,9 @@ impl App {
             let has_own_undo = in_form_field && !in_slider && tag != "SELECT";
             return (!has_own_undo && self.cx.ui.dialog.is_none()).then_some(KeyAction::Send(msg));
         }
+        if self.cx.ui.menu.is_some() {
+            return menu_key_action(event, target.as_ref(), in_form_field);
+        }
         if self.stage.menu.is_some() {
             return match key.as_str() {
                 "Escape" | "Tab" => Some(KeyAction::Send(StageMsg::CloseMenu.into())),
@@ -148,7 +153,7 @@ impl App {
             return Some(KeyAction::Send(self.escape_msg()));
         }
         if self.cx.ui.dialog.is_some() {
-            return if key == "Tab" { trap_focus_in_dialog(event.shift_key()) } else { None };
+            return if key == "Tab" { trap_focus(".dlg", event.shift_key()) } else { None };
         }
         if in_form_field && !in_slider {
             // After a tutorial has focused the console, a clicker's next press would scroll it out of view.
@@ -301,24 +306,56 @@ impl App {
     }
 }
 
-/// Wraps Tab from the dialog's last control to its first, and Shift+Tab from the first to the last.
-fn trap_focus_in_dialog(backward: bool) -> Option<KeyAction> {
-    let document = browser::document();
-    let controls = document
-        .query_selector_all(
-            ".dlg button:enabled, .dlg input, .dlg select, .dlg a, .dlg textarea, .find-result",
-        )
-        .ok()?;
-    let last = controls.length().checked_sub(1)?;
-    let (edge, opposite_edge) = if backward { (0, last) } else { (last, 0) };
-    let active = document.active_element();
-    let at_edge = controls
-        .get(edge)
-        .is_some_and(|node| active.as_ref().is_some_and(|element| element.is_same_node(Some(&node))));
-    let outside = active.is_none_or(|element| !browser::is_inside(&element, ".dlg"));
-    // Between the edges, the browser moves the focus itself.
-    let must_wrap = at_edge || outside;
-    let element = controls.get(opposite_edge).and_then(|node| node.dyn_into().ok()).filter(|_| must_wrap)?;
+/// Returns the action for a key while a menu is open. Escape closes it, the arrow keys move through its items, and an
+/// item's own key chooses it.
+fn menu_key_action(
+    event: &KeyboardEvent,
+    target: Option<&Element>,
+    in_form_field: bool,
+) -> Option<KeyAction> {
+    let key = event.key();
+    match key.as_str() {
+        "Escape" => return Some(KeyAction::Send(ShellMsg::CloseMenu.into())),
+        "Tab" => return trap_focus(".menu", event.shift_key()),
+        _ if in_form_field => return None,
+        _ => {}
+    }
+    let items = visible_elements(".menu .mi:not(:disabled)");
+    let position = items.iter().position(|item| Some::<&Element>(item) == target);
+    let index = match key.as_str() {
+        "ArrowDown" => position.map_or(0, |index| (index + 1) % items.len()),
+        "ArrowUp" => position.filter(|index| *index > 0).unwrap_or(items.len()).checked_sub(1)?,
+        "Home" => 0,
+        "End" => items.len().checked_sub(1)?,
+        // A focused control keeps these for itself.
+        "Enter" | " " if target.is_some_and(|target| !target.class_list().contains("menu")) => return None,
+        _ => {
+            let has_key = |item: &HtmlElement| {
+                item.get_attribute("aria-keyshortcuts").is_some_and(|own| own.eq_ignore_ascii_case(&key))
+            };
+            return items.into_iter().find(has_key).map(KeyAction::Click);
+        }
+    };
+    Some(KeyAction::Focus { element: items.into_iter().nth(index)?, click: false })
+}
+
+fn visible_elements(selector: &str) -> Vec<HtmlElement> {
+    let Ok(list) = browser::document().query_selector_all(selector) else { return Vec::new() };
+    let elements = (0..list.length()).filter_map(|index| list.get(index)?.dyn_into::<HtmlElement>().ok());
+    elements.filter(|element| element.offset_height() > 0).collect()
+}
+
+/// Wraps Tab from the last control of a dialog or menu to its first, and Shift+Tab from the first to the last.
+fn trap_focus(container: &str, backward: bool) -> Option<KeyAction> {
+    let mut controls =
+        visible_elements(&format!("{container} :is(button:enabled,input,select,a,textarea,.find-result)"));
+    if !backward {
+        controls.reverse();
+    }
+    let focused = browser::focused_element();
+    let is_at_edge = Some::<&Element>(controls.first()?) == focused.as_ref();
+    let is_on_container = focused.is_some_and(|element| element.matches(container).unwrap_or(false));
+    let element = controls.pop().filter(|_| is_at_edge || is_on_container)?;
     Some(KeyAction::Focus { element, click: false })
 }
 

@@ -8,6 +8,7 @@ use super::App;
 use crate::browser::{self, Listener};
 use crate::msg::{BrowserMsg, Msg};
 use crate::open_file::update::file_listener;
+use crate::shell::model::ShellMsg;
 
 /// Returns a handler that forwards an event to the app, and prevents its default action if `captures` says
 /// so.
@@ -31,6 +32,17 @@ pub(super) fn cancelable_handler(
     }
 }
 
+/// Returns a handler that closes the open menu on a press outside of it and its button.
+fn close_menu_on_press(dispatch: Callback<Msg>) -> impl Fn(Event) + use<> {
+    move |event| {
+        let belongs_to_menu =
+            |target| browser::is_inside(&target, ".menu,[aria-haspopup][aria-expanded=true]");
+        if browser::element_exists(".menu") && !event.target_dyn_into().is_some_and(belongs_to_menu) {
+            dispatch.emit(ShellMsg::CloseMenu.into());
+        }
+    }
+}
+
 /// Registers the listeners on the window, the document and the theme media queries.
 pub(super) fn global_listeners(link: &Scope<App>, dispatch: &Callback<Msg>) -> Vec<Listener> {
     let (window, document) = (browser::window(), browser::document());
@@ -43,6 +55,7 @@ pub(super) fn global_listeners(link: &Scope<App>, dispatch: &Callback<Msg>) -> V
         Listener::new(&document, "fullscreenchange", emit(|| BrowserMsg::FullscreenChanged)),
         Listener::new(&window, "popstate", emit(|| BrowserMsg::UrlChanged)),
         Listener::new(&window, "pagehide", |_| browser::save_cursor()),
+        Listener::new(&document, "pointerdown", close_menu_on_press(dispatch.clone())),
         file_listener(dispatch.clone()),
     ];
     for query in ["(prefers-color-scheme: light)", "(forced-colors: active)"] {

@@ -18,6 +18,7 @@ mod commands;
 mod focus;
 mod keyboard;
 mod listeners;
+mod menus;
 mod render_loop;
 mod timers;
 mod update;

@@ -125,6 +125,7 @@ impl App {
     pub(super) fn route(&mut self, msg: Msg) {
         // Any routed message closes the context menu.
         self.stage.menu = None;
+        self.cx.ui.menu = None;
         match msg {
             // `Component::update` has already handled these.
             Msg::AnimationFrame(_) | Msg::TimerFired(_) | Msg::SystemsLoaded { .. } => {}

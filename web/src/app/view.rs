@@ -88,9 +88,7 @@ impl App {
         let screen_actions = self.view_region(Region::Actions);
         let header = match ui.mode {
             Mode::Embed => out_of_line(|| embed_header(run, ui, screen_actions, dispatch)),
-            Mode::Workbench | Mode::Welcome | Mode::Story => {
-                top_bar(run, ui, self.view_region(Region::Title), screen_actions, dispatch)
-            }
+            Mode::Workbench | Mode::Welcome | Mode::Story => top_bar(ui, None, dispatch),
         };
         let rail = self.view_rail();
         let body = el("div")
@@ -133,6 +131,7 @@ impl App {
             .child(
                 stage_state.menu.is_some().then(|| out_of_line(|| context_menu(run, stage_state, dispatch))),
             )
+            .child(ui.menu.as_ref().map(|open| out_of_line(|| self.view_menu(open))))
             .child(fragment().child(terms::tooltip_host()))
             .child(toast_view(ui, dispatch))
             .child(drop_hint())

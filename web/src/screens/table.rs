@@ -10,16 +10,15 @@ use netsplit_lab::scenario::catalogue::ParamDecl;
 use yew::Callback;
 
 use super::Screen;
-use crate::build::entry::{BUILD_FRAGMENT, BUILD_PART, DESIGN_PART, design_params, member_systems};
-use crate::code::entry::{CODE_FRAGMENT, CODE_PART, exercise_parts};
+use crate::build::entry::{BUILD_PART, DESIGN_PART, design_params, member_systems};
+use crate::code::entry::{CODE_PART, exercise_parts};
 use crate::code::model::CodeMsg;
 use crate::kubernetes::entry::{MANIFEST_PART, has_cluster};
 use crate::loading::interpreter::INTERPRETER_PART;
 use crate::monitoring::entry::{DashboardMsg, MONITORING_PARTS};
 use crate::msg::Msg;
 use crate::run::model::Run;
-use crate::shell::mode::Mode;
-use crate::widgets::dom::{El, el, fragment};
+use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
 
 #[derive(Clone, Copy)]
@@ -111,20 +110,6 @@ pub fn is_typing(msg: &Msg) -> bool {
 /// Returns the settings that a screen declares for a scenario, in place of those in the catalog.
 pub fn declared_params(scenario: &Scenario) -> Option<Vec<ParamDecl>> {
     Kind::Build.is_required_by(scenario).then(|| design_params(scenario))
-}
-
-/// Renders the top bar's links to the screens that are not open.
-pub fn top_bar_links(run: &Run, mode: Mode) -> El {
-    let link = |href: &'static str, icon_id, label_id| {
-        let label = el("span").class("word").child(raw_message(label_id));
-        el("a").class("btn").attr("href", href).child(icon(icon_id, "")).child(label)
-    };
-    let offers_build = !Kind::Build.applies_to(run) || mode == Mode::Story;
-    let code_link =
-        || link(CODE_FRAGMENT, "i-code", "editor-name").attr("title", raw_message("editor-title"));
-    fragment()
-        .child(offers_build.then(|| link(BUILD_FRAGMENT, "i-service", "build-name")))
-        .child((!Kind::Code.applies_to(run)).then(code_link))
 }
 
 /// Renders "What would your dashboard have shown?", unless the run is already monitored.

@@ -6,6 +6,7 @@
 mod announcer;
 pub mod dialogs;
 pub mod island;
+pub mod menu;
 pub mod mode;
 pub mod model;
 pub mod side_panel;

@@ -111,6 +111,31 @@ pub enum Dialog {
     BadFile(Rc<FileError>),
 }
 
+/// A menu, or another popover that belongs to a button.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Menu {
+    /// The top bar's menu.
+    Site,
+
+    /// The search over systems, stories, lessons, exercises and the glossary.
+    Lookup,
+}
+
+/// The point in the window at which a menu opens (px), and the direction in which it extends.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Anchor {
+    pub x: f64,
+    pub y: f64,
+    pub opens_left: bool,
+    pub opens_up: bool,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct OpenMenu {
+    pub menu: Menu,
+    pub anchor: Anchor,
+}
+
 /// The panel that is open over the stage in a narrow window.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Drawer {
@@ -157,6 +182,9 @@ pub enum ShellMsg {
     SelectTab(Tab),
     /// Opens a dialog, or closes the current one.
     SetDialog(Option<Dialog>),
+    /// Opens a menu, in place of any other.
+    OpenMenu(OpenMenu),
+    CloseMenu,
     /// Opens or closes a drawer.
     ToggleDrawer(Drawer),
     /// Enters or leaves the full-screen stage.
@@ -208,6 +236,7 @@ pub struct Ui {
     pub tab: Tab,
     pub selection: Selection,
     pub dialog: Option<Dialog>,
+    pub menu: Option<OpenMenu>,
     pub drawer: Drawer,
     /// The analysis that replaces the stage, such as a seed sweep.
     pub sheet: Option<Sheet>,
@@ -249,6 +278,7 @@ impl Ui {
             options,
             selection: Selection::None,
             dialog: None,
+            menu: None,
             drawer: Drawer::Closed,
             sheet: None,
             show_notes: false,

@@ -34,6 +34,9 @@ pub fn update_shell(cx: &mut Context, msg: ShellMsg) {
             cx.request(Command::TabSelected);
         }
         ShellMsg::SetDialog(dialog) => set_dialog(cx, dialog),
+        ShellMsg::OpenMenu(open) => cx.open_menu(open),
+        // `app` closes the menu before it routes a message.
+        ShellMsg::CloseMenu => {}
         ShellMsg::ToggleDrawer(drawer) => {
             cx.ui.drawer = if cx.ui.is_drawer_open(drawer) { Drawer::Closed } else { drawer };
         }

@@ -98,7 +98,7 @@ fn welcome_page() -> El {
         .class("boot app first oneline")
         .attr("aria-hidden", true)
         .bool_attr("inert", true)
-        .child(top_bar(&run, &ui, None, None, &dispatch))
+        .child(top_bar(&ui, None, &dispatch))
         .child(el("aside").class("rail").child(pattern_tabs(&run.catalog, pattern, &dispatch)))
         .child(
             el("main")

@@ -1,0 +1,6 @@
+site-learn = Lernen
+site-explore = Entdecken
+site-search = Suchen
+site-search-prompt = Systeme, Geschichten, Lektionen suchen …
+site-search-key = Strg K
+site-menu = Menü

@@ -1,0 +1,8 @@
+# The top bar.
+
+site-learn = Learn
+site-explore = Explore
+site-search = Search
+site-search-prompt = Search systems, stories, lessons…
+site-search-key = Ctrl K
+site-menu = Menu
