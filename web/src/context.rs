@@ -8,17 +8,12 @@ use web_sys::Element;
 use yew::Callback;
 
 use crate::browser;
-use crate::faults::tool::ActiveTool;
 use crate::msg::Msg;
 use crate::run::model::Run;
-use crate::shell::mode::Mode;
 use crate::shell::model::{OpenMenu, ShellMsg, Toast, Ui};
 
 /// The delay before a change to the view is saved.
 pub const SAVE_DEBOUNCE_MS: f64 = 400.0;
-
-/// Matches wide but short viewports, such as a projector's, where the layout saves vertical space.
-pub const SHORT_VIEWPORT_QUERY: &str = "(max-height:699px) and (min-width:600px)";
 
 /// The open run, the interface around it, and the commands that are waiting for `app`.
 pub struct Context {
@@ -39,8 +34,8 @@ pub enum Command {
     StartTimer(Timer, f64),
     /// Sends an encoded message to the page that embeds the app, if there is one.
     NotifyHost(String),
-    /// Replaces the stage's active tool.
-    SetTool(Option<ActiveTool>),
+    /// Stops drawing a partition.
+    CancelPartition,
     /// Folds or unfolds the stage's board.
     FoldBoard(bool),
     /// Another run has replaced the open one. It may have a different system or number of nodes.
@@ -62,9 +57,7 @@ pub enum Command {
 pub enum Timer {
     /// Hides the toast.
     HideToast,
-    /// Opens the context menu after a long press on the stage.
-    LongPress,
-    /// Enables the context menu's items shortly after the finger that opened it is lifted.
+    /// Enables a menu's items shortly after the finger that opened it is lifted.
     UnlockMenu,
     /// Shows a notice if a system is still loading.
     LoadingNotice,
@@ -123,25 +116,5 @@ impl Context {
             let text_id = if succeeded { "copy-done" } else { "copy-refused" };
             dispatch.emit(ShellMsg::ShowToast(translate(text_id, &[])).into());
         });
-    }
-
-    /// Returns whether the playback controls and the timeline share one line.
-    pub fn has_single_line_footer(&self) -> bool {
-        match self.ui.mode {
-            Mode::Welcome | Mode::Embed => true,
-            Mode::Story => false,
-            // A lesson needs the room for its text and its picture.
-            Mode::Workbench if self.ui.lesson.is_some() => true,
-            // A comparison doubles the number of lanes, so it needs a taller viewport.
-            Mode::Workbench if self.run.is_comparing() => browser::media_matches(SHORT_VIEWPORT_QUERY),
-            Mode::Workbench => browser::media_matches("(max-height:559px) and (min-width:600px)"),
-        }
-    }
-
-    /// Returns whether the compact timeline replaces the full one.
-    pub fn is_compact(&self) -> bool {
-        self.has_single_line_footer()
-            || self.ui.mode == Mode::Story
-            || browser::media_matches("(max-width:599px)")
     }
 }

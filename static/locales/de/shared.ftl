@@ -189,7 +189,7 @@ idle-streams = Stream-Verbindungen wie TCP liefern jede Nachricht einmal und in 
 ## Adding and removing nodes
 
 members-start = Eine Änderung startet den Lauf neu.
-members-by-hand = Mit der Werkzeugleiste kannst du während eines Laufs Server hinzufügen oder entfernen.
+members-by-hand = Während eines Laufs kannst du Server über das Menü eines Servers auf der Karte hinzufügen oder entfernen.
 members-click = Klicke auf einen Knoten, um diese Aktion auf ihn anzuwenden.
 
 ## The consistency verdict

@@ -137,11 +137,11 @@ tool-away = Werkzeug abwählen
 # Toolbar buttons that add or remove a node. Only one word fits.
 tool-add = Hinzufügen
 tool-remove = Entfernen
-help-tabs = Metriken, Inspektor, Ereignisse oder Raum-Zeit-Diagramm anzeigen
+help-tabs = Inspektor, Metriken, Ereignisse, Diagramm oder Dashboard zeigen
 help-present = Präsentationsmodus: Seitenleisten ausblenden und Text vergrößern
 help-search = Szenarien suchen
 help-page = Diese Hilfe anzeigen
-help-lead = netsplit führt echte Protokolle in einem Simulator in deinem Browser aus. Um eine Störung auszulösen, wähle ein Werkzeug und klicke dann auf einen Knoten oder ziehe eine Linie über die Karte. Du kannst jeden Lauf zurückspulen und teilen.
+help-lead = netsplit führt echte Protokolle in einem Simulator in deinem Browser aus. Um eine Störung auszulösen, klicke auf der Karte auf einen Knoten, eine Verbindung oder einen Kasten. Die Taste einer Störung gilt für das offene Menü oder für den Knoten, der den Fokus hat.
 # Shown when a link cannot be opened, followed by the title of the run that opened instead.
 link-instead = Stattdessen geöffnet:
 link-gallery = Galerie öffnen
@@ -250,12 +250,12 @@ aim-keys = Wähle Knoten mit der Leertaste und bestätige mit Enter.
 aim-lasts = Dauer
 aim-name = Gewähltes Werkzeug: { $what }
 aim-apply = Anwenden
-menu-look = Details anzeigen
-menu-more = Weitere Störungen und Optionen …
+menu-look = Untersuchen
+menu-more = Weitere Störungen
 menu-name = Aktionen für { $what }
 menu-link = Verbindung { $a } – { $b }
 menu-all = { $what } (alle Verbindungen)
-menu-cut-off = Vom Rest isolieren
+menu-cut-off = Isolieren
 faults-lasts-hint = z. B. 2s (sonst bis zur Behebung)
 faults-kinds = Störungsarten
 faults-aim = Auf der Karte wählen
@@ -379,7 +379,7 @@ events-at = { $time }, Ereignis { $number }
 
 ## Inspector
 
-inspector-about = Klicke auf einen Knoten, eine Nachricht oder eine Störung, um Details zu sehen, oder wähle hier einen Knoten:
+inspector-about = Wähle „Untersuchen“ im Menü eines Knotens, einer Verbindung oder einer Nachricht, oder wähle hier einen Knoten:
 inspector-faults = Störungen in diesem Lauf:
 changed-before = vorher:
 # Labels the line of text that the map shows under a node.

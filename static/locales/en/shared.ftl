@@ -196,7 +196,7 @@ idle-streams = Stream links, like TCP, deliver each message once and in order. U
 ## Adding and removing nodes
 
 members-start = Changing this restarts the run.
-members-by-hand = To add or remove servers during a run, use the toolbar.
+members-by-hand = To add or remove servers during a run, use a server's menu on the map.
 members-click = Select a node.
 
 ## The consistency verdict

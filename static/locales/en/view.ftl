@@ -140,11 +140,11 @@ tool-away = Deselect the tool
 # Toolbar buttons that add or remove a node. Only one word fits.
 tool-add = Add
 tool-remove = Remove
-help-tabs = Show metrics, the inspector, events or the space-time diagram
+help-tabs = Show the inspector, metrics, events, the diagram or the dashboard
 help-present = Presentation mode: hide the panels and enlarge the text
 help-search = Search scenarios
 help-page = Show this help
-help-lead = netsplit runs real protocols in a simulator in your browser. To inject a fault, pick a tool from the toolbar, then click a node or drag a line across the map. You can rewind and share any run.
+help-lead = netsplit runs real protocols in a simulator in your browser. To inject a fault, click a node, a link or a box on the map. A fault's key applies to the open menu, or to the node that has the focus.
 # Shown when a link cannot be opened, followed by the title of the run that opened instead.
 link-instead = Showing instead:
 link-gallery = Browse the gallery
@@ -254,11 +254,11 @@ aim-lasts = Duration
 aim-name = Selected tool: { $what }
 aim-apply = Apply
 menu-look = Inspect
-menu-more = More faults and options…
+menu-more = More faults
 menu-name = Actions for { $what }
 menu-link = Link { $a } – { $b }
 menu-all = { $what } (all links)
-menu-cut-off = Isolate from the rest
+menu-cut-off = Isolate
 faults-lasts-hint = e.g. 2s (default: until healed)
 faults-kinds = Fault types
 faults-aim = Pick on the map
@@ -382,7 +382,7 @@ events-at = { $time }, event { $number }
 
 ## Inspector
 
-inspector-about = Click a node, message or fault to inspect it, or pick a node here:
+inspector-about = Choose Inspect in the menu of a node, a link or a message, or pick a node here:
 inspector-faults = Faults in this run:
 changed-before = previously:
 # Labels the line of text that the map shows under a node.

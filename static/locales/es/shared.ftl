@@ -189,7 +189,7 @@ idle-streams = Los enlaces de tipo stream, como TCP, entregan cada mensaje una v
 ## Adding and removing nodes
 
 members-start = Cambiar esto reinicia la ejecución.
-members-by-hand = Para añadir o quitar servidores durante una ejecución, usa la barra de herramientas.
+members-by-hand = Para añadir o quitar servidores durante una ejecución, usa el menú de un servidor en el mapa.
 members-click = Haz clic en un nodo para aplicarle esta acción.
 
 ## The consistency verdict

@@ -140,11 +140,11 @@ tool-away = Deseleccionar la herramienta
 # Toolbar buttons that add or remove a node. Only one word fits.
 tool-add = Añadir
 tool-remove = Quitar
-help-tabs = Mostrar las métricas, el inspector, los eventos o el diagrama espacio-tiempo
+help-tabs = Mostrar el inspector, las métricas, los eventos, el diagrama o el panel
 help-present = Modo presentación: ocultar los paneles y ampliar el texto
 help-search = Buscar escenarios
 help-page = Mostrar esta ayuda
-help-lead = netsplit ejecuta protocolos reales en un simulador dentro de tu navegador. Para inyectar un fallo, elige una herramienta y haz clic en un nodo o traza una línea sobre el mapa. Puedes rebobinar y compartir cualquier ejecución.
+help-lead = netsplit ejecuta protocolos reales en un simulador en tu navegador. Para inyectar un fallo, haz clic en un nodo, un enlace o una caja del mapa. La tecla de un fallo se aplica al menú abierto o al nodo que tiene el foco.
 # Shown when a link cannot be opened, followed by the title of the run that opened instead.
 link-instead = En su lugar se muestra:
 link-gallery = Explorar la galería
@@ -257,11 +257,11 @@ aim-lasts = Duración
 aim-name = Herramienta seleccionada: { $what }
 aim-apply = Aplicar
 menu-look = Inspeccionar
-menu-more = Más fallos y opciones…
+menu-more = Más fallos
 menu-name = Acciones para { $what }
 menu-link = Enlace { $a } – { $b }
 menu-all = { $what } (todos los enlaces)
-menu-cut-off = Aislar del resto
+menu-cut-off = Aislar
 faults-lasts-hint = p. ej., 2s (si no, hasta repararlo)
 faults-kinds = Tipos de fallo
 faults-aim = Elegir en el mapa
@@ -385,7 +385,7 @@ events-at = { $time }, evento { $number }
 
 ## Inspector
 
-inspector-about = Haz clic en un nodo, un mensaje o un fallo para inspeccionarlo, o elige un nodo aquí:
+inspector-about = Elige «Inspeccionar» en el menú de un nodo, un enlace o un mensaje, o elige aquí un nodo:
 inspector-faults = Fallos de esta ejecución:
 changed-before = antes:
 # Labels the line of text that the map shows under a node.

@@ -24,7 +24,7 @@ impl App {
                 self.timers.start(timer, delay_ms, self.cx.dispatch.clone())
             }
             Command::NotifyHost(message) => self.host.iter().for_each(|host| host.send(&message)),
-            Command::SetTool(tool) => self.stage.tool = tool,
+            Command::CancelPartition => self.stage.partition = None,
             Command::FoldBoard(is_folded) => self.stage.board.is_folded = is_folded,
             Command::RunOpened { has_new_cluster } => {
                 if has_new_cluster {
@@ -41,7 +41,7 @@ impl App {
             Command::BranchSwitched => {
                 self.stage.renderer.clear_history();
                 self.stage.overlay.drawn_lines.clear();
-                (self.stage.board.available, self.stage.tool) = (None, None);
+                (self.stage.board.available, self.stage.partition) = (None, None);
                 self.diagram.reset();
             }
             Command::ComparisonChanged => {

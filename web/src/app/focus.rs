@@ -18,8 +18,7 @@ impl App {
             // The focus was placed on purpose, so the play button must not take it below.
             focus.previous = None;
         }
-        let overlays_closed =
-            self.cx.ui.dialog.is_none() && self.stage.menu.is_none() && self.cx.ui.menu.is_none();
+        let overlays_closed = self.cx.ui.dialog.is_none() && self.cx.ui.menu.is_none();
         if overlays_closed && let Some(opener) = focus.opener.take().filter(|opener| opener.is_connected()) {
             let _ = opener.unchecked_into::<HtmlElement>().focus();
         } else if focus.previous.take().is_some_and(|element| !element.is_connected())

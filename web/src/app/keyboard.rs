@@ -13,7 +13,7 @@ use crate::breakpoints::model::BreakpointMsg;
 use crate::browser;
 use crate::compare::model::CompareMsg;
 use crate::embed::update::accepts_keys_from;
-use crate::faults::tool::PALETTE;
+use crate::faults::tool::SHORTCUTS;
 use crate::msg::Msg;
 use crate::navigation::modes::set_story_mode;
 use crate::playback::model::{Direction, PlaybackMsg};
@@ -134,13 +134,6 @@ impl App {
         if self.cx.ui.menu.is_some() {
             return menu_key_action(event, target.as_ref(), in_form_field);
         }
-        if self.stage.menu.is_some() {
-            return match key.as_str() {
-                "Escape" | "Tab" => Some(KeyAction::Send(StageMsg::CloseMenu.into())),
-                "ArrowUp" | "ArrowDown" => focus_neighbor(target.as_ref(), &key, "button"),
-                _ => None,
-            };
-        }
         if key == "Enter"
             && !event.shift_key()
             && !event.is_composing()
@@ -172,10 +165,7 @@ impl App {
             return Some(KeyAction::MoveNodeFocus(step));
         }
         if role == "tab" && is_arrow {
-            return focus_neighbor(target.as_ref(), &key, "[role=tab]");
-        }
-        if is_arrow && target.as_ref().is_some_and(|element| browser::is_inside(element, "[role=toolbar]")) {
-            return focus_neighbor(target.as_ref(), &key, "button");
+            return focus_neighbor_tab(target.as_ref(), &key);
         }
         if handles_own_arrows && (is_arrow || is_home_or_end || matches!(key.as_str(), "PageUp" | "PageDown"))
         {
@@ -193,10 +183,12 @@ impl App {
             ShellMsg::SetDialog(None).into()
         } else if self.cx.ui.presenting {
             ShellMsg::SetPresenting(false).into()
-        } else if self.stage.tool.is_some() {
-            StageMsg::SelectTool(None).into()
+        } else if self.stage.partition.is_some() {
+            StageMsg::TogglePartition.into()
         } else if self.cx.ui.drawer != Drawer::Closed {
             ShellMsg::ToggleDrawer(Drawer::Closed).into()
+        } else if self.cx.ui.shows_diagram() {
+            ShellMsg::ShowMap.into()
         } else if self.cx.ui.sheet.is_some() {
             SheetMsg::Open(None).into()
         } else if let Some(msg) = self.screens.translate_input(Input::Escape, &self.cx.ui) {
@@ -229,17 +221,14 @@ impl App {
             "-" => StageMsg::Zoom(ZoomStep::Out).into(),
             "0" => StageMsg::Zoom(ZoomStep::Reset).into(),
             "?" => ShellMsg::SetDialog(Some(Dialog::Help)).into(),
-            "1" => ShellMsg::SelectTab(Tab::Metrics).into(),
-            "2" => ShellMsg::SelectTab(Tab::Inspector).into(),
-            "3" => ShellMsg::SelectTab(Tab::Events).into(),
-            "4" => ShellMsg::SelectTab(Tab::SpaceTime).into(),
+            "1" | "2" | "3" | "4" | "5" if self.cx.ui.offers_details() => {
+                ShellMsg::SelectTab(Tab::ALL.get(key.parse::<usize>().ok()? - 1)?.0).into()
+            }
             "b" | "B" => BreakpointMsg::OpenForm.into(),
             "Home" => PlaybackMsg::Seek(0).into(),
-            // A tool that is collecting nodes takes Enter even from a focused button.
-            "Enter"
-                if self.stage.tool.as_ref().is_some_and(|tool| !on_button || tool.is_collecting_nodes()) =>
-            {
-                StageMsg::ApplyTool.into()
+            // Once nodes have been picked, Enter applies the partition even from a node's button.
+            "Enter" if self.stage.partition.as_ref().is_some_and(|tool| !tool.picked_nodes.is_empty()) => {
+                StageMsg::ApplyPartition.into()
             }
             "Delete" | "Backspace" => match self.cx.ui.selection {
                 Selection::Fault(index) => RunMsg::RemoveFault(index).into(),
@@ -274,11 +263,10 @@ impl App {
             "y" | "Y" => SearchMsg::Open.into(),
             "i" | "I" => SearchMsg::Simplify.into(),
             "h" | "H" => RunMsg::HealAll.into(),
-            "v" | "V" => StageMsg::SelectTool(None).into(),
-            // Any other key may be the shortcut of a tool in the fault palette.
+            "p" | "P" => StageMsg::TogglePartition.into(),
             letter => {
-                let tool = PALETTE.iter().find(|tool| tool.key.eq_ignore_ascii_case(letter))?;
-                StageMsg::SelectTool(Some(tool.kind.to_owned())).into()
+                let shortcut = SHORTCUTS.iter().find(|shortcut| shortcut.key.eq_ignore_ascii_case(letter))?;
+                StageMsg::Shortcut(shortcut.kind).into()
             }
         };
         Some(msg)
@@ -288,7 +276,7 @@ impl App {
     fn shortcut_action(&self, msg: Msg) -> Option<KeyAction> {
         let edits_run = matches!(
             msg,
-            Msg::Stage(StageMsg::SelectTool(Some(_)))
+            Msg::Stage(StageMsg::TogglePartition | StageMsg::Shortcut(_))
                 | Msg::Run(RunMsg::HealAll | RunMsg::RemoveFault(_))
                 | Msg::Branch(_)
                 | Msg::Compare(_)
@@ -359,17 +347,16 @@ fn trap_focus(container: &str, backward: bool) -> Option<KeyAction> {
     Some(KeyAction::Focus { element, click: false })
 }
 
-/// Focuses the next or previous item that matches `item_selector` in the enclosing tab list, toolbar or menu.
-fn focus_neighbor(target: Option<&Element>, key: &str, item_selector: &str) -> Option<KeyAction> {
+/// Selects the next or previous tab of the enclosing list.
+fn focus_neighbor_tab(target: Option<&Element>, key: &str) -> Option<KeyAction> {
     let step: i32 = if matches!(key, "ArrowLeft" | "ArrowUp") { -1 } else { 1 };
     let target = target?;
-    let list = target.closest("[role=tablist],[role=toolbar],[role=menu]").ok()??;
-    let items = list.query_selector_all(item_selector).ok()?;
+    let list = target.closest("[role=tablist]").ok()??;
+    let items = list.query_selector_all("[role=tab]").ok()?;
     let count = items.length() as i32;
     let index = (0..count)
         .find(|index| items.get(*index as u32).is_some_and(|item| target.is_same_node(Some(&item))))
         .unwrap_or(0);
     let next = items.get((index + step).rem_euclid(count.max(1)) as u32)?;
-    let is_tab = item_selector == "[role=tab]";
-    Some(KeyAction::Focus { element: next.dyn_into().ok()?, click: is_tab })
+    Some(KeyAction::Focus { element: next.dyn_into().ok()?, click: true })
 }

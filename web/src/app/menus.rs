@@ -1,20 +1,38 @@
 //! Renders the open menu.
 
+use netsplit_lab::i18n::text::raw_message;
+
 use super::App;
 use crate::context::Context;
-use crate::shell::menu::popover;
+use crate::faults::menu::fault_menu;
+use crate::playback::speed_menu::speed_menu;
+use crate::screens::Region;
+use crate::setup::chips::setting_menu;
+use crate::shell::menu::{MenuBody, popover};
 use crate::shell::model::{Menu, OpenMenu};
+use crate::shell::run_bar::{rename_form, run_menu, systems_menu};
 use crate::shell::top_bar::site_menu;
 use crate::widgets::dom::{El, fragment};
 
 impl App {
     pub(super) fn view_menu(&self, open: &OpenMenu) -> El {
-        let Context { dispatch, .. } = &self.cx;
+        let Context { run, ui, dispatch, .. } = &self.cx;
         let body = match &open.menu {
-            Menu::Site => site_menu(dispatch),
+            Menu::Site => Some(site_menu(dispatch)),
+            Menu::Run => Some(run_menu(run, ui, self.view_region(Region::RunMenu), dispatch)),
+            Menu::Rename => Some(rename_form(run, dispatch)),
+            Menu::Systems => Some(systems_menu(run, dispatch)),
+            Menu::Setting(setting) => setting_menu(run, ui, setting, dispatch),
+            Menu::Faults(target, page) => {
+                Some(fault_menu(run, ui, self.stage.renderer.snapshot(), (target, page), dispatch))
+            }
+            Menu::Speed => speed_menu(run, dispatch),
+            Menu::Screen(title_id) => self
+                .view_region(Region::Menu(title_id))
+                .map(|items| MenuBody::list(raw_message(title_id), items)),
 
             Menu::Lookup => return fragment(),
         };
-        popover(open, body, self.stage.menu_locked, dispatch)
+        body.map_or_else(fragment, |body| popover(open, body, self.stage.menu_locked, dispatch))
     }
 }

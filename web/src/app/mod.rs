@@ -20,6 +20,7 @@ mod keyboard;
 mod listeners;
 mod menus;
 mod render_loop;
+mod side;
 mod timers;
 mod update;
 mod view;

@@ -167,7 +167,7 @@ impl App {
         if panels_due {
             self.refresh_panels();
         }
-        let log_scrolled = self.cx.ui.tab == Tab::Events
+        let log_scrolled = self.cx.ui.shows_tab(Tab::Events)
             && out_of_line(|| {
                 poll_event_log(&mut self.event_log, &mut self.log_scroller, &self.surfaces, &self.cx)
             });
@@ -212,7 +212,6 @@ impl App {
             if self.surfaces.refs.sheet.get().is_some() {
                 self.sheets.drawing_size = size_of_element(&self.surfaces.refs.sheet);
             }
-            self.cx.ui.compact = self.cx.is_compact();
         }
         resized
     }
@@ -232,7 +231,6 @@ impl App {
     /// Takes a new snapshot of the run, and updates every model that depends on it.
     pub(super) fn refresh_panels(&mut self) {
         self.run_commands();
-        let compact = self.cx.is_compact();
         let Some(session) = self.cx.run.session.as_mut() else { return };
         self.panels_updated_ms = browser::now_ms();
         session.sync_auto_speed();
@@ -241,7 +239,6 @@ impl App {
             self.run_commands();
         }
         let Some(session) = self.cx.run.session.as_mut() else { return };
-        self.cx.ui.compact = compact;
         let mut panels = session.panels(PanelOptions {
             log_entries: RECENT_LOG_ENTRIES,
             charts: self.cx.ui.mode != Mode::Welcome,
@@ -261,7 +258,7 @@ impl App {
         self.stage.update_legend(&self.cx.run.frame, playing, self.panels_updated_ms, legend_in_use);
         self.cx.run.preview_fault_drag(&mut panels);
         self.cx.run.refresh_last_change(match self.cx.ui.selection {
-            Selection::Node(node) if self.cx.ui.tab == Tab::Inspector => Some(node),
+            Selection::Node(node) if self.cx.ui.shows_tab(Tab::Inspector) => Some(node),
             _ => None,
         });
         self.cx.run.panels = panels.into();

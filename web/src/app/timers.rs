@@ -1,4 +1,4 @@
-//! One-shot timers, for example to hide a toast or to detect a long press.
+//! One-shot timers, for example to hide a toast or to save the run.
 
 use gloo_timers::callback::Timeout;
 use netsplit_lab::i18n::text::translate;
@@ -11,11 +11,10 @@ use crate::msg::Msg;
 use crate::navigation::history::save_run_to_history;
 use crate::screens::Input;
 use crate::shell::model::Toast;
-use crate::stage::menu::on_long_press;
 
 /// The running timers, indexed by [`Timer`].
 #[derive(Default)]
-pub struct Timers([Option<Timeout>; 7]);
+pub struct Timers([Option<Timeout>; 6]);
 
 impl Timers {
     /// Starts a timer, canceling any earlier one of the same kind.
@@ -30,7 +29,6 @@ impl App {
     pub(super) fn on_timer(&mut self, timer: Timer) -> bool {
         match timer {
             Timer::HideToast => self.cx.ui.toast.take().is_some(),
-            Timer::LongPress => on_long_press(&mut self.stage, &self.surfaces, &mut self.cx),
             Timer::UnlockMenu => std::mem::take(&mut self.stage.menu_locked),
             Timer::Announce => self.cx.ui.announcer.flush(browser::now_ms()),
             Timer::LoadingNotice if self.cx.ui.loading => {

@@ -31,7 +31,7 @@ use crate::share::export::export_file;
 use crate::share::model::ExportFormat;
 use crate::share::update::{export_page, open_share_dialog};
 use crate::sheets::update::update_sheets;
-use crate::shell::model::{ShellMsg, Toast};
+use crate::shell::model::{Menu, ShellMsg, Toast};
 use crate::shell::update::{set_fullscreen, set_presenting, update_shell};
 use crate::spacetime::model::DiagramMsg;
 use crate::spacetime::update::{on_diagram_wheel, update_diagram};
@@ -47,7 +47,7 @@ impl App {
     /// the page needs to render.
     pub(super) fn update_guarded(&mut self, msg: Msg) -> bool {
         if let Some(reason) = recording_refusal(&self.cx, &msg) {
-            self.stage.menu = None;
+            self.cx.ui.menu = None;
             self.cx.show_toast(Toast::notice(reason, 8000.0));
             return true;
         }
@@ -84,7 +84,7 @@ impl App {
                 false
             }
             Msg::Stage(StageMsg::Pointer(pointer)) => {
-                let changed = on_stage_pointer(&mut self.stage, &mut self.cx, pointer);
+                let changed = on_stage_pointer(&mut self.stage, &self.surfaces, &mut self.cx, pointer);
                 if changed {
                     leave_welcome_if_needed(&mut self.cx, &msg);
                     self.refresh_panels();
@@ -107,7 +107,8 @@ impl App {
             }
             Msg::Browser(BrowserMsg::ContextMenu(event)) => {
                 on_context_menu(&mut self.stage, &mut self.cx, &event);
-                self.stage.menu.is_some()
+                self.cx.ui.needs_redraw = true;
+                true
             }
             // Only leaving fullscreen needs handling, because the browser can do that without the app.
             Msg::Browser(BrowserMsg::FullscreenChanged) if browser::is_fullscreen() => false,
@@ -123,9 +124,14 @@ impl App {
     }
 
     pub(super) fn route(&mut self, msg: Msg) {
-        // Any routed message closes the context menu.
-        self.stage.menu = None;
-        self.cx.ui.menu = None;
+        // A message closes the menu, unless it comes from one of the menu's own fields or leads to another page of it.
+        let keeps_menu = match (&msg, self.cx.ui.menu.as_ref().map(|open| &open.menu)) {
+            (Msg::Setup(_), Some(Menu::Setting(_))) | (Msg::Playback(_), Some(Menu::Speed)) => true,
+            _ => matches!(msg, Msg::Shell(ShellMsg::SwitchMenu(_))),
+        };
+        if !keeps_menu {
+            self.cx.ui.menu = None;
+        }
         match msg {
             // `Component::update` has already handled these.
             Msg::AnimationFrame(_) | Msg::TimerFired(_) | Msg::SystemsLoaded { .. } => {}
@@ -180,8 +186,8 @@ impl App {
     fn route_shell(&mut self, msg: ShellMsg) {
         match msg {
             ShellMsg::SetLanguage(code) => switch_language(&self.cx, code),
-            ShellMsg::Undo => undo_or_redo(&mut self.cx, HistoryStep::Undo, self.stage.tool.clone()),
-            ShellMsg::Redo => undo_or_redo(&mut self.cx, HistoryStep::Redo, self.stage.tool.clone()),
+            ShellMsg::Undo => undo_or_redo(&mut self.cx, HistoryStep::Undo),
+            ShellMsg::Redo => undo_or_redo(&mut self.cx, HistoryStep::Redo),
             ShellMsg::OpenShareDialog => open_share_dialog(&mut self.cx),
             ShellMsg::ExportPage => export_page(&self.cx),
             ShellMsg::RunWelcomeAction => run_welcome_action(&mut self.cx),

@@ -14,7 +14,6 @@ use crate::shell::model::{Selection, ShellMsg, Ui};
 use crate::util::format;
 use crate::widgets::controls::{input_value, text_field};
 use crate::widgets::dom::{El, el, fragment};
-use crate::widgets::icons::icon;
 
 /// Renders the page for the branch with this id, followed by the list of all branches.
 pub fn branch_inspector(run: &Run, dispatch: &Callback<Msg>, id: u32) -> El {
@@ -79,7 +78,7 @@ pub fn branch_actions(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
     fragment().child(list).child(el("div").class("ins").child(el("section").child(buttons)))
 }
 
-/// Lists all branches. Small screens need this, because their timeline has no branch lane.
+/// Lists all branches. The one-line timeline has no lane for them.
 fn branch_list(run: &Run, dispatch: &Callback<Msg>) -> El {
     let chip = |branch: &BranchFrame| {
         el("button")
@@ -100,15 +99,4 @@ pub(super) fn click_msg(branch: &BranchFrame) -> Msg {
     } else {
         BranchMsg::Switch(branch.id).into()
     }
-}
-
-/// Renders the fork button next to the playback controls.
-pub fn fork_button(dispatch: &Callback<Msg>) -> El {
-    el("button")
-        .class("btn line opt fork")
-        .attr("title", raw_message("compare-fork"))
-        .attr("aria-keyshortcuts", "F")
-        .emit_on_click(dispatch, BranchMsg::Fork)
-        .child(icon("i-fork", "i16"))
-        .child(raw_message("button-fork"))
 }

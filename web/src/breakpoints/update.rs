@@ -4,17 +4,14 @@ use netsplit_lab::i18n::text::translate;
 
 use super::model::{BreakpointHit, BreakpointMsg, describe_breakpoint};
 use crate::context::{Context, SAVE_DEBOUNCE_MS, Timer};
-use crate::shell::model::{Drawer, Tab, Toast};
+use crate::shell::model::{Tab, Toast};
 use crate::util::format;
 
 /// Handles a breakpoint message, then passes the resulting list on to the session.
 pub fn update_breakpoints(cx: &mut Context, msg: BreakpointMsg) {
     if msg == BreakpointMsg::OpenForm {
-        cx.ui.tab = Tab::Events;
+        cx.ui.open_tab(Tab::Events);
         cx.ui.sheet = None;
-        if cx.is_compact() {
-            cx.ui.drawer = Drawer::Analysis;
-        }
     }
     match msg {
         BreakpointMsg::OpenForm | BreakpointMsg::Edit(_) => {

@@ -87,6 +87,11 @@ pub fn client_size(element: &Element) -> (f64, f64) {
     (f64::from(element.client_width()), f64::from(element.client_height()))
 }
 
+/// Returns whether the window is as narrow as a phone's. The style sheets have the same limit.
+pub fn is_phone() -> bool {
+    super::media_matches("(max-width:599px)")
+}
+
 /// Enters or leaves fullscreen. Does nothing if the browser refuses.
 pub fn set_fullscreen(fullscreen: bool) {
     let document = document();

@@ -57,6 +57,7 @@ impl Screen for BuildScreen {
         update::refresh(editor, stages, cx);
         let layout = &mut cx.run.screen_layout;
         layout.classes = if editor.trace.is_some() { "design tracing" } else { "design" };
+        layout.rail_label = Some("build-tab-parts");
         layout.default_title_id = Some("build-untitled");
         (layout.replaces_map, layout.has_request_lane, layout.hides_client_count) = (true, true, true);
     }

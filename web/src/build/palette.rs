@@ -11,11 +11,7 @@ use super::kinds::{KINDS, Kind, Offer, category_label, category_of, offers};
 use super::model::{BuildMsg, PaletteTab};
 use super::page::Page;
 use super::placement::failure_domains;
-use crate::faults::tool::{PALETTE, available_faults};
-use crate::run::actions::RunMsg;
 use crate::shell::island::{IslandKind, IslandProps, island};
-use crate::shell::model::{Dialog, ShellMsg};
-use crate::stage::model::StageMsg;
 use crate::widgets::controls::roving_tabindex;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
@@ -77,29 +73,7 @@ fn parts(page: &Page<'_>) -> El {
 }
 
 fn faults(page: &Page<'_>) -> El {
-    let active = page.stage.tool.as_ref().map(|tool| tool.decl.kind.as_str());
-    let declared: Vec<_> = available_faults(&page.run.catalog).collect();
-    let item = |button: El, icon_id: &str, label: String| {
-        el("li").child(button.child(icon(icon_id, "i20")).child(el("b").child(label)))
-    };
-    let tools = PALETTE.iter().filter_map(|tool| {
-        let decl = declared.iter().find(|decl| decl.kind == tool.kind)?;
-        let is_active = active == Some(tool.kind);
-        let button = page
-            .button("build-item", StageMsg::SelectTool((!is_active).then(|| tool.kind.to_owned())))
-            .attr("data-tool", tool.kind)
-            .attr("aria-pressed", is_active)
-            .attr("aria-keyshortcuts", tool.key)
-            .attr("title", &decl.help);
-        Some(item(button, tool.icon, decl.label.clone()))
-    });
-    let more =
-        page.button("build-item", ShellMsg::SetDialog(Some(Dialog::Faults))).attr("aria-haspopup", "dialog");
-    let list = el("ul")
-        .children(tools)
-        .child(item(more, "i-more", translate("stage-more", &[])))
-        .child(item(page.button("build-item", RunMsg::HealAll), "i-heal", translate("lesson-heal", &[])));
-    fragment().child(list).child(failure_domains(page)).child(hint(raw_message("build-faults-hint")))
+    failure_domains(page)
 }
 
 fn traffic(page: &Page<'_>) -> El {

@@ -72,7 +72,6 @@ pub(super) fn zone_picker(page: &Page<'_>, node: &NodeState) -> El {
 /// Renders each zone and shared machine, with a button that applies the active fault tool to it, or cuts its power.
 pub(super) fn failure_domains(page: &Page<'_>) -> El {
     let nodes = page.editor.design().nodes(designs());
-    let tool = page.stage.tool.as_ref().filter(|tool| tool.targets_nodes());
     let is_down = |process: &String| {
         let mut states = page.editor.runs[0].nodes.iter().flatten();
         states.any(|node| node.name == *process && !node.is_running)
@@ -80,12 +79,11 @@ pub(super) fn failure_domains(page: &Page<'_>) -> El {
     let row = |name: &String, target: Target, processes: Vec<String>| {
         let plain =
             |kind: FaultType| Fault { target: target.clone(), ..Fault::new(Duration::ZERO, kind.id()) };
-        let (label, fault) = match tool {
-            Some(tool) => (tool.decl.label.clone(), tool.fault_on(target.clone())),
-            None if processes.iter().all(is_down) => {
+        let (label, fault) = match () {
+            () if processes.iter().all(is_down) => {
                 (translate("build-restart", &[]), plain(FaultType::Restart))
             }
-            None => {
+            () => {
                 let mut fault = plain(FaultType::Crash);
                 fault.params.insert("host".to_owned(), true.into());
                 (translate("tool-power-cut", &[]), fault)

@@ -51,20 +51,20 @@ pub(super) fn update(editor: &mut Editor, stages: &Stages<'_>, cx: &mut Context,
         BuildMsg::ClickPart(to) => match editor.wire_start.take() {
             Some(from) if from == to => {}
             Some(from) => update(editor, stages, cx, BuildMsg::Edit(Edit::Connect { from, to })),
-            None if stages.stage.tool.is_some() => {
-                cx.request(Command::Route(StageMsg::Click(Some(Hit::Node(to))).into()))
+            None if stages.stage.partition.is_some() => {
+                cx.request(Command::Route(StageMsg::Click(Hit::Node(to)).into()))
             }
             None => {
                 select(editor, cx, to);
-                if is_editable && (cx.run.is_comparing() || !has_side_panel()) {
-                    cx.ui.drawer = Drawer::Analysis;
+                if is_editable {
+                    cx.ui.drawer = Drawer::Details;
                 }
             }
         },
         BuildMsg::ToggleWire(name) => {
             toggle(&mut editor.wire_start, name);
-            cx.request(Command::SetTool(None));
-            if cx.ui.compact {
+            cx.request(Command::CancelPartition);
+            if browser::is_phone() {
                 cx.ui.drawer = Drawer::Closed;
             }
         }
@@ -77,7 +77,7 @@ pub(super) fn update(editor: &mut Editor, stages: &Stages<'_>, cx: &mut Context,
         BuildMsg::ToggleCategory(category) => toggle(&mut editor.open_category, category),
         BuildMsg::SelectTab(tab) => {
             editor.tab = tab;
-            cx.request(Command::SetTool(None));
+            cx.request(Command::CancelPartition);
         }
         BuildMsg::Trace(subject) => trace::update::update(editor, cx, &TraceMsg::Find { run: 0, subject }),
         BuildMsg::Tracing(msg) => trace::update::update(editor, cx, &msg),
@@ -92,11 +92,6 @@ pub(super) fn update(editor: &mut Editor, stages: &Stages<'_>, cx: &mut Context,
 
 fn toggle<T: PartialEq>(slot: &mut Option<T>, value: T) {
     *slot = (slot.as_ref() != Some(&value)).then_some(value);
-}
-
-/// Returns whether the side panel is always visible, instead of being a drawer.
-fn has_side_panel() -> bool {
-    browser::media_matches("(min-width:1180px)")
 }
 
 fn select(editor: &mut Editor, cx: &mut Context, name: String) {

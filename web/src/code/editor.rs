@@ -73,8 +73,10 @@ pub fn editor_column(page: &Page<'_>) -> El {
     let pane = workspace.layout.pane;
     let settings = || {
         let (catalog, scenario) = (run.catalog.clone(), run.scenario.clone());
-        let kind =
-            IslandKind::SetupPanel { has_clients: true, workload_params: run.screen_layout.workload_params };
+        let kind = IslandKind::SettingsDrawer {
+            has_clients: true,
+            workload_params: run.screen_layout.workload_params,
+        };
         let note = || el("p").class("notice").child(raw_message("editor-settings-note"));
         el("div")
             .class("code-pane")

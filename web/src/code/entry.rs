@@ -60,8 +60,7 @@ impl Screen for CodeScreen {
         }
         if let Some(workspace) = &self.workspace {
             layout.classes = workspace.root_classes();
-            layout.rail_label = Some(("editor-name", "i-code"));
-            layout.hides_side_panel = true;
+            layout.rail_label = Some("editor-name");
         }
     }
 
@@ -72,9 +71,8 @@ impl Screen for CodeScreen {
             Region::Title => header::title(page),
             Region::Actions => header::actions(page),
             Region::Rail => Some(editor::editor_column(page)),
-            Region::AboveFaultTools => goals::goals_view(page),
+            Region::AboveStage => goals::goals_view(page),
             Region::AboveVerdict => Some(console::console_view(page)),
-            Region::SideClose => Some(header::side_close_button(page)),
             _ => None,
         }
     }

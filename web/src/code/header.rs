@@ -35,8 +35,8 @@ fn labeled(button: El, icon_id: &str, label_id: &'static str) -> El {
 pub fn actions(page: &Page<'_>) -> Option<El> {
     page.workspace.draft.as_ref()?;
     let editor = page
-        .button("btn sm code-open", ShellMsg::ToggleDrawer(Drawer::Setup))
-        .attr("aria-expanded", page.ui.is_drawer_open(Drawer::Setup));
+        .button("btn sm code-open", ShellMsg::ToggleDrawer(Drawer::Rail))
+        .attr("aria-expanded", page.ui.is_drawer_open(Drawer::Rail));
     let instructions = page
         .button("btn code-action", CodeMsg::ToggleInstructions)
         .attr("aria-expanded", page.workspace.layout.shows_instructions);
@@ -51,7 +51,7 @@ pub fn actions(page: &Page<'_>) -> Option<El> {
 
 /// Returns whether the side panel covers the editor. `code.css` has the same conditions.
 pub fn is_side_panel_open(ui: &Ui) -> bool {
-    ui.is_drawer_open(Drawer::Analysis) || ui.selection != Selection::None || ui.shows_diagram()
+    ui.is_drawer_open(Drawer::Details) || ui.selection != Selection::None || ui.shows_diagram()
 }
 
 /// Renders the buttons for the fault palette and the side panel, which this screen hides by default.
@@ -65,10 +65,4 @@ pub fn tool_toggles(page: &Page<'_>) -> El {
         .class("code-toggles")
         .child(page.ui.options.editable.then(|| labeled(faults, "i-partition", "label-faults")))
         .child(labeled(panel, "i-chart", "label-analysis"))
-}
-
-pub fn side_close_button(page: &Page<'_>) -> El {
-    page.button("btn sq code-side-close", CodeMsg::ToggleSidePanel)
-        .attr("aria-label", raw_message("button-close"))
-        .child(icon("i-x", ""))
 }

@@ -28,7 +28,7 @@ pub fn refresh(screen: &mut CodeScreen, cx: &mut Context) {
         let workspace = open_workspace(cx, task);
         // On a small screen, a new exercise starts with its instructions.
         if workspace.layout.shows_instructions && cx.ui.mode != Mode::Embed && editor::is_drawer(&cx.ui) {
-            cx.ui.drawer = Drawer::Setup;
+            cx.ui.drawer = Drawer::Rail;
         }
         screen.workspace = Some(workspace);
     }
@@ -39,13 +39,13 @@ pub fn refresh(screen: &mut CodeScreen, cx: &mut Context) {
         workspace.scenario = cx.run.scenario.clone();
         workspace.adopt_scenario();
     }
-    if workspace.draft.is_some() && (cx.ui.mode != Mode::Embed || cx.ui.is_drawer_open(Drawer::Setup)) {
+    if workspace.draft.is_some() && (cx.ui.mode != Mode::Embed || cx.ui.is_drawer_open(Drawer::Rail)) {
         editor::load_script(&cx.dispatch);
     }
     workspace.read_run(session);
     // The side panel is closed by default here, so an action that chooses one of its tabs must open it.
-    if std::mem::replace(&mut workspace.layout.side_tab, cx.ui.tab) != cx.ui.tab && !cx.ui.compact {
-        cx.ui.drawer = Drawer::Analysis;
+    if std::mem::replace(&mut workspace.layout.side_tab, cx.ui.tab) != cx.ui.tab {
+        cx.ui.drawer = Drawer::Details;
     }
 }
 

@@ -59,7 +59,7 @@ pub fn update(screen: &mut CodeScreen, cx: &mut Context, msg: CodeMsg) {
         CodeMsg::SelectFile(file) => workspace.select_file(&file),
         CodeMsg::SelectPane(pane) => layout.pane = pane,
         CodeMsg::ToggleInstructions => {
-            let is_column_hidden = editor::is_drawer(&cx.ui) && !cx.ui.is_drawer_open(Drawer::Setup);
+            let is_column_hidden = editor::is_drawer(&cx.ui) && !cx.ui.is_drawer_open(Drawer::Rail);
             layout.shows_instructions = !layout.shows_instructions || is_column_hidden;
             uncover_editor(screen, cx);
         }
@@ -97,10 +97,10 @@ pub fn update(screen: &mut CodeScreen, cx: &mut Context, msg: CodeMsg) {
         }
         CodeMsg::ToggleFaultTools => {
             layout.shows_fault_tools = !layout.shows_fault_tools;
-            cx.request(Command::SetTool(None));
+            cx.request(Command::CancelPartition);
         }
         CodeMsg::ToggleSidePanel if header::is_side_panel_open(&cx.ui) => close_side_panel(screen, cx),
-        CodeMsg::ToggleSidePanel => cx.ui.drawer = Drawer::Analysis,
+        CodeMsg::ToggleSidePanel => cx.ui.drawer = Drawer::Details,
     }
 }
 
@@ -123,7 +123,7 @@ fn uncover_editor(screen: &mut CodeScreen, cx: &mut Context) {
     close_side_panel(screen, cx);
     cx.ui.sheet = None;
     if editor::is_drawer(&cx.ui) {
-        cx.ui.drawer = Drawer::Setup;
+        cx.ui.drawer = Drawer::Rail;
     }
 }
 
@@ -155,7 +155,7 @@ pub(super) fn run(screen: &mut CodeScreen, cx: &mut Context) {
             draft.record_run(&code);
             workspace.check = workspace.exercise.as_ref().map(|exercise| GoalCheck::start(exercise, &code));
             install_session(cx, next, PlayState::Playing);
-            if cx.ui.is_drawer_open(Drawer::Setup) {
+            if cx.ui.is_drawer_open(Drawer::Rail) {
                 cx.ui.drawer = Drawer::Closed;
             }
         }
@@ -195,7 +195,7 @@ pub fn poll(screen: &mut CodeScreen, stages: &Stages<'_>, cx: &Context, budget_m
         // Show the failure, unless the user has changed the open run or is examining it.
         let session = cx.run.session.as_ref();
         let is_watching = session.is_some_and(|session| session.playback.playing || session.finished());
-        let is_busy = cx.ui.dialog.is_some() || cx.ui.sheet.is_some() || stages.stage.tool.is_some();
+        let is_busy = cx.ui.dialog.is_some() || cx.ui.sheet.is_some() || stages.stage.partition.is_some();
         if workspace.open_run.is_some() && is_watching && !is_busy && !header::is_side_panel_open(&cx.ui) {
             cx.dispatch.emit(CodeMsg::ShowGoal(index).into());
         }

@@ -88,8 +88,10 @@ impl Run {
                 return Effects::run_changed();
             }
             CompareMsg::Toggle => {
-                let saved_spec = session.compare_spec().cloned();
-                saved_spec
+                let with_previous_value = session.previous_setting.as_ref();
+                with_previous_value
+                    .map(|(difference, value)| difference::with_value(scenario, difference, value))
+                    .or_else(|| session.compare_spec().cloned())
                     .or_else(|| difference::default_comparison(catalog, scenario, &Difference::Algorithm))
             }
             CompareMsg::SetDifference(id) => {
@@ -114,6 +116,7 @@ impl Run {
             CompareMsg::ClickStage { .. } => return Effects::default(),
         };
         let Some(spec) = spec else { return Effects::run_changed() };
+        session.previous_setting = None;
         match session.start_comparison(spec) {
             Ok(()) => Effects { comparison_started: true, ..Effects::run_changed() },
             Err(problems) => {

@@ -3,11 +3,13 @@
 use netsplit_lab::present::frame::FrameUpdate;
 
 use super::model::{CompareMsg, Comparison};
+use super::view::RESULTS_BELOW_STAGES_QUERY;
 use crate::browser;
 use crate::context::{Command, Context};
 use crate::faults::tool::Hit;
 use crate::navigation::edit::apply_effects;
 use crate::run::session::Session;
+use crate::shell::model::Tab;
 use crate::stage::controls::position_node_buttons;
 use crate::stage::draw::stage_layout_size;
 use crate::stage::hit;
@@ -22,9 +24,21 @@ pub fn update_comparison(comparison: &Comparison, cx: &mut Context, msg: &Compar
         // Nodes are matched by name, so a click in run B selects the same node in both runs.
         let index = hit::node_at(&comparison.renderer.layout, x, y);
         let name = index.and_then(|index| comparison.frame.nodes.get(index)).map(|node| node.name.clone());
-        return cx.request(Command::Route(StageMsg::Click(name.map(Hit::Node)).into()));
+        let Some(name) = name else { return };
+        // The menu opens beside the button that has the focus.
+        browser::focus(&format!("{SECOND_PANE_SELECTOR} .nodes [data-name='{name}']"));
+        return cx.request(Command::Route(StageMsg::Click(Hit::Node(name)).into()));
     }
+    let was_comparing = cx.run.is_comparing();
     let effects = cx.run.update_comparison(msg);
+    // The results are in the drawer, if there is room for it beside two stages but none below them.
+    let is_new = !was_comparing && cx.run.is_comparing();
+    if is_new
+        && browser::media_matches("(min-width:1180px)")
+        && !browser::media_matches(RESULTS_BELOW_STAGES_QUERY)
+    {
+        cx.ui.open_tab(Tab::Metrics);
+    }
     apply_effects(cx, effects);
 }
 

@@ -20,7 +20,7 @@ use crate::settings::difference::{self, Difference};
 use crate::settings::params::{self, FieldText, Section};
 use crate::setup::model::SetupMsg;
 use crate::shell::model::{Tab, Ui};
-use crate::stage::board::view::{board_bar, board_text};
+use crate::stage::board::view::{board_text, counter_bar};
 use crate::stage::model::StageState;
 use crate::stage::view::{describe_stage, latest_decision, node_buttons};
 use crate::surfaces::Refs;
@@ -298,25 +298,14 @@ pub fn second_run_pane(
         .child(node_buttons(run, ui, stage_state, (&comparison.frame, &comparison.renderer), dispatch))
         .child(board_text(snapshot))
         .child(is_catching_up.then(catching_up_notice));
-    let has_board_bar = !ui.narrates(run);
+    let has_footnotes = !ui.narrates(run);
     let pane = el("div")
         .class("half")
         .child(second_run_header(run, comparison, dispatch))
         .child(stage)
-        .child(has_board_bar.then(|| board_bar(snapshot, None, dispatch)).flatten())
-        .child(has_board_bar.then(|| latest_decision(run, &comparison.frame)).flatten());
+        .child(has_footnotes.then(|| counter_bar(snapshot)).flatten())
+        .child(has_footnotes.then(|| latest_decision(run, &comparison.frame)).flatten());
     Some(pane)
-}
-
-/// Renders the stage toolbar's button that starts a comparison.
-pub fn compare_button(dispatch: &Callback<Msg>) -> El {
-    el("button")
-        .class("btn sm")
-        .attr("title", raw_message("compare-begin"))
-        .attr("aria-keyshortcuts", "M")
-        .emit_on_click(dispatch, CompareMsg::Toggle)
-        .child(icon("i-compare", "i16"))
-        .child(el("span").class("word").child(raw_message("button-compare")))
 }
 
 /// Returns whether the metrics panel currently shows the comparison results.

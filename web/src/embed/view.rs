@@ -23,9 +23,9 @@ pub fn embed_header(run: &Run, ui: &Ui, actions: Option<El>, dispatch: &Callback
             .child(icon(icon_id, "i16"))
             .child(el("span").class("word").child(label))
     };
-    let panel = ui.options.panel.map(|_| toggle(Drawer::Analysis, "i-chart", raw_message("label-analysis")));
+    let panel = ui.options.panel.map(|_| toggle(Drawer::Details, "i-panel", raw_message("tools-details")));
     let faults =
-        ui.options.editable.then(|| toggle(Drawer::Faults, "i-partition", raw_message("label-faults")));
+        ui.offers_search().then(|| toggle(Drawer::Faults, "i-partition", raw_message("label-faults")));
     // The run keeps changing, so the link's `href` is filled in just before it can be followed or copied.
     let refresh_on_press = || {
         let dispatch = dispatch.clone();

@@ -52,7 +52,7 @@ pub fn reveal_in_event_log(event_log: &mut EventLog, cx: &Context) {
 
 /// Updates the list if the Events tab is open.
 pub fn refresh_event_log(event_log: &mut EventLog, cx: &Context) {
-    if let Some(session) = cx.run.session.as_ref().filter(|_| cx.ui.tab == Tab::Events) {
+    if let Some(session) = cx.run.session.as_ref().filter(|_| cx.ui.shows_tab(Tab::Events)) {
         event_log.choose_default_filter(&cx.run.panels.log.counts);
         event_log.refresh(session.experiment());
     }
@@ -111,7 +111,7 @@ pub fn sync_event_log_scroll(
             panel.as_ref().map(|panel| Listener::new(panel, "scroll", move |_| has_scrolled.set(true)));
         log_scroller.panel = panel;
     }
-    if cx.ui.tab == Tab::Events
+    if cx.ui.shows_tab(Tab::Events)
         && let Some(offset) = event_log.pending_scroll.take()
         && let Some((panel, list_offset)) = event_log_offset(log_scroller, surfaces)
     {

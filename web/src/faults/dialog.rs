@@ -6,30 +6,57 @@
 use netsplit_lab::i18n::numbers::normalize_input;
 use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::no_op_reason;
-use netsplit_lab::scenario::catalogue::{Catalogue, FaultDecl, ParamDecl, TargetKind};
+use netsplit_lab::scenario::catalogue::{FaultDecl, ParamDecl, TargetKind};
 use netsplit_lab::scenario::{Duration, Fault, Params, Target};
 use serde_json::Value;
 use yew::prelude::*;
 
-use super::tool::{available_faults, link_target, no_op_warning, toggle_node};
+use super::tool::{Hit, available_faults, link_target, no_op_warning, toggle_node};
 use crate::run::actions::RunMsg;
+use crate::run::model::Run;
 use crate::setup::controls::{ParamControl, param_control};
 use crate::shell::island::{IslandMsg, IslandProps};
-use crate::stage::model::StageMsg;
+use crate::shell::model::Ui;
 use crate::widgets::controls::{dropdown, option};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
 /// The target picker offers at most this many nodes.
 const MAX_NODE_CHIPS: usize = 400;
+/// The dialog offers at most this many messages in flight.
+const MAX_MESSAGES: usize = 60;
 
-/// The nodes and messages that a fault can target.
+/// The faults that the dialog offers, and what they can target.
 #[derive(Clone, PartialEq)]
 pub struct FaultTargets {
+    faults: Vec<FaultDecl>,
     /// The names of the nodes.
-    pub nodes: Vec<String>,
+    nodes: Vec<String>,
     /// The ids of the messages in flight.
-    pub messages: Vec<String>,
+    messages: Vec<String>,
+    /// The object whose menu opened the dialog.
+    initial: Option<Hit>,
+}
+
+impl FaultTargets {
+    pub fn new(run: &Run, ui: &Ui, initial: Option<&Hit>) -> Self {
+        // Nodes that have not joined the cluster cannot be targeted.
+        let present_nodes = run.frame.nodes.iter().filter(|node| node.is_present());
+        let mut nodes: Vec<String> =
+            present_nodes.take(MAX_NODE_CHIPS).map(|node| node.name.clone()).collect();
+        let picked = initial.map(Hit::node_names).unwrap_or_default();
+        let unlisted: Vec<String> = picked.into_iter().filter(|name| !nodes.contains(name)).collect();
+        nodes.splice(0..0, unlisted);
+        let in_flight = run.frame.messages.iter().filter(|message| !message.lost && !message.id.is_empty());
+        let mut messages: Vec<String> =
+            in_flight.take(MAX_MESSAGES).map(|message| message.id.clone()).collect();
+        if let Some(Hit::Message(id)) = initial {
+            messages.retain(|other| other != id);
+            messages.insert(0, id.clone());
+        }
+        let faults = available_faults(&run.catalog).filter(|decl| ui.allows(&decl.kind)).collect();
+        Self { faults, nodes, messages, initial: initial.cloned() }
+    }
 }
 
 /// The state of the dialog's form.
@@ -47,7 +74,7 @@ pub struct FaultForm {
 /// An edit to the form.
 #[derive(Clone)]
 pub enum FaultFormMsg {
-    /// Selects a kind of fault, and resets the parameters and the picked nodes.
+    /// Selects a kind of fault, and resets the parameters.
     SelectKind(String),
     /// Sets one of the fault's parameters.
     SetParam { id: String, value: Value },
@@ -60,10 +87,17 @@ pub enum FaultFormMsg {
 }
 
 impl FaultForm {
-    /// Creates a form with the first kind of fault and the first message selected.
-    pub fn new(catalog: &Catalogue, targets: &FaultTargets) -> Self {
+    /// Creates a form for the initial target, with the first kind of fault that fits it.
+    pub fn new(targets: &FaultTargets) -> Self {
+        let wanted = match targets.initial {
+            Some(Hit::Link { .. }) => TargetKind::Link,
+            Some(Hit::Message(_)) => TargetKind::Message,
+            _ => TargetKind::Node,
+        };
+        let first = targets.faults.iter().find(|decl| decl.target == wanted).or(targets.faults.first());
         Self {
-            kind: catalog.faults.first().map(|decl| decl.kind.clone()).unwrap_or_default(),
+            kind: first.map(|decl| decl.kind.clone()).unwrap_or_default(),
+            picked_nodes: targets.initial.as_ref().map(Hit::node_names).unwrap_or_default(),
             messages: targets.messages.clone(),
             selected_message: targets.messages.first().cloned().unwrap_or_default(),
             ..Self::default()
@@ -76,7 +110,6 @@ impl FaultForm {
             FaultFormMsg::SelectKind(kind) => {
                 self.kind = kind;
                 self.params.clear();
-                self.picked_nodes.clear();
             }
             FaultFormMsg::SetParam { id, value } => drop(self.params.insert(id, value)),
             FaultFormMsg::ToggleNode(name) => toggle_node(&mut self.picked_nodes, &name),
@@ -94,7 +127,7 @@ pub fn fault_dialog(
     draft: &Option<(String, Value)>,
     on_edit: &Callback<IslandMsg>,
 ) -> El {
-    let faults: Vec<FaultDecl> = available_faults(&props.catalog).collect();
+    let faults = &targets.faults;
     let Some(decl) = faults.iter().find(|decl| decl.kind == form.kind) else { return fragment() };
     let target = resolve_target(decl, &form.picked_nodes, &form.selected_message);
     let duration = normalize_input(&form.duration_text).parse::<Duration>().ok();
@@ -144,13 +177,6 @@ pub fn fault_dialog(
         .child(decl.has_duration.then(duration_field));
     let kind_list =
         el("ul").attr("aria-label", raw_message("faults-kinds")).children(faults.iter().map(kind_item));
-    let select_tool_button = || {
-        el("button")
-            .class("btn")
-            .emit_on_click(&props.dispatch, StageMsg::SelectTool(Some(decl.kind.clone())))
-            .child(icon("i-select", ""))
-            .child(raw_message("faults-aim"))
-    };
     let mut apply_button = el("button")
         .class("btn solid")
         .bool_attr("disabled", target.is_none() || has_invalid_duration)
@@ -166,10 +192,8 @@ pub fn fault_dialog(
         };
         apply_button = apply_button.emit_on_click(&props.dispatch, RunMsg::InjectFault(fault));
     }
-    let footer = el("footer")
-        .child(el("span").class("grow").child(raw_message("faults-now")))
-        .child((decl.target != TargetKind::None).then(select_tool_button))
-        .child(apply_button);
+    let footer =
+        el("footer").child(el("span").class("grow").child(raw_message("faults-now"))).child(apply_button);
     fragment().child(el("div").class("body faultlist").child(kind_list).child(body)).child(footer)
 }
 
@@ -225,7 +249,5 @@ fn target_picker(
             .child(name)
     };
     let group = el("div").class("picks").attr("role", "group").attr("aria-label", label);
-    el("div")
-        .child(el("p").class("muted").child(label))
-        .child(group.children(targets.nodes.iter().take(MAX_NODE_CHIPS).map(chip)))
+    el("div").child(el("p").class("muted").child(label)).child(group.children(targets.nodes.iter().map(chip)))
 }

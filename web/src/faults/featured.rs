@@ -1,6 +1,6 @@
 //! The actions that are as central to a system as its faults, such as killing an executor or paying a shop.
 //!
-//! They have buttons in the palette and in the inspector, and come first in a node's context menu.
+//! They have buttons in the inspector, and come first in a node's menu.
 
 use netsplit_lab::capabilities::FeaturedAction;
 use netsplit_lab::capabilities_of;

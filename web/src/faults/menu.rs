@@ -1,174 +1,173 @@
-//! The context menu of a node, box, link or message on the stage.
+//! The menu of a node, a link, a box or a message.
 
-use netsplit_lab::catalog::action_params::accepts_role;
 use netsplit_lab::i18n::text::{raw_message, translate};
-use netsplit_lab::present::frame::NodeStatus;
-use netsplit_lab::scenario::catalogue::{ActionDecl, FaultDecl, NodeUse, TargetKind};
-use netsplit_lab::scenario::{Action, Duration, Fault, Target};
-use netsplit_lab::{FaultType, StringId, no_op_reason};
+use netsplit_lab::scenario::{Duration, Fault, Target};
+use netsplit_lab::stage::Snapshot;
 use yew::prelude::*;
 
-use super::featured::{featured_actions, find_featured, is_available};
-use super::tool::{self, Hit};
-use crate::browser;
+use super::offers::{Group, Offer, offers};
+use super::tool::{FaultPage, Hit, SHORTCUTS, link_target};
 use crate::msg::Msg;
 use crate::run::actions::RunMsg;
 use crate::run::model::Run;
-use crate::settings::params;
-use crate::shell::model::{Dialog, Selection, ShellMsg};
-use crate::stage::model::{StageMsg, StageState};
+use crate::shell::menu::{MenuBody, group_heading, item, item_list, separator, submenu_item, with_key};
+use crate::shell::model::{Dialog, Menu, Selection, ShellMsg, Ui};
 use crate::widgets::dom::{El, el, fragment};
-use crate::widgets::icons::icon;
 
-// Estimated sizes (px), used to keep the menu inside the viewport.
-const ITEM_HEIGHT: f64 = 32.0;
-const MENU_WIDTH: f64 = 216.0;
-const VIEWPORT_MARGIN: f64 = 8.0;
+/// The most nodes that the menu lists as the other end of a link. The dialog has more.
+const MAX_PEERS: usize = 60;
 
-/// Renders the context menu if it is open.
-pub fn context_menu(run: &Run, stage_state: &StageState, dispatch: &Callback<Msg>) -> El {
-    let Some(menu) = &stage_state.menu else { return fragment() };
-    let (title, selection) = describe_target(run, &menu.target);
-    let item = |icon_id: &str, label: String, msg: Msg| {
-        let button =
-            el("button").attr("role", "menuitem").attr("tabindex", "-1").emit_on_click(dispatch, msg);
-        button.child(icon(icon_id, "i16")).child(label)
+const FIRST_PAGE: [(Group, &str); 4] =
+    [(Group::Repair, ""), (Group::Featured, ""), (Group::Common, ""), (Group::Action, "")];
+/// The groups under "More faults", with the ids of their headings.
+const SECOND_PAGE: [(Group, &str); 3] =
+    [(Group::Disk, "menu-disk"), (Group::Clock, "menu-clock"), (Group::Network, "rail-network")];
+
+struct FaultMenu<'a> {
+    run: &'a Run,
+    ui: &'a Ui,
+    target: &'a Hit,
+    dispatch: &'a Callback<Msg>,
+}
+
+/// Renders one page of the menu for `target`.
+pub fn fault_menu(
+    run: &Run,
+    ui: &Ui,
+    snapshot: &Snapshot,
+    (target, page): (&Hit, &FaultPage),
+    dispatch: &Callback<Msg>,
+) -> MenuBody {
+    let menu = FaultMenu { run, ui, target, dispatch };
+    let (title, detail, selection) = describe_target(run, snapshot, target);
+    let offers = offers(run, ui, target);
+    let back = || menu.page_item("i-left", raw_message("menu-back").to_owned(), FaultPage::First);
+    let items = match page {
+        FaultPage::First => menu.first_page(&offers, selection),
+        FaultPage::More => {
+            let groups = menu.groups(&offers, &SECOND_PAGE);
+            fragment()
+                .child(back())
+                .child(groups)
+                .child(separator())
+                .child(menu.dialog_item("menu-all-faults"))
+        }
+        FaultPage::Peers(kind) => fragment().child(back()).child(menu.peers(kind)),
     };
-    let inspect_item = selection.map(|selection| {
-        item("i-eye", raw_message("menu-look").to_owned(), ShellMsg::Select(selection).into())
-    });
-    let fault_items: Vec<El> = tool::available_faults(&run.catalog)
-        .filter_map(|decl| applicable_fault(run, &decl, &menu.target))
-        .map(|(fault, label)| item(tool::fault_icon(&fault.kind), label, RunMsg::InjectFault(fault).into()))
-        .collect();
-    let is_featured = featured_actions(run).next().is_some();
-    let mut action_items = Vec::new();
-    if let Hit::Node(name) = &menu.target {
-        let icon_id = if is_featured { "i-bolt" } else { "i-minus" };
-        let actions = node_actions(run, name).filter(|(decl, _)| is_available(run, &decl.kind));
-        action_items.extend(actions.map(|(decl, msg)| item(icon_id, decl.label.clone(), msg.into())));
+    let is_empty = offers.is_empty() && ui.lesson.is_some();
+    let is_waiting = ui.lesson.as_ref().is_some_and(|lesson| lesson.blocks_playback());
+    let note = raw_message(if is_waiting { "lesson-answer-first" } else { "menu-nothing-allowed" });
+    let has_items = !is_empty || ui.offers_details();
+    let content = fragment()
+        .child(is_empty.then(|| el("p").class("menu-note").child(note)))
+        .child(has_items.then(|| item_list(&title, items)));
+    MenuBody { title, detail: Some(detail), content }
+}
+
+impl FaultMenu<'_> {
+    fn first_page(&self, offers: &[Offer], selection: Option<Selection>) -> El {
+        let has_faults = offers.iter().any(|offer| self.run.find_fault(&offer.kind).is_some());
+        let has_more = offers.iter().any(|offer| SECOND_PAGE.iter().any(|(group, _)| *group == offer.group));
+        // A lesson allows few faults, so they fit on one page.
+        let rest = if self.ui.lesson.is_some() {
+            fragment()
+                .child(self.groups(offers, &SECOND_PAGE.map(|(group, _)| (group, ""))))
+                .child(has_faults.then(|| self.dialog_item("menu-options")))
+        } else if has_more {
+            self.page_item("i-more", raw_message("menu-more").to_owned(), FaultPage::More)
+        } else {
+            self.dialog_item("menu-all-faults")
+        };
+        let inspect = selection.filter(|_| self.ui.offers_details()).map(|selection| {
+            let item = item("i-eye", raw_message("menu-look"));
+            let item = with_key(item.emit_on_click(self.dispatch, ShellMsg::Select(selection)), "Enter");
+            fragment().child(separator()).child(item)
+        });
+        fragment().child(self.groups(offers, &FIRST_PAGE)).child(rest).child(inspect)
     }
-    let (first_items, last_items) =
-        if is_featured { (action_items, fault_items) } else { (fault_items, action_items) };
-    let more_item =
-        item("i-more", raw_message("menu-more").to_owned(), ShellMsg::SetDialog(Some(Dialog::Faults)).into());
 
-    // Four more rows cover the title, the first and last items, and the padding.
-    let row_count = (first_items.len() + last_items.len()) as f64 + 4.0;
-    let (viewport_width, viewport_height) = browser::viewport_size();
-    let height = (ITEM_HEIGHT * row_count).min(viewport_height - 2.0 * VIEWPORT_MARGIN);
-    let left = menu.x.min(viewport_width - MENU_WIDTH - VIEWPORT_MARGIN).max(VIEWPORT_MARGIN);
-    let top = menu.y.min(viewport_height - height - VIEWPORT_MARGIN).max(VIEWPORT_MARGIN);
+    fn groups(&self, offers: &[Offer], groups: &[(Group, &'static str)]) -> El {
+        let mut items = fragment();
+        for (group, heading_id) in groups {
+            for (index, offer) in offers.iter().filter(|offer| offer.group == *group).enumerate() {
+                let heading = (index == 0 && !heading_id.is_empty()).then(|| raw_message(heading_id));
+                items = items.child(heading.map(group_heading)).child(self.offer_item(offer));
+            }
+        }
+        items
+    }
 
-    // The class `held` makes a locked menu ignore clicks, so that lifting the finger that opened it does not
-    // choose an item.
-    let list = el("div")
-        .class(if stage_state.menu_locked { "menu held" } else { "menu" })
-        .attr("role", "menu")
-        .attr("aria-label", &title)
-        .attr("data-css", format!("left:{left:.0}px;top:{top:.0}px"))
-        .child(el("p").attr("aria-hidden", true).child(&title))
-        .child(inspect_item)
-        .children(first_items)
-        .children(last_items)
-        .child(more_item);
-    let backdrop = el("div")
-        .class(if stage_state.menu_locked { "menu-back held" } else { "menu-back" })
-        .emit_on_click(dispatch, StageMsg::CloseMenu);
-    el("section").attr("aria-label", translate("menu-name", &[("what", title)])).child(backdrop).child(list)
+    fn offer_item(&self, offer: &Offer) -> El {
+        let Some(edit) = &offer.edit else {
+            let page = FaultPage::Peers(offer.kind.clone());
+            return self.page_item(offer.icon, offer.label.clone(), page).attr("data-tool", &offer.kind);
+        };
+        let detail =
+            (!offer.detail.is_empty()).then(|| fragment().child(" ").child(el("em").child(&offer.detail)));
+        let item = item(offer.icon, fragment().child(&offer.label).child(detail))
+            .attr("data-tool", &offer.kind)
+            .emit_on_click(self.dispatch, edit.clone());
+        // The key of a partition starts drawing one, and does not isolate the target.
+        match SHORTCUTS.iter().find(|shortcut| shortcut.kind == offer.kind && offer.kind != "partition") {
+            Some(shortcut) => with_key(item, shortcut.key),
+            None => item,
+        }
+    }
+
+    fn page_item(&self, icon_id: &str, label: String, page: FaultPage) -> El {
+        let goes_back = page == FaultPage::First;
+        let menu = Menu::Faults(self.target.clone(), page);
+        if goes_back {
+            item(icon_id, label).emit_on_click(self.dispatch, ShellMsg::SwitchMenu(menu))
+        } else {
+            submenu_item(icon_id, label, menu, self.dispatch)
+        }
+    }
+
+    fn dialog_item(&self, label_id: &'static str) -> El {
+        let dialog = Dialog::Faults(Some(self.target.clone()));
+        item("i-sliders", raw_message(label_id))
+            .emit_on_click(self.dispatch, ShellMsg::SetDialog(Some(dialog)))
+    }
+
+    /// Lists the other ends for a link fault on the target node.
+    fn peers(&self, kind: &str) -> El {
+        let Hit::Node(name) = self.target else { return fragment() };
+        let choice = |label: String, target: Target| {
+            let fault = Fault { target, ..Fault::new(Duration::ZERO, kind) };
+            item("", label).emit_on_click(self.dispatch, RunMsg::InjectFault(fault))
+        };
+        let others = self.run.frame.nodes.iter().filter(|node| node.is_present() && node.name != *name);
+        let links = others.take(MAX_PEERS).map(|peer| {
+            let label = translate("label-way", &[("from", name.clone()), ("to", peer.name.clone())]);
+            choice(label, link_target(kind, name, &peer.name))
+        });
+        fragment()
+            .child(self.run.find_fault(kind).map(|decl| group_heading(decl.label)))
+            .children(links)
+            .child(choice(translate("menu-all-links", &[("node", name.clone())]), Target::Node(name.clone())))
+    }
 }
 
-/// Lists the operator actions that apply to an existing node, such as removing it or ending its session.
-/// Each comes with the message that performs it.
-pub fn node_actions<'a>(run: &'a Run, name: &'a str) -> impl Iterator<Item = (&'a ActionDecl, RunMsg)> {
-    let algorithm = params::algorithm_of(&run.catalog, &run.scenario);
-    let role = run.frame.nodes.iter().find(|node| node.name == name).map_or("", |node| &node.role);
-    algorithm
-        .into_iter()
-        .flat_map(|algorithm| &algorithm.actions)
-        .filter(move |decl| match decl.node {
-            NodeUse::Required => accepts_role(&run.scenario, &decl.kind, role),
-            _ => find_featured(run, &decl.kind).is_some_and(|action| action.offered_by.contains(&role)),
-        })
-        .map(move |decl| {
-            let node = (decl.node == NodeUse::Required).then(|| name.to_owned());
-            (decl, RunMsg::PerformAction(Action { kind: decl.kind.clone(), node, ..Action::default() }))
-        })
-}
-
-/// Returns the menu's title, and the selection that shows `target` in the inspector.
-fn describe_target(run: &Run, target: &Hit) -> (String, Option<Selection>) {
-    let node_id = |name: &String| run.frame.nodes.iter().find(|node| node.name == *name).map(|node| node.id);
-    match target {
-        Hit::Node(name) => (name.clone(), node_id(name).map(Selection::Node)),
-        Hit::Box(node_box) => (node_box.label.clone(), None),
+/// Returns the menu's title, the text beside it, and the selection that shows `target` in the inspector.
+fn describe_target(run: &Run, snapshot: &Snapshot, target: &Hit) -> (String, String, Option<Selection>) {
+    let (title, detail) = match target {
+        Hit::Node(name) => match run.node_id(name).and_then(|id| snapshot.actor(id)) {
+            Some(actor) => (format!("{} {name}", actor.kind).trim().to_owned(), actor.state.text.clone()),
+            None => (name.clone(), String::new()),
+        },
+        Hit::Box(node_box) => (node_box.label.clone(), node_box.servers.join(", ")),
         Hit::Link { from, to } => {
-            let title = translate("menu-link", &[("a", from.clone()), ("b", to.clone())]);
-            (title, node_id(from).zip(node_id(to)).map(|(from, to)| Selection::Link(from, to)))
+            (translate("menu-link", &[("a", from.clone()), ("b", to.clone())]), String::new())
         }
         Hit::Message(id) => {
             let message = run.frame.messages.iter().find(|message| message.id == *id);
             let kind = message.and_then(|message| run.session.as_ref()?.legend.get(message.kind as usize));
             // A message id has the form "n1>n2@12.48".
-            let route = id.split('@').next().unwrap_or_default();
-            let route = route
-                .split_once('>')
-                .map_or_else(|| route.to_owned(), |(from, to)| direction_label(from, to));
-            let title = kind.map_or_else(|| route.clone(), |kind| format!("{}, {route}", kind.label));
-            (title, message.map(|message| Selection::Message(Box::new(message.clone()))))
+            let (from, to) = id.split('@').next().and_then(|route| route.split_once('>')).unwrap_or_default();
+            let route = translate("label-way", &[("from", from.to_owned()), ("to", to.to_owned())]);
+            (kind.map_or_else(|| translate("faults-message", &[]), |kind| kind.label.clone()), route)
         }
-    }
-}
-
-fn direction_label(from: &str, to: &str) -> String {
-    translate("label-way", &[("from", from.to_owned()), ("to", to.to_owned())])
-}
-
-/// Returns the fault that applies `decl` to `hit`, and its menu label. Returns `None` if the fault does not
-/// fit that target or would have no effect.
-fn applicable_fault(run: &Run, decl: &FaultDecl, hit: &Hit) -> Option<(Fault, String)> {
-    if no_op_reason(&run.scenario, &decl.kind).is_some() {
-        return None;
-    }
-    let fault_type = FaultType::from_id(&decl.kind);
-    let mut label = decl.label.clone();
-    let target = match (hit, decl.target) {
-        (Hit::Node(name), TargetKind::Node) => {
-            let node = run.frame.nodes.iter().find(|node| node.name == *name)?;
-            // A stopped node can only be restarted, and a running node cannot be.
-            let is_stopped = matches!(node.status(), NodeStatus::Crashed | NodeStatus::Paused);
-            let is_restart = fault_type == Some(FaultType::Restart);
-            if is_restart != is_stopped {
-                return None;
-            }
-            Target::Node(name.clone())
-        }
-        (Hit::Box(node_box), TargetKind::Node) => {
-            let is_restart = fault_type == Some(FaultType::Restart);
-            let mut servers = run.frame.nodes.iter().filter(|node| node_box.servers.contains(&node.name));
-            if !servers.any(|node| is_restart == (node.status() != NodeStatus::Up)) {
-                return None;
-            }
-            node_box.server_target()
-        }
-        (Hit::Box(node_box), TargetKind::Groups) if fault_type == Some(FaultType::Partition) => {
-            return Some((node_box.cut_off(), translate("menu-cut-off", &[])));
-        }
-        // Cutting a node cuts all of its links.
-        (Hit::Node(name), TargetKind::Link) if fault_type == Some(FaultType::Cut) => {
-            label = translate("menu-all", &[("what", label)]);
-            Target::Node(name.clone())
-        }
-        (Hit::Link { from, to }, TargetKind::Link) => {
-            if fault_type == Some(FaultType::OneWay) {
-                label = format!("{label}, {}", direction_label(from, to));
-            }
-            tool::link_target(&decl.kind, from, to)
-        }
-        (Hit::Message(id), TargetKind::Message) => Target::Message(id.parse().ok()?),
-        _ => return None,
     };
-    let mut fault = Fault::new(Duration::ZERO, &decl.kind);
-    fault.target = target;
-    Some((fault, label))
+    (title, detail, Selection::of_hit(target, run))
 }

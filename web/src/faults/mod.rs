@@ -1,12 +1,11 @@
-//! The tools for injecting faults.
+//! The ways to inject a fault.
 //!
-//! `tool` turns clicks on the stage into a fault. Users pick a tool from the `palette` and adjust it in
-//! `tool_options`, or they inject a fault directly from the context `menu` or the `dialog` that lists all
-//! faults.
+//! A click on a node, a link or a box opens its `menu`, which shows what `offers` lists for that target. The `dialog` has
+//! every fault with its options, and `partition` is the one mode, in which the user draws a line across the map.
 
 pub mod dialog;
 pub mod featured;
 pub mod menu;
-pub mod palette;
+pub mod offers;
+pub mod partition;
 pub mod tool;
-pub mod tool_options;

@@ -7,12 +7,11 @@ use netsplit_lab::i18n::text::{condition_name, invariant_name, raw_message, tran
 use yew::prelude::*;
 
 use super::view::{property_row, section_title};
-use crate::faults::tool::Hit;
 use crate::msg::Msg;
 use crate::run::model::Run;
 use crate::search::entry::simplify_button;
 use crate::sheets::model::SheetMsg;
-use crate::stage::model::StageMsg;
+use crate::shell::model::{Selection, ShellMsg};
 use crate::util::format;
 use crate::verdict::model::{grade_label_id, grade_style};
 use crate::widgets::dom::{El, el};
@@ -28,9 +27,8 @@ pub fn view(run: &Run, dispatch: &Callback<Msg>, index: usize) -> El {
     };
     let node_row = |name: &String| {
         let node = run.frame.nodes.iter().find(|node| node.name == *name)?;
-        let link = el("button")
-            .class("link")
-            .emit_on_click(dispatch, StageMsg::Click(Some(Hit::Node(name.clone()))));
+        let link =
+            el("button").class("link").emit_on_click(dispatch, ShellMsg::Select(Selection::Node(node.id)));
         let facts = session.inspect_node(node.id).facts;
         let first_facts = facts.into_iter().take(MAX_FACTS_PER_NODE);
         let facts: Vec<String> = first_facts.map(|(label, value)| format!("{label} {value}")).collect();

@@ -14,10 +14,11 @@ use super::structures::{self, MAX_ROWS, value_with_swatch};
 use super::view::{fault_button, property_row, section_title};
 use super::{console, internals, last_change};
 use crate::faults::featured::{featured_actions, is_available};
-use crate::faults::menu::node_actions;
+use crate::faults::offers::node_action;
 use crate::faults::tool::POWER_CUT;
 use crate::msg::Msg;
 use crate::run::model::Run;
+use crate::settings::params;
 use crate::stage::theme;
 use crate::util::format;
 use crate::widgets::dom::{El, el, fragment};
@@ -121,7 +122,7 @@ fn summary(run: &Run, dispatch: &Callback<Msg>, node: &NodeFrame) -> El {
             .child(property_row(raw_message("node-waiting"), queue_length))
     };
     let button = |kind: &str| {
-        let label = run.find_tool(kind).map(|decl| decl.label).unwrap_or_default();
+        let label = run.find_fault(kind).map(|decl| decl.label).unwrap_or_default();
         fault_button(dispatch, kind, &label, Target::Node(node.name.clone()))
     };
     let start_stop_buttons = if is_stopped(node) {
@@ -131,10 +132,13 @@ fn summary(run: &Run, dispatch: &Callback<Msg>, node: &NodeFrame) -> El {
     };
     let slow_button =
         (!is_stopped(node) && !node.client && !run.screen_layout.hides_slow_button).then(|| button("slow"));
-    // The toolbar's faults hit a whole machine, so the actions on its containers need buttons here.
+    // Faults hit a whole machine, so the actions on its containers need buttons here.
     let has_containers = netsplit_lab::capabilities_of(&run.scenario).has_containers;
     let has_buttons = has_containers || featured_actions(run).next().is_some();
-    let action_buttons = node_actions(run, &node.name).filter(|_| has_buttons).map(|(decl, msg)| {
+    let algorithm = params::algorithm_of(&run.catalog, &run.scenario).filter(|_| has_buttons);
+    let actions = algorithm.into_iter().flat_map(|algorithm| &algorithm.actions);
+    let actions = actions.filter_map(|decl| Some((decl, node_action(run, decl, &node.name)?)));
+    let action_buttons = actions.map(|(decl, msg)| {
         let button = el("button").class("btn line sm").bool_attr("disabled", !is_available(run, &decl.kind));
         button.emit_on_click(dispatch, msg).child(&decl.label)
     });

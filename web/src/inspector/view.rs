@@ -7,13 +7,12 @@ use yew::prelude::*;
 
 use super::{fault, guide, invariant, link, message, node, violation};
 use crate::branches::view::{branch_actions, branch_inspector};
-use crate::faults::tool::{self, Hit};
+use crate::faults::tool;
 use crate::msg::Msg;
 use crate::run::actions::RunMsg;
 use crate::run::model::Run;
 use crate::shell::mode::Mode;
 use crate::shell::model::{Selection, ShellMsg, Ui};
-use crate::stage::model::StageMsg;
 use crate::util::format;
 use crate::widgets::dom::{Content, El, el, fragment};
 use crate::widgets::icons::icon;
@@ -42,8 +41,10 @@ pub fn inspector_panel(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
 fn overview(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
     let nodes = run.frame.nodes.iter().filter(|node| node.is_present()).take(MAX_NODE_CHIPS);
     let chip = |node: &NodeFrame| {
-        let hit = Hit::Node(node.name.clone());
-        el("button").class("chip").emit_on_click(dispatch, StageMsg::Click(Some(hit))).child(&node.name)
+        el("button")
+            .class("chip")
+            .emit_on_click(dispatch, ShellMsg::Select(Selection::Node(node.id)))
+            .child(&node.name)
     };
     fragment()
         .child(guide::view(run).map(|guide| el("div").class("ins").child(guide)))
@@ -53,7 +54,7 @@ fn overview(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
         .child((ui.mode == Mode::Workbench).then(|| branch_actions(run, ui, dispatch)))
 }
 
-/// Lists the run's faults. Small screens need this, because their timeline has no fault buttons.
+/// Lists the run's faults. The one-line timeline has no buttons for them.
 fn fault_list(run: &Run, dispatch: &Callback<Msg>) -> El {
     let chip = |fault: &FaultBlock| {
         el("button")

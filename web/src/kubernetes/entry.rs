@@ -57,7 +57,7 @@ impl Screen for KubectlState {
         let Context { run, ui, dispatch, .. } = cx;
         let page = &Page { state: self, run, ui, dispatch };
         match region {
-            Region::BelowFaultTools if has_cluster(run) => view::bar(page),
+            Region::AboveStage if has_cluster(run) => view::bar(page),
             Region::Dialog if ui.dialog == Some(MANIFEST_DIALOG) => {
                 Some(black_box::<fn(&Page<'_>) -> El>(manifest::sheet)(page))
             }

@@ -76,14 +76,15 @@ pub fn lesson_refusal(cx: &Context, msg: &Msg) -> Option<String> {
             | PlaybackMsg::SetScrubbing(_),
         ) => true,
         Msg::Playback(_)
-        | Msg::Stage(StageMsg::SelectTool(Some(_)))
+        | Msg::Stage(StageMsg::TogglePartition | StageMsg::Shortcut(_))
         | Msg::Run(RunMsg::InjectFault(_))
         | Msg::Search(_)
             if active.blocks_playback() =>
         {
             return Some(translate("lesson-answer-first", &[]));
         }
-        Msg::Stage(StageMsg::SelectTool(Some(kind))) => has_tool(kind),
+        Msg::Stage(StageMsg::TogglePartition) => has_tool("partition"),
+        Msg::Stage(StageMsg::Shortcut(kind)) => has_tool(kind),
         Msg::Run(RunMsg::InjectFault(fault)) => has_tool(&fault.kind),
         Msg::Run(RunMsg::PerformAction(action)) => has_tool(&action.kind),
         Msg::Run(RunMsg::HealFault(_) | RunMsg::HealAll) => has_tool("heal"),

@@ -83,7 +83,7 @@ fn show_lesson_tab(cx: &mut Context, tab: Option<Tab>) {
     cx.request(Command::TabSelected);
     // The space-time diagram takes the place of the map, so the drawer would only cover it.
     let opens_drawer = tab.is_some_and(|tab| tab != Tab::SpaceTime);
-    cx.ui.drawer = if opens_drawer { Drawer::Analysis } else { Drawer::Closed };
+    cx.ui.drawer = if opens_drawer { Drawer::Details } else { Drawer::Closed };
 }
 
 fn go_to_lesson_step(cx: &mut Context, step: usize) {
@@ -115,7 +115,7 @@ fn go_to_lesson_step(cx: &mut Context, step: usize) {
         // The step continues the open run.
         None => {
             // Deselect the previous step's tool, as opening a run would.
-            cx.request(Command::SetTool(None));
+            cx.request(Command::CancelPartition);
             begin_lesson_step(cx);
             save_run_to_history(cx);
         }
@@ -179,7 +179,7 @@ pub fn check_lesson_goal(cx: &mut Context) {
     if active.check_goal(session.experiment()) {
         let step = active.step_index + 1;
         // The tool's instructions would take the room of the outcome.
-        cx.request(Command::SetTool(None));
+        cx.request(Command::CancelPartition);
         cx.focus.scroll_to_id = Some(TAKEAWAY_ID);
         send_lesson_event(cx, "goal", json!({ "id": step, "reached": true }));
         save_lesson_progress(cx);
@@ -223,7 +223,7 @@ fn show_lesson_result(cx: &mut Context) {
     let Some(active) = cx.ui.lesson.as_deref_mut() else { return };
     active.result = Some(ResultCard::default());
     suggest_next_lessons(active, cx.ui.mode);
-    cx.request(Command::SetTool(None));
+    cx.request(Command::CancelPartition);
     cx.focus.pending_selector = Some(HEADING_SELECTOR);
 }
 

@@ -15,7 +15,7 @@ pub fn view_switch(ui: &Ui, active: &ActiveLesson, dispatch: &Callback<Msg>) -> 
     if !active.has_tool("panels") || active.blocks_playback() {
         return None;
     }
-    let current = (ui.shows_diagram() || ui.is_drawer_open(Drawer::Analysis)).then_some(ui.tab);
+    let current = (ui.shows_diagram() || ui.is_drawer_open(Drawer::Details)).then_some(ui.tab);
     let tabs = Tab::ALL.into_iter().filter(|(tab, _)| matches!(tab, Tab::Events | Tab::SpaceTime));
     let views = [(None, "label-stage")].into_iter().chain(tabs.map(|(tab, label_id)| (Some(tab), label_id)));
     let buttons = views.map(|(tab, label_id)| {

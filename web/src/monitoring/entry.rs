@@ -58,7 +58,7 @@ pub enum Setting {
 pub enum Slot {
     /// Beside the map and below the board.
     Stage,
-    /// At the bottom of the right column.
+    /// In a tab of the details.
     Side,
     #[default]
     BelowStage,
@@ -83,6 +83,7 @@ impl Screen for DashboardScreen {
             cx.run.frame.nodes.iter().filter(|node| monitoring::NODES.contains(&node.name.as_str()));
         let layout = &mut cx.run.screen_layout;
         layout.observer_count = monitors.count() as u64;
+        layout.has_dashboard_tab = placement.slot == Slot::Side;
         layout.alert_rows = *alert_rows;
         layout.stage_panel = placement.area;
         (layout.replaces_board, layout.replaces_graph) = (placement.replaces_board, placement.has_chart);
@@ -101,7 +102,7 @@ impl Screen for DashboardScreen {
         };
         match (region, state.placement.slot) {
             (Region::InStage, Slot::Stage)
-            | (Region::SideFooter, Slot::Side)
+            | (Region::Dashboard, Slot::Side)
             | (Region::BelowStage, Slot::BelowStage) => view::panel(page),
             (Region::Alerts(area), _) => Some(lane::draw(state, area)),
             (Region::Dialog, _) => dialog::body(page),

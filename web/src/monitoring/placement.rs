@@ -7,8 +7,6 @@ use netsplit_lab::stage::Rect;
 
 use crate::monitoring::entry::Slot;
 
-/// The narrowest window in which the workbench always shows its right column (px).
-const SIDE_COLUMN_WIDTH: f64 = 1180.0;
 /// The height of a panel without a chart (px).
 const EDITOR_HEIGHT: f64 = 112.0;
 /// On a lower stage, the chart also replaces the rows that accompany a graph (px).
@@ -33,8 +31,6 @@ pub struct Surroundings {
     pub scale: f64,
     /// Whether there is a single stage that can give up half of its width.
     pub can_split_stage: bool,
-    /// Whether the open tab, such as the inspector, needs the whole right column.
-    pub needs_side_column: bool,
     pub has_board: bool,
     pub has_graph: bool,
     /// Whether a story's callouts may point at the board.
@@ -64,10 +60,8 @@ impl Surroundings {
             Slot::BelowStage => self.has_board && height < TALL_WINDOW,
         };
         let needs_board = self.is_narrated || (self.layout == Layout::Lesson && !self.has_graph);
-        let starts_folded = (displaces_board && needs_board)
-            || (slot == Slot::Side && self.needs_side_column)
-            || height < 480.0;
-        let is_folded = slot != Slot::Stage && self.prefers_folded.unwrap_or(starts_folded);
+        let starts_folded = (displaces_board && needs_board) || height < 480.0;
+        let is_folded = slot == Slot::BelowStage && self.prefers_folded.unwrap_or(starts_folded);
         let keeps_graph = slot == Slot::Stage && self.has_graph && self.is_narrated && !self.is_edited;
         let has_chart = !is_folded && !keeps_graph;
         let replaces_board = has_chart && displaces_board;
@@ -81,7 +75,7 @@ impl Surroundings {
         let min_height = if self.has_graph { 620.0 } else { 700.0 };
         let can_split = self.can_split_stage && height >= min_height;
         match self.layout {
-            Layout::Workbench if width >= SIDE_COLUMN_WIDTH && !self.has_graph => Slot::Side,
+            Layout::Workbench if !self.has_graph => Slot::Side,
             Layout::Workbench | Layout::Lesson if can_split && self.has_graph && width >= 1280.0 => {
                 Slot::Stage
             }

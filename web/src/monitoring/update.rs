@@ -20,7 +20,7 @@ use crate::playback::model::PlayState;
 use crate::run::model::error_toast;
 use crate::screens::Stages;
 use crate::shell::mode::Mode;
-use crate::shell::model::{Drawer, Tab, Toast};
+use crate::shell::model::{Tab, Toast};
 use crate::stage::draw::stage_layout_size;
 
 /// During playback, the dashboard waits this many times as long as its last update took.
@@ -91,7 +91,9 @@ fn add_prometheus(cx: &mut Context) {
     if cx.ui.mode == Mode::Story {
         set_story_mode(cx, false);
     }
-    (cx.ui.drawer, cx.ui.tab) = (Drawer::Closed, Tab::Metrics);
+    if cx.ui.mode == Mode::Workbench {
+        cx.ui.open_tab(Tab::Dashboard);
+    }
 }
 
 /// Runs the scenario again with the form's settings, or without Prometheus. On failure, the form says why.
@@ -184,7 +186,6 @@ fn surroundings(
         scale: pixel_ratio / stages.surfaces.pixel_ratio,
         can_split_stage: !has_own_map && !run.is_comparing() && !has_end_card && ui.sheet.is_none(),
         has_board: board.is_some() && (is_narrated || !stages.stage.board.is_folded),
-        needs_side_column: ui.tab != Tab::Metrics,
         has_graph: run.scenario.system.algorithm == monitoring::SYSTEM && !run.is_comparing(),
         is_narrated,
         is_edited: state.panel != state.config.panel,

@@ -76,7 +76,7 @@ fn header(page: &Page<'_>) -> El {
     let title_id =
         if panel.truth == "none" { "dashboard-title".to_owned() } else { truth_message(&panel.truth) };
     let run_name = page.run.is_comparing().then(|| el("span").child("A: "));
-    let fold = (placement.slot != Slot::Stage).then(|| {
+    let fold = (placement.slot == Slot::BelowStage).then(|| {
         let icon_id = if placement.is_folded { "i-up" } else { "i-down" };
         page.icon_button(icon_id, "dashboard-fold", DashboardMsg::ToggleFolded)
             .attr("aria-expanded", !placement.is_folded)

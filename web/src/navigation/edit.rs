@@ -15,10 +15,18 @@ use crate::shell::model::{Dialog, Selection, Tab, Toast};
 
 /// Applies an edit to the run. Returns the index of the fault that it injected, if any.
 pub fn edit_run(cx: &mut Context, msg: RunMsg) -> Option<usize> {
-    let effects = cx.run.update(msg);
+    let mut effects = cx.run.update(msg);
     let new_fault = effects.new_fault;
-    if new_fault.is_some() && matches!(cx.ui.dialog, Some(Dialog::Faults)) {
+    if new_fault.is_some() && matches!(cx.ui.dialog, Some(Dialog::Faults(_))) {
         set_dialog(cx, None);
+    }
+    // The home page has its own Undo button, and a lesson restarts the step instead.
+    if let Some(session) =
+        cx.run.session.as_ref().filter(|_| cx.ui.mode != Mode::Welcome && cx.ui.lesson.is_none())
+        && let Some(fault) =
+            new_fault.and_then(|index| session.experiment().faults().into_iter().find(|it| it.index == index))
+    {
+        effects.toast = Some(Toast::undoable(translate("done-fault-in", &[("fault", fault.label)]), 8000.0));
     }
     apply_effects(cx, effects);
     new_fault

@@ -13,7 +13,6 @@ pub fn choose_story_mode(cx: &mut Context, link: &str, scenario: &Scenario) {
     if matches!(cx.ui.mode, Mode::Workbench | Mode::Story) {
         let story_mode = cx.ui.lesson.is_none() && opens_as_story(link, scenario, &cx.ui.options);
         cx.ui.mode = if story_mode { Mode::Story } else { Mode::Workbench };
-        cx.ui.compact = cx.is_compact();
     }
 }
 
@@ -25,13 +24,11 @@ pub fn set_story_mode(cx: &mut Context, story_mode: bool) {
     }
     cx.ui.mode = to;
     if story_mode {
-        // A story has no toolbar, and an active tool's options would replace the legend.
-        cx.request(Command::SetTool(None));
+        cx.request(Command::CancelPartition);
     }
     save_run_to_history(cx);
     // Move the focus to the play button, which exists in both modes.
     cx.focus.pending_selector = Some(".play");
-    cx.ui.compact = cx.is_compact();
 }
 
 /// Switches to story mode or the workbench at the user's request, and remembers the choice.

@@ -21,7 +21,7 @@ use crate::playback::model::PlayState;
 use crate::run::model::error_toast;
 use crate::run::session::Session;
 use crate::shell::mode::Mode;
-use crate::shell::model::{Dialog, Drawer, Selection, Tab, Toast};
+use crate::shell::model::{Dialog, Selection, Tab, Toast};
 
 /// The time budget for finding the start of a story when it opens (ms).
 const FIND_START_BUDGET_MS: f64 = 250.0;
@@ -96,13 +96,14 @@ pub fn install_session(cx: &mut Context, mut session: Session, play_state: PlayS
     cx.request(Command::RunOpened { has_new_cluster });
     // Guided steps appear in the inspector tab.
     if starts_guided_steps && cx.ui.mode == Mode::Workbench {
-        cx.ui.tab = Tab::Inspector;
-        cx.ui.drawer = if cx.is_compact() { Drawer::Analysis } else { Drawer::Closed };
+        cx.ui.open_tab(Tab::Inspector);
     }
     cx.run.open_error = None;
     reset_comparison(cx);
     reset_for_new_branch(cx);
-    cx.ui.selection = selection;
+    if selection != Selection::None {
+        cx.ui.inspect(selection);
+    }
     begin_lesson_step(cx);
     on_run_changed(cx);
 }

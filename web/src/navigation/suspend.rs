@@ -61,7 +61,6 @@ pub fn resume_suspended_run(cx: &mut Context) {
 
 fn switch_to(cx: &mut Context, session: Session, play_state: PlayState) {
     (cx.ui.drawer, cx.ui.show_notes, cx.ui.toast) = (Drawer::Closed, false, None);
-    cx.ui.compact = cx.is_compact();
     install_session(cx, session, play_state);
     cx.focus.opener = None;
     cx.focus.pending_selector = Some(".taught .rail h2, .play");

@@ -8,14 +8,13 @@ use super::history::SEEK_BUDGET_MS;
 use super::open::open_scenario;
 use super::suspend::return_from_story;
 use crate::browser;
-use crate::context::{Command, Context};
-use crate::faults::tool::ActiveTool;
+use crate::context::Context;
 use crate::playback::model::PlayState;
 use crate::run::undo::HistoryStep;
 use crate::shell::model::{Selection, Toast};
 
-/// Undoes or redoes one edit. The active `tool` stays if the setup is unchanged.
-pub fn undo_or_redo(cx: &mut Context, step: HistoryStep, tool: Option<ActiveTool>) {
+/// Undoes or redoes one edit.
+pub fn undo_or_redo(cx: &mut Context, step: HistoryStep) {
     let is_undo = step == HistoryStep::Undo;
     if is_undo && !cx.run.history.can_step(step) && !cx.run.suspended.is_empty() {
         return return_from_story(cx);
@@ -45,7 +44,6 @@ pub fn undo_or_redo(cx: &mut Context, step: HistoryStep, tool: Option<ActiveTool
         // A fault is selected by its index, which the step may have changed.
         if same_setup && !matches!(selection, Selection::Fault(_)) {
             cx.ui.selection = selection;
-            cx.request(Command::SetTool(tool));
         }
     }
     let (before, after) = if is_undo { (&*document, &previous) } else { (&previous, &*document) };

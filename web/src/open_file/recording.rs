@@ -51,9 +51,9 @@ pub fn recording_refusal(cx: &Context, msg: &Msg) -> Option<String> {
         | Msg::Compare(_)
         | Msg::Search(_)
         | Msg::Sweep(SweepMsg::Start)
-        | Msg::Stage(StageMsg::SelectTool(Some(_)))
+        | Msg::Stage(StageMsg::TogglePartition | StageMsg::Shortcut(_))
         | Msg::Sheets(SheetMsg::Open(Some(Sheet::Sweep | Sheet::Cap(_))))
-        | Msg::Shell(ShellMsg::SetDialog(Some(Dialog::Faults))) => "file-recording-fixed",
+        | Msg::Shell(ShellMsg::SetDialog(Some(Dialog::Faults(_)))) => "file-recording-fixed",
         _ => return None,
     };
     Some(translate(reason, &[]))

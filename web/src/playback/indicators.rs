@@ -59,14 +59,14 @@ pub fn draw_time_indicators(
         Some(Indicator::Clock) | None => Indicator::Playhead,
     });
     let progress = (now as f64 / cx.run.timeline_end.max(1) as f64).min(1.0);
-    let axis::Gutters { left, right } = axis::gutters(cx.ui.compact);
+    let axis::Gutters { left, right } = axis::gutters(&cx.ui);
     let lookahead = session.lookahead.as_ref().filter(|_| cx.ui.has_story_timeline(&cx.run));
     let (timeline_width, _) = cx.ui.timeline_size;
     let x = match lookahead {
         Some(lookahead) => timeline::playhead_x(lookahead, now, timeline_width),
         None => left + (timeline_width - left - right) * progress,
     };
-    if cx.ui.compact {
+    if !cx.ui.has_full_timeline() {
         if let Some(playhead) = surfaces.refs.playhead.cast::<Element>() {
             browser::set_style(&playhead, "transform", &format!("translateX({x:.2}px)"));
         }

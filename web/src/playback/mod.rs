@@ -5,4 +5,5 @@
 
 pub mod indicators;
 pub mod model;
+pub mod speed_menu;
 pub mod view;

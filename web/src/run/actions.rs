@@ -1,7 +1,7 @@
 //! Messages that edit the run, and the [`Effects`] that an edit has on the rest of the page.
 
 use netsplit_lab::i18n::text::translate;
-use netsplit_lab::scenario::{Action, Fault, Problems, Target};
+use netsplit_lab::scenario::{Action, Fault, Problems};
 
 use super::fault_drag::DragHandle;
 use super::model::{Run, error_toast};
@@ -133,13 +133,7 @@ impl Run {
         }
     }
 
-    /// Injects a fault. The palette also offers operator actions as tools, so if `fault.kind` names one, this
-    /// performs that action instead.
     fn inject(&mut self, fault: Fault) -> Effects {
-        if let (Some(action), Target::Node(node)) = (self.find_action(&fault.kind), &fault.target) {
-            let action = Action { kind: action.kind.clone(), node: Some(node.clone()), ..Action::default() };
-            return self.update(RunMsg::PerformAction(action));
-        }
         let (new_fault, effects) = self.try_edit(|session| session.inject(tool::to_document_fault(fault)));
         Effects { new_fault, ..effects }
     }

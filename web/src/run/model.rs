@@ -13,7 +13,7 @@ use super::session::Session;
 use super::session::panels::Panels;
 use super::undo::{HistoryStep, UndoHistory};
 use crate::breakpoints::model::Breakpoints;
-use crate::faults::tool::{self, action_as_tool};
+use crate::faults::tool;
 use crate::lesson::model::ActiveLesson;
 use crate::navigation::request;
 use crate::screens::model::ScreenLayout;
@@ -146,10 +146,9 @@ impl Run {
             .is_some_and(|session| netsplit_lab::present::code::is_immune(session.experiment(), node))
     }
 
-    /// Looks up a palette tool, which is a fault or an operator action.
-    pub fn find_tool(&self, kind: &str) -> Option<FaultDecl> {
-        let fault = tool::available_faults(&self.catalog).find(|decl| decl.kind == kind);
-        fault.or_else(|| self.find_action(kind).map(action_as_tool))
+    /// Looks up a kind of fault.
+    pub fn find_fault(&self, kind: &str) -> Option<FaultDecl> {
+        tool::available_faults(&self.catalog).find(|decl| decl.kind == kind)
     }
 
     /// Recomputes the descriptions on the undo and redo buttons.

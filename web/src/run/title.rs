@@ -19,6 +19,8 @@ pub fn server_count(frame: &Frame) -> u64 {
 /// The heading of a run.
 pub struct RunTitle {
     pub title: String,
+    /// The name of the algorithm, or what is being compared.
+    pub system: String,
     /// The algorithm and the size of the cluster, or what is being compared.
     pub subtitle: String,
 }
@@ -63,5 +65,5 @@ pub fn run_title(run: &Run) -> RunTitle {
             .map_or_else(String::new, |pattern| pattern.label.clone()),
         (title, _) => title.to_owned(),
     };
-    RunTitle { title, subtitle }
+    RunTitle { title, system: if second_run.is_some() { subtitle.clone() } else { name }, subtitle }
 }

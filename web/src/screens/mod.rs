@@ -61,14 +61,19 @@ pub struct Stages<'a> {
 /// A place in the page that a screen can fill. An index is 0 for the open run, and 1 for a compared run.
 #[derive(Clone, Copy)]
 pub enum Region<'a> {
-    /// The heading in the top bar.
+    /// The place beside the run's title.
     Title,
-    /// The first buttons in the top bar.
+    /// The first buttons in the run's bar.
     Actions,
-    /// The left column.
+    /// Items in the menu of the run's title.
+    RunMenu,
+    /// Buttons in the tool row, after the settings.
+    Tools,
+    /// The items of the screen's [`Menu::Screen`](crate::shell::model::Menu::Screen) with this title id.
+    Menu(&'static str),
+    /// The left column, if there is a [`model::ScreenLayout::rail_label`].
     Rail,
-    AboveFaultTools,
-    BelowFaultTools,
+    AboveStage,
     /// The [`model::ScreenLayout::stage_panel`].
     InStage,
     /// The map that replaces a run's stage.
@@ -80,10 +85,10 @@ pub enum Region<'a> {
     SidePanel,
     /// The content of the inspector's tab.
     Inspector,
-    /// The button that closes the right column.
-    SideClose,
-    /// The bottom of the right column.
-    SideFooter,
+    /// The content of the dashboard's tab.
+    Dashboard,
+    /// The content of the settings drawer.
+    Settings,
     /// A run's lane of response times on the timeline.
     Requests(usize),
     Alerts(&'a AlertArea<'a>),

@@ -7,14 +7,14 @@ use netsplit_lab::stage::Rect;
 pub struct ScreenLayout {
     /// CSS classes for the page's root.
     pub classes: &'static str,
-    /// The ids of the left column's label and icon, if it holds something other than the setup.
-    pub rail_label: Option<(&'static str, &'static str)>,
-    /// The workload's settings, if the setup panel offers only these and no choice of algorithm.
+    /// The message id of the left column's name, if there is such a column.
+    pub rail_label: Option<&'static str>,
+    /// The workload's settings, if the drawer offers only these.
     pub workload_params: Option<&'static [&'static str]>,
-    /// Whether the side panel is closed until the user asks for it. The footer is then flat as well.
-    pub hides_side_panel: bool,
+    /// Whether the dashboard is in a tab of the details, and not beside the stage.
+    pub has_dashboard_tab: bool,
 
-    /// Whether a screen draws its own map in place of the stage, and has the fault tools in the left column.
+    /// Whether a screen draws its own map in place of the stage.
     pub replaces_map: bool,
     /// Whether a screen takes much of the stage's height.
     pub shortens_stage: bool,

@@ -57,7 +57,7 @@ pub fn search_button(class: &'static str, dispatch: &Callback<Msg>) -> El {
         .attr("aria-label", raw_message("find-title"))
         .attr("aria-haspopup", "dialog")
         .emit_on_click(dispatch, SearchMsg::Open)
-        .child(icon("i-search", "i16"))
+        .child(icon("i-bolt", "i16"))
         .child(el("span").class("word").child(raw_message("find-title")))
 }
 

@@ -6,6 +6,7 @@
 
 pub mod difference;
 pub mod distributions;
+pub mod key;
 pub mod params;
 pub mod presets;
 pub mod slider;

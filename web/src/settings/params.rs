@@ -6,6 +6,7 @@ use std::borrow::Cow;
 
 use netsplit_lab::i18n::numbers;
 use netsplit_lab::i18n::text::translate;
+use netsplit_lab::present::kubernetes::REPLACED_BY_MANIFEST;
 use netsplit_lab::scenario::catalogue::{AlgorithmDecl, Catalogue, ParamDecl, ParamKind};
 use netsplit_lab::scenario::json::parse_number;
 use netsplit_lab::scenario::record::Field;
@@ -43,6 +44,16 @@ pub fn system_params<'a>(catalog: &'a Catalogue, scenario: &Scenario) -> Cow<'a,
 /// Looks up one of the [`system_params`].
 pub fn system_param(catalog: &Catalogue, scenario: &Scenario, id: &str) -> Option<ParamDecl> {
     system_params(catalog, scenario).iter().find(|decl| decl.id == id).cloned()
+}
+
+/// Returns whether a parameter switches on a planted bug.
+pub fn is_planted_bug(decl: &ParamDecl) -> bool {
+    decl.id == "broken"
+}
+
+/// Returns whether a parameter has no effect, because the scenario's manifest says the same.
+pub fn is_replaced_by_manifest(scenario: &Scenario, id: &str) -> bool {
+    scenario.has_manifest() && REPLACED_BY_MANIFEST.contains(&id)
 }
 
 /// Returns a parameter's value as JSON, or its default if the scenario does not set it.

@@ -61,7 +61,7 @@ fn labeled(decl: &ParamDecl, body: El) -> El {
 fn choice_control(param: &ParamControl<'_>, options: &[(String, String)], control: Control) -> El {
     let ParamControl { decl, value, on_change, .. } = param;
     let current = value.as_str().unwrap_or_default();
-    // The row is 226 px wide. A button takes about 6 px per letter plus 14 px of padding.
+    // The narrowest row is 226 px wide. A button takes about 6 px per letter plus 14 px of padding.
     let letter_count: usize = options.iter().map(|(_, label)| label.len()).sum();
     let fits_in_row = letter_count * 6 + options.len() * 14 <= 226;
     let body = if control == Control::Segmented && fits_in_row {

@@ -1,10 +1,12 @@
-//! The setup panel: algorithm, parameters, workload, network and seed.
+//! A run's settings: the `chips` above the map, and the `drawer` with all of them.
 //!
-//! The panel is generated from the catalog's parameter declarations. `settings::params` reads and writes
-//! their values, and `controls` builds an input for each. Changing the setup restarts the run.
+//! Both are generated from the catalog's parameter declarations. `settings::params` reads and writes
+//! their values, `view` groups them, and `controls` builds an input for each. Changing a setting restarts the run.
 
+pub mod chips;
 pub mod controls;
 mod density;
+pub mod drawer;
 pub mod model;
 pub mod update;
 pub mod view;

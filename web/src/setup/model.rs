@@ -28,6 +28,8 @@ pub enum SetupMsg {
     ApplyPreset(String),
     /// Sets the seed from typed text.
     SetSeed(String),
+    /// Renames the run, which continues where it is.
+    SetTitle(String),
     /// Picks a random seed.
     RandomizeSeed,
     /// Doubles the duration of the run, up to the limit.
@@ -74,6 +76,7 @@ impl SetupMsg {
                 }
             }
             Self::SetSeed(text) => scenario.seed = Seed::from_text(text.trim()),
+            Self::SetTitle(title) => scenario.title.clone_from(title),
             Self::DoubleDuration => {
                 let limit = Duration(netsplit_lab::capabilities_of(scenario).max_duration);
                 scenario.duration = Duration(scenario.duration.nanos() * 2).min(limit);

@@ -3,16 +3,20 @@
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::workbench_scenario;
+use serde_json::Value;
 
 use super::model::SetupMsg;
 use crate::browser;
 use crate::context::Context;
 use crate::navigation::history::{SEEK_BUDGET_MS, clear_run_url};
-use crate::navigation::open::{install_session, open_playing, open_welcome_scenario, show_open_error};
+use crate::navigation::open::{
+    install_session, open_playing, open_scenario, open_welcome_scenario, show_open_error,
+};
 use crate::playback::model::PlayState;
-use crate::run::model::error_toast;
+use crate::run::model::{Run, error_toast};
 use crate::run::session::Session;
-use crate::settings::params;
+use crate::settings::difference::{Difference, comparable_params};
+use crate::settings::params::{self, Section};
 use crate::shell::mode::Mode;
 use crate::shell::model::Toast;
 
@@ -31,6 +35,7 @@ pub fn update_setup(cx: &mut Context, msg: SetupMsg) {
             apply_setup_change(cx, &SetupMsg::from_random_bits(bits));
         }
         SetupMsg::DoubleDuration => extend_run(cx),
+        SetupMsg::SetTitle(title) => rename_run(cx, &title),
         // This includes `ChooseAlgorithm` during a lesson, which swaps the algorithm in place.
         _ => apply_setup_change(cx, &msg),
     }
@@ -59,7 +64,8 @@ fn apply_setup_change(cx: &mut Context, msg: &SetupMsg) {
     let was_playing = session.playback.playing || session.finished();
     let old_seed = cx.run.scenario.seed.clone();
     match session.reopen_with(&mut |scenario| msg.apply(&cx.run.catalog, scenario)) {
-        Ok(next) => {
+        Ok(mut next) => {
+            next.previous_setting = previous_setting(&cx.run, msg).filter(|_| !cx.run.is_comparing());
             install_session(cx, next, PlayState::playing_if(was_playing));
             if now > 0 {
                 let text_id =
@@ -75,7 +81,30 @@ fn apply_setup_change(cx: &mut Context, msg: &SetupMsg) {
     }
 }
 
-/// Opens a run with another algorithm. If the settings carried over are invalid for it, keeps only the
+/// Returns the setting that `msg` is about to change with its current value, if a comparison can vary it.
+fn previous_setting(run: &Run, msg: &SetupMsg) -> Option<(Difference, Value)> {
+    let algorithm = params::algorithm_of(&run.catalog, &run.scenario)?;
+    match msg {
+        SetupMsg::SetNodeCount(_) => Some((Difference::Nodes, algorithm.node_count(&run.scenario).into())),
+        SetupMsg::SetParam { section: Section::System, id, .. } => {
+            let decl = comparable_params(&algorithm.params).find(|decl| decl.id == *id)?;
+            Some((Difference::Param(id.clone()), params::get(&run.scenario, Section::System, decl)))
+        }
+        _ => None,
+    }
+}
+
+/// Reopens the run at the same moment under another title.
+fn rename_run(cx: &mut Context, title: &str) {
+    let Some(session) = cx.run.session.as_ref() else { return };
+    let play_state = PlayState::playing_if(session.playback.playing);
+    let renamed = Scenario { title: title.trim().to_owned(), ..session.document() };
+    if !open_scenario(cx, renamed, play_state) {
+        show_open_error(cx);
+    }
+}
+
+/// Opens a run with another algorithm, or the same one with its defaults. If the settings carried over are invalid for it, keeps only the
 /// seed.
 fn switch_algorithm(cx: &mut Context, pattern: &str, algorithm: &str) {
     let defaults = workbench_scenario(pattern, algorithm);
@@ -97,7 +126,9 @@ fn switch_algorithm(cx: &mut Context, pattern: &str, algorithm: &str) {
     let had_faults = cx.run.session.is_some() && !current.faults.is_empty();
     if open_playing(cx, next) || open_playing(cx, seed_only) {
         clear_run_url();
-        if had_faults {
+        if current.system.algorithm == algorithm {
+            cx.show_toast(Toast::undoable(translate("anew-reset", &[]), 8000.0));
+        } else if had_faults {
             cx.show_toast(Toast::undoable(translate("anew-algorithm", &[]), 8000.0));
         }
     } else {

@@ -1,16 +1,14 @@
-//! Renders the setup panel: pattern, algorithm, parameters, workload, network and seed.
+//! Groups the controls for a run's settings: the system's own, the workload, the network and the seed.
 //!
-//! A *pattern* is a family of algorithms, such as leader election. Message ids and CSS classes call the panel
-//! the "rail". It is an island (see `shell::island`), which keeps the value of a slider during a drag.
+//! A *pattern* is a family of algorithms, such as leader election. The controls are in an island (see
+//! `shell::island`), which keeps the value of a slider during a drag.
 
 use netsplit_lab::catalog::advice::{Advice, advice};
 use netsplit_lab::i18n::text::{lookup, raw_message, translate, translate_count};
-use netsplit_lab::present::kubernetes::REPLACED_BY_MANIFEST;
 use netsplit_lab::scenario::Duration;
-use netsplit_lab::scenario::catalogue::{
-    AlgorithmDecl, Catalogue, Control, ParamDecl, ParamKind, PatternDecl, PresetValueDecl,
-};
+use netsplit_lab::scenario::catalogue::{AlgorithmDecl, Control, ParamDecl, ParamKind, PresetValueDecl};
 use netsplit_lab::scenario::document::Mode;
+use netsplit_lab::scenario::product::ProductNames;
 use netsplit_lab::{check_membership_changes, workbench_scenario};
 use serde_json::Value;
 use yew::prelude::*;
@@ -18,12 +16,11 @@ use yew::prelude::*;
 use super::controls::{ParamControl, param_control};
 use super::model::SetupMsg;
 use crate::lesson::model::Setting;
-use crate::msg::Msg;
 use crate::screens;
+use crate::settings::key::{product_names, real_name};
 use crate::settings::params::{self, Section};
 use crate::settings::presets;
 use crate::shell::island::{IslandMsg, IslandProps};
-use crate::shell::model::{Dialog, ShellMsg};
 use crate::sweep::view::sweep_button;
 use crate::widgets::controls::{dropdown, input_value, option};
 use crate::widgets::dom::{El, el, fragment};
@@ -52,159 +49,174 @@ const MAIN_NETWORK_PARAMS: [&str; 2] = ["latency", "loss"];
 const MAIN_WORKLOAD_PARAMS: [&str; 6] = ["clients", "mode", "rate", "think", "read_share", "skew"];
 
 /// The state that the panel's controls are rendered from.
-struct SetupPanel<'a> {
-    props: &'a IslandProps,
+pub struct SetupPanel<'a> {
+    pub(super) props: &'a IslandProps,
     /// The key and uncommitted value of the slider being dragged, if any.
     draft: &'a Option<(String, Value)>,
-    on_edit: &'a Callback<IslandMsg>,
+    pub(super) on_edit: &'a Callback<IslandMsg>,
     /// Warnings about questionable settings, shown below their controls.
     advice: Vec<Advice>,
+    names: ProductNames,
 }
 
-/// Renders the pattern tabs, the only part of the panel that the welcome screen shows.
-pub fn pattern_tabs(catalog: &'static Catalogue, selected_id: &str, dispatch: &Callback<Msg>) -> El {
-    let tab = |pattern: &'static PatternDecl| {
-        let selected = pattern.id == selected_id;
-        // Declarations are built lazily, so look up the first algorithm only on a click.
-        let choose = move |_| match pattern.offered().next() {
-            Some(first) => Msg::from(SetupMsg::ChooseAlgorithm {
-                pattern: pattern.id.clone(),
-                algorithm: first.id.clone(),
-            }),
-            None => Msg::from(ShellMsg::ShowToast(raw_message("rail-none").to_owned())),
+/// Declares the size of the cluster as a parameter.
+pub(super) fn node_count_decl(algorithm: &AlgorithmDecl) -> ParamDecl {
+    // A system may name the kind of node that it counts.
+    let own_label_id = format!("{}-node-count", algorithm.id);
+    let (min, max) = (i64::from(algorithm.nodes.min), i64::from(algorithm.nodes.max));
+    ParamDecl {
+        id: "nodes".to_owned(),
+        label: lookup(&own_label_id).unwrap_or_else(|| raw_message("label-nodes").to_owned()),
+        help: lookup(&format!("{own_label_id}.help"))
+            .unwrap_or_else(|| raw_message("rail-nodes-about").to_owned()),
+        unit: String::new(),
+        group: String::new(),
+        kind: ParamKind::Int { min, max },
+        default: Value::from(algorithm.nodes.default),
+        control: Control::Slider { log: max > 64 },
+    }
+}
+
+impl<'a> SetupPanel<'a> {
+    pub fn new(
+        props: &'a IslandProps,
+        draft: &'a Option<(String, Value)>,
+        on_edit: &'a Callback<IslandMsg>,
+    ) -> Self {
+        let names = product_names(&props.catalog, &props.scenario);
+        Self { props, draft, on_edit, advice: advice(&props.scenario), names }
+    }
+
+    fn algorithm(&self) -> Option<&'a AlgorithmDecl> {
+        params::algorithm_of(&self.props.catalog, &self.props.scenario)
+    }
+
+    /// Renders only the controls for `settings`, each with its explanation.
+    pub fn selected_settings(&self, settings: &[Setting]) -> El {
+        let control_for = |setting: &Setting| match setting {
+            Setting::Algorithm => Some(self.algorithm_picker()),
+            Setting::Nodes => self.algorithm().map(|algorithm| self.node_count_control(algorithm)),
+            Setting::Param(id) => {
+                let decl = &params::system_param(&self.props.catalog, &self.props.scenario, id)?;
+                let help = el("p").class("hint").child(&decl.help);
+                Some(fragment().child(self.setting_control(Section::System, decl)).child(help))
+            }
         };
-        el("button")
-            .attr("role", "tab")
-            .attr("aria-selected", selected)
-            .attr("tabindex", if selected { "0" } else { "-1" })
-            .attr("title", &pattern.label)
-            .attr("data-pattern", &pattern.id)
-            .on_click(dispatch.reform(choose))
-            .child(icon(pattern_icon(&pattern.id), "i20"))
-            .child(pattern.label.clone())
-    };
-    let tabs =
-        el("div").class("tabs5").attr("role", "tablist").attr("aria-label", raw_message("gallery-pattern"));
-    tabs.children(catalog.patterns.iter().map(tab))
-}
+        fragment().children(settings.iter().filter_map(control_for))
+    }
 
-/// Renders only the controls for `settings`, for use in a lesson step.
-pub fn selected_settings(
-    props: &IslandProps,
-    settings: &[Setting],
-    draft: &Option<(String, Value)>,
-    on_edit: &Callback<IslandMsg>,
-) -> El {
-    let panel = SetupPanel { props, draft, on_edit, advice: Vec::new() };
-    let algorithm = params::algorithm_of(&props.catalog, &props.scenario);
-    let control_for = |setting: &Setting| match setting {
-        Setting::Algorithm => Some(panel.algorithm_picker()),
-        Setting::Nodes => algorithm.map(|algorithm| panel.node_count_control(algorithm)),
-        Setting::Param(id) => {
-            let decl = &params::system_param(&props.catalog, &props.scenario, id)?;
-            let help = el("p").class("hint").child(&decl.help);
-            Some(fragment().child(panel.setting_control(Section::System, decl)).child(help))
+    pub(super) fn system_settings(&self) -> El {
+        // Each part of a design is one group.
+        match screens::declared_params(&self.props.scenario) {
+            Some(declared) => self.param_groups(&Vec::from_iter(&declared)),
+            None => fragment().child(self.algorithm().map(|algorithm| self.cluster_section(algorithm))),
         }
-    };
-    fragment().children(settings.iter().filter_map(control_for))
-}
+    }
 
-/// Renders the whole panel.
-pub fn setup_panel(
-    props: &IslandProps,
-    has_clients: bool,
-    workload_params: Option<&[&str]>,
-    draft: &Option<(String, Value)>,
-    on_edit: &Callback<IslandMsg>,
-) -> El {
-    let IslandProps { catalog, scenario, dispatch, .. } = props;
-    let panel = SetupPanel { props, draft, on_edit, advice: advice(scenario) };
-    if let Some(declared) = screens::declared_params(scenario) {
-        // Only a lesson shows this panel for a design. Each part's settings are one group.
-        return el("div").class("scroll").child(panel.param_groups(&Vec::from_iter(&declared)));
-    }
-    let system = &scenario.system;
-    let algorithm = params::algorithm_of(catalog, scenario);
-    let about_button = el("button").class("link about-model").attr("aria-haspopup", "dialog");
-    let about_button = about_button
-        .emit_on_click(dispatch, ShellMsg::SetDialog(Some(Dialog::AboutModel)))
-        .child(raw_message("fidelity-title"));
-    if let Some(ids) = workload_params {
-        let controls = catalog.workload.iter().filter(|decl| ids.contains(&decl.id.as_str()));
-        let workload = el("section")
-            .class("sec")
-            .child(el("h2").child(raw_message("rail-workload")))
-            .children(controls.map(|decl| panel.setting_control(Section::Workload, decl)));
-        let scroll = el("div")
-            .class("scroll")
-            .child(algorithm.map(|algorithm| panel.cluster_section(algorithm)))
-            .child(workload)
-            .child(panel.network_section())
-            .child(el("div").class("sec").child(about_button));
-        return fragment().child(scroll).child(seed_row(props));
-    }
-    let header = el("div").class("sec").child(panel.algorithm_picker()).child(about_button);
-    // Some systems have no clients, so the workload does not apply to them.
-    let workload = has_clients.then(|| {
-        panel.param_section(
+    /// Renders the workload's settings, or only those with these ids.
+    pub(super) fn workload_settings(&self, ids: Option<&[&str]>) -> El {
+        let decls = self.workload_decls(ids);
+        self.param_section(
             Section::Workload,
-            raw_message("rail-workload"),
             raw_message("rail-more-workload"),
-            &catalog.workload,
+            &decls,
             &MAIN_WORKLOAD_PARAMS,
         )
-    });
-    let scroll = el("div")
-        .class("scroll")
-        .child(header)
-        .child(algorithm.map(|algorithm| panel.cluster_section(algorithm)))
-        .child(workload)
-        .child(panel.network_section());
-    fragment().child(pattern_tabs(catalog, &system.pattern, dispatch)).child(scroll).child(seed_row(props))
-}
+    }
 
-/// Renders the network settings and the seed.
-pub fn network_panel(
-    props: &IslandProps,
-    draft: &Option<(String, Value)>,
-    on_edit: &Callback<IslandMsg>,
-) -> El {
-    let panel = SetupPanel { props, draft, on_edit, advice: Vec::new() };
-    fragment().child(panel.network_section()).child(seed_row(props))
-}
+    /// Lists the workload's settings, without those that do not apply to its mode (open or closed loop).
+    fn workload_decls(&self, ids: Option<&[&str]>) -> Vec<&'a ParamDecl> {
+        let is_closed_loop = self.props.scenario.workload.mode == Mode::Closed;
+        let applies = |decl: &&ParamDecl| match (ids, decl.id.as_str()) {
+            (Some(ids), id) => ids.contains(&id),
+            // Closed-loop clients have a think time, whereas an open loop has an arrival rate.
+            (None, "rate" | "client_skew") => !is_closed_loop,
+            (None, id) => id != "think" || is_closed_loop,
+        };
+        self.props.catalog.workload.iter().filter(applies).collect()
+    }
 
-/// Renders the seed, with the buttons that pick another one and that run many.
-fn seed_row(IslandProps { scenario, dispatch, .. }: &IslandProps) -> El {
-    let seed_field = el("input")
-        .attr("id", "seed")
-        .class("box mono")
-        .attr("type", "text")
-        .value(scenario.seed.to_string())
-        .attr("spellcheck", "false")
-        .attr("autocomplete", "off")
-        .emit_on_change(dispatch, SetupMsg::SetSeed);
-    let randomize_button = el("button")
-        .class("btn line sq")
-        .attr("aria-label", raw_message("rail-dice"))
-        .emit_on_click(dispatch, SetupMsg::RandomizeSeed)
-        .child(icon("i-dice", ""));
-    el("div")
-        .class("railend")
-        .child(el("label").attr("for", "seed").child(raw_message("rail-seed")))
-        .child(seed_field)
-        .child(randomize_button)
-        .child(sweep_button(dispatch))
-}
+    pub fn network_settings(&self) -> El {
+        let decls = Vec::from_iter(&self.props.catalog.network);
+        self.param_section(Section::Network, raw_message("rail-more-network"), &decls, &MAIN_NETWORK_PARAMS)
+    }
 
-impl SetupPanel<'_> {
-    fn network_section(&self) -> El {
-        self.param_section(
-            Section::Network,
-            raw_message("rail-network"),
-            raw_message("rail-more-network"),
-            &self.props.catalog.network,
-            &MAIN_NETWORK_PARAMS,
-        )
+    /// Renders the seed, with the buttons that pick another one and that run many.
+    pub fn seed_settings(&self) -> El {
+        let IslandProps { scenario, dispatch, .. } = self.props;
+        let seed_field = el("input")
+            .attr("id", "seed")
+            .class("box mono")
+            .attr("type", "text")
+            .value(scenario.seed.to_string())
+            .attr("spellcheck", "false")
+            .attr("autocomplete", "off")
+            .emit_on_change(dispatch, SetupMsg::SetSeed);
+        let randomize_button = el("button")
+            .class("btn line")
+            .emit_on_click(dispatch, SetupMsg::RandomizeSeed)
+            .child(icon("i-dice", ""))
+            .child(raw_message("rail-dice"));
+        el("div")
+            .class("sec seed")
+            .child(el("label").attr("for", "seed").child(raw_message("rail-seed")))
+            .child(seed_field)
+            .child(el("p").class("hint").child(raw_message("settings-seed-about")))
+            .child(randomize_button)
+            .child(sweep_button(dispatch))
+    }
+
+    pub(super) fn planted_bugs(&self) -> El {
+        let decls = self.algorithm().into_iter().flat_map(|algorithm| &algorithm.params);
+        let bugs: Vec<Setting> = decls
+            .filter(|decl| params::is_planted_bug(decl))
+            .map(|decl| Setting::Param(decl.id.clone()))
+            .collect();
+        el("div").class("sec").child(self.selected_settings(&bugs))
+    }
+
+    /// Renders the settings that have every word of `filter` in one of their names.
+    pub(super) fn matching_settings(
+        &self,
+        filter: &str,
+        has_clients: bool,
+        workload_ids: Option<&[&str]>,
+    ) -> El {
+        let IslandProps { catalog, scenario, .. } = self.props;
+        let filter = filter.to_lowercase();
+        let matches = |decl: &ParamDecl| {
+            let aliases = self.names.aliases.iter().filter(|alias| alias.param == decl.id);
+            let names = aliases.fold(format!("{} {} {}", decl.label, decl.id, decl.group), |names, alias| {
+                names + " " + &alias.name
+            });
+            let names = names.to_lowercase();
+            filter.split_whitespace().all(|word| names.contains(word))
+        };
+        let system = params::system_params(catalog, scenario);
+        let system = system.iter().filter(|decl| !params::is_replaced_by_manifest(scenario, &decl.id));
+        let workload = if has_clients { self.workload_decls(workload_ids) } else { Vec::new() };
+        let sections = [
+            (Section::System, "settings-system", system.collect()),
+            (Section::Workload, "rail-workload", workload),
+            (Section::Network, "rail-network", Vec::from_iter(&catalog.network)),
+        ];
+        let mut found = Vec::new();
+        for (section, heading_id, decls) in sections {
+            let decls = decls.into_iter().filter(|decl| matches(decl));
+            let mut controls: Vec<El> = decls.map(|decl| self.setting_control(section, decl)).collect();
+            let is_resizable =
+                |it: &&AlgorithmDecl| it.nodes.min < it.nodes.max && matches(&node_count_decl(it));
+            let resizable = self.algorithm().filter(is_resizable).filter(|_| section == Section::System);
+            controls.extend(resizable.map(|algorithm| self.node_count_control(algorithm)));
+            if !controls.is_empty() {
+                found.push(
+                    el("div").class("sec").child(el("h2").child(raw_message(heading_id))).children(controls),
+                );
+            }
+        }
+        let nothing =
+            || el("p").class("empty").attr("role", "status").child(raw_message("settings-no-match"));
+        fragment().child(found.is_empty().then(nothing)).children(found)
     }
 
     /// Renders the algorithm dropdown and the summary of the selected algorithm.
@@ -240,22 +252,7 @@ impl SetupPanel<'_> {
 
     /// Renders the slider for the cluster size.
     fn node_count_control(&self, algorithm: &AlgorithmDecl) -> El {
-        let dispatch = &self.props.dispatch;
-        // A system may name the kind of node that the slider counts.
-        let own_label_id = format!("{}-node-count", algorithm.id);
-        let (min, max) = (i64::from(algorithm.nodes.min), i64::from(algorithm.nodes.max));
-        let decl = ParamDecl {
-            id: "nodes".to_owned(),
-            label: lookup(&own_label_id).unwrap_or_else(|| raw_message("label-nodes").to_owned()),
-            help: lookup(&format!("{own_label_id}.help"))
-                .unwrap_or_else(|| raw_message("rail-nodes-about").to_owned()),
-            unit: String::new(),
-            group: String::new(),
-            kind: ParamKind::Int { min, max },
-            default: Value::from(algorithm.nodes.default),
-            control: Control::Slider { log: max > 64 },
-        };
-        let dispatch = dispatch.clone();
+        let (decl, dispatch) = (node_count_decl(algorithm), self.props.dispatch.clone());
         let on_change = Callback::from(move |value: Value| {
             let count = value.as_u64().and_then(|count| u32::try_from(count).ok()).unwrap_or(1);
             dispatch.emit(SetupMsg::SetNodeCount(count).into());
@@ -287,7 +284,6 @@ impl SetupPanel<'_> {
 
     /// Renders the algorithm's settings: ungrouped parameters first, then a collapsed section for each group.
     fn cluster_section(&self, algorithm: &AlgorithmDecl) -> El {
-        let dispatch = &self.props.dispatch;
         let is_resizable = algorithm.nodes.max > algorithm.nodes.min;
         // The slider sets the initial size. This hint explains whether nodes can be added during the run.
         let membership_hint = || {
@@ -297,19 +293,17 @@ impl SetupPanel<'_> {
             };
             el("p").class("hint under").child(format!("{} {hint}", translate("members-start", &[])))
         };
-        let reset = el("button")
-            .class("btn sm")
-            .emit_on_click(dispatch, SetupMsg::ResetParams)
-            .child(raw_message("rail-reset"));
         let has_manifest = self.props.scenario.system.manifest().is_some();
-        let has_effect =
-            |decl: &&ParamDecl| !has_manifest || !REPLACED_BY_MANIFEST.contains(&decl.id.as_str());
+        let has_effect = |decl: &&ParamDecl| {
+            !params::is_planted_bug(decl) && !params::is_replaced_by_manifest(&self.props.scenario, &decl.id)
+        };
         let params: Vec<&ParamDecl> = algorithm.params.iter().filter(has_effect).collect();
         let ungrouped = params.iter().filter(|decl| decl.group.is_empty());
         let section = el("section")
             .class("sec")
             .attr("aria-label", raw_message("rail-cluster"))
-            .child(el("h2").child(raw_message("rail-cluster")).child(reset))
+            .child(el("h2").child(&algorithm.label))
+            .child(el("p").class("hint under").child(&algorithm.summary))
             .child(has_manifest.then(|| el("p").class("hint").child(raw_message("manifest-in-use"))))
             .child((!algorithm.presets.is_empty()).then(|| self.preset_picker(algorithm)))
             .child(is_resizable.then(|| self.node_count_control(algorithm)))
@@ -413,41 +407,28 @@ impl SetupPanel<'_> {
             let line = el("p").class("advice").attr("role", "status");
             line.child(icon("i-warn", "i16")).child(&advice.sentence)
         });
-        fragment().child(control).child(advice)
+        let real_name = real_name(&self.names, &decl.id).filter(|_| section == Section::System);
+        let real_name = real_name.map(|name| el("code").class("real-name").child(name.to_owned()));
+        fragment().child(control).child(real_name).child(advice)
     }
 
-    /// Renders the network or workload section. Parameters that are not in `main_ids` are collapsed, and
-    /// those that do not apply to the workload's mode (open or closed loop) are omitted.
+    /// Renders the network's or the workload's settings. Those that are not in `main_ids` are collapsed.
     fn param_section(
         &self,
         section: Section,
-        name: &'static str,
-        more_label: &'static str,
-        decls: &[ParamDecl],
+        more_label: &str,
+        decls: &[&ParamDecl],
         main_ids: &[&str],
     ) -> El {
-        let is_closed_loop = self.props.scenario.workload.mode == Mode::Closed;
-        let (mut main_controls, mut other_decls) = (fragment(), Vec::new());
-        for decl in decls {
-            let id = decl.id.as_str();
-            // Closed-loop clients have a think time, whereas an open loop has an arrival rate.
-            let is_for_other_mode =
-                if is_closed_loop { matches!(id, "rate" | "client_skew") } else { id == "think" };
-            if section == Section::Workload && is_for_other_mode {
-                continue;
-            }
-            if main_ids.contains(&id) {
-                main_controls = main_controls.child(self.setting_control(section, decl));
-            } else {
-                other_decls.push(decl);
-            }
-        }
-        let main_section = el("section")
-            .class("sec")
-            .attr("aria-label", name)
-            .child(el("h2").child(name))
-            .child(main_controls);
-        fragment().child(main_section).child(self.collapsed_group(section, more_label, &other_decls))
+        let (main, others): (Vec<&ParamDecl>, Vec<&ParamDecl>) =
+            decls.iter().partition(|decl| main_ids.contains(&decl.id.as_str()));
+        fragment()
+            .child(
+                el("div")
+                    .class("sec")
+                    .children(main.into_iter().map(|decl| self.setting_control(section, decl))),
+            )
+            .child((!others.is_empty()).then(|| self.collapsed_group(section, more_label, &others)))
     }
 }
 

@@ -8,7 +8,7 @@ use crate::browser;
 use crate::context::Context;
 use crate::loading::defer::defer_until_systems_loaded;
 use crate::loading::systems::{self, cap_systems};
-use crate::shell::model::{Drawer, Selection, Tab, Toast};
+use crate::shell::model::{Drawer, Selection, Toast};
 
 /// Opens a sheet and pauses playback. `None` returns to the stage.
 fn open_sheet(sheets: &mut SheetData, cx: &mut Context, sheet: Option<Sheet>) {
@@ -21,8 +21,7 @@ fn open_sheet(sheets: &mut SheetData, cx: &mut Context, sheet: Option<Sheet>) {
     }
     if let Some(Sheet::Witness(index)) = sheet {
         cx.ui.selection = Selection::Violation(index);
-    } else if cx.run.screen_layout.hides_side_panel {
-        // A selection would keep the side panel open over the editor.
+    } else {
         cx.ui.selection = Selection::None;
     }
     sheets.witness = None;
@@ -30,10 +29,9 @@ fn open_sheet(sheets: &mut SheetData, cx: &mut Context, sheet: Option<Sheet>) {
     // Focus moves to the back button when a sheet opens, and to the control that opens it when it closes.
     cx.focus.pending_selector = match (previous, sheet) {
         (None, Some(_)) => Some(".back"),
-        // The sweep button, at the bottom of the setup panel.
-        (Some(Sheet::Sweep), None) => Some(".railend [title]"),
-        // The other sheets are opened from links in the verdict bar.
-        (Some(_), None) => Some(".verdict .link"),
+        (Some(Sheet::Sweep), None) => Some(".run-bar .sub"),
+        // The other sheets are opened from the status line.
+        (Some(_), None) => Some(".verdict button"),
         (Some(_), Some(_)) | (None, None) => None,
     };
 }
@@ -71,10 +69,10 @@ pub fn update_sheets(sheets: &mut SheetData, cx: &mut Context, msg: SheetMsg) {
         SheetMsg::SelectModel(id) => sheets.selected_model = id,
         SheetMsg::GoToViolation { index, time } => {
             cx.run.pause_at(time);
-            cx.ui.selection = Selection::Violation(index);
-            cx.ui.tab = Tab::Inspector;
             if let Some(Sheet::Witness(witness_index)) = cx.ui.sheet.as_mut() {
-                *witness_index = index;
+                (*witness_index, cx.ui.selection) = (index, Selection::Violation(index));
+            } else {
+                cx.ui.inspect(Selection::Violation(index));
             }
         }
         SheetMsg::GoToInvariantViolation { index, time } => {

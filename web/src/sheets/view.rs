@@ -9,8 +9,7 @@ use super::witness::chart::{self, witness_chart};
 use super::witness::explanation::explanation_panel;
 use crate::msg::Msg;
 use crate::run::model::Run;
-use crate::shell::model::Ui;
-use crate::stage::model::StageMsg;
+use crate::shell::model::ShellMsg;
 use crate::surfaces::Refs;
 use crate::sweep::model::SweepSheet;
 use crate::sweep::view::{sweep_main, sweep_side};
@@ -20,7 +19,6 @@ use crate::widgets::icons::icon;
 /// Renders the part of `sheet` that replaces the stage and its toolbar.
 pub fn sheet_main(
     run: &Run,
-    ui: &Ui,
     sheets: &SheetData,
     sweep_sheet: Option<&SweepSheet>,
     refs: &Refs,
@@ -29,7 +27,7 @@ pub fn sheet_main(
 ) -> El {
     match sheet {
         Sheet::Cap(partition) => cap::main_view(sheets, dispatch, partition),
-        Sheet::Sweep => sweep_main(run, ui, sweep_sheet, dispatch),
+        Sheet::Sweep => sweep_main(run, sweep_sheet, dispatch),
         Sheet::Witness(index) => {
             let toolbar = sheet_toolbar(dispatch)
                 .child(violation_stepper(run, dispatch, index))
@@ -72,7 +70,7 @@ fn violation_stepper(run: &Run, dispatch: &Callback<Msg>, index: usize) -> El {
             .attr("aria-label", label)
             .bool_attr("disabled", msg.is_none())
             // A disabled button never emits its message, so any harmless one will do.
-            .emit_on_click(dispatch, msg.map_or(Msg::from(StageMsg::CloseMenu), Msg::from))
+            .emit_on_click(dispatch, msg.map_or(Msg::from(ShellMsg::CloseMenu), Msg::from))
             .child(icon(icon_id, "i16"))
     };
     let args = [("number", (index + 1).to_string()), ("all", violations.len().to_string())];

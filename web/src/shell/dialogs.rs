@@ -17,9 +17,6 @@ use crate::search::model::SearchSheet;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
-/// The maximum number of in-flight messages that the fault dialog offers as targets.
-const MAX_MESSAGE_TARGETS: usize = 60;
-
 /// Renders the open dialog, if any. `island_props` builds the properties for its stateful parts.
 pub fn dialog_view(
     run: &Run,
@@ -54,14 +51,9 @@ pub fn dialog_view(
                 .unwrap_or_default();
             ("dlg mid", "dialog", raw_message("fidelity-title"), fragment().child(pages::about_model(folder)))
         }
-        Dialog::Faults => {
-            // Nodes that have not joined the cluster cannot be targeted.
-            let present_nodes = run.frame.nodes.iter().filter(|node| node.is_present());
-            let nodes = present_nodes.map(|node| node.name.clone()).collect();
-            let in_flight =
-                run.frame.messages.iter().filter(|message| !message.lost && !message.id.is_empty());
-            let messages = in_flight.take(MAX_MESSAGE_TARGETS).map(|message| message.id.clone()).collect();
-            let list = island(island_props(IslandKind::FaultDialog(FaultTargets { nodes, messages })));
+        Dialog::Faults(target) => {
+            let list =
+                island(island_props(IslandKind::FaultDialog(FaultTargets::new(run, ui, target.as_ref()))));
             ("dlg mid", "dialog", raw_message("dialog-faults"), fragment().child(list))
         }
         Dialog::Search => {
@@ -106,7 +98,7 @@ pub fn dialog_view(
 }
 
 /// The keyboard shortcuts, each as its keys (literal text or a message id) and the message id of its effect.
-const SHORTCUTS: [(&str, &str); 37] = [
+const SHORTCUTS: [(&str, &str); 36] = [
     ("key-space", "help-play"),
     ("key-undo", "button-undo"),
     ("key-redo", "button-redo"),
@@ -138,8 +130,7 @@ const SHORTCUTS: [(&str, &str); 37] = [
     ("K", "help-clock"),
     ("D", "help-disk"),
     ("H", "help-heal"),
-    ("V, Esc", "tool-away"),
-    ("1 2 3 4", "help-tabs"),
+    ("1 2 3 4 5", "help-tabs"),
     ("A", "help-present"),
     ("file-open-keys", "file-open-help"),
     ("/", "help-search"),
@@ -181,7 +172,7 @@ fn bad_link_body(run: &Run, dispatch: &Callback<Msg>, link: &BadLink, autofocus:
         .child((!link.requested_by_name).then(|| paste_link_form(dispatch)));
     // Another run is open behind the dialog. Name it, so that it is not mistaken for the linked one.
     let fallback_note = el("span").class("grow").child(run.session.is_some().then(|| {
-        let RunTitle { title, subtitle } = run_title(run);
+        let RunTitle { title, subtitle, .. } = run_title(run);
         fragment()
             .child(raw_message("link-instead"))
             .child(" ")

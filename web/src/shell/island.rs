@@ -13,7 +13,9 @@ use crate::browser;
 use crate::faults::dialog::{FaultForm, FaultFormMsg, FaultTargets, fault_dialog};
 use crate::lesson::model::Setting;
 use crate::msg::Msg;
-use crate::setup::view::{network_panel, selected_settings, setup_panel};
+use crate::run::model::Run;
+use crate::setup::drawer::{SettingsPage, settings_drawer};
+use crate::setup::view::SetupPanel;
 use crate::share::model::ShareInfo;
 use crate::share::view::{ShareForm, ShareFormMsg, share_dialog};
 use crate::util::shared::Shared;
@@ -22,12 +24,12 @@ use crate::widgets::dom::el;
 /// The content of an island.
 #[derive(Clone, PartialEq)]
 pub enum IslandKind {
-    /// The setup panel. It has a workload section only if the run has clients.
-    SetupPanel { has_clients: bool, workload_params: Option<&'static [&'static str]> },
-    /// The network settings and the seed, which are all that a design needs from the setup panel.
+    /// The content of the settings drawer. It has a workload tab only if the run has clients.
+    SettingsDrawer { has_clients: bool, workload_params: Option<&'static [&'static str]> },
+    /// The network settings and the seed.
     NetworkPanel,
-    /// The setup controls that a lesson step needs.
-    LessonSettings(Vec<Setting>),
+    /// The controls of a few settings, for a lesson's step or a chip's menu.
+    Settings(Vec<Setting>),
     /// The dialog for injecting any kind of fault.
     FaultDialog(FaultTargets),
     /// The share dialog.
@@ -47,11 +49,23 @@ pub struct IslandProps {
     pub dispatch: Callback<Msg>,
 }
 
+impl IslandProps {
+    pub fn new(kind: IslandKind, run: &Run, dispatch: &Callback<Msg>) -> Self {
+        Self {
+            kind,
+            catalog: run.catalog.clone(),
+            scenario: run.scenario.clone(),
+            dispatch: dispatch.clone(),
+        }
+    }
+}
+
 /// A change to an island's own state.
 #[derive(Clone)]
 pub enum IslandMsg {
     /// Sets the key and uncommitted value of the slider being dragged, or clears them on release.
     SetSliderDraft(Option<(String, Value)>),
+    ShowSettings(SettingsPage),
     FaultForm(FaultFormMsg),
     ShareForm(ShareFormMsg),
 }
@@ -60,6 +74,7 @@ pub enum IslandMsg {
 pub struct Island {
     /// The key and uncommitted value of the slider being dragged, if any.
     draft: Option<(String, Value)>,
+    settings_page: SettingsPage,
     fault_form: FaultForm,
     share_form: ShareForm,
     autofocus_wrapper: NodeRef,
@@ -76,20 +91,27 @@ impl Component for Island {
 
     fn create(ctx: &Context<Self>) -> Self {
         let fault_form = match &ctx.props().kind {
-            IslandKind::FaultDialog(targets) => FaultForm::new(&ctx.props().catalog, targets),
+            IslandKind::FaultDialog(targets) => FaultForm::new(targets),
             _ => FaultForm::default(),
         };
         let share_form = match &ctx.props().kind {
             IslandKind::ShareDialog(info) => ShareForm::new(&info.title, info.embed_content),
             _ => ShareForm::new("", crate::embed::Content::Run),
         };
-        Self { draft: None, fault_form, share_form, autofocus_wrapper: NodeRef::default() }
+        Self {
+            draft: None,
+            settings_page: SettingsPage::default(),
+            fault_form,
+            share_form,
+            autofocus_wrapper: NodeRef::default(),
+        }
     }
 
     fn update(&mut self, _ctx: &Context<Self>, msg: IslandMsg) -> bool {
         match msg {
             IslandMsg::SetSliderDraft(draft) if draft == self.draft => return false,
             IslandMsg::SetSliderDraft(draft) => self.draft = draft,
+            IslandMsg::ShowSettings(page) => self.settings_page = page,
             IslandMsg::FaultForm(msg) => self.fault_form.update(msg),
             IslandMsg::ShareForm(msg) => self.share_form.update(msg),
         }
@@ -99,14 +121,13 @@ impl Component for Island {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
         let on_edit = ctx.link().callback(|msg| msg);
+        let panel = || SetupPanel::new(props, &self.draft, &on_edit);
         match &props.kind {
-            IslandKind::SetupPanel { has_clients, workload_params } => {
-                setup_panel(props, *has_clients, *workload_params, &self.draft, &on_edit).build()
+            IslandKind::SettingsDrawer { has_clients, workload_params } => {
+                settings_drawer(&panel(), &self.settings_page, *has_clients, *workload_params).build()
             }
-            IslandKind::NetworkPanel => network_panel(props, &self.draft, &on_edit).build(),
-            IslandKind::LessonSettings(settings) => {
-                selected_settings(props, settings, &self.draft, &on_edit).build()
-            }
+            IslandKind::NetworkPanel => panel().network_settings().child(panel().seed_settings()).build(),
+            IslandKind::Settings(settings) => panel().selected_settings(settings).build(),
             IslandKind::FaultDialog(targets) => {
                 fault_dialog(props, targets, &self.fault_form, &self.draft, &on_edit).build()
             }

@@ -104,6 +104,12 @@ pub fn link_item(href: &str, icon_id: &str, label: impl Content) -> El {
     item_element("a", "menuitem", icon_id, label).attr("href", href.to_owned())
 }
 
+/// Renders an item that replaces the open menu with another.
+pub fn submenu_item(icon_id: &str, label: impl Content, menu: Menu, dispatch: &Callback<Msg>) -> El {
+    let item = item(icon_id, label).attr("aria-haspopup", true);
+    item.emit_on_click(dispatch, ShellMsg::SwitchMenu(menu)).child(icon("i-right", "i14"))
+}
+
 /// Starts one of several items of which one is chosen.
 pub fn radio_item(is_chosen: bool, label: impl Content) -> El {
     let icon_id = if is_chosen { "i-check" } else { "" };

@@ -4,12 +4,14 @@
 //! for screen readers, and `island` wraps the forms that keep their own state between renders.
 
 mod announcer;
+pub mod details;
 pub mod dialogs;
 pub mod island;
 pub mod menu;
 pub mod mode;
 pub mod model;
-pub mod side_panel;
+pub mod run_bar;
+pub mod tool_row;
 pub mod top_bar;
 pub mod update;
 pub mod view;

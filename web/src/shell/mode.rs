@@ -52,7 +52,7 @@ pub struct UrlOptions {
     pub system_theme: bool,
     /// `controls=0` clears this, which hides all playback controls except the play button.
     pub show_controls: bool,
-    /// `panels`: the panel that readers can open in an embed.
+    /// `panels`: the tab of the details that readers can open in an embed. Elsewhere, it starts open.
     pub panel: Option<Tab>,
     /// `editable=0` clears this, which disables fault injection.
     pub editable: bool,
@@ -95,9 +95,9 @@ impl UrlOptions {
             Some("dark") => Some(false),
             _ => None,
         };
-        // These are in the order of `Tab::ALL`, which has no entry for "none".
+        let tabs = [Tab::Metrics, Tab::Inspector, Tab::Events, Tab::SpaceTime];
         let panel_index = one_of("panels", &["metrics", "inspector", "events", "space-time", "none"]);
-        let panel = panel_index.and_then(|index| Tab::ALL.get(index)).map(|(tab, _)| *tab);
+        let panel = panel_index.and_then(|index| tabs.get(index).copied());
 
         // The language is already loaded at this point, so a mismatch means that the requested one is not
         // available. The trailing hyphens make "en-GB" match "en", but not "eng".

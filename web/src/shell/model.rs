@@ -6,15 +6,17 @@ use netsplit_lab::{Frame, MessageFrame};
 
 use super::announcer::Announcer;
 use super::mode::{Mode, UrlOptions};
+use crate::faults::tool::{FaultPage, Hit};
 use crate::lesson::model::ActiveLesson;
 use crate::navigation::request::BadLink;
 use crate::navigation::route::Route;
 use crate::open_file::model::FileError;
 use crate::run::model::Run;
+use crate::settings::difference::Difference;
 use crate::share::model::ShareInfo;
 use crate::sheets::model::Sheet;
 
-/// A tab of the side panel.
+/// A tab of the details drawer.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Tab {
     /// Charts.
@@ -26,15 +28,18 @@ pub enum Tab {
     Events,
     /// The causes of an event. This tab also covers the stage with the space-time diagram.
     SpaceTime,
+    /// A PromQL query on the run, or the button that adds Prometheus to it.
+    Dashboard,
 }
 
 impl Tab {
     /// All tabs in display order, each with the message id of its label.
-    pub const ALL: [(Self, &'static str); 4] = [
-        (Self::Metrics, "label-metrics"),
+    pub const ALL: [(Self, &'static str); 5] = [
         (Self::Inspector, "label-inspector"),
+        (Self::Metrics, "label-metrics"),
         (Self::Events, "label-events"),
-        (Self::SpaceTime, "label-space-time"),
+        (Self::SpaceTime, "details-diagram"),
+        (Self::Dashboard, "details-dashboard"),
     ];
 }
 
@@ -60,6 +65,21 @@ pub enum Selection {
 }
 
 impl Selection {
+    /// Returns the selection that shows an object on the stage in the inspector. A box has none.
+    pub fn of_hit(hit: &Hit, run: &Run) -> Option<Self> {
+        match hit {
+            Hit::Node(name) => run.node_id(name).map(Self::Node),
+            Hit::Link { from, to } => Some(Self::Link(run.node_id(from)?, run.node_id(to)?)),
+            Hit::Message(id) => {
+                let mut messages = run.frame.messages.iter();
+                messages
+                    .find(|message| message.id == *id)
+                    .map(|message| Self::Message(Box::new(message.clone())))
+            }
+            Hit::Box(_) => None,
+        }
+    }
+
     /// Returns the name under which a shared URL stores the selection, such as `n1` or `n1<>n2`. Only nodes,
     /// links and messages have one.
     pub fn to_link_name(&self, frame: &Frame) -> Option<String> {
@@ -94,8 +114,8 @@ pub enum Dialog {
     Help,
     /// The sources, assumptions and omissions of the system.
     AboutModel,
-    /// The form for injecting any kind of fault.
-    Faults,
+    /// The form for injecting any kind of fault, which starts with this target.
+    Faults(Option<Hit>),
     /// "Try to break it" or "Simplify this run".
     Search,
     /// A dialog whose body a screen renders.
@@ -116,6 +136,18 @@ pub enum Dialog {
 pub enum Menu {
     /// The top bar's menu.
     Site,
+    /// The menu of the run's title.
+    Run,
+    Rename,
+    /// The list of systems to switch to.
+    Systems,
+    /// The menu of a key setting's chip.
+    Setting(Difference),
+    /// The menu of a node, a link, a box or a message.
+    Faults(Hit, FaultPage),
+    Speed,
+    /// A screen's own menu, by the message id of its title.
+    Screen(&'static str),
 
     /// The search over systems, stories, lessons, exercises and the glossary.
     Lookup,
@@ -136,16 +168,17 @@ pub struct OpenMenu {
     pub anchor: Anchor,
 }
 
-/// The panel that is open over the stage in a narrow window.
+/// The panel that the user has opened. There is at most one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Drawer {
     #[default]
     Closed,
-    /// The setup panel.
-    Setup,
-    /// The side panel.
-    Analysis,
-    /// The fault tools of an embed.
+    Settings,
+    /// The inspector, the metrics and the other [`Tab`]s.
+    Details,
+    /// A screen's left column, in a window that is too narrow to show it all the time.
+    Rail,
+    /// The tool row of an embed.
     Faults,
 }
 
@@ -155,8 +188,6 @@ pub struct Toast {
     pub text: String,
     /// Whether the toast has an Undo button.
     pub undoable: bool,
-    /// Whether the toast appears over the timeline instead of the toolbar.
-    pub at_bottom: bool,
     /// How long the toast stays visible (wall-clock ms).
     pub duration_ms: f64,
 }
@@ -164,12 +195,12 @@ pub struct Toast {
 impl Toast {
     /// A toast with a close button.
     pub fn notice(text: impl Into<String>, duration_ms: f64) -> Self {
-        Self { text: text.into(), undoable: false, at_bottom: false, duration_ms }
+        Self { text: text.into(), undoable: false, duration_ms }
     }
 
     /// A toast with an Undo button.
     pub fn undoable(text: impl Into<String>, duration_ms: f64) -> Self {
-        Self { text: text.into(), undoable: true, at_bottom: false, duration_ms }
+        Self { text: text.into(), undoable: true, duration_ms }
     }
 }
 
@@ -178,12 +209,18 @@ impl Toast {
 pub enum ShellMsg {
     /// Selects an object and shows it in the inspector.
     Select(Selection),
-    /// Switches the side panel's tab.
+    /// Opens the details drawer at a tab.
     SelectTab(Tab),
+    /// Leaves the space-time diagram.
+    ShowMap,
+    /// Expands or collapses the timeline.
+    ToggleTimeline,
     /// Opens a dialog, or closes the current one.
     SetDialog(Option<Dialog>),
     /// Opens a menu, in place of any other.
     OpenMenu(OpenMenu),
+    /// Replaces the content of the open menu.
+    SwitchMenu(Menu),
     CloseMenu,
     /// Opens or closes a drawer.
     ToggleDrawer(Drawer),
@@ -209,8 +246,8 @@ pub enum ShellMsg {
     OpenPastedLink(String),
     /// Shows a toast with this text.
     ShowToast(String),
-    /// Hides the scenario's notes.
-    DismissNotes,
+    /// Shows or hides the scenario's notes.
+    ShowNotes(bool),
     /// Hides the toast.
     DismissToast,
     /// Runs the welcome screen's suggested action.
@@ -251,8 +288,8 @@ pub struct Ui {
     pub presenting: bool,
     /// Whether the theme is light or dark. `None` follows the system.
     pub light_theme: Option<bool>,
-    /// Whether the layout is compact, with a reduced timeline and with panels in drawers.
-    pub compact: bool,
+    /// Whether the user has expanded the timeline. See [`Self::has_full_timeline`].
+    pub timeline_expanded: bool,
     /// The width and height of the timeline (px).
     pub timeline_size: (f64, f64),
     /// Whether a message is waiting for a system to download.
@@ -275,11 +312,11 @@ impl Ui {
         Self {
             mode: Mode::Workbench,
             tab: options.panel.unwrap_or_default(),
+            drawer: if options.panel.is_some() && !options.embed { Drawer::Details } else { Drawer::Closed },
             options,
             selection: Selection::None,
             dialog: None,
             menu: None,
-            drawer: Drawer::Closed,
             sheet: None,
             show_notes: false,
             lesson: None,
@@ -287,7 +324,7 @@ impl Ui {
             fullscreen: false,
             presenting: false,
             light_theme: None,
-            compact: false,
+            timeline_expanded: false,
             timeline_size: (0.0, 0.0),
             loading: false,
             alert: String::new(),
@@ -306,6 +343,32 @@ impl Ui {
     /// Returns whether to offer "Try to break it" in the page's frame. A lesson has it among its tools instead.
     pub fn offers_search(&self) -> bool {
         self.options.editable && self.lesson.is_none()
+    }
+
+    /// Returns whether the user may use a kind of fault or action, or one of a lesson's other tools, right now.
+    pub fn allows(&self, kind: &str) -> bool {
+        let is_unlocked = |lesson: &ActiveLesson| lesson.has_tool(kind) && !lesson.blocks_playback();
+        self.options.editable && self.lesson.as_deref().is_none_or(is_unlocked)
+    }
+
+    /// Returns whether to offer the key settings and their drawer. A step that is about some settings shows them itself.
+    pub fn offers_settings(&self) -> bool {
+        let has_own = self.lesson.as_ref().is_some_and(|lesson| !lesson.required_settings().is_empty());
+        self.allows("settings") && !has_own && (self.mode != Mode::Embed || self.lesson.is_some())
+    }
+
+    /// Returns whether the details drawer can open. A lesson's step and an embed's URL have to ask for it.
+    pub fn offers_details(&self) -> bool {
+        match &self.lesson {
+            _ if self.mode == Mode::Embed => self.options.panel.is_some(),
+            Some(lesson) => lesson.has_tool("panels"),
+            None => true,
+        }
+    }
+
+    /// Returns whether the timeline has its lanes, instead of one line.
+    pub fn has_full_timeline(&self) -> bool {
+        self.timeline_expanded && self.mode == Mode::Workbench
     }
 
     /// Returns whether the story's captions and end card are on screen.
@@ -329,12 +392,20 @@ impl Ui {
         self.tab == Tab::SpaceTime
     }
 
-    /// Selects an object and makes sure that the inspector is visible.
+    /// Returns whether the details drawer is open at this tab.
+    pub fn shows_tab(&self, tab: Tab) -> bool {
+        self.drawer == Drawer::Details && self.tab == tab
+    }
+
+    pub fn open_tab(&mut self, tab: Tab) {
+        (self.drawer, self.tab) = (Drawer::Details, tab);
+    }
+
+    /// Selects an object and shows it in the inspector, if that can open.
     pub fn inspect(&mut self, selection: Selection) {
         self.selection = selection;
-        self.tab = Tab::Inspector;
-        if self.compact {
-            self.drawer = Drawer::Analysis;
+        if self.offers_details() {
+            self.open_tab(Tab::Inspector);
         }
     }
 }
@@ -357,12 +428,15 @@ mod tests {
     }
 
     #[test]
-    fn inspect_reveals_the_inspector() {
-        let mut ui = Ui::new(UrlOptions::parse("", false));
-        ui.inspect(Selection::Node(2));
-        assert_eq!((ui.tab, ui.drawer), (Tab::Inspector, Drawer::Closed));
-        ui.compact = true;
-        ui.inspect(Selection::Node(3));
-        assert!(ui.is_drawer_open(Drawer::Analysis) && !ui.shows_diagram());
+    fn inspect_opens_the_inspector_unless_an_embed_has_no_panels() {
+        let drawer_after_inspecting = |url: &str, mode: Mode| {
+            let mut ui = Ui { mode, ..Ui::new(UrlOptions::parse(url, false)) };
+            assert_eq!(ui.drawer, Drawer::Closed);
+            ui.inspect(Selection::Node(2));
+            ui.shows_tab(Tab::Inspector)
+        };
+        assert!(drawer_after_inspecting("", Mode::Workbench));
+        assert!(drawer_after_inspecting("?embed=1&panels=events", Mode::Embed));
+        assert!(!drawer_after_inspecting("?embed=1", Mode::Embed));
     }
 }

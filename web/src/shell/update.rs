@@ -3,12 +3,12 @@
 use netsplit_lab::i18n::text::translate;
 
 use super::mode::Mode;
-use super::model::{Drawer, Selection, ShellMsg, Tab, Toast};
+use super::model::{Drawer, Menu, OpenMenu, Selection, ShellMsg, Tab, Toast};
 use crate::browser::{self, iframe};
 use crate::context::{Command, Context};
 use crate::msg::BrowserMsg;
 use crate::navigation::dialog::set_dialog;
-use crate::navigation::modes::choose_mode;
+use crate::navigation::modes::{choose_mode, set_story_mode};
 use crate::navigation::open::open_request;
 use crate::navigation::request::{self, OpenRequest};
 
@@ -17,29 +17,33 @@ pub fn update_shell(cx: &mut Context, msg: ShellMsg) {
     match msg {
         // The click that ends dragging a fault must not select it.
         ShellMsg::Select(Selection::Fault(_)) if cx.run.take_drag_click() => {}
+        ShellMsg::Select(Selection::None) => cx.ui.selection = Selection::None,
         ShellMsg::Select(selection) => {
-            if matches!(selection, Selection::Violation(_)) && cx.is_compact() {
-                cx.ui.drawer = Drawer::Analysis;
-            }
-            if selection != Selection::None {
-                cx.ui.tab = Tab::Inspector;
-            }
-            cx.ui.selection = selection;
+            set_story_mode(cx, false);
+            cx.ui.inspect(selection);
         }
         ShellMsg::SelectTab(tab) => {
-            cx.ui.tab = tab;
-            if (cx.run.is_comparing() || cx.run.screen_layout.hides_side_panel) && !cx.is_compact() {
-                cx.ui.drawer = Drawer::Analysis;
-            }
+            cx.ui.open_tab(tab);
             cx.request(Command::TabSelected);
         }
+        ShellMsg::ShowMap => {
+            cx.ui.tab = Tab::Events;
+            cx.ui.drawer = Drawer::Closed;
+        }
+        ShellMsg::ToggleTimeline => cx.ui.timeline_expanded = !cx.ui.timeline_expanded,
         ShellMsg::SetDialog(dialog) => set_dialog(cx, dialog),
         ShellMsg::OpenMenu(open) => cx.open_menu(open),
+        ShellMsg::SwitchMenu(menu) => {
+            if let Some(open) = cx.ui.menu.take() {
+                cx.open_menu(OpenMenu { menu, ..open });
+            }
+            if cx.ui.menu.as_ref().is_some_and(|open| open.menu == Menu::Rename) {
+                cx.focus.pending_selector = Some(".menu input");
+            }
+        }
         // `app` closes the menu before it routes a message.
         ShellMsg::CloseMenu => {}
-        ShellMsg::ToggleDrawer(drawer) => {
-            cx.ui.drawer = if cx.ui.is_drawer_open(drawer) { Drawer::Closed } else { drawer };
-        }
+        ShellMsg::ToggleDrawer(drawer) => toggle_drawer(cx, drawer),
         ShellMsg::SetFullscreen(fullscreen) => set_fullscreen(cx, fullscreen),
         ShellMsg::SetPresenting(presenting) => set_presenting(cx, presenting),
         ShellMsg::ToggleTheme => {
@@ -62,7 +66,7 @@ pub fn update_shell(cx: &mut Context, msg: ShellMsg) {
             let duration_ms = 2500.0 + 50.0 * text.len() as f64;
             cx.show_toast(Toast::notice(text, duration_ms));
         }
-        ShellMsg::DismissNotes => cx.ui.show_notes = false,
+        ShellMsg::ShowNotes(is_visible) => cx.ui.show_notes = is_visible,
         ShellMsg::DismissToast => cx.ui.toast = None,
         // On the welcome screen, `leave_welcome_if_needed` does the switch.
         ShellMsg::OpenWorkbench => choose_mode(cx, Mode::Workbench),
@@ -84,6 +88,25 @@ pub fn update_shell(cx: &mut Context, msg: ShellMsg) {
     }
 }
 
+/// Opens or closes a drawer. The focus moves into it, and back to its button.
+fn toggle_drawer(cx: &mut Context, drawer: Drawer) {
+    let previous = cx.ui.drawer;
+    cx.ui.drawer = if previous == drawer { Drawer::Closed } else { drawer };
+    cx.focus.pending_selector = match (previous, cx.ui.drawer) {
+        (_, Drawer::Settings | Drawer::Details) => Some(".drawer [aria-selected=true]"),
+        (Drawer::Settings, _) => Some("[data-drawer=tools-settings]"),
+        (Drawer::Details, _) => Some("[data-drawer=tools-details]"),
+        _ => None,
+    };
+    match (previous, cx.ui.drawer) {
+        (_, Drawer::Details) => cx.request(Command::TabSelected),
+        // A selected node dims the rest of the map.
+        (Drawer::Details, _) => cx.ui.selection = Selection::None,
+        (Drawer::Faults, _) => cx.request(Command::CancelPartition),
+        _ => {}
+    }
+}
+
 /// Makes the stage fill the screen, or restores the layout.
 pub fn set_fullscreen(cx: &mut Context, fullscreen: bool) {
     cx.ui.fullscreen = fullscreen;
@@ -97,7 +120,7 @@ pub fn set_presenting(cx: &mut Context, presenting: bool) {
     if presenting {
         cx.ui.sheet = None;
         cx.ui.drawer = Drawer::Closed;
-        cx.request(Command::SetTool(None));
+        cx.request(Command::CancelPartition);
         if cx.ui.shows_diagram() {
             cx.ui.tab = Tab::Metrics;
         }

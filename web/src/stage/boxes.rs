@@ -51,7 +51,7 @@ pub fn box_buttons(renderer: &Renderer, dispatch: &Callback<Msg>) -> El {
         let args = [("name", target.label.clone()), ("servers", target.servers.join(", "))];
         let button =
             el("button").attr("data-box", index as u64).attr("aria-label", translate("stage-box", &args));
-        Some(button.emit_on_click(dispatch, StageMsg::Click(Some(Hit::Box(target)))))
+        Some(button.emit_on_click(dispatch, StageMsg::Click(Hit::Box(target))))
     };
     el("div").class("boxes").children(renderer.picture().boxes.iter().enumerate().filter_map(button))
 }

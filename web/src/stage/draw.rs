@@ -5,16 +5,15 @@ use netsplit_lab::catalog::defaults::hues_are_shards;
 use super::layout;
 use super::model::StageState;
 use crate::context::Context;
-use crate::faults::tool::ActiveTool;
 use crate::shell::mode::Mode;
-use crate::shell::model::Selection;
+use crate::shell::model::{Menu, Selection};
 use crate::surfaces::Surfaces;
 
 /// The height of the stage from which the welcome screen shows the board, in CSS pixels. `boot.css` has it too.
 const MIN_WELCOME_HEIGHT_FOR_BOARD: f64 = 480.0;
 
-/// The same for a lesson while a tool is active, and while a screen shortens the stage.
-const MIN_HEIGHT_FOR_TOOL_AND_BOARD: f64 = 340.0;
+/// The same while a screen shortens the stage.
+const MIN_SHORTENED_HEIGHT_FOR_BOARD: f64 = 340.0;
 
 /// Returns `(size, pixel_ratio)`: the size for which a stage is laid out, and the number of device pixels
 /// per layout pixel. Presentation mode lays out a smaller stage and scales it up.
@@ -33,11 +32,8 @@ pub fn stage_layout_size(
 fn hides_board(stage: &StageState, surfaces: &Surfaces, cx: &Context) -> bool {
     let has_room = match cx.ui.mode {
         Mode::Welcome => surfaces.stage_size.1 >= MIN_WELCOME_HEIGHT_FOR_BOARD,
-        // On a phone, a learner needs the whole stage to select nodes. A screen may leave little of it.
-        Mode::Workbench
-            if (cx.ui.lesson.is_some() && stage.tool.is_some()) || cx.run.screen_layout.shortens_stage =>
-        {
-            !stage.board.is_folded && surfaces.stage_size.1 >= MIN_HEIGHT_FOR_TOOL_AND_BOARD
+        Mode::Workbench if cx.run.screen_layout.shortens_stage => {
+            !stage.board.is_folded && surfaces.stage_size.1 >= MIN_SHORTENED_HEIGHT_FOR_BOARD
         }
         Mode::Workbench => !stage.board.is_folded || cx.ui.narrates(&cx.run),
         Mode::Story | Mode::Embed => true,
@@ -84,20 +80,24 @@ fn update_overlay(stage: &mut StageState, surfaces: &Surfaces, cx: &Context, wal
     overlay.selected_node = None;
     overlay.selected_link = None;
     overlay.selected_message = None;
-    match &cx.ui.selection {
+    let menu_target = cx.ui.menu.as_ref().and_then(|open| match &open.menu {
+        Menu::Faults(hit, _) => Selection::of_hit(hit, &cx.run),
+        _ => None,
+    });
+    match menu_target.as_ref().unwrap_or(&cx.ui.selection) {
         Selection::Node(id) => overlay.selected_node = Some(*id),
         Selection::Link(from, to) => overlay.selected_link = Some((*from, *to)),
         Selection::Message(message) => overlay.selected_message = Some(message.clone()),
         _ => {}
     }
     let unfinished_lesson = cx.ui.lesson.as_ref().filter(|lesson| lesson.goal_reached_at.is_none());
-    // Highlight the tool's targets, or else the nodes that the lesson's current step points out.
-    (overlay.picked_nodes, overlay.lesson_nodes) = match (&stage.tool, unfinished_lesson) {
+    // Highlight the nodes picked for a partition, or else the nodes that the lesson's current step points out.
+    (overlay.picked_nodes, overlay.lesson_nodes) = match (&stage.partition, unfinished_lesson) {
         (Some(tool), _) => (tool.picked_nodes.clone(), Vec::new()),
         (None, Some(lesson)) => (Vec::new(), lesson.step().look_at.clone()),
         (None, None) => Default::default(),
     };
-    overlay.tool_targets_nodes = stage.tool.as_ref().map(ActiveTool::targets_nodes);
+    overlay.tool_targets_nodes = stage.partition.as_ref().map(|_| true);
     if let Some(session) = cx.run.session.as_ref() {
         overlay.hues_are_shards = hues_are_shards(&session.scenario);
         overlay.reduced_motion = session.playback.reduced_motion;

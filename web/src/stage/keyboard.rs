@@ -1,7 +1,7 @@
 //! Moves the keyboard focus between nodes with the arrow keys, Home and End.
 //!
 //! These keys apply in a *crowd*, a cluster so large that Tab stops at only one node, and while the user is
-//! choosing the target of a fault.
+//! picking the nodes of a partition.
 
 use web_sys::Element;
 
@@ -32,7 +32,7 @@ pub fn focus_move_for_key(
     target: &Element,
     key: &str,
 ) -> Option<FocusMove> {
-    let container = if stage.tool.is_some() { ".nodes" } else { ".crowd" };
+    let container = if stage.partition.is_some() { ".nodes" } else { ".crowd" };
     if !browser::is_inside(target, container) {
         return None;
     }

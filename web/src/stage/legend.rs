@@ -9,6 +9,7 @@ use super::crowd::{self, DotStyle, StateGroup};
 use super::layout::is_huge_graph;
 use super::model::StageState;
 use super::theme;
+use crate::browser;
 use crate::run::model::Run;
 use crate::shell::model::Ui;
 use crate::util::format;
@@ -36,7 +37,7 @@ pub fn legend(run: &Run, ui: &Ui, stage: &StageState) -> El {
         || el("li").key(String::new()).child(lost_message_glyph()).child(raw_message("stage-lost"));
     el("ul")
         .class("legend")
-        .optional_attr("tabindex", (ui.compact && !ui.narrates(run)).then_some("0"))
+        .optional_attr("tabindex", (browser::is_phone() && !ui.narrates(run)).then_some("0"))
         .attr("aria-label", raw_message("label-legend"))
         .children(groups.iter().map(|group| state_group_item(group, hues_are_shards)))
         .children(symbols.iter().enumerate().map(symbol_item))

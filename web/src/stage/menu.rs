@@ -1,4 +1,4 @@
-//! Opens the context menu of a node, box, link or message, on a right click, a long press or the menu key.
+//! Opens the menu of a node, a box, a link or a message.
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, MouseEvent};
@@ -7,8 +7,16 @@ use super::boxes;
 use super::model::StageState;
 use crate::browser;
 use crate::context::Context;
-use crate::faults::tool::Hit;
-use crate::surfaces::Surfaces;
+use crate::faults::tool::{FaultPage, Hit};
+use crate::shell::mode::Mode;
+use crate::shell::model::{Anchor, Menu, OpenMenu, Selection};
+
+/// The room that a menu needs beside its target. With less on the right, it opens to the left (px).
+const MENU_ROOM: f64 = 320.0;
+/// How far a menu starts above its target, so that its first item is level with it (px).
+const HEADING_HEIGHT: f64 = 48.0;
+/// How far a menu stays from a point that was clicked. That clears a node, wherever it was hit (px).
+const CLEARANCE: f64 = 44.0;
 
 /// Returns whether the browser's own context menu should be suppressed for this event.
 pub fn captures_context_menu(cx: &Context, event: &Event) -> bool {
@@ -18,49 +26,55 @@ pub fn captures_context_menu(cx: &Context, event: &Event) -> bool {
 /// Returns the event's target if it is the button of a node or a box, or a canvas, and the run is editable.
 fn context_menu_target(cx: &Context, event: &Event) -> Option<Element> {
     let target: Element = event.target()?.dyn_into().ok()?;
-    // Only the nodes' buttons have a `data-name`, which is the name of the node.
-    let is_on_stage = target.has_attribute("data-name")
-        || target.has_attribute("data-box")
-        || target.tag_name() == "CANVAS";
-    (is_on_stage && cx.ui.options.editable).then_some(target)
+    let is_on_stage = target.matches("[data-name],[data-box],canvas").unwrap_or(false);
+    (is_on_stage && has_menus(cx)).then_some(target)
 }
 
-/// Handles a `contextmenu` event.
+fn has_menus(cx: &Context) -> bool {
+    cx.ui.options.editable && cx.ui.mode != Mode::Welcome && cx.run.scenario.system.recording().is_none()
+}
+
+/// Handles a `contextmenu` event like a click.
 pub fn on_context_menu(stage: &mut StageState, cx: &mut Context, event: &Event) {
     let Some(mouse) = event.dyn_ref::<MouseEvent>() else { return };
     let Some(target) = context_menu_target(cx, event) else { return };
-    let rect = target.get_bounding_client_rect();
     stage.cancel_gesture();
-    if let Some(name) = target.get_attribute("data-name") {
-        open_menu_at_button(stage, cx, Some(Hit::Node(name)), &target);
-    } else if let Some(index) = target.get_attribute("data-box").and_then(|index| index.parse().ok()) {
-        open_menu_at_button(stage, cx, boxes::box_by_index(&stage.renderer, index), &target);
-    } else {
-        let (x, y) = (f64::from(mouse.client_x()), f64::from(mouse.client_y()));
-        let hit = stage.hit_test(&cx.run, x - rect.left(), y - rect.top());
-        open_context_menu(stage, cx, hit, x, y);
+    let box_index = target.get_attribute("data-box").and_then(|index| index.parse().ok());
+    let named = target.get_attribute("data-name").map(Hit::Node);
+    if let Some(hit) = named.or_else(|| boxes::box_by_index(&stage.renderer, box_index?)) {
+        return open_at_button(cx, hit);
+    }
+    let (x, y) = (f64::from(mouse.client_x()), f64::from(mouse.client_y()));
+    let rect = target.get_bounding_client_rect();
+    if let Some(hit) = stage.hit_test(&cx.run, x - rect.left(), y - rect.top()) {
+        open_at_point(cx, hit, x, y);
     }
 }
 
-/// Opens the menu at the center of a button, for a request from the keyboard.
-pub fn open_menu_at_button(stage: &mut StageState, cx: &mut Context, hit: Option<Hit>, button: &Element) {
-    let rect = button.get_bounding_client_rect();
-    open_context_menu(stage, cx, hit, rect.x() + rect.width() / 2.0, rect.y() + rect.height() / 2.0);
+/// Opens the menu beside the button that has just been activated.
+pub fn open_at_button(cx: &mut Context, hit: Hit) {
+    // Safari does not focus a button that is clicked.
+    let button = ["button:focus", "button:hover", ".main"]
+        .into_iter()
+        .find_map(|selector| browser::document().query_selector(selector).ok().flatten());
+    let Some(rect) = button.map(|button| button.get_bounding_client_rect()) else { return };
+    let half_width = (rect.width() / 2.0).min(MENU_ROOM / 2.0);
+    open_beside(cx, hit, (rect.left() + half_width, rect.top() + rect.height() / 2.0), half_width + 8.0);
 }
 
-/// Handles the long-press timer, and returns whether that left a menu open.
-pub fn on_long_press(stage: &mut StageState, surfaces: &Surfaces, cx: &mut Context) -> bool {
-    let Some((x, y)) = stage.take_long_press() else { return false };
-    let rect = surfaces.stage_canvas().map(|canvas| canvas.get_bounding_client_rect());
-    let (left, top) = rect.map_or((0.0, 0.0), |rect| (rect.left(), rect.top()));
-    open_context_menu(stage, cx, stage.hit_test(&cx.run, x, y), x + left, y + top);
-    stage.menu.is_some()
+/// Opens the menu beside a point in the window.
+pub fn open_at_point(cx: &mut Context, hit: Hit, x: f64, y: f64) {
+    let clearance = if matches!(hit, Hit::Node(_)) { CLEARANCE } else { 8.0 };
+    open_beside(cx, hit, (x, y), clearance);
 }
 
-/// Opens and focuses the menu for `hit`, if any, at a point in viewport coordinates.
-fn open_context_menu(stage: &mut StageState, cx: &mut Context, hit: Option<Hit>, x: f64, y: f64) {
-    let Some(hit) = hit else { return };
-    cx.focus.opener = browser::document().active_element();
-    cx.focus.pending_selector = Some(".menu button");
-    stage.open_menu(hit, x, y);
+/// Opens the menu. If the run cannot be changed, it opens the inspector instead.
+fn open_beside(cx: &mut Context, hit: Hit, (x, y): (f64, f64), clearance: f64) {
+    if !has_menus(cx) {
+        return cx.ui.inspect(Selection::of_hit(&hit, &cx.run).unwrap_or_default());
+    }
+    let opens_left = x + clearance + MENU_ROOM > browser::viewport_size().0;
+    let x = if opens_left { x - clearance } else { x + clearance };
+    let anchor = Anchor { x, y: y - HEADING_HEIGHT, opens_left, opens_up: false };
+    cx.open_menu(OpenMenu { menu: Menu::Faults(hit, FaultPage::First), anchor });
 }

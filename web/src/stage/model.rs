@@ -1,22 +1,17 @@
-//! The stage's interaction state: pointer gestures, the active fault tool, the context menu and the legend.
-//!
-//! A *tool* is a kind of fault that the user has chosen, and now aims by clicking or by drawing a line.
+//! The stage's interaction state: pointer gestures, the partition that is being drawn, and the legend.
 //!
 //! This module does not use the DOM, so it can be tested natively. Points are `(x, y)` in CSS pixels from the
 //! stage's top left corner.
 
 use netsplit_lab::Frame;
-use netsplit_lab::i18n::numbers::normalize_input;
-use netsplit_lab::scenario::catalogue::TargetKind;
-use netsplit_lab::scenario::{Duration, Fault};
+use netsplit_lab::scenario::Fault;
 use netsplit_lab::stage::{self, LegendItem};
-use serde_json::Value;
 
 use super::board::BoardState;
 use super::boxes;
 use super::hit::{self, distance};
 use super::render::{Line, Overlay, Renderer};
-use crate::faults::tool::{ActiveTool, Hit};
+use crate::faults::tool::{Hit, PartitionTool, isolate};
 use crate::run::model::Run;
 
 /// The distance at which a press becomes a drag, in CSS pixels.
@@ -32,19 +27,14 @@ const LEGEND_LINGER_MS: f64 = 3000.0;
 /// A user action on the stage.
 #[derive(Clone, Debug)]
 pub enum StageMsg {
-    /// Activates the tool for a kind of fault. `None`, or the kind that is already active, deactivates it.
-    SelectTool(Option<String>),
-    /// Sets a parameter of the active tool.
-    SetToolParam {
-        id: String,
-        value: Value,
-    },
-    /// Sets the duration of the active tool's fault, as the user typed it.
-    SetToolDuration(String),
-    /// Applies the active tool to the nodes picked so far.
-    ApplyTool,
-    /// A click on an object, or on the background.
-    Click(Option<Hit>),
+    /// Starts or cancels drawing a partition.
+    TogglePartition,
+    /// Cuts off the nodes that have been picked so far.
+    ApplyPartition,
+    /// Injects this kind of fault on the node that has the focus, or on the selection.
+    Shortcut(&'static str),
+    /// A click on the button of a node or a box.
+    Click(Hit),
     Pointer(PointerInput),
     Zoom(ZoomStep),
     /// Folds the board away, or brings it back.
@@ -53,7 +43,6 @@ pub enum StageMsg {
     ChooseBoard(String),
     /// Moves the divider between the map and the board down by this fraction of the stage's height.
     MoveDivider(f64),
-    CloseMenu,
 }
 
 /// A zoom command from a button or a key.
@@ -85,14 +74,6 @@ pub struct PointerInput {
     pub x: f64,
     pub y: f64,
     pub is_touch: bool,
-}
-
-/// An open context menu. Its position is in viewport coordinates.
-#[derive(Clone, Debug, PartialEq)]
-pub struct ContextMenu {
-    pub target: Hit,
-    pub x: f64,
-    pub y: f64,
 }
 
 /// The gesture in progress.
@@ -156,8 +137,9 @@ pub struct StageState {
     pub snapshot_stale: bool,
     /// Whether a gesture has changed the view since the last draw. That needs no new snapshot.
     pub view_changed: bool,
-    pub tool: Option<ActiveTool>,
-    pub menu: Option<ContextMenu>,
+    pub partition: Option<PartitionTool>,
+    /// Whether a menu was open when the latest press began.
+    pub press_closes_menu: bool,
     /// Whether the menu ignores clicks. Otherwise, lifting the finger that opened it would choose an item.
     pub menu_locked: bool,
     /// The id of the node that Tab stops at if the cluster is too large to stop at every node.
@@ -169,47 +151,34 @@ pub struct StageState {
     /// The legend's symbols as of its last update. `None` means that they follow the current snapshot.
     held_symbols: Option<Vec<LegendItem>>,
     gesture: Gesture,
-    last_press_was_touch: bool,
     pointers: Vec<PressedPointer>,
 }
 
 impl StageState {
-    /// Handles a tool or zoom message. Returns the fault to inject if the message completes one.
-    pub fn update(&mut self, msg: StageMsg, run: &Run) -> Option<Fault> {
-        match (msg, self.tool.as_mut()) {
-            (StageMsg::SelectTool(kind), _) => self.select_tool(kind, run),
-            (StageMsg::Zoom(step), _) => self.apply_zoom_step(step),
-            (StageMsg::ToggleBoard, _) => self.board.is_folded = !self.board.is_folded,
-            (StageMsg::ChooseBoard(id), _) => self.board.choose(id),
-            (StageMsg::MoveDivider(step), _) => self.board.move_divider_by(self.renderer.picture(), step),
-            (StageMsg::SetToolParam { id, value }, Some(tool)) => {
-                tool.params.insert(id, value);
+    /// Handles a message about the partition, the zoom or the board. Returns the partition if it completes one.
+    pub fn update(&mut self, msg: StageMsg) -> Option<Fault> {
+        match msg {
+            StageMsg::TogglePartition => {
+                self.partition = self.partition.is_none().then(PartitionTool::default);
+                self.overlay.dragged_line = None;
             }
-            (StageMsg::SetToolDuration(text), Some(tool)) => {
-                let duration = normalize_input(&text).parse::<Duration>().ok();
-                tool.duration = duration.filter(|&Duration(nanos)| nanos > 0);
+            StageMsg::ApplyPartition => {
+                let tool = self.partition.take_if(|tool| !tool.picked_nodes.is_empty())?;
+                return Some(isolate(tool.picked_nodes));
             }
-            (StageMsg::ApplyTool, Some(tool)) => return tool.finish(),
-            (StageMsg::Click(Some(hit)), Some(tool)) => return tool.click(&hit),
-            // These have no effect without an active tool, and neither does a click on the background.
-            (StageMsg::SetToolParam { .. } | StageMsg::SetToolDuration(_) | StageMsg::ApplyTool, None)
-            | (StageMsg::Click(_), _) => {}
-            // The app handles these itself.
-            (StageMsg::Pointer(_) | StageMsg::CloseMenu, _) => {}
+            StageMsg::Click(hit) => {
+                let fault = self.partition.as_mut()?.click(&hit)?;
+                self.partition = None;
+                return Some(fault);
+            }
+            StageMsg::Zoom(step) => self.apply_zoom_step(step),
+            StageMsg::ToggleBoard => self.board.is_folded = !self.board.is_folded,
+            StageMsg::ChooseBoard(id) => self.board.choose(id),
+            StageMsg::MoveDivider(step) => self.board.move_divider_by(self.renderer.picture(), step),
+            // `update_stage` and `on_stage_pointer` handle these.
+            StageMsg::Pointer(_) | StageMsg::Shortcut(_) => {}
         }
         None
-    }
-
-    fn select_tool(&mut self, kind: Option<String>, run: &Run) {
-        let already_active = self.tool.as_ref().map(|tool| &tool.decl.kind) == kind.as_ref();
-        self.tool =
-            kind.filter(|_| !already_active).and_then(|kind| run.find_tool(&kind)).map(ActiveTool::new);
-        self.overlay.dragged_line = None;
-    }
-
-    /// Returns whether the active tool splits the nodes into groups, which the user does by drawing a line.
-    fn tool_draws_lines(&self) -> bool {
-        self.tool.as_ref().is_some_and(|tool| tool.decl.target == TargetKind::Groups)
     }
 
     /// Updates which symbols and message kinds the legend lists.
@@ -253,32 +222,27 @@ impl StageState {
         self.lost_last_seen_ms.is_some()
     }
 
-    /// Returns the object at a point. The order of precedence is nodes, messages, links and boxes. A lost
-    /// message cannot be hit.
+    /// Returns the object at a point. The order of precedence is nodes, messages, links and boxes. A message
+    /// cannot be hit if it is lost, or while it moves.
     pub fn hit_test(&self, run: &Run, x: f64, y: f64) -> Option<Hit> {
         let Renderer { layout, message_positions, .. } = &self.renderer;
         let Frame { nodes, messages, .. } = &run.frame;
         if x > layout.width || y > layout.height {
             return None;
         }
-        // These tools cannot act on messages or links, so a click passes through them.
-        let targets_nodes_or_boxes = self
-            .tool
-            .as_ref()
-            .is_some_and(|tool| matches!(tool.decl.target, TargetKind::Node | TargetKind::Groups));
         // A title is so close to the first node that a click on it would count as a near miss.
-        if targets_nodes_or_boxes && let Some(hit) = boxes::title_at(&self.renderer, x, y) {
+        if let Some(hit) = boxes::title_at(&self.renderer, x, y) {
             return Some(hit);
         }
         if let Some(node) = hit::node_at(layout, x, y).and_then(|index| nodes.get(index)) {
             return Some(Hit::Node(node.name.clone()));
         }
         let hit_box = || boxes::box_at(&self.renderer, x, y);
-        if targets_nodes_or_boxes {
+        if self.partition.is_some() {
             return hit_box();
         }
-        if let Some(message) = hit::message_at(message_positions, x, y).and_then(|index| messages.get(index))
-        {
+        let message = hit::message_at(message_positions, x, y).and_then(|index| messages.get(index));
+        if let Some(message) = message.filter(|_| !self.overlay.playing) {
             return (!message.lost).then(|| Hit::Message(run.with_message_id(message).id));
         }
         let Some((from, to)) = self.renderer.link_at(x, y) else { return hit_box() };
@@ -304,7 +268,6 @@ impl StageState {
         self.pointers.retain(|pressed| pressed.id != pointer.id);
         self.pointers.push(PressedPointer { id: pointer.id, position });
         self.overlay.dragged_line = None;
-        self.last_press_was_touch = pointer.is_touch;
         self.gesture = if self.pointers.len() > 1 {
             Gesture::Pinch
         } else if let Some(gesture) = self.grab_line_end(position) {
@@ -320,9 +283,9 @@ impl StageState {
         };
     }
 
-    /// Returns the gesture that moves the end of a partition line at `position`, unless a tool is active.
+    /// Returns the gesture that moves the end of a partition line at `position`, unless a new one is being drawn.
     fn grab_line_end(&self, position: (f64, f64)) -> Option<Gesture> {
-        if self.tool.is_some() {
+        if self.partition.is_some() {
             return None;
         }
         for &(fault_index, (a, b)) in &self.renderer.partition_lines {
@@ -344,10 +307,9 @@ impl StageState {
                 return;
             }
             self.gesture = match node {
-                _ if self.tool_draws_lines() => Gesture::DrawLine { start },
-                Some(node) if self.tool.is_none() => Gesture::MoveNode(node),
-                // The drag began on the background, or on a node while a tool is active.
-                _ => Gesture::Pan { last_position: start },
+                _ if self.partition.is_some() => Gesture::DrawLine { start },
+                Some(node) => Gesture::MoveNode(node),
+                None => Gesture::Pan { last_position: start },
             };
         }
         match self.gesture {
@@ -396,22 +358,6 @@ impl StageState {
     /// Ends the gesture without a result.
     pub fn cancel_gesture(&mut self) {
         self.gesture = Gesture::Idle;
-    }
-
-    /// If a finger is down and has not moved, cancels its gesture and returns its position.
-    pub fn take_long_press(&mut self) -> Option<(f64, f64)> {
-        let Gesture::Press { position, .. } = self.gesture else { return None };
-        if !self.last_press_was_touch {
-            return None;
-        }
-        self.cancel_gesture();
-        Some(position)
-    }
-
-    /// Opens the context menu for `hit` at a point in viewport coordinates.
-    pub fn open_menu(&mut self, hit: Hit, x: f64, y: f64) {
-        self.menu = Some(ContextMenu { target: hit, x, y });
-        self.menu_locked = self.last_press_was_touch && self.is_pressed();
     }
 
     /// Converts a line from screen coordinates to layout coordinates, which do not depend on the camera.
@@ -463,7 +409,6 @@ impl StageState {
 #[cfg(test)]
 mod tests {
     use netsplit_lab::default_scenario;
-    use netsplit_lab::scenario::Target;
 
     use super::*;
     use crate::run::session::Session;
@@ -511,27 +456,21 @@ mod tests {
         assert!(distance(node_position(&run, &stage, "n1"), (400.0, 150.0)) < 1.0);
         assert_eq!(drag(&run, &mut stage, (3.0, 3.0), (23.0, 3.0)), None);
         assert!((stage.renderer.camera.x - 20.0).abs() < 1e-9);
-        stage.update(StageMsg::Zoom(ZoomStep::Reset), &run);
+        stage.update(StageMsg::Zoom(ZoomStep::Reset));
         assert!(stage.renderer.moved_nodes.is_empty() && stage.renderer.camera.is_identity());
     }
 
     #[test]
-    fn the_active_tool_turns_clicks_and_lines_into_faults() {
+    fn a_partition_is_drawn_as_a_line_or_picked_node_by_node() {
         let (run, mut stage) = raft_stage();
-        let select = |kind: &str| StageMsg::SelectTool(Some(kind.to_owned()));
-        let click = |name: &str| StageMsg::Click(Some(Hit::Node(name.to_owned())));
-        assert_eq!(stage.update(click("n2"), &run), None, "no tool is active");
-        stage.update(select("crash"), &run);
-        stage.update(StageMsg::SetToolDuration("2s".to_owned()), &run);
-        let fault = stage.update(click("n2"), &run).expect("a fault");
-        assert_eq!((fault.kind.as_str(), fault.target), ("crash", Target::Node("n2".to_owned())));
-        stage.update(select("crash"), &run);
-        assert!(stage.tool.is_none(), "selecting the active tool deactivates it");
-        stage.update(select("partition"), &run);
+        let click = || StageMsg::Click(Hit::Node("n2".to_owned()));
+        stage.update(StageMsg::TogglePartition);
         let line = ((400.0, 10.0), (400.0, 590.0));
         assert_eq!(drag(&run, &mut stage, line.0, line.1), Some(GestureResult::LineDrawn(line)));
-        stage.update(click("n2"), &run);
-        assert!(stage.update(StageMsg::ApplyTool, &run).is_some());
+        assert_eq!(stage.update(StageMsg::ApplyPartition), None, "no node has been picked");
+        assert_eq!(stage.update(click()), None);
+        assert_eq!(stage.update(StageMsg::ApplyPartition), Some(isolate(vec!["n2".to_owned()])));
+        assert!(stage.partition.is_none(), "the mode ends with the partition");
     }
 
     #[test]
@@ -554,18 +493,5 @@ mod tests {
         assert!(stage.legend_shows_kind(0), "the legend does not change while it is in use");
         stage.update_legend(&run.frame, !playing, 2001.0, !in_use);
         assert!(!stage.legend_shows_kind(2) && !stage.legend_shows_lost());
-    }
-
-    #[test]
-    fn a_long_press_opens_a_locked_menu() {
-        let (run, mut stage) = raft_stage();
-        let n1 = node_position(&run, &stage, "n1");
-        stage.on_pointer_down_or_move(pointer(PointerPhase::Down, n1), &run.frame);
-        assert_eq!(stage.take_long_press(), Some(n1));
-        stage.open_menu(Hit::Node("n1".to_owned()), n1.0, n1.1);
-        assert!(stage.menu_locked && stage.take_long_press().is_none());
-        assert_eq!(stage.on_pointer_up(pointer(PointerPhase::Up, n1)), None);
-        stage.open_menu(Hit::Node("n1".to_owned()), n1.0, n1.1);
-        assert!(!stage.menu_locked, "no finger is down");
     }
 }

@@ -1,48 +1,53 @@
 //! Handles input on the stage.
-//!
-//! A *tool* is a kind of fault that the user has chosen, and now aims by clicking or by drawing a line.
 
 use netsplit_lab::i18n::text::translate;
-use netsplit_lab::scenario::Target;
+use netsplit_lab::scenario::Fault;
 use wasm_bindgen::JsCast;
 use web_sys::{Event, WheelEvent};
 
 use super::hit;
-use super::menu::open_menu_at_button;
+use super::menu::{open_at_button, open_at_point};
 use super::model::{GestureResult, PointerInput, PointerPhase, StageMsg, StageState};
 use super::render::Line;
 use super::wheel::{self, captures_wheel};
 use crate::browser;
-use crate::context::{Context, Timer};
-use crate::faults::tool::Hit;
+use crate::context::{Command, Context, Timer};
+use crate::faults::offers::offers;
+use crate::faults::tool::{Hit, isolate};
 use crate::navigation::edit::{apply_effects, edit_run};
 use crate::run::actions::RunMsg;
 use crate::shell::mode::Mode;
 use crate::shell::model::{Drawer, Selection, Tab, Toast};
 use crate::surfaces::Surfaces;
 
-/// How long a finger has to stay down to open the context menu.
-const LONG_PRESS_MS: f64 = 500.0;
-/// How long the menu stays locked after the finger is lifted, to ignore the click that the browser then sends.
+/// How long a menu stays locked after the finger is lifted, to ignore the click that the browser then sends.
 const MENU_UNLOCK_DELAY_MS: f64 = 350.0;
 const NOTICE_DURATION_MS: f64 = 4000.0;
 
 /// Handles a pointer event. Returns whether the DOM has to be rendered, in addition to the canvases.
-pub fn on_stage_pointer(stage: &mut StageState, cx: &mut Context, pointer: PointerInput) -> bool {
+pub fn on_stage_pointer(
+    stage: &mut StageState,
+    surfaces: &Surfaces,
+    cx: &mut Context,
+    pointer: PointerInput,
+) -> bool {
     if matches!(pointer.phase, PointerPhase::Down | PointerPhase::Move) {
         stage.view_changed = true;
         stage.on_pointer_down_or_move(pointer, &cx.run.frame);
-        if pointer.phase == PointerPhase::Down && pointer.is_touch && cx.ui.options.editable {
-            cx.start_timer(Timer::LongPress, LONG_PRESS_MS);
+        if pointer.phase == PointerPhase::Down {
+            stage.press_closes_menu = browser::element_exists(".menu");
         }
         return false;
     }
     cx.ui.needs_redraw = true;
-    if stage.menu_locked {
-        cx.start_timer(Timer::UnlockMenu, MENU_UNLOCK_DELAY_MS);
-    }
     match stage.on_pointer_up(pointer) {
-        Some(GestureResult::Click { x, y }) => click_stage_at(stage, cx, x, y),
+        Some(GestureResult::Click { x, y }) => {
+            click_stage_at(stage, surfaces, cx, x, y);
+            if pointer.is_touch {
+                stage.menu_locked = true;
+                cx.start_timer(Timer::UnlockMenu, MENU_UNLOCK_DELAY_MS);
+            }
+        }
         Some(GestureResult::LineDrawn(line)) => inject_partition(stage, cx, line),
         Some(GestureResult::LineMoved { fault_index, line }) => {
             move_partition_line(stage, cx, fault_index, line)
@@ -53,34 +58,33 @@ pub fn on_stage_pointer(stage: &mut StageState, cx: &mut Context, pointer: Point
     true
 }
 
-/// Passes a click to the active tool, or selects the object at that point.
-fn click_stage_at(stage: &mut StageState, cx: &mut Context, x: f64, y: f64) {
-    let hit = stage.hit_test(&cx.run, x, y);
-    if stage.tool.is_some() || matches!(hit, Some(Hit::Node(_))) {
-        return click_target(stage, cx, hit);
-    }
-    cx.ui.selection = match hit {
-        Some(Hit::Link { from, to }) => match (cx.run.node_id(&from), cx.run.node_id(&to)) {
-            (Some(from), Some(to)) => Selection::Link(from, to),
-            _ => Selection::None,
-        },
-        Some(Hit::Message(_)) => {
-            let index = hit::message_at(&stage.renderer.message_positions, x, y);
-            match index.and_then(|index| cx.run.frame.messages.get(index)) {
-                Some(message) => Selection::Message(Box::new(cx.run.with_message_id(message))),
-                None => Selection::None,
-            }
-        }
-        // A click on a node was handled above.
-        Some(Hit::Node(_) | Hit::Box(_)) | None => Selection::None,
+/// Opens the menu of the object at a point, or picks it for a partition.
+fn click_stage_at(stage: &mut StageState, surfaces: &Surfaces, cx: &mut Context, x: f64, y: f64) {
+    let Some(canvas) = surfaces.stage_canvas().map(|canvas| canvas.get_bounding_client_rect()) else {
+        return;
     };
-    if cx.ui.selection != Selection::None {
-        cx.ui.tab = Tab::Inspector;
+    match stage.hit_test(&cx.run, x, y) {
+        Some(hit) if stage.partition.is_some() => update_stage(stage, cx, StageMsg::Click(hit)),
+        // Boxes and links are everywhere, so a click that dismisses a menu would usually open another.
+        Some(Hit::Box(_) | Hit::Link { .. }) if stage.press_closes_menu => {}
+        Some(hit) => {
+            follow_with_inspector(cx, &hit);
+            open_at_point(cx, hit, x + canvas.left(), y + canvas.top());
+        }
+        None if stage.press_closes_menu => {}
+        None => cx.ui.selection = Selection::None,
     }
 }
 
-/// Returns the nodes on the smaller side of a line as a fault target. Shows a notice if there are none.
-fn partition_target(stage: &StageState, cx: &mut Context, (start, end): Line) -> Option<Target> {
+/// Shows `hit` in the inspector if that is open anyway.
+fn follow_with_inspector(cx: &mut Context, hit: &Hit) {
+    if let Some(selection) = Selection::of_hit(hit, &cx.run).filter(|_| cx.ui.shows_tab(Tab::Inspector)) {
+        cx.ui.selection = selection;
+    }
+}
+
+/// Returns the partition that cuts off the nodes on the smaller side of a line. Shows a notice if there are none.
+fn partition_along(stage: &StageState, cx: &mut Context, (start, end): Line) -> Option<Fault> {
     let indices = hit::smaller_side(&stage.renderer.layout, start, end);
     let nodes = indices.iter().filter_map(|index| cx.run.frame.nodes.get(*index));
     let names: Vec<String> = nodes.map(|node| node.name.clone()).collect();
@@ -88,14 +92,14 @@ fn partition_target(stage: &StageState, cx: &mut Context, (start, end): Line) ->
         cx.show_toast(Toast::notice(translate("aim-parts-nothing", &[]), NOTICE_DURATION_MS));
         return None;
     }
-    Some(Target::Groups(vec![names]))
+    Some(isolate(names))
 }
 
 /// Changes an existing partition to separate the nodes along a new line.
 fn move_partition_line(stage: &mut StageState, cx: &mut Context, fault_index: usize, line: Line) {
     let fault = cx.run.session.as_ref().and_then(|session| session.fault(fault_index));
-    let (Some(mut fault), Some(target)) = (fault, partition_target(stage, cx, line)) else { return };
-    fault.target = target;
+    let (Some(mut fault), Some(moved)) = (fault, partition_along(stage, cx, line)) else { return };
+    fault.target = moved.target;
     let line = stage.line_to_layout(line);
     let effects = cx.run.update(RunMsg::ReplaceFault { index: fault_index, fault });
     // A toast means that the edit was rejected.
@@ -105,10 +109,10 @@ fn move_partition_line(stage: &mut StageState, cx: &mut Context, fault_index: us
     apply_effects(cx, effects);
 }
 
-/// Injects the active tool's fault along a line that the user drew.
+/// Injects a partition along a line that the user drew.
 fn inject_partition(stage: &mut StageState, cx: &mut Context, line: Line) {
-    let Some(target) = partition_target(stage, cx, line) else { return };
-    let Some(fault) = stage.tool.as_ref().map(|tool| tool.fault_on(target)) else { return };
+    let Some(fault) = partition_along(stage, cx, line) else { return };
+    stage.partition = None;
     if let Some(fault_index) = edit_run(cx, RunMsg::InjectFault(fault)) {
         let line = stage.line_to_layout(line);
         stage.overlay.drawn_lines.insert(fault_index, line);
@@ -127,43 +131,43 @@ pub fn on_stage_wheel(stage: &mut StageState, surfaces: &Surfaces, cx: &Context,
     stage.view_changed = true;
 }
 
-/// Handles a click, tool or zoom message.
+/// Handles every message but pointer events.
 pub fn update_stage(stage: &mut StageState, cx: &mut Context, msg: StageMsg) {
     match msg {
-        StageMsg::Click(hit) => click_target(stage, cx, hit),
-        StageMsg::SelectTool(_) => {
-            update_tool(stage, cx, msg);
-            if stage.tool.is_some() {
-                cx.ui.dialog = None;
+        StageMsg::Click(hit) if stage.partition.is_none() => {
+            follow_with_inspector(cx, &hit);
+            open_at_button(cx, hit);
+        }
+        StageMsg::Shortcut(kind) => inject_by_key(cx, kind),
+        _ => {
+            if let Some(fault) = stage.update(msg) {
+                edit_run(cx, RunMsg::InjectFault(fault));
+            }
+            // An embed's instructions are in its tool row.
+            if stage.partition.is_some() && cx.ui.mode == Mode::Embed {
+                cx.ui.drawer = Drawer::Faults;
             }
         }
-        _ => update_tool(stage, cx, msg),
     }
 }
 
-/// Passes a message to the stage's model, and injects the resulting fault, if any.
-fn update_tool(stage: &mut StageState, cx: &mut Context, msg: StageMsg) {
-    if let Some(fault) = stage.update(msg, &cx.run) {
-        edit_run(cx, RunMsg::InjectFault(fault));
-    }
-}
-
-/// Passes a click to the active tool. Without a tool, a click on a node opens it in the inspector, and
-/// one on a box's button opens its menu.
-fn click_target(stage: &mut StageState, cx: &mut Context, hit: Option<Hit>) {
-    if stage.tool.is_some() {
-        return update_tool(stage, cx, StageMsg::Click(hit));
-    }
-    if let (Some(Hit::Box(_)), Some(button)) = (&hit, browser::focused_element()) {
-        return open_menu_at_button(stage, cx, hit, &button);
-    }
-    let Some(Hit::Node(name)) = hit else { return };
-    if let Some(id) = cx.run.node_id(&name) {
-        cx.ui.selection = Selection::Node(id);
-        cx.ui.tab = Tab::Inspector;
-        // On a phone, the inspector is in a drawer.
-        if cx.ui.mode == Mode::Workbench && browser::media_matches("(max-width: 599px)") {
-            cx.ui.drawer = Drawer::Analysis;
-        }
+/// Injects a fault on the node that has the focus, or else on the selected node or link.
+fn inject_by_key(cx: &mut Context, kind: &str) {
+    let focused = browser::focused_element().and_then(|element| element.get_attribute("data-name"));
+    let selected = || match cx.ui.selection.to_link_name(&cx.run.frame)?.split_once("<>") {
+        Some((from, to)) => Some(Hit::Link { from: from.to_owned(), to: to.to_owned() }),
+        None => cx.ui.selection.to_link_name(&cx.run.frame).map(Hit::Node),
+    };
+    let Some(hit) = focused.map(Hit::Node).or_else(selected) else {
+        return cx.show_toast(Toast::notice(translate("shortcut-needs-target", &[]), NOTICE_DURATION_MS));
+    };
+    match offers(&cx.run, &cx.ui, &hit)
+        .into_iter()
+        .find(|offer| offer.kind == kind)
+        .and_then(|offer| offer.edit)
+    {
+        Some(edit) => cx.request(Command::Route(edit.into())),
+        // The menu shows what is possible instead.
+        None => open_at_button(cx, hit),
     }
 }

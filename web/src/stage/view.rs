@@ -1,10 +1,9 @@
 //! The DOM around the stage's canvases: node buttons, status lines and the zoom controls.
 //!
-//! A *tool* is a kind of fault that the user has chosen and is now aiming. A *crowd* is a cluster with more
-//! than [`CROWD_THRESHOLD`](super::render::CROWD_THRESHOLD) nodes.
+//! A *crowd* is a cluster with more than [`CROWD_THRESHOLD`](super::render::CROWD_THRESHOLD) nodes.
 //!
 //! The CSS classes are `saying` (an error on the stage), `slow` (a notice in its corner), `look` (the
-//! view buttons), `aim` and `aims` (a tool is active), and `sr` (only for screen readers).
+//! view buttons), `aim` (a partition is being drawn), and `sr` (only for screen readers).
 
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use netsplit_lab::stage::{Actor, Spotlight};
@@ -13,21 +12,17 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::board::view::{board_id, board_text, divider};
+use super::board::view::{board_controls, board_id, board_text, divider};
 use super::boxes::box_buttons;
-use super::legend::legend;
 use super::model::{PointerInput, PointerPhase, StageMsg, StageState, ZoomStep};
 use super::neighbors::with_neighbors;
 use super::render::{Renderer, is_crowd};
-use crate::compare::view::compare_button;
-use crate::faults::tool::{Hit, no_op_warning, unaffected_nodes_note};
-use crate::faults::tool_options::tool_options;
+use crate::faults::tool::Hit;
 use crate::msg::Msg;
 use crate::out_of_line;
 use crate::run::model::{Run, error_toast};
 use crate::run::title::{client_count, server_count};
-use crate::shell::mode::Mode;
-use crate::shell::model::{Selection, ShellMsg, Ui};
+use crate::shell::model::{Drawer, Selection, ShellMsg, Ui};
 use crate::surfaces::Refs;
 use crate::util::format;
 use crate::widgets::controls::roving_tabindex;
@@ -53,7 +48,7 @@ pub fn stage_view(run: &Run, ui: &Ui, stage: &StageState, refs: &Refs, dispatch:
         .as_ref()
         .map(|error| el("p").class("saying err").attr("role", "alert").child(error_toast(error).text));
     let renderer = &stage.renderer;
-    let can_edit = ui.options.editable && (stage.board.is_adjustable || stage.tool.is_some());
+    let can_edit = ui.options.editable && (stage.board.is_adjustable || ui.is_drawer_open(Drawer::Faults));
     let spotlight = &stage.overlay.framing.spotlight;
     let is_still = session.is_some_and(|session| !session.playback.playing && session.seek_target.is_none());
     let element = if is_still && renderer.is_up_to_date(spotlight) {
@@ -62,7 +57,7 @@ pub fn stage_view(run: &Run, ui: &Ui, stage: &StageState, refs: &Refs, dispatch:
         el("div")
     };
     element
-        .class(if stage.tool.is_some() { "stage aim" } else { "stage" })
+        .class(if stage.partition.is_some() { "stage aim" } else { "stage" })
         .attr("role", "group")
         .attr("aria-label", describe_stage(&run.frame))
         .on_pointer(handlers.on_down, handlers.on_move, handlers.on_up)
@@ -71,6 +66,8 @@ pub fn stage_view(run: &Run, ui: &Ui, stage: &StageState, refs: &Refs, dispatch:
         .child(node_buttons(run, ui, stage, (&run.frame, &stage.renderer), dispatch))
         .child(can_edit.then(|| out_of_line(|| box_buttons(renderer, dispatch))))
         .child(divider(&stage.board, renderer.picture(), dispatch))
+        .child(board_controls(&stage.board, renderer, dispatch))
+        .child(stage.board.is_adjustable.then(|| view_buttons(ui, renderer, dispatch)))
         .child(board_text(renderer.snapshot()))
         .child(lag_notice)
         .child(seek_notice)
@@ -104,25 +101,6 @@ pub fn latest_decision(run: &Run, frame: &Frame) -> Option<El> {
     let with_subject = |line: &String| format!("{} {line}", raw_message("role-balancer"));
     let text = frame.line.as_ref().map(with_subject).unwrap_or_default();
     has_line.then(|| el("p").class("decision").attr("title", &text).child(text))
-}
-
-/// Renders the bar below the stage: the legend or the active tool's options, and the view buttons.
-pub fn stage_toolbar(run: &Run, ui: &Ui, stage: &StageState, dispatch: &Callback<Msg>) -> El {
-    let content = match &stage.tool {
-        Some(tool) => {
-            let kind = tool.decl.kind.as_str();
-            let warning =
-                no_op_warning(&run.scenario, kind).map(|text| el("span").class("c-warn").child(text));
-            let note =
-                || unaffected_nodes_note(kind, &run.frame).map(|text| el("span").class("muted").child(text));
-            tool_options(tool, &run.frame, warning.or_else(note), dispatch)
-        }
-        None => legend(run, ui, stage),
-    };
-    el("div")
-        .class(if stage.tool.is_some() { "bar aims" } else { "bar" })
-        .child(content)
-        .child(view_buttons(ui, dispatch))
 }
 
 /// The pointer event handlers of an element that contains a canvas.
@@ -184,8 +162,8 @@ fn pointer_handlers(refs: &Refs, dispatch: &Callback<Msg>) -> PointerHandlers {
     PointerHandlers { on_down, on_move, on_up }
 }
 
-/// Renders the buttons for comparing, zooming and full screen.
-fn view_buttons(ui: &Ui, dispatch: &Callback<Msg>) -> El {
+/// Renders the buttons for zooming and full screen. They stay visible while the view is not the default one.
+fn view_buttons(ui: &Ui, renderer: &Renderer, dispatch: &Callback<Msg>) -> El {
     let button = |icon_id: &str, label_id: &'static str, title_id: &'static str, msg: Msg| {
         el("button")
             .class("btn sq sm")
@@ -197,10 +175,13 @@ fn view_buttons(ui: &Ui, dispatch: &Callback<Msg>) -> El {
     let zoom = |step: ZoomStep| Msg::from(StageMsg::Zoom(step));
     let toggle_fullscreen = ShellMsg::SetFullscreen(!ui.fullscreen).into();
     el("div")
-        .class("look")
+        .class(if renderer.camera.is_identity() && renderer.moved_nodes.is_empty() {
+            "look"
+        } else {
+            "look changed"
+        })
         .attr("role", "group")
         .attr("aria-label", raw_message("stage-view"))
-        .child((ui.mode == Mode::Workbench).then(|| compare_button(dispatch)))
         .child(button("i-minus", "stage-zoom-out", "stage-zoom-out-key", zoom(ZoomStep::Out)))
         .child(button("i-plus", "stage-zoom-in", "stage-zoom-in-key", zoom(ZoomStep::In)))
         .child(button("i-tidy", "stage-tidy", "stage-tidy-key", zoom(ZoomStep::Reset)))
@@ -258,7 +239,7 @@ pub fn node_buttons(
         if !has_button {
             continue;
         }
-        let is_picked = stage.tool.as_ref().is_some_and(|tool| tool.picked_nodes.contains(&node.name));
+        let is_picked = stage.partition.as_ref().is_some_and(|tool| tool.picked_nodes.contains(&node.name));
         let is_selected = selected.is_some_and(|selected| selected.name == node.name);
         let mut label = node_name(node, renderer.snapshot().actor(node.id));
         if is_second_run {
@@ -271,7 +252,7 @@ pub fn node_buttons(
             .attr("aria-label", label)
             .attr("tabindex", roving_tabindex(!is_crowd || focused_index == Some(index)))
             .attr("aria-pressed", is_picked || is_selected)
-            .emit_on_click(dispatch, StageMsg::Click(Some(Hit::Node(node.name.clone()))));
+            .emit_on_click(dispatch, StageMsg::Click(Hit::Node(node.name.clone())));
         buttons = buttons.child(button);
     }
     buttons

@@ -13,7 +13,7 @@ use crate::navigation::open::{open_playing, show_open_error};
 use crate::run::lookahead::Lookahead;
 use crate::run::session::Session;
 use crate::shell::mode::Mode;
-use crate::shell::model::{Drawer, Selection, Tab, Toast};
+use crate::shell::model::{Selection, Tab, Toast};
 use crate::stage::render::is_crowded;
 
 /// The lookahead's time budget per frame during playback and while paused (ms).
@@ -63,14 +63,11 @@ pub fn offer_turn(cx: &mut Context) -> bool {
         set_story_mode(cx, false);
         // The workbench shows no captions.
         let caption = cx.run.scenario.moments.last().map(|moment| moment.text.clone());
-        let notice = Toast::notice(caption.unwrap_or_default(), TURN_NOTICE_MS);
-        // The caption asks the user to pick a tool, so it must not cover the toolbar.
-        cx.show_toast(Toast { at_bottom: true, ..notice });
+        cx.show_toast(Toast::notice(caption.unwrap_or_default(), TURN_NOTICE_MS));
         cx.focus.pending_selector = Some("#console");
     }
     if let Some(server) = cx.run.frame.nodes.iter().find(|node| !node.client && node.is_present()) {
         cx.ui.inspect(Selection::Node(server.id));
-        cx.ui.drawer = Drawer::Analysis;
     }
     true
 }

@@ -46,24 +46,6 @@ pub fn pace_label(run: &Run) -> El {
     el("span").class("pacing").child(el("b").child(reason)).child(" ").child(el("span").child(speed))
 }
 
-/// Renders the switch between automatic and manual speed.
-pub fn pace_toggle(run: &Run, dispatch: &Callback<Msg>) -> El {
-    let Some((session, _)) = session_and_lookahead(run) else { return fragment() };
-    let auto_label_id = if run.scenario.moments.is_empty() { "pace-runs" } else { "pace-storys" };
-    let button = |label_id: &str, auto_speed: bool| {
-        el("button")
-            .attr("aria-pressed", auto_speed == session.playback.auto_speed)
-            .emit_on_click(dispatch, PlaybackMsg::SetAutoSpeed(auto_speed))
-            .child(translate(label_id, &[]))
-    };
-    el("div")
-        .class("seg whose")
-        .attr("role", "group")
-        .attr("aria-label", translate("pace-whose", &[]))
-        .child(button(auto_label_id, true))
-        .child(button("pace-mine", false))
-}
-
 /// Renders "moment N of M" between buttons that jump to the previous and next moments.
 pub fn moment_stepper(run: &Run, dispatch: &Callback<Msg>) -> Option<El> {
     let (session, lookahead) = session_and_lookahead(run)?;

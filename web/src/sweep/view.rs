@@ -20,7 +20,6 @@ use crate::run::model::Run;
 use crate::run::title::{RunTitle, run_title};
 use crate::sheets::model::{Sheet, SheetMsg};
 use crate::sheets::view::{sheet_toolbar, side_header};
-use crate::shell::model::Ui;
 use crate::util::format;
 use crate::widgets::controls::{dropdown, input_value, option};
 use crate::widgets::dom::{El, el, fragment};
@@ -108,7 +107,7 @@ fn sweep_dropdown(
 }
 
 /// Renders the sheet that replaces the stage: the toolbar, the progress and the results.
-pub fn sweep_main(run: &Run, ui: &Ui, sweep_sheet: Option<&SweepSheet>, dispatch: &Callback<Msg>) -> El {
+pub fn sweep_main(run: &Run, sweep_sheet: Option<&SweepSheet>, dispatch: &Callback<Msg>) -> El {
     let Some(sweep_sheet) = sweep_sheet.as_ref() else { return fragment() };
     let (status, SweepProgress { done, total }) =
         sweep_sheet.with_sweep(|sweep| (sweep.status, sweep.progress()));
@@ -156,7 +155,7 @@ pub fn sweep_main(run: &Run, ui: &Ui, sweep_sheet: Option<&SweepSheet>, dispatch
             SweepStatus::Idle => raw_message("sweep-about"),
             _ => raw_message("sweep-first"),
         }),
-        _ => sweep_sheet.with_sweep(|sweep| results_view(run, ui, dispatch, sweep_sheet, &sweep.results)),
+        _ => sweep_sheet.with_sweep(|sweep| results_view(run, dispatch, sweep_sheet, &sweep.results)),
     };
     let sheet = el("div")
         .class("ops sweep")
@@ -178,13 +177,7 @@ fn selected_metric(run: &Run, sweep_sheet: &SweepSheet, results: &[SeedResult]) 
 }
 
 /// Renders the metric dropdown, the metric's statistics and histogram, and the grades of each promise.
-fn results_view(
-    run: &Run,
-    ui: &Ui,
-    dispatch: &Callback<Msg>,
-    sweep_sheet: &SweepSheet,
-    results: &[SeedResult],
-) -> El {
+fn results_view(run: &Run, dispatch: &Callback<Msg>, sweep_sheet: &SweepSheet, results: &[SeedResult]) -> El {
     let system_metrics =
         run.session.as_ref().map_or_else(Vec::new, |session| metric_choices(session.experiment()));
     let mut metrics = metric_names(results);
@@ -211,7 +204,11 @@ fn results_view(
     let Some(mut spread) = spread_of(results, &metric) else { return header };
     let data = MetricHistogram {
         name: metric_label(&metric, &system_metrics),
-        histogram: round_histogram(results, &metric, if ui.compact { COMPACT_BAR_COUNT } else { BAR_COUNT }),
+        histogram: round_histogram(
+            results,
+            &metric,
+            if crate::browser::is_phone() { COMPACT_BAR_COUNT } else { BAR_COUNT },
+        ),
         is_integer: results
             .iter()
             .filter_map(|result| result.values.get(&metric))
@@ -460,7 +457,7 @@ fn grade_bar(dispatch: &Callback<Msg>, title: String, seeds_by_grade: &[(String,
 
 /// Renders the side panel of the sheet: the scenario's description and links to notable runs.
 pub fn sweep_side(run: &Run, sweep_sheet: Option<&SweepSheet>, dispatch: &Callback<Msg>) -> El {
-    let RunTitle { title, subtitle } = run_title(run);
+    let RunTitle { title, subtitle, .. } = run_title(run);
     let notes = &run.scenario.notes;
     let about = el("section")
         .class("pad")
@@ -521,9 +518,9 @@ fn violating_runs(dispatch: &Callback<Msg>, results: &[SeedResult]) -> Option<El
 /// Renders the button next to the seed field that opens the sweep sheet.
 pub fn sweep_button(dispatch: &Callback<Msg>) -> El {
     el("button")
-        .class("btn line sq")
-        .attr("aria-label", raw_message("gallery-seeds"))
+        .class("btn line")
         .attr("title", raw_message("sweep-entry"))
         .emit_on_click(dispatch, SheetMsg::Open(Some(Sheet::Sweep)))
         .child(icon("i-seeds", ""))
+        .child(raw_message("gallery-seeds"))
 }

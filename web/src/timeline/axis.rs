@@ -22,8 +22,12 @@ pub struct Gutters {
 }
 
 /// Returns the timeline's gutters. The left one holds the lane labels, which the compact timeline omits.
-pub fn gutters(is_compact: bool) -> Gutters {
-    if is_compact { Gutters { left: 0.0, right: 0.0 } } else { Gutters { left: 104.0, right: 20.0 } }
+pub fn gutters(ui: &Ui) -> Gutters {
+    if ui.has_full_timeline() {
+        Gutters { left: 104.0, right: 20.0 }
+    } else {
+        Gutters { left: 0.0, right: 0.0 }
+    }
 }
 
 /// The vertical extent of a lane's content (px).
@@ -56,7 +60,7 @@ impl Axis {
             .filter(|width| *width > 10.0)
             .or_else(|| browser::window().inner_width().ok().and_then(|width| width.as_f64()))
             .unwrap_or(1200.0);
-        let Gutters { left, right } = gutters(ui.compact);
+        let Gutters { left, right } = gutters(ui);
         let width = (total_width - left - right).max(10.0);
         let mut axis = Self {
             left,
@@ -67,7 +71,7 @@ impl Axis {
             fault_rows: Vec::new(),
         };
         axis.playhead_x = axis.x(run.panels.now);
-        if !ui.compact {
+        if ui.has_full_timeline() {
             axis.fault_rows = assign_fault_rows(&axis, &run.panels.faults);
         }
         axis

@@ -1,4 +1,4 @@
-//! The timeline for small screens: one strip with faults, bands and violations, and no labels.
+//! The one-line timeline: a track with the faults and the violations on it.
 //!
 //! A *band* is an interval during which a node had a role, such as leader.
 
@@ -13,16 +13,21 @@ use crate::breakpoints::view::breakpoint_markers;
 use crate::msg::Msg;
 use crate::run::model::Run;
 use crate::screens::{AlertArea, Region, RegionView};
+use crate::shell::mode::Mode;
 use crate::shell::model::Ui;
 use crate::surfaces::Refs;
+use crate::util::format;
 use crate::widgets::dom::{El, el, fragment};
-use crate::widgets::svg::{hatch, px, rect};
+use crate::widgets::svg::{estimate_text_width, hatch, px, rect, svg_text};
 
-// The heights of the whole strip and of its fault lane (px).
-const HEIGHT: f64 = 32.0;
-const FAULT_LANE_HEIGHT: f64 = 11.0;
+// The strip's height, the center of its track, and the height of a fault (px). `player.css` has the first two.
+const HEIGHT: f64 = 44.0;
+const TRACK_Y: f64 = 24.0;
+const FAULT_HEIGHT: f64 = 10.0;
+/// Where the rows of alerts and bands begin, below the track (px).
+const ROWS_TOP: f64 = 32.0;
 
-/// Renders the strip. Dragging on it moves the playhead. A screen's lane of response times goes above it.
+/// Renders the strip. Dragging on it moves the playhead.
 pub fn compact_timeline(
     run: &Run,
     ui: &Ui,
@@ -32,37 +37,56 @@ pub fn compact_timeline(
 ) -> El {
     let Some(session) = run.session.as_ref() else { return fragment() };
     let axis = Axis::new(run, ui);
-    let hues_are_shards = hues_are_shards(&run.scenario);
-    let lane_height = (HEIGHT - FAULT_LANE_HEIGHT - 2.0)
-        / (session.lanes.len() + run.screen_layout.alert_rows).max(1) as f64;
-    let alerts_height = lane_height * run.screen_layout.alert_rows as f64;
-    let alerts =
-        AlertArea { x: &|time| axis.x(time), top: HEIGHT - 1.0 - alerts_height, height: alerts_height };
+    // An embed cannot expand its timeline, so it has the bands here.
+    let lanes = if ui.mode == Mode::Embed { &session.lanes[..] } else { &[] };
+    let alert_rows = run.screen_layout.alert_rows;
+    let row_height = ((HEIGHT - ROWS_TOP) / (lanes.len() + alert_rows).max(1) as f64).min(6.0);
+    let alerts = AlertArea {
+        x: &|time| axis.x(time),
+        top: ROWS_TOP + row_height * lanes.len() as f64,
+        height: row_height * alert_rows as f64,
+    };
     let lane = |(index, (id, _label)): (usize, &(String, String))| {
-        let area =
-            LaneArea { top: FAULT_LANE_HEIGHT + 1.0 + lane_height * index as f64, height: lane_height - 1.0 };
-        lane_bands(&axis, &run.panels.bands, id, area, hues_are_shards)
+        let area = LaneArea { top: ROWS_TOP + row_height * index as f64, height: row_height - 1.0 };
+        lane_bands(&axis, &run.panels.bands, id, area, hues_are_shards(&run.scenario))
     };
     let fault_block = |fault| {
-        let Extent { x, width } = fault_extent(&axis, fault);
+        let (Extent { x, width }, top) = (fault_extent(&axis, fault), TRACK_Y - FAULT_HEIGHT / 2.0);
         fragment()
-            .child(rect("fblock", x + 0.5, 1.5, width - 1.0, px(FAULT_LANE_HEIGHT - 3.0)).attr("rx", "2"))
-            .child(hatch(x, 1.5, width, FAULT_LANE_HEIGHT - 3.0))
+            .child(rect("fblock", x + 0.5, top, width - 1.0, px(FAULT_HEIGHT)).attr("rx", "2"))
+            .child(hatch(x, top, width, FAULT_HEIGHT))
     };
-    let simulated_shading = rect("simmed", 0.0, 0.0, axis.x(run.panels.frontier), px(HEIGHT));
+    let track = |class, width| rect(class, 0.0, TRACK_Y - 2.0, width, px(4.0)).attr("rx", "2");
     let drawing = time_slider(run, dispatch, session.duration())
         .attr("viewBox", format!("0 0 {:.0} {HEIGHT}", axis.width))
         .attr("preserveAspectRatio", "none")
-        .child(simulated_shading)
+        .child(track("track", axis.width))
+        .child(track("track played", axis.x(run.panels.now)))
         .children(run.panels.faults.iter().map(fault_block))
-        .children(session.lanes.iter().enumerate().map(lane))
+        .child(labels(run, &axis))
+        .children(lanes.iter().enumerate().map(lane))
         .child(region(Region::Alerts(&alerts)))
-        .child(violations::compact_markers(run, &axis, (FAULT_LANE_HEIGHT + HEIGHT) / 2.0))
+        .child(violations::compact_markers(run, &axis, TRACK_Y))
         .child((!run.breakpoints.list.is_empty()).then(|| breakpoint_markers(run, &axis, HEIGHT)));
-    let strip = attach_scrubbing(el("div"), run, ui, refs, dispatch)
+    attach_scrubbing(el("div"), run, ui, refs, dispatch)
         .class("strip line-area")
         .node_ref(&refs.timeline)
         .child(drawing)
-        .child(el("div").class("head").node_ref(&refs.playhead).attr("aria-hidden", true));
-    fragment().child(region(Region::Requests(0))).child(strip)
+        .child(el("div").class("head").node_ref(&refs.playhead).attr("aria-hidden", true))
+}
+
+/// Draws the time at the end of the track, and the name of each fault that has room above it.
+fn labels(run: &Run, axis: &Axis) -> El {
+    let label = |x: f64, text: String| svg_text("ax", px(x), px(12.0)).child(text);
+    let end = format::time_tick(run.timeline_end);
+    let (mut free_from, free_until) = (0.0, axis.width - estimate_text_width(&end) - 8.0);
+    let mut labels = fragment().child(label(axis.width, end).attr("text-anchor", "end"));
+    for fault in &run.panels.faults {
+        let (x, width) = (axis.x(fault.from), estimate_text_width(&fault.label));
+        if x >= free_from && x + width <= free_until {
+            labels = labels.child(label(x, fault.label.clone()));
+            free_from = x + width + 8.0;
+        }
+    }
+    labels
 }

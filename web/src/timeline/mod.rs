@@ -1,7 +1,7 @@
 //! The timeline under the stage.
 //!
 //! `view` stacks the lanes along an `axis`: `faults`, the system's own `bands` and `amounts`, and
-//! `violations`. `compact` is the single strip for small screens. `scrub` moves the playhead.
+//! `violations`. `compact` is the one line that the page starts with. `scrub` moves the playhead.
 
 mod amounts;
 pub mod axis;

@@ -25,7 +25,7 @@ pub(super) fn attach_scrubbing(
 ) -> El {
     let duration = run.timeline_end;
     let time_at = Rc::new(move |share| (share * duration as f64) as u64);
-    let (on_down, on_move) = scrub_handlers_with(refs, dispatch, gutters(ui.compact), time_at);
+    let (on_down, on_move) = scrub_handlers_with(refs, dispatch, gutters(ui), time_at);
     let dispatch = dispatch.clone();
     let on_up = Callback::from(move |_: PointerEvent| dispatch.emit(PlaybackMsg::SetScrubbing(false).into()));
     container.on_pointer(on_down, on_move, on_up)

@@ -115,7 +115,7 @@ pub fn timeline_view(
         rect("simmed", axis.left, RULER_HEIGHT, axis.x(time) - axis.left, px(height - RULER_HEIGHT - 6.0))
     };
     let hues_are_shards = hues_are_shards(&run.scenario);
-    let ticks = scale::time_ticks(0, run.timeline_end, 12);
+    let ticks = scale::time_ticks(0, run.timeline_end, (axis.width as usize / 70).clamp(3, 12));
     let drawing = time_slider(run, dispatch, session.duration())
         .attr("viewBox", format!("0 0 {:.0} {height:.0}", axis.total_width))
         .attr("preserveAspectRatio", "none")

@@ -114,6 +114,12 @@ pub fn localize_decimal(number: &str) -> String {
     number.replace('.', decimal_separator().encode_utf8(&mut [0; 4]))
 }
 
+/// Rounds to two significant digits.
+pub fn two_digits(number: u64) -> u64 {
+    let step = 10_u64.pow(number.max(1).ilog10().saturating_sub(1));
+    (number + step / 2) / step * step
+}
+
 /// Formats a speed as a factor: "0.1×".
 pub fn speed(value: f64) -> String {
     format!("{}×", number(value))

@@ -129,7 +129,7 @@ pub fn cell_view(ui: &Ui, dispatch: &Callback<Msg>, cell: &VerdictCell, link: Op
             .child(el("span").class("full").child(full_title))
             .child(el("span").class("short").child(&cell.short_title))
     };
-    let title = if ui.compact {
+    let title = if crate::browser::is_phone() {
         // A small screen has no room for the whole text, so tapping the title shows it in a toast. The title
         // gets no glossary link, because a button cannot contain one.
         let grade_suffix = grade_label.map(|label| format!(", {label}")).unwrap_or_default();

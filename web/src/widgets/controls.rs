@@ -10,7 +10,7 @@ use super::icons::icon;
 use crate::browser;
 
 /// Matches every kind of row that contains a field. CSS displays a row's `data-wrong` attribute as its error.
-const FIELD_ROW_SELECTOR: &str = ".prow,.law,.kv,.aimbar,.sh";
+const FIELD_ROW_SELECTOR: &str = ".prow,.law,.kv,.sh";
 
 /// Builds an on/off switch.
 pub fn switch(label: &String, checked: bool) -> El {
@@ -19,6 +19,16 @@ pub fn switch(label: &String, checked: bool) -> El {
         .attr("role", "switch")
         .attr("aria-label", label)
         .attr("aria-checked", checked)
+}
+
+/// Starts a tab that controls the element with the id `panel`.
+pub fn tab_button(label_id: &'static str, is_selected: bool) -> El {
+    el("button")
+        .attr("role", "tab")
+        .attr("aria-controls", "panel")
+        .attr("aria-selected", is_selected)
+        .attr("tabindex", roving_tabindex(is_selected))
+        .child(raw_message(label_id))
 }
 
 /// Wraps a `select` element and adds the arrow icon.

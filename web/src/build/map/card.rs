@@ -119,7 +119,7 @@ impl Card<'_> {
         let is_subject = |subject: &String| part_of_subject(subject) == part.name;
         let lesson = ui.lesson.as_ref().filter(|lesson| lesson.goal_reached_at.is_none());
         let is_pointed_out = lesson.is_some_and(|lesson| lesson.step().look_at.iter().any(is_subject));
-        let is_picked = stage.tool.as_ref().is_some_and(|tool| tool.picked_nodes.contains(&part.name));
+        let is_picked = stage.partition.as_ref().is_some_and(|tool| tool.picked_nodes.contains(&part.name));
         let classes = [
             (true, "build-card"),
             (self.interior.is_some(), "open"),
@@ -129,10 +129,7 @@ impl Card<'_> {
             (self.status.bottleneck == Some(self.index), "bottleneck"),
             (stats.load.is_some_and(|load| load >= HIGH_LOAD), "saturated"),
             (is_picked || editor.selected.as_ref() == Some(&part.name), "selected"),
-            (
-                accepts_wire == Some(true) || stage.tool.as_ref().is_some_and(|tool| tool.targets_nodes()),
-                "target",
-            ),
+            (accepts_wire == Some(true) || stage.partition.is_some(), "target"),
             (is_pointed_out || (ui.narrates(run) && subjects.iter().any(is_subject)), "subject"),
         ];
         classes.iter().filter(|(applies, _)| *applies).map(|(_, name)| *name).collect::<Vec<_>>().join(" ")
@@ -261,6 +258,5 @@ pub(in crate::build) fn subtitle(part: &Part, stats: &PartStats, running_pods: O
 
 /// Formats a duration with two significant digits, so that a card's numbers keep their places.
 fn short_duration(nanos: u64) -> String {
-    let step = 10_u64.pow(nanos.max(1).ilog10().saturating_sub(1));
-    format::duration((nanos + step / 2) / step * step)
+    format::duration(format::two_digits(nanos))
 }

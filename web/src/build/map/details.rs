@@ -38,7 +38,7 @@ pub(super) fn node_chips(page: &Page<'_>, nodes: &[NodeState], category: Categor
     let mut takes_spare = || spare.checked_sub(1).map(|rest| spare = rest).is_some();
     let visible_nodes = nodes.iter().filter(|node| is_notable(node) || takes_spare()).take(slots);
     let chip = |node: &NodeState| {
-        let tool = page.stage.tool.as_ref();
+        let tool = page.stage.partition.as_ref();
         let is_picked = tool.is_some_and(|tool| tool.picked_nodes.contains(&node.name));
         let state = match (node.is_running, node.faults.is_empty(), node.is_leader) {
             (false, ..) => "down",
@@ -49,7 +49,7 @@ pub(super) fn node_chips(page: &Page<'_>, nodes: &[NodeState], category: Categor
         el("span")
             .class(format!("{state}{}", if is_picked || is_spotlighted(node) { " on" } else { "" }))
             .attr("data-node", &node.name)
-            .emit_on_click(page.dispatch, StageMsg::Click(Some(Hit::Node(node.name.clone()))))
+            .emit_on_click(page.dispatch, StageMsg::Click(Hit::Node(node.name.clone())))
             .child(node.is_leader.then(|| icon("i-elect", "")))
             .child(match &node.pods {
                 Some(pods) => pod_marks(pods, nodes.len().min(MAX_CHIPS)),

@@ -33,10 +33,7 @@ pub(super) fn instances(page: &Page<'_>, status: &Status, part: usize) -> Option
         let queued = [("count", count(workers.queued))];
         facts.extend((workers.queued > 0).then(|| translate("build-badge-queued", &queued)));
         let button = page
-            .button(
-                if node.is_running { "" } else { "down" },
-                StageMsg::Click(Some(Hit::Node(node.name.clone()))),
-            )
+            .button(if node.is_running { "" } else { "down" }, StageMsg::Click(Hit::Node(node.name.clone())))
             .attr("data-name", &node.name)
             .child(el("b").child(node.short_name().to_owned()))
             .child(el("small").child(facts.join(" · ")))

@@ -58,7 +58,7 @@ impl Interior {
         if self.renderer.theme().background != stage.renderer.theme().background {
             self.renderer.set_theme(stage.renderer.theme().clone());
         }
-        self.overlay.tool_targets_nodes = stage.tool.as_ref().map(|tool| tool.targets_nodes());
+        self.overlay.tool_targets_nodes = stage.partition.as_ref().map(|_| true);
         self.take_snapshot(design);
     }
 
@@ -115,7 +115,7 @@ impl Interior {
             let bounds = self.renderer.layout.position_of(node.id)?.bounds(2.0);
             let [x, y, width, height] = [bounds.x, bounds.y, bounds.width, bounds.height].map(px);
             let button = page
-                .button("build-node", StageMsg::Click(Some(Hit::Node(name.clone()))))
+                .button("build-node", StageMsg::Click(Hit::Node(name.clone())))
                 .attr("data-css", format!("left:{x}px;top:{y}px;width:{width}px;height:{height}px"))
                 .attr("data-name", name)
                 .attr("aria-label", &node.name_in_words);

@@ -22,9 +22,6 @@ use super::page::Page;
 use super::status::Status;
 use super::trace;
 use super::verdict::request_to_trace;
-use crate::compare::view::compare_button;
-use crate::playback::view::history_button;
-use crate::run::undo::HistoryStep;
 use crate::settings::params::Section;
 use crate::setup::model::SetupMsg;
 use crate::shell::model::{Drawer, ShellMsg};
@@ -77,23 +74,16 @@ pub fn map_view(page: &Page<'_>, run: usize) -> Option<El> {
 
 fn header(page: &Page<'_>, status: &Status, is_first_run: bool) -> El {
     let tools = || {
-        let add = page.button("btn sm line build-add", ShellMsg::ToggleDrawer(Drawer::Setup));
+        let add = page.button("btn sm line build-add", ShellMsg::ToggleDrawer(Drawer::Rail));
         let clear = page.button("btn sm", BuildMsg::Clear).attr("title", raw_message("build-new"));
         el("div")
             .class("build-tools")
             .child(add.child(icon("i-plus", "i16")).child(raw_message("build-add-part")))
-            // On a phone, the playback controls have no room for this button.
-            .child(
-                page.ui
-                    .compact
-                    .then(|| history_button(page.run, page.dispatch, HistoryStep::Undo, "btn sm sq")),
-            )
             .child(
                 clear
                     .child(icon("i-service", "i16"))
                     .child(el("span").class("word").child(raw_message("build-new"))),
             )
-            .child(compare_button(page.dispatch))
     };
     // A lesson shows its goal in place of the verdict strip, which usually has this link.
     let request = request_to_trace(page).filter(|_| page.ui.lesson.is_some());
@@ -160,7 +150,7 @@ fn guide(page: &Page<'_>) -> Option<El> {
     let design = page.editor.design();
     let wire_start = page.editor.wire_start.as_ref().and_then(|name| design.part(name));
     let (text, button) = match (wire_start, next_step(design)) {
-        _ if page.stage.tool.is_some() || !can_edit(page.ui) => return None,
+        _ if page.stage.partition.is_some() || !can_edit(page.ui) => return None,
         (Some(from), _) => (
             translate("build-wiring", &[("from", from.label().to_owned())]),
             Some(page.button("btn sm line", BuildMsg::Cancel).child(raw_message("build-cancel"))),

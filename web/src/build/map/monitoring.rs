@@ -25,11 +25,11 @@ pub(super) fn monitoring_servers(page: &Page<'_>) -> Option<El> {
                 .and_then(|(kind, _)| run.catalog.faults.iter().find(|decl| decl.kind == kind))
                 .map(|decl| decl.label.as_str()),
         };
-        let is_selected = match &stage.tool {
+        let is_selected = match &stage.partition {
             Some(tool) => tool.picked_nodes.contains(&node.name),
             None => ui.selection == Selection::Node(node.id),
         };
-        page.button("btn sm line", StageMsg::Click(Some(Hit::Node(node.name.clone()))))
+        page.button("btn sm line", StageMsg::Click(Hit::Node(node.name.clone())))
             .attr("data-node", &node.name)
             .attr("aria-pressed", is_selected)
             .attr("title", raw_message(product_id))
@@ -38,7 +38,7 @@ pub(super) fn monitoring_servers(page: &Page<'_>) -> Option<El> {
     };
     let nodes = run.frame.nodes.iter().filter(|node| NODES.contains(&node.name.as_str()));
     let servers = el("div")
-        .class(if stage.tool.is_some() { "build-monitoring aimed" } else { "build-monitoring" })
+        .class(if stage.partition.is_some() { "build-monitoring aimed" } else { "build-monitoring" })
         .attr("role", "group")
         .attr("aria-label", raw_message("dashboard-monitoring"))
         .children(nodes.zip(["role-prometheus", "role-alertmanager"]).map(server));

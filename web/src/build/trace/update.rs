@@ -105,9 +105,6 @@ pub fn update(editor: &mut Editor, cx: &mut Context, msg: &TraceMsg) {
                 cx.request(Command::Route(msg.into()));
             }
             cx.request(Command::Route(ShellMsg::SelectTab(Tab::SpaceTime).into()));
-            if cx.ui.compact {
-                cx.ui.drawer = Drawer::Analysis;
-            }
             cx.focus.pending_selector = Some(".because [aria-current=true]");
         }
         TraceMsg::SelectFix(index) => {

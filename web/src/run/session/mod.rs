@@ -67,6 +67,8 @@ pub struct Session {
     comparing: bool,
     /// The kind of difference that the user chose for the comparison.
     pub chosen_difference: Option<Difference>,
+    /// The setting that the user has just changed, with the value that it had. A new comparison starts from it.
+    pub previous_setting: Option<(Difference, serde_json::Value)>,
     /// The latest time that the user has seen on the current branch.
     viewed_until: u64,
     /// The branch id and the fault index of the edit in progress. Further edits to that fault amend the
@@ -158,6 +160,7 @@ impl Session {
             second_run: None,
             comparing: scenario.view.compare && scenario.compare.is_some(),
             chosen_difference: None,
+            previous_setting: None,
             edited_panel: None,
             viewed_until: experiment.frontier(),
             fault_being_edited: None,

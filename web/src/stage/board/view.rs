@@ -1,4 +1,4 @@
-//! The DOM around the board: the divider above it, the line of controls and counters below it, and its text.
+//! The DOM around the board: the divider above it, its controls and its text.
 
 use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::scene::{Board, BoardKind};
@@ -9,6 +9,7 @@ use super::{BoardState, MAP_SHARES};
 use crate::msg::Msg;
 use crate::stage::counters::counters;
 use crate::stage::model::StageMsg;
+use crate::stage::render::Renderer;
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
 
@@ -48,22 +49,28 @@ pub fn divider(board: &BoardState, picture: &Picture, dispatch: &Callback<Msg>) 
     Some(divider.on_key_down(on_key_down))
 }
 
-/// Renders the line below the stage with the counters, and with the board's controls if `board` is given.
-pub fn board_bar(snapshot: &Snapshot, board: Option<&BoardState>, dispatch: &Callback<Msg>) -> Option<El> {
-    let board = board.filter(|board| board.is_adjustable && snapshot.scene.board.is_some());
-    if board.is_none() && snapshot.scene.counters.is_empty() {
+/// Renders a run's counters below its stage, for a comparison.
+pub fn counter_bar(snapshot: &Snapshot) -> Option<El> {
+    (!snapshot.scene.counters.is_empty()).then(|| el("div").class("counter-bar").child(counters(snapshot)))
+}
+
+/// Renders the controls at the board's top edge, or the button that brings a folded board back.
+pub fn board_controls(board: &BoardState, renderer: &Renderer, dispatch: &Callback<Msg>) -> Option<El> {
+    let snapshot = renderer.snapshot();
+    let top = board.divider_y(renderer.picture());
+    if !board.is_adjustable || snapshot.scene.board.is_none() || (top.is_none() && !board.is_folded) {
         return None;
     }
-    let fold_button = board.map(|board| {
-        el("button")
-            .class("btn sm")
-            .attr("aria-expanded", !board.is_folded)
-            .emit_on_click(dispatch, StageMsg::ToggleBoard)
-            .child(icon(if board.is_folded { "i-up" } else { "i-down" }, "i16"))
-            .child(el("span").child(raw_message("stage-board")))
-    });
-    let chooser = board.and_then(|board| board_chooser(snapshot, board, dispatch));
-    Some(el("div").class("board-bar").child(fold_button).child(chooser).child(counters(snapshot)))
+    let fold_button = el("button")
+        .class("btn sm")
+        .attr("aria-expanded", !board.is_folded)
+        .emit_on_click(dispatch, StageMsg::ToggleBoard)
+        .child(icon(if board.is_folded { "i-up" } else { "i-down" }, "i16"))
+        .child(el("span").child(raw_message("stage-board")));
+    let controls = el("div")
+        .class(if board.is_folded { "board-controls folded" } else { "board-controls" })
+        .attr("data-css", format!("--top:{:.0}px", top.unwrap_or_default()));
+    Some(controls.child(board_chooser(snapshot, board, dispatch)).child(fold_button))
 }
 
 /// Renders a list of the system's boards if it has several.

@@ -1,0 +1,61 @@
+run-bar = Dieser Lauf
+run-menu = { $system }: Optionen für diesen Lauf
+run-present = Präsentieren
+run-rename = Umbenennen
+run-title = Titel dieses Laufs
+run-notes = Notizen zu diesem Lauf
+run-switch = System wechseln
+run-watch = Als Geschichte ansehen
+run-reset = Einstellungen und Störungen zurücksetzen
+
+anew-reset = Ein neuer Lauf mit den Standardeinstellungen wurde gestartet.
+
+done-fault-in = Störung ausgelöst: { $fault }
+
+tools-name = Einstellungen und Werkzeuge
+tools-settings = Alle Einstellungen
+tools-partition = Netzwerk partitionieren
+tools-partition-short = Partition
+tools-details = Details
+tools-map = Karte zeigen
+tools-hint = Wähle einen Knoten, eine Verbindung oder einen Kasten, um eine Störung auszulösen.
+tools-lesson-hint = Wähle etwas auf der Karte. In diesem Schritt erlaubt: { $faults }.
+
+chip-median = Median { $time }
+chip-compare = Mit einem anderen Wert vergleichen
+
+settings-system = System
+settings-bugs = Eingebaute Bugs
+settings-find = Einstellung suchen
+settings-no-match = Keine Einstellung hat diesen Namen.
+settings-seed-about = Der Seed bestimmt jede zufällige Entscheidung. Mit demselben Seed, denselben Einstellungen und denselben Störungen verläuft ein Lauf immer gleich.
+
+details-diagram = Diagramm
+details-dashboard = Dashboard
+details-dashboard-about = Füge diesem Lauf Prometheus hinzu, und vergleiche seine Graphen und Alarme mit dem, was wirklich passiert ist.
+
+menu-all-faults = Alle Störungen …
+menu-options = Optionen der Störung …
+menu-back = Zurück
+menu-disk = Festplatte
+menu-clock = Uhr
+menu-all-links = Alle Verbindungen von { $node }
+menu-nothing-allowed = In diesem Schritt sind hier keine Störungen erlaubt.
+
+effect-crash = beendet den Prozess
+effect-power-cut = verliert ungesicherte Daten
+effect-pause = friert den Prozess ein
+effect-slow = Arbeit dauert länger
+effect-cut = beide Richtungen
+effect-partition = von allen anderen Knoten
+effect-hot-key = viele Anfragen für einen Schlüssel
+
+shortcut-needs-target = Wähle zuerst einen Knoten oder eine Verbindung, und drücke dann die Taste.
+
+speed-is = Tempo: { $speed }
+speed-auto-about = bremst bei wichtigen Ereignissen
+
+timeline-rewind = Zum Anfang
+timeline-step-back = Schritt zurück
+timeline-step-forward = Schritt vor
+timeline-branch = Abzweigen

@@ -1,0 +1,63 @@
+# The workbench: the run's bar, the tool row, the drawer, the fault menus and the player.
+
+run-bar = This run
+run-menu = { $system }: options for this run
+run-present = Present
+run-rename = Rename
+run-title = Title of this run
+run-notes = Notes on this run
+run-switch = Switch system
+run-watch = Watch as a story
+run-reset = Reset settings and faults
+
+anew-reset = Started a new run with the default settings.
+
+done-fault-in = Fault injected: { $fault }
+
+tools-name = Settings and tools
+tools-settings = All settings
+tools-partition = Partition the network
+tools-partition-short = Partition
+tools-details = Details
+tools-map = Show the map
+tools-hint = Select a node, a link or a box to inject a fault.
+tools-lesson-hint = Select something on the map. This step allows: { $faults }.
+
+chip-median = median { $time }
+chip-compare = Compare with another value
+
+settings-system = System
+settings-bugs = Planted bugs
+settings-find = Find a setting
+settings-no-match = No setting has that name.
+settings-seed-about = The seed determines every random choice. With the same seed, settings and faults, a run is always the same.
+
+details-diagram = Diagram
+details-dashboard = Dashboard
+details-dashboard-about = Add Prometheus to this run, and compare its graphs and alerts with what really happened.
+
+menu-all-faults = All faults…
+menu-options = Fault options…
+menu-back = Back
+menu-disk = Disk
+menu-clock = Clock
+menu-all-links = All links of { $node }
+menu-nothing-allowed = This step allows no faults here.
+
+effect-crash = kills the process
+effect-power-cut = loses unsynced writes
+effect-pause = freezes the process
+effect-slow = work takes longer
+effect-cut = both directions
+effect-partition = from all other nodes
+effect-hot-key = many requests for one key
+
+shortcut-needs-target = Select a node or a link first, and then press the key.
+
+speed-is = Speed: { $speed }
+speed-auto-about = slows down for key events
+
+timeline-rewind = Rewind
+timeline-step-back = Step back
+timeline-step-forward = Step forward
+timeline-branch = Branch

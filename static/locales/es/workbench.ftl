@@ -1,0 +1,61 @@
+run-bar = Esta ejecución
+run-menu = { $system }: opciones de esta ejecución
+run-present = Presentar
+run-rename = Cambiar el nombre
+run-title = Título de esta ejecución
+run-notes = Notas sobre esta ejecución
+run-switch = Cambiar de sistema
+run-watch = Ver como historia
+run-reset = Restablecer ajustes y fallos
+
+anew-reset = Se inició una nueva ejecución con los ajustes predeterminados.
+
+done-fault-in = Fallo inyectado: { $fault }
+
+tools-name = Ajustes y herramientas
+tools-settings = Todos los ajustes
+tools-partition = Particionar la red
+tools-partition-short = Partición
+tools-details = Detalles
+tools-map = Ver el mapa
+tools-hint = Selecciona un nodo, un enlace o una caja para inyectar un fallo.
+tools-lesson-hint = Selecciona algo en el mapa. Este paso permite: { $faults }.
+
+chip-median = mediana { $time }
+chip-compare = Comparar con otro valor
+
+settings-system = Sistema
+settings-bugs = Errores intencionados
+settings-find = Buscar un ajuste
+settings-no-match = Ningún ajuste tiene ese nombre.
+settings-seed-about = La semilla determina todas las decisiones aleatorias. Con la misma semilla, los mismos ajustes y los mismos fallos, una ejecución siempre es igual.
+
+details-diagram = Diagrama
+details-dashboard = Panel
+details-dashboard-about = Añade Prometheus a esta ejecución y compara sus gráficas y alertas con lo que ocurrió en realidad.
+
+menu-all-faults = Todos los fallos…
+menu-options = Opciones del fallo…
+menu-back = Atrás
+menu-disk = Disco
+menu-clock = Reloj
+menu-all-links = Todos los enlaces de { $node }
+menu-nothing-allowed = Este paso no permite fallos aquí.
+
+effect-crash = mata el proceso
+effect-power-cut = pierde lo no sincronizado
+effect-pause = congela el proceso
+effect-slow = el trabajo tarda más
+effect-cut = ambos sentidos
+effect-partition = de los demás nodos
+effect-hot-key = muchas peticiones a una clave
+
+shortcut-needs-target = Selecciona primero un nodo o un enlace y luego pulsa la tecla.
+
+speed-is = Velocidad: { $speed }
+speed-auto-about = frena en los eventos clave
+
+timeline-rewind = Al inicio
+timeline-step-back = Paso atrás
+timeline-step-forward = Paso adelante
+timeline-branch = Ramificar

@@ -1,0 +1,66 @@
+//! A system's key settings, and the names that the real product has for its settings.
+
+use netsplit_lab::capabilities_of;
+use netsplit_lab::scenario::Scenario;
+use netsplit_lab::scenario::catalogue::Catalogue;
+use netsplit_lab::scenario::product::{AliasDecl, ProductNames};
+
+use super::difference::Difference;
+use super::params;
+
+const MAX_KEY_SETTINGS: usize = 4;
+
+/// Lists the key settings that the scenario's algorithm has, as the ways in which two runs of it can differ.
+pub fn key_settings(catalog: &Catalogue, scenario: &Scenario) -> Vec<Difference> {
+    let Some(algorithm) = params::algorithm_of(catalog, scenario) else { return Vec::new() };
+    let setting = |id: &str| match id {
+        "nodes" => (algorithm.nodes.min < algorithm.nodes.max).then_some(Difference::Nodes),
+        _ if params::is_replaced_by_manifest(scenario, id) => None,
+        _ => algorithm.params.iter().any(|decl| decl.id == id).then(|| Difference::Param(id.to_owned())),
+    };
+    capabilities_of(scenario).key_settings.split(' ').filter_map(setting).take(MAX_KEY_SETTINGS).collect()
+}
+
+/// Returns the names that real products have for the settings of the scenario's algorithm.
+pub fn product_names(catalog: &Catalogue, scenario: &Scenario) -> ProductNames {
+    let pattern = catalog.pattern(&scenario.system.pattern);
+    let mut algorithms = pattern.into_iter().flat_map(|pattern| &pattern.algorithms);
+    let algorithm = algorithms.find(|algorithm| algorithm.id == scenario.system.algorithm);
+    algorithm.map(|algorithm| algorithm.names().clone()).unwrap_or_default()
+}
+
+/// Returns the product's name for a parameter, such as `min.insync.replicas`, if that name sets nothing else and takes
+/// the same values.
+pub fn real_name<'a>(names: &'a ProductNames, param: &str) -> Option<&'a str> {
+    let is_exact = |alias: &&AliasDecl| {
+        let sets_others = names.aliases.iter().any(|other| other.name == alias.name && other.param != param);
+        alias.param == param && !sets_others && (alias.values.is_empty() || alias.name == param)
+    };
+    names.aliases.iter().find(is_exact).map(|alias| alias.name.as_str())
+}
+
+#[cfg(test)]
+mod tests {
+    use netsplit_lab::catalog::declarations::catalog;
+
+    use super::*;
+
+    #[test]
+    fn every_system_has_three_or_four_key_settings() {
+        for pattern in &catalog().patterns {
+            for algorithm in pattern.offered() {
+                let settings = key_settings(catalog(), &Scenario::new(&pattern.id, &algorithm.id));
+                assert!((3..=4).contains(&settings.len()), "{}: {settings:?}", algorithm.id);
+            }
+        }
+    }
+
+    #[test]
+    fn a_real_name_stands_for_exactly_one_setting() {
+        let names = |algorithm| product_names(catalog(), &Scenario::new("replication", algorithm));
+        assert_eq!(real_name(&names("kafka"), "min_insync"), Some("min.insync.replicas"));
+        assert_eq!(real_name(&names("kafka"), "acks"), Some("acks"));
+        // `synchronous_commit` sets three parameters at once.
+        assert_eq!(real_name(&names("single_leader"), "replication"), None);
+    }
+}

@@ -1,0 +1,120 @@
+//! The chips above the map, which show a system's key settings, and the menu of each.
+
+use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::scenario::catalogue::{ParamDecl, ParamKind};
+use netsplit_lab::scenario::from_value;
+use serde_json::Value;
+use yew::prelude::*;
+
+use super::model::SetupMsg;
+use super::view::node_count_decl;
+use crate::compare::model::CompareMsg;
+use crate::lesson::model::Setting;
+use crate::msg::Msg;
+use crate::run::model::Run;
+use crate::settings::difference::{Difference, comparable_params};
+use crate::settings::key::{key_settings, product_names, real_name};
+use crate::settings::params::{self, Section};
+use crate::shell::island::{IslandKind, IslandProps, island};
+use crate::shell::menu::{MenuBody, item, item_list, menu_button, radio_item, separator};
+use crate::shell::model::{Menu, ShellMsg, Ui};
+use crate::util::format;
+use crate::widgets::dom::{El, el, fragment};
+use crate::widgets::icons::icon;
+
+/// A key setting with its current value.
+struct KeySetting {
+    decl: ParamDecl,
+    value: Value,
+    /// The product's name for it.
+    real_name: Option<String>,
+}
+
+impl KeySetting {
+    fn new(run: &Run, setting: &Difference) -> Option<Self> {
+        let algorithm = params::algorithm_of(&run.catalog, &run.scenario)?;
+        let Difference::Param(id) = setting else {
+            let value = algorithm.node_count(&run.scenario).into();
+            return Some(Self { decl: node_count_decl(algorithm), value, real_name: None });
+        };
+        let decl = algorithm.params.iter().find(|decl| decl.id == *id)?.clone();
+        let names = product_names(&run.catalog, &run.scenario);
+        let real_name = real_name(&names, id).map(str::to_owned);
+        Some(Self { value: params::get(&run.scenario, Section::System, &decl), decl, real_name })
+    }
+
+    fn describe(&self, value: &Value) -> String {
+        match (value, &self.decl.kind) {
+            (Value::Null, _) => translate("control-none", &[]),
+            (Value::Bool(enabled), _) if self.real_name.is_some() => enabled.to_string(),
+            (_, ParamKind::Distribution { .. }) => {
+                let quantiles = netsplit_lab::quantiles(&from_value(value).unwrap_or_default());
+                let median = quantiles.get(quantiles.len() / 2).copied().unwrap_or_default();
+                translate("chip-median", &[("time", format::duration(format::two_digits(median)))])
+            }
+            _ => params::describe_value(&self.decl, value),
+        }
+    }
+}
+
+/// Renders a chip for each key setting.
+pub fn setting_chips(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
+    let chip = |id: Difference| {
+        let setting = KeySetting::new(run, &id)?;
+        let name = match &setting.real_name {
+            Some(name) => el("code").child(name),
+            None => el("span").child(&setting.decl.label),
+        };
+        // A long name is shortened if the row is full.
+        let is_brief = setting.real_name.as_ref().unwrap_or(&setting.decl.label).len() <= 14;
+        let chip = menu_button(Menu::Setting(id), ui, dispatch)
+            .class(if is_brief { "setting-chip brief" } else { "setting-chip" })
+            .attr("data-setting", &setting.decl.id)
+            .attr("title", &setting.decl.help)
+            .child(name)
+            .child(" ")
+            .child(el("b").child(setting.describe(&setting.value)))
+            .child(icon("i-down", "i14"));
+        Some(chip)
+    };
+    fragment().children(key_settings(&run.catalog, &run.scenario).into_iter().filter_map(chip))
+}
+
+/// Renders a chip's menu: the setting's options or its control, and a comparison with another value.
+pub fn setting_menu(run: &Run, ui: &Ui, id: &Difference, dispatch: &Callback<Msg>) -> Option<MenuBody> {
+    let setting = KeySetting::new(run, id)?;
+    let decl = &setting.decl;
+    let options: Vec<Value> = match &decl.kind {
+        ParamKind::Bool => vec![true.into(), false.into()],
+        ParamKind::Choice { options } => options.iter().map(|(id, _)| id.as_str().into()).collect(),
+        _ => Vec::new(),
+    };
+    let option = |value: &Value| {
+        let change =
+            SetupMsg::SetParam { section: Section::System, id: decl.id.clone(), value: value.clone() };
+        let is_chosen = *value == setting.value;
+        let dispatch = dispatch.clone();
+        radio_item(is_chosen, setting.describe(value)).on_click(Callback::from(move |_| {
+            dispatch.emit(ShellMsg::CloseMenu.into());
+            if !is_chosen {
+                dispatch.emit(change.clone().into());
+            }
+        }))
+    };
+    let form = if options.is_empty() {
+        let control = if *id == Difference::Nodes { Setting::Nodes } else { Setting::Param(decl.id.clone()) };
+        let kind = IslandKind::Settings(vec![control]);
+        el("div").class("menu-form").child(island(IslandProps::new(kind, run, dispatch)))
+    } else {
+        el("p").class("menu-note").child(&decl.help)
+    };
+    let can_compare = ui.lesson.is_none() && comparable_params(std::slice::from_ref(decl)).next().is_some();
+    let compare = can_compare.then(|| {
+        let item = item("i-compare", raw_message("chip-compare"));
+        fragment().child(separator()).child(item.emit_on_click(dispatch, CompareMsg::SetDifference(id.id())))
+    });
+    let has_items = can_compare || !options.is_empty();
+    let items = fragment().children(options.iter().map(option)).child(compare);
+    let content = fragment().child(form).child(has_items.then(|| item_list(&decl.label, items)));
+    Some(MenuBody { title: decl.label.clone(), detail: Some(String::new()), content })
+}

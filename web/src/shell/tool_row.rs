@@ -1,0 +1,96 @@
+//! The row above the map: the key settings on the left, and the partition and the details on the right.
+
+use netsplit_lab::catalog::action_params::is_kubectl_kind;
+use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::teach::lesson;
+use yew::prelude::*;
+
+use super::mode::Mode;
+use super::model::{Dialog, Drawer, ShellMsg, Ui};
+use crate::faults::partition::{partition_button, partition_instructions};
+use crate::faults::tool::PartitionTool;
+use crate::msg::Msg;
+use crate::run::actions::RunMsg;
+use crate::run::model::Run;
+use crate::search::model::SearchMsg;
+use crate::setup::chips::setting_chips;
+use crate::widgets::dom::{El, el, fragment};
+use crate::widgets::icons::icon;
+
+/// Renders the row. A screen can add its own `screen_tools`.
+pub fn tool_row(
+    run: &Run,
+    ui: &Ui,
+    partition: Option<&PartitionTool>,
+    screen_tools: Option<El>,
+    dispatch: &Callback<Msg>,
+) -> El {
+    let button = |icon_id, label_id, msg: Msg| {
+        el("button")
+            .class("btn")
+            .emit_on_click(dispatch, msg)
+            .child(icon(icon_id, ""))
+            .child(raw_message(label_id))
+    };
+    let drawer_button = |drawer: Drawer, icon_id, label_id| {
+        button(icon_id, label_id, ShellMsg::ToggleDrawer(drawer).into())
+            .attr("data-drawer", label_id)
+            .attr("aria-expanded", ui.is_drawer_open(drawer))
+    };
+    // Elsewhere, the status line and the run's bar have these.
+    let lesson_button = |kind: &'static str, icon_id, label_id, msg: Msg| {
+        (ui.lesson.is_some() && ui.allows(kind))
+            .then(|| button(icon_id, label_id, msg).attr("data-tool", kind))
+    };
+    let is_embed = ui.mode == Mode::Embed;
+    let is_recording = run.scenario.system.recording().is_some();
+    let settings = match partition {
+        Some(tool) => partition_instructions(tool, &run.frame, dispatch),
+        None if ui.offers_settings() && !is_recording => fragment()
+            .child(setting_chips(run, ui, dispatch))
+            .child(drawer_button(Drawer::Settings, "i-sliders", "tools-settings")),
+        None => fragment().child(allowed_faults(run, ui)),
+    };
+    let map_tool = if ui.shows_diagram() {
+        Some(button("i-left", "tools-map", ShellMsg::ShowMap.into()))
+    } else {
+        (ui.allows("partition") && !is_recording).then(|| partition_button(partition.is_some(), dispatch))
+    };
+    let all_faults =
+        || button("i-more", "menu-all-faults", ShellMsg::SetDialog(Some(Dialog::Faults(None))).into());
+    let details = || drawer_button(Drawer::Details, "i-panel", "tools-details");
+    let tools = el("div")
+        .class("map-tools")
+        .child(lesson_button("search", "i-bolt", "find-title", SearchMsg::Open.into()))
+        .child(lesson_button("simplify", "i-shrink", "find-simplify", SearchMsg::Simplify.into()))
+        .child(lesson_button("heal", "i-heal", "lesson-heal", RunMsg::HealAll.into()))
+        .child(map_tool)
+        .child((is_embed && ui.offers_search()).then(all_faults))
+        .child((!is_embed && ui.offers_details()).then(details));
+    el("section")
+        .class("tool-row")
+        .attr("aria-label", raw_message("tools-name"))
+        .child(
+            el("div")
+                .class("key-settings")
+                .child(settings)
+                .child(screen_tools.filter(|_| partition.is_none())),
+        )
+        .child(tools)
+}
+
+/// Says that a click on the map opens a menu. In a lesson, it also names what the menus offer.
+fn allowed_faults(run: &Run, ui: &Ui) -> Option<El> {
+    let hint = el("p").class("tool-hint");
+    let Some(active) = &ui.lesson else {
+        return ui.options.editable.then(|| hint.child(raw_message("tools-hint")));
+    };
+    let (unlocked, _) = lesson::tools(&active.lesson, active.step_index);
+    let label = |kind: &&str| {
+        let on_node = || run.find_action(kind).filter(|_| !is_kubectl_kind(kind)).map(|it| it.label.clone());
+        let is_in_menu = ui.allows(kind) && *kind != "partition";
+        is_in_menu.then(|| run.find_fault(kind).map(|decl| decl.label).or_else(on_node)).flatten()
+    };
+    let labels: Vec<String> = unlocked.iter().filter_map(label).collect();
+    (!labels.is_empty()).then(|| hint.child(translate("tools-lesson-hint", &[("faults", labels.join(", "))])))
+}
