@@ -146,6 +146,7 @@ pub fn fault_dialog(
         let (on_param_edit, id) = (on_edit.clone(), decl.id.clone());
         param_control(ParamControl {
             decl,
+            real_name: None,
             value: form.params.get(&decl.id).unwrap_or(&decl.default).clone(),
             key: format!("{}-{}", form.kind, decl.id),
             on_change: Callback::from(move |value| {

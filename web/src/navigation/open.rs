@@ -143,10 +143,10 @@ pub fn show_open_error(cx: &mut Context) {
     }
 }
 
-/// Shows the scenario's description in the workbench, unless a lesson or guided steps explain it.
+/// Shows the scenario's description in the workbench, unless a story, a lesson or guided steps explain it.
 pub fn show_notes(cx: &mut Context) {
     let is_guided = request::has_guided_steps(&cx.run.scenario) || cx.ui.lesson.is_some();
-    cx.ui.show_notes = !is_guided && cx.ui.mode == Mode::Workbench;
+    cx.ui.show_notes = !is_guided && cx.run.scenario.moments.is_empty() && cx.ui.mode == Mode::Workbench;
 }
 
 /// Returns the gallery story that `scenario` replays with its fix, if it is such a replay.

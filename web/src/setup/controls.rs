@@ -23,6 +23,8 @@ use crate::widgets::terms::link_first_term;
 /// The inputs for rendering one parameter's control.
 pub struct ParamControl<'a> {
     pub decl: &'a ParamDecl,
+    /// The product's name for the parameter, which goes below the label.
+    pub real_name: Option<&'a str>,
     pub value: Value,
     /// Uniquely identifies the control, as its Yew key and in `draft`.
     pub key: String,
@@ -40,7 +42,7 @@ pub fn param_control(param: ParamControl<'_>) -> El {
     let control = match (&decl.kind, &decl.control) {
         (ParamKind::Bool, _) => {
             let checked = value.as_bool().unwrap_or(false);
-            labeled(decl, switch(&decl.label, checked).emit_on_click(on_change, Value::from(!checked)))
+            labeled(&param, switch(&decl.label, checked).emit_on_click(on_change, Value::from(!checked)))
         }
         (ParamKind::Choice { options }, control) => choice_control(&param, options, *control),
         (ParamKind::Distribution { .. }, _) => distribution_control(&param),
@@ -51,10 +53,16 @@ pub fn param_control(param: ParamControl<'_>) -> El {
     control.key(param.key)
 }
 
+/// Renders the parameter's label, and the product's name for it.
+fn label_text(param: &ParamControl<'_>) -> El {
+    let real_name = param.real_name.map(|name| el("code").class("real-name").child(name.to_owned()));
+    fragment().child(link_first_term(&param.decl.label)).child(real_name)
+}
+
 /// Wraps a control with the parameter's label and help text.
-fn labeled(decl: &ParamDecl, body: El) -> El {
-    let label = el("span").class("lab").child(link_first_term(&decl.label));
-    el("div").class("param").attr("title", &decl.help).child(label).child(body)
+fn labeled(param: &ParamControl<'_>, body: El) -> El {
+    let label = el("span").class("lab").child(label_text(param));
+    el("div").class("param").attr("title", &param.decl.help).child(label).child(body)
 }
 
 /// Renders a choice as segmented buttons if they are requested and fit, and as a dropdown otherwise.
@@ -82,7 +90,7 @@ fn choice_control(param: &ParamControl<'_>, options: &[(String, String)], contro
             .emit_on_change(on_change, Value::String);
         dropdown("pick wide", select.children(options.iter().map(to_option)))
     };
-    labeled(decl, body)
+    labeled(param, body)
 }
 
 /// Renders a text field followed by the parameter's unit.
@@ -103,7 +111,7 @@ fn text_control(param: &ParamControl<'_>) -> El {
     el("div")
         .class("prow field-row")
         .attr("title", &decl.help)
-        .child(el("label").child(link_first_term(&decl.label)))
+        .child(el("label").child(label_text(param)))
         .child(el("span").class("num").child(field).child(el("u").child(unit)))
 }
 
@@ -192,9 +200,13 @@ fn slider_control(param: &ParamControl<'_>) -> El {
         )
         .on_change(commit_typed_value(decl.clone(), &unit, text, on_change));
     el("div")
-        .class(if decl.label.chars().count() > 15 { "prow long" } else { "prow" })
+        .class(if decl.label.chars().count() > 15 || param.real_name.is_some() {
+            "prow long"
+        } else {
+            "prow"
+        })
         .attr("title", &decl.help)
-        .child(el("label").child(link_first_term(&decl.label)))
+        .child(el("label").child(label_text(param)))
         .child(range)
         .child(el("span").class("num").child(field).child(el("u").child(unit)))
 }
@@ -253,7 +265,7 @@ fn distribution_control(param: &ParamControl<'_>) -> El {
         .class("law wide")
         .child(dropdown("pick", select))
         .children(field_ids.iter().zip(&fields).enumerate().map(labeled_field));
-    fragment().child(labeled(decl, body)).child(density_plot(label, &quantiles))
+    fragment().child(labeled(param, body)).child(density_plot(label, &quantiles))
 }
 
 /// Plots the density of a distribution, given its quantiles (ns), and marks the p50 and p99.

@@ -391,7 +391,15 @@ impl<'a> SetupPanel<'a> {
     }
 
     fn keyed_control(&self, decl: &ParamDecl, key: String, value: Value, on_change: Callback<Value>) -> El {
-        param_control(ParamControl { decl, value, key, on_change, draft: self.draft, on_drag: self.on_edit })
+        param_control(ParamControl {
+            decl,
+            real_name: None,
+            value,
+            key,
+            on_change,
+            draft: self.draft,
+            on_drag: self.on_edit,
+        })
     }
 
     /// Renders the control for a declared parameter, followed by any advice about its value.
@@ -401,15 +409,15 @@ impl<'a> SetupPanel<'a> {
             dispatch.emit(SetupMsg::SetParam { section, id: id.clone(), value }.into())
         });
         let value = params::get(&self.props.scenario, section, decl);
-        let control = self.keyed_control(decl, format!("{}.{}", section as u8, decl.id), value, on_change);
+        let real_name = real_name(&self.names, &decl.id).filter(|_| section == Section::System);
+        let (key, draft, on_drag) = (format!("{}.{}", section as u8, decl.id), self.draft, self.on_edit);
+        let control = param_control(ParamControl { decl, real_name, value, key, on_change, draft, on_drag });
         let advice = self.advice.iter().find(|advice| section != Section::Network && advice.param == decl.id);
         let advice = advice.map(|advice| {
             let line = el("p").class("advice").attr("role", "status");
             line.child(icon("i-warn", "i16")).child(&advice.sentence)
         });
-        let real_name = real_name(&self.names, &decl.id).filter(|_| section == Section::System);
-        let real_name = real_name.map(|name| el("code").class("real-name").child(name.to_owned()));
-        fragment().child(control).child(real_name).child(advice)
+        fragment().child(control).child(advice)
     }
 
     /// Renders the network's or the workload's settings. Those that are not in `main_ids` are collapsed.

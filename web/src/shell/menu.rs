@@ -31,8 +31,11 @@ pub fn menu_button(menu: Menu, ui: &Ui, dispatch: &Callback<Msg>) -> El {
 }
 
 /// Returns the corner of a button from which a popover has the most room.
-pub fn next_to(button: &Element) -> Anchor {
-    let (rect, (width, height)) = (button.get_bounding_client_rect(), browser::viewport_size());
+fn next_to(button: &Element) -> Anchor {
+    // The menu of a run's title belongs to the whole title.
+    let owner = button.closest(".title").ok().flatten();
+    let (rect, (width, height)) =
+        (owner.as_ref().unwrap_or(button).get_bounding_client_rect(), browser::viewport_size());
     let (opens_left, opens_up) = (rect.left() > width * 0.6, rect.top() > height / 2.0);
     Anchor {
         x: if opens_left { rect.right() } else { rect.left() },
