@@ -198,7 +198,7 @@ console-usage = { $others } oder { $last }
 console-try = Unbekannter Befehl. Versuch es mit { $usage }. Um einen Befehl später zu senden, hänge eine Zeit wie „at 12s“ an.
 console-no-instant = „{ $when }“ ist keine gültige Zeit. Gib Zahl und Einheit an, etwa 12.5s.
 console-no-node = Es gibt keinen Knoten namens { $node }.
-console-no-client = In diesem Lauf gibt es keinen Client, der die Anfrage senden könnte. Füge in den Lasteinstellungen einen hinzu.
+console-no-client = In diesem Lauf gibt es keinen Client, der die Anfrage senden könnte. Füge unter „Alle Einstellungen“ im Tab „Last“ einen hinzu.
 console-run-ended = Der Lauf ist zu Ende. Spule zurück oder verlängere ihn, um weiterzumachen.
 
 ## Breakpoints and automatic pauses

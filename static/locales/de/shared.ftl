@@ -450,7 +450,7 @@ did-search-part = suchte nach { $key } und fand die Dokumente [{ $value }] in { 
 
 ## What a partition cost. $run is the title of a run, and $silent lists or counts servers.
 
-cap-none = Partitioniere das Netz mit dem Partitionswerkzeug oder der Taste P, um zu sehen, was das System aufgibt.
+cap-none = Drücke „Partition“ oder die Taste P und teile das Netz, um zu sehen, was das System aufgibt.
 cap-neither = { $run } gab weder Konsistenz noch Verfügbarkeit auf: Jeder laufende Knoten antwortete, und alle Operationen waren linearisierbar.
 cap-consistency = { $run } blieb verfügbar, gab aber die Konsistenz auf: { $odd } von { $all } Operationen { $odd ->
     [one] verletzte

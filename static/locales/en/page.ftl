@@ -199,7 +199,7 @@ console-usage = { $others } or { $last }
 console-try = Unknown command. Try { $usage }. To schedule a command, end it with a time such as “at 12s”.
 console-no-instant = "{ $when }" is not a valid time. Use a number and a unit, such as 12.5s.
 console-no-node = There is no node named { $node }.
-console-no-client = This run has no client to send the request. Add one in the workload settings.
+console-no-client = This run has no client to send the request. Add one under “All settings”, in the Workload tab.
 console-run-ended = The run has ended. Rewind or extend it to continue.
 
 ## Breakpoints and automatic pauses

@@ -468,7 +468,7 @@ did-search-part = searched for { $key } and found documents [{ $value }] in { $o
 
 ## What a partition cost. $run is the title of a run, and $silent lists or counts servers.
 
-cap-none = Partition the network with the partition tool or the P key to see what the system gives up.
+cap-none = Press “Partition” or the P key, and split the network to see what the system gives up.
 cap-neither = { $run } gave up neither consistency nor availability: every running node answered, and all operations were linearizable.
 cap-consistency = { $run } stayed available but gave up consistency: { $odd } of { $all } operations violated linearizability.
 cap-availability = { $run } stayed consistent but gave up availability: { $silent } left clients without an answer.

@@ -201,7 +201,7 @@ console-usage = { $others } o { $last }
 console-try = Comando desconocido. Prueba { $usage }. Para programar un comando, añade al final un instante como “at 12s”.
 console-no-instant = “{ $when }” no es un tiempo válido. Usa un número y una unidad, como 12.5s.
 console-no-node = No hay ningún nodo llamado { $node }.
-console-no-client = Esta ejecución no tiene ningún cliente que envíe la petición. Añade uno en los ajustes de carga.
+console-no-client = Esta ejecución no tiene ningún cliente que envíe la petición. Añade uno en la pestaña «Carga» de «Todos los ajustes».
 console-run-ended = La ejecución ha terminado. Rebobínala o alárgala para continuar.
 
 ## Breakpoints and automatic pauses

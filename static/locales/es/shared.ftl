@@ -449,7 +449,7 @@ did-search-part = buscó { $key } y encontró los documentos [{ $value }] en { $
 
 ## What a partition cost. $run is the title of a run, and $silent lists or counts servers.
 
-cap-none = Particiona la red con la herramienta de partición o la tecla P para ver a qué renuncia el sistema.
+cap-none = Pulsa «Partición» o la tecla P y divide la red para ver a qué renuncia el sistema.
 cap-neither = { $run } no renunció ni a la consistencia ni a la disponibilidad: todos los nodos activos respondieron y todas las operaciones fueron linealizables.
 cap-consistency = { $run } siguió disponible, pero renunció a la consistencia: { $odd } de { $all } operaciones { $odd ->
     [one] violó
