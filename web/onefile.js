@@ -82,7 +82,7 @@ export async function make(run, systems, galleryId) {
   if (!/^#s=[\w.-]+(&story=1|&result=[\w.-]+)?$/.test(run)) throw new Error('the link to the run is not valid');
   const { lang } = document.documentElement;
   const languages = globalThis.netsplitLanguages;
-  const parts = ['bg', 'shared', 'finder', ...systems.split(' ').flatMap((name) => globalThis.netsplitParts?.withNeeds(name) ?? name)];
+  const parts = ['bg', 'shared', 'finder', 'pages', ...systems.split(' ').flatMap((name) => globalThis.netsplitParts?.withNeeds(name) ?? name)];
   const wanted = (/** @type {string} */ address) => {
     if (/^(interpreter\.wasm|code-editor\.js|exercises\.json)/.test(address)) return parts.includes('interpreter');
     const part = /^netsplit-web_(\w+)\.wasm/.exec(address)?.[1];

@@ -15,7 +15,7 @@ const ids = (page) => cards(page).evaluateAll((all) => all.map((card) => card.da
 
 test('what students say finds what shows it, and the list stays in the address', async () => {
   const { page, errors } = await site.open('');
-  await page.keyboard.press('/');
+  await page.evaluate(() => { location.hash = '#gallery'; });
   await heading(page, 'Scenarios');
   await page.waitForFunction(() => document.activeElement.type === 'search');
   const all = await cards(page).count();
@@ -92,7 +92,7 @@ test('Escape and Back return to the run as it was, a card opens another one', as
 
 test('by keys alone: find, walk, open', async () => {
   const { page, errors } = await site.open('');
-  await page.keyboard.press('/');
+  await page.evaluate(() => { location.hash = '#gallery'; });
   await page.waitForFunction(() => document.activeElement.type === 'search');
   await page.keyboard.press('ArrowDown');
   const here = () => page.evaluate(() => document.activeElement.dataset.scenario);

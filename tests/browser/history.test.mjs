@@ -29,7 +29,7 @@ test('a crash by hand is still there after a reload, and after going elsewhere a
   await hashIs(page, broken);
   assert.equal(await faults(page), before + 1);
   // Another scenario of the gallery is another entry; Back leads to the run that was left.
-  await page.keyboard.press('/');
+  await page.evaluate(() => { location.hash = '#gallery'; });
   await page.locator('[data-scenario=hot-key]').click();
   await page.waitForFunction(() => location.search === '?scenario=hot-key');
   const title = await page.title();
@@ -64,7 +64,7 @@ slowTest('a run is kept past the gallery, and from a first visit on', async () =
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
   const before = await faults(page);
   await crash(page, 'n3');
-  await page.keyboard.press('/');
+  await page.evaluate(() => { location.hash = '#gallery'; });
   await heading(page, 'Scenarios');
   await page.keyboard.press('Escape');
   await heading(page, 'Two leaders at once');

@@ -159,7 +159,7 @@ test('in a sandboxed frame without an origin of its own', async () => {
 
 slowTest('the paper\'s figure from the gallery: its sweep runs, with the published numbers beside it', async () => {
   const { page, errors } = await site.open('');
-  await page.keyboard.press('/');
+  await page.evaluate(() => { location.hash = '#gallery'; });
   await page.getByRole('searchbox').fill('figure 16');
   const title = 'Run with many seeds: Figure 16 of the Raft paper: timeouts from 150 to 300 ms';
   await page.getByRole('button', { name: title }).click();

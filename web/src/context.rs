@@ -10,6 +10,7 @@ use yew::Callback;
 use crate::browser;
 use crate::faults::tool::ActiveTool;
 use crate::msg::Msg;
+use crate::pages::entry::LOOKUP_FIELD_SELECTOR;
 use crate::run::model::Run;
 use crate::shell::mode::Mode;
 use crate::shell::model::{OpenMenu, ShellMsg, Toast, Ui};
@@ -106,8 +107,9 @@ impl Context {
         if self.ui.dialog.is_none() {
             self.focus.opener = focused.or(self.focus.opener.take());
         }
-        self.focus.pending_selector = Some(".menu");
         self.ui.menu = Some(open);
+        self.focus.pending_selector =
+            Some(if self.ui.is_lookup_open() { LOOKUP_FIELD_SELECTOR } else { ".menu" });
     }
 
     /// Shows a toast, replacing the current one.

@@ -101,7 +101,10 @@ use netsplit_lab::scenario::url_params::{self, UrlTarget};
 
 use crate::app::App;
 use crate::loading::systems;
+use crate::navigation::route::Route;
 use crate::navigation::{remote, startup};
+use crate::pages::entry::PAGES_PART;
+use crate::shell::mode::Mode;
 use crate::workers::thread;
 
 /// Starts the app. Fetches the locale, any remote scenario and the systems that it needs, and then mounts the
@@ -138,8 +141,11 @@ fn load_systems_then_mount() {
     // A design or an exercise can be read only once its parts have loaded. Then a second round loads its systems.
     let awaited = request.awaited_parts();
     let is_waiting = awaited.is_some();
-    let required =
+    let mut required =
         awaited.unwrap_or_else(|| systems::for_scenario(&startup::initial_scenario(&request, mode)));
+    if mode != Mode::Embed && Route::parse(&browser::url_fragment()).is_some() {
+        required.push(PAGES_PART);
+    }
     systems::load_all(&required, move |success| {
         if success && is_waiting {
             load_systems_then_mount();

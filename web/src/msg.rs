@@ -69,6 +69,11 @@ pub enum Msg {
     Story(StoryMsg),
     /// Opens the gallery scenario with this id.
     OpenGalleryScenario(String),
+    /// Opens a system in the workbench with its default settings, whatever is open now.
+    OpenSystem {
+        pattern: &'static str,
+        algorithm: &'static str,
+    },
     /// A change of mode, tab, dialog or selection.
     Shell(ShellMsg),
 }

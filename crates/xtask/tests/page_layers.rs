@@ -62,7 +62,7 @@ const UPWARD_IMPORTS: &[(&str, &str)] = &[
     ("sweep/view.rs", "sheets::view"),
     ("timeline/view.rs", "branches::lane"),
     ("timeline/view.rs", "story::timeline"),
-    ("widgets/terms.rs", "pages"),
+    ("widgets/terms.rs", "pages::entry"),
     ("workers/job.rs", "sweep::runner"),
     ("workers/thread.rs", "language"),
 ];

@@ -139,7 +139,7 @@ tool-add = Hinzufügen
 tool-remove = Entfernen
 help-tabs = Metriken, Inspektor, Ereignisse oder Raum-Zeit-Diagramm anzeigen
 help-present = Präsentationsmodus: Seitenleisten ausblenden und Text vergrößern
-help-search = Szenarien suchen
+help-search = Systeme, Geschichten, Lektionen und das Glossar durchsuchen
 help-page = Diese Hilfe anzeigen
 help-lead = netsplit führt echte Protokolle in einem Simulator in deinem Browser aus. Um eine Störung auszulösen, wähle ein Werkzeug und klicke dann auf einen Knoten oder ziehe eine Linie über die Karte. Du kannst jeden Lauf zurückspulen und teilen.
 # Shown when a link cannot be opened, followed by the title of the run that opened instead.

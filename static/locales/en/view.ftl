@@ -142,7 +142,7 @@ tool-add = Add
 tool-remove = Remove
 help-tabs = Show metrics, the inspector, events or the space-time diagram
 help-present = Presentation mode: hide the panels and enlarge the text
-help-search = Search scenarios
+help-search = Search systems, stories, lessons and the glossary
 help-page = Show this help
 help-lead = netsplit runs real protocols in a simulator in your browser. To inject a fault, pick a tool from the toolbar, then click a node or drag a line across the map. You can rewind and share any run.
 # Shown when a link cannot be opened, followed by the title of the run that opened instead.

@@ -142,7 +142,7 @@ tool-add = Añadir
 tool-remove = Quitar
 help-tabs = Mostrar las métricas, el inspector, los eventos o el diagrama espacio-tiempo
 help-present = Modo presentación: ocultar los paneles y ampliar el texto
-help-search = Buscar escenarios
+help-search = Buscar sistemas, historias, lecciones y términos del glosario
 help-page = Mostrar esta ayuda
 help-lead = netsplit ejecuta protocolos reales en un simulador dentro de tu navegador. Para inyectar un fallo, elige una herramienta y haz clic en un nodo o traza una línea sobre el mapa. Puedes rebobinar y compartir cualquier ejecución.
 # Shown when a link cannot be opened, followed by the title of the run that opened instead.

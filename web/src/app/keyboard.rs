@@ -16,13 +16,14 @@ use crate::embed::update::accepts_keys_from;
 use crate::faults::tool::PALETTE;
 use crate::msg::Msg;
 use crate::navigation::modes::set_story_mode;
+use crate::pages::entry::SEARCH_FIELD_SELECTOR;
 use crate::playback::model::{Direction, PlaybackMsg};
 use crate::run::actions::RunMsg;
 use crate::screens::Input;
 use crate::search::model::SearchMsg;
 use crate::sheets::model::{Sheet, SheetMsg};
 use crate::shell::mode::Mode;
-use crate::shell::model::{Dialog, Drawer, Selection, ShellMsg, Tab};
+use crate::shell::model::{Anchor, Dialog, Drawer, Menu, OpenMenu, Selection, ShellMsg, Tab};
 use crate::stage::keyboard::{FocusMove, focus_move_for_key, move_node_focus};
 use crate::stage::model::{StageMsg, ZoomStep};
 
@@ -36,17 +37,15 @@ enum KeyAction {
     /// Leaves story mode, which has no panels or tools, and then dispatches a message.
     SendInWorkbench(Msg),
     /// Focuses an element. Tabs are also clicked, because their selection follows the focus.
-    Focus {
-        element: HtmlElement,
-        click: bool,
-    },
+    Focus { element: HtmlElement, click: bool },
     /// Clicks a menu item.
     Click(HtmlElement),
     /// Focuses another node on the stage.
     MoveNodeFocus(FocusMove),
     /// Moves the node with this id, or pans the stage if no node has the focus.
     MoveNodeOrPan(Option<u32>),
-    OpenGallery,
+    /// Keeps a character for the lookup, which is still downloading.
+    TypeAhead,
     /// Only prevents the browser's default action.
     Suppress,
 }
@@ -81,7 +80,9 @@ impl App {
                 self.stage.move_by_arrow_key(&event.key(), node);
                 self.cx.ui.needs_redraw = true;
             }
-            Some(KeyAction::OpenGallery) => browser::navigate_to_fragment("#gallery"),
+            Some(KeyAction::TypeAhead) => {
+                self.cx.ui.lookup_typeahead.get_or_insert_default().push_str(&event.key())
+            }
             // `captures_key` has already moved the focus.
             Some(KeyAction::Focus { click: false, .. } | KeyAction::Suppress) | None => {}
         }
@@ -106,8 +107,20 @@ impl App {
         if !accepts_keys_from(&self.cx, target.as_ref()) {
             return None;
         }
+        let has_command_key = event.ctrl_key() || event.meta_key();
+        if has_command_key && !event.shift_key() && key.eq_ignore_ascii_case("k") {
+            return self.open_lookup();
+        }
+        if self.cx.ui.is_lookup_open() && has_command_key {
+            return None;
+        }
+        // Without this, the first letters of a query would act as shortcuts.
+        let awaits_lookup = self.cx.ui.lookup_typeahead.is_some() && !self.cx.ui.is_lookup_open();
+        if awaits_lookup && !has_command_key && key.chars().count() == 1 {
+            return Some(KeyAction::TypeAhead);
+        }
         if key == "Enter"
-            && (event.ctrl_key() || event.meta_key())
+            && has_command_key
             && let Some(msg) = self.screens.translate_input(Input::CtrlEnter, &self.cx.ui)
         {
             return Some(KeyAction::Send(msg));
@@ -121,7 +134,7 @@ impl App {
             .and_then(|element| element.get_attribute("type"))
             .is_some_and(|input_type| input_type == "range");
         let in_form_field = matches!(tag.as_str(), "INPUT" | "TEXTAREA" | "SELECT");
-        if event.ctrl_key() || event.meta_key() {
+        if has_command_key {
             let msg: Msg = match key.as_str() {
                 "z" if !event.shift_key() => ShellMsg::Undo.into(),
                 "z" | "Z" | "y" => ShellMsg::Redo.into(),
@@ -152,6 +165,10 @@ impl App {
         if key == "Escape" {
             return Some(KeyAction::Send(self.escape_msg()));
         }
+        // The gallery and the glossary use this key for their own search fields.
+        if key == "/" && (!in_form_field || in_slider) && !browser::element_exists(SEARCH_FIELD_SELECTOR) {
+            return self.open_lookup();
+        }
         if self.cx.ui.dialog.is_some() {
             return if key == "Tab" { trap_focus(".dlg", event.shift_key()) } else { None };
         }
@@ -181,10 +198,19 @@ impl App {
         {
             return None;
         }
-        if key == "/" && self.cx.ui.mode != Mode::Embed {
-            return Some(KeyAction::OpenGallery);
-        }
         self.shortcut_action(self.shortcut_msg(&key, event, on_button)?)
+    }
+
+    /// Returns the action that opens the lookup. Embeds have none.
+    fn open_lookup(&self) -> Option<KeyAction> {
+        let action = if self.cx.ui.is_lookup_open() {
+            KeyAction::Suppress
+        } else {
+            KeyAction::Send(
+                ShellMsg::OpenMenu(OpenMenu { menu: Menu::Lookup, anchor: Anchor::default() }).into(),
+            )
+        };
+        (self.cx.ui.mode != Mode::Embed).then_some(action)
     }
 
     /// Returns the message for Escape, which dismisses the topmost dialog, mode, tool, panel or selection.

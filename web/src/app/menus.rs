@@ -2,6 +2,7 @@
 
 use super::App;
 use crate::context::Context;
+use crate::pages::entry::lookup_view;
 use crate::shell::menu::popover;
 use crate::shell::model::{Menu, OpenMenu};
 use crate::shell::top_bar::site_menu;
@@ -13,7 +14,10 @@ impl App {
         let body = match &open.menu {
             Menu::Site => site_menu(dispatch),
 
-            Menu::Lookup => return fragment(),
+            Menu::Lookup => {
+                let initial_text = self.cx.ui.lookup_typeahead.as_deref().unwrap_or_default();
+                return fragment().child(lookup_view(initial_text, dispatch));
+            }
         };
         popover(open, body, self.stage.menu_locked, dispatch)
     }

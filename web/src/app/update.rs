@@ -15,7 +15,7 @@ use crate::lesson::update::update_lesson;
 use crate::loading::update::defer_until_loaded;
 use crate::msg::{BrowserMsg, Msg};
 use crate::navigation::edit::edit_run;
-use crate::navigation::open::{open_request, open_welcome_scenario};
+use crate::navigation::open::{open_request, open_system, open_welcome_scenario};
 use crate::navigation::request;
 use crate::navigation::routing::on_url_changed;
 use crate::navigation::story_link::story_url;
@@ -125,7 +125,17 @@ impl App {
     pub(super) fn route(&mut self, msg: Msg) {
         // Any routed message closes the context menu.
         self.stage.menu = None;
-        self.cx.ui.menu = None;
+        // The lookup stays open when the run behind it sends a message, as the code editor does after a pause.
+        let is_navigation = matches!(
+            msg,
+            Msg::Shell(_) | Msg::Browser(_) | Msg::OpenGalleryScenario(_) | Msg::OpenSystem { .. }
+        );
+        if !self.cx.ui.is_lookup_open() {
+            self.cx.ui.menu = None;
+        } else if is_navigation {
+            self.cx.ui.menu = None;
+            self.cx.ui.lookup_typeahead = None;
+        }
         match msg {
             // `Component::update` has already handled these.
             Msg::AnimationFrame(_) | Msg::TimerFired(_) | Msg::SystemsLoaded { .. } => {}
@@ -170,6 +180,7 @@ impl App {
                     browser::set_scenario_url(&id);
                 }
             }
+            Msg::OpenSystem { pattern, algorithm } => open_system(&mut self.cx, pattern, algorithm),
             Msg::Shell(msg) => self.route_shell(msg),
             // Any other message belongs to a screen.
             _ => self.update_screen(msg),

@@ -148,8 +148,13 @@ pub fn navigate_to_fragment(fragment: &str) {
 
 /// Adds a history entry with the open run's URL.
 pub fn push_run_url() {
+    push_url_suffix(&run_url_suffix());
+}
+
+/// Adds a history entry whose URL has this query and fragment. The browser sends no event for it.
+pub fn push_url_suffix(suffix: &str) {
     if let Ok(history) = window().history() {
-        let _ = history.push_state_with_url(&JsValue::NULL, "", Some(&(base_url() + &run_url_suffix())));
+        let _ = history.push_state_with_url(&JsValue::NULL, "", Some(&(base_url() + suffix)));
     }
 }
 

@@ -14,23 +14,33 @@ use crate::kubernetes::entry::MANIFEST_PART;
 use crate::lesson::entry::resume_lesson;
 use crate::lesson::model::{ActiveLesson, LessonMsg};
 use crate::msg::{BrowserMsg, Msg};
+use crate::navigation::dialog::requested_route;
 use crate::navigation::request::{self, OpenRequest};
 use crate::navigation::route::Route;
 use crate::navigation::welcome_scenarios;
+use crate::pages::entry::PAGES_PART;
 use crate::run::session::Session;
 use crate::search::entry::SEARCH_PART;
 use crate::settings::difference::{self, Difference};
 use crate::setup::model::SetupMsg;
 use crate::sheets::model::{Sheet, SheetMsg};
 use crate::shell::mode::Mode;
-use crate::shell::model::{ShellMsg, Toast};
+use crate::shell::model::{Dialog, Menu, ShellMsg, Toast};
 use crate::sweep::model::SweepMsg;
 use crate::{browser, screens};
 
 /// Starts loading any missing systems that `msg` needs. Returns whether it deferred the message, which is
 /// then dispatched again after loading.
 pub fn defer_until_loaded(cx: &mut Context, msg: &Msg) -> bool {
-    defer_until_systems_loaded(cx, &required_systems(cx, msg), msg)
+    let is_deferred = defer_until_systems_loaded(cx, &required_systems(cx, msg), msg);
+    if is_deferred && opens_lookup(msg) {
+        cx.ui.lookup_typeahead.get_or_insert_default();
+    }
+    is_deferred
+}
+
+fn opens_lookup(msg: &Msg) -> bool {
+    matches!(msg, Msg::Shell(ShellMsg::OpenMenu(open)) if open.menu == Menu::Lookup)
 }
 
 /// Returns the systems that handling `msg` would run.
@@ -46,6 +56,10 @@ fn required_systems(cx: &Context, msg: &Msg) -> Vec<&'static str> {
         Msg::Sweep(SweepMsg::SweepGalleryScenario(id)) | Msg::OpenGalleryScenario(id) => {
             systems_for_request(&request::from_gallery(id))
         }
+        Msg::OpenSystem { pattern, algorithm } => systems::for_algorithm(pattern, algorithm),
+        Msg::Shell(ShellMsg::SetDialog(Some(Dialog::Page(_) | Dialog::AboutModel))) => vec![PAGES_PART],
+        Msg::Browser(BrowserMsg::UrlChanged) if requested_route(cx).is_some() => vec![PAGES_PART],
+        _ if opens_lookup(msg) => vec![PAGES_PART],
         Msg::Shell(ShellMsg::OpenPastedLink(text)) => systems_for_request(&request::from_link(text)),
         Msg::Browser(BrowserMsg::HostMessage(text)) => match protocol::parse_request(text).command {
             Ok(HostCommand::Open(request)) => systems_for_request(&request),
@@ -106,6 +120,7 @@ fn systems_for_comparison(cx: &Context, msg: &CompareMsg) -> Vec<&'static str> {
 pub fn on_systems_loaded(cx: &mut Context, success: bool, deferred: Option<Msg>) {
     cx.ui.loading = false;
     if !success {
+        cx.ui.lookup_typeahead = None;
         let is_standalone = browser::element_exists("[data-onefile]");
         let text = translate(if is_standalone { "file-system-not-saved" } else { "fetch-failed" }, &[]);
         cx.show_toast(Toast::notice(text, 8000.0));

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use netsplit_lab::gallery;
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::run::recording::bucket_width;
 use netsplit_lab::scenario::Scenario;
+use netsplit_lab::{gallery, workbench_scenario};
 
 use super::dialog::set_dialog;
 use super::edit::{on_run_changed, reset_comparison, reset_for_new_branch};
@@ -133,6 +133,15 @@ pub fn open_request(cx: &mut Context, request: OpenRequest, link: &str) {
         }
         OpenRequest::Invalid(bad_link) => set_dialog(cx, Some(Dialog::BadLink(Rc::new(bad_link)))),
     }
+}
+
+/// Opens a system in the workbench with its default settings, under a new history entry.
+pub fn open_system(cx: &mut Context, pattern: &str, algorithm: &str) {
+    // If a page is open, closing it adds the history entry.
+    if cx.ui.dialog.is_none() {
+        browser::push_run_url();
+    }
+    open_request(cx, OpenRequest::Scenario(Box::new(workbench_scenario(pattern, algorithm))), "");
 }
 
 /// Shows a toast with the reason why the last scenario failed to open.

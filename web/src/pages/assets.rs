@@ -16,6 +16,8 @@ pub enum Asset {
     Thumbnails,
     /// The sources, assumptions and omissions of all systems (JSON).
     Fidelity,
+    /// The programming exercises (JSON).
+    Exercises,
 }
 
 impl Asset {
@@ -25,13 +27,14 @@ impl Asset {
             Self::Glossary => ("glossary", format!("glossary.{}.json", language())),
             Self::Thumbnails => ("cards", "cards.svg".to_owned()),
             Self::Fidelity => ("fidelity", "fidelity.json".to_owned()),
+            Self::Exercises => ("exercises", "exercises.json".to_owned()),
         }
     }
 }
 
 thread_local! {
     /// The contents of the files fetched so far, indexed by `Asset as usize`.
-    static CACHE: RefCell<[Option<AttrValue>; 3]> = const { RefCell::new([None, None, None]) };
+    static CACHE: RefCell<[Option<AttrValue>; 4]> = const { RefCell::new([None, None, None, None]) };
 }
 
 fn cached(asset: Asset) -> Option<AttrValue> {

@@ -4,7 +4,7 @@ use netsplit_lab::i18n::text::raw_message;
 use yew::Html;
 
 use super::query::GalleryQuery;
-use super::search::{Document, find, tokenize};
+use super::search::{Coverage, Document, find};
 use crate::code::entry::CODE_FRAGMENT;
 use crate::widgets::dom::el;
 use crate::widgets::icons::icon;
@@ -23,8 +23,11 @@ pub fn shelf() -> Html {
 
 /// Returns whether the gallery shows the shelf. It searches keywords, so that it need not download the exercises.
 pub fn matches(query: &GalleryQuery) -> bool {
-    let keywords =
-        Document { id: String::new(), fields: vec![(1, tokenize(raw_message("editor-keywords")))] };
     let is_unfiltered = query.pattern.is_empty() && query.system.is_empty() && query.topic.is_empty();
-    is_unfiltered && find(&[keywords], &[], &query.text).all_terms_matched
+    is_unfiltered && find(&[keywords()], &[], &query.text).coverage == Coverage::Full
+}
+
+/// Builds the search document that stands for all exercises.
+pub fn keywords() -> Document {
+    Document::new(CODE_FRAGMENT, &[(8, raw_message("editor-title")), (3, raw_message("editor-keywords"))])
 }

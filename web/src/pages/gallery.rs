@@ -14,11 +14,12 @@ use yew::prelude::*;
 use super::PageMsg;
 use super::assets::{Asset, use_asset};
 use super::card::Card;
+use super::entry::SEARCH_FIELD_SELECTOR;
 use super::exercises;
 use super::gallery_index::{Category, GalleryIndex, pattern_ids, pattern_label, topic_label};
-use super::keyboard::{SEARCH_FIELD_SELECTOR, on_list_key};
+use super::keyboard::on_list_key;
 use super::query::{GalleryQuery, PLANTED_BUGS};
-use super::search::{Concept, SearchResults};
+use super::search::{Concept, Coverage, SearchResults};
 use super::terms::{self, Term};
 use crate::browser;
 use crate::browser::Listener;
@@ -124,14 +125,15 @@ pub fn Gallery(props: &Props) -> Html {
     };
     let has_exercises = exercises::matches(&query);
     // The exercises come first if they match the query better than any scenario does.
-    let exercises_lead = has_exercises && !found.all_terms_matched;
-    let note = match (found.indices.is_empty(), found.all_terms_matched) {
-        (true, _) if has_exercises => String::new(),
-        (true, _) => translate("gallery-none", &[]),
-        (false, false) => translate("gallery-near", &[]),
-        (false, true) => String::new(),
+    let exercises_lead = has_exercises && found.coverage != Coverage::Full;
+    let note = match found.coverage {
+        Coverage::Full => String::new(),
+        Coverage::Near => translate("gallery-near", &[]),
+        Coverage::NoMatch if has_exercises => String::new(),
+        Coverage::NoMatch => translate("gallery-none", &[]),
+        Coverage::NotCovered => translate("lookup-not-covered", &[("query", query.text.trim().to_owned())]),
     };
-    let args = [("count", found.indices.len().to_string())];
+    let args = [("count", found.hits.len().to_string())];
     let announcement = if query.is_empty() { String::new() } else { translate("gallery-found", &args) };
     html! {
         <main class="shelves" onkeydown={|event: KeyboardEvent| on_list_key(&event, ".scene")}>
@@ -160,7 +162,7 @@ pub fn Gallery(props: &Props) -> Html {
 fn overview_shelves(index: &GalleryIndex) -> Vec<Shelf> {
     let first_row = |pattern: &str| {
         let query = GalleryQuery { pattern: pattern.to_owned(), ..GalleryQuery::default() };
-        let mut item_indices = index.search(&query, &[]).indices;
+        let mut item_indices = index.search(&query, &[]).indices();
         let total = item_indices.len();
         item_indices.truncate(OVERVIEW_CARDS);
         let show_all = (total > OVERVIEW_CARDS).then(|| ShowAllLink { pattern: pattern.to_owned(), total });
@@ -190,9 +192,8 @@ fn overview_shelves(index: &GalleryIndex) -> Vec<Shelf> {
 fn result_shelves(index: &GalleryIndex, query: &GalleryQuery, results: &SearchResults) -> Vec<Shelf> {
     let results_in = |categories: &[Category]| -> Vec<usize> {
         results
-            .indices
-            .iter()
-            .copied()
+            .indices()
+            .into_iter()
             .filter(|item| categories.contains(&index.items[*item].category))
             .collect()
     };
@@ -266,7 +267,7 @@ fn pattern_chips(index: &GalleryIndex, query: &GalleryQuery, on_query: &Callback
         let next = GalleryQuery { pattern: pattern.to_owned(), ..query.clone() };
         let total = index
             .search(&GalleryQuery { pattern: pattern.to_owned(), ..GalleryQuery::default() }, &[])
-            .indices
+            .hits
             .len();
         let pressed = query.pattern == pattern;
         html! {

@@ -8,7 +8,7 @@ use netsplit_lab::{GalleryEntry, gallery, small};
 use serde_json::Value;
 
 use super::query::{GalleryQuery, PLANTED_BUGS};
-use super::search::{Concept, Document, SearchResults, find, tokenize};
+use super::search::{Concept, Coverage, Document, Hit, SearchResults, find};
 use crate::faults::tool;
 
 /// Topics that repeat a [`Category`] and are therefore left out of the topic filter.
@@ -139,18 +139,20 @@ impl GalleryItem {
         self.topics.iter().any(|topic| topic == "introduction")
     }
 
+    /// Adjusts a search score to break ties. An introduction comes first, and a design, which combines several
+    /// systems, comes last.
+    pub fn rank(&self, score: u32) -> u32 {
+        score + u32::from(self.is_introduction()) + u32::from(self.pattern != design::PATTERN)
+    }
+
     /// Builds the search document. Matches count most in the title and least in the notes.
     fn to_document(&self) -> Document {
-        let pattern = pattern_label(self.pattern);
-        let topics = self
-            .topics
-            .iter()
-            .flat_map(|topic| tokenize(&format!("{topic} {}", topic_label(topic))))
-            .collect();
-        let system =
-            tokenize(&format!("{} {} {pattern} {}", self.system_label, self.algorithm, self.pattern));
-        let fields = vec![(8, tokenize(self.title)), (7, topics), (4, system), (2, tokenize(self.notes))];
-        Document { id: self.id.to_owned(), fields }
+        let system = format!("{} {}", self.system_label, self.algorithm);
+        let pattern = format!("{} {}", pattern_label(self.pattern), self.pattern);
+        let mut document =
+            Document::new(self.id, &[(8, self.title), (4, &system), (4, &pattern), (2, self.notes)]);
+        self.topics.iter().for_each(|topic| add_topic(&mut document, topic));
+        document
     }
 
     /// Returns whether the scenario passes the query's pattern, system and topic filters.
@@ -171,13 +173,22 @@ pub fn topic_label(topic: &str) -> String {
     lookup(&format!("topic-{}", topic.to_lowercase().replace(' ', "-"))).unwrap_or_else(|| topic.to_owned())
 }
 
+/// Makes a document findable by a topic, both in English and in the current language.
+pub fn add_topic(document: &mut Document, topic: &str) {
+    document.add_field(7, topic);
+    let label = topic_label(topic);
+    if label != topic {
+        document.add_field(7, &label);
+    }
+}
+
 /// All gallery scenarios, prepared for searching.
 #[derive(Clone, Debug)]
 pub struct GalleryIndex {
     /// The scenarios, sorted by category and then by pattern, with featured ones first.
     pub items: Vec<GalleryItem>,
     /// The search document for each item, at the same index.
-    documents: Vec<Document>,
+    pub documents: Vec<Document>,
 }
 
 impl GalleryIndex {
@@ -198,19 +209,23 @@ impl GalleryIndex {
 
     /// Finds the items that match `query`. They are ranked by relevance if it has text.
     pub fn search(&self, query: &GalleryQuery, concepts: &[Concept]) -> SearchResults {
-        let mut candidates: Vec<usize> =
-            (0..self.items.len()).filter(|index| self.items[*index].matches_filters(query)).collect();
+        let SearchResults { mut hits, coverage } = find(&self.documents, concepts, &query.text);
+        hits.retain(|hit| self.items[hit.index].matches_filters(query));
         if !query.text.trim().is_empty() {
-            // Equally relevant results keep this order, so an introduction wins a tie.
-            small::sort_by_key(&mut candidates, |index| u64::from(!self.items[*index].is_introduction()));
+            small::sort_by_key(&mut hits, |hit: &Hit| {
+                u64::from(u32::MAX - self.items[hit.index].rank(hit.score))
+            });
         }
-        let documents: Vec<Document> =
-            candidates.iter().map(|index| self.documents[*index].clone()).collect();
-        let results = find(&documents, concepts, &query.text);
-        SearchResults {
-            indices: results.indices.into_iter().map(|index| candidates[index]).collect(),
-            ..results
-        }
+        let is_filtered_out = hits.is_empty() && coverage != Coverage::NotCovered;
+        SearchResults { hits, coverage: if is_filtered_out { Coverage::NoMatch } else { coverage } }
+    }
+
+    /// Returns the story that introduces a system, or else its first story.
+    pub fn introduction(&self, pattern: &str, algorithm: &str) -> Option<&GalleryItem> {
+        let mut stories = self.items.iter().filter(|item| {
+            item.category == Category::Story && item.pattern == pattern && item.algorithm == algorithm
+        });
+        stories.clone().find(|item| item.is_introduction()).or_else(|| stories.next())
     }
 
     /// Returns the topics for the topic filter in alphabetical order. Rare topics are left out, as are those
@@ -256,8 +271,8 @@ mod tests {
             .collect();
         let query = GalleryQuery { text: question.to_owned(), ..GalleryQuery::default() };
         let results = index.search(&query, &concepts);
-        assert!(results.all_terms_matched, "{question}: some terms matched nothing");
-        results.indices.into_iter().take(6).map(|item| index.items[item].id).collect()
+        assert_eq!(results.coverage, Coverage::Full, "{question}: some terms matched nothing");
+        results.indices().into_iter().take(6).map(|item| index.items[item].id).collect()
     }
 
     #[test]
@@ -309,7 +324,7 @@ mod tests {
         assert!(!index.topics(catalog()).contains(&"Raft"));
         let count = |pattern: &str| {
             let query = GalleryQuery { pattern: pattern.to_owned(), ..GalleryQuery::default() };
-            index.search(&query, &[]).indices.len()
+            index.search(&query, &[]).hits.len()
         };
         let patterns: usize = pattern_ids(catalog()).map(count).sum();
         assert!(count(PLANTED_BUGS) > 20);

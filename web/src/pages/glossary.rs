@@ -8,9 +8,10 @@ use yew::prelude::*;
 use super::PageMsg;
 use super::assets::{Asset, use_asset};
 use super::card::open_on_click;
-use super::keyboard::{SEARCH_FIELD_SELECTOR, on_list_key};
+use super::entry::SEARCH_FIELD_SELECTOR;
+use super::keyboard::on_list_key;
 use super::query::GalleryQuery;
-use super::search::find;
+use super::search::{Coverage, find};
 use super::terms::{self, Term};
 use crate::browser;
 use crate::widgets::icons::icon;
@@ -52,7 +53,8 @@ pub fn Glossary(props: &Props) -> Html {
         });
     }
     let documents = use_memo(terms.clone(), |terms| terms.iter().map(Term::to_document).collect::<Vec<_>>());
-    let results = find(&documents, &[], &query);
+    let concepts = use_memo(terms.clone(), |terms| terms.iter().map(Term::to_concept).collect::<Vec<_>>());
+    let results = find(&documents, &concepts, &query);
     let on_input = {
         let query = query.clone();
         move |event: InputEvent| {
@@ -75,7 +77,9 @@ pub fn Glossary(props: &Props) -> Html {
     let is_loaded = !terms.is_empty();
     let note = if load_failed {
         translate("glossary-missing", &[])
-    } else if is_loaded && results.indices.is_empty() {
+    } else if is_loaded && results.coverage == Coverage::NotCovered {
+        translate("lookup-not-covered", &[("query", query.trim().to_owned())])
+    } else if is_loaded && results.hits.is_empty() {
         translate("glossary-none", &[])
     } else {
         String::new()
@@ -95,7 +99,7 @@ pub fn Glossary(props: &Props) -> Html {
             </div>
             <p class="nothing" role="status">{note}</p>
             <div class="termlist">
-                {for results.indices.iter().map(|index| term_card(&terms[*index], &props.term, &props.dispatch))}
+                {for results.hits.iter().map(|hit| term_card(&terms[hit.index], &props.term, &props.dispatch))}
             </div>
         </main>
     }

@@ -4,10 +4,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
+use super::entry::SEARCH_FIELD_SELECTOR;
 use crate::browser;
-
-/// The CSS selector of a page's search field.
-pub const SEARCH_FIELD_SELECTOR: &str = ".pagefind";
 
 /// Handles a key press on a page whose cards match `card_selector`.
 pub fn on_list_key(event: &KeyboardEvent, card_selector: &str) {

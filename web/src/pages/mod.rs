@@ -3,11 +3,14 @@
 //! These pages cover the run, which stays paused underneath. `layout` frames the page.
 //! `gallery_index` and `terms` hold the content, `search` finds entries in it, and `assets`
 //! fetches the files that only these pages need. The glossary `tooltip` and the "About this model" dialog
-//! (`fidelity`) live here because they use those files too.
+//! (`fidelity`) live here because they use those files too, and so does the `lookup`, which searches everything.
+//!
+//! All of this is downloaded on demand, so the rest of the app calls it through `entry`.
 
 mod assets;
 mod card;
 pub mod course;
+pub mod entry;
 mod exercises;
 mod fidelity;
 mod gallery;
@@ -15,11 +18,14 @@ mod gallery_index;
 mod glossary;
 mod keyboard;
 mod layout;
+mod lookup;
 mod query;
 mod search;
 pub mod terms;
 mod thumbnail;
 mod tooltip;
+mod vocabulary;
+mod words;
 
 use yew::prelude::*;
 
@@ -44,17 +50,17 @@ pub enum PageMsg {
 }
 
 /// Renders the definition of the glossary term that the element `word` links to.
-pub fn term_tooltip(word: &web_sys::Element) -> Html {
+fn term_tooltip(word: &web_sys::Element) -> Html {
     html! { <tooltip::Tooltip word={word.clone()} /> }
 }
 
 /// Renders the body of the "About this model" dialog for the system in `folder`.
-pub fn about_model(folder: &'static str) -> Html {
+fn about_model(folder: &'static str) -> Html {
     html! { <fidelity::Fidelity {folder} /> }
 }
 
 /// Renders the page for `route`.
-pub fn view(route: &Route, dispatch: &Callback<Msg>) -> Html {
+fn view(route: &Route, dispatch: &Callback<Msg>) -> Html {
     let dispatch = dispatch.reform(|msg| match msg {
         PageMsg::OpenScenario(id) => Msg::OpenGalleryScenario(id),
         PageMsg::SweepScenario(id) => SweepMsg::SweepGalleryScenario(id).into(),

@@ -1,241 +1,262 @@
-//! Fuzzy full-text search for the gallery and the glossary.
+//! The full-text search behind the lookup, the gallery and the glossary.
 //!
-//! Word order, case, accents and English suffixes are ignored, and typos are tolerated. Each query term
-//! scores its best match in a [`Document`], either directly in a weighted field or through a [`Concept`],
-//! which groups synonyms. The results are the documents that match the most terms, ranked by total score.
+//! Word order, case, accents and suffixes are ignored, and typos are tolerated. Each query term scores its best
+//! match in a [`Document`], either directly in a weighted field or through a [`Concept`], which groups synonyms.
+//! A document must match every term. A technical term of several words, such as "write skew", matches only as a
+//! phrase.
 
-use netsplit_lab::i18n::text::translate;
+use netsplit_lab::small;
+
+use super::vocabulary::Vocabulary;
+use super::words::{Word, edit_distance, phrase_position, tokenize};
+
+/// The qualities of a match between a query term and a word. A field's weight multiplies them.
+const EXACT: u32 = 6;
+const RELATED_WORD: u32 = 5;
+const PREFIX: u32 = 4;
+const SYNONYM: u32 = 3;
+const LOOSE: u32 = 2;
+/// The score that each term adds if the query is the whole name of a document.
+const WHOLE_NAME_BONUS: u32 = 3;
+/// The number of terms from which a document may miss one, if no document matches them all.
+const MIN_TERMS_FOR_NEAR_MATCH: usize = 3;
 
 /// A searchable item.
 #[derive(Clone, Debug, Default)]
 pub struct Document {
     /// The id by which [`Concept::document_ids`] refers to it.
     pub id: String,
-    /// The searchable fields, each as a weight and the field's [`tokenize`]d words.
-    pub fields: Vec<(u32, Vec<String>)>,
+    /// The searchable fields, each as a weight and the field's words. The first is the document's name.
+    pub fields: Vec<(u32, Vec<Word>)>,
+}
+
+impl Document {
+    /// Builds a document from pairs of a weight and a text.
+    pub fn new(id: &str, fields: &[(u32, &str)]) -> Self {
+        let mut document = Self { id: id.to_owned(), fields: Vec::new() };
+        for (weight, text) in fields {
+            document.add_field(*weight, text);
+        }
+        document
+    }
+
+    pub fn add_field(&mut self, weight: u32, text: &str) {
+        self.fields.push((weight, tokenize(text)));
+    }
+
+    /// Returns the weight of the heaviest field that contains one of `phrases`, or 0 if none does.
+    fn phrase_weight(&self, phrases: &[Vec<Word>]) -> u32 {
+        let has_phrase =
+            |words: &[Word]| phrases.iter().any(|phrase| phrase_position(words, phrase).is_some());
+        self.fields
+            .iter()
+            .filter(|(_, words)| has_phrase(words))
+            .map(|(weight, _)| *weight)
+            .max()
+            .unwrap_or(0)
+    }
 }
 
 /// A group of synonyms, such as "split brain" and "two leaders".
 #[derive(Clone, Debug, Default)]
 pub struct Concept {
-    /// The synonyms, each [`tokenize`]d.
-    pub names: Vec<Vec<String>>,
+    pub names: Vec<Vec<Word>>,
+    /// The number of leading `names` that are technical terms, which match only as phrases.
+    pub term_count: usize,
     /// The documents that best illustrate the concept, best first.
     pub document_ids: Vec<String>,
+}
+
+/// How well the results answer a query.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Coverage {
+    /// The results match every term.
+    Full,
+    /// The results match all terms but one.
+    Near,
+    /// There are no results.
+    #[default]
+    NoMatch,
+    /// There are no results, because the query names a topic that netsplit is known not to cover.
+    NotCovered,
 }
 
 /// The outcome of [`find`].
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SearchResults {
-    /// The indices of the matching documents, best first.
-    pub indices: Vec<usize>,
-    /// Whether the results match every term of the query, not just some.
-    pub all_terms_matched: bool,
+    /// The matching documents, best first.
+    pub hits: Vec<Hit>,
+    pub coverage: Coverage,
 }
 
-/// Splits a text into normalized, stemmed words.
-pub fn tokenize(text: &str) -> Vec<String> {
-    normalized_words(text).iter().map(|word| stem(word)).collect()
-}
-
-/// Splits a text into lowercase words without accents.
-fn normalized_words(text: &str) -> Vec<String> {
-    let words = text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
-    words.map(|word| word.to_lowercase().chars().map(strip_accent).collect()).collect()
-}
-
-/// Removes the accent from a lowercase letter, because people often type without accents.
-fn strip_accent(letter: char) -> char {
-    const ACCENTS: [(&str, char); 8] = [
-        ("áàâäãå", 'a'),
-        ("éèêë", 'e'),
-        ("íìîï", 'i'),
-        ("óòôöõø", 'o'),
-        ("úùûü", 'u'),
-        ("ñ", 'n'),
-        ("ç", 'c'),
-        ("ß", 's'),
-    ];
-    let found = ACCENTS.iter().find(|(letters, _)| !letter.is_ascii() && letters.contains(letter));
-    found.map_or(letter, |(_, unaccented)| *unaccented)
-}
-
-/// Strips common English suffixes, so that "shards" and "sharding" match. The stem may not be a real word.
-fn stem(word: &str) -> String {
-    if !word.is_ascii() {
-        return word.to_owned();
-    }
-    let mut stem = word.to_owned();
-    // Replaces the suffix if at least `min_stem_len` letters precede it, and returns whether it did.
-    let replace_suffix = |stem: &mut String, suffix: &str, min_stem_len: usize, replacement: &str| {
-        let matches = stem.len() >= suffix.len() + min_stem_len && stem.ends_with(suffix);
-        if matches {
-            stem.truncate(stem.len() - suffix.len());
-            stem.push_str(replacement);
-        }
-        matches
-    };
-    // Three passes, each of which applies its first matching rule: plurals, verb forms, then other endings.
-    // The final "s" of "loss", "consensus" and "redis" is not a plural.
-    let is_singular = ["ss", "us", "is"].iter().any(|ending| word.ends_with(*ending));
-    let _ = replace_suffix(&mut stem, "ies", 2, "y")
-        || ["sses", "shes", "ches", "xes"]
-            .iter()
-            .any(|suffix| replace_suffix(&mut stem, suffix, 1, &suffix[..suffix.len() - 2]))
-        || (!is_singular && replace_suffix(&mut stem, "s", 3, ""));
-    let _ = replace_suffix(&mut stem, "ied", 2, "y")
-        || replace_suffix(&mut stem, "ing", 3, "")
-        || replace_suffix(&mut stem, "ed", 3, "");
-    let _ = replace_suffix(&mut stem, "ion", 4, "") || replace_suffix(&mut stem, "e", 3, "");
-    stem
-}
-
-/// Scores how well `word` matches a query term: an exact match, a prefix, a likely typo, or 0 for no match.
-fn match_score(term: &str, word: &str, allow_typos: bool) -> u32 {
-    let length = term.chars().count();
-    let max_typos = if length < 8 { 1 } else { 2 };
-    if term == word {
-        6
-    } else if length >= 2 && word.starts_with(term) {
-        4
-    } else if allow_typos && length >= 4 && edit_distance(term, word) <= max_typos {
-        2
-    } else {
-        0
+impl SearchResults {
+    /// Returns the indices of the matching documents, best first.
+    pub fn indices(&self) -> Vec<usize> {
+        self.hits.iter().map(|hit| hit.index).collect()
     }
 }
 
-/// Counts the substitutions, insertions, deletions and adjacent swaps that turn `a` into `b` (the optimal
-/// string alignment distance). Returns `usize::MAX` if the lengths alone differ by more than 2.
-fn edit_distance(a: &str, b: &str) -> usize {
-    let (a, b): (Vec<char>, Vec<char>) = (a.chars().collect(), b.chars().collect());
-    if a.len().abs_diff(b.len()) > 2 {
-        return usize::MAX;
-    }
-    // `rows[i][j]` is the distance between the first `i` letters of `a` and the first `j` letters of `b`.
-    let mut rows: Vec<Vec<usize>> = vec![(0..=b.len()).collect()];
-    for (i, letter_a) in a.iter().enumerate() {
-        let mut row = vec![i + 1];
-        for (j, letter_b) in b.iter().enumerate() {
-            let substitution = rows[i][j] + usize::from(letter_a != letter_b);
-            let deletion = rows[i][j + 1] + 1;
-            let insertion = row[j] + 1;
-            let mut distance = substitution.min(deletion).min(insertion);
-            let is_swap = i > 0 && j > 0 && *letter_a == b[j - 1] && a[i - 1] == *letter_b;
-            if is_swap {
-                distance = distance.min(rows[i - 1][j - 1] + 1);
-            }
-            row.push(distance);
-        }
-        rows.push(row);
-    }
-    rows[a.len()][b.len()]
+/// A document that matches the query.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Hit {
+    pub index: usize,
+    pub score: u32,
 }
 
 /// One word of a query.
 struct QueryTerm {
-    stem: String,
-    /// Set if no indexed word starts with the stem, which suggests a typo.
+    word: Word,
+    /// Whether some document or concept has this very word. If not, the user may still be typing it.
+    is_known: bool,
+    /// Set if no indexed word even starts with it, which suggests a typo.
     allow_typos: bool,
+    /// The technical term of several words that it is part of. Empty if there is none.
+    phrase: Vec<Word>,
 }
 
 impl QueryTerm {
-    fn score(&self, word: &str) -> u32 {
-        match_score(&self.stem, word, self.allow_typos)
+    /// Returns the quality of the match with `word`, or 0 if there is none.
+    fn quality(&self, word: &Word) -> u32 {
+        let Word { text, stem } = &self.word;
+        if self.word == *word {
+            EXACT
+        } else if self.is_known && text.len() <= 3 {
+            // "CAP" is not the start of "capacity".
+            0
+        } else if word.text.starts_with(text.as_str()) {
+            PREFIX
+        } else if (stem.len() >= 6 && word.stem.ends_with(stem.as_str())) || self.is_typo_of(word) {
+            // The suffix finds German compounds, such as "Netzwerkpartition".
+            LOOSE
+        } else {
+            0
+        }
+    }
+
+    fn is_typo_of(&self, word: &Word) -> bool {
+        let Word { text, stem } = &self.word;
+        let max_typos = if text.len() < 9 { 1 } else { 2 };
+        self.allow_typos
+            && text.len() >= 5
+            && text.bytes().next() == word.text.bytes().next()
+            && (edit_distance(text, &word.text) <= max_typos
+                || (stem.len() >= 5 && edit_distance(stem, &word.stem) <= 1))
+    }
+
+    /// Scores the best direct match in a document.
+    fn score(&self, document: &Document) -> u32 {
+        if !self.phrase.is_empty() {
+            return EXACT * document.phrase_weight(std::slice::from_ref(&self.phrase));
+        }
+        let best_quality = |words: &[Word]| words.iter().map(|word| self.quality(word)).max().unwrap_or(0);
+        let direct = document.fields.iter().map(|(weight, words)| weight * best_quality(words)).max();
+        let is_listed =
+            |group: &&Vec<Vec<Word>>| group.iter().any(|name| name[..] == *std::slice::from_ref(&self.word));
+        let related = Vocabulary::get().related.iter().find(is_listed);
+        direct.unwrap_or(0).max(related.map_or(0, |group| RELATED_WORD * document.phrase_weight(group)))
     }
 }
 
 /// A concept that the query mentions.
-struct MentionedConcept<'a> {
+struct Mention<'a> {
     concept: &'a Concept,
-    /// For each query term, whether it is part of one of the concept's names.
-    covers_term: Vec<bool>,
+    /// For each query term, the quality of its match with one of the concept's names.
+    qualities: Vec<u32>,
 }
 
-/// A document that matches at least one query term.
-struct Hit {
-    index: usize,
-    matched_terms: usize,
-    score: u32,
-}
-
-/// Finds the documents that match every term of `query`, directly or through a synonym. If there are none,
-/// returns those that match the most terms. An empty query returns all documents in their original order.
+/// Finds the documents that match `query`. An empty query returns all documents in their original order.
 pub fn find(documents: &[Document], concepts: &[Concept], query: &str) -> SearchResults {
-    let terms = parse_query(query, documents, concepts);
-    if terms.is_empty() {
-        return SearchResults { indices: (0..documents.len()).collect(), all_terms_matched: true };
+    let mut words = tokenize(query);
+    if Vocabulary::get().names_uncovered_topic(&words) {
+        return SearchResults { hits: Vec::new(), coverage: Coverage::NotCovered };
     }
-    let mentioned: Vec<MentionedConcept> =
+    Vocabulary::get().rewrite(&mut words);
+    let terms = query_terms(&words, documents, concepts);
+    let mentions: Vec<Mention> =
         concepts.iter().filter_map(|concept| find_mention(concept, &terms)).collect();
-    let mut hits = Vec::new();
+    let (mut full, mut near) = (Vec::new(), Vec::new());
+    let mut is_matched = vec![false; terms.len()];
     for (index, document) in documents.iter().enumerate() {
-        let scores = term_scores(document, &terms, &mentioned);
-        let matched_terms = scores.iter().filter(|score| **score > 0).count();
-        if matched_terms > 0 {
-            hits.push(Hit { index, matched_terms, score: scores.iter().sum() });
+        let scores = term_scores(document, &terms, &mentions);
+        is_matched.iter_mut().zip(&scores).for_each(|(is_matched, score)| *is_matched |= *score > 0);
+        let is_whole_name = document.fields.first().is_some_and(|(_, name)| *name == words);
+        let bonus = if is_whole_name { WHOLE_NAME_BONUS * terms.len() as u32 } else { 0 };
+        let hit = Hit { index, score: scores.iter().sum::<u32>() + bonus };
+        match scores.iter().filter(|score| **score == 0).count() {
+            0 => full.push(hit),
+            1 => near.push(hit),
+            _ => {}
         }
     }
-    let max_matched = hits.iter().map(|hit| hit.matched_terms).max().unwrap_or(0);
-    hits.retain(|hit| hit.matched_terms == max_matched);
-    hits.sort_by_key(|hit| (std::cmp::Reverse(hit.score), hit.index));
-    SearchResults {
-        indices: hits.into_iter().map(|hit| hit.index).collect(),
-        all_terms_matched: max_matched == terms.len(),
-    }
+    // A term that matches nothing at all is probably the topic itself, so results without it would mislead.
+    let allows_near = terms.len() >= MIN_TERMS_FOR_NEAR_MATCH && !is_matched.contains(&false);
+    let (mut hits, coverage) = match (full.is_empty(), near.is_empty()) {
+        (false, _) => (full, Coverage::Full),
+        (true, false) if allows_near => (near, Coverage::Near),
+        _ => (Vec::new(), Coverage::NoMatch),
+    };
+    small::sort_by_key(&mut hits, |hit| u64::from(u32::MAX - hit.score));
+    SearchResults { hits, coverage }
 }
 
-/// Splits a query into terms. Stop words such as "what" and "the" are dropped, unless there is nothing else.
-fn parse_query(query: &str, documents: &[Document], concepts: &[Concept]) -> Vec<QueryTerm> {
-    let mut words = normalized_words(query);
-    // This message is a space-separated list of the current language's stop words.
-    let stop_words = format!(" {} ", translate("search-empty", &[]));
-    let is_significant = |word: &String| !stop_words.contains(&format!(" {word} "));
-    if words.iter().any(is_significant) {
-        words.retain(is_significant);
+fn query_terms(words: &[Word], documents: &[Document], concepts: &[Concept]) -> Vec<QueryTerm> {
+    let indexed_words = || {
+        let fields = documents.iter().flat_map(|document| &document.fields).map(|(_, words)| words);
+        fields.chain(concepts.iter().flat_map(|concept| &concept.names)).flatten()
+    };
+    let to_term = |word: &Word| {
+        let is_known = indexed_words().any(|other| other == word);
+        let allow_typos =
+            !is_known && !indexed_words().any(|other| other.text.starts_with(word.text.as_str()));
+        QueryTerm { word: word.clone(), is_known, allow_typos, phrase: Vec::new() }
+    };
+    let mut terms: Vec<QueryTerm> = words.iter().map(to_term).collect();
+    let technical_terms = concepts.iter().flat_map(|concept| &concept.names[..concept.term_count]);
+    for name in technical_terms.filter(|name| name.len() > 1) {
+        let Some(start) = phrase_position(words, name) else { continue };
+        let covered = &mut terms[start..start + name.len()];
+        // Of two overlapping terms, the longer or else the earlier one wins.
+        if covered.iter().all(|term| term.phrase.len() < name.len()) {
+            covered.iter_mut().for_each(|term| term.phrase.clone_from(name));
+        }
     }
-    let is_indexed = |stem: &str| {
-        let document_words =
-            documents.iter().flat_map(|document| &document.fields).flat_map(|(_, words)| words);
-        let concept_words = concepts.iter().flat_map(|concept| &concept.names).flatten();
-        document_words.chain(concept_words).any(|word| match_score(stem, word, false) > 0)
-    };
-    let to_term = |word: &String| {
-        let stem = stem(word);
-        QueryTerm { allow_typos: !is_indexed(&stem), stem }
-    };
-    words.iter().map(to_term).collect()
+    terms
 }
 
 /// Checks whether the query contains every word of one of the concept's names.
-fn find_mention<'a>(concept: &'a Concept, terms: &[QueryTerm]) -> Option<MentionedConcept<'a>> {
-    let mut covers_term = vec![false; terms.len()];
+fn find_mention<'a>(concept: &'a Concept, terms: &[QueryTerm]) -> Option<Mention<'a>> {
+    let mut qualities = vec![0; terms.len()];
     for name in &concept.names {
-        let matching_term = |word: &String| terms.iter().position(|term| term.score(word) > 0);
+        let matching_term = |word: &Word| {
+            terms.iter().enumerate().find_map(|(index, term)| {
+                let quality = term.quality(word);
+                // One word of a technical term does not stand for its own concept: "skew" in "write skew".
+                let fits_phrase = term.phrase.is_empty() || phrase_position(name, &term.phrase).is_some();
+                let min_quality = if term.is_known { EXACT } else { LOOSE };
+                (fits_phrase && quality >= min_quality).then_some((index, quality))
+            })
+        };
         // This is `None` unless every word of the name matches a query term.
-        let term_indices: Option<Vec<usize>> = name.iter().map(matching_term).collect();
-        for index in term_indices.into_iter().flatten() {
-            covers_term[index] = true;
+        let matches: Option<Vec<(usize, u32)>> = name.iter().map(matching_term).collect();
+        for (index, quality) in matches.into_iter().flatten() {
+            qualities[index] = qualities[index].max(quality);
         }
     }
-    covers_term.contains(&true).then_some(MentionedConcept { concept, covers_term })
+    qualities.iter().any(|quality| *quality > 0).then_some(Mention { concept, qualities })
 }
 
 /// Scores each query term against a document, taking the better of a direct match and a concept match.
-fn term_scores(document: &Document, terms: &[QueryTerm], mentioned: &[MentionedConcept]) -> Vec<u32> {
+fn term_scores(document: &Document, terms: &[QueryTerm], mentions: &[Mention]) -> Vec<u32> {
     let concept_scores: Vec<u32> =
-        mentioned.iter().map(|mention| concept_score(mention.concept, document)).collect();
+        mentions.iter().map(|mention| concept_score(mention.concept, document)).collect();
     let score_term = |(index, term): (usize, &QueryTerm)| {
-        let direct = document
-            .fields
-            .iter()
-            .map(|(weight, words)| weight * words.iter().map(|word| term.score(word)).max().unwrap_or(0));
-        let via_concept = mentioned
+        let direct = term.score(document);
+        let via_concept = mentions
             .iter()
             .zip(&concept_scores)
-            .filter(|(mention, _)| mention.covers_term[index])
-            .map(|(_, score)| *score);
-        let (direct, via_concept) = (direct.max().unwrap_or(0), via_concept.max().unwrap_or(0));
+            .map(|(mention, score)| score * mention.qualities[index] / EXACT)
+            .max()
+            .unwrap_or(0);
         // The weaker match adds at most 3, which is enough to break a tie.
         direct.max(via_concept) + direct.min(via_concept) / 16
     };
@@ -245,18 +266,11 @@ fn term_scores(document: &Document, terms: &[QueryTerm], mentioned: &[MentionedC
 /// Scores how well a document illustrates a concept. The concept's listed examples score by rank. Any other
 /// document scores by the heaviest field that contains one of the concept's names.
 fn concept_score(concept: &Concept, document: &Document) -> u32 {
-    if let Some(rank) = concept.document_ids.iter().position(|id| *id == document.id) {
-        // In the gallery, a match scores 48 in a title and 42 in a topic. The best two examples beat both.
-        return 52_u32.saturating_sub(3 * rank as u32).max(43);
+    match concept.document_ids.iter().position(|id| *id == document.id) {
+        // A story scores 48 for a match in its title and 42 in a topic. The best two examples beat both.
+        Some(rank) => 52_u32.saturating_sub(3 * rank as u32).max(43),
+        None => SYNONYM * document.phrase_weight(&concept.names),
     }
-    let field_score = |(weight, words): &(u32, Vec<String>)| {
-        let occurs = |name: &Vec<String>| {
-            !name.is_empty() && words.windows(name.len()).any(|phrase| phrase == &name[..])
-        };
-        // A synonym counts half as much as an exact match, which scores 6 in `match_score`.
-        if concept.names.iter().any(occurs) { weight * 3 } else { 0 }
-    };
-    document.fields.iter().map(field_score).max().unwrap_or(0)
 }
 
 #[cfg(test)]
@@ -264,43 +278,17 @@ mod tests {
     use super::*;
 
     fn document(id: &str, title: &str, notes: &str) -> Document {
-        Document { id: id.to_owned(), fields: vec![(5, tokenize(title)), (1, tokenize(notes))] }
-    }
-
-    #[test]
-    fn suffixes_are_ignored() {
-        for (one, other) in [
-            ("shards", "sharding"),
-            ("retries", "retrying"),
-            ("retried", "retry"),
-            ("crashes", "crashed"),
-            ("partitions", "partitioned"),
-            ("scale", "scaling"),
-            ("elections", "elected"),
-        ] {
-            assert_eq!(tokenize(one), tokenize(other), "{one} {other}");
-        }
-        for word in ["consensus", "loss", "redis", "lag", "p99"] {
-            assert_eq!(tokenize(word), [word]);
-        }
-    }
-
-    #[test]
-    fn accents_are_ignored() {
-        assert_eq!(normalized_words("Überlast, líder, Größe"), ["uberlast", "lider", "grose"]);
-        assert_eq!(tokenize("Uhrendrift"), tokenize("uhrendrift"));
+        Document::new(id, &[(5, title), (1, notes)])
     }
 
     #[test]
     fn typos_are_tolerated_only_in_unknown_words() {
         let documents = [document("a", "A stale read", ""), document("b", "The tail at scale", "")];
-        let find = |query: &str| find(&documents, &[], query).indices;
+        let find = |query: &str| find(&documents, &[], query).indices();
         assert_eq!(find("stlae"), [0]);
         assert_eq!(find("stale"), [0], "scale is one letter away, but stale is a word");
         assert_eq!(find("reads STALE"), [0]);
-        assert_eq!(find("what is the"), [1], "stop words are kept if the query has nothing else");
         assert_eq!(find(""), [0, 1]);
-        assert_eq!(find("xyzzy"), [0_usize; 0]);
     }
 
     #[test]
@@ -308,13 +296,17 @@ mod tests {
         let documents = [
             document("a", "Two coordinators", "cut apart"),
             document("b", "Both lead", ""),
-            document("c", "Something else", "with leaders"),
+            document("c", "Something else", "with a disk"),
         ];
         let names = ["Split brain", "two leaders", "two coordinators"].map(tokenize).to_vec();
-        let concepts = [Concept { names, document_ids: vec!["b".to_owned()] }];
-        assert_eq!(find(&documents, &concepts, "split-brain").indices, [1, 0]);
-        assert_eq!(find(&documents, &concepts, "splitt brian").indices, [1, 0]);
-        let results = find(&documents, &concepts, "split brain disk");
-        assert_eq!((results.indices, results.all_terms_matched), (vec![1, 0], false));
+        let concepts = [Concept { names, term_count: 1, document_ids: vec!["b".to_owned()] }];
+        let find = |query: &str| {
+            let results = find(&documents, &concepts, query);
+            (results.indices(), results.coverage)
+        };
+        assert_eq!(find("split-brain"), (vec![1, 0], Coverage::Full));
+        assert_eq!(find("splitt brian"), (vec![1, 0], Coverage::Full));
+        assert_eq!(find("split brain disk"), (vec![1, 0], Coverage::Near));
+        assert_eq!(find("split brain surgery"), (vec![], Coverage::NoMatch));
     }
 }

@@ -2,7 +2,8 @@
 
 use serde::Deserialize;
 
-use super::search::{Concept, Document, tokenize};
+use super::search::{Concept, Document};
+use super::words::tokenize;
 
 /// A glossary entry. The field names are the keys of the JSON file.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
@@ -31,18 +32,15 @@ pub struct Term {
 impl Term {
     /// Builds the document for searching the glossary.
     pub fn to_document(&self) -> Document {
-        let tokenize_all = |texts: &[String]| texts.iter().flat_map(|text| tokenize(text)).collect();
-        // Each field has a weight: a match counts most in the name and least in the definition.
-        let fields = vec![
-            (8, tokenize(&self.term)),
-            (6, tokenize_all(&self.also)),
-            (4, tokenize_all(&self.find)),
-            (1, tokenize(&self.text)),
-        ];
-        Document { id: self.id.clone(), fields }
+        // The id has a prefix, because a concept's examples are scenarios, and some have the id of a term.
+        let mut document =
+            Document::new(&format!("glossary/{}", self.id), &[(8, &self.term), (1, &self.text)]);
+        self.also.iter().for_each(|name| document.add_field(7, name));
+        self.find.iter().for_each(|name| document.add_field(5, name));
+        document
     }
 
-    /// Builds the synonym group for searching the gallery.
+    /// Builds the synonym group that every search uses.
     pub fn to_concept(&self) -> Concept {
         let names = || [&self.term].into_iter().chain(&self.also).chain(&self.find);
         // Also accept names written as one word, such as "splitbrain" and "hotkey".
@@ -51,6 +49,7 @@ impl Term {
             .map(|name| tokenize(&name.replace([' ', '-'], "")));
         Concept {
             names: names().map(|name| tokenize(name)).chain(joined_names).collect(),
+            term_count: 1 + self.also.len(),
             document_ids: self.scenes.clone(),
         }
     }

@@ -9,7 +9,7 @@ use crate::faults::dialog::FaultTargets;
 use crate::msg::Msg;
 use crate::navigation::request::{BadLink, LinkProblem};
 use crate::open_file::view::file_error_dialog;
-use crate::pages;
+use crate::pages::entry::{about_model, page_view};
 use crate::run::model::Run;
 use crate::run::title::{RunTitle, run_title};
 use crate::search::entry::search_body;
@@ -52,7 +52,7 @@ pub fn dialog_view(
             let system = &run.scenario.system;
             let folder = netsplit_lab::catalog::declarations::folder(&system.pattern, &system.algorithm)
                 .unwrap_or_default();
-            ("dlg mid", "dialog", raw_message("fidelity-title"), fragment().child(pages::about_model(folder)))
+            ("dlg mid", "dialog", raw_message("fidelity-title"), fragment().child(about_model(folder)))
         }
         Dialog::Faults => {
             // Nodes that have not joined the cluster cannot be targeted.
@@ -78,7 +78,7 @@ pub fn dialog_view(
         Dialog::BadFile(error) => {
             ("dlg msg mid", "alertdialog", "", file_error_dialog(error, dispatch, autofocus))
         }
-        Dialog::Page(route) => return fragment().child(pages::view(route, dispatch)),
+        Dialog::Page(route) => return fragment().child(page_view(route, dispatch)),
     };
     let header = || {
         let close = el("button")
@@ -106,7 +106,7 @@ pub fn dialog_view(
 }
 
 /// The keyboard shortcuts, each as its keys (literal text or a message id) and the message id of its effect.
-const SHORTCUTS: [(&str, &str); 37] = [
+const SHORTCUTS: [(&str, &str); 38] = [
     ("key-space", "help-play"),
     ("key-undo", "button-undo"),
     ("key-redo", "button-redo"),
@@ -142,6 +142,7 @@ const SHORTCUTS: [(&str, &str); 37] = [
     ("1 2 3 4", "help-tabs"),
     ("A", "help-present"),
     ("file-open-keys", "file-open-help"),
+    ("site-search-key", "help-search"),
     ("/", "help-search"),
     ("?", "help-page"),
 ];

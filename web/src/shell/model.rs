@@ -257,6 +257,8 @@ pub struct Ui {
     pub timeline_size: (f64, f64),
     /// Whether a message is waiting for a system to download.
     pub loading: bool,
+    /// The text that was typed while the lookup was downloading. `None` unless the lookup had to wait.
+    pub lookup_typeahead: Option<String>,
     /// An urgent message, which screen readers announce immediately.
     pub alert: String,
     /// The narration of notable events for screen readers.
@@ -270,6 +272,10 @@ pub struct Ui {
 }
 
 impl Ui {
+    pub fn is_lookup_open(&self) -> bool {
+        self.menu.as_ref().is_some_and(|open| open.menu == Menu::Lookup)
+    }
+
     /// Creates the initial state, with nothing open or selected.
     pub fn new(options: UrlOptions) -> Self {
         Self {
@@ -290,6 +296,7 @@ impl Ui {
             compact: false,
             timeline_size: (0.0, 0.0),
             loading: false,
+            lookup_typeahead: None,
             alert: String::new(),
             announcer: Announcer::default(),
             needs_redraw: true,

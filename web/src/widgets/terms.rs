@@ -12,8 +12,8 @@ use web_sys::{Element, Event};
 use yew::prelude::*;
 
 use super::dom::{Content, El, el, fragment};
-use crate::browser::Listener;
-use crate::{browser, pages};
+use crate::browser::{self, Listener};
+use crate::pages::entry::{load_pages, term_tooltip};
 
 /// The hover time before the tooltip opens, so that a passing pointer does not trigger it.
 const SHOW_DELAY_MS: u32 = 180;
@@ -194,7 +194,14 @@ impl TooltipState {
                 let _ = link.set_attribute("aria-describedby", TOOLTIP_ID);
                 position_tooltip(link);
             }
-            state.set_visible_link.set(link.clone());
+            if link.is_none() {
+                return state.set_visible_link.set(None);
+            }
+            // The pointer may move on during the download, so read the link again afterward.
+            load_pages(Box::new(move |is_loaded| {
+                let link = state.link.borrow().clone();
+                state.set_visible_link.set(link.filter(|_| is_loaded));
+            }));
         };
         self.pending_change.replace(Some(Timeout::new(delay_ms, apply)));
     }
@@ -280,7 +287,7 @@ fn TermTooltip() -> Html {
         move || drop(listeners)
     });
     match &*visible_link {
-        Some(link) => pages::term_tooltip(link),
+        Some(link) => term_tooltip(link),
         None => html! {},
     }
 }

@@ -2,10 +2,13 @@
 
 /// The name of the part with the search for violations. `web/src/search/entry.rs` has it too.
 pub const SEARCH_PART: &str = "finder";
+/// The name of the part with the lookup, the course, the gallery and the glossary. `web/src/pages/entry.rs` has it too.
+pub const PAGES_PART: &str = "pages";
 
 /// Each feature's part, with the paths whose functions belong to it. The first match wins. The page loads the
 /// parts by these names.
-const FEATURES: [(&str, &[&str]); 11] = [
+const FEATURES: [(&str, &[&str]); 12] = [
+    (PAGES_PART, &["netsplit_web::pages::"]),
     (
         "manifest",
         &["::manifest::", "catalog::import::", "run::import::", "open_file::import::", "saphyr_parser::"],
