@@ -139,7 +139,7 @@ tool-add = Hinzufügen
 tool-remove = Entfernen
 help-tabs = Inspektor, Metriken, Ereignisse, Diagramm oder Dashboard zeigen
 help-present = Präsentationsmodus: Seitenleisten ausblenden und Text vergrößern
-help-search = Szenarien suchen
+help-search = Systeme, Geschichten, Lektionen und das Glossar durchsuchen
 help-page = Diese Hilfe anzeigen
 help-lead = netsplit führt echte Protokolle in einem Simulator in deinem Browser aus. Um eine Störung auszulösen, klicke auf der Karte auf einen Knoten, eine Verbindung oder einen Kasten. Die Taste einer Störung gilt für das offene Menü oder für den Knoten, der den Fokus hat.
 # Shown when a link cannot be opened, followed by the title of the run that opened instead.

@@ -142,7 +142,7 @@ tool-add = Add
 tool-remove = Remove
 help-tabs = Show the inspector, metrics, events, the diagram or the dashboard
 help-present = Presentation mode: hide the panels and enlarge the text
-help-search = Search scenarios
+help-search = Search systems, stories, lessons and the glossary
 help-page = Show this help
 help-lead = netsplit runs real protocols in a simulator in your browser. To inject a fault, click a node, a link or a box on the map. A fault's key applies to the open menu, or to the node that has the focus.
 # Shown when a link cannot be opened, followed by the title of the run that opened instead.

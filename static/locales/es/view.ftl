@@ -142,7 +142,7 @@ tool-add = Añadir
 tool-remove = Quitar
 help-tabs = Mostrar el inspector, las métricas, los eventos, el diagrama o el panel
 help-present = Modo presentación: ocultar los paneles y ampliar el texto
-help-search = Buscar escenarios
+help-search = Buscar sistemas, historias, lecciones y términos del glosario
 help-page = Mostrar esta ayuda
 help-lead = netsplit ejecuta protocolos reales en un simulador en tu navegador. Para inyectar un fallo, haz clic en un nodo, un enlace o una caja del mapa. La tecla de un fallo se aplica al menú abierto o al nodo que tiene el foco.
 # Shown when a link cannot be opened, followed by the title of the run that opened instead.

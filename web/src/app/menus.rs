@@ -5,6 +5,7 @@ use netsplit_lab::i18n::text::raw_message;
 use super::App;
 use crate::context::Context;
 use crate::faults::menu::fault_menu;
+use crate::pages::entry::lookup_view;
 use crate::playback::speed_menu::speed_menu;
 use crate::screens::Region;
 use crate::setup::chips::setting_menu;
@@ -31,7 +32,10 @@ impl App {
                 .view_region(Region::Menu(title_id))
                 .map(|items| MenuBody::list(raw_message(title_id), items)),
 
-            Menu::Lookup => return fragment(),
+            Menu::Lookup => {
+                let initial_text = self.cx.ui.lookup_typeahead.as_deref().unwrap_or_default();
+                return fragment().child(lookup_view(initial_text, dispatch));
+            }
         };
         body.map_or_else(fragment, |body| popover(open, body, self.stage.menu_locked, dispatch))
     }

@@ -15,7 +15,7 @@ use crate::lesson::update::update_lesson;
 use crate::loading::update::defer_until_loaded;
 use crate::msg::{BrowserMsg, Msg};
 use crate::navigation::edit::edit_run;
-use crate::navigation::open::{open_request, open_welcome_scenario};
+use crate::navigation::open::{open_request, open_system, open_welcome_scenario};
 use crate::navigation::request;
 use crate::navigation::routing::on_url_changed;
 use crate::navigation::story_link::story_url;
@@ -124,13 +124,8 @@ impl App {
     }
 
     pub(super) fn route(&mut self, msg: Msg) {
-        // A message closes the menu, unless it comes from one of the menu's own fields or leads to another page of it.
-        let keeps_menu = match (&msg, self.cx.ui.menu.as_ref().map(|open| &open.menu)) {
-            (Msg::Setup(_), Some(Menu::Setting(_))) | (Msg::Playback(_), Some(Menu::Speed)) => true,
-            _ => matches!(msg, Msg::Shell(ShellMsg::SwitchMenu(_))),
-        };
-        if !keeps_menu {
-            self.cx.ui.menu = None;
+        if self.cx.ui.menu.as_ref().is_some_and(|open| closes_menu(&msg, &open.menu)) {
+            (self.cx.ui.menu, self.cx.ui.lookup_typeahead) = (None, None);
         }
         match msg {
             // `Component::update` has already handled these.
@@ -176,6 +171,7 @@ impl App {
                     browser::set_scenario_url(&id);
                 }
             }
+            Msg::OpenSystem { pattern, algorithm } => open_system(&mut self.cx, pattern, algorithm),
             Msg::Shell(msg) => self.route_shell(msg),
             // Any other message belongs to a screen.
             _ => self.update_screen(msg),
@@ -233,5 +229,16 @@ impl App {
             | BrowserMsg::DiagramWheel(_)
             | BrowserMsg::ContextMenu(_) => {}
         }
+    }
+}
+
+/// Returns whether a message closes the open menu. Those from its own fields do not. The lookup also stays
+/// open when the run behind it sends a message, as the code editor does after a pause.
+fn closes_menu(msg: &Msg, menu: &Menu) -> bool {
+    match (msg, menu) {
+        (Msg::Shell(ShellMsg::SwitchMenu(_)), _) => false,
+        (Msg::Setup(_), Menu::Setting(_)) | (Msg::Playback(_), Menu::Speed) => false,
+        (Msg::Shell(_) | Msg::Browser(_) | Msg::OpenGalleryScenario(_) | Msg::OpenSystem { .. }, _) => true,
+        _ => *menu != Menu::Lookup,
     }
 }
