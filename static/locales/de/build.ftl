@@ -185,15 +185,9 @@ build-do-outbox = Mit Outbox-Nachricht in { $to } schreiben
 
 build-charged-once = Kein Kunde wurde doppelt belastet
 build-no-data-lost = Keine bestätigten Writes verloren
-build-no-data-lost-short = Kein Datenverlust
-build-writes-kept = Fehlgeschlagene Anfragen zählen hier nicht.
 build-no-checks = Nichts zu prüfen
-build-nothing-lost = Kein bestätigter Write ging verloren.
-build-nothing-to-check = Dieser Entwurf hat keine Writes oder Zahlungen zu prüfen.
-build-problems = { $count ->
-    [one] { $count } Problem
-   *[other] { $count } Probleme
-}
+build-exactly-once-check = Jeder Record wird genau einmal gezählt
+build-part-guarantees = Diese Prüfungen gelten Ende zu Ende. Wähle einen Baustein, um seine eigenen Garantien zu sehen.
 build-found-charged-twice = { $count ->
     [one] { $count } Kunde wurde doppelt belastet
    *[other] { $count } Kunden wurden doppelt belastet
@@ -211,7 +205,7 @@ build-found-stale = { $count ->
    *[other] { $count } Reads lieferten einen veralteten Wert
 }
 build-trace-failed = Fehlschlag verfolgen
-build-trace-slow = Langsame verfolgen
+build-trace-slow = Langsame Anfrage verfolgen
 build-trace-none = Es gibt noch keine solche Anfrage, die sich verfolgen lässt.
 
 ## Kubernetes
@@ -251,15 +245,13 @@ build-badge-missing = { $count ->
     [one] { $count } fehlt
    *[other] { $count } fehlen
 }
-build-exactly-once = Bisher genau einmal
-build-no-duplicates = Beim Consumer ist kein Record doppelt, und keiner fehlt.
+build-exactly-once = Kein Record fehlt oder zählt doppelt
 build-job-failed = Job fehlgeschlagen
 build-undelivered =
     { $count ->
         [one] { $count } Record ist überfällig
        *[other] { $count } Records sind überfällig
     }
-build-undelivered-detail = Der Consumer hat keine Duplikate, wartet aber noch auf Ergebnisse.
 build-found-duplicates = { $count ->
     [one] { $count } Record wurde doppelt gezählt
    *[other] { $count } Records wurden doppelt gezählt

@@ -64,97 +64,9 @@ measured-latency-intended = Latenz ab geplantem Start, { $which ->
 
 ## The verdict bar. The "-short" texts are for phones.
 
-cell-answered = { $count ->
-    [0] Keine Anfrage beantwortet
-    [one] 1 Anfrage beantwortet
-   *[other] { $count } Anfragen beantwortet
-}
-cell-answered-short = { $count } beantwortet
-cell-holding = Bisher keine Garantie verletzt
-cell-failed = { $count ->
-    [0] Keine fehlgeschlagen.
-   *[other] { $count } fehlgeschlagen oder mit Timeout.
-}
-cell-failed-open = { $count ->
-    [0] Keine fehlgeschlagen
-   *[other] { $count } fehlgeschlagen oder mit Timeout
-}, { $all } in Bearbeitung.
-cell-failed-waiting = { $count ->
-    [0] Keine fehlgeschlagen
-   *[other] { $count } fehlgeschlagen oder mit Timeout
-}, { $all } überfällig.
 # These two qualify the title of a cell, as in "0% answered, assumption not met".
 graded-broken = Garantie verletzt
 graded-excused = Annahme nicht erfüllt
-cell-broken = Verletzt bei { $time }: { $what }
-cell-breaches = { $count ->
-    [one] 1 Verletzung
-   *[other] { $count } Verletzungen
-}
-cell-violations = { $count ->
-    [0] Keine Verletzung
-    [one] 1 Verletzung
-   *[other] { $count } Verletzungen
-}
-cell-served = { $span ->
-    [run] Ganzer Lauf
-   *[second] Letzte Sekunde
-}: { $share } beantwortet
-cell-served-short = { $span ->
-    [run] Gesamt: { $share } beantwortet
-   *[second] { $share } beantwortet
-}
-cell-requests = { $count } von { $all } Anfragen{ $overdue ->
-    [0] .
-   *[other] , dazu { $overdue } überfällig.
-}
-cell-overdue = { $overdue ->
-    [one] 1 Anfrage ist überfällig
-   *[other] { $overdue } Anfragen sind überfällig
-}
-cell-overdue-short = { $overdue } überfällig
-cell-overdue-others = { $span ->
-    [run] Ganzer Lauf
-   *[second] Letzte Sekunde
-}: { $count } beantwortet, { $failed ->
-    [0] kein Fehler
-   *[other] { $failed } mit Fehler oder Timeout
-}.
-cell-requests-startup = { $failed } von { $all } ohne Erfolg, bevor der erste Leader bereit war.
-cell-unanswered = { $span ->
-    [run] Ganzer Lauf
-   *[second] Letzte Sekunde
-}: keine Antwort
-cell-unanswered-short = Keine Antwort
-cell-unasked = { $span ->
-    [run] Ganzer Lauf
-   *[second] Letzte Sekunde
-}: keine Anfrage
-cell-unasked-short = Keine Anfrage
-cell-waiting = { $count ->
-    [0] Kein Client wartet.
-    [one] 1 Anfrage wartet.
-   *[other] { $count } Anfragen warten.
-}
-cell-parted = Seit { $time } partitioniert
-cell-parted-short = { $time } geteilt
-cell-also = { $sides }; außerdem { $faults }
-cell-no-faults = Keine aktive Störung
-cell-data-lost = Daten verloren
-cell-lost-writes = { $count ->
-    [one] 1 Schreibvorgang verloren
-   *[other] { $number } Schreibvorgänge verloren
-}
-cell-messages = { $count ->
-    [0] Keine Nachricht ist unterwegs.
-    [one] 1 Nachricht ist unterwegs.
-   *[other] { $count } Nachrichten sind unterwegs.
-}
-cell-faults = { $count ->
-    [one] 1 aktive Störung
-   *[other] { $count } aktive Störungen
-}
-cell-down = { $count } Knoten ausgefallen
 
 ## Instructions for the active fault tool
 

@@ -348,7 +348,6 @@ judged-eventual = Die { $replicas } Replikate unterscheiden sich in { $count ->
 ## Invariants that are checked in every system
 
 invariant-acknowledged-lasts = Dauerhaftigkeit bestätigter Writes
-lost-writes-which = Bei { $time }: { $which }
 lost-writes = { lost-writes.headline }: { lost-writes.detail }
     .headline = { $count ->
         [one] Ein bestätigter Write ging

@@ -650,20 +650,8 @@ compare-within = 99 % beantwortet in { $time }
 compare-ever = { $share } insgesamt beantwortet
 compare-no-values = keine Daten
 compare-curves = Latenz: { $a } in A, { $b } in B
-compare-breaches = { $count ->
-    [one] { $count } Invariantenverletzung
-   *[other] { $count } Invariantenverletzungen
-}
-compare-unanswered = { $count ->
-    [one] { $count } Anfrage
-   *[other] { $count } Anfragen
-} unbeantwortet
-compare-answered = alle Anfragen beantwortet
 compare-slowest = Das langsamste Prozent der Anfragen brauchte bisher mindestens { $time }.
-compare-no-answer = Noch keine Antworten.
-compare-go = Dorthin springen
 compare-part = Erster Unterschied
-compare-part-about = Das erste Ereignis, in dem A und B abweichen.
 compare-begin = Zwei Läufe nebeneinander vergleichen (M)
 compare-fork = Ab diesem Moment einen neuen Zweig beginnen (F)
 

@@ -184,16 +184,10 @@ build-do-outbox = Write to { $to } with an outbox message
 ## The verdict
 
 build-charged-once = No customer was charged twice
-build-no-data-lost = No acknowledged writes lost
-build-no-data-lost-short = No data lost
-build-writes-kept = This check does not cover failed requests.
+build-no-data-lost = No acknowledged write was lost
 build-no-checks = Nothing to check
-build-nothing-lost = No acknowledged write has been lost.
-build-nothing-to-check = This design has no writes or payments to check.
-build-problems = { $count ->
-    [one] { $count } problem
-   *[other] { $count } problems
-}
+build-exactly-once-check = Each record is counted exactly once
+build-part-guarantees = These checks are end to end. Select a part to see its own guarantees.
 build-found-charged-twice = { $count ->
     [one] { $count } customer was charged twice
    *[other] { $count } customers were charged twice
@@ -210,8 +204,8 @@ build-found-stale = { $count ->
     [one] { $count } read returned a stale value
    *[other] { $count } reads returned a stale value
 }
-build-trace-failed = Trace a failed one
-build-trace-slow = Trace a slow one
+build-trace-failed = Trace a failed request
+build-trace-slow = Trace a slow request
 build-trace-none = There is no such request to trace yet.
 
 ## Kubernetes
@@ -248,15 +242,13 @@ build-badge-duplicates = { $count ->
    *[other] { $count } duplicates
 }
 build-badge-missing = { $count } missing
-build-exactly-once = Exactly once so far
-build-no-duplicates = The consumer has no duplicate or missing records.
+build-exactly-once = No record was lost or counted twice
 build-job-failed = Job failed
 build-undelivered =
     { $count ->
         [one] { $count } record is overdue
        *[other] { $count } records are overdue
     }
-build-undelivered-detail = The consumer has no duplicates, but is still waiting for results.
 build-found-duplicates = { $count ->
     [one] { $count } record was counted twice
    *[other] { $count } records were counted twice

@@ -356,8 +356,6 @@ judged-eventual = The { $replicas } replicas differ on { $count ->
 ## Invariants that are checked in every system
 
 invariant-acknowledged-lasts = durability of acknowledged writes
-# $which is the .detail of lost-writes.
-lost-writes-which = At { $time }: { $which }
 # $which lists the first few writes, and $more counts the rest.
 lost-writes = { lost-writes.headline }: { lost-writes.detail }
     .headline = { $count ->

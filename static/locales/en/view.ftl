@@ -656,20 +656,8 @@ compare-within = 99% answered within { $time }
 compare-ever = { $share } answered in total
 compare-no-values = no data
 compare-curves = Latency: { $a } in A, { $b } in B
-compare-breaches = { $count ->
-    [one] { $count } invariant violation
-   *[other] { $count } invariant violations
-}
-compare-unanswered = { $count ->
-    [one] { $count } request
-   *[other] { $count } requests
-} unanswered
-compare-answered = all requests answered
 compare-slowest = So far, the slowest 1% of requests took { $time } or more.
-compare-no-answer = No responses yet.
-compare-go = Jump to it
 compare-part = Where the runs diverge
-compare-part-about = The first event that differs.
 compare-begin = Compare two runs side by side (M)
 compare-fork = Start a new branch from this moment (F)
 

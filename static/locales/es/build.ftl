@@ -185,15 +185,9 @@ build-do-outbox = Escribir en { $to } con un mensaje de outbox
 
 build-charged-once = Ningún cliente ha pagado dos veces
 build-no-data-lost = Ninguna escritura confirmada perdida
-build-no-data-lost-short = Sin pérdida de datos
-build-writes-kept = Esta comprobación no incluye las peticiones fallidas.
 build-no-checks = Nada que comprobar
-build-nothing-lost = No se ha perdido ninguna escritura confirmada.
-build-nothing-to-check = Este diseño no tiene escrituras ni pagos que comprobar.
-build-problems = { $count ->
-    [one] { $count } problema
-   *[other] { $count } problemas
-}
+build-exactly-once-check = Cada registro se cuenta exactamente una vez
+build-part-guarantees = Estas comprobaciones son de extremo a extremo. Selecciona un componente para ver sus propias garantías.
 build-found-charged-twice = { $count ->
     [one] { $count } cliente ha pagado dos veces
    *[other] { $count } clientes han pagado dos veces
@@ -210,8 +204,8 @@ build-found-stale = { $count ->
     [one] { $count } lectura devolvió un valor obsoleto
    *[other] { $count } lecturas devolvieron un valor obsoleto
 }
-build-trace-failed = Trazar una fallida
-build-trace-slow = Trazar una lenta
+build-trace-failed = Trazar una petición fallida
+build-trace-slow = Trazar una petición lenta
 build-trace-none = Todavía no hay ninguna petición así que trazar.
 
 ## Kubernetes
@@ -263,15 +257,13 @@ build-badge-missing = { $count ->
     [one] { $count } perdido
    *[other] { $count } perdidos
 }
-build-exactly-once = Exactamente una vez, por ahora
-build-no-duplicates = El consumidor no tiene registros duplicados ni perdidos.
+build-exactly-once = Ningún registro perdido ni duplicado
 build-job-failed = Job fallido
 build-undelivered =
     { $count ->
         [one] { $count } registro atrasado
        *[other] { $count } registros atrasados
     }
-build-undelivered-detail = El consumidor no tiene duplicados, pero sigue esperando resultados.
 build-found-duplicates = { $count ->
     [one] { $count } registro se contó dos veces
    *[other] { $count } registros se contaron dos veces

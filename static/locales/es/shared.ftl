@@ -348,7 +348,6 @@ judged-eventual = Las { $replicas } réplicas difieren en { $count ->
 ## Invariants that are checked in every system
 
 invariant-acknowledged-lasts = durabilidad de las escrituras confirmadas
-lost-writes-which = A los { $time }: { $which }
 lost-writes = { lost-writes.headline }: { lost-writes.detail }
     .headline = { $count ->
         [one] Se perdió una escritura confirmada

@@ -656,20 +656,8 @@ compare-within = 99 % respondidas en { $time }
 compare-ever = { $share } respondidas en total
 compare-no-values = sin datos
 compare-curves = Latencia: { $a } en A, { $b } en B
-compare-breaches = { $count ->
-    [one] { $count } violación de invariante
-   *[other] { $count } violaciones de invariantes
-}
-compare-unanswered = { $count ->
-    [one] { $count } petición
-   *[other] { $count } peticiones
-} sin respuesta
-compare-answered = todas las peticiones respondidas
 compare-slowest = Hasta ahora, el 1 % más lento de las peticiones tardó { $time } o más.
-compare-no-answer = Aún no hay respuestas.
-compare-go = Ir a ese evento
 compare-part = Primera diferencia
-compare-part-about = El primer evento en el que difieren A y B.
 compare-begin = Comparar dos ejecuciones en paralelo (M)
 compare-fork = Crear una rama a partir de este momento (F)
 

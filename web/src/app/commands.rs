@@ -27,24 +27,28 @@ impl App {
             Command::SetTool(tool) => self.stage.tool = tool,
             Command::FoldBoard(is_folded) => self.stage.board.is_folded = is_folded,
             Command::RunOpened { has_new_cluster } => {
+                self.cx.run.guarantees = Default::default();
                 if has_new_cluster {
                     self.stage.renderer.reset_view();
                 }
                 self.screens.iter_mut().for_each(|screen| screen.invalidate(true));
             }
             Command::RunChanged => {
+                self.cx.run.guarantees = Default::default();
                 self.sheets.invalidate();
                 self.diagram.invalidate();
                 self.event_log.invalidate();
                 self.screens.iter_mut().for_each(|screen| screen.invalidate(false));
             }
             Command::BranchSwitched => {
+                self.cx.run.guarantees = Default::default();
                 self.stage.renderer.clear_history();
                 self.stage.overlay.drawn_lines.clear();
                 (self.stage.board.available, self.stage.tool) = (None, None);
                 self.diagram.reset();
             }
             Command::ComparisonChanged => {
+                self.cx.run.guarantees = Default::default();
                 self.comparison.reset(self.stage.renderer.theme());
                 self.stage.overlay.dragged_line = None;
             }

@@ -36,6 +36,7 @@ use crate::story::update::{advance_lookahead, offer_turn};
 use crate::surfaces::size_of_element;
 use crate::sweep::update::{poll_sweep, refresh_sweep};
 use crate::util::scale;
+use crate::verdict::guarantees::refresh_guarantees;
 use crate::welcome::update::position_welcome_pointer;
 use crate::{browser, out_of_line};
 
@@ -291,6 +292,7 @@ impl App {
                 build_diagram_slice(&mut self.diagram, &mut self.diagram_canvas, &self.cx);
                 self.diagram_canvas.has_new_data = false;
                 refresh_event_log(&mut self.event_log, &self.cx);
+                refresh_guarantees(&mut self.cx.run, &self.cx.ui);
             });
         }
         self.announce_latest_event();

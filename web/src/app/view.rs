@@ -47,7 +47,7 @@ use crate::story::timeline::story_timeline;
 use crate::timeline::compact::compact_timeline;
 use crate::timeline::view::timeline_view;
 use crate::verdict::notices::operator_notices;
-use crate::verdict::view::verdict_bar;
+use crate::verdict::view::status_line;
 use crate::welcome::view::{welcome_view, workbench_button};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
@@ -142,7 +142,7 @@ impl App {
     }
 
     /// Renders what the screens have for a region, if anything.
-    fn view_region(&self, region: Region<'_>) -> Option<El> {
+    pub(super) fn view_region(&self, region: Region<'_>) -> Option<El> {
         let stages = Stages { stage: &self.stage, comparison: &self.comparison, surfaces: &self.surfaces };
         self.screens.iter().find_map(|screen| screen.view(region, &stages, &self.cx))
     }
@@ -259,7 +259,7 @@ impl App {
                 None => self
                     .view_region(Region::Verdict)
                     .or(comparison_verdict)
-                    .unwrap_or_else(|| out_of_line(|| verdict_bar(run, ui, dispatch))),
+                    .unwrap_or_else(|| out_of_line(|| status_line(run, ui, snapshot, dispatch))),
             })
             .child(welcome.then(|| welcome_view(run, dispatch)))
     }

@@ -69,8 +69,9 @@ impl Screen for BuildScreen {
             Region::Rail => Some(palette::palette(page)),
             Region::Map(run) => map::map_view(page, run),
             Region::Verdict => {
-                trace::counts::counts_strip(page).or_else(|| Some(verdict::verdict_strip(page)))
+                trace::counts::counts_strip(page).or_else(|| Some(verdict::design_status_line(page)))
             }
+            Region::Guarantees => verdict::design_menu_items(page),
             Region::Requests(run) => Some(trace::lane::request_lane(page, run)),
             Region::Inspector => inspector::inspector(page),
             Region::SidePanel => Some(trace::side::side_panel(page, editor.trace.as_ref()?)),

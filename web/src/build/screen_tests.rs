@@ -10,13 +10,14 @@ use super::tests::{open, run_for};
 use super::trace::counts::RequestTotals;
 use super::trace::lane::lane_maximum;
 use super::trace::log::RequestLog;
-use super::verdict::findings_cell;
+use super::verdict::status_without_findings;
 use crate::charts::view::lay_out_chart;
 use crate::charts::window::TimeWindow;
 use crate::run::session::Session;
 use crate::run::session::panels::{PanelOptions, Panels};
 use crate::util::format;
-use crate::verdict::model::{Tone, VerdictCell, verdict_cells};
+use crate::verdict::availability::availability;
+use crate::verdict::model::{self, Tone};
 
 const MILLISECOND: u64 = 1_000_000;
 /// The playhead's positions (ms). They lie inside the charts' buckets, and the last one is a rewind.
@@ -58,9 +59,8 @@ fn panels_at(session: &mut Session, millis: u64) -> Panels {
     session.panels(PanelOptions { log_entries: 0, charts: true })
 }
 
-fn status_line(panels: &Panels) -> VerdictCell {
-    let [_, availability, _] = verdict_cells(None, &panels.operations, None, &Frame::default(), &[]);
-    availability
+fn status_line(panels: &Panels) -> model::Status {
+    availability(&panels.operations)
 }
 
 fn heading(panels: &Panels, id: &str) -> String {
@@ -82,17 +82,8 @@ fn numbers(text: &str) -> Vec<u64> {
 
 /// Compares the status line's counts with those of the last second.
 fn check_status_line(panels: &Panels, ok: u64, failed: u64) {
-    let (line, overdue) = (status_line(panels), panels.operations.overdue);
-    let mut expected = vec![ok];
-    if line.title.ends_with("overdue") {
-        assert_eq!(numbers(&line.title), [overdue]);
-        expected.extend((failed > 0).then_some(failed));
-    } else {
-        assert!(failed > 0 || overdue == 0, "{line:?}");
-        expected.push(ok + failed);
-        expected.extend((overdue > 0).then_some(overdue));
-    }
-    assert_eq!(numbers(&line.detail), expected, "{line:?}");
+    let line = status_line(panels);
+    assert_eq!(numbers(&line.detail), [ok, failed, panels.operations.overdue], "{line:?}");
 }
 
 #[test]
@@ -111,9 +102,9 @@ fn a_design_shows_one_last_second() {
             let line = status_line(&panels);
             assert_eq!(line.tone, Tone::Warn, "{millis}");
             check_status_line(&panels, ok, failed + timed_out);
-            if line.title.contains('%') {
+            if line.text.contains('%') {
                 let [_, errors] = format::success_and_error_percent(users.errors.expect("requests"));
-                assert_eq!(numbers(&line.title)[0] + numbers(&errors)[0], 100, "{millis}");
+                assert_eq!(numbers(&line.text), numbers(&errors), "{millis}");
             }
 
             let p99 = format::number(users.p99.expect("requests") as f64 / 1e6);
@@ -189,7 +180,7 @@ fn a_stall_during_the_warm_up_is_a_warning() {
     let document = json!({"system": "round_robin", "workload": {"warm_up": "5s", "timeout": "30s"},
         "faults": [{"at": "1s", "kind": "pause", "node": "b1"}]});
     let line = status_line(&panels_at(&mut session_of(&document), 3_000));
-    assert!(line.tone == Tone::Warn && line.title.ends_with("requests are overdue"), "{line:?}");
+    assert!(line.tone == Tone::Warn && line.text == "Some requests are overdue", "{line:?}");
 }
 
 #[test]
@@ -314,12 +305,12 @@ fn the_lane_states_the_longest_response_time_or_wait() {
 #[test]
 fn the_first_election_is_explained_and_is_no_warning() {
     let cell = status_line(&panels_at(&mut session_of(&json!({"system": "raft"})), 800));
-    assert_eq!((cell.tone, numbers(&cell.detail)[0]), (Tone::Plain, 6));
-    assert!(cell.detail.ends_with("failed before the first leader was ready."), "{}", cell.detail);
+    assert_eq!((cell.tone, numbers(&cell.detail)[1]), (Tone::Plain, 6));
+    assert!(cell.text.ends_with("failed before the first leader was ready"), "{}", cell.text);
 }
 
 #[test]
-fn a_design_without_guarantees_claims_none_on_a_phone() {
-    let (cell, _) = findings_cell(&run_for(&open(&fast_failures().to_string()), 1));
-    assert_eq!(cell.short_title, "Nothing to check");
+fn a_design_without_guarantees_claims_none() {
+    let status = status_without_findings(&run_for(&open(&fast_failures().to_string()), 1));
+    assert_eq!(status.text, "Nothing to check");
 }

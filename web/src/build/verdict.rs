@@ -1,46 +1,48 @@
-//! The verdict strip of a design, and the verdicts of single parts.
+//! The status line of a design, and the verdicts of single parts.
 
 use netsplit_lab::check::promises::check_declared;
 use netsplit_lab::i18n::labels::promise_outcome;
-use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
+use netsplit_lab::i18n::text::{lookup, raw_message, translate, translate_count};
 use netsplit_lab::run::design::{CHARGED_ONCE, EXACTLY_ONCE};
 use netsplit_lab::{CheckResult, Experiment, Grade};
 
 use super::model::BuildMsg;
 use super::page::Page;
 use super::trace::Subject;
-use crate::msg::Msg;
-use crate::run::actions::RunMsg;
+use super::trace::counts::PROBLEMS;
+use crate::shell::menu::{group_heading, item};
+use crate::shell::mode::Mode;
 use crate::util::format;
-use crate::verdict::model::{Tone, VerdictCell, grade_label_id, grade_style, verdict_cells};
-use crate::verdict::view::cell_view;
+use crate::verdict::menu::guarantee_items;
+use crate::verdict::model::{Guarantee, Status, Tone, grade_label_id, grade_style};
+use crate::verdict::view::single_run_line;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
-/// Renders the end-to-end findings, the share of requests that succeed, and the active faults.
-pub fn verdict_strip(page: &Page<'_>) -> El {
+/// Renders the end-to-end findings, failing requests and the active faults.
+pub fn design_status_line(page: &Page<'_>) -> El {
     let Page { run, ui, dispatch, .. } = page;
-    let (Some(session), panels) = (run.session.as_ref(), &run.panels) else { return fragment() };
-    let link =
-        |msg: Msg, label: &'static str| fragment().child(" ").child(page.button("link", msg).child(label));
-    let trace = |subject: Subject, label: &'static str| link(BuildMsg::Trace(subject).into(), label);
-    let [_, availability, network] =
-        verdict_cells(None, &panels.operations, None, &run.frame, &panels.active_faults);
-    let (findings, subject) = findings_cell(session.experiment());
-    let request_link = request_to_trace(page).map(|(subject, label)| trace(subject, label));
-    let has_fault = !panels.active_faults.is_empty();
-    let finding_link = subject.map(|subject| trace(subject, raw_message("verdict-why")));
-    let heal_link = has_fault.then(|| link(RunMsg::HealAll.into(), raw_message("lesson-heal")));
-    el("section")
-        .class("verdict")
-        .attr("aria-label", raw_message("label-verdict"))
-        .child(cell_view(ui, dispatch, &findings, finding_link).class(if subject.is_some() {
-            "alarm"
-        } else {
-            ""
-        }))
-        .child(cell_view(ui, dispatch, &availability, request_link))
-        .child(cell_view(ui, dispatch, &network, heal_link))
+    let Some(session) = run.session.as_ref().filter(|_| ui.mode != Mode::Story) else { return fragment() };
+    let guarantees = end_to_end_guarantees(session.experiment());
+    let violation = guarantees.iter().filter(|it| it.is_violated()).max_by_key(|it| it.rank);
+    let status = violation.map_or_else(|| status_without_findings(session.experiment()), Guarantee::status);
+    // With a violation, "Show why" traces a request.
+    let trace = request_to_trace(page).filter(|_| violation.is_none() && ui.options.editable);
+    single_run_line(run, ui, &status, violation, dispatch).child(
+        trace.map(|(subject, label)| {
+            page.button("btn sm status-extra", BuildMsg::Trace(subject)).child(label)
+        }),
+    )
+}
+
+/// Renders a design's items in the Guarantees menu.
+pub fn design_menu_items(page: &Page<'_>) -> Option<El> {
+    let guarantees = end_to_end_guarantees(page.run.session.as_ref()?.experiment());
+    let trace = request_to_trace(page).filter(|_| page.ui.options.editable).map(|(subject, label)| {
+        item("i-search", label).emit_on_click(page.dispatch, BuildMsg::Trace(subject))
+    });
+    let items = (!guarantees.is_empty()).then(|| guarantee_items(&guarantees, page.ui, page.dispatch));
+    Some(fragment().child(group_heading(raw_message("build-part-guarantees"))).child(items).child(trace))
 }
 
 /// Returns the kind of request that is most worth tracing now, and the label of its link.
@@ -53,39 +55,47 @@ pub fn request_to_trace(page: &Page<'_>) -> Option<(Subject, &'static str)> {
     }
 }
 
-/// Reports the most serious end-to-end problem so far, and the requests that have it.
-pub(super) fn findings_cell(experiment: &Experiment) -> (VerdictCell, Option<Subject>) {
-    let found = Subject::FINDINGS.map(|subject| (subject, subject.requests(experiment).len() as u64));
-    let mut problems = found.into_iter().filter(|(_, count)| *count > 0);
-    let cell = |tone: Tone, icon: &'static str, title: String, short_title: String, detail: String| {
-        VerdictCell { tone, icon, title, short_title, detail, grade_label_id: "" }
-    };
-    if let Some((subject, count)) = problems.next() {
-        let others: Vec<String> = problems.map(|(subject, count)| subject.headline(count)).collect();
-        let short_title = translate_count("build-problems", count);
-        return (
-            cell(Tone::Bad, "i-bad", subject.headline(count), short_title, others.join(". ")),
-            Some(subject),
-        );
+/// Grades the design's own guarantees by the requests that have had a problem so far.
+pub(super) fn end_to_end_guarantees(experiment: &Experiment) -> Vec<Guarantee> {
+    let mut guarantees = Vec::new();
+    for promise in experiment.instance().promises() {
+        // Most of them are only checked, so the promise's own sentence would say that they can fail.
+        let name = lookup(&format!("judge-{}", promise.id.replace('_', "-")));
+        let statement = name.unwrap_or_else(|| translate("build-exactly-once-check", &[]));
+        let mut guarantee = Guarantee { statement, grade: Grade::Kept, ..Guarantee::default() };
+        for (rank, subject) in (0..).zip(Subject::FINDINGS.into_iter().rev()) {
+            let is_about_promise = PROBLEMS.iter().any(|it| (it.0, it.1) == (subject, promise.id));
+            let count = if is_about_promise { subject.requests(experiment).len() as u64 } else { 0 };
+            if count > 0 {
+                // A less serious problem of the same guarantee becomes a detail.
+                guarantee.finding = std::mem::replace(&mut guarantee.violation, subject.headline(count));
+                // The invariant that monitors a promise knows whether its assumptions held.
+                let grades = || experiment.checks().invariant_violation_grades().into_iter();
+                let grade = promise.promised.then(|| grades().find(|it| *it != Grade::NeverPromised));
+                guarantee.grade = grade.map_or(Grade::NeverPromised, |it| it.unwrap_or(Grade::Broken));
+                (guarantee.why, guarantee.rank) = (Some(BuildMsg::Trace(subject).into()), rank);
+            }
+        }
+        guarantees.push(guarantee);
     }
+    guarantees
+}
+
+/// Says what has not gone wrong. The parts' own guarantees are not included, so it does not claim that all hold.
+pub(super) fn status_without_findings(experiment: &Experiment) -> Status {
     if let Some(count) = experiment.design().map(|run| run.overdue_records()).filter(|count| *count > 0) {
-        let title = translate_count("build-undelivered", count);
-        return (
-            cell(Tone::Warn, "i-warn", title.clone(), title, translate("build-undelivered-detail", &[])),
-            None,
-        );
+        let text = translate_count("build-undelivered", count);
+        return Status { tone: Tone::Warn, icon: "i-warn", text, detail: String::new() };
     }
     let promises = experiment.design().map(|run| run.design().promises()).unwrap_or_default();
     let has = |id: &str| promises.iter().any(|promise| promise.id == id);
-    let (tone, title, detail) = match (promises.is_empty(), has(CHARGED_ONCE)) {
-        (true, _) => (Tone::Plain, "build-no-checks", "build-nothing-to-check"),
-        _ if has(EXACTLY_ONCE) => (Tone::Ok, "build-exactly-once", "build-no-duplicates"),
-        (false, true) => (Tone::Ok, "build-charged-once", "build-nothing-lost"),
-        (false, false) => (Tone::Ok, "build-no-data-lost", "build-writes-kept"),
+    let (grade, id) = match (promises.is_empty(), has(CHARGED_ONCE)) {
+        (true, _) => (Grade::Undecided, "build-no-checks"),
+        _ if has(EXACTLY_ONCE) => (Grade::Kept, "build-exactly-once"),
+        (false, true) => (Grade::Kept, "build-charged-once"),
+        (false, false) => (Grade::Kept, "build-no-data-lost"),
     };
-    let short_title = if promises.is_empty() { title } else { "build-no-data-lost-short" };
-    let [title, short_title, detail] = [title, short_title, detail].map(|id| translate(id, &[]));
-    (cell(tone, "i-ok", title, short_title, detail), None)
+    Status::new(grade, translate(id, &[]))
 }
 
 /// The result for one of a part's own guarantees.

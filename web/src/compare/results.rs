@@ -1,10 +1,10 @@
-//! The charts, table and verdict that compare two runs.
+//! The charts, table and status line that compare two runs.
 
 use netsplit_lab::batch::compare::{LatencyCurve, MetricComparison, VerdictComparison};
 use netsplit_lab::batch::sweep::check_title;
 use netsplit_lab::i18n::labels;
-use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
-use netsplit_lab::{Chart, Consistency, Grade, StringId, capabilities_of};
+use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::{Chart, Grade, StringId};
 use yew::prelude::*;
 
 use super::model::{CompareMsg, Comparison};
@@ -14,10 +14,14 @@ use crate::charts::view::{TimeAxis, comparison_chart};
 use crate::charts::window::{PLOT_LEFT, PLOT_RIGHT};
 use crate::msg::Msg;
 use crate::run::model::Run;
+use crate::run::session::panels::operation_counts;
 use crate::run::session::second_run::ComparisonResults;
+use crate::shell::mode::Mode;
 use crate::shell::model::Ui;
 use crate::util::{format, math, scale};
-use crate::verdict::model::{Tone, consistency_style, grade_style};
+use crate::verdict::availability::availability;
+use crate::verdict::model::{OperationCounts, Status, Tone};
+use crate::verdict::view::{faults_part, line, status_icon, summary_button};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 use crate::widgets::svg::{path, px, run_marker, run_marker_icon, svg_text};
@@ -266,7 +270,7 @@ fn p99_arrow(results: &ComparisonResults, left: f64, right: f64, y: f64) -> El {
     fragment().child(path("span", arrow)).child(label.child(format!("p99 {}", ratio.unwrap_or_default())))
 }
 
-/// Renders the verdict bar of a comparison: a summary of each run, and a link to where they diverge.
+/// Renders the status line of a comparison: what happened in each run, the faults, and a link to where the runs diverge.
 pub fn comparison_verdict(
     run: &Run,
     ui: &Ui,
@@ -274,70 +278,44 @@ pub fn comparison_verdict(
     dispatch: &Callback<Msg>,
 ) -> Option<El> {
     let results = comparison.results.as_deref().filter(|_| shows_two_runs(run, ui))?;
+    if ui.mode == Mode::Story {
+        return Some(fragment());
+    }
+    let second = run.session.as_ref()?.second_run()?.experiment();
     let p99_row = results.rows.iter().find(|row| row.id == "latency_ms.p99");
-    // This metric includes operations that are still pending after an unusually long wait.
-    let unanswered_row = results.rows.iter().find(|row| row.id == "operations.unanswered");
-    let violation_counts = [&run.panels.invariant_violations, &results.invariant_violations]
-        .map(|marks| marks.iter().filter(|mark| mark.time <= run.panels.now).count() as u64);
-    let has_clients = capabilities_of(&run.scenario).accepts_clients;
-    let run_summary = |run_index: usize, consistency: &Option<Consistency>| {
-        let value_for_run = |row: &MetricComparison| [row.a, row.b][run_index];
-        let p99 = p99_row.and_then(value_for_run);
-        let unanswered = unanswered_row.and_then(value_for_run).unwrap_or(0.0);
-        let name = RUN_LETTERS[run_index];
-        if run_index == 1 && results.is_pending {
-            let title = format!("{name}: {}", raw_message("compare-catching"));
-            return el("div").child(icon("i-unsure", "c-ink")).child(el("b").child(title));
+    let run_summary = |index: usize, counts: &OperationCounts| {
+        let mut status = run.guarantees[index].status(run.screen_layout.grades_requirements);
+        let (requests, is_violated) =
+            (availability(counts), run.guarantees[index].main_violation().is_some());
+        if index == 1 && results.is_pending {
+            status = Status::new(Grade::Undecided, translate("compare-catching", &[]));
+        } else if requests.tone == Tone::Warn && !is_violated {
+            // Without a violation, the requests are what sets the runs apart.
+            status = Status { detail: status.text, ..requests };
+        } else if requests.tone == Tone::Warn {
+            status.detail = format!("{}. {}.", status.detail, requests.text);
+        } else if let Some(ms) =
+            p99_row.and_then(|row| [row.a, row.b][index]).filter(|_| status.detail.is_empty())
+        {
+            status.detail = translate("compare-slowest", &[("time", format::duration(to_rounded_ns(ms)))]);
         }
-        let violation_count = violation_counts[run_index];
-        let worst_grade = results.worst_invariant_grades[run_index].unwrap_or(Grade::Undecided);
-        // The text describes what clients saw, so the title does too, unless the invariants have another grade.
-        let clients_saw_it =
-            consistency.as_ref().is_some_and(|it| it.violations > 0 && it.grade == worst_grade);
-        let ((tone, icon_id), title) = if violation_count > 0 && !clients_saw_it {
-            (grade_style(worst_grade), translate_count("compare-breaches", violation_count))
-        } else if let Some(consistency) = consistency {
-            (consistency_style(consistency), consistency.title.clone())
-        } else if !has_clients {
-            ((Tone::Ok, "i-ok"), raw_message("cell-holding").to_owned())
-        } else if unanswered > 0.0 {
-            ((Tone::Warn, "i-warn"), translate_count("compare-unanswered", unanswered as u64))
-        } else {
-            ((Tone::Ok, "i-ok"), raw_message("compare-answered").to_owned())
-        };
-        let text = match (consistency, p99) {
-            (Some(consistency), _) => consistency.sentence.clone(),
-            (None, Some(ms)) => {
-                translate("compare-slowest", &[("time", format::duration(to_rounded_ns(ms)))])
-            }
-            (None, None) if !has_clients => String::new(),
-            (None, None) => raw_message("compare-no-answer").to_owned(),
-        };
-        el("div")
-            .class(if tone == Tone::Bad { "alarm" } else { "" })
-            .child(icon(icon_id, tone.css_class()))
-            .child(el("b").attr("title", &title).child(format!("{name}: {title}")))
-            .child(el("p").attr("title", &text).child(el("span").child(&text)))
+        let title = el("b").child(format!("{}: {}", RUN_LETTERS[index], status.text));
+        el("span")
+            .class(if status.tone == Tone::Bad { "status-run alarm" } else { "status-run" })
+            .child(status_icon(&status))
+            .child(el("span").child(title).child(el("small").child(&status.detail)))
     };
-    let divergence_link = el("button")
-        .class("link")
+    let runs = el("span")
+        .class("status-runs")
+        .child(run_summary(0, &run.panels.operations))
+        .child(run_summary(1, &operation_counts(second, second.startup())));
+    let divergence = el("button")
+        .class("btn sm status-extra")
         .emit_on_click(dispatch, CompareMsg::GoToDivergence)
-        .child(raw_message("compare-go"));
-    let divergence =
-        el("div").child(icon("i-fork", "c-ink")).child(el("b").child(raw_message("compare-part"))).child(
-            el("p")
-                .child(el("span").child(raw_message("compare-part-about")))
-                .child(" ")
-                .child(divergence_link),
-        );
-    Some(
-        el("section")
-            .class("verdict")
-            .attr("aria-label", raw_message("label-verdict"))
-            .child(run_summary(0, &results.consistency.a))
-            .child(run_summary(1, &results.consistency.b))
-            .child(divergence),
-    )
+        .child(icon("i-fork", "i16"))
+        .child(raw_message("compare-part"));
+    let result = el("div").class("status-result").child(summary_button(ui, dispatch, runs));
+    Some(line().child(result).child(faults_part(run, ui, None, dispatch)).child(divergence))
 }
 
 #[cfg(test)]

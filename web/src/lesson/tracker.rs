@@ -1,4 +1,4 @@
-//! The goal tracker, which replaces the verdict bar during a lesson.
+//! The goal tracker, which replaces the status line during a lesson.
 
 use netsplit_lab::Experiment;
 use netsplit_lab::i18n::text::translate;

@@ -21,6 +21,7 @@ use crate::settings::params;
 use crate::shell::mode::Mode;
 use crate::shell::model::{Tab, Toast};
 use crate::util::shared::Shared;
+use crate::verdict::model::Guarantees;
 
 /// The effect of a node's most recent event, cached for one node and one cursor position.
 pub struct LastChange {
@@ -48,6 +49,8 @@ pub struct Run {
     pub frame: Frame,
     /// The snapshot for the panels, refreshed a few times per second.
     pub panels: Shared<Panels>,
+    /// The guarantees of the open run and of a compared run, at the cursor.
+    pub guarantees: [Guarantees; 2],
     /// The trace hash at the cursor, updated only while playback is paused.
     pub trace_hash: String,
     /// The time at the right edge of the timeline, in nanoseconds.
@@ -85,6 +88,7 @@ impl Default for Run {
             chart_window_secs: 10,
             frame: Frame::default(),
             panels: Panels::default().into(),
+            guarantees: Default::default(),
             trace_hash: String::new(),
             timeline_end: 1,
             timeline_frozen: false,

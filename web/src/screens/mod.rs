@@ -75,7 +75,10 @@ pub enum Region<'a> {
     Map(usize),
     BelowStage,
     AboveVerdict,
+    /// The status line.
     Verdict,
+    /// The first items of the Guarantees menu.
+    Guarantees,
     /// The whole right column.
     SidePanel,
     /// The content of the inspector's tab.

@@ -32,8 +32,8 @@ fn open_sheet(sheets: &mut SheetData, cx: &mut Context, sheet: Option<Sheet>) {
         (None, Some(_)) => Some(".back"),
         // The sweep button, at the bottom of the setup panel.
         (Some(Sheet::Sweep), None) => Some(".railend [title]"),
-        // The other sheets are opened from links in the verdict bar.
-        (Some(_), None) => Some(".verdict .link"),
+        // The other sheets are opened from the status line.
+        (Some(_), None) => Some(".status-summary"),
         (Some(_), Some(_)) | (None, None) => None,
     };
 }

@@ -116,6 +116,8 @@ pub enum Dialog {
 pub enum Menu {
     /// The top bar's menu.
     Site,
+    /// The status line's list of guarantees.
+    Guarantees,
 
     /// The search over systems, stories, lessons, exercises and the glossary.
     Lookup,

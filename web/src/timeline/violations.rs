@@ -126,7 +126,7 @@ struct MarkerShape {
 }
 
 impl MarkerShape {
-    /// Returns the shape that the verdict bar uses for `grade`: a diamond, a triangle or an octagon.
+    /// Returns the shape that the status line uses for `grade`: a diamond, a triangle or an octagon.
     fn for_grade(grade: Grade, x: f64, y: f64) -> Self {
         match grade {
             Grade::NeverPromised => Self {

@@ -1,6 +1,11 @@
-//! The verdict under the stage (consistency, availability and network health), and the operator notices
-//! above it.
+//! The status line (guarantees, requests, faults and counters), its menu, and the operator notices above the stage.
 
+pub mod availability;
+pub mod faults;
+pub mod guarantees;
+pub mod menu;
 pub mod model;
 pub mod notices;
+#[cfg(test)]
+mod tests;
 pub mod view;

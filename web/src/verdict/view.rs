@@ -1,150 +1,125 @@
-//! Renders the verdict bar under the stage. Its cells always appear in the same order.
+//! Renders the status line: the guarantees, failing requests, the active faults and the system's counters.
 
-use netsplit_lab::i18n::text::raw_message;
-use netsplit_lab::{Consistency, FaultType, Grade, InvariantViolation, capabilities_of};
+use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::stage::Snapshot;
 use yew::prelude::*;
 
-use super::model::{
-    Tone, VerdictCell, guarantees_cell, invariant_cell, verdict_cells, with_lost_writes, with_process_faults,
-};
+use super::availability::availability;
+use super::faults::fault_sentences;
+use super::model::{Guarantee, Status, Tone};
+use crate::browser;
 use crate::msg::Msg;
 use crate::run::actions::RunMsg;
 use crate::run::model::Run;
-use crate::run::session::panels::EventMark;
 use crate::sheets::model::{Sheet, SheetMsg};
-use crate::shell::model::{ShellMsg, Ui};
+use crate::shell::menu::menu_button;
+use crate::shell::mode::Mode;
+use crate::shell::model::{Menu, Ui};
+use crate::stage::counters::counters;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
-use crate::widgets::terms::link_first_term;
 
-/// Renders the correctness, availability and network cells, each with a link to a related action.
-pub fn verdict_bar(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
-    let panels = &run.panels;
-    let consistency = panels.consistency.as_ref();
-    let faults = with_process_faults(&panels.active_faults, &panels.bands, run.frame.time);
-    let [consistency_cell, availability, network] =
-        verdict_cells(consistency, &panels.operations, panels.availability_grade, &run.frame, &faults);
-    let link = |msg: Msg, label: &'static str| {
-        fragment().child(" ").child(el("button").class("link").emit_on_click(dispatch, msg).child(label))
-    };
+/// Renders the status line of a single run. A story has its caption instead.
+pub fn status_line(run: &Run, ui: &Ui, snapshot: &Snapshot, dispatch: &Callback<Msg>) -> El {
+    if ui.mode == Mode::Story {
+        return fragment();
+    }
+    let guarantees = &run.guarantees[0];
+    let status = guarantees.status(run.screen_layout.grades_requirements);
+    // A caption has the counters beside it.
+    let snapshot = Some(snapshot).filter(|_| !ui.narrates(run));
+    single_run_line(run, ui, &status, guarantees.main_violation(), dispatch).child(snapshot.map(counters))
+}
 
-    // A system without clients, such as a batch job, has no requests to count.
-    let instance = run.session.as_ref().map(|session| session.experiment().instance());
-    let clientless = instance.filter(|instance| !instance.has_clients());
-    let (invariant_index, correctness) = match latest_invariant_cell(run) {
-        Some((index, cell)) => (Some(index), cell),
-        None => (None, clientless.map_or(consistency_cell, guarantees_cell)),
-    };
-
-    // "Show why" leads to the violation that the first cell reports, unless the sheet that explains
-    // consistency violations (the witness sheet) is already open.
-    let why_msg = if let Some(index) = invariant_index {
-        Some(SheetMsg::GoToInvariantViolation { index, time: panels.invariant_violations[index].time })
-    } else if matches!(ui.sheet, Some(Sheet::Witness(_))) {
-        None
-    } else {
-        latest_index(&panels.violations, panels.now).map(|index| SheetMsg::Open(Some(Sheet::Witness(index))))
-    };
-    let why_link = why_msg.map(|msg| link(msg.into(), raw_message("verdict-why")));
-
-    let offers_cap_sheet = consistency.is_some()
-        && !capabilities_of(&run.scenario).has_slow_events
-        && !matches!(ui.sheet, Some(Sheet::Cap(_)));
-    let cost_link = offers_cap_sheet.then(|| {
-        link(SheetMsg::Open(Some(Sheet::Cap(latest_partition(run)))).into(), raw_message("verdict-cost"))
+/// Starts the status line of a single run, up to the faults.
+pub fn single_run_line(
+    run: &Run,
+    ui: &Ui,
+    status: &Status,
+    violation: Option<&Guarantee>,
+    dispatch: &Callback<Msg>,
+) -> El {
+    let requests = Some(availability(&run.panels.operations)).filter(|it| it.tone == Tone::Warn);
+    // A narrow line has no other place for failing requests.
+    let brief = requests.as_ref().filter(|_| violation.is_none()).map(|_| {
+        let counts = &run.panels.operations;
+        let id = if counts.window_failed > 0 { "summary-failed-brief" } else { "summary-overdue-brief" };
+        el("small").class("status-brief").child(translate(id, &[]))
     });
-
-    let has_active_fault = !panels.active_faults.is_empty();
-    let heal_link = has_active_fault.then(|| link(RunMsg::HealAll.into(), raw_message("lesson-heal")));
-
-    // A partition is not the system's failure, so the network cell never raises an alarm.
-    let alarm_class = |cell: &VerdictCell| if cell.tone == Tone::Bad { "alarm" } else { "" };
-    el("section")
-        .class(if clientless.is_some() { "verdict clientless" } else { "verdict" })
-        .attr("aria-label", raw_message("label-verdict"))
-        .child(cell_view(ui, dispatch, &correctness, why_link).class(alarm_class(&correctness)))
-        .child(
-            clientless
-                .is_none()
-                .then(|| cell_view(ui, dispatch, &availability, cost_link).class(alarm_class(&availability))),
-        )
-        .child(cell_view(ui, dispatch, &network, heal_link).class(""))
+    let summary = summary_button(
+        ui,
+        dispatch,
+        status_icon(status).child(el("span").child(el("b").child(&status.text)).child(brief)),
+    );
+    let why = violation.filter(|_| ui.options.editable).and_then(|violation| match &violation.why {
+        Some(Msg::Sheets(SheetMsg::Open(_))) if matches!(ui.sheet, Some(Sheet::Witness(_))) => None,
+        Some(msg) => Some(el("button").emit_on_click(dispatch, msg.clone())),
+        // The menu has the checker's finding.
+        None => Some(menu_button(Menu::Guarantees, ui, dispatch)),
+    });
+    let result = el("div")
+        .class(match status.tone {
+            Tone::Bad => "status-result alarm",
+            Tone::Warn => "status-result warned",
+            Tone::Ok | Tone::Plain => "status-result",
+        })
+        .child(summary)
+        .child((!status.detail.is_empty()).then(|| el("p").class("status-grade").child(&status.detail)))
+        .child(why.map(|button| button.class("btn sm solid status-why").child(raw_message("verdict-why"))));
+    let requests = requests.map(|it| el("p").class("status-requests").child(status_icon(&it)).child(it.text));
+    line().child(result).child(faults_part(run, ui, requests, dispatch))
 }
 
-/// The index of the last mark at or before `now`.
-fn latest_index(marks: &[EventMark], now: u64) -> Option<usize> {
-    marks.partition_point(|mark| mark.time <= now).checked_sub(1)
+/// Starts the root of a status line.
+pub fn line() -> El {
+    el("section").class("verdict").attr("aria-label", raw_message("label-verdict"))
 }
 
-/// The index, among the partitions, of the last one that started at or before the playhead.
-fn latest_partition(run: &Run) -> usize {
-    let started_faults = run.panels.faults.iter().filter(|fault| fault.from <= run.panels.now);
-    started_faults.filter(|fault| fault.fault_type() == Some(FaultType::Partition)).count().saturating_sub(1)
+/// Renders the button that opens the Guarantees menu.
+pub fn summary_button(ui: &Ui, dispatch: &Callback<Msg>, content: El) -> El {
+    menu_button(Menu::Guarantees, ui, dispatch)
+        .class("status-summary")
+        .child(content)
+        .child(icon("i-up", "status-more"))
 }
 
-/// Returns the index and cell of the latest invariant violation, if it should replace the consistency verdict.
-fn latest_invariant_cell(run: &Run) -> Option<(usize, VerdictCell)> {
-    let index = latest_index(&run.panels.invariant_violations, run.panels.now)?;
-    let checks = run.session.as_ref()?.experiment().checks();
-    let violation = checks.invariant_violation(index)?;
-    if !takes_precedence(&violation, run.panels.consistency.as_ref()) {
-        return None;
+pub fn status_icon(status: &Status) -> El {
+    fragment().child(icon(status.icon, status.tone.css_class()))
+}
+
+/// Renders the active faults and the button that heals them, below the sentence about `requests`.
+pub fn faults_part(run: &Run, ui: &Ui, requests: Option<El>, dispatch: &Callback<Msg>) -> El {
+    let faults = active_faults(run).unwrap_or_else(|| {
+        let is_calm = requests.is_none() && run.guarantees[0].main_violation().is_none();
+        if !is_calm || !can_edit(run, ui) || ui.presenting || ui.sheet.is_some() || run.is_comparing() {
+            return translate("summary-no-faults", &[]);
+        }
+        let id = if run.screen_layout.replaces_map { "summary-invite-card" } else { "summary-invite" };
+        let input = if browser::media_matches("(pointer:coarse)") { "touch" } else { "mouse" };
+        translate(id, &[("input", input.to_owned())])
+    });
+    let heal = can_heal(run, ui).then(|| {
+        let button = el("button").class("btn sm line status-heal").emit_on_click(dispatch, RunMsg::HealAll);
+        button.child(raw_message("summary-heal"))
+    });
+    let faults = el("p").class("status-faults").child(faults);
+    fragment().child(el("div").class("status-now").child(requests).child(faults)).child(heal)
+}
+
+/// Describes the active faults, if there are any.
+pub(super) fn active_faults(run: &Run) -> Option<String> {
+    let sentences = fault_sentences(&run.frame, &run.panels.active_faults, &run.panels.bands);
+    match sentences.len() {
+        0 => None,
+        1 => Some(sentences.concat()),
+        _ => Some(sentences.join(". ") + "."),
     }
-    let text = checks.invariant_violation_text(index)?;
-    let violations_so_far = index as u64 + 1;
-    let cell = invariant_cell(&violation, text, violations_so_far);
-    // Some systems, such as Kafka, report only the consequences of lost writes as violations.
-    let cell = match writes_lost_in_story(run) {
-        Some(count) if !violation.is_lost_write() => with_lost_writes(cell, count),
-        _ => cell,
-    };
-    Some((index, cell))
 }
 
-/// Returns the number of acknowledged writes that were lost, if a narrated run has ended and has lost any.
-fn writes_lost_in_story(run: &Run) -> Option<u64> {
-    let session =
-        run.session.as_ref().filter(|session| session.narration.is_visible && session.finished())?;
-    session.lookahead.as_ref()?.ending()?.lost.filter(|count| *count > 0)
+pub(super) fn can_edit(run: &Run, ui: &Ui) -> bool {
+    ui.options.editable && run.scenario.system.recording().is_none()
 }
 
-/// Returns whether to report an invariant violation instead of the consistency verdict.
-///
-/// An anomaly that clients saw is easier to understand than a violated invariant, so the invariant wins only if:
-/// - clients saw no anomaly, or
-/// - the anomaly breaks no promise, and the violation is a lost acknowledged write or has a different grade.
-fn takes_precedence(violation: &InvariantViolation, consistency: Option<&Consistency>) -> bool {
-    match consistency.filter(|consistency| consistency.violations > 0) {
-        None => true,
-        Some(consistency) if consistency.grade == Grade::Broken => false,
-        Some(consistency) => violation.is_lost_write() || violation.grade != consistency.grade,
-    }
-}
-
-/// Renders one cell of the bar, with an optional link after its text.
-pub fn cell_view(ui: &Ui, dispatch: &Callback<Msg>, cell: &VerdictCell, link: Option<El>) -> El {
-    let grade_label = (!cell.grade_label_id.is_empty()).then(|| raw_message(cell.grade_label_id));
-    let titles = |full_title: El| {
-        fragment()
-            .child(el("span").class("full").child(full_title))
-            .child(el("span").class("short").child(&cell.short_title))
-    };
-    let title = if ui.compact {
-        // A small screen has no room for the whole text, so tapping the title shows it in a toast. The title
-        // gets no glossary link, because a button cannot contain one.
-        let grade_suffix = grade_label.map(|label| format!(", {label}")).unwrap_or_default();
-        let full_text = format!("{}{grade_suffix}. {}", cell.title, cell.detail);
-        el("button")
-            .class("whole")
-            .emit_on_click(dispatch, ShellMsg::ShowToast(full_text))
-            .child(titles(fragment().child(&cell.title)))
-    } else {
-        titles(link_first_term(&cell.title))
-    };
-    let heading = el("b")
-        .attr("title", &cell.title)
-        .child(title)
-        .child(grade_label.map(|label| el("small").child(label)));
-    let detail = el("p").attr("title", &cell.detail).child(el("span").child(link_first_term(&cell.detail)));
-    el("div").child(icon(cell.icon, cell.tone.css_class())).child(heading).child(detail.child(link))
+pub(super) fn can_heal(run: &Run, ui: &Ui) -> bool {
+    can_edit(run, ui) && !run.panels.active_faults.is_empty()
 }

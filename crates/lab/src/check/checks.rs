@@ -1,5 +1,8 @@
 //! [`Checks`]: the questions that a frontend can ask about a run's correctness.
 
+use netsplit_sim::declare::Condition;
+
+use crate::check::assumptions::broken_since;
 use crate::check::consistency::Consistency;
 use crate::check::explain::context::{WitnessContext, witness_context};
 use crate::check::explain::registers::finding_kind;
@@ -35,6 +38,12 @@ impl Checks<'_> {
     #[must_use]
     pub fn results(&self, step_budget: u64) -> Vec<CheckResult> {
         check_all(self.experiment, step_budget)
+    }
+
+    /// The time (ns) at which the run first breaks one of a safety promise's conditions. It can be after the cursor.
+    #[must_use]
+    pub fn assumptions_broken_since(&self, conditions: &[Condition]) -> Option<u64> {
+        broken_since(self.experiment, conditions)
     }
 
     /// The grade that the liveness promise gets if requests are going unanswered at the cursor. Returns

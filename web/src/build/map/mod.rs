@@ -95,7 +95,7 @@ fn header(page: &Page<'_>, status: &Status, is_first_run: bool) -> El {
             )
             .child(compare_button(page.dispatch))
     };
-    // A lesson shows its goal in place of the verdict strip, which usually has this link.
+    // A lesson shows its goal in place of the status line, which usually has this link.
     let request = request_to_trace(page).filter(|_| page.ui.lesson.is_some());
     let is_pending =
         !is_first_run && page.comparison.results.as_ref().is_some_and(|results| results.is_pending);

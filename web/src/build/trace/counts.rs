@@ -21,7 +21,7 @@ use crate::widgets::icons::icon;
 use crate::widgets::svg::run_marker_icon;
 
 /// Each end-to-end problem, with the guarantee that it violates and the id of its label.
-const PROBLEMS: [(Subject, &str, &str); 6] = [
+pub(in crate::build) const PROBLEMS: [(Subject, &str, &str); 6] = [
     (Subject::ChargedTwice, CHARGED_ONCE, "build-count-charged-twice"),
     (Subject::Unshipped, PAID_SHIPPED, "build-count-unshipped"),
     (Subject::Lost, ACKNOWLEDGED_KEPT, "build-count-lost"),

@@ -8,7 +8,9 @@ use super::Session;
 use super::document::LinkTarget;
 use super::panels::PanelOptions;
 use crate::shell::model::Selection;
-use crate::verdict::model::{Tone, verdict_cells};
+use crate::verdict::availability::availability;
+use crate::verdict::faults::fault_sentences;
+use crate::verdict::model::Tone;
 
 const SECOND: u64 = 1_000_000_000;
 /// The wall-clock time between two ticks.
@@ -48,13 +50,8 @@ fn paused_backend_scenario() -> Scenario {
 fn visible_state(session: &mut Session) -> Vec<String> {
     let panels = session.panels(PanelOptions { log_entries: 24, charts: true });
     let frame = session.frame();
-    let cells = verdict_cells(
-        panels.consistency.as_ref(),
-        &panels.operations,
-        panels.availability_grade,
-        &frame,
-        &panels.active_faults,
-    );
+    let cells =
+        (availability(&panels.operations), fault_sentences(&frame, &panels.active_faults, &panels.bands));
     let mut state = vec![format!("{panels:?}"), format!("{cells:?}"), format!("{frame:?}")];
     if let Some(results) = session.comparison_results() {
         state.push(format!("{:?} {:?}", results.titles, results.compared_until));
@@ -126,21 +123,22 @@ fn hanging_requests_lead_the_status_line() {
             session.seek(tenths_of_second * SECOND / 10);
             settle(&mut session);
             let panels = session.panels(PanelOptions::default());
-            let cells =
-                verdict_cells(None, &panels.operations, panels.availability_grade, &Frame::default(), &[]);
-            let availability = &cells[1];
-            (availability.tone, availability.title.clone())
+            let status = availability(&panels.operations);
+            (status.tone, status.text)
         };
         assert_eq!(
             availability_at(79),
-            (Tone::Ok, "100% answered in the last second".to_owned()),
+            (Tone::Ok, "All requests succeeded in the last second".to_owned()),
             "{algorithm}"
         );
         // The one-second window still includes answers from before the pause.
         let (tone, title) = availability_at(89);
         assert!(tone == Tone::Warn && title.ends_with(" overdue"), "{algorithm}: {title}");
-        assert_eq!(availability_at(95), (Tone::Warn, "No responses in the last second".to_owned()));
+        assert_eq!(
+            availability_at(95),
+            (Tone::Warn, "No request was answered in the last second".to_owned())
+        );
         let (tone, title) = availability_at(600);
-        assert!(tone != Tone::Ok && title.ends_with("the whole run"), "{algorithm}: {title}");
+        assert!(tone != Tone::Ok && title.ends_with(" in this run"), "{algorithm}: {title}");
     }
 }

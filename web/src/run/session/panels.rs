@@ -85,8 +85,6 @@ pub struct Panels {
     /// The invariant violations found so far.
     pub invariant_violations: Vec<EventMark>,
     pub grades: Grades,
-    /// Whether the recently unanswered requests violate an availability guarantee.
-    pub availability_grade: Option<Grade>,
     /// The operator action that the system needs before it can serve requests again.
     pub remedy: Option<Remedy>,
     /// Warnings about conflicting settings.
@@ -134,13 +132,12 @@ impl Session {
             now,
             frontier: experiment.frontier(),
             duration: experiment.duration(),
-            operations: self.operation_counts(startup),
+            operations: operation_counts(experiment, startup),
             startup,
             consistency: experiment.checks().consistency(),
             violations: EventMark::from_pairs(experiment.checks().violations()),
             invariant_violations: EventMark::from_pairs(experiment.checks().invariant_violation_marks()),
             grades: Grades::of(experiment),
-            availability_grade: experiment.checks().unanswered_grade(),
             remedy: experiment.remedy(),
             warnings: [experiment.diagnostics().setting_warnings(), ignored_settings(experiment.document())]
                 .concat(),
@@ -155,28 +152,28 @@ impl Session {
             branches: self.branches.list(),
         }
     }
+}
 
-    fn operation_counts(&self, startup: Option<Startup>) -> OperationCounts {
-        let experiment = self.branches.current();
-        let tally = experiment.tally();
-        let finished = experiment.finished();
-        let (ok, failed, overdue) = experiment.operation_counts();
-        let (window_ok, window_failed, window_overdue) = if finished {
-            (ok, failed, overdue)
-        } else {
-            let second = experiment.last_second();
-            (second.ok, second.unsuccessful(), tally.overdue_count(experiment.now()))
-        };
-        OperationCounts {
-            ok,
-            failed,
-            open: tally.open_count(),
-            overdue,
-            covers_whole_run: finished,
-            window_ok,
-            window_failed,
-            window_overdue,
-            only_startup_failed: startup.is_some_and(|startup| tally.failed <= startup.failed_with_warm_up),
-        }
+/// Counts the operations of a run up to its cursor.
+pub fn operation_counts(experiment: &Experiment, startup: Option<Startup>) -> OperationCounts {
+    let tally = experiment.tally();
+    let finished = experiment.finished();
+    let (ok, failed, overdue) = experiment.operation_counts();
+    let (window_ok, window_failed, window_overdue) = if finished {
+        (ok, failed, overdue)
+    } else {
+        let second = experiment.last_second();
+        (second.ok, second.unsuccessful(), tally.overdue_count(experiment.now()))
+    };
+    OperationCounts {
+        ok,
+        failed,
+        open: tally.open_count(),
+        overdue,
+        covers_whole_run: finished,
+        window_ok,
+        window_failed,
+        window_overdue,
+        only_startup_failed: startup.is_some_and(|startup| tally.failed <= startup.failed_with_warm_up),
     }
 }

@@ -10,7 +10,7 @@ use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::i18n::text::{translate, translate_count};
 use netsplit_lab::scenario::{Compare, Problems};
 use netsplit_lab::{
-    AmountLane, Band, Chart, Consistency, Experiment, Grade, LegendEntry, SeekTarget, capabilities_of,
+    AmountLane, Band, Chart, Consistency, Experiment, LegendEntry, SeekTarget, capabilities_of,
 };
 
 use super::panels::{EventMark, Grades, ViolationKind};
@@ -319,24 +319,10 @@ impl Session {
             violations: EventMark::from_pairs(both.b.checks().violations()),
             invariant_violations: EventMark::from_pairs(both.b.checks().invariant_violation_marks()),
             grades: Grades::of(both.b),
-            worst_invariant_grades: [both.a, both.b].map(worst_invariant_grade),
             compared_until: both.a.now(),
             is_pending,
         })
     }
-}
-
-/// Returns `Broken` if any invariant violation up to the cursor has that grade, or else the grade of the
-/// first.
-fn worst_invariant_grade(run: &Experiment) -> Option<Grade> {
-    let mut grades = run
-        .checks()
-        .invariant_violations()
-        .into_iter()
-        .filter(|violation| violation.time <= run.now())
-        .map(|violation| violation.grade);
-    let first = grades.next()?;
-    Some(if grades.any(|grade| grade == Grade::Broken) { Grade::Broken } else { first })
 }
 
 /// A snapshot of the comparison for the panels.
@@ -366,8 +352,6 @@ pub struct ComparisonResults {
     pub invariant_violations: Vec<EventMark>,
     /// The grades of `violations` and `invariant_violations`.
     pub grades: Grades,
-    /// The worst grade among each run's invariant violations up to the cursor.
-    pub worst_invariant_grades: [Option<Grade>; 2],
     /// The time up to which the results count both runs.
     pub compared_until: u64,
     /// Whether the second run has yet to reach that time, so that its figures cannot be compared.

@@ -1,0 +1,113 @@
+summary-all-hold = { $count ->
+    [one] Die Garantie ist erfüllt
+    [2] Beide Garantien sind erfüllt
+   *[other] Alle { $count } Garantien sind erfüllt
+}
+summary-all-met = { $count ->
+    [one] Die Anforderung ist erfüllt
+    [2] Beide Anforderungen sind erfüllt
+   *[other] Alle { $count } Anforderungen sind erfüllt
+}
+summary-no-violation = Bisher keine Verletzung
+summary-undecided = { $count ->
+    [one] 1 Garantie ist noch offen
+   *[other] { $count } Garantien sind noch offen
+}
+summary-no-guarantees = Keine Garantien bei diesen Einstellungen
+summary-lost-writes = { $count ->
+    [one] Ein bestätigter Write ging verloren
+   *[other] Bestätigte Writes gingen verloren
+}
+summary-stalled = Es gab einen Ausfall von über 10 s
+summary-violated = Verletzt: { $what }
+summary-violated-at = { $what } (bei { $time })
+summary-invariant-at = Invariante bei { $time } verletzt: { $what }
+summary-kept = Erfüllt
+summary-broken = Garantie verletzt
+summary-unpromised = Bei diesen Einstellungen nicht garantiert
+summary-excused = { $cause ->
+    [disk] Annahme nicht erfüllt: Eine Platte fiel aus
+    [crash] Annahme nicht erfüllt: Ein Knoten stürzte ab
+    [pause] Annahme nicht erfüllt: Ein Prozess war pausiert
+    [partition] Annahme nicht erfüllt: Das Netz war partitioniert
+    [loss] Annahme nicht erfüllt: Nachrichten gingen verloren
+    [delay] Annahme nicht erfüllt: Nachrichten waren verzögert
+    [clock] Annahme nicht erfüllt: Eine Uhr ging falsch
+   *[other] Annahme nicht erfüllt
+}
+summary-assumes = Annahmen: { $what }.
+summary-guarantees = Garantien
+summary-requirements = Anforderungen
+summary-until-playhead = im bisherigen Lauf
+summary-unpromised-group = Verletzt, aber nicht garantiert
+summary-run = Lauf { $run }
+summary-availability = Verfügbarkeit
+summary-all-succeeded = { $span ->
+    [run] Alle Anfragen in diesem Lauf waren erfolgreich
+   *[second] Alle Anfragen der letzten Sekunde waren erfolgreich
+}
+summary-some-failed = { $span ->
+    [run] { $share } der Anfragen in diesem Lauf schlugen fehl
+   *[second] { $share } der Anfragen der letzten Sekunde schlugen fehl
+}
+summary-all-failed = { $span ->
+    [run] Alle Anfragen in diesem Lauf schlugen fehl
+   *[second] Alle Anfragen der letzten Sekunde schlugen fehl
+}
+summary-unanswered = { $span ->
+    [run] In diesem Lauf kam keine Antwort
+   *[second] In der letzten Sekunde kam keine Antwort
+}
+summary-no-requests = { $span ->
+    [run] In diesem Lauf endete keine Anfrage
+   *[second] In der letzten Sekunde endete keine Anfrage
+}
+summary-overdue = { $overdue ->
+    [one] 1 Anfrage ist überfällig
+   *[other] Einige Anfragen sind überfällig
+}
+summary-startup = Einige Anfragen schlugen fehl, bevor der erste Leader bereit war
+summary-request-counts = { $span ->
+    [run] Ganzer Lauf: { $ok } erfolgreich, { $failed } mit Fehler oder Timeout, { $overdue } überfällig.
+   *[second] Letzte Sekunde: { $ok } erfolgreich, { $failed } mit Fehler oder Timeout. Jetzt: { $overdue } überfällig.
+}
+summary-failed-brief = Anfragen schlugen fehl
+summary-overdue-brief = Anfragen sind überfällig
+summary-no-faults = Keine aktive Störung
+summary-invite = { $input ->
+    [touch] Keine aktive Störung. Tippe auf einen Knoten, eine Verbindung oder eine Box, um eine auszulösen.
+   *[mouse] Keine aktive Störung. Klicke auf einen Knoten, eine Verbindung oder eine Box, um eine auszulösen.
+}
+summary-invite-card = { $input ->
+    [touch] Keine aktive Störung. Tippe auf eine Karte, um eine auszulösen.
+   *[mouse] Keine aktive Störung. Klicke auf eine Karte, um eine auszulösen.
+}
+summary-heal = Alle beheben
+summary-list = { $first } und { $last }
+summary-down = { $count ->
+    [one] { $names } ist ausgefallen
+   *[other] { $names } sind ausgefallen
+}
+summary-paused = { $count ->
+    [one] { $names } ist pausiert
+   *[other] { $names } sind pausiert
+}
+summary-slow = { $count ->
+    [one] { $names } ist langsam
+   *[other] { $names } sind langsam
+}
+summary-cut-off = { $count ->
+    [one] { $names } kann { $others } nicht erreichen
+   *[other] { $names } können { $others } nicht erreichen
+}
+summary-partitioned = Das Netz ist partitioniert
+summary-fault = Aktive Störung: { $what }
+summary-fault-cut = Eine Verbindung ist getrennt
+summary-fault-one-way = Eine Verbindung ist in einer Richtung getrennt
+summary-fault-loss = Nachrichten gehen verloren
+summary-fault-latency = Nachrichten sind verzögert
+summary-fault-disk-stalled = Eine Platte hängt
+summary-fault-disk-full = Eine Platte ist voll
+summary-fault-clock-offset = Eine Uhr geht falsch
+summary-fault-clock-drift = Eine Uhr driftet
+summary-fault-traffic-spike = Es gibt eine Lastspitze

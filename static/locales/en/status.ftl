@@ -1,0 +1,116 @@
+## The status line and the Guarantees menu
+
+summary-all-hold = { $count ->
+    [one] The guarantee holds
+    [2] Both guarantees hold
+   *[other] All { $count } guarantees hold
+}
+summary-all-met = { $count ->
+    [one] The requirement is met
+    [2] Both requirements are met
+   *[other] All { $count } requirements are met
+}
+summary-no-violation = No violations so far
+summary-undecided = { $count ->
+    [one] 1 guarantee is undecided
+   *[other] { $count } guarantees are undecided
+}
+summary-no-guarantees = No guarantees with these settings
+summary-lost-writes = { $count ->
+    [one] An acknowledged write was lost
+   *[other] Acknowledged writes were lost
+}
+summary-stalled = There was an outage of more than 10 s
+summary-violated = Violated: { $what }
+# $what is the .not text of an outcome.
+summary-violated-at = { $what } at { $time }
+summary-invariant-at = Invariant violated at { $time }: { $what }
+summary-kept = Holds
+summary-broken = Guarantee violated
+summary-unpromised = Not guaranteed with these settings
+summary-excused = { $cause ->
+    [disk] Assumption not met: a disk failed
+    [crash] Assumption not met: a node crashed
+    [pause] Assumption not met: a process was paused
+    [partition] Assumption not met: the network was partitioned
+    [loss] Assumption not met: messages were lost
+    [delay] Assumption not met: messages were delayed
+    [clock] Assumption not met: a clock was wrong
+   *[other] Assumption not met
+}
+summary-assumes = Assumptions: { $what }.
+summary-guarantees = Guarantees
+summary-requirements = Requirements
+summary-until-playhead = in the run so far
+summary-unpromised-group = Violated, but not guaranteed
+summary-run = Run { $run }
+summary-availability = Availability
+summary-all-succeeded = { $span ->
+    [run] All requests succeeded in this run
+   *[second] All requests succeeded in the last second
+}
+summary-some-failed = { $span ->
+    [run] { $share } of requests failed in this run
+   *[second] { $share } of requests failed in the last second
+}
+summary-all-failed = { $span ->
+    [run] All requests failed in this run
+   *[second] All requests failed in the last second
+}
+summary-unanswered = { $span ->
+    [run] No request was answered in this run
+   *[second] No request was answered in the last second
+}
+summary-no-requests = { $span ->
+    [run] No request finished in this run
+   *[second] No request finished in the last second
+}
+summary-overdue = { $overdue ->
+    [one] 1 request is overdue
+   *[other] Some requests are overdue
+}
+summary-startup = Some requests failed before the first leader was ready
+summary-request-counts = { $span ->
+    [run] Whole run: { $ok } succeeded, { $failed } failed or timed out, { $overdue } overdue.
+   *[second] Last second: { $ok } succeeded, { $failed } failed or timed out. Now: { $overdue } overdue.
+}
+summary-failed-brief = Some requests failed
+summary-overdue-brief = Requests are overdue
+summary-no-faults = No active faults
+summary-invite = { $input ->
+    [touch] No active faults. Tap a node, a link or a box to inject one.
+   *[mouse] No active faults. Click a node, a link or a box to inject one.
+}
+summary-invite-card = { $input ->
+    [touch] No active faults. Tap a card to inject one.
+   *[mouse] No active faults. Click a card to inject one.
+}
+summary-heal = Heal all
+summary-list = { $first } and { $last }
+summary-down = { $count ->
+    [one] { $names } is down
+   *[other] { $names } are down
+}
+summary-paused = { $count ->
+    [one] { $names } is paused
+   *[other] { $names } are paused
+}
+summary-slow = { $count ->
+    [one] { $names } is slow
+   *[other] { $names } are slow
+}
+summary-cut-off = { $count ->
+    [one] { $names } is cut off from { $others }
+   *[other] { $names } are cut off from { $others }
+}
+summary-partitioned = The network is partitioned
+summary-fault = Active fault: { $what }
+summary-fault-cut = A link is cut
+summary-fault-one-way = A link is cut in one direction
+summary-fault-loss = Messages are being lost
+summary-fault-latency = Messages are delayed
+summary-fault-disk-stalled = A disk is stalled
+summary-fault-disk-full = A disk is full
+summary-fault-clock-offset = A clock is wrong
+summary-fault-clock-drift = A clock is drifting
+summary-fault-traffic-spike = There is a traffic spike

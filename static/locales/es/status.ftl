@@ -1,0 +1,113 @@
+summary-all-hold = { $count ->
+    [one] Se cumple la garantía
+    [2] Se cumplen ambas garantías
+   *[other] Se cumplen las { $count } garantías
+}
+summary-all-met = { $count ->
+    [one] Se cumple el requisito
+    [2] Se cumplen ambos requisitos
+   *[other] Se cumplen los { $count } requisitos
+}
+summary-no-violation = Sin violaciones por ahora
+summary-undecided = { $count ->
+    [one] 1 garantía está sin decidir
+   *[other] { $count } garantías están sin decidir
+}
+summary-no-guarantees = Sin garantías con estos ajustes
+summary-lost-writes = { $count ->
+    [one] Se perdió una escritura confirmada
+   *[other] Se perdieron escrituras confirmadas
+}
+summary-stalled = Hubo una interrupción de más de 10 s
+summary-violated = Violación: { $what }
+summary-violated-at = { $what } (a los { $time })
+summary-invariant-at = Invariante violado a los { $time }: { $what }
+summary-kept = Se cumple
+summary-broken = Garantía violada
+summary-unpromised = No se garantiza con estos ajustes
+summary-excused = { $cause ->
+    [disk] Supuesto no cumplido: falló un disco
+    [crash] Supuesto no cumplido: se cayó un nodo
+    [pause] Supuesto no cumplido: se pausó un proceso
+    [partition] Supuesto no cumplido: la red se particionó
+    [loss] Supuesto no cumplido: se perdieron mensajes
+    [delay] Supuesto no cumplido: se retrasaron mensajes
+    [clock] Supuesto no cumplido: un reloj iba mal
+   *[other] Supuesto no cumplido
+}
+summary-assumes = Supuestos: { $what }.
+summary-guarantees = Garantías
+summary-requirements = Requisitos
+summary-until-playhead = en lo que va de ejecución
+summary-unpromised-group = Propiedades violadas que no se garantizan
+summary-run = Ejecución { $run }
+summary-availability = Disponibilidad
+summary-all-succeeded = { $span ->
+    [run] Todas las peticiones de esta ejecución tuvieron éxito
+   *[second] Todas las peticiones del último segundo tuvieron éxito
+}
+summary-some-failed = { $span ->
+    [run] Falló el { $share } de las peticiones de esta ejecución
+   *[second] Falló el { $share } de las peticiones del último segundo
+}
+summary-all-failed = { $span ->
+    [run] Fallaron todas las peticiones de esta ejecución
+   *[second] Fallaron todas las peticiones del último segundo
+}
+summary-unanswered = { $span ->
+    [run] No hubo respuestas en esta ejecución
+   *[second] No hubo respuestas en el último segundo
+}
+summary-no-requests = { $span ->
+    [run] No terminó ninguna petición en esta ejecución
+   *[second] No terminó ninguna petición en el último segundo
+}
+summary-overdue = { $overdue ->
+    [one] 1 petición lleva retraso
+   *[other] Algunas peticiones llevan retraso
+}
+summary-startup = Algunas peticiones fallaron antes de que el primer líder estuviera listo
+summary-request-counts = { $span ->
+    [run] En total: { $ok } con éxito, { $failed } con error o timeout, { $overdue } con retraso.
+   *[second] Último segundo: { $ok } con éxito, { $failed } con error o timeout. Ahora: { $overdue } con retraso.
+}
+summary-failed-brief = Fallaron peticiones
+summary-overdue-brief = Hay peticiones con retraso
+summary-no-faults = Sin fallos activos
+summary-invite = { $input ->
+    [touch] Sin fallos activos. Toca un nodo, un enlace o una caja para inyectar uno.
+   *[mouse] Sin fallos activos. Haz clic en un nodo, un enlace o una caja para inyectar uno.
+}
+summary-invite-card = { $input ->
+    [touch] Sin fallos activos. Toca una tarjeta para inyectar uno.
+   *[mouse] Sin fallos activos. Haz clic en una tarjeta para inyectar uno.
+}
+summary-heal = Reparar todo
+summary-list = { $first } y { $last }
+summary-down = { $count ->
+    [one] { $names } está caído
+   *[other] { $names } están caídos
+}
+summary-paused = { $count ->
+    [one] { $names } está en pausa
+   *[other] { $names } están en pausa
+}
+summary-slow = { $count ->
+    [one] { $names } va lento
+   *[other] { $names } van lentos
+}
+summary-cut-off = { $count ->
+    [one] { $names } está aislado de { $others }
+   *[other] { $names } están aislados de { $others }
+}
+summary-partitioned = La red está particionada
+summary-fault = Fallo activo: { $what }
+summary-fault-cut = Hay un enlace cortado
+summary-fault-one-way = Hay un enlace cortado en un sentido
+summary-fault-loss = Se pierden mensajes
+summary-fault-latency = Los mensajes se retrasan
+summary-fault-disk-stalled = Hay un disco bloqueado
+summary-fault-disk-full = Hay un disco lleno
+summary-fault-clock-offset = Un reloj va mal
+summary-fault-clock-drift = Un reloj tiene deriva
+summary-fault-traffic-spike = Hay un pico de tráfico

@@ -1,0 +1,73 @@
+//! Describes the active faults in words, such as "b2 and b3 are paused".
+
+use netsplit_lab::i18n::text::{lookup, translate, translate_count};
+use netsplit_lab::present::frame::NodeStatus;
+use netsplit_lab::{Band, FaultBlock, Frame, LinkFrame, NodeFrame};
+
+/// The most nodes that a sentence lists by name.
+const MAX_NAMES: usize = 4;
+
+/// Returns a sentence for each kind of trouble in `frame`. `faults` are the active ones, and `bands` may report failures
+/// inside a node, such as a hung container.
+pub fn fault_sentences(frame: &Frame, faults: &[FaultBlock], bands: &[Band]) -> Vec<String> {
+    let names = |is_included: &dyn Fn(&NodeFrame) -> bool| -> Vec<&str> {
+        frame.nodes.iter().filter(|node| is_included(node)).map(|node| node.name.as_str()).collect()
+    };
+    let mut sentences = Vec::new();
+    // The kinds of fault whose effect the frame shows.
+    let mut described = Vec::new();
+    for partition in &frame.partitions {
+        let servers = |side: &Vec<u32>| names(&|node| !node.client && side.contains(&node.id));
+        let sides: Vec<_> = partition.sides.iter().map(servers).collect();
+        sentences.push(match &sides[..] {
+            [a, b] if !a.is_empty() && !b.is_empty() => {
+                let (few, many) = if a.len() <= b.len() { (a, b) } else { (b, a) };
+                let args = [("count", few.len().to_string()), ("names", list(few)), ("others", list(many))];
+                translate("summary-cut-off", &args)
+            }
+            _ => translate("summary-partitioned", &[]),
+        });
+        described.push("partition");
+    }
+    let is_slow = |node: &NodeFrame| node.badges.iter().any(|(kind, _)| kind == "slow");
+    for (kind, id, nodes) in [
+        ("crash", "summary-down", names(&|node| node.status() == NodeStatus::Crashed)),
+        ("pause", "summary-paused", names(&|node| node.status() == NodeStatus::Paused)),
+        ("slow", "summary-slow", names(&is_slow)),
+    ] {
+        if !nodes.is_empty() {
+            sentences.push(translate(id, &[("count", nodes.len().to_string()), ("names", list(&nodes))]));
+            described.push(kind);
+        }
+    }
+    for fault in faults.iter().filter(|fault| !described.contains(&fault.kind.as_str())) {
+        let target = fault.label.strip_prefix(&fault.name()).map(str::trim).filter(|it| *it != "all");
+        let sentence = lookup(&format!("summary-fault-{}", fault.kind.replace('_', "-")));
+        let sentence = match (sentence, target) {
+            (Some(what), None | Some("")) => what,
+            (Some(what), Some(target)) => format!("{what} ({target})"),
+            (None, _) => translate("summary-fault", &[("what", fault.label.clone())]),
+        };
+        if !sentences.contains(&sentence) {
+            sentences.push(sentence);
+        }
+    }
+    let is_active =
+        |band: &&Band| band.lane == "process_faults" && (band.from..=band.to).contains(&frame.time);
+    sentences.extend(bands.iter().filter(is_active).map(|band| band.label.clone()));
+    if sentences.is_empty() && frame.links.iter().any(LinkFrame::is_cut) {
+        sentences.push(translate("summary-fault-cut", &[]));
+    }
+    sentences
+}
+
+/// Lists nodes by name, or counts them if there are many.
+fn list(names: &[&str]) -> String {
+    match names {
+        _ if names.len() > MAX_NAMES => translate_count("count-nodes", names.len() as u64),
+        [] | [_] => names.concat(),
+        [first @ .., last] => {
+            translate("summary-list", &[("first", first.join(", ")), ("last", (*last).to_owned())])
+        }
+    }
+}

@@ -1,0 +1,120 @@
+//! The Guarantees menu, which also has everything that a narrow status line leaves out.
+
+use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::stage::Snapshot;
+use netsplit_lab::{FaultType, Grade, capabilities_of};
+use yew::prelude::*;
+
+use super::availability::availability;
+use super::model::{Guarantee, OperationCounts, Status, Tone};
+use super::view::{active_faults, can_edit, can_heal};
+use crate::compare::model::CompareMsg;
+use crate::msg::Msg;
+use crate::run::actions::RunMsg;
+use crate::run::model::Run;
+use crate::run::session::panels::operation_counts;
+use crate::sheets::model::{Sheet, SheetMsg};
+use crate::shell::menu::{MenuBody, group_heading, item, item_list, separator, with_key};
+use crate::shell::model::Ui;
+use crate::stage::counters::counters;
+use crate::widgets::dom::{El, el, fragment};
+
+/// Renders the menu. A screen with checks of its own passes their items as `screen_items`.
+pub fn guarantees_menu(
+    run: &Run,
+    ui: &Ui,
+    snapshot: &Snapshot,
+    screen_items: Option<El>,
+    dispatch: &Callback<Msg>,
+) -> MenuBody {
+    let second_run = run.session.as_ref().and_then(|session| session.second_run());
+    let second_run = second_run.filter(|_| screen_items.is_none()).map(|second| second.experiment());
+    let snapshot = Some(snapshot).filter(|_| screen_items.is_none() && second_run.is_none());
+    let has_clients =
+        run.session.as_ref().is_some_and(|session| session.experiment().instance().has_clients());
+    let run_items = |items: Option<El>, index: usize, counts: &OperationCounts| {
+        let heading = second_run.map(|_| translate("summary-run", &[("run", ["A", "B"][index].to_owned())]));
+        fragment()
+            .child(heading.map(group_heading))
+            .child(items.unwrap_or_else(|| guarantee_items(&run.guarantees[index].list, ui, dispatch)))
+            .child(separator())
+            .child(has_clients.then(|| availability_item(counts)))
+    };
+    let action = |icon_id, label, msg: Msg| item(icon_id, label).emit_on_click(dispatch, msg);
+    let offers_trade_offs = run.panels.consistency.is_some()
+        && can_edit(run, ui)
+        && !capabilities_of(&run.scenario).has_slow_events;
+    let trade_offs = offers_trade_offs.then(|| {
+        let open = SheetMsg::Open(Some(Sheet::Cap(latest_partition(run))));
+        with_key(action("i-compare", raw_message("verdict-cost"), open.into()), "G")
+    });
+    let faults = active_faults(run).map(|text| {
+        let faults = item("i-bolt", text);
+        if can_heal(run, ui) {
+            faults.emit_on_click(dispatch, RunMsg::HealAll).child(action_label("summary-heal"))
+        } else {
+            faults.attr("aria-disabled", true)
+        }
+    });
+    let items = run_items(screen_items, 0, &run.panels.operations)
+        .child(second_run.map(|second| run_items(None, 1, &operation_counts(second, second.startup()))))
+        .child(faults)
+        .child(
+            second_run
+                .map(|_| action("i-fork", raw_message("compare-part"), CompareMsg::GoToDivergence.into())),
+        )
+        .child(trade_offs);
+    let is_code = run.screen_layout.grades_requirements;
+    let title = translate(if is_code { "summary-requirements" } else { "summary-guarantees" }, &[]);
+    let content = el("div").class("guarantees").child(item_list(&title, items)).child(snapshot.map(counters));
+    MenuBody { title, detail: Some(translate("summary-until-playhead", &[])), content }
+}
+
+/// Renders the guarantees with their grades, followed by the violated properties that are not guaranteed.
+pub fn guarantee_items(list: &[Guarantee], ui: &Ui, dispatch: &Callback<Msg>) -> El {
+    let entry = |guarantee: &Guarantee| {
+        let Guarantee { statement, violation, finding, grade, .. } = guarantee;
+        let (title, subtitle) =
+            if statement.is_empty() { (violation, statement) } else { (statement, violation) };
+        let note = |text: &String| (!text.is_empty()).then(|| el("small").child(text));
+        let label = fragment()
+            .child(title)
+            .child(note(subtitle))
+            .child(note(finding).filter(|_| *grade != Grade::Kept));
+        let entry = status_item(&Status::new(*grade, String::new()), label);
+        let grade = el("em").child(guarantee.grade_in_words());
+        match guarantee.why.clone().filter(|_| ui.options.editable) {
+            Some(why) => entry.emit_on_click(dispatch, why).child(grade.child(action_label("verdict-why"))),
+            None => entry.attr("aria-disabled", true).child(grade),
+        }
+    };
+    let group =
+        |is_promised: bool| list.iter().filter(move |it| (it.grade != Grade::NeverPromised) == is_promised);
+    let note = |id| group_heading(translate(id, &[]));
+    fragment()
+        .child(group(true).next().is_none().then(|| note("summary-no-guarantees")))
+        .children(group(true).map(entry))
+        .child(group(false).next().map(|_| note("summary-unpromised-group")))
+        .children(group(false).map(entry))
+}
+
+fn status_item(status: &Status, label: El) -> El {
+    item(status.icon, label).attr("data-tone", status.tone.css_class())
+}
+
+fn action_label(id: &'static str) -> El {
+    el("b").class("menu-action").child(raw_message(id))
+}
+
+fn availability_item(counts: &OperationCounts) -> El {
+    let status = availability(counts);
+    let figures = (status.tone == Tone::Warn).then(|| el("small").child(&status.detail));
+    let label = fragment().child(raw_message("summary-availability")).child(figures);
+    status_item(&status, label).attr("aria-disabled", true).child(el("em").child(&status.text))
+}
+
+/// The index, among the partitions, of the last one that started at or before the playhead.
+fn latest_partition(run: &Run) -> usize {
+    let started_faults = run.panels.faults.iter().filter(|fault| fault.from <= run.panels.now);
+    started_faults.filter(|fault| fault.fault_type() == Some(FaultType::Partition)).count().saturating_sub(1)
+}

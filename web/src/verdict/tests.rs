@@ -1,0 +1,109 @@
+//! Tests of the status line's sentences.
+
+use netsplit_lab::{Band, Experiment, FaultBlock, Frame, Grade, NodeFrame, PartitionFrame, gallery};
+
+use super::availability::availability;
+use super::faults::fault_sentences;
+use super::guarantees::Refresh;
+use super::model::{Guarantees, OperationCounts, Tone, is_violation};
+
+const SECOND: u64 = 1_000_000_000;
+
+fn open(id: &str) -> Experiment {
+    let scenario = netsplit_lab::load(gallery::document(id).expect("a story")).expect("a valid document");
+    Experiment::open(&scenario).expect("a valid scenario")
+}
+
+/// Moves to `time`, refreshes the guarantees as the page does, and returns the line's first part.
+fn line_at(
+    guarantees: &mut Guarantees,
+    run: &mut Experiment,
+    time: u64,
+    is_moving: bool,
+) -> (String, String) {
+    run.seek(time);
+    run.run_checker(u64::MAX);
+    let refresh = Refresh { run_index: 0, is_moving, is_menu_open: false, clock: || 0.0 };
+    guarantees.refresh(run, run.checks().consistency().as_ref(), refresh);
+    let status = guarantees.status(false);
+    (status.text, status.detail)
+}
+
+#[test]
+fn a_violation_is_named_at_once_during_playback_and_is_gone_after_a_rewind() {
+    let (mut guarantees, mut run) = (Guarantees::default(), open("acknowledged-then-gone"));
+    assert_eq!(line_at(&mut guarantees, &mut run, 4 * SECOND, true).0, "Both guarantees hold");
+    assert!(line_at(&mut guarantees, &mut run, 10 * SECOND, true).0.starts_with("Stale read at 9.1"));
+    let (text, grade) = line_at(&mut guarantees, &mut run, 20 * SECOND, true);
+    assert_eq!((&*text, &*grade), ("Acknowledged writes were lost", "Not guaranteed with these settings"));
+    assert!(guarantees.main_violation().is_some_and(|it| it.why.is_some()));
+    assert_eq!(line_at(&mut guarantees, &mut run, 4 * SECOND, true).0, "Both guarantees hold");
+}
+
+#[test]
+fn undecided_guarantees_are_not_said_to_hold() {
+    let (text, detail) = line_at(&mut Guarantees::default(), &mut open("minority-leader"), 0, false);
+    assert_eq!((&*text, &*detail), ("No violations so far", "3 guarantees are undecided"));
+}
+
+#[test]
+fn the_line_agrees_with_the_report() {
+    for id in ["minority-leader", "disk-loss", "no-quorum", "fast-clock", "broken-leak", "drift-apart"] {
+        let (mut guarantees, mut run) = (Guarantees::default(), open(id));
+        let end = run.duration();
+        let (text, _) = line_at(&mut guarantees, &mut run, end, false);
+        let verdicts = run.report().verdicts;
+        let has_grade = |grade| verdicts.iter().any(|it| it.grade() == grade);
+        let is_violated = verdicts.iter().any(|it| it.promised && is_violation(it.grade()));
+        assert!(!text.contains("hold") || !(is_violated || has_grade(Grade::Undecided)), "{id}: {text}");
+        assert_eq!(guarantees.status(false).tone == Tone::Bad, has_grade(Grade::Broken), "{id}: {text}");
+    }
+}
+
+#[test]
+fn failing_and_overdue_requests_get_a_sentence_without_counts() {
+    let status = |window_ok, window_failed, window_overdue, covers_whole_run| {
+        let counts = OperationCounts { window_ok, window_failed, window_overdue, ..Default::default() };
+        let status = availability(&OperationCounts { ok: 10, covers_whole_run, ..counts });
+        (status.tone == Tone::Warn, status.text)
+    };
+    let warning = |text: &str| (true, text.to_owned());
+    assert_eq!(status(0, 0, 0, false), (false, "No request finished in the last second".to_owned()));
+    assert_eq!(status(1, 0, 0, false), (false, "All requests succeeded in the last second".to_owned()));
+    assert_eq!(status(6, 4, 0, false), warning("40% of requests failed in the last second"));
+    assert_eq!(status(0, 1, 0, false), warning("All requests failed in the last second"));
+    assert_eq!(status(0, 0, 1, false), warning("No request was answered in the last second"));
+    assert_eq!(status(735, 0, 1, false), warning("1 request is overdue"));
+    assert_eq!(status(735, 1, 245, false), warning("Some requests are overdue"));
+    // 0.1% must not be rounded to 0%.
+    assert_eq!(status(999, 1, 0, true), warning("0.1% of requests failed in this run"));
+}
+
+#[test]
+fn faults_are_described_in_words() {
+    let describe = |statuses: &[&str], sides: &[&[u32]], faults: &[FaultBlock], bands: &[Band]| {
+        let node = |(id, status): (u32, &&str)| NodeFrame {
+            id,
+            name: format!("n{id}"),
+            status: (*status).to_owned(),
+            ..NodeFrame::default()
+        };
+        let partition = PartitionFrame { fault: 0, sides: sides.iter().map(|side| side.to_vec()).collect() };
+        let frame = Frame {
+            nodes: (1..).zip(statuses).map(node).collect(),
+            partitions: (!sides.is_empty()).then_some(partition).into_iter().collect(),
+            ..Frame::default()
+        };
+        fault_sentences(&frame, faults, bands).join(". ")
+    };
+    assert_eq!(describe(&["up"], &[], &[], &[]), "");
+    assert_eq!(describe(&["crashed", "paused", "paused"], &[], &[], &[]), "n1 is down. n2 and n3 are paused");
+    assert_eq!(describe(&["crashed"; 5], &[], &[], &[]), "5 nodes are down");
+    assert_eq!(describe(&["up"; 3], &[&[2, 3], &[1]], &[], &[]), "n1 is cut off from n2 and n3");
+    assert_eq!(describe(&["up"; 3], &[&[1], &[2], &[3]], &[], &[]), "The network is partitioned");
+    let mut cut = FaultBlock { kind: "cut".into(), ..FaultBlock::default() };
+    cut.label = format!("{} n1<>n2", cut.name());
+    assert_eq!(describe(&[], &[], &[cut], &[]), "A link is cut (n1<>n2)");
+    let hung = Band { lane: "process_faults".into(), label: "web is hung".into(), ..Band::default() };
+    assert_eq!(describe(&[], &[], &[], &[hung]), "web is hung");
+}
