@@ -1,4 +1,4 @@
-// The verdict under the stage, the stop at a violation, and why it is one.
+// The status line, the stop at a violation, and why it is one.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -6,6 +6,7 @@ import { axe } from './axe.mjs';
 import { shot, suite } from './support.mjs';
 
 const site = suite();
+const NO_VIOLATION = /^(Both guarantees hold|No violations so far)$/;
 const audit = async (page) => assert.deepEqual((await axe(page)).map((found) => found.id), []);
 const stopped = (page) => page.locator('.clock small').filter({ hasText: 'paused at a violation' }).waitFor({ timeout: 30_000 });
 /** To the first mark on the lane of violations, once the whole run is there. */
@@ -21,15 +22,13 @@ test('a stale read that nobody ruled out does not stop the run; it is explained,
   // n1 is cut off by hand together with a client, and goes on acknowledging; n2 takes over.
   const { page, context, errors } = await site.open('?scenario=acknowledged-then-gone&autoplay=0');
   const verdict = page.getByRole('region', { name: 'Verdict' });
-  await verdict.getByText('No violation in this run').waitFor();
-  await verdict.getByText(/^[\d,]+ operations checked/).waitFor();
+  await verdict.getByText(NO_VIOLATION).waitFor();
   await page.getByRole('slider', { name: 'Speed' }).fill('860');
   await page.locator('body').press('Space');
   await page.locator('.clock small').filter({ hasText: 'end of the run' }).waitFor({ timeout: 30_000 });
   // What the story is about is told, in sober colours: none of it was promised.
-  await verdict.getByText(/^\d+ acknowledged writes were lost$/).waitFor();
-  await verdict.getByText(/^At 15\.\d+ s: k\d+ = c1:\d+, .* more\.$/).waitFor();
-  await verdict.getByText('not guaranteed').first().waitFor();
+  await verdict.getByText('Acknowledged writes were lost').waitFor();
+  await verdict.getByText('Not guaranteed with these settings').waitFor();
   assert.equal(await page.locator('.verdict .alarm').count(), 0);
   assert.equal(await page.locator('.vmark:not(.never)').count(), 0);
   assert.ok(await page.locator('.vmark.never').count() > 1);
@@ -57,7 +56,7 @@ test('a stale read that nobody ruled out does not stop the run; it is explained,
   await drawing.getByRole('button').first().click();
   await page.waitForFunction((at) => Number(document.querySelector('[data-time]').dataset.time) < at, at);
   const begun = await time(page);
-  await verdict.getByText('No violation in this run').waitFor();
+  await verdict.getByText(NO_VIOLATION).waitFor();
   await page.locator('.wbtn').nth(1).click();
   await page.waitForFunction((begun) => Number(document.querySelector('[data-time]').dataset.time) > begun, begun);
   await why.getByRole('button', { name: /^Go to operation 1 at / }).click();
@@ -71,7 +70,7 @@ test('a stale read that nobody ruled out does not stop the run; it is explained,
   // Back before it there was nothing to explain; the mark on the time line leads there again.
   await page.getByRole('slider', { name: 'Timeline' }).focus();
   await page.keyboard.press('Home');
-  await verdict.getByText('No violation in this run').waitFor();
+  await verdict.getByText(NO_VIOLATION).waitFor();
   await page.locator('.vbtn').first().click();
   await page.waitForFunction((at) => Number(document.querySelector('[data-time]').dataset.time) === at, at);
   await verdict.getByText(/^Stale read at/).waitFor();
@@ -101,7 +100,7 @@ test('taking the cause out makes the run, and its verdict, anew', async () => {
   await page.locator('.fbtn').first().focus();
   await page.keyboard.press('Delete');
   const verdict = page.getByRole('region', { name: 'Verdict' });
-  await verdict.getByText('No violation in this run').waitFor();
+  await verdict.getByText(NO_VIOLATION).waitFor();
   assert.equal(await page.locator('.vbtn').count(), 0);
   await page.keyboard.press('Control+z');
   await verdict.getByText(/^Stale read at/).waitFor();
@@ -163,19 +162,33 @@ test('what is typed at one node is read at another, and travels in the link', as
   errors.none();
 });
 
-test('on a phone a touch tells all of a cell, and a scenario says at first what it is about', async () => {
+test('on a phone the menu has what the status line leaves out, and a scenario says at first what it is about', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0', { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
-  const toast = page.locator('.toast');
   const notes = page.getByRole('note', { name: 'Notes' });
   assert.match(await notes.innerText(), /^At 5 s a network partition/);
   await notes.getByRole('button', { name: 'Close the notes' }).tap();
   await notes.waitFor({ state: 'detached' });
-  await page.locator('.verdict .whole').first().tap();
-  await toast.getByText(/^No violation in this run\. \d+ operations checked(\. \d+ others? may have taken effect)?\.$/).waitFor();
-  await toast.getByRole('button', { name: 'Close' }).tap();
-  await toast.waitFor({ state: 'detached' });
-  // In a sentence that has no room in one line nothing is left out.
-  const cut = await page.locator('.verdict p span').evaluateAll((all) => all.filter((words) => words.checkVisibility() && words.scrollHeight > words.clientHeight + 1).length);
-  assert.equal(cut, 0);
+  await page.getByRole('button', { name: 'All 3 guarantees hold' }).tap();
+  const menu = page.getByRole('dialog', { name: 'Guarantees' });
+  await menu.getByText('Highest term').waitFor();
+  assert.equal(await menu.getByText('Holds', { exact: true }).count(), 3);
+  await audit(page);
+  assert.equal((await page.locator('.verdict').boundingBox()).height, 44);
+  errors.none();
+});
+
+test('the status line names a violation, its grade and the faults, and its menu explains them', async () => {
+  const { page, errors } = await site.open('?scenario=disk-loss&autoplay=0');
+  const verdict = page.getByRole('region', { name: 'Verdict' });
+  await page.getByRole('slider', { name: 'Timeline' }).press('End');
+  await verdict.getByText('Assumption not met: a disk failed').waitFor();
+  await verdict.getByText('n1 and n2 are down').waitFor({ state: 'attached' });
+  assert.equal((await verdict.boundingBox()).height, 40);
+  await verdict.getByRole('button', { name: 'An acknowledged write was lost' }).click();
+  const menu = page.getByRole('dialog', { name: 'Guarantees' });
+  await menu.getByRole('menuitem', { name: /^The cluster eventually elects a leader.*Holds$/ }).waitFor();
+  await audit(page);
+  await menu.getByRole('menuitem', { name: /^Every read sees every write.*Show why$/ }).click();
+  await page.getByRole('region', { name: 'Why is this a violation?' }).waitFor();
   errors.none();
 });

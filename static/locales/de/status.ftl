@@ -15,6 +15,7 @@ summary-undecided = { $count ->
 }
 summary-no-guarantees = Keine Garantien bei diesen Einstellungen
 summary-lost-writes = { $count ->
+    [0] Bestätigte Daten gingen verloren
     [one] Ein bestätigter Write ging verloren
    *[other] Bestätigte Writes gingen verloren
 }
@@ -28,6 +29,7 @@ summary-unpromised = Bei diesen Einstellungen nicht garantiert
 summary-excused = { $cause ->
     [disk] Annahme nicht erfüllt: Eine Platte fiel aus
     [crash] Annahme nicht erfüllt: Ein Knoten stürzte ab
+    [power] Annahme nicht erfüllt: Der Strom fiel aus
     [pause] Annahme nicht erfüllt: Ein Prozess war pausiert
     [partition] Annahme nicht erfüllt: Das Netz war partitioniert
     [loss] Annahme nicht erfüllt: Nachrichten gingen verloren
@@ -36,6 +38,7 @@ summary-excused = { $cause ->
    *[other] Annahme nicht erfüllt
 }
 summary-assumes = Annahmen: { $what }.
+summary-live-threshold = Fehlschläge verletzen dies nur, wenn länger als 10 s keine Anfrage gelingt.
 summary-guarantees = Garantien
 summary-requirements = Anforderungen
 summary-until-playhead = im bisherigen Lauf
@@ -111,3 +114,4 @@ summary-fault-disk-full = Eine Platte ist voll
 summary-fault-clock-offset = Eine Uhr geht falsch
 summary-fault-clock-drift = Eine Uhr driftet
 summary-fault-traffic-spike = Es gibt eine Lastspitze
+summary-fault-chaos = Zufällige Störungen werden ausgelöst

@@ -16,7 +16,9 @@ summary-undecided = { $count ->
    *[other] { $count } guarantees are undecided
 }
 summary-no-guarantees = No guarantees with these settings
+# The count is 0 if it is unknown.
 summary-lost-writes = { $count ->
+    [0] Acknowledged data was lost
     [one] An acknowledged write was lost
    *[other] Acknowledged writes were lost
 }
@@ -31,6 +33,7 @@ summary-unpromised = Not guaranteed with these settings
 summary-excused = { $cause ->
     [disk] Assumption not met: a disk failed
     [crash] Assumption not met: a node crashed
+    [power] Assumption not met: a machine lost power
     [pause] Assumption not met: a process was paused
     [partition] Assumption not met: the network was partitioned
     [loss] Assumption not met: messages were lost
@@ -39,6 +42,7 @@ summary-excused = { $cause ->
    *[other] Assumption not met
 }
 summary-assumes = Assumptions: { $what }.
+summary-live-threshold = Failed requests violate this only if none succeeds for more than 10 s.
 summary-guarantees = Guarantees
 summary-requirements = Requirements
 summary-until-playhead = in the run so far
@@ -114,3 +118,4 @@ summary-fault-disk-full = A disk is full
 summary-fault-clock-offset = A clock is wrong
 summary-fault-clock-drift = A clock is drifting
 summary-fault-traffic-spike = There is a traffic spike
+summary-fault-chaos = Random faults are being injected

@@ -15,6 +15,7 @@ summary-undecided = { $count ->
 }
 summary-no-guarantees = Sin garantías con estos ajustes
 summary-lost-writes = { $count ->
+    [0] Se perdieron datos confirmados
     [one] Se perdió una escritura confirmada
    *[other] Se perdieron escrituras confirmadas
 }
@@ -28,6 +29,7 @@ summary-unpromised = No se garantiza con estos ajustes
 summary-excused = { $cause ->
     [disk] Supuesto no cumplido: falló un disco
     [crash] Supuesto no cumplido: se cayó un nodo
+    [power] Supuesto no cumplido: hubo un corte de corriente
     [pause] Supuesto no cumplido: se pausó un proceso
     [partition] Supuesto no cumplido: la red se particionó
     [loss] Supuesto no cumplido: se perdieron mensajes
@@ -36,6 +38,7 @@ summary-excused = { $cause ->
    *[other] Supuesto no cumplido
 }
 summary-assumes = Supuestos: { $what }.
+summary-live-threshold = Las peticiones fallidas solo violan esto si ninguna tiene éxito durante más de 10 s.
 summary-guarantees = Garantías
 summary-requirements = Requisitos
 summary-until-playhead = en lo que va de ejecución
@@ -111,3 +114,4 @@ summary-fault-disk-full = Hay un disco lleno
 summary-fault-clock-offset = Un reloj va mal
 summary-fault-clock-drift = Un reloj tiene deriva
 summary-fault-traffic-spike = Hay un pico de tráfico
+summary-fault-chaos = Se inyectan fallos aleatorios

@@ -315,7 +315,7 @@ pub fn comparison_verdict(
         .child(icon("i-fork", "i16"))
         .child(raw_message("compare-part"));
     let result = el("div").class("status-result").child(summary_button(ui, dispatch, runs));
-    Some(line().child(result).child(faults_part(run, ui, None, dispatch)).child(divergence))
+    Some(line().child(result).child(faults_part(run, ui, None, false, dispatch)).child(divergence))
 }
 
 #[cfg(test)]

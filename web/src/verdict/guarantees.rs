@@ -31,6 +31,8 @@ const SLOW_CHECK_MS: f64 = 100.0;
 const LONG_STALL: u64 = 10_000_000_000;
 /// The id of the promise that no acknowledged write is lost.
 const DURABLE: &str = "durable";
+/// The id of the promise that requests are eventually answered.
+const LIVE: &str = "live";
 
 /// The circumstances of a refresh.
 #[derive(Clone, Copy)]
@@ -208,9 +210,11 @@ impl<'a> Marks<'a> {
             id: DURABLE.to_owned(),
             promised: it.grade != Grade::NeverPromised,
             grade: it.grade,
+            number: results.iter().find(|it| it.id == DURABLE).map_or(0, |it| it.number),
             sentence: it.sentence,
             ..CheckResult::default()
         });
+        let has_failures = self.experiment.tally().failed > 0;
         let mut list = Vec::new();
         for result in results.iter().filter(|it| lost.is_none() || it.id != DURABLE).chain(&lost) {
             let declared = promises.iter().find(|it| it.id == result.id);
@@ -226,7 +230,13 @@ impl<'a> Marks<'a> {
                     None => String::new(),
                 },
                 grade: result.grade,
-                finding: result.sentence.clone(),
+                finding: match result.grade {
+                    Grade::Kept if result.id == LIVE && has_failures => {
+                        translate("summary-live-threshold", &[])
+                    }
+                    Grade::Kept => String::new(),
+                    _ => result.sentence.clone(),
+                },
                 ..Guarantee::default()
             };
             if result.promised && guarantee.statement.is_empty() && declared.is_some() {
@@ -292,7 +302,7 @@ impl<'a> Marks<'a> {
         guarantee.violation = match (anomaly, mark, outcome) {
             _ if is_loss => translate_count("summary-lost-writes", result.number),
             (Some(anomaly), ..) => anomaly.title.clone(),
-            (_, None, _) if result.id == "live" => translate("summary-stalled", &[]),
+            (_, None, _) if result.id == LIVE => translate("summary-stalled", &[]),
             (_, None, Some(outcome)) => outcome,
             (_, None, None) => translate("summary-violated", &[("what", result.title.clone())]),
             (_, Some(mark), outcome) => {
@@ -339,6 +349,7 @@ impl<'a> Marks<'a> {
 fn common_cause(faults: &[FaultBlock]) -> &'static str {
     let mut causes = faults.iter().map(|fault| match fault.kind.as_str() {
         "disk_lost" | "disk_stalled" => "disk",
+        "crash" if fault.name() == translate("fault-crash-host", &[]) => "power",
         "crash" | "unsynced_lost" => "crash",
         "pause" => "pause",
         "partition" => "partition",

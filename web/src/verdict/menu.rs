@@ -77,10 +77,7 @@ pub fn guarantee_items(list: &[Guarantee], ui: &Ui, dispatch: &Callback<Msg>) ->
         let (title, subtitle) =
             if statement.is_empty() { (violation, statement) } else { (statement, violation) };
         let note = |text: &String| (!text.is_empty()).then(|| el("small").child(text));
-        let label = fragment()
-            .child(title)
-            .child(note(subtitle))
-            .child(note(finding).filter(|_| *grade != Grade::Kept));
+        let label = fragment().child(title).child(note(subtitle)).child(note(finding));
         let entry = status_item(&Status::new(*grade, String::new()), label);
         let grade = el("em").child(guarantee.grade_in_words());
         match guarantee.why.clone().filter(|_| ui.options.editable) {

@@ -1,16 +1,17 @@
 //! Tests of the status line's sentences.
 
-use netsplit_lab::{Band, Experiment, FaultBlock, Frame, Grade, NodeFrame, PartitionFrame, gallery};
+use netsplit_lab::{Band, Experiment, FaultBlock, Frame, Grade, NodeFrame, PartitionFrame};
 
 use super::availability::availability;
 use super::faults::fault_sentences;
 use super::guarantees::Refresh;
 use super::model::{Guarantees, OperationCounts, Tone, is_violation};
+use crate::navigation::request::{OpenRequest, from_gallery};
 
 const SECOND: u64 = 1_000_000_000;
 
 fn open(id: &str) -> Experiment {
-    let scenario = netsplit_lab::load(gallery::document(id).expect("a story")).expect("a valid document");
+    let OpenRequest::Scenario(scenario) = from_gallery(id) else { panic!("{id} is not in the gallery") };
     Experiment::open(&scenario).expect("a valid scenario")
 }
 

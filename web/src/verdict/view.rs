@@ -66,8 +66,9 @@ pub fn single_run_line(
         .child(summary)
         .child((!status.detail.is_empty()).then(|| el("p").class("status-grade").child(&status.detail)))
         .child(why.map(|button| button.class("btn sm solid status-why").child(raw_message("verdict-why"))));
+    let invites = requests.is_none() && violation.is_none();
     let requests = requests.map(|it| el("p").class("status-requests").child(status_icon(&it)).child(it.text));
-    line().child(result).child(faults_part(run, ui, requests, dispatch))
+    line().child(result).child(faults_part(run, ui, requests, invites, dispatch))
 }
 
 /// Starts the root of a status line.
@@ -87,11 +88,11 @@ pub fn status_icon(status: &Status) -> El {
     fragment().child(icon(status.icon, status.tone.css_class()))
 }
 
-/// Renders the active faults and the button that heals them, below the sentence about `requests`.
-pub fn faults_part(run: &Run, ui: &Ui, requests: Option<El>, dispatch: &Callback<Msg>) -> El {
+/// Renders the active faults and the button that heals them, below the sentence about `requests`. Without faults, it
+/// says how to inject one if it `invites`.
+pub fn faults_part(run: &Run, ui: &Ui, requests: Option<El>, invites: bool, dispatch: &Callback<Msg>) -> El {
     let faults = active_faults(run).unwrap_or_else(|| {
-        let is_calm = requests.is_none() && run.guarantees[0].main_violation().is_none();
-        if !is_calm || !can_edit(run, ui) || ui.presenting || ui.sheet.is_some() || run.is_comparing() {
+        if !invites || !can_edit(run, ui) || ui.presenting || ui.sheet.is_some() {
             return translate("summary-no-faults", &[]);
         }
         let id = if run.screen_layout.replaces_map { "summary-invite-card" } else { "summary-invite" };
