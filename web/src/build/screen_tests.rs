@@ -1,7 +1,7 @@
 //! The cards, the status line, the charts' headings and the timeline show the same figures for the same moment.
 
+use netsplit_lab::Experiment;
 use netsplit_lab::scenario::Compare;
-use netsplit_lab::{Experiment, Frame};
 use serde_json::{Value, json};
 
 use super::map::card::subtitle;

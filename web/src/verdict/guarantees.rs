@@ -311,10 +311,11 @@ impl<'a> Marks<'a> {
                 translate(id, &[("what", what), ("time", format::time(mark.time))])
             }
         };
-        // A violated guarantee comes first. After that, what clients saw is easier to understand than an invariant.
+        // A violated guarantee comes first. After that, what clients saw is easier to understand than an invariant. A loss
+        // without a mark must not hide the anomaly at which playback has paused.
         let merits = [
             result.grade == Grade::Broken,
-            is_loss,
+            is_loss && guarantee.why.is_some(),
             result.grade == Grade::AssumptionBroken && !is_stall,
             anomaly.is_some(),
             guarantee.why.is_some(),

@@ -1,8 +1,8 @@
 //! Tests that a shared link shows the recipient exactly what the sender saw.
 
 use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::default_scenario;
 use netsplit_lab::scenario::{Compare, Decoded, Duration, Fault, Mode, Scenario, Target, decode};
-use netsplit_lab::{Frame, default_scenario};
 
 use super::Session;
 use super::document::LinkTarget;
