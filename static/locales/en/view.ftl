@@ -423,7 +423,7 @@ fault-to-end = the end of the run
 fault-from = Start
 fault-heal = Heal now
 fault-about = Healing ends the fault now. Removing it replays the run as if the fault had never happened.
-fault-chaos = This fault was generated at random from the scenario's chaos settings and the seed.
+inspector-chaos = This fault was generated at random from the scenario's chaos settings and the seed.
 fault-active = active
 fault-over = inactive
 fault-effect = Effect
@@ -656,20 +656,8 @@ compare-within = 99% answered within { $time }
 compare-ever = { $share } answered in total
 compare-no-values = no data
 compare-curves = Latency: { $a } in A, { $b } in B
-compare-breaches = { $count ->
-    [one] { $count } invariant violation
-   *[other] { $count } invariant violations
-}
-compare-unanswered = { $count ->
-    [one] { $count } request
-   *[other] { $count } requests
-} unanswered
-compare-answered = all requests answered
 compare-slowest = So far, the slowest 1% of requests took { $time } or more.
-compare-no-answer = No responses yet.
-compare-go = Jump to it
 compare-part = Where the runs diverge
-compare-part-about = The first event that differs.
 compare-begin = Compare two runs side by side (M)
 compare-fork = Start a new branch from this moment (F)
 

@@ -13,6 +13,7 @@ use crate::shell::menu::{MenuBody, popover};
 use crate::shell::model::{Menu, OpenMenu};
 use crate::shell::run_bar::{rename_form, run_menu, systems_menu};
 use crate::shell::top_bar::site_menu;
+use crate::verdict::menu::guarantees_menu;
 use crate::widgets::dom::{El, fragment};
 
 impl App {
@@ -31,6 +32,10 @@ impl App {
             Menu::Screen(title_id) => self
                 .view_region(Region::Menu(title_id))
                 .map(|items| MenuBody::list(raw_message(title_id), items)),
+            Menu::Guarantees => {
+                let screen_items = self.view_region(Region::Guarantees);
+                Some(guarantees_menu(run, ui, self.stage.renderer.snapshot(), screen_items, dispatch))
+            }
 
             Menu::Lookup => {
                 let initial_text = self.cx.ui.lookup_typeahead.as_deref().unwrap_or_default();

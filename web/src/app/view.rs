@@ -40,7 +40,7 @@ use crate::story::timeline::story_timeline;
 use crate::timeline::compact::compact_timeline;
 use crate::timeline::view::timeline_view;
 use crate::verdict::notices::operator_notices;
-use crate::verdict::view::verdict_bar;
+use crate::verdict::view::status_line;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::terms;
 use crate::{browser, out_of_line};
@@ -238,7 +238,7 @@ impl App {
             None => self
                 .view_region(Region::Verdict)
                 .or_else(|| two_runs.then(comparison_verdict).flatten())
-                .unwrap_or_else(|| verdict_bar(run, ui, dispatch)),
+                .unwrap_or_else(|| status_line(run, ui, self.stage.renderer.snapshot(), dispatch)),
         };
         el("div").class("status-row").child(line)
     }

@@ -51,7 +51,7 @@ pub fn view(run: &Run, dispatch: &Callback<Msg>, index: usize) -> El {
             .child(el("div").class("acts").child(heal_button).child(remove_button))
             .child(el("p").class("hint").child(raw_message("fault-about")))
     } else {
-        el("p").class("hint").child(raw_message("fault-chaos"))
+        el("p").class("hint").child(raw_message("inspector-chaos"))
     };
     let status = if is_active { raw_message("fault-active") } else { raw_message("fault-over") };
     let section = el("section")

@@ -31,7 +31,7 @@ fn open_sheet(sheets: &mut SheetData, cx: &mut Context, sheet: Option<Sheet>) {
         (None, Some(_)) => Some(".back"),
         (Some(Sheet::Sweep), None) => Some(".run-bar .sub"),
         // The other sheets are opened from the status line.
-        (Some(_), None) => Some(".verdict button"),
+        (Some(_), None) => Some(".status-summary"),
         (Some(_), Some(_)) | (None, None) => None,
     };
 }

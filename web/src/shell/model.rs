@@ -148,6 +148,8 @@ pub enum Menu {
     Speed,
     /// A screen's own menu, by the message id of its title.
     Screen(&'static str),
+    /// The status line's list of guarantees.
+    Guarantees,
 
     /// The search over systems, stories, lessons, exercises and the glossary.
     Lookup,
