@@ -1,4 +1,4 @@
-// What has to be known before the first paint: the language, and whether this is a first visit.
+// What has to be known before the first paint: the language, and whether this is the home page.
 // `cargo xtask` puts the languages and the version in.
 // @ts-check
 (() => {
@@ -26,11 +26,12 @@
   // The bar of a page that loads is for a long wait only: without a graphics processor, drawing it delays the start.
   setTimeout(() => document.querySelectorAll('.boot').forEach((frame) => frame.classList.add('boot-long')), 2000);
 
-  // What the program will show on a first visit is in the page already. Whoever opens a run of their own, or has been here,
-  // sees a plain frame until it is there.
-  const welcome = search === '?first=1' || (search === '' && kept('netsplit-known') === null);
-  if (!welcome || hash !== '' || parent !== window || history.state !== null) return;
+  // The home page is prerendered. Any other address shows a plain frame until the app has loaded.
+  const isHome = /^(\?((first=1|lang=[\w-]+)(&|$))*)?$/.test(search) && hash === '';
+  if (!isHome || parent !== window || history.state !== null) return;
   root.dataset.first = '';
+  // Reserve the height of the Continue strip (see web/src/navigation/bookmarks.rs).
+  if (kept('netsplit-last-lesson') || kept('netsplit-last-run')) root.dataset.resume = '';
   const theme = kept('netsplit-theme');
   if (theme) root.dataset.theme = theme;
 })();

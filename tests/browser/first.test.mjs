@@ -1,10 +1,10 @@
-// The first screen of each pattern: one sentence, one number, one thing to do, and the workbench behind one click.
+// The home page: its live cluster, its links, the Continue strip and its prerendered copy.
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { axe } from './axe.mjs';
 import { slowTest } from './slow.mjs';
-import { drawn, ready, shot, skip, suite } from './support.mjs';
+import { clickNode, drawn, gallery, ready, shot, skip, suite } from './support.mjs';
 
 const site = suite();
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
@@ -20,17 +20,29 @@ const SCREENS = [
   ['Load balancing', 'Six servers share the work', 'Slow b4 down', 'rising'],
 ];
 
-const heading = (page, name) => page.getByRole('heading', { level: 1, name }).waitFor();
+const heading = (page, name) => page.getByRole('heading', { level: 2, name }).waitFor();
 const time = async (page) => Number(await page.locator('[data-time]').first().getAttribute('data-time')) / 1e9;
-const analysis = (page) => page.getByRole('complementary', { name: 'Analysis' });
+const workbench = (page) => page.locator('.app:not(.story) .stage');
+const goHome = async (page) => {
+  await page.getByRole('link', { name: 'netsplit home page' }).click();
+  await heading(page, 'Six servers share the work');
+};
+
+/** Chooses a pattern by its tab, or in the menu if the tab has no room. */
+async function choosePattern(page, name) {
+  const tab = page.getByRole('tab', { name });
+  if (await tab.isVisible()) return tab.click();
+  await page.getByRole('button', { name: '3 more' }).click();
+  return page.getByRole('menuitem', { name }).click();
+}
 
 /** Waits until the number says where it goes. */
 const goes = (page, where) => page.waitForFunction(
-  (where) => document.querySelector('.watch small')?.textContent === where, where, { timeout: 15_000 });
+  (where) => document.querySelector('.live-metric small')?.textContent === where, where, { timeout: 15_000 });
 
 /** Goes on tenth by tenth of a second until it says so: it may for an instant only, which a busy machine has no picture of. */
 async function comes(page, where, tab) {
-  for (let tenths = 0; await page.locator('.watch small').textContent() !== where; tenths += 1) {
+  for (let tenths = 0; await page.locator('.live-metric small').textContent() !== where; tenths += 1) {
     assert.ok(tenths < 30, `${tab}: not ${where} within 3 s`);
     await skip(page, 1);
     await drawn(page);
@@ -44,17 +56,17 @@ const usual = (page) => page.waitForFunction(
 test('every pattern opens with one number and one thing to do, and the number answers', async () => {
   const { page, errors } = await site.open('', { first: true });
   await heading(page, 'Six servers share the work');
-  await page.waitForFunction(() => /[1-9]\d* ms/.test(document.querySelector('.watch').innerText), undefined, { timeout: 3000 });
-  const [x, y] = await page.locator('.todo .btn').boundingBox().then((box) => [box.x, box.y + box.height / 2]);
+  await page.waitForFunction(() => /[1-9]\d* ms/.test(document.querySelector('.live-metric').innerText), undefined, { timeout: 3000 });
+  const [x, y] = await page.locator('.live-action .btn').boundingBox().then((box) => [box.x, box.y + box.height / 2]);
   const node = await page.locator('.nodes [data-name=b4]').boundingBox();
   assert.ok(x > node.x && Math.abs(node.y + node.height / 2 - y) < 2, 'the button is beside its node');
   await shot(page, 'first-visit');
   for (const [tab, title, button, where] of SCREENS) {
-    await page.getByRole('tab', { name: tab }).click();
+    await choosePattern(page, tab);
     await heading(page, title);
-    assert.equal(await analysis(page).isVisible(), false);
+    assert.equal(await workbench(page).isVisible(), false);
     // The words lie over no node.
-    const hello = await page.locator('.hello p').boundingBox();
+    const hello = await page.locator('.live-intro p').boundingBox();
     for (const box of await page.locator('.nodes button').all().then((all) => Promise.all(all.map((one) => one.boundingBox())))) {
       const apart = box.x > hello.x + hello.width || box.y > hello.y + hello.height || box.x + box.width < hello.x;
       assert.ok(apart, `${tab}: a node under the words`);
@@ -63,7 +75,7 @@ test('every pattern opens with one number and one thing to do, and the number an
     await goes(page, 'steady');
     await page.getByRole('button', { name: 'Pause', exact: true }).click();
     await page.getByRole('button', { name: button }).click();
-    await page.locator('.todo.used').waitFor();
+    await page.locator('.live-action.used').waitFor();
     await comes(page, where, tab);
     await page.keyboard.press('Control+z');
     await page.getByRole('button', { name: button }).waitFor();
@@ -72,24 +84,24 @@ test('every pattern opens with one number and one thing to do, and the number an
 });
 
 for (const [device, options] of [['a desktop', {}], ['a phone', PHONE]]) {
-  test(`on ${device}, the first screen explains the slow server, and its fix lowers the latency`, async () => {
+  test(`on ${device}, the home page explains the slow server, and its fix lowers the latency`, async () => {
     const { page, errors } = await site.open('', { first: true, ...options });
-    const latency = async () => Number.parseFloat((await page.locator('.watch b').textContent()).replace(',', ''));
-    await page.getByText('A playground for distributed systems.').waitFor();
-    assert.equal(await page.getByRole('link', { name: 'Take the course' }).getAttribute('href'), '#course');
+    const latency = async () => Number.parseFloat((await page.locator('.live-metric b').textContent()).replace(',', ''));
+    await page.getByText('A playground for breaking distributed systems').waitFor();
+    assert.equal(await page.locator('.pitch a').getAttribute('href'), '#course');
     await usual(page);
     await page.getByRole('button', { name: 'Slow b4 down' }).click();
-    await page.locator('.todo.used').waitFor();
+    await page.locator('.live-action.used').waitFor();
     await skip(page, 15);
     await page.getByText('round robin still sends it every sixth request').waitFor();
-    await page.waitForFunction(() => /^(1,?\d{3}|[89]\d\d) ms/.test(document.querySelector('.watch b').textContent));
+    await page.waitForFunction(() => /^(1,?\d{3}|[89]\d\d) ms/.test(document.querySelector('.live-metric b').textContent));
     const link = page.getByRole('link', { name: 'Learn why in the course' });
-    assert.equal(await link.getAttribute('href'), '?scenario=lesson-load-balancing');
-    const [linkBox, main] = [await link.boundingBox(), await page.locator('.main').boundingBox()];
-    assert.ok(linkBox.y + linkBox.height <= main.y + main.height, 'the link is visible without scrolling');
+    assert.equal(await link.getAttribute('href'), '?scenario=lesson-load-balancing&story=1');
+    const [linkBox, main] = [await link.boundingBox(), await page.locator('.live').boundingBox()];
+    assert.ok(linkBox.y + linkBox.height <= main.y + main.height, 'the link is inside the card');
     await page.getByRole('button', { name: 'Avoid slow servers' }).click();
     await page.getByText('With the fix:').waitFor();
-    await page.locator('.hello p', { hasText: 'peak EWMA' }).waitFor({ state: 'attached' });
+    await page.locator('.live-intro p', { hasText: 'peak EWMA' }).waitFor({ state: 'attached' });
     assert.equal(await page.locator('.toast').count(), 0);
     await drawn(page);
     assert.ok(await latency() < 600, `${await latency()} ms`);
@@ -99,34 +111,141 @@ for (const [device, options] of [['a desktop', {}], ['a phone', PHONE]]) {
   });
 }
 
-test('the workbench opens around the same run, and stays', async () => {
+test('the workbench opens around the same run, and the history leads both ways', async () => {
   const { page, errors } = await site.open('', { first: true });
   await page.getByRole('button', { name: 'Slow b4 down' }).click();
-  await page.locator('.todo.used').waitFor();
-  // Time is the first screen's own.
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
+  await page.locator('[data-playing=false]').waitFor();
   const before = await time(page);
+  await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Open the workbench' }).click();
-  await analysis(page).waitFor();
-  await page.getByRole('button', { name: /^Fault: Slow node b4/ }).waitFor();
+  await workbench(page).waitFor();
   assert.equal(await time(page), before);
-  // Who works there goes on there, whatever pattern comes next.
-  await page.getByRole('tab', { name: 'Leader election' }).click();
-  await heading(page, 'Leader election');
-  assert.ok(await analysis(page).isVisible());
-  // Nobody is welcomed twice.
+  await page.goBack();
+  await page.getByRole('button', { name: 'Slow b4 down' }).waitFor();
+  await page.goForward();
+  await workbench(page).waitFor();
+  await page.reload();
+  await ready(page);
+  await page.locator('.nodes [data-name=b4][aria-label*=slow]').waitFor();
+  await goHome(page);
+  await clickNode(page.locator('.nodes [data-name=b2]'));
+  await workbench(page).waitFor();
+  // The workbench has a stage of its own, where the wheel zooms.
+  const wheel = () => !document.querySelector('.stage canvas').dispatchEvent(new WheelEvent('wheel', { bubbles: true, cancelable: true }));
+  await page.waitForFunction(wheel);
+  errors.none();
+});
+
+test('the page scrolls over the cluster, which rests while it is out of view', async () => {
+  const { page, errors } = await site.open('', { first: true });
+  await page.locator('.home-footer').waitFor();
+  await page.locator('.stage').hover();
+  await page.mouse.wheel(0, 1000);
+  await page.waitForFunction(() => scrollY > 900);
+  await drawn(page);
+  const before = await time(page);
+  for (let frames = 0; frames < 4; frames += 1) await drawn(page);
+  assert.equal(await time(page), before);
+  await page.mouse.wheel(0, -1000);
+  await page.waitForFunction((seconds) => document.querySelector('[data-time]').dataset.time / 1e9 > seconds, before);
+  errors.none();
+});
+
+test('the counts come from the catalog, and every system is a link', async () => {
+  const { page, errors } = await site.open('', { first: true });
+  const stories = gallery().filter(({ moments }) => moments?.length);
+  await page.getByRole('link', { name: `All ${stories.length} stories` }).waitFor();
+  await page.getByText(`${gallery().filter(({ id }) => id.startsWith('lesson-')).length} lessons`).waitFor();
+  await page.getByText(/^\d+ exercises$/).waitFor();
+  assert.deepEqual((await axe(page)).map((one) => one.id), []);
+  const kafka = page.locator('.system-list').getByRole('link', { name: 'Apache Kafka' });
+  assert.equal(await kafka.getAttribute('href'), '?scenario=kafka-failover&story=1');
+  await kafka.click();
+  await page.locator('.app.story').waitFor();
+  await page.goBack();
+  // This algorithm has no story of its own.
+  await page.getByRole('link', { name: 'Maglev' }).click();
+  await workbench(page).waitFor();
+  errors.none();
+});
+
+test('Continue leads to the lesson and to the last run, also after the tab was closed', async () => {
+  const { page: earlier, context } = await site.open('', { first: true, fluent: true });
+  assert.equal(await earlier.locator('.resume').isVisible(), false);
+  await earlier.getByRole('button', { name: 'Slow b4 down' }).click();
+  await earlier.getByRole('button', { name: 'Open the workbench' }).click();
+  await usual(earlier);
+  await earlier.locator('.play').click();
+  await earlier.locator('[data-playing=false]').waitFor();
+  const pausedAt = await time(earlier);
+  await earlier.goto(`${site.server.url}?scenario=lesson-leader-crashes`);
+  await ready(earlier);
+  await earlier.close();
+
+  const page = await context.newPage();
   await page.goto(site.server.url);
   await ready(page);
-  await analysis(page).waitFor();
-  // But who asks for the start page has it.
-  await page.getByRole('link', { name: 'netsplit home page' }).click();
-  await heading(page, 'Six servers share the work');
+  const strip = page.getByRole('navigation', { name: 'Continue' });
+  await strip.getByRole('link', { name: /^Six servers share the work Your last run, paused at \d/ }).click();
+  await page.locator('.nodes [data-name=b4][aria-label*=slow]').waitFor();
+  assert.equal(await time(page), pausedAt);
+  await goHome(page);
+  await strip.getByRole('link', { name: /^Lesson 6: .* Step 1 of \d/ }).click();
+  await page.locator('.app.taught').waitFor();
+  await goHome(page);
+  await strip.getByRole('button', { name: 'Dismiss' }).click();
+  await strip.waitFor({ state: 'detached' });
+  await page.reload();
+  await ready(page);
+  assert.equal(await page.locator('.resume').isVisible(), false);
+});
+
+test('Continue works without storage, and embeds and hosted lessons leave no trace in it', async () => {
+  const { page, errors } = await site.open('?embed=1&scenario=leader-crash', { first: true });
+  for (const where of ['?scenario=lesson-cap&progress=', '']) {
+    await page.goto(site.server.url + where);
+    await ready(page);
+  }
+  assert.equal(await page.locator('.resume').isVisible(), false);
+  await page.addInitScript(() => Object.defineProperty(globalThis, 'localStorage', { get() { throw new Error('denied'); } }));
+  await page.goto(`${site.server.url}?scenario=leader-crash`);
+  await ready(page);
+  await goHome(page);
+  await page.getByRole('link', { name: /Your last run/ }).click();
+  await page.locator('.app.story').waitFor();
   errors.none();
-  const other = await site.open('', { first: true });
-  await other.page.locator('.hello').waitFor();
-  await other.page.keyboard.press('Escape');
-  await analysis(other.page).waitFor();
-  other.errors.none();
+});
+
+test("a story's link opens the story, whatever the reader did before", async () => {
+  const { page, errors } = await site.open('?scenario=leader-crash', { story: true });
+  // A workbench shortcut leaves the story. Earlier versions stored that choice.
+  await page.keyboard.press('2');
+  await workbench(page).waitFor();
+  await page.evaluate(() => localStorage.setItem('netsplit-workbench', '1'));
+  for (const [parameter, stories] of [['', 1], ['&story=0', 0], ['&first=0', 0]]) {
+    await page.goto(`${site.server.url}?scenario=minority-leader${parameter}`);
+    await ready(page);
+    assert.equal(await page.locator('.app.story').count(), stories, parameter);
+  }
+  errors.none();
+});
+
+test('a page has the top bar, stays open beneath Help, and leads back to a run if there is one', async () => {
+  const { page, errors } = await site.open('#course', { first: true });
+  const back = page.getByRole('button', { name: 'Back to the run' });
+  assert.equal(await page.locator('.pages .site [aria-current]').textContent(), 'Learn');
+  assert.equal(await back.count(), 0);
+  await page.getByRole('button', { name: 'Menu' }).click();
+  await page.getByRole('menuitem', { name: /^Help/ }).click();
+  await page.locator('.dlg').getByRole('button', { name: 'Close' }).click();
+  await page.getByRole('heading', { name: 'Distributed Systems 101' }).waitFor();
+  await goHome(page);
+  await page.getByRole('button', { name: 'Open the workbench' }).click();
+  await page.getByRole('link', { name: 'Explore', exact: true }).click();
+  await back.click();
+  await workbench(page).waitFor();
+  errors.none();
 });
 
 test('by keys alone: another pattern, its button, the workbench', async () => {
@@ -147,7 +266,7 @@ test('by keys alone: another pattern, its button, the workbench', async () => {
   await goes(page, 'falling');
   await reach('Open the workbench');
   await page.keyboard.press('Enter');
-  await analysis(page).waitFor();
+  await workbench(page).waitFor();
   assert.notEqual(await page.evaluate(() => document.activeElement.tagName), 'BODY');
   errors.none();
 });
@@ -166,12 +285,12 @@ slowTest('on a phone all of it is in sight and large enough', async () => {
     await usual(page);
     await page.getByRole('button', { name: 'Pause', exact: true }).tap();
     await page.getByRole('button', { name: button }).tap();
-    await page.locator('.todo.used').waitFor();
+    await page.locator('.live-action.used').waitFor();
     await comes(page, where, tab);
   }
   assert.deepEqual((await axe(page)).map((one) => one.id), []);
   await page.getByRole('button', { name: 'Open the workbench' }).tap();
-  await page.getByRole('navigation', { name: 'Panels' }).waitFor();
+  await workbench(page).waitFor();
   errors.none();
 });
 
@@ -183,22 +302,25 @@ const seen = (page, nodes) => page.evaluate((nodes) => {
   };
   const visible = [...document.querySelectorAll(nodes)].filter((node) => node.getBoundingClientRect().width > 0);
   const places = visible.map((node) => [node.dataset.name, middle(node)]);
-  const words = ['.hello h1', '.hello p', '.watch h2', '.todo .btn', '.todo p', '.play', '.bench', '[data-pattern=time]', '.top nav'];
-  const app = document.querySelector('.app.first');
-  const { backgroundColor, color } = getComputedStyle(app.querySelector('.top'));
+  const words = ['.live-intro h2', '.live-intro p', '.live-metric p', '.live-action .btn', '.live-action p', '.play', '.live-workbench', '[data-pattern=sharding]', '.site-search',
+    '.pitch h1', '.questions', '.way-in'];
+  const app = document.querySelector('.home');
+  const { backgroundColor, color } = getComputedStyle(app.querySelector('.site'));
   return { colours: [backgroundColor, color], places: Object.fromEntries([...places, ...words.map((one) => [one, middle(app.querySelector(one))])]) };
 }, nodes);
 
-// The picture is prerendered for three windows. In any other it is scaled, so its nodes may move a little (px).
+// The picture is prerendered for two windows. In any other it is scaled, so its nodes may move a little (px).
 for (const [colorScheme, viewport, nodeTolerance] of [
   ['light', { width: 1366, height: 768 }, 2],
   ['dark', { width: 1366, height: 650 }, 2],
   ['light', { width: 390, height: 844 }, 2],
-  ['light', { width: 1440, height: 900 }, 60],
+  ['light', { width: 1440, height: 900 }, 2],
   ['dark', { width: 1280, height: 720 }, 60],
 ]) {
   test(`what is seen before the program is there stays where it is: ${viewport.width} × ${viewport.height}, ${colorScheme}`, async () => {
     const { page, errors } = await site.page({ first: true, viewport, colorScheme });
+    // A returning visitor has the Continue strip too.
+    if (colorScheme === 'dark') await page.addInitScript(() => localStorage.setItem('netsplit-last-run', '#s=1.a\n0\n\nen\nA run'));
     let release;
     const held = new Promise((go) => { release = go; });
     await page.route(/_bg\.wasm/, async (route) => {
@@ -246,7 +368,7 @@ test('the stage is drawn when the first picture goes', async () => {
 });
 
 slowTest('who opens something else never sees the first picture', async () => {
-  for (const [where, first] of [['?scenario=minority-leader', true], ['#gallery', true], ['?embed=1', true], ['', false]]) {
+  for (const [where, first] of [['?scenario=minority-leader', true], ['#gallery', true], ['?embed=1', true], ['?first=0', true]]) {
     const { page } = await site.page({ first });
     await page.route(/_bg\.wasm/, () => {});
     await page.goto(site.server.url + where, { waitUntil: 'commit' });

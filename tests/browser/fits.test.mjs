@@ -65,11 +65,11 @@ for (const lang of ['de', 'es']) {
     });
   }
 
-  test(`a first screen's legend ends before the questions in ${lang}`, async () => {
+  test(`the home page's legend ends before its workbench button in ${lang}`, async () => {
     const { page, errors } = await site.open(`?lang=${lang}`, { ...LAPTOP, first: true });
     await page.locator('[data-pattern=leader_election]').click();
-    await page.locator('.legend.plain li').nth(6).waitFor();
-    assert.equal(await meet(page, '.legend.plain', '.asks'), false);
+    await page.locator('.live-legend li').nth(6).waitFor();
+    assert.equal(await meet(page, '.live-legend', '.live-workbench'), false);
     errors.none();
   });
 }

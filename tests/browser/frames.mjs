@@ -215,7 +215,6 @@ async function diagram(browser, url) {
   writeFileSync(file, JSON.stringify({ ...scenario, view: { speed: 0.2 } }));
   const link = execFileSync(CLI, ['link', 'encode', file]).toString().trim();
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, colorScheme: 'dark' });
-  await context.addInitScript(() => localStorage.setItem('netsplit-known', '1'));
   const page = await context.newPage();
   await page.goto(`${url}#${link.split('#')[1]}`);
   await page.waitForFunction(() => Number(document.querySelector('[data-time]')?.dataset.time) > 1e9, undefined, { timeout: 60_000 });

@@ -97,7 +97,7 @@ test('a first screen stays one, at its instant', async () => {
   const { page, errors } = await site.open('', { first: true, serviceWorker: true });
   await page.waitForFunction(() => Number(document.querySelector('[data-time]').dataset.time) > 1e9);
   await Promise.all([page.waitForEvent('load'), choice(page).selectOption('es')]);
-  await page.locator('.hello').waitFor();
+  await page.locator('#app .live-intro').waitFor();
   assert.equal(await spoken(page), 'es');
   await page.waitForFunction(() => Number(document.querySelector('[data-time]').dataset.time) > 1e9);
   errors.none();
@@ -107,7 +107,7 @@ test('the first picture has its words before the program is there', async () => 
   const { page } = await site.page({ first: true, locale: 'de-DE' });
   await page.route(/_bg\.wasm/, () => {});
   await page.goto(site.server.url, { waitUntil: 'commit' });
-  await page.locator('.boot.first[lang=de] .hello h1', { hasText: 'Server' }).waitFor();
+  await page.locator('.boot.first[lang=de] .live-intro h2', { hasText: 'Server' }).waitFor();
   assert.doesNotMatch(await page.locator('.boot.first').innerText(), /share the work|Open the workbench/);
 });
 

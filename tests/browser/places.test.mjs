@@ -9,7 +9,7 @@ const site = suite();
 
 /** Names of nodes of which some part lies under one of these. */
 const covered = (page) => page.evaluate(() => {
-  const over = [...document.querySelectorAll('.legend,.palette,.toast,.aimbar,.look,.hello,.watch')].filter((one) => one.checkVisibility());
+  const over = [...document.querySelectorAll('.legend,.palette,.toast,.aimbar,.look')].filter((one) => one.checkVisibility());
   const boxes = over.map((one) => one.getBoundingClientRect()).filter((box) => box.width > 0);
   const meets = (a, b) => a.left < b.right && a.right > b.left && a.top < b.bottom && a.bottom > b.top;
   return [...document.querySelectorAll('.nodes button')].filter((node) => boxes.some((box) => meets(node.getBoundingClientRect(), box))).map((node) => node.dataset.name);

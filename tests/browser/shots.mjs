@@ -4,7 +4,7 @@
 import { copyFileSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { BASE, ready, startBrowser, startServer } from './support.mjs';
+import { BASE, inWorkbench, ready, startBrowser, startServer } from './support.mjs';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
 const folder = join(here, 'shots');
@@ -100,9 +100,9 @@ mkdirSync(folder, { recursive: true });
 for (const [name, where, act, { first = false, ...options } = {}] of SHOTS) {
   if (wanted.length && !wanted.includes(name)) continue;
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, colorScheme: 'dark', ...options });
-  if (!first && where !== null) await context.addInitScript(() => localStorage.setItem('netsplit-known', '1'));
   const page = await context.newPage();
-  await page.goto(where === null ? `${server.origin}/lesson.html` : server.url + where);
+  const address = where === null ? `${server.origin}/lesson.html` : server.url + where;
+  await page.goto(first || where ? address : inWorkbench(address));
   await ready(where === null ? page.frames()[1] : page);
   await act(page);
   await page.screenshot({ path: join(folder, `${name}.png`) });

@@ -98,10 +98,10 @@ async function visit(browser, url, [, bits, latency]) {
   const work = metrics.find(({ name }) => name === 'TaskDuration').value * 1000;
   const size = fetched;
   const press = await page.evaluate(() => new Promise((done) => {
-    const words = () => document.querySelector('.todo .btn')?.textContent;
+    const words = () => document.querySelector('#app .live-action .btn')?.textContent;
     const [before, start] = [words(), performance.now()];
     const look = () => (words() === before ? requestAnimationFrame(look) : done(performance.now() - start));
-    document.querySelector('.todo .btn').click();
+    document.querySelector('#app .live-action .btn').click();
     look();
   }));
   await context.close();

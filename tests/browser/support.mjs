@@ -159,13 +159,11 @@ export function listen(page) {
   };
 }
 
-/** In a page: notes something as the page itself does. */
-function note(name) {
-  try {
-    localStorage.setItem(name, '1');
-  } catch {
-    // A sandboxed frame has no storage.
-  }
+/** Adds `first=0` to an address of netsplit, which then opens the workbench instead of the home page or a story. */
+export function inWorkbench(address) {
+  const [, path, query, fragment] = /^([^?#]*)\??([^#]*)(.*)$/s.exec(address);
+  if (!path.endsWith(BASE) || /[?#&]first=/.test(address)) return address;
+  return `${path}?${query}${query && '&'}first=0${fragment}`;
 }
 
 /** A new profile. Its pages have their service worker only if asked: that fetches every file of the site into each profile. */
@@ -222,11 +220,11 @@ export function suite(extra = {}, { serviceWorker: offline = false, traps = fals
     else for (const path of Object.keys(rig.server.extra)) delete rig.server.extra[path];
   });
   /**
-   * A new page in a profile of its own, not yet anywhere: somebody who has been here, but with `first: true`, and wants the
-   * workbench around stories, but with `story: true`. With `fluent: true` it is as a visitor has it: it draws as many pictures
+   * A new page in a profile of its own, not yet anywhere. Its `goto` adds `first=0` to netsplit's addresses, unless `first: true`
+   * asks for the home page or `story: true` for a story. With `fluent: true` it is as a visitor has it: it draws as many pictures
    * as it can, they are painted, and nothing is compiled yet.
    */
-  site.page = async ({ first = false, story = first, fluent = false, serviceWorker = offline, ...options } = {}) => {
+  site.page = async ({ first = false, story = false, fluent = false, serviceWorker = offline, ...options } = {}) => {
     let page;
     if (serviceWorker || fluent || !suits(options)) {
       const context = await profile(rig.browser, options, serviceWorker);
@@ -240,8 +238,10 @@ export function suite(extra = {}, { serviceWorker: offline = false, traps = fals
       await page.addInitScript(seldom, REST);
       await page.addInitScript(veil);
     }
-    if (!first) await page.addInitScript(note, 'netsplit-known');
-    if (!story) await page.addInitScript(note, 'netsplit-workbench');
+    if (!first && !story) {
+      const goto = page.goto.bind(page);
+      page.goto = (address, settings) => goto(inWorkbench(address), settings);
+    }
     if (SLOW > 1) {
       const session = await context.newCDPSession(page);
       await session.send('Emulation.setCPUThrottlingRate', { rate: SLOW });

@@ -3,7 +3,7 @@
 //! # Terms
 //!
 //! - The *stage* is the drawing of the cluster, and the *cursor* is the simulated time on display.
-//! - The *workbench* is the full interface. New visitors get the simpler *welcome screen* instead.
+//! - The *workbench* is the full interface. The plain address opens the *home page* (`welcome`) instead.
 //! - A *sheet* is an analysis that replaces the stage, such as a sweep over many seeds.
 //! - A *pattern* is a family of algorithms that solve one problem, such as leader election.
 //!
@@ -35,7 +35,8 @@
 //! | `charts`, `inspector`, `event_log`, `spacetime` | The four tabs of the side panel |
 //! | `breakpoints`, `branches`, `compare`, `sweep`, `search` | Tools for exploring a run |
 //! | `workers` | The Web Workers that run sweeps and searches |
-//! | `welcome`, `story`, `lesson`, `embed` | Guided and embedded presentations of a run |
+//! | `welcome` | The home page |
+//! | `story`, `lesson`, `embed` | Guided and embedded presentations of a run |
 //! | `share`, `language` | Links, exports and the choice of language |
 //! | `pages` | The course, the gallery and the glossary |
 //! | `widgets`, `browser`, `util` | Shared DOM builders, browser bindings and formatting |

@@ -175,9 +175,15 @@ fn translate_text_node(text: &str, dictionary: &Dictionary) -> Value {
     const UNCHANGED: i32 = 0;
     let trimmed = text.trim();
     let is_word = |token: &str| token.len() > 2 && token.bytes().all(|byte| byte.is_ascii_alphabetic());
-    match dictionary.get(trimmed) {
+    // A message's `count` argument is a number in the snapshot.
+    let with_count = || {
+        const COUNT: &str = "\u{1}count\u{2}";
+        let count = trimmed.split(' ').find(|token| token.parse::<u32>().is_ok())?;
+        Some(dictionary.get(&trimmed.replace(count, COUNT))?.replace(COUNT, count))
+    };
+    match dictionary.get(trimmed).cloned().or_else(with_count) {
         Some(translation) if translation == trimmed => UNCHANGED.into(),
-        Some(translation) => text.replace(trimmed, translation).into(),
+        Some(translation) => text.replace(trimmed, &translation).into(),
         None if trimmed == "netsplit" => UNCHANGED.into(),
         None if trimmed.split(' ').any(is_word) => "".into(),
         None => UNCHANGED.into(),

@@ -107,10 +107,7 @@ lane-failures = Fehlschläge
 
 ## Navigation
 
-pages-nav = Seitennavigation
 pages-back = Zurück zum Lauf
-pages-course = Kurs
-pages-gallery = Galerie
 pages-glossary = Glossar
 pages-theme = Farbschema wechseln
 language-name = Deutsch

@@ -1,6 +1,6 @@
-# The first screen.
+# The home page.
 
-# The trend of the featured metric, shown next to its value.
+# The trend of the featured metric, which screen readers announce after its value.
 first-steady = stabil
 first-rising = steigend
 first-falling = fallend
@@ -17,8 +17,62 @@ first-ask-write = Wie kann eine Datenbank Daten verlieren?
 first-ask-cap = Was ist das CAP-Theorem?
 first-ask-join = Was passiert, wenn ein Server dazukommt?
 
-first-about = Verteilte Systeme zum Ausprobieren.
-first-about-more = Löse Fehler in simulierten Clustern aus und sieh, was kaputtgeht.
 first-course = Zum Kurs
 first-lesson = Mehr dazu im Kurs
 first-restart = Von vorn
+
+home-title = Verteilte Systeme zum Ausprobieren und Kaputtmachen
+
+home-pitch = Lass Server abstürzen und trenne Netze in Simulationen von Kafka, Kubernetes, Raft, Cassandra und { $count } weiteren Systemen. Alles läuft in deinem Browser.
+home-more-patterns = { $count } weitere
+home-free = Kostenlos und ohne Konto
+home-workbench = Werkbank
+
+home-continue = Weitermachen
+home-dismiss = Ausblenden
+home-lesson = Lektion { $number }: { $title }
+home-last-run = Dein letzter Lauf, angehalten bei { $time }
+
+home-learn = Mach den Grundkurs und sag jeden Ausfall voraus, bevor du ihn siehst.
+home-explore = Sieh zu, wie ein System ausfällt, und ändere dann seine Einstellungen.
+home-build = Verbinde Dienste, Caches, Datenbanken und Queues und finde den Engpass.
+home-code = Schreib eigene Knoten in JavaScript, vom Echo-Server bis zu Raft.
+home-lesson-count = { $count ->
+    [one] 1 Lektion
+   *[other] { $count } Lektionen
+}
+home-story-count = { $count ->
+    [one] 1 Geschichte
+   *[other] { $count } Geschichten
+}
+home-exercise-count = { $count ->
+    [one] 1 Aufgabe
+   *[other] { $count } Aufgaben
+}
+home-build-size = Eigene Architektur
+
+home-systems = Alle Systeme
+home-systems-about = Wähle eines aus, sieh, wie es funktioniert, und ändere dann seine Einstellungen.
+home-own-architecture = Eigene Architektur simulieren
+home-own-nodes = Eigene Knoten schreiben
+home-stories = Fang mit einer Geschichte an
+home-stories-about = Eine Geschichte ist ein kommentierter Lauf, den du anhalten, zurückspulen und ändern kannst.
+home-all-stories = Alle { $count } Geschichten
+
+home-picture-users = Nutzer
+home-picture-shop = Shop
+home-picture-cache = Cache
+home-picture-lost = bestätigt, dann verloren
+home-picture-exited = beendet
+home-picture-confirmations = 6 Bestätigungen
+home-picture-fork = die längere, geheime Kette
+
+home-teachers = Für Lehrende
+home-teachers-about = netsplit funktioniert offline, auf Englisch, Deutsch und Spanisch.
+home-present = Im Unterricht vorführen
+home-present-about = Der Präsentationsmodus vergrößert den Text, und mit einem Presenter schaltest du durch die Momente einer Geschichte.
+home-share = Jeden Lauf teilen
+home-share-about = Verschicke einen Link auf den genauen Moment, bette den Lauf in deine Kursseite ein oder speichere ihn als HTML-Datei.
+home-grade = Aufgaben stellen und bewerten
+home-grade-about = Exportiere eine Lektion als SCORM-Paket oder bewerte einen Ordner mit Programmieraufgaben mit einem einzigen Befehl.
+home-license = netsplit ist Open Source unter der MIT- oder der Apache-2.0-Lizenz.

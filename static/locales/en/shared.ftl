@@ -113,10 +113,7 @@ lane-failures = Failures
 
 ## Navigation
 
-pages-nav = Site navigation
 pages-back = Back to the run
-pages-course = Course
-pages-gallery = Gallery
 pages-glossary = Glossary
 pages-theme = Switch theme
 language-name = English

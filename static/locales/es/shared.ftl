@@ -107,10 +107,7 @@ lane-failures = Errores
 
 ## Navigation
 
-pages-nav = Navegación del sitio
 pages-back = Volver a la ejecución
-pages-course = Curso
-pages-gallery = Galería
 pages-glossary = Glosario
 pages-theme = Cambiar de tema
 language-name = Español

@@ -25,7 +25,8 @@ impl App {
         } else if focus.previous.take().is_some_and(|element| !element.is_connected())
             && browser::focused_element().is_none()
         {
-            browser::focus(".play");
+            // A page covers the play button, and its menu is what opens dialogs.
+            let _ = browser::focus(".play:not([inert] *)") || browser::focus(".pages .site > .btn");
         }
     }
 }

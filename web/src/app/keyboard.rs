@@ -210,6 +210,8 @@ impl App {
     /// itself.
     fn shortcut_msg(&self, key: &str, event: &KeyboardEvent, on_button: bool) -> Option<Msg> {
         let msg = match key {
+            // These keys scroll the home page.
+            " " | "Home" if self.cx.ui.mode == Mode::Welcome => return None,
             " " if !on_button => PlaybackMsg::TogglePlay.into(),
             "ArrowLeft" if event.shift_key() => PlaybackMsg::PauseAndSeekBy(-SEEK_STEP_NS).into(),
             "ArrowRight" if event.shift_key() => PlaybackMsg::PauseAndSeekBy(SEEK_STEP_NS).into(),

@@ -1,14 +1,19 @@
 //! Event listeners that are registered outside of Yew.
 
-use web_sys::Event;
+use web_sys::{Element, Event};
 use yew::html::Scope;
 use yew::prelude::*;
 
 use super::App;
 use crate::browser::{self, Listener};
 use crate::msg::{BrowserMsg, Msg};
+use crate::navigation::history::save_position;
 use crate::open_file::update::file_listener;
+use crate::shell::mode::Mode;
 use crate::shell::model::ShellMsg;
+use crate::stage::menu::captures_context_menu;
+use crate::stage::wheel::captures_wheel;
+use crate::welcome::update::is_live_cluster_offscreen;
 
 /// Returns a handler that forwards an event to the app, and prevents its default action if `captures` says
 /// so.
@@ -43,6 +48,29 @@ fn close_menu_on_press(dispatch: Callback<Msg>) -> impl Fn(Event) + use<> {
     }
 }
 
+/// Registers the stage's listeners directly, because Yew's are passive and cannot prevent scrolling or the
+/// browser's own context menu.
+pub(super) fn stage_listeners(link: &Scope<App>, stage: &Element) -> [Listener; 2] {
+    let on_wheel =
+        cancelable_handler(link, |app, event| captures_wheel(&app.cx, event), BrowserMsg::StageWheel);
+    let on_menu =
+        cancelable_handler(link, |app, event| captures_context_menu(&app.cx, event), BrowserMsg::ContextMenu);
+    [Listener::new(stage, "wheel", on_wheel), Listener::new(stage, "contextmenu", on_menu)]
+}
+
+/// Returns a handler that calls `handle` at once, for an event that is too frequent or too late for a message.
+fn direct_handler(link: &Scope<App>, handle: fn(&App)) -> impl Fn(Event) + use<> {
+    let link = link.clone();
+    move |_| link.get_component().iter().for_each(|app| handle(app))
+}
+
+/// Suspends the home page's cluster while it is scrolled out of view.
+fn on_scroll(app: &App) {
+    if app.cx.ui.mode == Mode::Welcome && is_live_cluster_offscreen() != app.offscreen {
+        app.cx.dispatch.emit(BrowserMsg::VisibilityChanged(app.offscreen).into());
+    }
+}
+
 /// Registers the listeners on the window, the document and the theme media queries.
 pub(super) fn global_listeners(link: &Scope<App>, dispatch: &Callback<Msg>) -> Vec<Listener> {
     let (window, document) = (browser::window(), browser::document());
@@ -54,7 +82,10 @@ pub(super) fn global_listeners(link: &Scope<App>, dispatch: &Callback<Msg>) -> V
         Listener::new(&document, "keydown", cancelable_handler(link, App::captures_key, BrowserMsg::KeyDown)),
         Listener::new(&document, "fullscreenchange", emit(|| BrowserMsg::FullscreenChanged)),
         Listener::new(&window, "popstate", emit(|| BrowserMsg::UrlChanged)),
-        Listener::new(&window, "pagehide", |_| browser::save_cursor()),
+        Listener::new(&window, "pagehide", direct_handler(link, |app| save_position(&app.cx))),
+        // A phone may discard a hidden tab without a `pagehide` event.
+        Listener::new(&document, "visibilitychange", direct_handler(link, |app| save_position(&app.cx))),
+        Listener::new(&window, "scroll", direct_handler(link, on_scroll)),
         Listener::new(&document, "pointerdown", close_menu_on_press(dispatch.clone())),
         file_listener(dispatch.clone()),
     ];

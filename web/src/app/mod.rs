@@ -8,8 +8,8 @@
 //! - `listeners`, `keyboard` and `timers` turn browser events into messages, and `focus` manages keyboard
 //!   focus.
 //!
-//! The *stage* is the drawing of the cluster, and the *cursor* is the simulated time on display. New visitors
-//! start on the *welcome screen*, a reduced layout that has to appear quickly.
+//! The *stage* is the drawing of the cluster, and the *cursor* is the simulated time on display. The plain address
+//! opens the home page ([`Mode::Welcome`]), which has to appear quickly.
 //!
 //! `out_of_line(|| …)` just runs its closure. It keeps code that the welcome screen does not need in a
 //! separate WebAssembly function, which the browser then does not have to compile at startup.
@@ -30,7 +30,7 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-use self::listeners::{cancelable_handler, global_listeners};
+use self::listeners::{cancelable_handler, global_listeners, stage_listeners};
 use self::timers::Timers;
 use crate::browser::{self, AnimationLoop, Listener, iframe};
 use crate::charts::model::ChartSettings;
@@ -43,6 +43,7 @@ use crate::event_log::update::{LogScroller, sync_event_log_scroll};
 use crate::lesson::entry::enter_lesson;
 use crate::loading::update::on_systems_loaded;
 use crate::msg::{BrowserMsg, Msg};
+use crate::navigation::bookmarks;
 use crate::navigation::history::{restore_cursor, save_run_to_history};
 use crate::navigation::open::{open_paused, open_scenario, show_notes};
 use crate::navigation::request::OpenRequest;
@@ -60,11 +61,11 @@ use crate::shell::model::{Dialog, Ui};
 use crate::shell::update::apply_url_options;
 use crate::spacetime::model::Diagram;
 use crate::spacetime::update::{DiagramCanvas, attach_diagram_wheel};
-use crate::stage::menu::captures_context_menu;
 use crate::stage::model::{PointerPhase, StageMsg, StageState};
 use crate::stage::wheel::captures_wheel;
 use crate::surfaces::Surfaces;
 use crate::sweep::model::SweepSheet;
+use crate::welcome::directory::load_directory;
 use crate::workers::pool::WorkerPool;
 
 /// Matches if `web/first.js` is showing the placeholder, a prerendered picture of the welcome screen.
@@ -106,12 +107,14 @@ pub struct App {
     work_finished_ms: f64,
     /// Whether the page has rendered since [`Self::finish_render`] last ran.
     has_unfinished_render: Cell<bool>,
-    /// Whether the app's iframe is scrolled out of view, which suspends playback.
+    /// Whether the app's iframe or the home page's cluster is scrolled out of view, which suspends playback.
     offscreen: bool,
     /// Never read, but dropping it would stop the animation frames.
     _animation_loop: AnimationLoop,
     /// The listeners registered outside of Yew. Dropping one removes it.
-    listeners: Vec<Listener>,
+    _listeners: Vec<Listener>,
+    /// The stage's element, and the listeners on it.
+    stage_listeners: Option<(Element, [Listener; 2])>,
 }
 
 impl Component for App {
@@ -127,7 +130,8 @@ impl Component for App {
         let mut ui = Ui::new(UrlOptions::parse(&browser::url_suffix(), iframe::is_small()));
         ui.history_id = browser::saved_run().map_or_else(browser::new_history_id, |saved| saved.history_id);
         let mut app = Self {
-            listeners: global_listeners(ctx.link(), &dispatch),
+            _listeners: global_listeners(ctx.link(), &dispatch),
+            stage_listeners: None,
             cx: Context {
                 run: Run::default(),
                 ui,
@@ -185,9 +189,11 @@ impl Component for App {
                 out_of_line(|| on_systems_loaded(&mut self.cx, success, deferred.map(|msg| *msg)));
                 true
             }
-            // A pointer move matters only during a drag.
+            // A pointer move matters only during a drag. On the home page, a finger scrolls instead.
             Msg::Stage(StageMsg::Pointer(pointer))
-                if pointer.phase == PointerPhase::Move && !self.stage.is_pressed() =>
+                if pointer.phase == PointerPhase::Move
+                    && (!self.stage.is_pressed()
+                        || (pointer.is_touch && self.cx.ui.mode == Mode::Welcome)) =>
             {
                 false
             }
@@ -202,35 +208,7 @@ impl Component for App {
         self.view_page()
     }
 
-    fn rendered(&mut self, ctx: &yew::Context<Self>, first_render: bool) {
-        if first_render
-            && let Some(stage) = self.surfaces.stage_canvas().and_then(|canvas| canvas.parent_element())
-        {
-            // Register these directly, because Yew's listeners are passive and cannot prevent scrolling or
-            // the browser's own context menu.
-            let listeners = [
-                Listener::new(
-                    &stage,
-                    "wheel",
-                    cancelable_handler(
-                        ctx.link(),
-                        |app, event| captures_wheel(&app.cx, event),
-                        BrowserMsg::StageWheel,
-                    ),
-                ),
-                Listener::new(
-                    &stage,
-                    "contextmenu",
-                    cancelable_handler(
-                        ctx.link(),
-                        |app, event| captures_context_menu(&app.cx, event),
-                        BrowserMsg::ContextMenu,
-                    ),
-                ),
-            ];
-            self.listeners.extend(listeners);
-            self.surfaces.watch(&stage);
-        }
+    fn rendered(&mut self, ctx: &yew::Context<Self>, _first_render: bool) {
         self.finish_render(ctx);
     }
 }
@@ -241,6 +219,7 @@ impl App {
         if !self.has_unfinished_render.take() {
             return;
         }
+        self.follow_stage(ctx);
         if self.surfaces.sync() {
             self.position_controls();
             position_second_stage_controls(&self.comparison, &self.surfaces);
@@ -261,12 +240,33 @@ impl App {
         self.restore_focus();
     }
 
+    /// Moves the stage's listeners to its current element. The home page and the workbench each have their own.
+    fn follow_stage(&mut self, ctx: &yew::Context<Self>) {
+        let Some(stage) = self.surfaces.stage_canvas().and_then(|canvas| canvas.parent_element()) else {
+            return;
+        };
+        if self.stage_listeners.as_ref().is_some_and(|(element, _)| *element == stage) {
+            return;
+        }
+        self.surfaces.watch(&stage);
+        self.stage_listeners = Some((stage.clone(), stage_listeners(ctx.link(), &stage)));
+        self.cx.ui.needs_redraw = true;
+        // An embed keeps its stage, and only its host scrolls it.
+        self.offscreen &= self.cx.ui.mode == Mode::Embed;
+        if self.cx.ui.mode == Mode::Welcome {
+            load_directory(self.cx.dispatch.clone());
+        }
+    }
+
     /// Opens the run that the URL or the history entry asks for, at its saved cursor position.
     fn open_initial_run(&mut self) {
         let autoplay = self.cx.ui.options.autoplay;
         let saved_cursor = browser::saved_run().and_then(|saved| saved.cursor);
         let (request, mode) = initial_request();
         self.cx.ui.mode = mode;
+        if mode == Mode::Welcome {
+            self.cx.ui.bookmarks = bookmarks::load();
+        }
         // A visible placeholder stays until the first animation frame. A hidden one is not needed at all.
         if !browser::element_exists(PLACEHOLDER_VISIBLE_SELECTOR) {
             self.surfaces.remove_placeholder();
@@ -292,9 +292,9 @@ impl App {
                 open_scenario(&mut self.cx, initial, PlayState::playing_if(autoplay));
             }
             OpenRequest::Invalid(bad_link) => {
+                self.cx.ui.dialog = Some(Dialog::BadLink(Rc::new(bad_link)));
                 open_paused(&mut self.cx, initial);
                 self.cx.ui.resume_after_dialog = autoplay;
-                self.cx.ui.dialog = Some(Dialog::BadLink(Rc::new(bad_link)));
             }
         }
         if let Some(session) = self.cx.run.session.as_mut() {

@@ -15,7 +15,7 @@ use crate::lesson::update::update_lesson;
 use crate::loading::update::defer_until_loaded;
 use crate::msg::{BrowserMsg, Msg};
 use crate::navigation::edit::edit_run;
-use crate::navigation::open::{open_request, open_welcome_scenario};
+use crate::navigation::open::open_request;
 use crate::navigation::request;
 use crate::navigation::routing::on_url_changed;
 use crate::navigation::story_link::story_url;
@@ -40,7 +40,9 @@ use crate::stage::model::StageMsg;
 use crate::stage::update::{on_stage_pointer, on_stage_wheel, update_stage};
 use crate::story::update::update_story;
 use crate::sweep::update::update_sweep;
-use crate::welcome::update::{apply_welcome_fix, leave_welcome_if_needed, run_welcome_action};
+use crate::welcome::update::{
+    apply_welcome_fix, leave_welcome_if_needed, open_welcome_pattern, run_welcome_action,
+};
 
 impl App {
     /// Handles a message, unless it must wait for a system to load or the lesson forbids it. Returns whether
@@ -186,10 +188,7 @@ impl App {
             ShellMsg::ExportPage => export_page(&self.cx),
             ShellMsg::RunWelcomeAction => run_welcome_action(&mut self.cx),
             ShellMsg::ApplyWelcomeFix => apply_welcome_fix(&mut self.cx),
-            ShellMsg::RestartWelcome => {
-                let pattern = self.cx.run.scenario.system.pattern.clone();
-                open_welcome_scenario(&mut self.cx, &pattern);
-            }
+            ShellMsg::OpenWelcomePattern(pattern) => open_welcome_pattern(&mut self.cx, &pattern),
             ShellMsg::RefreshExternalLink => refresh_external_link(&self.cx),
             _ => update_shell(&mut self.cx, msg),
         }

@@ -34,6 +34,7 @@ use crate::shell::dialogs;
 use crate::shell::island::{IslandKind, IslandProps, island};
 use crate::shell::mode::Mode;
 use crate::shell::model::{Drawer, Selection, ShellMsg, Tab};
+use crate::shell::page_frame::page_frame;
 use crate::shell::side_panel::{self, side_panel};
 use crate::shell::top_bar::top_bar;
 use crate::shell::view::{NotesLocation, phone_nav, scenario_notes, toast_view};
@@ -48,7 +49,7 @@ use crate::timeline::compact::compact_timeline;
 use crate::timeline::view::timeline_view;
 use crate::verdict::notices::operator_notices;
 use crate::verdict::view::verdict_bar;
-use crate::welcome::view::{welcome_view, workbench_button};
+use crate::welcome::view::home_page;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 use crate::widgets::terms;
@@ -68,39 +69,11 @@ impl App {
         let (Context { run, ui, dispatch, .. }, refs) = (&self.cx, &self.surfaces.refs);
         let Self { stage: stage_state, .. } = self;
         let session = run.session.as_ref();
-        let two_runs = shows_two_runs(run, ui);
-        let results_below = two_runs && browser::media_matches(RESULTS_BELOW_STAGES_QUERY);
-        let layout = StageLayout { two_runs, results_below };
-        let welcome = ui.mode == Mode::Welcome;
-        let region: RegionView<'_> = &|region| self.view_region(region);
-        let footer = el("footer")
-            .class("time")
-            .attr("aria-label", raw_message("share-transport"))
-            .child(playback_controls(run, ui.mode, refs, dispatch))
-            .child(match (ui.has_story_timeline(run), ui.compact) {
-                (true, _) => out_of_line(|| story_timeline(run, ui, region, refs, dispatch)),
-                (_, true) => compact_timeline(run, ui, region, refs, dispatch),
-                (_, false) => {
-                    out_of_line(|| timeline_view(run, ui, &self.comparison, region, refs, dispatch))
-                }
-            })
-            .child(welcome.then(|| workbench_button(dispatch)));
-        let screen_actions = self.view_region(Region::Actions);
-        let header = match ui.mode {
-            Mode::Embed => out_of_line(|| embed_header(run, ui, screen_actions, dispatch)),
-            Mode::Workbench | Mode::Welcome | Mode::Story => top_bar(ui, None, dispatch),
+        let body = if ui.mode == Mode::Welcome {
+            home_page(run, ui, stage_view(run, ui, stage_state, refs, dispatch), dispatch)
+        } else {
+            out_of_line(|| self.view_run())
         };
-        let rail = self.view_rail();
-        let body = el("div")
-            .class(self.root_classes(layout))
-            .optional_attr("aria-busy", ui.loading.then_some(true))
-            .bool_attr("inert", ui.dialog.is_some())
-            .child(header)
-            .child(rail)
-            .child(self.view_main(layout))
-            .child(if welcome { empty_side_panel() } else { out_of_line(|| self.view_side()) })
-            .child(footer)
-            .child((!welcome).then(|| out_of_line(|| phone_nav(ui, self.rail_label(), dispatch))));
         el("div")
             .node_ref(&refs.root)
             // These attributes expose the state of the run to scripts, such as the browser tests.
@@ -116,6 +89,7 @@ impl App {
                     .child(raw_message("page-to-stage")),
             )
             .child(body)
+            .child(ui.dialog.is_some().then(|| out_of_line(|| page_frame(run, ui, dispatch))))
             .child(ui.dialog.is_some().then(|| {
                 out_of_line(|| {
                     dialogs::dialog_view(
@@ -139,6 +113,43 @@ impl App {
             .child(el("div").class("sr").attr("aria-live", "polite").child(&ui.announcer.text))
             .child(el("div").class("sr").attr("role", "alert").child(&ui.alert))
             .build()
+    }
+
+    /// Builds the header, the columns and the footer around the run.
+    fn view_run(&self) -> El {
+        let (Context { run, ui, dispatch, .. }, refs) = (&self.cx, &self.surfaces.refs);
+        let two_runs = shows_two_runs(run, ui);
+        let results_below = two_runs && browser::media_matches(RESULTS_BELOW_STAGES_QUERY);
+        let layout = StageLayout { two_runs, results_below };
+        let welcome = ui.mode == Mode::Welcome;
+        let region: RegionView<'_> = &|region| self.view_region(region);
+        let footer = el("footer")
+            .class("time")
+            .attr("aria-label", raw_message("share-transport"))
+            .child(playback_controls(run, ui.mode, refs, dispatch))
+            .child(match (ui.has_story_timeline(run), ui.compact) {
+                (true, _) => out_of_line(|| story_timeline(run, ui, region, refs, dispatch)),
+                (_, true) => compact_timeline(run, ui, region, refs, dispatch),
+                (_, false) => {
+                    out_of_line(|| timeline_view(run, ui, &self.comparison, region, refs, dispatch))
+                }
+            });
+        let screen_actions = self.view_region(Region::Actions);
+        let header = match ui.mode {
+            Mode::Embed => out_of_line(|| embed_header(run, ui, screen_actions, dispatch)),
+            Mode::Workbench | Mode::Welcome | Mode::Story => top_bar(ui, None, dispatch),
+        };
+        let rail = self.view_rail();
+        el("div")
+            .class(self.root_classes(layout))
+            .optional_attr("aria-busy", ui.loading.then_some(true))
+            .bool_attr("inert", ui.dialog.is_some())
+            .child(header)
+            .child(rail)
+            .child(self.view_main(layout))
+            .child(if welcome { empty_side_panel() } else { out_of_line(|| self.view_side()) })
+            .child(footer)
+            .child((!welcome).then(|| out_of_line(|| phone_nav(ui, self.rail_label(), dispatch))))
     }
 
     /// Renders what the screens have for a region, if anything.
@@ -261,7 +272,6 @@ impl App {
                     .or(comparison_verdict)
                     .unwrap_or_else(|| out_of_line(|| verdict_bar(run, ui, dispatch))),
             })
-            .child(welcome.then(|| welcome_view(run, dispatch)))
     }
 
     /// Builds the right column, which holds the open sheet's details or the selected tab.

@@ -31,6 +31,13 @@ pub fn element_exists(selector: &str) -> bool {
     document().query_selector(selector).ok().flatten().is_some()
 }
 
+/// Returns whether this is a run that was saved as one HTML file.
+pub fn is_one_file() -> bool {
+    // Native tests have no document.
+    cfg!(target_arch = "wasm32")
+        && document().document_element().is_some_and(|root| root.has_attribute("data-onefile"))
+}
+
 /// Sets the title of the browser tab.
 pub fn set_title(title: &str) {
     let name = "netsplit";

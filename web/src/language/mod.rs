@@ -4,7 +4,6 @@
 //! reloads the page.
 
 pub mod update;
-pub mod view;
 
 use std::sync::OnceLock;
 

@@ -8,6 +8,7 @@ use netsplit_lab::teach::lesson;
 
 use super::model::ActiveLesson;
 use super::store;
+pub use super::store::is_hosted;
 use crate::browser::{self, iframe};
 use crate::context::{Command, Context};
 use crate::msg::Msg;

@@ -22,7 +22,6 @@ use crate::search::entry::SEARCH_PART;
 use crate::settings::difference::{self, Difference};
 use crate::setup::model::SetupMsg;
 use crate::sheets::model::{Sheet, SheetMsg};
-use crate::shell::mode::Mode;
 use crate::shell::model::{ShellMsg, Toast};
 use crate::sweep::model::SweepMsg;
 use crate::{browser, screens};
@@ -36,8 +35,8 @@ pub fn defer_until_loaded(cx: &mut Context, msg: &Msg) -> bool {
 /// Returns the systems that handling `msg` would run.
 fn required_systems(cx: &Context, msg: &Msg) -> Vec<&'static str> {
     match msg {
-        // The welcome screen has one fixed scenario per pattern, a family such as leader election.
-        Msg::Setup(SetupMsg::ChooseAlgorithm { pattern, .. }) if cx.ui.mode == Mode::Welcome => {
+        // The home page has one fixed scenario per pattern, a family such as leader election.
+        Msg::Shell(ShellMsg::OpenWelcomePattern(pattern)) => {
             systems_for_request(&request::from_gallery(welcome_scenarios::for_pattern(pattern)))
         }
         Msg::Setup(SetupMsg::ChooseAlgorithm { pattern, algorithm }) => {
@@ -106,8 +105,8 @@ fn systems_for_comparison(cx: &Context, msg: &CompareMsg) -> Vec<&'static str> {
 pub fn on_systems_loaded(cx: &mut Context, success: bool, deferred: Option<Msg>) {
     cx.ui.loading = false;
     if !success {
-        let is_standalone = browser::element_exists("[data-onefile]");
-        let text = translate(if is_standalone { "file-system-not-saved" } else { "fetch-failed" }, &[]);
+        let text =
+            translate(if browser::is_one_file() { "file-system-not-saved" } else { "fetch-failed" }, &[]);
         cx.show_toast(Toast::notice(text, 8000.0));
     } else if let Some(msg) = deferred {
         cx.dispatch.emit(msg);

@@ -6,7 +6,7 @@ use crate::browser;
 use crate::context::Context;
 use crate::run::model::Run;
 use crate::shell::mode::Mode;
-use crate::shell::model::Dialog;
+use crate::shell::model::{Dialog, Ui};
 
 /// Returns the page that the URL names. Embeds have no pages.
 pub fn requested_route(cx: &Context) -> Option<Route> {
@@ -19,14 +19,29 @@ pub fn close_route(cx: &Context) {
         browser::push_run_url();
         save_run_to_history(cx);
     }
-    browser::set_title(&cx.run.scenario.title);
+    show_run_title(cx);
+}
+
+/// Names the browser tab after the run, or after the site on the home page.
+pub fn show_run_title(cx: &Context) {
+    browser::set_title(if cx.ui.mode == Mode::Welcome { "" } else { &cx.run.scenario.title });
+}
+
+/// Returns the page that is open, or that the open dialog covers.
+pub fn visible_route(ui: &Ui) -> Option<Route> {
+    match ui.dialog.as_ref()? {
+        Dialog::Page(route) => Some(route.clone()),
+        Dialog::Help | Dialog::BadFile(_) if ui.mode != Mode::Embed => Route::parse(&browser::url_fragment()),
+        _ => None,
+    }
 }
 
 /// Opens a dialog, or closes the current one. Playback pauses while a dialog is open.
 pub fn set_dialog(cx: &mut Context, dialog: Option<Dialog>) {
-    // A file error replaces a page such as the gallery, so closing the error returns to that page.
-    let was_file_error = matches!(cx.ui.dialog, Some(Dialog::BadFile(_)));
-    let dialog = dialog.or_else(|| requested_route(cx).filter(|_| was_file_error).map(Dialog::Page));
+    let is_page = |dialog: &Option<Dialog>| matches!(dialog, Some(Dialog::Page(_)));
+    // Closing a dialog that covers a page, such as the gallery, returns to that page.
+    let dialog =
+        dialog.or_else(|| visible_route(&cx.ui).filter(|_| !is_page(&cx.ui.dialog)).map(Dialog::Page));
     // Returns whether the run was playing before.
     let set_playing = |run: &mut Run, playing: bool| {
         let session = run.session.as_mut();
@@ -49,7 +64,6 @@ pub fn set_dialog(cx: &mut Context, dialog: Option<Dialog>) {
         }
     }
     let is_bad_link = |dialog: &Option<Dialog>| matches!(dialog, Some(Dialog::BadLink(_)));
-    let is_page = |dialog: &Option<Dialog>| matches!(dialog, Some(Dialog::Page(_)));
     if is_bad_link(&cx.ui.dialog) && !is_bad_link(&dialog) {
         // The URL still holds the broken link, which has nothing to do with the visible run.
         if is_page(&dialog) { browser::set_run_url_suffix("") } else { clear_run_url() }

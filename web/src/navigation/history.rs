@@ -1,5 +1,6 @@
 //! Saves the run with its browser history entry, so that reload, Back and Forward restore it.
 
+use super::bookmarks;
 use super::route::Route;
 use super::story_link::STORY_SUFFIX;
 use crate::browser;
@@ -7,17 +8,18 @@ use crate::context::Context;
 use crate::run::session::document::LinkTarget;
 use crate::shell::mode::Mode;
 
-/// A history id with this prefix makes the reloaded app return to the welcome screen.
+/// A history id with this prefix makes the reloaded app return to the home page.
 pub const WELCOME_HISTORY_PREFIX: &str = "first";
 
 /// The wall-clock time that restoring a cursor may take before the next frame is drawn.
 pub const SEEK_BUDGET_MS: f64 = 40.0;
 
-/// Saves `link` with the current history entry.
+/// Saves `link` with the current history entry, and as a bookmark.
 ///
-/// Does nothing in an embed, which its host controls, on the welcome screen, which has no edits to lose,
+/// Does nothing in an embed, which its host controls, on the home page, which has no edits to lose,
 /// or under a page such as the gallery, which has its own entry.
 pub fn save_link_to_history(cx: &Context, link: &str) {
+    bookmarks::save(cx, link);
     if matches!(cx.ui.mode, Mode::Workbench | Mode::Story) && Route::parse(&browser::url_fragment()).is_none()
     {
         browser::save_run(&cx.ui.history_id, link);
@@ -28,6 +30,14 @@ pub fn save_link_to_history(cx: &Context, link: &str) {
 pub fn save_run_to_history(cx: &Context) {
     if cx.ui.mode != Mode::Welcome {
         save_link_to_history(cx, &share_link(cx, LinkTarget::Cursor));
+    }
+}
+
+/// Records where the user is in the open run. Call this before leaving it.
+pub fn save_position(cx: &Context) {
+    browser::save_cursor();
+    if cx.ui.mode != Mode::Welcome {
+        bookmarks::save(cx, &share_link(cx, LinkTarget::Cursor));
     }
 }
 

@@ -5,8 +5,10 @@
 //! - `startup` picks the first run, `open` installs a run, and `suspend` sets one aside while a story plays.
 //! - `edit` records each change to the run, and `undo` reverts it.
 //! - `history` preserves runs across reload, Back and Forward, and `routing` reacts to URL changes.
+//! - `bookmarks` remembers the last lesson and the last run, for the home page's Continue strip.
 //! - `modes` and `dialog` change what covers or surrounds the run.
 
+pub mod bookmarks;
 pub mod dialog;
 pub mod edit;
 pub mod history;

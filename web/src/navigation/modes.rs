@@ -1,9 +1,9 @@
-//! Switches between the welcome screen, story mode and the workbench.
+//! Switches between the home page, story mode and the workbench.
 
 use netsplit_lab::scenario::Scenario;
 
-use super::history::{save_as_new_history_entry, save_run_to_history};
-use super::story_link::{opens_as_story, remember_mode};
+use super::history::save_run_to_history;
+use super::story_link::opens_as_story;
 use crate::browser;
 use crate::context::{Command, Context};
 use crate::shell::mode::Mode;
@@ -34,23 +34,10 @@ pub fn set_story_mode(cx: &mut Context, story_mode: bool) {
     cx.ui.compact = cx.is_compact();
 }
 
-/// Switches to story mode or the workbench at the user's request, and remembers the choice.
-pub fn choose_mode(cx: &mut Context, mode: Mode) {
-    if cx.ui.mode != mode {
-        remember_mode(mode == Mode::Story);
-        set_story_mode(cx, mode == Mode::Story);
-    }
-}
-
-/// Switches from the welcome screen to the workbench. Choosing another pattern later does not switch back,
-/// because that would hide the panels that the user has arranged.
+/// Switches from the home page to the workbench.
 pub fn leave_welcome(cx: &mut Context) {
     if cx.ui.mode == Mode::Welcome {
-        // The focused button is about to be removed, so move the focus first.
-        if browser::focused_element().is_some_and(|element| browser::is_inside(&element, ".todo,.time")) {
-            browser::focus(".play");
-        }
         cx.ui.mode = Mode::Workbench;
-        save_as_new_history_entry(cx);
+        cx.ui.history_id = browser::new_history_id();
     }
 }

@@ -7,12 +7,12 @@ use netsplit_lab::i18n::text::translate;
 use netsplit_lab::run::recording::bucket_width;
 use netsplit_lab::scenario::Scenario;
 
-use super::dialog::set_dialog;
+use super::dialog::{set_dialog, show_run_title};
 use super::edit::{on_run_changed, reset_comparison, reset_for_new_branch};
-use super::history::{clear_run_url, save_as_new_history_entry};
+use super::history::{clear_run_url, save_as_new_history_entry, save_position};
 use super::modes::{choose_story_mode, leave_welcome};
 use super::request::{self, OpenRequest};
-use super::welcome_scenarios;
+use super::{bookmarks, welcome_scenarios};
 use crate::browser;
 use crate::charts::model::window_for_bucket;
 use crate::context::{Command, Context};
@@ -79,7 +79,7 @@ pub fn install_session(cx: &mut Context, mut session: Session, play_state: PlayS
     let starts_guided_steps =
         request::has_guided_steps(&session.scenario) && session.scenario.lesson != cx.run.scenario.lesson;
     cx.run.scenario = session.scenario.clone().into();
-    browser::set_title(&cx.run.scenario.title);
+    show_run_title(cx);
     cx.run.breakpoints.hit = None;
     // Breakpoints from a link replace the current ones.
     if session.breakpoints.is_empty() {
@@ -116,7 +116,7 @@ pub fn open_request(cx: &mut Context, request: OpenRequest, link: &str) {
         // Remote scenarios are fetched only at startup.
         OpenRequest::Remote(_) => browser::reload(),
         OpenRequest::Scenario(scenario) => {
-            browser::save_cursor();
+            save_position(cx);
             leave_welcome(cx);
             let scenario = enter_lesson(cx, *scenario);
             let start_paused = scenario.view.cursor.is_some() || cx.ui.lesson.is_some();
@@ -171,11 +171,22 @@ fn prepare_story(cx: &mut Context, session: &mut Session) {
     }
 }
 
-/// Returns to the welcome screen that a first visit shows.
+/// Opens the home page in a new history entry.
+pub fn go_home(cx: &mut Context) {
+    if cx.ui.mode != Mode::Welcome || cx.ui.dialog.is_some() {
+        browser::push_run_url();
+    }
+    return_to_welcome(cx);
+    cx.focus.pending_selector = Some(".brand");
+}
+
+/// Shows the home page in the current history entry.
 pub fn return_to_welcome(cx: &mut Context) {
-    browser::save_cursor();
+    save_position(cx);
+    cx.ui.bookmarks = bookmarks::load();
     cx.ui.history_id = browser::new_history_id();
     cx.ui.mode = Mode::Welcome;
+    (cx.ui.dialog, cx.ui.drawer, cx.ui.toast, cx.ui.presenting) = (None, Drawer::Closed, None, false);
     let (pattern, _) = welcome_scenarios::first_visit();
     open_welcome_scenario(cx, pattern);
 }

@@ -5,7 +5,7 @@
 use netsplit_lab::scenario::url_params::{self, UrlTarget};
 
 use super::dialog::{requested_route, set_dialog};
-use super::history::restore_cursor;
+use super::history::{WELCOME_HISTORY_PREFIX, restore_cursor, save_position};
 use super::modes::{choose_story_mode, leave_welcome};
 use super::open::{open_paused, open_request, return_to_welcome};
 use super::request::{self, OpenRequest};
@@ -16,6 +16,7 @@ use crate::build::entry::BUILD_FRAGMENT;
 use crate::code::entry::is_exercise_url;
 use crate::context::Context;
 use crate::lesson::entry::enter_lesson;
+use crate::shell::mode::{Mode, UrlOptions};
 use crate::shell::model::Dialog;
 
 /// Opens the page that the URL names at startup, if any.
@@ -42,18 +43,16 @@ pub fn on_url_changed(cx: &mut Context) {
         set_dialog(cx, None);
     }
     let (suffix, fragment) = (browser::url_suffix(), browser::url_fragment());
-    let has_saved_run = restore_from_history(cx);
-    if has_saved_run {
+    if is_home_entry(&suffix) && cx.ui.mode != Mode::Embed {
+        if cx.ui.mode != Mode::Welcome {
+            return_to_welcome(cx);
+        }
+        browser::replace_run_url(&suffix);
+    } else if restore_from_history(cx) {
         browser::set_run_url_suffix(&suffix);
     } else if suffix != browser::run_url_suffix() {
         browser::set_run_url_suffix(&suffix);
-        match request::from_url(&suffix) {
-            // The user went back to the URL of their first visit.
-            OpenRequest::Empty if browser::url_fragment().is_empty() && cx.ui.options.allow_welcome => {
-                return_to_welcome(cx)
-            }
-            other => open_request(cx, other, &suffix),
-        }
+        open_request(cx, request::from_url(&suffix), &suffix);
         // Opening a scenario clears the URL. Put back the address of the Build page, exercise or gallery scenario.
         if suffix.ends_with(BUILD_FRAGMENT) {
             browser::replace_run_url(BUILD_FRAGMENT);
@@ -61,6 +60,18 @@ pub fn on_url_changed(cx: &mut Context) {
             browser::replace_run_url(&fragment);
         } else if let (UrlTarget::Gallery(id), None) = (url_params::target(&suffix), &cx.ui.dialog) {
             browser::set_scenario_url(&id);
+        }
+    }
+}
+
+/// Returns whether the current history entry, whose URL ends in `suffix`, is the home page's.
+fn is_home_entry(suffix: &str) -> bool {
+    match browser::saved_run() {
+        Some(saved) => saved.history_id.starts_with(WELCOME_HISTORY_PREFIX),
+        None => {
+            !suffix.contains('#')
+                && url_params::target(suffix) == UrlTarget::Nothing
+                && UrlOptions::parse(suffix, false).allow_welcome
         }
     }
 }
@@ -75,7 +86,7 @@ fn restore_from_history(cx: &mut Context) -> bool {
     } else if saved.history_id != cx.ui.history_id
         && let OpenRequest::Scenario(scenario) = request::from_link(&saved.link)
     {
-        browser::save_cursor();
+        save_position(cx);
         leave_welcome(cx);
         cx.ui.history_id = saved.history_id;
         let scenario = enter_lesson(cx, *scenario);

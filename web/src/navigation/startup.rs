@@ -9,10 +9,7 @@ use super::{remote, welcome_scenarios};
 use crate::browser::{self, iframe};
 use crate::lesson::entry::resume_lesson;
 use crate::open_file::recording;
-use crate::shell::mode::{Mode, UrlOptions, Visit};
-
-/// The `localStorage` key that is set once the visitor has used the workbench.
-const VISITED_STORAGE_KEY: &str = "netsplit-known";
+use crate::shell::mode::{Mode, UrlOptions};
 
 /// Returns the scenario request from the URL or the history entry, and the mode to show it in.
 pub fn initial_request() -> (OpenRequest, Mode) {
@@ -22,15 +19,11 @@ pub fn initial_request() -> (OpenRequest, Mode) {
         OpenRequest::Scenario(scenario) if scenario.system.recording().is_some() => recording::not_loaded(),
         other => other,
     };
-    let visited_before = browser::storage_get(VISITED_STORAGE_KEY).is_some();
     let options = UrlOptions::parse(&browser::url_suffix(), iframe::is_small());
-    // Switching the language on the welcome screen saves the run, but must not open the workbench.
+    // Switching the language on the home page saves the run, but must not open the workbench.
     let returns_to_welcome =
         browser::saved_run().is_some_and(|saved| saved.history_id.starts_with(WELCOME_HISTORY_PREFIX));
-    let mode = options.initial_mode(Visit {
-        opens_run: request != OpenRequest::Empty && !returns_to_welcome,
-        is_returning: visited_before && !returns_to_welcome,
-    });
+    let mode = options.initial_mode(request != OpenRequest::Empty && !returns_to_welcome);
     let story_mode = mode == Mode::Workbench
         && matches!(&request, OpenRequest::Scenario(scenario) if opens_as_story(&link, scenario, &options));
     (request, if story_mode { Mode::Story } else { mode })

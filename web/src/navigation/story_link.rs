@@ -5,37 +5,33 @@
 
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::url_params::parameter;
+use yew::Callback;
 
-use crate::browser;
+use crate::msg::Msg;
 use crate::shell::mode::UrlOptions;
+use crate::widgets::dom::{El, el};
 
 /// The suffix of a link's fragment that opens it in story mode.
 pub const STORY_SUFFIX: &str = "&story=1";
-
-/// The `localStorage` key that is `"1"` if the user last chose the workbench over story mode.
-const WORKBENCH_STORAGE_KEY: &str = "netsplit-workbench";
 
 /// Returns the relative URL that opens a gallery scenario, in story mode if it is a story.
 pub fn story_url(id: &str) -> String {
     format!("?scenario={id}{STORY_SUFFIX}")
 }
 
+/// Starts a link that opens a gallery scenario or a lesson without reloading the page.
+pub fn scenario_link(id: &str, dispatch: &Callback<Msg>) -> El {
+    el("a")
+        .attr("href", story_url(id))
+        .emit_instead_of_following(dispatch, Msg::OpenGalleryScenario(id.to_owned()))
+}
+
 /// Returns whether `scenario`, which came from `link`, opens in story mode.
 pub fn opens_as_story(link: &str, scenario: &Scenario, options: &UrlOptions) -> bool {
-    let prefers_workbench = browser::storage_get(WORKBENCH_STORAGE_KEY).as_deref() == Some("1");
-    is_story_link(link, scenario, options, prefers_workbench)
-}
-
-/// Remembers the user's choice of mode, for links that name none.
-pub fn remember_mode(story_mode: bool) {
-    browser::storage_set(WORKBENCH_STORAGE_KEY, if story_mode { "0" } else { "1" });
-}
-
-fn is_story_link(link: &str, scenario: &Scenario, options: &UrlOptions, prefers_workbench: bool) -> bool {
     let is_wanted = match parameter(link, "story").as_deref() {
         Some("1") => true,
         Some("0") => false,
-        _ => scenario.view.cursor.is_none() && options.allow_welcome && !prefers_workbench,
+        _ => scenario.view.cursor.is_none() && options.allow_welcome,
     };
     is_wanted && options.editable && !scenario.moments.is_empty()
 }
@@ -47,17 +43,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_link_decides_before_the_cursor_and_the_preference() {
-        let opens = |link: &str, scenario: &Scenario, prefers_workbench: bool| {
-            is_story_link(link, scenario, &UrlOptions::parse(link, false), prefers_workbench)
-        };
+    fn the_link_decides_before_the_cursor() {
+        let opens =
+            |link: &str, scenario: &Scenario| opens_as_story(link, scenario, &UrlOptions::parse(link, false));
         let mut story = Scenario { moments: vec![Moment::default()], ..Scenario::default() };
-        assert!(opens("?scenario=x", &story, false) && !opens("?scenario=x", &story, true));
+        assert!(opens("?scenario=x", &story));
         for link in ["?story=0", "?first=0", "?editable=0"] {
-            assert!(!opens(link, &story, false), "{link}");
+            assert!(!opens(link, &story), "{link}");
         }
         story.view.cursor = Some(Cursor::default());
-        assert!(!opens("#s=1.a", &story, false) && opens("#s=1.a&story=1", &story, true));
-        assert!(!opens("?story=1", &Scenario::default(), false));
+        assert!(!opens("#s=1.a", &story) && opens("#s=1.a&story=1", &story));
+        assert!(!opens("?story=1", &Scenario::default()));
     }
 }

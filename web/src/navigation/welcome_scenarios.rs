@@ -1,11 +1,11 @@
-//! The scenario that each pattern's welcome screen plays.
+//! The scenario that the home page plays for each pattern.
 //!
 //! A *pattern* is a family of systems that solve the same problem, such as leader election.
 
 /// One line per pattern: `PATTERN_ID SCENARIO_ID`. Each scenario defines its own metric and suggested action
 /// (see `netsplit_lab::teach::first_screen`).
 ///
-/// The first line is what new visitors see. `cargo xtask build` prerenders that screen and bundles its system
+/// The first line is what the home page opens with. `cargo xtask build` prerenders that screen and bundles its system
 /// with the page.
 const WELCOME_SCENARIOS: &str = include_str!("../../starts.txt");
 

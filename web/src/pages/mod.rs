@@ -1,6 +1,6 @@
 //! The course, the gallery and the glossary.
 //!
-//! These pages cover the run, which stays paused underneath. `layout` frames the page.
+//! These pages cover the run, which stays paused underneath. `layout` picks the page, and `directory` fills the home page.
 //! `gallery_index` and `terms` hold the content, `search` finds entries in it, and `assets`
 //! fetches the files that only these pages need. The glossary `tooltip` and the "About this model" dialog
 //! (`fidelity`) live here because they use those files too.
@@ -8,6 +8,7 @@
 mod assets;
 mod card;
 pub mod course;
+pub mod directory;
 mod exercises;
 mod fidelity;
 mod gallery;
@@ -25,7 +26,6 @@ use yew::prelude::*;
 
 use crate::msg::Msg;
 use crate::navigation::route::Route;
-use crate::shell::model::ShellMsg;
 use crate::sweep::model::SweepMsg;
 
 /// A request from a page to the app.
@@ -35,12 +35,6 @@ pub enum PageMsg {
     OpenScenario(String),
     /// Opens the gallery scenario with this id and starts a seed sweep.
     SweepScenario(String),
-    /// Closes the page.
-    BackToRun,
-    /// Switches between the light and dark themes.
-    ToggleTheme,
-    /// Switches to the language with this code.
-    SetLanguage(String),
 }
 
 /// Renders the definition of the glossary term that the element `word` links to.
@@ -58,9 +52,6 @@ pub fn view(route: &Route, dispatch: &Callback<Msg>) -> Html {
     let dispatch = dispatch.reform(|msg| match msg {
         PageMsg::OpenScenario(id) => Msg::OpenGalleryScenario(id),
         PageMsg::SweepScenario(id) => SweepMsg::SweepGalleryScenario(id).into(),
-        PageMsg::BackToRun => ShellMsg::SetDialog(None).into(),
-        PageMsg::ToggleTheme => ShellMsg::ToggleTheme.into(),
-        PageMsg::SetLanguage(code) => ShellMsg::SetLanguage(code).into(),
     });
     html! { <layout::PageLayout route={route.clone()} {dispatch} /> }
 }

@@ -1,4 +1,4 @@
-//! The modal dialogs, such as share, help and "broken link". The full-screen `pages` open the same way.
+//! The modal dialogs, such as share, help and "broken link".
 
 use netsplit_lab::i18n::text::{raw_message, translate_label};
 use yew::prelude::*;
@@ -78,7 +78,8 @@ pub fn dialog_view(
         Dialog::BadFile(error) => {
             ("dlg msg mid", "alertdialog", "", file_error_dialog(error, dispatch, autofocus))
         }
-        Dialog::Page(route) => return fragment().child(pages::view(route, dispatch)),
+        // `page_frame` renders it.
+        Dialog::Page(_) => return fragment(),
     };
     let header = || {
         let close = el("button")

@@ -9,6 +9,7 @@ pub mod island;
 pub mod menu;
 pub mod mode;
 pub mod model;
+pub mod page_frame;
 pub mod side_panel;
 pub mod top_bar;
 pub mod update;

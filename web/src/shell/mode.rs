@@ -1,7 +1,7 @@
 //! The page's modes, and the URL options that control presentation. None of them affects the simulation.
 //!
-//! All modes show the same page and the same run, and `static/css/faces.css` hides the parts that a mode does
-//! not use. `welcome::update` decides which actions switch from the welcome screen to the workbench.
+//! All modes show the same run. The home page has its own elements, and the other modes share
+//! theirs. `welcome::update` decides which actions switch from the home page to the workbench.
 //!
 //! Every mode must work if browser storage throws, as it does in a sandboxed iframe. After loading, a mode
 //! fetches nothing except the systems that the user asks for.
@@ -18,7 +18,7 @@ pub enum Mode {
     /// The full interface with all panels.
     #[default]
     Workbench,
-    /// The introduction that new visitors see: one cluster, one metric and one suggested action.
+    /// The home page, where one cluster runs with one metric and one suggested action.
     Welcome,
     /// A compact view inside another page's iframe.
     Embed,
@@ -26,24 +26,13 @@ pub enum Mode {
     Story,
 }
 
-/// The circumstances of a page load that affect the initial [`Mode`].
-#[derive(Clone, Copy)]
-pub struct Visit {
-    /// Whether the URL or the browser history asks for a particular run.
-    pub opens_run: bool,
-    /// Whether the visitor has used the workbench before.
-    pub is_returning: bool,
-}
-
 /// The presentation options in the URL. Each field's comment starts with its parameter.
 #[derive(Clone, Debug, PartialEq)]
 pub struct UrlOptions {
     /// `embed=1`: use [`Mode::Embed`].
     pub embed: bool,
-    /// `first=0` clears this, which skips the welcome screen and story mode.
+    /// `first=0` clears this, which skips the home page and story mode.
     pub allow_welcome: bool,
-    /// `first=1`: show the welcome screen even to a returning visitor.
-    pub force_welcome: bool,
     /// `story=0` clears this, which hides the captions in an embed and in presentation mode. See also `story::link`.
     pub show_captions: bool,
     /// `theme=light` or `theme=dark`. If unset, the saved choice, the host page or the system decides.
@@ -115,7 +104,6 @@ impl UrlOptions {
         Self {
             embed,
             allow_welcome,
-            force_welcome: parameter(url, "first").as_deref() == Some("1"),
             show_captions,
             light_theme,
             system_theme,
@@ -129,12 +117,11 @@ impl UrlOptions {
         }
     }
 
-    /// Chooses the mode in which the page starts.
-    pub fn initial_mode(&self, visit: Visit) -> Mode {
-        let wants_welcome = !visit.is_returning || self.force_welcome;
+    /// Chooses the mode in which the page starts. `opens_run` says whether the URL or the history asks for a run.
+    pub fn initial_mode(&self, opens_run: bool) -> Mode {
         if self.embed {
             Mode::Embed
-        } else if self.allow_welcome && wants_welcome && !visit.opens_run {
+        } else if self.allow_welcome && !opens_run {
             Mode::Welcome
         } else {
             Mode::Workbench
@@ -146,10 +133,6 @@ impl UrlOptions {
 mod tests {
     use super::*;
 
-    const FIRST_VISIT: Visit = Visit { opens_run: false, is_returning: false };
-    const RETURN_VISIT: Visit = Visit { opens_run: false, is_returning: true };
-    const RETURN_VISIT_BY_LINK: Visit = Visit { opens_run: true, is_returning: true };
-
     fn parse(url: &str) -> UrlOptions {
         UrlOptions::parse(url, false)
     }
@@ -159,11 +142,10 @@ mod tests {
         let options = parse("");
         assert!(options.show_controls && options.editable && options.autoplay && !options.embed);
         assert_eq!((options.light_theme, options.speed, options.panel), (None, None, None));
-        assert_eq!(options.initial_mode(RETURN_VISIT), Mode::Workbench);
-        assert_eq!(options.initial_mode(Visit { opens_run: true, ..FIRST_VISIT }), Mode::Workbench);
-        assert_eq!(options.initial_mode(FIRST_VISIT), Mode::Welcome);
-        assert_eq!(parse("?first=0").initial_mode(FIRST_VISIT), Mode::Workbench);
-        assert_eq!(parse("?first=1").initial_mode(RETURN_VISIT), Mode::Welcome);
+        assert_eq!(options.initial_mode(true), Mode::Workbench);
+        assert_eq!(options.initial_mode(false), Mode::Welcome);
+        assert_eq!(parse("?first=0").initial_mode(false), Mode::Workbench);
+        assert_eq!(parse("?first=1").initial_mode(false), Mode::Welcome);
     }
 
     #[test]
@@ -174,7 +156,7 @@ mod tests {
             (options.light_theme, options.speed, options.panel),
             (Some(true), Some(0.5), Some(Tab::Events))
         );
-        assert_eq!(options.initial_mode(FIRST_VISIT), Mode::Embed);
+        assert_eq!(options.initial_mode(false), Mode::Embed);
         assert!(parse("?embed=1&autoplay=1").autoplay);
         let auto = parse("?speed=auto");
         assert!(auto.auto_speed && auto.speed.is_none() && auto.invalid_params.is_empty());
@@ -183,8 +165,7 @@ mod tests {
 
     #[test]
     fn small_iframe_defaults_to_embed_mode() {
-        let mode_in_small_iframe =
-            |url: &str| UrlOptions::parse(url, true).initial_mode(RETURN_VISIT_BY_LINK);
+        let mode_in_small_iframe = |url: &str| UrlOptions::parse(url, true).initial_mode(true);
         assert_eq!(mode_in_small_iframe("#s=1.abc"), Mode::Embed);
         assert_eq!(mode_in_small_iframe("?embed=0#s=1.abc"), Mode::Workbench);
     }

@@ -7,6 +7,7 @@ use netsplit_lab::{Frame, MessageFrame};
 use super::announcer::Announcer;
 use super::mode::{Mode, UrlOptions};
 use crate::lesson::model::ActiveLesson;
+use crate::navigation::bookmarks::Bookmark;
 use crate::navigation::request::BadLink;
 use crate::navigation::route::Route;
 use crate::open_file::model::FileError;
@@ -116,6 +117,8 @@ pub enum Dialog {
 pub enum Menu {
     /// The top bar's menu.
     Site,
+    /// The patterns that have no room among the home page's tabs.
+    MorePatterns,
 
     /// The search over systems, stories, lessons, exercises and the glossary.
     Lookup,
@@ -217,8 +220,12 @@ pub enum ShellMsg {
     RunWelcomeAction,
     /// Applies the fix that the welcome screen offers after its action.
     ApplyWelcomeFix,
-    /// Opens the welcome screen's original scenario again.
-    RestartWelcome,
+    /// Plays the home page's scenario for the pattern with this id, from the start.
+    OpenWelcomePattern(String),
+    /// Opens the home page.
+    GoHome,
+    /// Hides the home page's Continue strip, and forgets its entries.
+    DismissBookmarks,
     /// Switches from the welcome screen or story mode to the workbench.
     OpenWorkbench,
     /// Switches from the workbench to story mode.
@@ -267,6 +274,8 @@ pub struct Ui {
     pub history_id: String,
     /// Whether playback resumes when the open dialog closes.
     pub resume_after_dialog: bool,
+    /// The entries of the home page's Continue strip.
+    pub bookmarks: Vec<Bookmark>,
 }
 
 impl Ui {
@@ -295,6 +304,7 @@ impl Ui {
             needs_redraw: true,
             history_id: String::new(),
             resume_after_dialog: false,
+            bookmarks: Vec::new(),
         }
     }
 

@@ -5,6 +5,7 @@ use yew::prelude::*;
 
 use super::menu::{MenuBody, group_heading, item, link_item, menu_button, radio_item, separator, with_key};
 use super::model::{Dialog, Menu, ShellMsg, Ui};
+use crate::browser;
 use crate::build::entry::BUILD_FRAGMENT;
 use crate::code::entry::CODE_FRAGMENT;
 use crate::msg::Msg;
@@ -30,9 +31,14 @@ pub const DESTINATIONS: [(Destination, &str, &str, &str); 4] = [
 
 /// Renders the top bar, and marks the destination that the visitor is in.
 pub fn top_bar(ui: &Ui, current: Option<Destination>, dispatch: &Callback<Msg>) -> El {
-    let brand = el("a")
+    // A page that was saved as one file has no home page, so its logo reopens the saved run.
+    let home_link = if browser::is_one_file() {
+        el("a").attr("href", "?")
+    } else {
+        el("a").attr("href", "./").emit_instead_of_following(dispatch, ShellMsg::GoHome.into())
+    };
+    let brand = home_link
         .class("brand")
-        .attr("href", "./")
         .attr("aria-label", raw_message("top-brand"))
         .child(icon("i-brand", "i22"))
         .child(el("span").child("netsplit"));

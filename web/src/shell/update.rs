@@ -2,14 +2,14 @@
 
 use netsplit_lab::i18n::text::translate;
 
-use super::mode::Mode;
 use super::model::{Drawer, Selection, ShellMsg, Tab, Toast};
 use crate::browser::{self, iframe};
 use crate::context::{Command, Context};
 use crate::msg::BrowserMsg;
+use crate::navigation::bookmarks;
 use crate::navigation::dialog::set_dialog;
-use crate::navigation::modes::choose_mode;
-use crate::navigation::open::open_request;
+use crate::navigation::modes::set_story_mode;
+use crate::navigation::open::{go_home, open_request};
 use crate::navigation::request::{self, OpenRequest};
 
 /// Handles a shell message.
@@ -65,11 +65,17 @@ pub fn update_shell(cx: &mut Context, msg: ShellMsg) {
         ShellMsg::DismissNotes => cx.ui.show_notes = false,
         ShellMsg::DismissToast => cx.ui.toast = None,
         // On the welcome screen, `leave_welcome_if_needed` does the switch.
-        ShellMsg::OpenWorkbench => choose_mode(cx, Mode::Workbench),
-        ShellMsg::EnterStoryMode => choose_mode(cx, Mode::Story),
+        ShellMsg::OpenWorkbench => set_story_mode(cx, false),
+        ShellMsg::EnterStoryMode => set_story_mode(cx, true),
+        ShellMsg::GoHome => go_home(cx),
+        ShellMsg::DismissBookmarks => {
+            bookmarks::clear();
+            cx.ui.bookmarks.clear();
+            cx.focus.pending_selector = Some(".pitch h1");
+        }
         // Focus the one node button that is in the tab order, or the map of a design.
         ShellMsg::SkipToStage => {
-            browser::focus(".app:not(.design) .nodes button:not([tabindex='-1']), .build-scroll");
+            browser::focus(":is(.home,.app:not(.design)) .nodes button:not([tabindex='-1']), .build-scroll");
         }
         // `app` routes these to the features that they belong to.
         ShellMsg::SetLanguage(_)
@@ -79,7 +85,7 @@ pub fn update_shell(cx: &mut Context, msg: ShellMsg) {
         | ShellMsg::ExportPage
         | ShellMsg::RunWelcomeAction
         | ShellMsg::ApplyWelcomeFix
-        | ShellMsg::RestartWelcome
+        | ShellMsg::OpenWelcomePattern(_)
         | ShellMsg::RefreshExternalLink => {}
     }
 }

@@ -1,10 +1,11 @@
-//! The welcome screen's suggested action, and what the screen says and offers afterward.
+//! The live cluster's fault button, and what the page says and offers afterward.
 
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::teach::first_screen::{FirstScreen, Outcome};
 use yew::prelude::*;
 
 use crate::msg::Msg;
+use crate::navigation::story_link::scenario_link;
 use crate::run::model::Run;
 use crate::run::session::Session;
 use crate::shell::model::ShellMsg;
@@ -15,7 +16,7 @@ use crate::widgets::icons::icon;
 /// effect is visible, an explanation with the next steps.
 pub fn suggested_action(run: &Run, screen: &FirstScreen, dispatch: &Callback<Msg>) -> El {
     let button = |class, icon_id, label: String, msg: ShellMsg| {
-        el("button").class(class).emit_on_click(dispatch, msg).child(icon(icon_id, "i20")).child(label)
+        el("button").class(class).emit_on_click(dispatch, msg).child(icon(icon_id, "")).child(label)
     };
     let paragraph = |heading_id, text: &String| {
         el("p").attr("role", "status").child(el("b").child(translate(heading_id, &[]))).child(" ").child(text)
@@ -33,7 +34,8 @@ pub fn suggested_action(run: &Run, screen: &FirstScreen, dispatch: &Callback<Msg
     let main_button = match (edit_time, applied_fix, offered_fix) {
         (None, ..) => button("btn solid", "i-bolt", screen.button.clone(), ShellMsg::RunWelcomeAction),
         (_, Some(_), _) => {
-            button("btn line", "i-restart", translate("first-restart", &[]), ShellMsg::RestartWelcome)
+            let restart = ShellMsg::OpenWelcomePattern(run.scenario.system.pattern.clone());
+            button("btn line", "i-restart", translate("first-restart", &[]), restart)
         }
         (_, _, Some(fix)) => button("btn solid", "i-check", fix.button.clone(), ShellMsg::ApplyWelcomeFix),
         _ => button("btn line", "i-undo", translate("first-back", &[]), ShellMsg::Undo),
@@ -44,13 +46,12 @@ pub fn suggested_action(run: &Run, screen: &FirstScreen, dispatch: &Callback<Msg
         (None, _) => paragraph("first-look", &screen.look),
     };
     let lesson_link = outcome.map(|outcome| {
-        let href = format!("?scenario={}", outcome.lesson);
-        el("a").class("learn").attr("href", href).child(translate("first-lesson", &[]))
+        scenario_link(&outcome.lesson, dispatch).class("link").child(translate("first-lesson", &[]))
     });
     // The style sheet draws this element as a line from the button to the node that it affects.
     let pointer = (edit_time.is_none() && screen.node().is_some()).then(|| el("i").attr("aria-hidden", true));
     el("div")
-        .class(if edit_time.is_some() { "todo used" } else { "todo" })
+        .class(if edit_time.is_some() { "live-action used" } else { "live-action" })
         .child(pointer)
         .child(main_button)
         .child(explanation)

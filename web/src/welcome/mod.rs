@@ -1,10 +1,15 @@
-//! The welcome screen for first-time visitors: one cluster, one metric and one suggested action.
+//! The home page: a live cluster with one metric and one suggested action, and the ways into the site.
 //!
-//! Almost any other interaction opens the full workbench around the same run. `prerender` generates the
-//! static copy of this screen that is visible while the app loads.
+//! Clicking a node, or using a workbench shortcut, opens the workbench around the same run. `prerender` generates
+//! the static copy of the page that is visible while the app loads.
 
 mod action;
+pub mod directory;
+mod live;
+mod metric;
 #[cfg(test)]
 mod prerender;
+mod resume;
+pub mod tabs;
 pub mod update;
 pub mod view;

@@ -1,4 +1,4 @@
-//! Generates `web/first.html`, the static welcome screen that is visible while the app loads.
+//! Generates `web/first.html`, the static top of the home page that is visible while the app loads.
 //!
 //! The markup comes from the app's own views, so nothing moves when the app takes over. The test at the end
 //! checks that the file is up to date, or rewrites it if `NETSPLIT_DOCS=write` is set.
@@ -9,32 +9,27 @@ use netsplit_lab::stage::{Align, Figure, NodePlace, Options, Picture, Shape, Sna
 use yew::prelude::*;
 use yew::virtual_dom::VNode;
 
-use super::view::{welcome_view, workbench_button};
+use super::view::home_page;
 use crate::navigation::request::{self, OpenRequest};
 use crate::navigation::welcome_scenarios;
-use crate::playback::view::playback_controls;
 use crate::run::model::Run;
 use crate::run::session::Session;
-use crate::setup::view::pattern_tabs;
 use crate::shell::mode::{Mode, UrlOptions};
 use crate::shell::model::Ui;
-use crate::shell::top_bar::top_bar;
 use crate::stage::legend::with_style;
-use crate::surfaces::Refs;
 use crate::widgets::dom::{El, el, fragment};
 
 const UPDATE_COMMAND: &str = "NETSPLIT_DOCS=write cargo test -p netsplit-web --lib prerender";
 
-/// The stage's size in windows of 1366 × 768, 1366 × 650 and 390 × 844, as `(class, width, height, has board)`.
-/// `boot.css` shows one of the pictures and scales it to the window.
-const STILL_SIZES: [(&str, f64, f64, bool); 3] =
-    [("wide", 806.0, 496.0, true), ("low", 806.0, 378.0, false), ("narrow", 390.0, 327.0, false)];
+/// The stage's size in windows that are 1366 and 390 pixels wide, as `(class, width, height)`. `boot.css` shows one
+/// of the pictures and scales it to the window.
+const STILL_SIZES: [(&str, f64, f64); 2] = [("wide", 584.0, 344.0), ("narrow", 364.0, 280.0)];
 
 /// Draws the stage's first picture as SVG.
 fn static_stage(snapshot: &Snapshot) -> El {
-    let drawing = |(class, width, height, has_board): (&'static str, f64, f64, bool)| {
+    let drawing = |(class, width, height): (&'static str, f64, f64)| {
         let mut options = Options::new(width, height);
-        (options.stacks, options.hides_board) = (true, !has_board);
+        (options.stacks, options.hides_board) = (true, true);
         let picture = Picture::new(snapshot, &options);
         el("svg")
             .class(class)
@@ -71,7 +66,7 @@ fn shape_element(shape: &Shape) -> El {
 }
 
 fn welcome_page() -> El {
-    let (pattern, id) = welcome_scenarios::first_visit();
+    let (_, id) = welcome_scenarios::first_visit();
     let OpenRequest::Scenario(scenario) = request::from_gallery(id) else {
         panic!("{id} is not in the gallery")
     };
@@ -84,29 +79,13 @@ fn welcome_page() -> El {
     run.session = Some(session);
     let mut ui = Ui::new(UrlOptions::parse("", false));
     ui.mode = Mode::Welcome;
-    let refs = Refs::default();
-    let dispatch = Callback::noop();
-    let footer = el("footer")
-        .class("time")
-        .child(playback_controls(&run, Mode::Welcome, &refs, &dispatch))
-        // The welcome screen shows only the compact timeline.
-        .child(el("div").class("strip line-area"))
-        .child(workbench_button(&dispatch));
-    let half = el("div").class("half").child(static_stage(&snapshot));
     // Nothing works until the app has loaded, so hide the page from the keyboard and screen readers.
-    el("div")
-        .class("boot app first oneline")
-        .attr("aria-hidden", true)
-        .bool_attr("inert", true)
-        .child(top_bar(&ui, None, &dispatch))
-        .child(el("aside").class("rail").child(pattern_tabs(&run.catalog, pattern, &dispatch)))
-        .child(
-            el("main")
-                .class("main")
-                .child(el("div").class("stages").child(half))
-                .child(welcome_view(&run, &dispatch)),
-        )
-        .child(footer)
+    el("div").class("boot first").attr("aria-hidden", true).bool_attr("inert", true).child(home_page(
+        &run,
+        &ui,
+        static_stage(&snapshot),
+        &Callback::noop(),
+    ))
 }
 
 /// Serializes a virtual DOM node as HTML.
@@ -137,17 +116,9 @@ fn prerendered_page_matches_the_app() {
     let mut generated = String::new();
     write_html(&fragment().child(welcome_page()).build(), &mut generated);
     // Start a new line for each major element, to keep diffs readable.
-    let generated = [
-        "<header",
-        "<aside",
-        "<main",
-        "<footer",
-        "<svg class=\"wide",
-        "<svg class=\"low",
-        "<svg class=\"narrow",
-    ]
-    .iter()
-    .fold(generated, |text, tag| text.replace(tag, &format!("\n{tag}")))
+    let generated = ["<header", "<section", "<main", "<svg class=\"wide", "<svg class=\"narrow"]
+        .iter()
+        .fold(generated, |text, tag| text.replace(tag, &format!("\n{tag}")))
         + "\n";
     if std::env::var_os("NETSPLIT_DOCS").is_some_and(|mode| mode == "write") {
         std::fs::write(path, generated).expect("first.html is writable");

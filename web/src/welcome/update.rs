@@ -1,8 +1,7 @@
-//! Runs the welcome screen's suggested action, and decides when to leave that screen.
+//! Runs the live cluster's suggested action, and decides when to leave the home page.
 //!
 //! The *workbench* is the full interface with all panels. A *pattern* is a family of systems, such as leader
-//! election. In selectors, `.todo` is the box with the suggested action, `.time` the playback bar and `.play`
-//! the play button.
+//! election.
 
 use netsplit_lab::scenario::document::{Cursor, View};
 use netsplit_lab::scenario::{Duration, Scenario};
@@ -14,23 +13,25 @@ use crate::browser;
 use crate::context::Context;
 use crate::msg::Msg;
 use crate::navigation::edit::edit_run;
+use crate::navigation::history::save_run_to_history;
 use crate::navigation::modes::leave_welcome;
-use crate::navigation::open::open_playing;
+use crate::navigation::open::{open_playing, open_welcome_scenario};
 use crate::run::actions::RunMsg;
-use crate::setup::model::SetupMsg;
 use crate::shell::mode::Mode;
 use crate::shell::model::{Selection, ShellMsg};
 use crate::stage::model::{StageMsg, StageState};
 use crate::surfaces::Surfaces;
 
-/// Opens the workbench around the current run, unless `msg` comes from one of the welcome screen's own
+/// Opens the workbench around the current run, unless `msg` comes from one of the home page's own
 /// controls, such as playback, the suggested action or the pattern tabs.
 pub fn leave_welcome_if_needed(cx: &mut Context, msg: &Msg) {
     let stays_on_welcome = match msg {
-        Msg::Browser(_) | Msg::Playback(_) | Msg::Setup(SetupMsg::ChooseAlgorithm { .. }) => true,
-        Msg::Stage(StageMsg::Zoom(_)) => true,
-        // A click that selects nothing does not count.
+        Msg::Browser(_) | Msg::Playback(_) | Msg::Stage(StageMsg::Zoom(_)) => true,
+        // Opening another run leaves the home page by itself.
+        Msg::OpenGalleryScenario(_) => true,
+        // A click that selects nothing does not count, and neither does Escape.
         Msg::Stage(StageMsg::Pointer(_)) => cx.ui.selection == Selection::None,
+        Msg::Shell(ShellMsg::Select(Selection::None)) => true,
         Msg::Shell(msg) => !matches!(
             msg,
             ShellMsg::OpenWorkbench
@@ -43,12 +44,31 @@ pub fn leave_welcome_if_needed(cx: &mut Context, msg: &Msg) {
     };
     if !stays_on_welcome && cx.ui.mode == Mode::Welcome {
         leave_welcome(cx);
-        // From now on, this visitor starts in the workbench.
-        browser::storage_set("netsplit-known", "1");
+        // The workbench gets its own history entry, so that Back returns to the home page. Closing a page such
+        // as the gallery adds one anyway.
+        if cx.ui.dialog.is_none() {
+            browser::push_run_url();
+            save_run_to_history(cx);
+        }
     }
 }
 
-/// Injects the fault that the welcome screen suggests and resumes playback.
+/// Plays a pattern's scenario from the start.
+pub fn open_welcome_pattern(cx: &mut Context, pattern: &str) {
+    if pattern != cx.run.scenario.system.pattern {
+        // A tab that did not fit was hidden until now, so it could not take the focus.
+        cx.focus.pending_selector = Some(".live [aria-selected=true]");
+    }
+    open_welcome_scenario(cx, pattern);
+}
+
+/// Returns whether the user has scrolled past the live cluster.
+pub fn is_live_cluster_offscreen() -> bool {
+    let card = browser::document().query_selector("#app .live").ok().flatten();
+    card.is_some_and(|card| card.get_bounding_client_rect().bottom() < 0.0)
+}
+
+/// Injects the fault that the home page suggests and resumes playback.
 pub fn run_welcome_action(cx: &mut Context) {
     let Some(screen) = FirstScreen::from_scenario(&cx.run.scenario) else { return };
     edit_run(cx, RunMsg::InjectFault(screen.fault));
@@ -74,9 +94,9 @@ pub fn apply_welcome_fix(cx: &mut Context) {
 
 /// Points the line from the suggested action's button at the node that it affects.
 pub fn position_welcome_pointer(stage: &StageState, surfaces: &Surfaces, cx: &Context) {
-    // Set the CSS variables on `.todo`. On the root, they would make the browser restyle every element.
+    // Set the CSS variables on the action's box. On the root, they would make the browser restyle every element.
     let root = surfaces.refs.root.cast::<Element>().filter(|_| cx.ui.mode == Mode::Welcome);
-    let Some(action_box) = root.and_then(|root| root.query_selector(".todo").ok().flatten()) else {
+    let Some(action_box) = root.and_then(|root| root.query_selector(".live-action").ok().flatten()) else {
         return;
     };
     let screen = FirstScreen::from_scenario(&cx.run.scenario);

@@ -138,6 +138,17 @@ impl El {
         self.on_click(Callback::from(move |_| dispatch.emit(msg.clone())))
     }
 
+    /// Makes a link dispatch `msg` on a plain click. With a modifier key, the browser follows it, as in a new tab.
+    pub fn emit_instead_of_following<T: Clone + 'static>(self, dispatch: &Callback<T>, msg: T) -> Self {
+        let dispatch = dispatch.clone();
+        self.on_click(Callback::from(move |event: MouseEvent| {
+            if !(event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key()) {
+                event.prevent_default();
+                dispatch.emit(msg.clone());
+            }
+        }))
+    }
+
     /// Dispatches the message that `to_msg` builds from the field's new value.
     pub fn emit_on_change<T: 'static, M: Into<T> + 'static>(
         self,

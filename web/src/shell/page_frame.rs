@@ -1,0 +1,46 @@
+//! The frame around the course, the gallery and the glossary: the top bar, and the way back to the run.
+
+use netsplit_lab::i18n::text::raw_message;
+use yew::prelude::*;
+
+use super::mode::Mode;
+use super::model::{Dialog, ShellMsg, Ui};
+use super::top_bar::{Destination, top_bar};
+use crate::msg::Msg;
+use crate::navigation::dialog::visible_route;
+use crate::navigation::route::Route;
+use crate::pages;
+use crate::run::model::Run;
+use crate::run::title::run_title;
+use crate::widgets::dom::{El, el, fragment};
+use crate::widgets::icons::icon;
+
+/// Renders the open page, if any. It stays in place beneath a dialog such as Help.
+pub fn page_frame(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
+    let Some(route) = visible_route(ui) else { return fragment() };
+    let destination = match route {
+        Route::Course => Some(Destination::Learn),
+        Route::Gallery => Some(Destination::Explore),
+        Route::Glossary(_) => None,
+    };
+    // The home page's cluster is not the user's run, and the logo leads there.
+    let back = (ui.mode != Mode::Welcome).then(|| {
+        let button = el("button")
+            .class("btn")
+            .emit_on_click(dispatch, ShellMsg::SetDialog(None))
+            .child(icon("i-left", "i16"))
+            .child(raw_message("pages-back"));
+        el("nav")
+            .class("page-back")
+            .attr("aria-label", raw_message("pages-back"))
+            .child(button)
+            .child(el("span").child(run_title(run).title))
+    });
+    el("div")
+        .class("pages")
+        .attr("tabindex", "-1")
+        .bool_attr("inert", !matches!(ui.dialog, Some(Dialog::Page(_))))
+        .child(top_bar(ui, destination, dispatch))
+        .child(back)
+        .child(pages::view(&route, dispatch))
+}

@@ -1,0 +1,56 @@
+//! The live cluster's tabs, one for each pattern, and the menu of those that do not fit.
+
+use netsplit_lab::i18n::text::{raw_message, translate_count};
+use netsplit_lab::scenario::catalogue::PatternDecl;
+use yew::prelude::*;
+
+use crate::msg::Msg;
+use crate::run::model::Run;
+use crate::setup::view::pattern_icon;
+use crate::shell::menu::{MenuBody, item, menu_button};
+use crate::shell::model::{Menu, ShellMsg, Ui};
+use crate::widgets::controls::roving_tabindex;
+use crate::widgets::dom::{El, el, fragment};
+use crate::widgets::icons::icon;
+
+/// The number of tabs beside the menu. A phone has no menu, and scrolls through all of them.
+const VISIBLE_TABS: usize = 5;
+
+/// Returns whether the pattern at `index` is in the menu. The selected one always has a tab, in the last place.
+fn is_in_menu(run: &Run, index: usize) -> bool {
+    let selected = run.catalog.patterns.iter().position(|pattern| pattern.id == run.scenario.system.pattern);
+    index >= VISIBLE_TABS - 1 && index != selected.unwrap_or(0).max(VISIBLE_TABS - 1)
+}
+
+/// Renders the tabs and the menu's button.
+pub fn pattern_bar(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
+    let patterns = &run.catalog.patterns;
+    let tab = |(index, pattern): (usize, &PatternDecl)| {
+        let is_selected = pattern.id == run.scenario.system.pattern;
+        el("button")
+            .class(if is_in_menu(run, index) { "btn in-menu" } else { "btn" })
+            .attr("role", "tab")
+            .attr("aria-selected", is_selected)
+            .attr("tabindex", roving_tabindex(is_selected))
+            .attr("data-pattern", &pattern.id)
+            .emit_on_click(dispatch, ShellMsg::OpenWelcomePattern(pattern.id.clone()))
+            .child(icon(pattern_icon(&pattern.id), ""))
+            .child(&pattern.label)
+    };
+    let tabs = el("div").attr("role", "tablist").attr("aria-label", raw_message("gallery-pattern"));
+    let more = menu_button(Menu::MorePatterns, ui, dispatch)
+        .class("btn")
+        .child(translate_count("home-more-patterns", patterns.len().saturating_sub(VISIBLE_TABS) as u64))
+        .child(icon("i-down", "i16"));
+    el("div").class("live-tabs").child(tabs.children(patterns.iter().enumerate().map(tab))).child(more)
+}
+
+/// Renders the menu of the patterns that have no tab.
+pub fn more_patterns_menu(run: &Run, dispatch: &Callback<Msg>) -> MenuBody {
+    let entry = |(_, pattern): (usize, &PatternDecl)| {
+        item(pattern_icon(&pattern.id), &pattern.label)
+            .emit_on_click(dispatch, ShellMsg::OpenWelcomePattern(pattern.id.clone()))
+    };
+    let patterns = run.catalog.patterns.iter().enumerate().filter(|(index, _)| is_in_menu(run, *index));
+    MenuBody::list(raw_message("gallery-pattern"), fragment().children(patterns.map(entry)))
+}
