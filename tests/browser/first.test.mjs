@@ -162,6 +162,7 @@ test('the counts come from the catalog, and every system is a link', async () =>
   const kafka = page.locator('.system-list').getByRole('link', { name: 'Apache Kafka' });
   assert.equal(await kafka.getAttribute('href'), '?scenario=kafka-failover&story=1');
   await kafka.click();
+  await page.waitForURL(/kafka-failover/);
   await page.locator('.app.story').waitFor();
   await page.goBack();
   // This algorithm has no story of its own.
@@ -315,7 +316,7 @@ for (const [colorScheme, viewport, nodeTolerance] of [
   ['dark', { width: 1366, height: 650 }, 2],
   ['light', { width: 390, height: 844 }, 2],
   ['light', { width: 1440, height: 900 }, 2],
-  ['dark', { width: 1280, height: 720 }, 60],
+  ['dark', { width: 1280, height: 720 }, 2],
 ]) {
   test(`what is seen before the program is there stays where it is: ${viewport.width} × ${viewport.height}, ${colorScheme}`, async () => {
     const { page, errors } = await site.page({ first: true, viewport, colorScheme });

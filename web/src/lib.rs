@@ -127,7 +127,7 @@ pub fn run() {
 /// Calls `work` without letting the optimizer inline it into the caller.
 ///
 /// Browsers compile a whole WebAssembly function on its first call, and the optimizer inlines any function
-/// that has only one caller. Wrapping code that the welcome screen does not need keeps it from slowing down
+/// that has only one caller. Wrapping code that the home page does not need keeps it from slowing down
 /// startup.
 #[inline(never)]
 fn out_of_line<T>(work: impl FnOnce() -> T) -> T {

@@ -81,7 +81,7 @@ pub struct Surfaces {
     pub second_stage: StageCanvases,
     pub preview: StageCanvases,
 
-    /// The prerendered welcome screen from `first.html`, until the app replaces it.
+    /// The prerendered home page from `first.html`, until the app replaces it.
     pub placeholder: Option<Element>,
     pub stage_size: (f64, f64),
     pub second_stage_size: (f64, f64),
@@ -128,7 +128,7 @@ impl Surfaces {
         self.refs.stage_lower.cast()
     }
 
-    /// Removes the prerendered welcome screen. If `first.js` made it visible, it has covered the app until the
+    /// Removes the prerendered home page. If `first.js` made it visible, it has covered the app until the
     /// stage was first drawn.
     pub fn remove_placeholder(&mut self) {
         if let Some(placeholder) = self.placeholder.take() {

@@ -11,7 +11,7 @@
 //! The *stage* is the drawing of the cluster, and the *cursor* is the simulated time on display. The plain address
 //! opens the home page ([`Mode::Welcome`]), which has to appear quickly.
 //!
-//! `out_of_line(|| …)` just runs its closure. It keeps code that the welcome screen does not need in a
+//! `out_of_line(|| …)` just runs its closure. It keeps code that the home page does not need in a
 //! separate WebAssembly function, which the browser then does not have to compile at startup.
 
 mod commands;
@@ -68,7 +68,7 @@ use crate::sweep::model::SweepSheet;
 use crate::welcome::directory::load_directory;
 use crate::workers::pool::WorkerPool;
 
-/// Matches if `web/first.js` is showing the placeholder, a prerendered picture of the welcome screen.
+/// Matches if `web/first.js` is showing the placeholder, a prerendered picture of the home page.
 const PLACEHOLDER_VISIBLE_SELECTOR: &str = ":root[data-first]";
 
 /// The root component: every feature's model, plus the browser resources.

@@ -3,7 +3,7 @@
 //! The stage and the clock are drawn on canvases in every frame. The panels go through Yew's virtual DOM,
 //! which is much slower, so they refresh only a few times per second. All durations here are wall-clock time.
 //!
-//! `out_of_line(|| …)` just runs its closure. It keeps code that the welcome screen does not need in a
+//! `out_of_line(|| …)` just runs its closure. It keeps code that the home page does not need in a
 //! separate WebAssembly function, which the browser then does not have to compile at startup.
 
 use netsplit_lab::present::event_log::{LogKind, SentenceParts};
@@ -67,7 +67,7 @@ impl App {
         let elapsed_ms = (time - self.last_frame_ms).clamp(0.0, MAX_ELAPSED_MS);
         self.last_frame_ms = time;
         self.surfaces.pixel_ratio = browser::pixel_ratio();
-        // The prerendered welcome screen, if it is still there, is no longer needed.
+        // The prerendered home page, if it is still there, is no longer needed.
         self.surfaces.remove_placeholder();
         if self.offscreen {
             return false;
@@ -175,7 +175,7 @@ impl App {
         panels_due || background_changed || log_scrolled || picture_changed
     }
 
-    /// Advances the diagram, the sheets, the screens and the lookahead, none of which the welcome screen needs.
+    /// Advances the diagram, the sheets, the screens and the lookahead, none of which the home page needs.
     /// Returns whether any of them has something new to show.
     fn run_background_work(&mut self, wall_ms: f64, budget_ms: f64, budget_scale: f64) -> bool {
         let diagram_moved = poll_diagram(&mut self.diagram, &mut self.diagram_canvas, &self.cx, wall_ms);

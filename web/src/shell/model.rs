@@ -216,9 +216,9 @@ pub enum ShellMsg {
     DismissNotes,
     /// Hides the toast.
     DismissToast,
-    /// Runs the welcome screen's suggested action.
+    /// Runs the home page's suggested action.
     RunWelcomeAction,
-    /// Applies the fix that the welcome screen offers after its action.
+    /// Applies the fix that the home page offers after its action.
     ApplyWelcomeFix,
     /// Plays the home page's scenario for the pattern with this id, from the start.
     OpenWelcomePattern(String),
@@ -226,7 +226,7 @@ pub enum ShellMsg {
     GoHome,
     /// Hides the home page's Continue strip, and forgets its entries.
     DismissBookmarks,
-    /// Switches from the welcome screen or story mode to the workbench.
+    /// Switches from the home page or story mode to the workbench.
     OpenWorkbench,
     /// Switches from the workbench to story mode.
     EnterStoryMode,

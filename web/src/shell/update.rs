@@ -64,7 +64,7 @@ pub fn update_shell(cx: &mut Context, msg: ShellMsg) {
         }
         ShellMsg::DismissNotes => cx.ui.show_notes = false,
         ShellMsg::DismissToast => cx.ui.toast = None,
-        // On the welcome screen, `leave_welcome_if_needed` does the switch.
+        // On the home page, `leave_welcome_if_needed` does the switch.
         ShellMsg::OpenWorkbench => set_story_mode(cx, false),
         ShellMsg::EnterStoryMode => set_story_mode(cx, true),
         ShellMsg::GoHome => go_home(cx),

@@ -10,7 +10,7 @@ use crate::shell::mode::Mode;
 use crate::shell::model::Selection;
 use crate::surfaces::Surfaces;
 
-/// The height of the stage from which the welcome screen shows the board, in CSS pixels. `boot.css` has it too.
+/// The height of the stage from which the home page shows the board, in CSS pixels.
 const MIN_WELCOME_HEIGHT_FOR_BOARD: f64 = 480.0;
 
 /// The same for a lesson while a tool is active, and while a screen shortens the stage.

@@ -28,7 +28,7 @@ pub fn zoom_factor(delta_y: f64) -> f64 {
 
 /// Returns whether a wheel event should zoom instead of scrolling the page.
 ///
-/// With Ctrl or Cmd held, it always zooms. Otherwise it scrolls the home page, or the host page in an embed or when
+/// With Ctrl or Cmd held, it always zooms. Otherwise it scrolls the home page, or the host page in an embed and when
 /// the full app is in an iframe that the user has not clicked yet.
 pub fn captures_wheel(cx: &Context, event: &Event) -> bool {
     let target = event.target().and_then(|target| target.dyn_into().ok());

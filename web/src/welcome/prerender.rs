@@ -23,7 +23,7 @@ const UPDATE_COMMAND: &str = "NETSPLIT_DOCS=write cargo test -p netsplit-web --l
 
 /// The stage's size in windows that are 1366 and 390 pixels wide, as `(class, width, height)`. `boot.css` shows one
 /// of the pictures and scales it to the window.
-const STILL_SIZES: [(&str, f64, f64); 2] = [("wide", 584.0, 344.0), ("narrow", 364.0, 280.0)];
+const STILL_SIZES: [(&str, f64, f64); 2] = [("wide", 576.0, 344.0), ("narrow", 364.0, 280.0)];
 
 /// Draws the stage's first picture as SVG.
 fn static_stage(snapshot: &Snapshot) -> El {

@@ -15,6 +15,7 @@ use crate::widgets::icons::icon;
 
 /// The number of tabs beside the menu. A phone has no menu, and scrolls through all of them.
 const VISIBLE_TABS: usize = 5;
+pub const SELECTED_TAB_ID: &str = "selected-pattern";
 
 /// Returns whether the pattern at `index` is in the menu. The selected one always has a tab, in the last place.
 fn is_in_menu(run: &Run, index: usize) -> bool {
@@ -30,6 +31,7 @@ pub fn pattern_bar(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
         el("button")
             .class(if is_in_menu(run, index) { "btn in-menu" } else { "btn" })
             .attr("role", "tab")
+            .optional_attr("id", is_selected.then_some(SELECTED_TAB_ID))
             .attr("aria-selected", is_selected)
             .attr("tabindex", roving_tabindex(is_selected))
             .attr("data-pattern", &pattern.id)

@@ -9,6 +9,7 @@ use netsplit_lab::teach::first_screen::{FirstScreen, Outcome};
 use web_sys::Element;
 
 use super::action::first_edit_time;
+use super::tabs::SELECTED_TAB_ID;
 use crate::browser;
 use crate::context::Context;
 use crate::msg::Msg;
@@ -58,6 +59,7 @@ pub fn open_welcome_pattern(cx: &mut Context, pattern: &str) {
     if pattern != cx.run.scenario.system.pattern {
         // A tab that did not fit was hidden until now, so it could not take the focus.
         cx.focus.pending_selector = Some(".live [aria-selected=true]");
+        cx.focus.scroll_to_id = Some(SELECTED_TAB_ID);
     }
     open_welcome_scenario(cx, pattern);
 }

@@ -12,7 +12,7 @@
 //! | `legibility` | Keeps messages from hiding text |
 //! | `crowd` | Draws a cluster that is too large for the picture's map |
 //!
-//! Drawing code that the welcome screen does not need is wrapped in `out_of_line`. That prevents inlining, so
+//! Drawing code that the home page does not need is wrapped in `out_of_line`. That prevents inlining, so
 //! the browser does not have to compile it at startup.
 
 mod arrange;
