@@ -23,7 +23,6 @@ build-about-store = Wähle ein System
 build-about-queue = Kafka, RabbitMQ
 build-about-api = Zahlung, Versand, E-Mail
 build-parts-hint = Klicke auf eine Komponente, um sie hinzuzufügen. Ziehe sie auf eine andere, um sie gleich zu verbinden.
-build-faults-hint = Wähle eine Störung und klicke dann auf eine Komponente oder einen ihrer Knoten.
 build-traffic-hint = Füge Nutzer hinzu, die Anfragen senden.
 
 ## Editing

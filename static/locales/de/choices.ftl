@@ -13,6 +13,7 @@ pattern-data-processing = Datenverarbeitung
 
 ## Faults and their settings. The help of a fault is also the instruction shown while its tool is active.
 
+fault-chaos = Zufällige Störungen
 fault-crash = Absturz
     .help = Der Prozess des Knotens wird beendet und verliert seinen Speicher. Nicht gesyncte Schreibvorgänge bleiben im Page Cache, solange die Maschine Strom hat.
 fault-crash-host = Stromausfall

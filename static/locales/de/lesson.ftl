@@ -46,7 +46,6 @@ lesson-settings = Einstellungen
 ## The toolbar during a lesson
 
 lesson-heal = Beheben
-lesson-new = Neu in diesem Schritt
 lesson-later = Dieses Werkzeug ist in diesem Schritt gesperrt.
 
 ## Questions

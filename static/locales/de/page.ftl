@@ -70,20 +70,10 @@ graded-excused = Annahme nicht erfüllt
 
 ## Instructions for the active fault tool
 
-aim-receiver = { $nodes } ist der Absender. Wähle jetzt den Empfänger.
-aim-other-end = Wähle jetzt einen zweiten Knoten, oder noch einmal { $nodes } für alle seine Verbindungen.
 aim-line = Zieh eine Linie oder wähle die Knoten einer Seite.
 aim-side = Trennt { $nodes } von den übrigen Knoten.
 aim-side-clients = Trennt { $nodes } von den übrigen Knoten und Clients.
 aim-parts-nothing = Alle Knoten liegen auf derselben Seite. Zieh die Linie zwischen ihnen hindurch.
-spared-none-down = Alle Knoten laufen, es gibt also nichts neu zu starten.
-spared-down = Schon abgestürzt: { $nodes }.
-spared-still = Schon abgestürzt oder pausiert: { $nodes }.
-spared-others = { $nodes } und { $count ->
-    [one] { $count } weiterer
-   *[other] { $count } weitere
- }
-target-all = alle
 
 ## Notices after an edit
 

@@ -1,5 +1,4 @@
 find-title = Fehler suchen
-find-short = Fehlersuche
 find-simplify = Lauf vereinfachen
 find-back = Zurück zu deinem Lauf
 find-back-lesson = Zurück zur Lektion

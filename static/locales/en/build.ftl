@@ -23,7 +23,6 @@ build-about-store = Choose a system
 build-about-queue = Kafka, RabbitMQ
 build-about-api = Payments, shipping, email
 build-parts-hint = Click a part to add it. Drag it onto another part to connect it as well.
-build-faults-hint = Pick a fault. Then click a card to apply it to the whole part, or a node label on the card to apply it to just that node.
 build-traffic-hint = Add users to send requests.
 
 ## Editing

@@ -11,8 +11,9 @@ pattern-time = Clocks
 pattern-operations = Operations
 pattern-data-processing = Data processing
 
-## Faults and their settings. The help of a fault is also the instruction shown while its tool is active.
+## Faults and their settings.
 
+fault-chaos = Random faults
 fault-crash = Crash
     .help = The node's process is killed and its memory is lost. Unsynced writes survive in the page cache, unless the machine loses power.
 fault-crash-host = Power cut

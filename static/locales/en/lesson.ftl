@@ -46,7 +46,6 @@ lesson-settings = Settings
 ## The toolbar during a lesson
 
 lesson-heal = Heal
-lesson-new = New in this step
 lesson-later = That tool is locked in this step.
 
 ## Questions

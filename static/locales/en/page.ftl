@@ -65,20 +65,10 @@ graded-excused = assumption not met
 
 ## Instructions for the active fault tool
 
-aim-receiver = { $nodes } is the sender. Now select the receiver.
-aim-other-end = Now select a second node, or select { $nodes } again to affect all its links.
 aim-line = Drag a line between nodes, or select the nodes for one side.
 aim-side = { $nodes } will be cut off from the other nodes.
 aim-side-clients = { $nodes } will be cut off from the other nodes and clients.
 aim-parts-nothing = All the nodes are on one side of that line. Draw it between them.
-spared-none-down = All nodes are running, so there is nothing to restart.
-spared-down = Already down: { $nodes }.
-spared-still = Already down or paused: { $nodes }.
-spared-others = { $nodes } and { $count ->
-    [one] { $count } other
-   *[other] { $count } others
- }
-target-all = all
 
 ## Notices after an edit
 

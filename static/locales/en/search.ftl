@@ -1,7 +1,6 @@
 ## "Try to break it" and "Simplify this run". The ids start with find-, because search- belongs to a system.
 
 find-title = Try to break it
-find-short = Break it
 find-simplify = Simplify this run
 find-back = Back to your run
 find-back-lesson = Back to the lesson

@@ -23,7 +23,6 @@ build-about-store = Elige un sistema
 build-about-queue = Kafka, RabbitMQ
 build-about-api = Pagos, envíos, correo
 build-parts-hint = Haz clic en un componente para añadirlo. Arrástralo sobre otro para conectarlo también.
-build-faults-hint = Elige un fallo y haz clic en un componente o en uno de sus nodos.
 build-traffic-hint = Añade usuarios que envíen peticiones.
 
 ## Editing

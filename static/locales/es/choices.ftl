@@ -13,6 +13,7 @@ pattern-data-processing = Procesamiento de datos
 
 ## Faults and their settings. The help of a fault is also the instruction shown while its tool is active.
 
+fault-chaos = Fallos aleatorios
 fault-crash = Caída
     .help = El proceso del nodo termina y pierde su memoria. Las escrituras sin sincronizar sobreviven en la caché de páginas, salvo que la máquina se quede sin corriente.
 fault-crash-host = Apagón

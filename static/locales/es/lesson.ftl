@@ -46,7 +46,6 @@ lesson-settings = Ajustes
 ## The toolbar during a lesson
 
 lesson-heal = Reparar
-lesson-new = Nuevo en este paso
 lesson-later = Esa herramienta está bloqueada en este paso.
 
 ## Questions

@@ -73,17 +73,10 @@ graded-excused = supuesto no cumplido
 
 ## Instructions for the active fault tool
 
-aim-receiver = { $nodes } es el emisor. Ahora selecciona el receptor.
-aim-other-end = Ahora selecciona otro nodo, o de nuevo { $nodes } para afectar a todos sus enlaces.
 aim-line = Traza una línea o selecciona los nodos de un lado.
 aim-side = Separa { $nodes } de los demás nodos.
 aim-side-clients = Separa { $nodes } de los demás nodos y clientes.
 aim-parts-nothing = Todos los nodos quedan en el mismo lado. Traza la línea entre ellos.
-spared-none-down = Todos los nodos están en marcha, así que no hay nada que reiniciar.
-spared-down = Ya caídos: { $nodes }.
-spared-still = Ya caídos o en pausa: { $nodes }.
-spared-others = { $nodes } y { $count } más
-target-all = todos
 
 ## Notices after an edit
 

@@ -1,5 +1,4 @@
 find-title = Intenta romperlo
-find-short = Romper
 find-simplify = Simplificar la ejecución
 find-back = Volver a tu ejecución
 find-back-lesson = Volver a la lección

@@ -14,6 +14,7 @@ use crate::shell::model::{Menu, OpenMenu};
 use crate::shell::run_bar::{rename_form, run_menu, systems_menu};
 use crate::shell::top_bar::site_menu;
 use crate::verdict::menu::guarantees_menu;
+use crate::welcome::tabs::more_patterns_menu;
 use crate::widgets::dom::{El, fragment};
 
 impl App {
@@ -36,6 +37,7 @@ impl App {
                 let screen_items = self.view_region(Region::Guarantees);
                 Some(guarantees_menu(run, ui, self.stage.renderer.snapshot(), screen_items, dispatch))
             }
+            Menu::MorePatterns => Some(more_patterns_menu(run, dispatch)),
 
             Menu::Lookup => {
                 let initial_text = self.cx.ui.lookup_typeahead.as_deref().unwrap_or_default();

@@ -26,6 +26,7 @@ use crate::shell::dialogs;
 use crate::shell::island::{IslandKind, IslandProps, island};
 use crate::shell::mode::Mode;
 use crate::shell::model::{Drawer, ShellMsg};
+use crate::shell::page_frame::page_frame;
 use crate::shell::run_bar::run_bar;
 use crate::shell::tool_row::tool_row;
 use crate::shell::top_bar::{Destination, top_bar};
@@ -41,6 +42,7 @@ use crate::timeline::compact::compact_timeline;
 use crate::timeline::view::timeline_view;
 use crate::verdict::notices::operator_notices;
 use crate::verdict::view::status_line;
+use crate::welcome::view::home_page;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::terms;
 use crate::{browser, out_of_line};
@@ -58,6 +60,11 @@ impl App {
     pub(super) fn view_page(&self) -> Html {
         let Context { run, ui, dispatch, .. } = &self.cx;
         let session = run.session.as_ref();
+        let body = if ui.mode == Mode::Welcome {
+            home_page(run, ui, stage_view(run, ui, &self.stage, &self.surfaces.refs, dispatch), dispatch)
+        } else {
+            out_of_line(|| self.view_run())
+        };
         el("div")
             .node_ref(&self.surfaces.refs.root)
             // These attributes expose the state of the run to scripts, such as the browser tests.
@@ -73,10 +80,10 @@ impl App {
                     .child(raw_message("page-to-stage")),
             )
             .child(
-                out_of_line(|| self.view_run())
-                    .optional_attr("aria-busy", ui.loading.then_some(true))
+                body.optional_attr("aria-busy", ui.loading.then_some(true))
                     .bool_attr("inert", ui.dialog.is_some()),
             )
+            .child(ui.dialog.is_some().then(|| out_of_line(|| page_frame(run, ui, dispatch))))
             .child(ui.dialog.is_some().then(|| {
                 out_of_line(|| {
                     dialogs::dialog_view(

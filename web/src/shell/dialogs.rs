@@ -1,4 +1,4 @@
-//! The modal dialogs, such as share, help and "broken link". The full-screen `pages` open the same way.
+//! The modal dialogs, such as share, help and "broken link".
 
 use netsplit_lab::i18n::text::{raw_message, translate_label};
 use yew::prelude::*;
@@ -9,7 +9,7 @@ use crate::faults::dialog::FaultTargets;
 use crate::msg::Msg;
 use crate::navigation::request::{BadLink, LinkProblem};
 use crate::open_file::view::file_error_dialog;
-use crate::pages::entry::{about_model, page_view};
+use crate::pages::entry::about_model;
 use crate::run::model::Run;
 use crate::run::title::{RunTitle, run_title};
 use crate::search::entry::search_body;
@@ -70,7 +70,8 @@ pub fn dialog_view(
         Dialog::BadFile(error) => {
             ("dlg msg mid", "alertdialog", "", file_error_dialog(error, dispatch, autofocus))
         }
-        Dialog::Page(route) => return fragment().child(page_view(route, dispatch)),
+        // `page_frame` renders it.
+        Dialog::Page(_) => return fragment(),
     };
     let header = || {
         let close = el("button")

@@ -10,6 +10,7 @@ pub mod island;
 pub mod menu;
 pub mod mode;
 pub mod model;
+pub mod page_frame;
 pub mod run_bar;
 pub mod tool_row;
 pub mod top_bar;

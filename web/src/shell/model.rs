@@ -8,6 +8,7 @@ use super::announcer::Announcer;
 use super::mode::{Mode, UrlOptions};
 use crate::faults::tool::{FaultPage, Hit};
 use crate::lesson::model::ActiveLesson;
+use crate::navigation::bookmarks::Bookmark;
 use crate::navigation::request::BadLink;
 use crate::navigation::route::Route;
 use crate::open_file::model::FileError;
@@ -150,6 +151,8 @@ pub enum Menu {
     Screen(&'static str),
     /// The status line's list of guarantees.
     Guarantees,
+    /// The patterns that have no room among the home page's tabs.
+    MorePatterns,
 
     /// The search over systems, stories, lessons, exercises and the glossary.
     Lookup,
@@ -252,13 +255,17 @@ pub enum ShellMsg {
     ShowNotes(bool),
     /// Hides the toast.
     DismissToast,
-    /// Runs the welcome screen's suggested action.
+    /// Runs the home page's suggested action.
     RunWelcomeAction,
-    /// Applies the fix that the welcome screen offers after its action.
+    /// Applies the fix that the home page offers after its action.
     ApplyWelcomeFix,
-    /// Opens the welcome screen's original scenario again.
-    RestartWelcome,
-    /// Switches from the welcome screen or story mode to the workbench.
+    /// Plays the home page's scenario for the pattern with this id, from the start.
+    OpenWelcomePattern(String),
+    /// Opens the home page.
+    GoHome,
+    /// Hides the home page's Continue strip, and forgets its entries.
+    DismissBookmarks,
+    /// Switches from the home page or story mode to the workbench.
     OpenWorkbench,
     /// Switches from the workbench to story mode.
     EnterStoryMode,
@@ -308,6 +315,8 @@ pub struct Ui {
     pub history_id: String,
     /// Whether playback resumes when the open dialog closes.
     pub resume_after_dialog: bool,
+    /// The entries of the home page's Continue strip.
+    pub bookmarks: Vec<Bookmark>,
 }
 
 impl Ui {
@@ -341,6 +350,7 @@ impl Ui {
             needs_redraw: true,
             history_id: String::new(),
             resume_after_dialog: false,
+            bookmarks: Vec::new(),
         }
     }
 
