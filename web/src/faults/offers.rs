@@ -258,9 +258,7 @@ mod tests {
     #[test]
     fn only_a_client_offers_faults_of_the_traffic() {
         let run = raft();
-        assert!(
-            offered(&run, &Hit::Node("c1".to_owned()), Group::Featured).contains(&"traffic_spike".to_owned())
-        );
+        assert!(offered(&run, &Hit::Node("c1".to_owned()), Group::Featured).contains(&"hot_key".to_owned()));
         assert!(offered(&run, &Hit::Node("n1".to_owned()), Group::Featured).is_empty());
     }
 }

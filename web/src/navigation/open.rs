@@ -21,7 +21,7 @@ use crate::playback::model::PlayState;
 use crate::run::model::error_toast;
 use crate::run::session::Session;
 use crate::shell::mode::Mode;
-use crate::shell::model::{Dialog, Selection, Tab, Toast};
+use crate::shell::model::{Dialog, Drawer, Selection, Tab, Toast};
 
 /// The time budget for finding the start of a story when it opens (ms).
 const FIND_START_BUDGET_MS: f64 = 250.0;

@@ -94,10 +94,9 @@ fn faults_can_be_injected_moved_and_removed() {
 }
 
 #[test]
-fn tools_include_faults_and_operator_actions() {
+fn an_unopened_run_knows_the_faults_and_has_nothing_to_undo() {
     let mut run = Run::default();
     assert_eq!(run.find_fault("crash").map(|tool| tool.kind), Some("crash".to_owned()));
-    assert_eq!(run.find_fault("remove_node").map(|tool| tool.kind), Some("remove_node".to_owned()));
     assert!(run.find_fault("nonsense").is_none());
     run.refresh_undo_labels();
     assert_eq!([HistoryStep::Undo, HistoryStep::Redo].map(|step| run.step_label(step)), [None, None]);

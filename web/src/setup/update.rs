@@ -9,23 +9,17 @@ use super::model::SetupMsg;
 use crate::browser;
 use crate::context::Context;
 use crate::navigation::history::{SEEK_BUDGET_MS, clear_run_url};
-use crate::navigation::open::{
-    install_session, open_playing, open_scenario, open_welcome_scenario, show_open_error,
-};
+use crate::navigation::open::{install_session, open_playing, open_scenario, show_open_error};
 use crate::playback::model::PlayState;
 use crate::run::model::{Run, error_toast};
 use crate::run::session::Session;
 use crate::settings::difference::{Difference, comparable_params};
 use crate::settings::params::{self, Section};
-use crate::shell::mode::Mode;
 use crate::shell::model::Toast;
 
 /// Handles a setup message.
 pub fn update_setup(cx: &mut Context, msg: SetupMsg) {
     match msg {
-        SetupMsg::ChooseAlgorithm { pattern, .. } if cx.ui.mode == Mode::Welcome => {
-            open_welcome_scenario(cx, &pattern)
-        }
         SetupMsg::ChooseAlgorithm { pattern, algorithm } if cx.ui.lesson.is_none() => {
             switch_algorithm(cx, &pattern, &algorithm);
         }

@@ -27,11 +27,11 @@ pub fn captures_context_menu(cx: &Context, event: &Event) -> bool {
 fn context_menu_target(cx: &Context, event: &Event) -> Option<Element> {
     let target: Element = event.target()?.dyn_into().ok()?;
     let is_on_stage = target.matches("[data-name],[data-box],canvas").unwrap_or(false);
-    (is_on_stage && has_menus(cx)).then_some(target)
+    (is_on_stage && has_menus(cx) && cx.ui.mode != Mode::Welcome).then_some(target)
 }
 
 fn has_menus(cx: &Context) -> bool {
-    cx.ui.options.editable && cx.ui.mode != Mode::Welcome && cx.run.scenario.system.recording().is_none()
+    cx.ui.options.editable && cx.run.scenario.system.recording().is_none()
 }
 
 /// Handles a `contextmenu` event like a click.

@@ -19,7 +19,7 @@ use crate::navigation::modes::leave_welcome;
 use crate::navigation::open::{open_playing, open_welcome_scenario};
 use crate::run::actions::RunMsg;
 use crate::shell::mode::Mode;
-use crate::shell::model::{Selection, ShellMsg};
+use crate::shell::model::{Menu, Selection, ShellMsg};
 use crate::stage::model::{StageMsg, StageState};
 use crate::surfaces::Surfaces;
 
@@ -30,8 +30,11 @@ pub fn leave_welcome_if_needed(cx: &mut Context, msg: &Msg) {
         Msg::Browser(_) | Msg::Playback(_) | Msg::Stage(StageMsg::Zoom(_)) => true,
         // Opening another run leaves the home page by itself.
         Msg::OpenGalleryScenario(_) => true,
-        // A click that selects nothing does not count, and neither does Escape.
-        Msg::Stage(StageMsg::Pointer(_)) => cx.ui.selection == Selection::None,
+        // A click counts if it opens a fault menu.
+        Msg::Stage(StageMsg::Pointer(_)) => {
+            !cx.ui.menu.as_ref().is_some_and(|open| matches!(open.menu, Menu::Faults(..)))
+        }
+        // Escape sends this.
         Msg::Shell(ShellMsg::Select(Selection::None)) => true,
         Msg::Shell(msg) => !matches!(
             msg,

@@ -6,7 +6,7 @@ use netsplit_parts::capabilities::{Capabilities, PartRules, Vocabulary};
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
-    .with_key_settings("client_reads partitions regions")
+    .with_key_settings("reads partitions regions")
     .with_part_rules(&PartRules::DEFAULT.ignoring(IGNORED_PARAMS));
 
 /// The message ids of its nodes' states, facts and values.
