@@ -308,6 +308,14 @@ judged-read-lasts = { $count ->
     [one] { $count } Lesezugriff lieferte
    *[other] { $count } Lesezugriffe lieferten
  } Daten, die später verloren gingen.
+judged-durable-missing = { $count ->
+    [one] { $count } bestätigter Write fehlt, könnte
+   *[other] { $count } bestätigte Writes fehlen, könnten
+ } aber auf einem ausgefallenen Server erhalten sein.
+judged-read-lasts-missing = { $count ->
+    [one] { $count } Lesezugriff lieferte
+   *[other] { $count } Lesezugriffe lieferten
+ } Daten, die jetzt fehlen, aber auf einem ausgefallenen Server erhalten sein könnten.
 judged-live-kept = { $count ->
     [one] { $count } Anfrage war
    *[other] { $count } Anfragen waren

@@ -316,6 +316,14 @@ judged-read-lasts = { $count ->
     [one] { $count } read
    *[other] { $count } reads
  } returned data that was later lost.
+judged-durable-missing = { $count ->
+    [one] { $count } acknowledged write is
+   *[other] { $count } acknowledged writes are
+ } missing, but may survive on a server that is down.
+judged-read-lasts-missing = { $count ->
+    [one] { $count } read
+   *[other] { $count } reads
+ } returned data that is now missing, but may survive on a server that is down.
 judged-live-kept = { $count ->
     [one] { $count } request
    *[other] { $count } requests

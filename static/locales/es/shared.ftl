@@ -308,6 +308,14 @@ judged-read-lasts = { $count ->
     [one] { $count } lectura devolvió
    *[other] { $count } lecturas devolvieron
  } datos que después se perdieron.
+judged-durable-missing = { $count ->
+    [one] Falta { $count } escritura confirmada, pero podría
+   *[other] Faltan { $count } escrituras confirmadas, pero podrían
+ } conservarse en un servidor caído.
+judged-read-lasts-missing = { $count ->
+    [one] { $count } lectura devolvió
+   *[other] { $count } lecturas devolvieron
+ } datos que ahora faltan, pero que podrían conservarse en un servidor caído.
 judged-live-kept = { $count ->
     [one] { $count } petición tuvo
    *[other] { $count } peticiones tuvieron

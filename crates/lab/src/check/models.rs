@@ -418,11 +418,12 @@ impl<'a> ModelChecker<'a> {
         let Some(first) = values.first() else { return self.kept() };
         let lost_at = values.iter().filter_map(|value| value.certain_since).min();
         let operations = values.iter().map(|value| value.invoke).collect();
+        let message = if lost_at.is_some() { message.to_owned() } else { format!("{message}-missing") };
         Evidence {
             first: self.event_and_time(first.invoke),
             lost_at,
             undecided: lost_at.is_none(),
-            ..self.evidence(message, values.len() as u64, operations, &[])
+            ..self.evidence(&message, values.len() as u64, operations, &[])
         }
     }
 
