@@ -5,6 +5,7 @@ import test from 'node:test';
 import { axe } from './axe.mjs';
 import { slowTest } from './slow.mjs';
 import { clickNode, ready, skip, suite } from './support.mjs';
+import { choose, expandTimeline, menuItem, openDetails, openSettings, switchSystem } from './workbench.mjs';
 
 const site = suite();
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
@@ -18,13 +19,20 @@ const lanes = (page) => page.locator('.bbtn');
 const shown = (page) => page.locator('.bbtn[aria-pressed=true]').getAttribute('title');
 const timeIs = (page, want) =>
   page.waitForFunction((value) => Number(document.querySelector('[data-time]').dataset.time) === value, want);
-const node = (page, name) => clickNode(page.locator(`.nodes button[data-name=${name}]`));
 /** The button of a node in the first or the second of two runs. */
 const of = (page, run, name) => page.locator('.half').nth(run).locator(`.nodes button[data-name=${name}]`);
 const two = (page) => page.waitForFunction(() => document.querySelectorAll('.stages canvas').length === 4);
 const audit = async (page, where) => {
   const violations = await axe(page);
   assert.deepEqual(violations.map(({ id, nodes }) => `${where}: ${id} ${nodes[0].html.slice(0, 200)}`), []);
+};
+
+/** Opens a run with the timeline's lanes, which show its branches, faults and violations. */
+const openWithLanes = async (where, options) => {
+  const opened = await site.open(where, options);
+  await expandTimeline(opened.page);
+  await opened.page.evaluate(() => document.activeElement.blur());
+  return opened;
 };
 
 /** So many tenths of a second on, or back. */
@@ -36,22 +44,20 @@ const move = async (page, tenths) => {
 
 /** The share dialog's link. */
 const link = async (page) => {
-  await page.getByRole('banner').getByRole('button', { name: 'Share' }).click();
+  await page.locator('.run-bar').getByRole('button', { name: 'Share' }).click();
   const text = await page.getByRole('dialog').locator('input, textarea').first().inputValue();
   await page.keyboard.press('Escape');
   return text;
 };
 
 test('acting in the past makes a branch and keeps what was there, to the very hash', async () => {
-  const { page, errors } = await site.open(RAFT);
+  const { page, errors } = await openWithLanes(RAFT);
   await move(page, 20);
   const end = await time(page);
   const main = await hash(page);
   await move(page, -10);
   assert.equal(await lanes(page).count(), 0);
-  await page.keyboard.press('c');
-  await node(page, 'n3');
-  await page.keyboard.press('Escape');
+  await choose(page, 'n3', 'Crash');
   assert.equal(await lanes(page).count(), 2);
   assert.match(await shown(page), /with crash n3/);
   assert.match(await page.locator('.toast').textContent(), /Created the branch "with crash n3 \(/);
@@ -71,6 +77,7 @@ test('acting in the past makes a branch and keeps what was there, to the very ha
   await there.page.goto(await link(page));
   await ready(there.page);
   await there.page.waitForFunction((want) => document.querySelector('[data-hash]').dataset.hash === want, branch);
+  await expandTimeline(there.page);
   assert.match(await shown(there.page), /with crash n3/);
   await there.page.locator('.bbtn').first().click();
   await there.page.waitForFunction(() => document.querySelector('.bbtn[aria-pressed=true]').title === 'Main');
@@ -82,7 +89,7 @@ test('acting in the past makes a branch and keeps what was there, to the very ha
 });
 
 test('a fork that changes nothing has the same hash; it is named, left and taken out by keys', async () => {
-  const { page, errors } = await site.open(RAFT);
+  const { page, errors } = await openWithLanes(RAFT);
   await move(page, 10);
   await page.keyboard.press('f');
   assert.equal(await lanes(page).count(), 2);
@@ -108,7 +115,7 @@ test('a fork that changes nothing has the same hash; it is named, left and taken
 });
 
 test('a fault that is moved on the time line makes one branch, however many steps that takes', async () => {
-  const { page, errors } = await site.open(RAFT);
+  const { page, errors } = await openWithLanes(RAFT);
   await move(page, 60);
   await page.locator('.fbtn').first().focus();
   for (let at = 0; at < 4; at++) await page.keyboard.press('ArrowRight');
@@ -121,12 +128,10 @@ test('a fault that is moved on the time line makes one branch, however many step
 });
 
 test('what is made of a branch is made of it, not of the line that it left', async () => {
-  const { page, errors } = await site.open('?scenario=leader-crash&autoplay=0');
+  const { page, errors } = await openWithLanes('?scenario=leader-crash&autoplay=0');
   await move(page, 10);
   await move(page, -5);
-  await page.keyboard.press('c');
-  await node(page, 'n3');
-  await page.keyboard.press('Escape');
+  await choose(page, 'n3', 'Crash');
   assert.match(await shown(page), /with crash n3/);
   const faults = () => page.locator('.fbtn').evaluateAll((all) => all.map((one) => one.getAttribute('aria-label')).join());
   assert.match(await faults(), /Crash n3/);
@@ -140,7 +145,7 @@ test('what is made of a branch is made of it, not of the line that it left', asy
   await page.keyboard.press('Control+z');
   await page.waitForFunction(() => document.querySelectorAll('.bbtn').length === 2);
   // So has another algorithm.
-  await page.getByRole('combobox', { name: 'Algorithm' }).selectOption('etcd');
+  await switchSystem(page, 'etcd');
   await page.waitForFunction(() => document.querySelectorAll('.bbtn').length === 0);
   assert.match(await faults(), /Crash n3/);
   errors.none();
@@ -165,23 +170,22 @@ test('two runs beside each other, by pointer: algorithm, numbers, the first diff
   assert.equal(said.length, 4);
   assert.equal(await page.locator('.res .ln.ra').count(), 4);
   assert.equal(await page.locator('.res .ln.rb').count(), 4);
-  const apart = await page.locator('.res svg[role=img], .numbers, .two .palette, .stage').evaluateAll((all) => {
+  const apart = await page.locator('.res svg[role=img], .numbers, .tool-row, .stage').evaluateAll((all) => {
     const boxes = all.map((one) => one.getBoundingClientRect());
     return boxes.every((a, at) => boxes.every((b, other) => at >= other
       || a.right <= b.left + 1 || b.right <= a.left + 1 || a.bottom <= b.top + 1 || b.bottom <= a.top + 1));
   });
   assert.ok(apart);
-  assert.equal(await page.locator('.two .verdict > div').count(), 3);
+  assert.equal(await page.locator('.status-run').count(), 2);
   // The same requests have come in both; the first event that is another is found and gone to.
   await page.getByRole('button', { name: 'Jump to it' }).click();
   await page.waitForFunction(() => /The runs first differ at event/.test(document.querySelector('.toast')?.textContent));
   // A fault from either stage is one in both.
-  await page.keyboard.press('c');
   const box = await page.locator('.half').nth(1).locator('canvas').first().boundingBox();
   const own = await page.locator('.half').first().locator('canvas').first().boundingBox();
   const button = await of(page, 0, 'b1').boundingBox();
   await page.mouse.click(button.x + button.width / 2 - own.x + box.x, button.y + button.height / 2 - own.y + box.y);
-  await page.keyboard.press('Escape');
+  await menuItem(page, 'Crash').click();
   await page.waitForFunction(() => [...document.querySelectorAll('.nodes [data-name=b1]')].filter((node) => /down|crashed/i.test(node.ariaLabel)).length === 2);
   await audit(page, 'two runs');
   const there = await site.page();
@@ -191,7 +195,7 @@ test('two runs beside each other, by pointer: algorithm, numbers, the first diff
   assert.equal(await there.page.getByRole('combobox', { name: 'Algorithm for run B' }).inputValue(), 'two_choices');
   await there.page.waitForFunction((want) => document.querySelector('[data-hash]').dataset.hash === want, await hash(page));
   there.errors.none();
-  await page.getByRole('button', { name: 'Exit' }).click();
+  await page.getByRole('button', { name: 'Exit', exact: true }).click();
   await page.waitForFunction(() => document.querySelectorAll('.stages canvas').length === 2);
   errors.none();
 });
@@ -245,6 +249,8 @@ test('the nodes of both runs have buttons: one that is picked in either is picke
   await page.keyboard.press('m');
   await two(page);
   await page.getByRole('combobox', { name: 'Setting to compare' }).selectOption('nodes');
+  // The selection follows the node whose menu opens while the inspector is open.
+  await openDetails(page, 'Inspector');
   await of(page, 1, 'n7').waitFor({ state: 'attached' });
   assert.equal(await of(page, 0, 'n7').count(), 0);
   const names = await page.locator('.half').nth(1).locator('.nodes button').evaluateAll((all) => all.map((node) => node.ariaLabel));
@@ -269,28 +275,29 @@ test('the nodes of both runs have buttons: one that is picked in either is picke
   const name = await page.evaluate(() => document.activeElement.dataset.name);
   await page.keyboard.press('Enter');
   await picked(name);
+  await page.keyboard.press('Escape');
   await audit(page, 'a node of both runs');
   await clickNode(of(page, 1, 'n3'));
   await picked('n3');
-  // What a tool waits for is picked there as well.
-  await page.keyboard.press('c');
+  await page.keyboard.press('Escape');
+  // The arrow keys and a fault's key work there as well.
   await of(page, 1, 'n2').focus();
   await page.keyboard.press('ArrowRight');
   assert.ok(await page.evaluate(() => document.activeElement.closest('.half+.half') && document.activeElement.dataset.name !== 'n2'));
   await of(page, 1, 'n2').focus();
-  await page.keyboard.press('Enter');
-  await page.keyboard.press('Escape');
+  await page.keyboard.press('c');
   await page.waitForFunction(() => [...document.querySelectorAll('.nodes [data-name=n2]')].filter((node) => /crashed/i.test(node.ariaLabel)).length === 2);
   errors.none();
 });
 
 test('what the second run violates is marked on the time line, stops the playback, and is led to by keys', async () => {
-  const { page, errors } = await site.open('?scenario=broken-log-not-persisted&autoplay=0&speed=10');
+  const { page, errors } = await openWithLanes('?scenario=broken-log-not-persisted&autoplay=0&speed=10');
   await page.keyboard.press('m');
   await two(page);
   // The other way round: the first run makes no mistake. With none in either, it is still what they differ in.
-  await page.evaluate(() => document.querySelectorAll('.rail details').forEach((part) => { part.open = true; }));
-  await page.locator('.rail').getByLabel('Planted bug', { exact: true }).first().selectOption('none');
+  await openSettings(page, 'Planted bugs');
+  await page.locator('.drawer').getByLabel('Planted bug', { exact: true }).first().selectOption('none');
+  await page.locator('.drawer-close').click();
   await page.waitForFunction(() => /None/.test(document.querySelector('.sh').textContent));
   const mistake = page.getByRole('combobox', { name: 'Planted bug for run B' });
   assert.equal(await mistake.inputValue(), 'none');
@@ -304,8 +311,8 @@ test('what the second run violates is marked on the time line, stops the playbac
   }, begun, { timeout: 60_000 });
   const at = await time(page);
   assert.match(await page.locator('.sr[role=alert]').innerText(), /^In run B: .+ Playback is paused\.$/);
-  assert.match(await page.locator('.two .verdict > div').nth(1).innerText(), /^B: 1 invariant violation/);
-  assert.match(await page.locator('.two .verdict > div').first().innerText(), /^A: No violation/);
+  assert.match(await page.locator('.status-run').nth(1).innerText(), /^B: 1 invariant violation/);
+  assert.match(await page.locator('.status-run').first().innerText(), /^A: No violation/);
   await page.locator('.vbtn').first().waitFor({ state: 'attached' });
   // Told apart by the lane's name, the mark's shape, and its name.
   assert.equal(await page.locator('.vmark:not(.b)').count(), 0);
@@ -341,7 +348,7 @@ slowTest('at the size of a tablet no tool lies over a node of two runs, and bars
   await of(page, 1, 'n3').waitFor({ state: 'attached' });
   await page.waitForTimeout(300);
   const covered = await page.evaluate(() => {
-    const tools = document.querySelector('.palette').getBoundingClientRect();
+    const tools = document.querySelector('.tool-row').getBoundingClientRect();
     return [...document.querySelectorAll('.nodes button')].filter((node) => node.getBoundingClientRect().top < tools.bottom).length;
   });
   assert.equal(covered, 0);
@@ -360,18 +367,15 @@ slowTest('at the size of a tablet no tool lies over a node of two runs, and bars
 });
 
 slowTest('at the size of a phone a run is forked and compared by finger', async () => {
-  const { page, errors } = await site.open('?scenario=leader-crash&autoplay=0', PHONE);
-  const nav = page.getByRole('navigation', { name: 'Panels' });
-  await nav.getByRole('button', { name: 'Metrics' }).tap();
-  await page.getByRole('tab', { name: 'Inspector' }).tap();
-  await page.getByRole('button', { name: 'Branch from here' }).tap();
+  const { page, errors } = await openWithLanes('?scenario=leader-crash&autoplay=0', PHONE);
+  await page.getByRole('button', { name: 'Branch', exact: true }).tap();
   assert.ok(await page.getByRole('textbox', { name: 'Name' }).isVisible());
   await audit(page, 'a branch on a phone');
   await page.getByRole('tabpanel').getByRole('button', { name: 'Compare' }).tap();
   await page.waitForFunction(() => document.querySelectorAll('.stages canvas').length === 4);
-  await nav.getByRole('button', { name: 'Metrics' }).tap();
+  await openDetails(page, 'Metrics');
   await page.waitForFunction(() => document.querySelector('.side .numbers table'));
-  await nav.getByRole('button', { name: 'Map' }).tap();
+  await page.locator('.drawer-close').tap();
   await audit(page, 'two runs on a phone');
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth), 0);
   errors.none();

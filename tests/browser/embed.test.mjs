@@ -54,10 +54,9 @@ test('it waits until it is asked, in a sandbox where storage throws', async () =
   await frame.getByRole('button', { name: 'Play', exact: true }).click();
   await frame.waitForFunction((since) =>
     Number(document.querySelector('[aria-label="Timeline"]').getAttribute('aria-valuenow')) > since, before);
-  await frame.getByRole('button', { name: 'Faults', exact: true }).click();
-  await frame.locator('.palette [data-tool=crash]').click();
   await frame.locator('.nodes [data-name=n1]').press('Enter');
-  await frame.locator('.verdict .short', { hasText: '1 node down' }).waitFor();
+  await frame.locator('.menu [data-tool=crash]').click();
+  await frame.locator('.status-faults', { hasText: 'n1 is down' }).waitFor();
   await shot(page, 'embed');
   errors.none();
 });
@@ -86,7 +85,7 @@ test('it stands still while nobody can see it, and goes on when somebody can', a
   const start = await now(frame);
   await frame.waitForFunction((since) =>
     Number(document.querySelector('[aria-label="Timeline"]').getAttribute('aria-valuenow')) > since, start);
-  assert.equal(await frame.getByRole('combobox', { name: 'Speed' }).inputValue(), '0.2');
+  assert.equal(await frame.locator('.speed').textContent(), 'Speed: 0.2×');
   await page.evaluate(() => scrollTo(0, 2000));
   await waits(page);
   const hidden = await now(frame);
@@ -162,16 +161,26 @@ test('controls, editing and panels can be left out or put in', async () => {
   assert.ok(await bare.page.getByRole('button', { name: 'Play', exact: true }).isVisible());
   assert.equal(await bare.page.getByRole('slider', { name: 'Timeline' }).isVisible(), false);
   assert.equal(await bare.page.getByRole('button', { name: 'Faults', exact: true }).count(), 0);
-  await bare.page.locator('.play').focus();
-  await bare.page.keyboard.press('c');
+  assert.equal(await bare.page.locator('.speed').isVisible(), false);
+  for (const key of ['c', 'p', 'Enter']) await bare.page.locator('.nodes [data-name=b1]').press(key);
   await bare.page.waitForTimeout(200);
-  assert.equal(await bare.page.locator('.aimbar').count(), 0, 'no tool is armed');
+  assert.equal(await bare.page.locator('.aimbar, .menu, .toast').count(), 0, 'nothing offers or injects a fault');
   const panels = await site.open('?embed=1&scenario=slow-backend&panels=events', { viewport: { width: 720, height: 420 } });
   assert.equal(await panels.page.getByRole('tabpanel').isVisible(), false);
-  await panels.page.getByRole('button', { name: 'Analysis' }).click();
+  await panels.page.getByRole('button', { name: 'Details' }).click();
   await panels.page.getByRole('tabpanel', { name: 'Events' }).waitFor();
   bare.errors.none();
   panels.errors.none();
+});
+
+test('in the smallest frame, the map has room, a node\'s menu fits, and the page does not scroll', async () => {
+  const { page, errors } = await site.open('?embed=1&scenario=minority-leader', { viewport: { width: 320, height: 240 } });
+  assert.ok((await page.locator('.stage').boundingBox()).height >= 80);
+  await page.locator('.nodes [data-name=n1]').press('Enter');
+  const last = await page.locator('.menu .mi').last().boundingBox();
+  assert.ok((await page.locator('.menu').boundingBox()).y >= 0 && last.y + last.height <= 240, JSON.stringify(last));
+  assert.deepEqual(await page.evaluate(() => [document.documentElement.scrollWidth, document.documentElement.scrollHeight]), [320, 240]);
+  errors.none();
 });
 
 test('after loading it asks the network for nothing', async () => {

@@ -1,16 +1,18 @@
-// A lesson's question and feedback are visible without scrolling, and nothing gives the answer away.
+// A lesson's picture, question and feedback are visible together, a phone's map stays in place, and nothing gives the answer away.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { linkTo } from './links.mjs';
 import { firstOrAll } from './slow.mjs';
-import { SOAK, gallery, suite } from './support.mjs';
+import { SOAK, drawn, gallery, suite } from './support.mjs';
 
 const site = suite();
+const phone = (width, height) => ({ viewport: { width, height }, isMobile: true, hasTouch: true });
 const SIZES = [
   { name: 'a laptop', query: '', viewport: { width: 1366, height: 768 } },
   { name: 'a 720 px embed', query: '&embed=1', viewport: { width: 720, height: 640 } },
-  { name: 'a phone', query: '', viewport: { width: 390, height: 750 }, isMobile: true, hasTouch: true },
+  { name: 'a phone', query: '', ...phone(390, 750) },
+  { name: 'a small phone', query: '', ...phone(360, 640) },
 ];
 
 /** Every step with a question, as a lesson that opens there. Without its goal, an answer is graded at once. */
@@ -34,6 +36,13 @@ const longestSteps = (cases) => new Set([
 const hiddenHeight = (page) => page.locator('.rail > .scroll').evaluate((panel) =>
   Math.max(0, panel.scrollHeight - panel.clientHeight - Number.parseFloat(getComputedStyle(panel).paddingBottom)));
 
+/** The most pixels by which one of these elements reaches past the visible part of the panel. */
+const clippedHeight = (page, selector) => page.locator(selector).evaluateAll((elements) => {
+  const panel = document.querySelector('.rail > .scroll').getBoundingClientRect();
+  const boxes = elements.map((element) => element.getBoundingClientRect());
+  return Math.max(...boxes.map((box) => (box.height ? Math.max(panel.top - box.top, box.bottom - panel.bottom) : Infinity)));
+});
+
 for (const { name: size, query, ...options } of firstOrAll(SIZES)) {
   test(`the question and the feedback fit on ${size}`, async () => {
     const problems = [];
@@ -42,7 +51,8 @@ for (const { name: size, query, ...options } of firstOrAll(SIZES)) {
       for (const { name, step, link } of SOAK ? cases : longestSteps(cases)) {
         const { page, errors } = await site.open(`?lang=${lang}${query}${link}`, options);
         const check = async (phase) => {
-          const hidden = await hiddenHeight(page);
+          // A phone keeps its picture, so a long step's other parts scroll.
+          const hidden = await (options.isMobile ? clippedHeight(page, '.rail legend, .rail .why') : hiddenHeight(page));
           if (hidden > 1) problems.push(`${lang} ${name}, ${phase}: ${hidden} px are hidden`);
         };
         await page.locator('.rail legend').waitFor();
@@ -62,10 +72,46 @@ for (const { name: size, query, ...options } of firstOrAll(SIZES)) {
   });
 }
 
+for (const [width, height] of firstOrAll([[360, 640], [375, 667], [390, 844]])) {
+  test(`the map stays in place throughout a step on a ${width}×${height} phone`, async () => {
+    const { page, errors } = await site.open('?scenario=lesson-leader-crashes&speed=10', phone(width, height));
+    const [node, primary] = [page.locator('.nodes [data-name=n1]'), page.locator('.rail > footer .btn').last()];
+    const geometry = async () => {
+      await drawn(page);
+      return Promise.all([page.locator('.stage').boundingBox(), node.boundingBox()]);
+    };
+    await page.getByRole('radio').first().tap();
+    const [stage, circle] = await geometry();
+    const stays = async (phase) => assert.deepEqual(await geometry(), [stage, circle], phase);
+    const isBelowMap = async (selector) => (await page.locator(selector).boundingBox()).y >= stage.y + stage.height - 1;
+    assert.ok(stage.height >= 190 && await isBelowMap('.rail'));
+    assert.ok(await clippedHeight(page, '.rail legend') <= 1);
+    await primary.tap();
+    await page.locator('.tracker .btn').tap();
+    await stays('a hint');
+    await page.touchscreen.tap(circle.x + circle.width / 2, circle.y + circle.height / 2);
+    await page.locator('.menu:not(.held)').waitFor();
+    assert.ok(await isBelowMap('.menu'));
+    await stays('the menu');
+    await page.locator('.menu [data-tool=crash]').tap();
+    await page.locator('.time svg[role=slider]').press('End');
+    await page.locator('.rail .why').waitFor();
+    await stays('the feedback');
+    assert.ok(await clippedHeight(page, '.rail legend, .rail .why') <= 1);
+    await page.getByRole('radio').last().tap();
+    await primary.tap();
+    await page.locator('.keep').waitFor();
+    await stays('the takeaway');
+    assert.ok(await clippedHeight(page, '.rail legend, .rail .why') <= 1);
+    assert.equal(await page.evaluate(() => document.documentElement.scrollHeight), height);
+    errors.none();
+  });
+}
+
 test('the goal and the tools appear only after the answer', async () => {
   const { page, errors } = await site.open('?scenario=lesson-leader-crashes');
   const { goal } = gallery().find(({ id }) => id === 'lesson-leader-crashes').lesson.steps[0];
-  const giveaways = [page.getByText(goal.text, { exact: true }), page.locator('.palette [data-tool=crash]'), page.locator('.aims-at')];
+  const giveaways = [page.getByText(goal.text, { exact: true }), page.locator('.tool-hint'), page.locator('.aims-at')];
   await page.getByRole('radio').first().check();
   assert.deepEqual(await Promise.all(giveaways.map((element) => element.count())), [0, 0, 0]);
   await page.locator('.rail > footer .btn.solid').click();

@@ -5,8 +5,10 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
 import { isDeepStrictEqual } from 'node:util';
 import { axe } from './axe.mjs';
+import { linkTo } from './links.mjs';
 import { firstOrAll, slowTest } from './slow.mjs';
 import { clickNode, drawn, SOAK, framed, ready, shot, skip, suite } from './support.mjs';
+import { menuItem, nodeMenu, runMenu } from './workbench.mjs';
 
 const site = suite({ '/host': '' });
 const FOLDER = new URL('../../crates/lab/lessons/', import.meta.url);
@@ -15,6 +17,8 @@ const LESSONS = readdirSync(FOLDER).map((file) => ({
   ...JSON.parse(readFileSync(new URL(file, FOLDER), 'utf8')),
 }));
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
+const menuLabels = (page) => page.locator('.menu .mi > span').filter({ visible: true })
+  .evaluateAll((labels) => labels.map((label) => label.firstChild.textContent));
 const audit = async (page) => (await axe(page)).map((found) => `${found.id}: ${found.nodes[0].html.slice(0, 160)}`);
 
 /** A hand that presses with the pointer, or with keys alone. */
@@ -28,6 +32,7 @@ const UNITS = { s: 1e9, ms: 1e6 };
 /** "1500ms" in ns. */
 const nanos = (span) => UNITS[span.replace(/[\d.]+/, '')] * Number.parseFloat(span);
 const time = (page) => page.locator('[data-time]').first().getAttribute('data-time').then(Number);
+const stepIsOpen = (page, number) => page.locator('.run-bar').getByText(`step ${number} of`).waitFor();
 const blur = (page) => page.evaluate(() => document.activeElement.blur());
 
 /** Lets so much time pass (ns), tenth of a second by tenth. */
@@ -49,20 +54,29 @@ const end = async (page) => {
   }
 };
 
-/** Picks nodes, or a design's parts, for the tool that is armed. `stay`: they are marked until it is applied, so that a lost key is seen. */
-const pick = async (page, keys, names, stay) => {
-  for (const name of names) {
-    const button = page.locator(`.nodes button[data-name=${name}], [data-part=${name}] .build-face`);
-    const marked = page.locator(`.nodes button[data-name=${name}][aria-pressed=true], [data-part=${name}].selected`);
-    for (let tries = 0; tries < 3; tries += 1) {
-      await (keys ? button.press('Space') : clickNode(button));
-      if (!stay || await marked.waitFor({ timeout: 4000 }).then(() => true, () => false)) break;
-    }
-  }
+/** Activates a node, or a design's part. */
+const activate = (page, keys, name) => {
+  const button = page.locator(`.nodes button[data-name=${name}], [data-part=${name}] .build-face`);
+  return keys ? button.press('Space') : clickNode(button);
 };
 
-/** Breaks something, mends it, or has servers come and go: with its tool, and the nodes that it is aimed at. */
-const does = async (page, keys, { kind, node, link, groups, replicas }) => {
+/** Cuts these nodes off from the others. A node is marked once it is picked, so that a lost key is seen. */
+const cutOff = async (page, keys, names) => {
+  await hand(page, keys)(page.locator('.tool-row [data-tool=partition]'));
+  await page.locator('.aimbar').waitFor();
+  for (const name of names) {
+    const marked = page.locator(`.nodes button[data-name=${name}][aria-pressed=true], [data-part=${name}].selected`);
+    for (let tries = 0; tries < 3; tries += 1) {
+      await activate(page, keys, name);
+      if (await marked.waitFor({ timeout: 4000 }).then(() => true, () => false)) break;
+    }
+  }
+  await hand(page, keys)(page.getByRole('button', { name: 'Apply' }));
+  await page.locator('.aimbar').waitFor({ state: 'detached' });
+};
+
+/** Breaks something, mends it, or has servers come and go: in the menu of a node, or in the tool row. */
+const does = async (page, keys, { kind, node, link, groups, replicas, host }) => {
   const press = hand(page, keys);
   const kubectl = page.locator('.kubectl', { has: page.locator(`[data-tool=${kind}]`) });
   if (await kubectl.count()) {
@@ -71,20 +85,20 @@ const does = async (page, keys, { kind, node, link, groups, replicas }) => {
     await press(kubectl.getByRole('button', { name: 'Run', exact: true }));
     return;
   }
-  const tool = page.locator(`.palette [data-tool=${kind}]`);
-  await press(tool);
-  if (kind === 'heal' || kind === 'add_node') return;
-  await page.locator(`.palette [data-tool=${kind}][aria-pressed=true]`).waitFor();
-  const button = page.getByRole('button', { name: 'Apply' });
-  const apply = () => (keys ? button.press('Space') : button.click());
-  // One line after the other: the largest group is what is left.
-  const sides = groups?.toSorted((a, b) => a.length - b.length).slice(0, -1) ?? [node ? [node] : link?.split(/<?>/) ?? []];
-  for (const side of sides) {
-    await pick(page, keys, side, Boolean(groups));
-    if (groups || !side.length) await apply();
+  if (kind === 'heal') {
+    await press(page.locator('.tool-row [data-tool=heal]'));
+  } else if (groups) {
+    // One line after the other: the largest group is what is left.
+    for (const side of groups.toSorted((a, b) => a.length - b.length).slice(0, -1)) await cutOff(page, keys, side);
+  } else {
+    const [from, to] = link?.split(/<?>/) ?? [];
+    // Any server offers to add another, and any client offers the faults of the traffic.
+    const server = kind === 'add_node' && await page.locator('.nodes button:not([data-name^=c])').last().getAttribute('data-name');
+    await activate(page, keys, server || (from ?? node ?? 'c1'));
+    await press(page.locator(`.menu [data-tool=${host ? 'power_cut' : kind}]`));
+    if (to) await press(page.getByRole('menuitem', { name: `${from} to ${to}`, exact: true }));
+    await page.locator('.menu').waitFor({ state: 'detached' });
   }
-  await blur(page);
-  await page.keyboard.press('v');
 };
 
 /** Enters a design's settings. The step shows one switch or text field for each, in the order of their names. */
@@ -149,7 +163,7 @@ const play = async (lesson, keys) => {
   const steps = lesson.lesson.steps;
   for (const [at, { question, goal, takeaway, run }] of steps.entries()) {
     if (at > 0) await press(panel.getByRole('button', { name: 'Next step' }));
-    if (steps.length > 1) await panel.getByText(`step ${at + 1} of`).waitFor();
+    if (steps.length > 1) await stepIsOpen(page, at + 1);
     const wrong = question && await answer(panel, press, question, false);
     if (goal?.solution) {
       await end(page);
@@ -205,7 +219,7 @@ const after = async (id, done, options) => {
   await page.goto(`${site.server.url}?scenario=${id}`);
   await ready(page);
   const panel = page.getByRole('complementary', { name: 'Lesson' });
-  await panel.getByText(`step ${done + 1} of`).waitFor();
+  await stepIsOpen(page, done + 1);
   return { page, errors, panel, step: lesson.lesson.steps[done] };
 };
 
@@ -219,7 +233,7 @@ test('a lost write is seen, so is what success looks like, and a speed by hand e
   await panel.getByRole('img', { name: /acknowledged writes lost/ }).waitFor();
   await shot(page, 'lesson-success');
   const pace = (name) => page.waitForFunction((auto) =>
-    (document.querySelector('.speed select').selectedOptions[0].textContent === 'Auto') === auto, name === 'Auto');
+    (document.querySelector('.speed').textContent === 'Speed: Auto') === auto, name === 'Auto');
   await pace('Auto');
   await blur(page);
   await page.keyboard.press(']');
@@ -256,14 +270,16 @@ slowTest('on a phone, a lesson with panels offers its tabs, and the next step st
   assert.equal((await panel.boundingBox()).width, PHONE.viewport.width);
   await answer(panel, press, step.question, true);
   assert.equal(await page.locator('[data-playing]').getAttribute('data-playing'), 'false');
-  await panel.getByRole('button', { name: 'Events' }).tap();
+  await page.getByRole('button', { name: 'Details' }).tap();
+  await page.getByRole('tab', { name: 'Events' }).tap();
   await page.getByRole('tabpanel', { name: 'Events' }).waitFor();
-  await panel.getByRole('button', { name: 'Space-time', exact: true }).tap();
-  await page.locator('.app.times .side:not(.open)').waitFor({ state: 'attached' });
+  await page.getByRole('tab', { name: 'Diagram' }).tap();
+  await page.locator('.drawer-close').tap();
+  await page.locator('.app.times:not(:has(.drawer))').waitFor();
   await end(page);
   await panel.getByRole('button', { name: 'Next step' }).tap();
   await answer(panel, press, LESSONS.find(({ id }) => id === 'lesson-what-happened').lesson.steps[4].question, true);
-  await page.locator('.palette [data-tool=heal]').waitFor();
+  await page.locator('.app:not(.times) .tool-row [data-tool=heal]').waitFor();
   errors.none();
 });
 
@@ -278,7 +294,7 @@ slowTest('on a phone, a partition is made by tapping its nodes and Apply', async
 test('time waits for an answer, tools come one after the other, and a reload finds the step', async () => {
   const { page, errors } = await site.open('?scenario=lesson-leader-crashes');
   const panel = page.getByRole('complementary', { name: 'Lesson' });
-  await panel.getByText('step 1 of').waitFor();
+  await page.locator('.run-bar').getByText('Lesson 6, step 1 of 5').waitFor();
   assert.deepEqual(await audit(page), []);
   await shot(page, 'lesson');
   await page.locator('.play').click();
@@ -287,17 +303,44 @@ test('time waits for an answer, tools come one after the other, and a reload fin
   const press = hand(page, false);
   const { question, goal } = LESSONS.find((lesson) => lesson.id === 'lesson-leader-crashes').lesson.steps[0];
   await answer(panel, press, question, true);
-  await page.locator('.palette [data-tool=crash]').waitFor();
-  assert.equal(await page.locator('.palette [data-tool=partition]').count(), 0);
+  await page.getByText('Select a node on the map. This step allows: Crash.').waitFor();
+  await nodeMenu(page, 'n2');
+  assert.deepEqual(await menuLabels(page), ['Crash', 'Fault options…']);
+  await page.keyboard.press('Escape');
+  assert.equal(await page.locator('.tool-row button').count(), 0);
+  await runMenu(page);
+  assert.deepEqual(await menuLabels(page), ['Notes on this run', 'About this model', 'Undo', 'Redo']);
+  await page.keyboard.press('Escape');
   await page.keyboard.press('p');
   await page.getByText('That tool is locked in this step.').waitFor();
   await solve(page, false, goal.solution);
   await end(page);
   await panel.getByRole('button', { name: 'Next step' }).click();
-  await panel.getByText('step 2 of').waitFor();
+  await stepIsOpen(page, 2);
   await page.reload();
-  await panel.getByText('step 2 of').waitFor();
+  await stepIsOpen(page, 2);
   await shot(page, 'lesson-second');
+  errors.none();
+});
+
+test('a lesson that a user wrote offers its own tools, with a duration and parameters', async () => {
+  const goal = { text: 'Crash n3', when: [{ fact: 'state', becomes: 'crashed', node: 'n3' }] };
+  const steps = [{ text: 'Try the tools.', at: '1s', tools: ['pause', 'loss', 'settings', 'panels', 'heal'], goal }];
+  const system = { pattern: 'leader_election', algorithm: 'raft', nodes: 3 };
+  const { page, errors } = await site.open(linkTo({ version: 1, title: 'My lesson', duration: '4s', system, lesson: { steps } }));
+  await page.getByText('Select a link or a node on the map. This step allows: Pause, Message loss.').waitFor();
+  for (const name of ['All settings', 'Heal', 'Details']) await page.locator('.tool-row').getByRole('button', { name }).waitFor();
+  await nodeMenu(page, 'n1');
+  assert.deepEqual(await menuLabels(page), ['Pause', 'Message loss', 'Fault options…', 'Inspect']);
+  await menuItem(page, 'Fault options').click();
+  assert.deepEqual(await page.locator('[data-kind]').allTextContents(), ['Pause', 'Message loss']);
+  await page.locator('.faultlist label.line input').fill('200ms');
+  await page.keyboard.press('Tab');
+  await page.locator('.dlg footer .solid').click();
+  await wait(page, false, 1e8);
+  await page.locator('.nodes [data-name=n1][aria-label*=paused i]').waitFor({ state: 'attached' });
+  await wait(page, false, 2e8);
+  await page.locator('.nodes [data-name=n1]:not([aria-label*=paused i])').waitFor({ state: 'attached' });
   errors.none();
 });
 
@@ -312,11 +355,11 @@ test('the course says what is done, and leads on', async () => {
   errors.none();
 });
 
-test('a phone has the step above the picture, and everything within reach', async () => {
+test('a phone has the step below the picture, and everything within reach', async () => {
   const { page, errors } = await site.open('?scenario=lesson-leader-crashes', { ...PHONE, colorScheme: 'light' });
   const panel = page.getByRole('complementary', { name: 'Lesson' });
   const [words, stage] = [await panel.boundingBox(), await page.locator('.stage').boundingBox()];
-  assert.ok(words.y + words.height <= stage.y + 1 && stage.height > 120, JSON.stringify({ words, stage }));
+  assert.ok(stage.y + stage.height <= words.y + 1 && stage.height > 120, JSON.stringify({ words, stage }));
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), true);
   await shot(page, 'lesson-phone');
   await page.goto(`${site.server.url}#course`);
@@ -340,8 +383,7 @@ test('the page around an embed hears of answers and goals', async () => {
   const panel = frame.getByRole('complementary', { name: 'Lesson' });
   const { question, goal } = LESSONS.find((lesson) => lesson.id === 'lesson-leader-crashes').lesson.steps[0];
   await answer(panel, (what) => what.click(), question, true);
-  await frame.locator(`.palette [data-tool=${goal.solution.faults[0].kind}]`).click();
-  await frame.locator('.nodes button[data-name=n1]').click({ force: true });
+  await does(frame, false, goal.solution.faults[0]);
   // A deed may reach the goal at once.
   const [go, next] = ['Play', 'Next step'].map((name) => panel.getByRole('button', { name, exact: true }));
   await go.or(next).waitFor();

@@ -39,8 +39,8 @@ export async function completeSteps(view, ...numbers) {
     await answer(view, 'Yes');
     const node = QUIZ.lesson.steps[number - 1].goal?.solution.faults[0].node;
     if (node) {
-      await view.locator('.palette [data-tool=crash]').click();
       await view.locator(`.nodes button[data-name=${node}]`).press('Space');
+      await view.locator('.menu [data-tool=crash]').click();
       await reachGoal(view);
     }
     await primaryButton(view).click();

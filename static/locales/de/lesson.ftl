@@ -30,6 +30,9 @@ lesson-check-already = Das Ziel ist schon erreicht, bevor der Schritt beginnt.
 
 lesson-name = Lektion
 lesson-place = Schritt { $step } von { $of }
+lesson-number = Lektion { $number }
+lesson-number-and-step = Lektion { $number }, Schritt { $step } von { $of }
+lesson-challenge = Herausforderung
 lesson-goal = Dein Ziel
 lesson-tracker = Ziel
 lesson-picture = So sieht das Ziel aus
@@ -47,6 +50,11 @@ lesson-settings = Einstellungen
 
 lesson-heal = Beheben
 lesson-later = Dieses Werkzeug ist in diesem Schritt gesperrt.
+lesson-select-node = Wähle einen Knoten auf der Karte. In diesem Schritt erlaubt: { $faults }.
+lesson-select-part = Wähle eine Komponente auf der Karte. In diesem Schritt erlaubt: { $faults }.
+lesson-select-link = Wähle eine Verbindung oder einen Knoten auf der Karte. In diesem Schritt erlaubt: { $faults }.
+lesson-select-client = Wähle einen Client auf der Karte. In diesem Schritt erlaubt: { $faults }.
+lesson-select-message = Halte an und wähle eine Nachricht auf der Karte. In diesem Schritt erlaubt: { $faults }.
 
 ## Questions
 

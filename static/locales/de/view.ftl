@@ -33,7 +33,6 @@ label-no-values = noch keine Daten
 label-no-values-yet = Noch keine Daten
 label-setup = Einstellungen
 label-space-time = Diagramm
-label-stage = Karte
 label-until = Bis
 label-until-healed = bis zur Behebung
 label-verdict = Ergebnis
@@ -78,7 +77,6 @@ count-entries = { $count ->
 
 notes-close = Hinweise schließen
 notes-name = Hinweise
-nav-name = Bereiche
 # Subtitles of a comparison. $name is the algorithm, and $first and $second describe the runs.
 top-two = { $name }, zwei Läufe
 top-compared = { $name } im Vergleich mit { $second }

@@ -19,7 +19,6 @@ tools-partition-short = Partition
 tools-details = Details
 tools-map = Karte zeigen
 tools-hint = Wähle einen Knoten, eine Verbindung oder einen Kasten, um eine Störung auszulösen.
-tools-lesson-hint = Wähle etwas auf der Karte. In diesem Schritt erlaubt: { $faults }.
 
 chip-median = Median { $time }
 chip-compare = Mit einem anderen Wert vergleichen

@@ -30,6 +30,9 @@ lesson-check-already = The goal is reached before the step begins.
 
 lesson-name = Lesson
 lesson-place = Step { $step } of { $of }
+lesson-number = Lesson { $number }
+lesson-number-and-step = Lesson { $number }, step { $step } of { $of }
+lesson-challenge = Challenge
 lesson-goal = Your goal
 lesson-tracker = Goal
 lesson-picture = What success looks like
@@ -43,10 +46,15 @@ lesson-hint = Hint { $hint } of { $of }
 lesson-show = Show solution
 lesson-settings = Settings
 
-## The toolbar during a lesson
+## The tools of a step
 
 lesson-heal = Heal
 lesson-later = That tool is locked in this step.
+lesson-select-node = Select a node on the map. This step allows: { $faults }.
+lesson-select-part = Select a part on the map. This step allows: { $faults }.
+lesson-select-link = Select a link or a node on the map. This step allows: { $faults }.
+lesson-select-client = Select a client on the map. This step allows: { $faults }.
+lesson-select-message = Pause, and select a message on the map. This step allows: { $faults }.
 
 ## Questions
 

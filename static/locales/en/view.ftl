@@ -33,7 +33,6 @@ label-no-values = no data yet
 label-no-values-yet = No data yet
 label-setup = Settings
 label-space-time = Diagram
-label-stage = Map
 label-until = Until
 label-until-healed = until healed
 label-verdict = Verdict
@@ -81,7 +80,6 @@ count-entries = { $count ->
 
 notes-close = Close the notes
 notes-name = Notes
-nav-name = Panels
 # Subtitles of a comparison. $name is the algorithm, and $first and $second describe the runs.
 top-two = { $name }, two runs
 top-compared = { $name } compared with { $second }

@@ -21,7 +21,6 @@ tools-partition-short = Partition
 tools-details = Details
 tools-map = Show the map
 tools-hint = Select a node, a link or a box to inject a fault.
-tools-lesson-hint = Select something on the map. This step allows: { $faults }.
 
 chip-median = median { $time }
 chip-compare = Compare with another value

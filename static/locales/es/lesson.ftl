@@ -30,6 +30,9 @@ lesson-check-already = El objetivo se alcanza antes de que empiece el paso.
 
 lesson-name = Lección
 lesson-place = Paso { $step } de { $of }
+lesson-number = Lección { $number }
+lesson-number-and-step = Lección { $number }, paso { $step } de { $of }
+lesson-challenge = Reto
 lesson-goal = Tu objetivo
 lesson-tracker = Objetivo
 lesson-picture = Así se ve el objetivo
@@ -47,6 +50,11 @@ lesson-settings = Ajustes
 
 lesson-heal = Reparar
 lesson-later = Esa herramienta está bloqueada en este paso.
+lesson-select-node = Selecciona un nodo en el mapa. Este paso permite: { $faults }.
+lesson-select-part = Selecciona un componente en el mapa. Este paso permite: { $faults }.
+lesson-select-link = Selecciona un enlace o un nodo en el mapa. Este paso permite: { $faults }.
+lesson-select-client = Selecciona un cliente en el mapa. Este paso permite: { $faults }.
+lesson-select-message = Pausa y selecciona un mensaje en el mapa. Este paso permite: { $faults }.
 
 ## Questions
 

@@ -33,7 +33,6 @@ label-no-values = aún no hay datos
 label-no-values-yet = Aún no hay datos
 label-setup = Ajustes
 label-space-time = Diagrama
-label-stage = Mapa
 label-until = Hasta
 label-until-healed = hasta repararlo
 label-verdict = Veredicto
@@ -81,7 +80,6 @@ count-entries = { $count ->
 
 notes-close = Cerrar las notas
 notes-name = Notas
-nav-name = Paneles
 # Subtitles of a comparison. $name is the algorithm, and $first and $second describe the runs.
 top-two = { $name }, dos ejecuciones
 top-compared = { $name } en comparación con { $second }

@@ -19,7 +19,6 @@ tools-partition-short = Partición
 tools-details = Detalles
 tools-map = Ver el mapa
 tools-hint = Selecciona un nodo, un enlace o una caja para inyectar un fallo.
-tools-lesson-hint = Selecciona algo en el mapa. Este paso permite: { $faults }.
 
 chip-median = mediana { $time }
 chip-compare = Comparar con otro valor

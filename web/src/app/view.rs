@@ -16,7 +16,7 @@ use crate::compare::view::{RESULTS_BELOW_STAGES_QUERY, first_run_header, second_
 use crate::context::Context;
 use crate::embed::view::embed_header;
 use crate::lesson::tracker::goal_tracker;
-use crate::lesson::view::lesson_panel;
+use crate::lesson::view::{is_phone, lesson_panel};
 use crate::open_file::view::drop_hint;
 use crate::playback::view::player;
 use crate::screens::{Region, RegionView, Stages};
@@ -198,6 +198,8 @@ impl App {
         let has_own_map = run.screen_layout.replaces_map;
         // A story has its counters beside the caption.
         let has_footnotes = !narrates && !has_own_map;
+        // On a phone, a lesson has the notices in its panel, so that they do not move the map.
+        let has_notices = !story_mode && ui.sheet.is_none() && !(ui.lesson.is_some() && is_phone());
         let first_pane = el("div")
             .class("half")
             .child(two_runs.then(|| first_run_header(run, ui, dispatch)).flatten())
@@ -220,7 +222,7 @@ impl App {
             .class("main")
             .child(ui.presenting.then(|| el("h1").class("sr").child(&run.scenario.title)))
             .child(scenario_notes(run, ui, dispatch))
-            .child((!story_mode && ui.sheet.is_none()).then(|| operator_notices(run, ui, dispatch)))
+            .child(has_notices.then(|| operator_notices(run, ui, dispatch)))
             .child(narrates.then(|| narration(run, snapshot, dispatch)))
             .child((!story_mode).then(|| self.view_region(Region::AboveStage)).flatten())
             .child(stages)
@@ -267,6 +269,7 @@ impl App {
             (lesson.is_some(), "taught"),
             (lesson.is_some_and(|lesson| lesson.blocks_playback()), "locked"),
             (lesson.is_some_and(|lesson| lesson.awaits_answer()), "asking"),
+            (lesson.is_some_and(|lesson| lesson.awaits_fault()), "awaits-fault"),
             (lesson.is_some_and(|lesson| lesson.is_step_complete()), "solved"),
             (ui.sheet.is_some(), "sheeted"),
             (!screens.classes.is_empty(), screens.classes),

@@ -3,6 +3,7 @@
 use netsplit_lab::i18n::text::raw_message;
 use yew::prelude::*;
 
+use crate::lesson::entry::position_label;
 use crate::lesson::store;
 use crate::msg::Msg;
 use crate::run::model::Run;
@@ -23,7 +24,9 @@ pub fn embed_header(run: &Run, ui: &Ui, actions: Option<El>, dispatch: &Callback
             .child(icon(icon_id, "i16"))
             .child(el("span").class("word").child(label))
     };
-    let panel = ui.options.panel.map(|_| toggle(Drawer::Details, "i-panel", raw_message("tools-details")));
+    let panel = ui.offers_details().then(|| {
+        toggle(Drawer::Details, "i-panel", raw_message("tools-details")).attr("data-drawer", "tools-details")
+    });
     let faults =
         ui.offers_search().then(|| toggle(Drawer::Faults, "i-partition", raw_message("label-faults")));
     // The run keeps changing, so the link's `href` is filled in just before it can be followed or copied.
@@ -43,12 +46,15 @@ pub fn embed_header(run: &Run, ui: &Ui, actions: Option<El>, dispatch: &Callback
         .emit_on_click(dispatch, ShellMsg::RefreshExternalLink)
         .on_focus(refresh_on_focus)
         .on_pointer(refresh_on_press(), Callback::noop(), Callback::noop())
-        .child(raw_message("embed-open"))
+        .child(el("span").child(raw_message("embed-open")))
         .child(icon("i-ext", "i16"));
     let title = run_title(run).title;
     el("header")
         .class("top")
         .child(el("h1").attr("title", &title).child(title))
+        .child(
+            ui.lesson.as_deref().map(|active| el("p").class("lesson-position").child(position_label(active))),
+        )
         .child(
             return_button(run, "btn sm line", dispatch)
                 .or_else(|| ui.offers_search().then(|| search_button("btn sm find-open", dispatch))),

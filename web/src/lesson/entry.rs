@@ -7,6 +7,7 @@ use netsplit_lab::scenario::Scenario;
 use netsplit_lab::teach::lesson;
 
 use super::model::ActiveLesson;
+pub use super::position::position_label;
 use super::store;
 pub use super::store::is_hosted;
 use crate::browser::{self, iframe};

@@ -32,8 +32,7 @@ pub fn footer(run: &Run, ui: &Ui, active: &ActiveLesson, dispatch: &Callback<Msg
     } else if !active.is_step_complete() {
         let label_id = if playing { "lesson-pause" } else { "lesson-run" };
         // Do not highlight the play button while the learner still has to inject a fault.
-        let needs_fault = active.goal().is_some_and(|goal| !goal.solution.faults.is_empty());
-        let class = if needs_fault && active.fault_count == 0 && !playing { "btn line" } else { "btn solid" };
+        let class = if active.awaits_fault() && !playing { "btn line" } else { "btn solid" };
         (Some(restart("btn line")), button(class, label_id, PlaybackMsg::TogglePlay.into()))
     } else if !active.is_last_step() {
         (None, button("btn solid", "lesson-next", LessonMsg::GoToStep(active.step_index + 1).into()))

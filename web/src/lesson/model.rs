@@ -18,7 +18,6 @@ use netsplit_lab::{Experiment, Frame};
 use super::result::link::take_result;
 use super::result::model::ResultCard;
 use crate::faults::tool::POWER_CUT;
-use crate::shell::model::Tab;
 
 /// A user action in a lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,8 +26,6 @@ pub enum LessonMsg {
     SelectAnswer(usize),
     /// Submits the selected answer, which unblocks playback.
     SubmitAnswer,
-    /// Shows a tab of the side panel, or with `None` the map.
-    ShowTab(Option<Tab>),
     /// Reveals the next hint.
     ShowHint,
     /// Plays the step's solution.
@@ -189,6 +186,12 @@ impl ActiveLesson {
     pub fn plays_on_submit(&self) -> bool {
         let is_watch_only = self.goal().is_some_and(|goal| goal.solution == Solution::default());
         is_watch_only && !self.goal_satisfied() && !self.has_tool("panels")
+    }
+
+    /// Returns whether the goal takes a fault, and the learner is free to inject one but has not done so yet.
+    pub fn awaits_fault(&self) -> bool {
+        let needs_fault = self.goal().is_some_and(|goal| !goal.solution.faults.is_empty());
+        needs_fault && self.fault_count == 0 && !self.awaits_answer() && !self.goal_satisfied()
     }
 
     /// Returns the settings that the goal's solution changes. The lesson panel offers controls for these.

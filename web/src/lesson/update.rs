@@ -49,7 +49,6 @@ pub fn update_lesson(cx: &mut Context, msg: &LessonMsg) {
             cx.focus.scroll_to_id = Some(FEEDBACK_ID);
             save_lesson_progress(cx);
         }
-        LessonMsg::ShowTab(tab) => show_lesson_tab(cx, tab),
         LessonMsg::ShowHint => {
             active.hints_shown += 1;
             cx.focus.scroll_to_id = Some(HINTS_ID);
@@ -76,14 +75,6 @@ pub fn update_lesson(cx: &mut Context, msg: &LessonMsg) {
         }
         LessonMsg::CopyResultLink => copy_result_link(cx),
     }
-}
-
-fn show_lesson_tab(cx: &mut Context, tab: Option<Tab>) {
-    cx.ui.tab = tab.unwrap_or_default();
-    cx.request(Command::TabSelected);
-    // The space-time diagram takes the place of the map, so the drawer would only cover it.
-    let opens_drawer = tab.is_some_and(|tab| tab != Tab::SpaceTime);
-    cx.ui.drawer = if opens_drawer { Drawer::Details } else { Drawer::Closed };
 }
 
 fn go_to_lesson_step(cx: &mut Context, step: usize) {
@@ -114,7 +105,7 @@ fn go_to_lesson_step(cx: &mut Context, step: usize) {
         }
         // The step continues the open run.
         None => {
-            // Deselect the previous step's tool, as opening a run would.
+            // Stop drawing a partition, as opening a run would.
             cx.request(Command::CancelPartition);
             begin_lesson_step(cx);
             save_run_to_history(cx);
@@ -123,7 +114,7 @@ fn go_to_lesson_step(cx: &mut Context, step: usize) {
     // A step starts with its question, its map and its tools uncovered.
     cx.ui.drawer = Drawer::Closed;
     if cx.ui.shows_diagram() && !is_restart {
-        show_lesson_tab(cx, None);
+        cx.ui.tab = Tab::Events;
     }
     reset_pace(cx);
     cx.focus.pending_selector = Some(HEADING_SELECTOR);
@@ -178,9 +169,9 @@ pub fn check_lesson_goal(cx: &mut Context) {
     };
     if active.check_goal(session.experiment()) {
         let step = active.step_index + 1;
-        // The tool's instructions would take the room of the outcome.
+        let outcome_id = if active.explained_answer.is_some() { FEEDBACK_ID } else { TAKEAWAY_ID };
         cx.request(Command::CancelPartition);
-        cx.focus.scroll_to_id = Some(TAKEAWAY_ID);
+        cx.focus.scroll_to_id = Some(outcome_id);
         send_lesson_event(cx, "goal", json!({ "id": step, "reached": true }));
         save_lesson_progress(cx);
     }

@@ -1,19 +1,20 @@
-//! The lesson panel to the left of the stage.
+//! The lesson panel to the left of the stage, or below it on a phone.
 
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::teach::lesson::Answer;
 use yew::prelude::*;
 
+use super::fault_hint::{fault_hint, is_hint_in_panel};
 use super::footer::footer;
 use super::model::{ActiveLesson, LessonMsg};
 use super::result::view::result_card;
-use super::view_switch::view_switch;
 use crate::browser;
 use crate::msg::Msg;
 use crate::run::model::Run;
 use crate::shell::mode::Mode;
 use crate::shell::model::Ui;
 use crate::surfaces::Refs;
+use crate::verdict::notices::operator_notices;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 use crate::widgets::terms::link_first_term;
@@ -27,6 +28,11 @@ pub const TAKEAWAY_ID: &str = "lesson-takeaway";
 /// Matches a window whose lesson panel has room for a step's text, question and feedback together.
 const TALL_PANEL_QUERY: &str = "(min-width:1180px) and (min-height:760px)";
 
+/// Returns whether the panel is below the picture, which then has a fixed height.
+pub fn is_phone() -> bool {
+    browser::media_matches("(max-width:599px)")
+}
+
 /// Renders the current step. `settings` holds the controls for any settings that the learner has to change.
 pub fn lesson_panel(
     run: &Run,
@@ -37,26 +43,6 @@ pub fn lesson_panel(
     dispatch: &Callback<Msg>,
 ) -> El {
     let step = active.step();
-    let step_count = active.lesson.steps.len();
-    let progress_segments = (0..step_count).map(|index| {
-        if index > active.step_index {
-            el("i")
-        } else {
-            el("i").class(if index == active.step_index { "now" } else { "on" })
-        }
-    });
-    let args = [("step", (active.step_index + 1).to_string()), ("of", step_count.to_string())];
-    let topic = if active.lesson.topic.is_empty() { &active.document.title } else { &active.lesson.topic };
-    // Only a challenge names a lesson that it comes `after`.
-    let is_challenge = active.lesson.after.is_some();
-    let header = el("header")
-        .child(icon(if is_challenge { "i-flag" } else { "i-book" }, ""))
-        .child(el("span").class("grow").child(topic))
-        .child(
-            (step_count > 1)
-                .then(|| el("span").class("parts").attr("aria-hidden", true).children(progress_segments)),
-        )
-        .child((step_count > 1).then(|| el("b").child(translate("lesson-place", &args))));
     let hint_item = |hint: &String| el("li").child(hint);
     let hints = el("ul")
         .class("hints")
@@ -73,10 +59,10 @@ pub fn lesson_panel(
             .child(el("b").child(&step.takeaway))
     });
     // The goal and the means to reach it would give the answer away.
-    let task = (!active.blocks_playback() && !active.goal_satisfied()).then(|| {
+    let has_task = !active.blocks_playback() && !active.goal_satisfied();
+    let goal = has_task.then(|| fragment().child(stuck_notice(run, active)).child(goal_card(active)));
+    let aids = has_task.then(|| {
         fragment()
-            .child(stuck_notice(run, active))
-            .child(goal_card(active))
             .child(settings)
             .child((active.hints_shown > 0).then_some(hints))
             .child(goal_preview(active, refs, dispatch))
@@ -86,18 +72,22 @@ pub fn lesson_panel(
         .attr("tabindex", "0")
         .child(step_text(ui, active))
         .child(question_form(active, dispatch))
-        .child(task)
+        .child(goal)
+        .child(is_hint_in_panel(ui).then(|| fault_hint(run, ui, active)).flatten())
+        .child(aids)
         .child(takeaway)
-        .child(view_switch(ui, active, dispatch));
+        .child(is_phone().then(|| operator_notices(run, ui, dispatch)));
     let body = result_card(active, dispatch).unwrap_or(body);
-    fragment().child(header).child(body).child(footer(run, ui, active, dispatch))
+    fragment().child(body).child(footer(run, ui, active, dispatch))
 }
 
 /// Renders the step's title and text. If space is short, the text folds away once the learner has moved on,
 /// so that the goal and the feedback are visible without scrolling.
 fn step_text(ui: &Ui, active: &ActiveLesson) -> El {
     let step = active.step();
-    let title = if step.title.is_empty() { &active.document.title } else { &step.title };
+    // The run's bar has the lesson's title already, so that is the last choice.
+    let titles = [&step.title, &active.lesson.topic];
+    let title = titles.into_iter().find(|title| !title.is_empty()).unwrap_or(&active.document.title);
     let heading = el("h2").attr("tabindex", "-1").child(title);
     let paragraphs = step.text.split("\n\n").map(|text| el("p").child(link_first_term(text)));
     let has_moved_on =

@@ -356,7 +356,7 @@ impl Ui {
 
     /// Returns whether to offer switching to story mode, which requires a scenario with narrated moments.
     pub fn offers_story_mode(&self, run: &Run) -> bool {
-        self.mode == Mode::Workbench && self.options.editable && !run.scenario.moments.is_empty()
+        self.mode == Mode::Workbench && self.offers_search() && !run.scenario.moments.is_empty()
     }
 
     /// Returns whether to offer "Try to break it" in the page's frame. A lesson has it among its tools instead.
@@ -379,9 +379,9 @@ impl Ui {
     /// Returns whether the details drawer can open. A lesson's step and an embed's URL have to ask for it.
     pub fn offers_details(&self) -> bool {
         match &self.lesson {
-            _ if self.mode == Mode::Embed => self.options.panel.is_some(),
+            _ if self.mode == Mode::Embed && self.options.panel.is_some() => true,
             Some(lesson) => lesson.has_tool("panels"),
-            None => true,
+            None => self.mode != Mode::Embed,
         }
     }
 

@@ -10,6 +10,7 @@ use super::menu::{
 use super::mode::Mode;
 use super::model::{Dialog, Menu, ShellMsg, Ui};
 use crate::compare::model::CompareMsg;
+use crate::lesson::position::{position_label, progress_bar};
 use crate::msg::Msg;
 use crate::playback::view::history_step;
 use crate::run::model::Run;
@@ -61,6 +62,7 @@ pub fn run_bar(
     dispatch: &Callback<Msg>,
 ) -> El {
     let RunTitle { title, system, subtitle } = run_title(run);
+    let system = ui.lesson.as_deref().map_or(system, position_label);
     let menu = menu_button(Menu::Run, ui, dispatch)
         .class("sub")
         .attr("aria-label", translate("run-menu", &[("system", system.clone())]))
@@ -80,6 +82,7 @@ pub fn run_bar(
         .class("run-bar")
         .attr("aria-label", raw_message("run-bar"))
         .child(el("div").class("title").child(el("h1").attr("title", &title).child(title)).child(menu))
+        .child(ui.lesson.as_deref().and_then(progress_bar))
         .child(beside_title)
         .child(el("span").class("grow"))
         .child(screen_actions)

@@ -1,14 +1,13 @@
 //! The row above the map: the key settings on the left, and the partition and the details on the right.
 
-use netsplit_lab::catalog::action_params::is_kubectl_kind;
-use netsplit_lab::i18n::text::{raw_message, translate};
-use netsplit_lab::teach::lesson;
+use netsplit_lab::i18n::text::raw_message;
 use yew::prelude::*;
 
 use super::mode::Mode;
 use super::model::{Dialog, Drawer, ShellMsg, Ui};
 use crate::faults::partition::{partition_button, partition_instructions};
 use crate::faults::tool::PartitionTool;
+use crate::lesson::fault_hint::{fault_hint, is_hint_in_panel};
 use crate::msg::Msg;
 use crate::run::actions::RunMsg;
 use crate::run::model::Run;
@@ -49,7 +48,7 @@ pub fn tool_row(
         None if ui.offers_settings() && !is_recording => fragment()
             .child(setting_chips(run, ui, dispatch))
             .child(drawer_button(Drawer::Settings, "i-sliders", "tools-settings")),
-        None => fragment().child(allowed_faults(run, ui)),
+        None => fragment().child(map_hint(run, ui)),
     };
     let map_tool = if ui.shows_diagram() {
         Some(button("i-left", "tools-map", ShellMsg::ShowMap.into()))
@@ -79,18 +78,11 @@ pub fn tool_row(
         .child(tools)
 }
 
-/// Says that a click on the map opens a menu. In a lesson, it also names what the menus offer.
-fn allowed_faults(run: &Run, ui: &Ui) -> Option<El> {
-    let hint = el("p").class("tool-hint");
-    let Some(active) = &ui.lesson else {
-        return ui.options.editable.then(|| hint.child(raw_message("tools-hint")));
-    };
-    let (unlocked, _) = lesson::tools(&active.lesson, active.step_index);
-    let label = |kind: &&str| {
-        let on_node = || run.find_action(kind).filter(|_| !is_kubectl_kind(kind)).map(|it| it.label.clone());
-        let is_in_menu = ui.allows(kind) && *kind != "partition";
-        is_in_menu.then(|| run.find_fault(kind).map(|decl| decl.label).or_else(on_node)).flatten()
-    };
-    let labels: Vec<String> = unlocked.iter().filter_map(label).collect();
-    (!labels.is_empty()).then(|| hint.child(translate("tools-lesson-hint", &[("faults", labels.join(", "))])))
+/// Says that a click on the map opens a menu.
+fn map_hint(run: &Run, ui: &Ui) -> Option<El> {
+    match &ui.lesson {
+        Some(_) if is_hint_in_panel(ui) => None,
+        Some(active) => fault_hint(run, ui, active),
+        None => ui.options.editable.then(|| el("p").class("tool-hint").child(raw_message("tools-hint"))),
+    }
 }

@@ -26,8 +26,6 @@ pub fn result_card(active: &ActiveLesson, dispatch: &Callback<Msg>) -> Option<El
         .class("scroll lesson-result")
         .attr("tabindex", "0")
         .child(el("h2").attr("tabindex", "-1").child(heading(active, card)))
-        // The panel's header shows the topic, or the title if there is none.
-        .child((!active.lesson.topic.is_empty()).then(|| el("p").child(&active.document.title)))
         .child(totals(active))
         .child(has_several_steps.then(|| el("ol").class("result-steps").children(step_rows)));
     if !is_own {

@@ -1,0 +1,45 @@
+//! Tells the learner what to select on the map, and what its menu offers in this step.
+
+use netsplit_lab::catalog::action_params::is_kubectl_kind;
+use netsplit_lab::i18n::text::translate;
+use netsplit_lab::scenario::catalogue::TargetKind;
+use netsplit_lab::teach::lesson;
+
+use super::model::ActiveLesson;
+use super::view::is_phone;
+use crate::faults::tool::POWER_CUT;
+use crate::run::model::Run;
+use crate::shell::model::Ui;
+use crate::widgets::dom::{El, el};
+
+/// Returns whether the hint goes into the lesson's panel, because the tool row has no room for it.
+pub fn is_hint_in_panel(ui: &Ui) -> bool {
+    ui.offers_settings() || is_phone()
+}
+
+/// Renders the hint, unless the menus offer nothing or the goal has been reached.
+pub fn fault_hint(run: &Run, ui: &Ui, active: &ActiveLesson) -> Option<El> {
+    let (mut kinds, _) = lesson::tools(&active.lesson, active.step_index);
+    kinds.push(POWER_CUT);
+    let (mut labels, mut message_id) = (Vec::new(), "");
+    // A partition has its own button, and so do the commands of kubectl.
+    for kind in kinds.into_iter().filter(|kind| ui.allows(kind) && *kind != "partition") {
+        let (label, target) = match (run.find_fault(kind), run.find_action(kind)) {
+            (Some(fault), _) => (fault.label, fault.target),
+            (None, Some(action)) if !is_kubectl_kind(kind) => (action.label.clone(), TargetKind::Node),
+            _ => continue,
+        };
+        let own_id = match target {
+            TargetKind::None => "lesson-select-client",
+            TargetKind::Message => "lesson-select-message",
+            TargetKind::Link => "lesson-select-link",
+            _ if run.scenario.is_design() => "lesson-select-part",
+            _ => "lesson-select-node",
+        };
+        message_id = if labels.is_empty() || message_id == own_id { own_id } else { "lesson-select-link" };
+        labels.push(label);
+    }
+    let is_needed = !labels.is_empty() && active.goal_reached_at.is_none();
+    is_needed
+        .then(|| el("p").class("tool-hint").child(translate(message_id, &[("faults", labels.join(", "))])))
+}
