@@ -14,6 +14,7 @@ const lesson = (query, attributes = 'sandbox="allow-scripts allow-popups allow-p
   <iframe ${attributes} src="${site.server.url}${query}" width="720" height="420"></iframe><div style="height:3000px"></div>`;
 
 before(async () => {
+  await site.started();
   host = await startServer({
     '/lesson': '', '/plays': '', '/light': '', '/odd': '', '/system': '',
   });
