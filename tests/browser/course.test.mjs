@@ -178,7 +178,7 @@ test('two runs beside each other, by pointer: algorithm, numbers, the first diff
   assert.ok(apart);
   assert.equal(await page.locator('.status-run').count(), 2);
   // The same requests have come in both; the first event that is another is found and gone to.
-  await page.getByRole('button', { name: 'Jump to it' }).click();
+  await page.getByRole('button', { name: 'Where the runs diverge' }).click();
   await page.waitForFunction(() => /The runs first differ at event/.test(document.querySelector('.toast')?.textContent));
   // A fault from either stage is one in both.
   const box = await page.locator('.half').nth(1).locator('canvas').first().boundingBox();
@@ -239,7 +239,7 @@ test('two runs that differ in a parameter, and in a branch, by keyboard', async 
   await page.keyboard.press('Shift+ArrowLeft');
   await counted(before);
   await page.keyboard.press('Shift+ArrowRight');
-  await page.getByRole('button', { name: 'Jump to it' }).click();
+  await page.getByRole('button', { name: 'Where the runs diverge' }).click();
   await page.waitForFunction(() => /The two runs are identical so far/.test(document.querySelector('.toast')?.textContent));
   errors.none();
 });
@@ -280,10 +280,15 @@ test('the nodes of both runs have buttons: one that is picked in either is picke
   await clickNode(of(page, 1, 'n3'));
   await picked('n3');
   await page.keyboard.press('Escape');
-  // The arrow keys and a fault's key work there as well.
+  await page.locator('.menu').waitFor({ state: 'detached' });
+  // The arrow keys, which pick a side of a partition, and a fault's key work there as well.
+  await page.keyboard.press('p');
+  await page.locator('.aimbar').waitFor();
   await of(page, 1, 'n2').focus();
   await page.keyboard.press('ArrowRight');
   assert.ok(await page.evaluate(() => document.activeElement.closest('.half+.half') && document.activeElement.dataset.name !== 'n2'));
+  await page.keyboard.press('Escape');
+  await page.locator('.aimbar').waitFor({ state: 'detached' });
   await of(page, 1, 'n2').focus();
   await page.keyboard.press('c');
   await page.waitForFunction(() => [...document.querySelectorAll('.nodes [data-name=n2]')].filter((node) => /crashed/i.test(node.ariaLabel)).length === 2);
@@ -311,8 +316,8 @@ test('what the second run violates is marked on the time line, stops the playbac
   }, begun, { timeout: 60_000 });
   const at = await time(page);
   assert.match(await page.locator('.sr[role=alert]').innerText(), /^In run B: .+ Playback is paused\.$/);
-  assert.match(await page.locator('.status-run').nth(1).innerText(), /^B: 1 invariant violation/);
-  assert.match(await page.locator('.status-run').first().innerText(), /^A: No violation/);
+  assert.match(await page.locator('.status-run').nth(1).innerText(), /^B: Invariant violated at /);
+  assert.match(await page.locator('.status-run').first().innerText(), /^A: All \d+ guarantees hold/);
   await page.locator('.vbtn').first().waitFor({ state: 'attached' });
   // Told apart by the lane's name, the mark's shape, and its name.
   assert.equal(await page.locator('.vmark:not(.b)').count(), 0);

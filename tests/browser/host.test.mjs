@@ -128,8 +128,9 @@ test('a plain link in a small frame is an embed; in a large one the wheel is the
   await page.evaluate(() => scrollTo(0, 0));
   await page.waitForFunction(() => scrollY === 0);
   await page.mouse.click(x, y);
-  // The click may have opened a box's menu.
-  await page.keyboard.press('Escape');
+  // The click opens the menu of the cluster's box.
+  await frame.locator('.menu').press('Escape');
+  await frame.locator('.menu').waitFor({ state: 'detached' });
   const zoom = () => frame.evaluate(() => document.querySelector('.nodes button').getBoundingClientRect().width);
   const before = await zoom();
   await page.mouse.move(x, y + 10);

@@ -6,7 +6,7 @@ use netsplit_lab::scenario::catalogue::TargetKind;
 use netsplit_lab::teach::lesson;
 
 use super::model::ActiveLesson;
-use super::view::is_phone;
+use crate::browser;
 use crate::faults::tool::POWER_CUT;
 use crate::run::model::Run;
 use crate::shell::model::Ui;
@@ -14,7 +14,7 @@ use crate::widgets::dom::{El, el};
 
 /// Returns whether the hint goes into the lesson's panel, because the tool row has no room for it.
 pub fn is_hint_in_panel(ui: &Ui) -> bool {
-    ui.offers_settings() || is_phone()
+    ui.offers_settings() || browser::media_matches("(max-width:1179px)")
 }
 
 /// Renders the hint, unless the menus offer nothing or the goal has been reached.
