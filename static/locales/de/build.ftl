@@ -11,9 +11,7 @@ build-cleared = Du hast einen neuen Entwurf begonnen.
 
 ## The palette
 
-build-tab-parts = Teile
-build-tab-faults = Störungen
-build-tab-traffic = Last
+build-parts = Komponenten
 build-about-users = Konstant oder mit Spitzen
 build-about-cdn = Edge-Caches
 build-about-balancer = HAProxy, NGINX, Envoy
@@ -23,11 +21,12 @@ build-about-store = Wähle ein System
 build-about-queue = Kafka, RabbitMQ
 build-about-api = Zahlung, Versand, E-Mail
 build-parts-hint = Klicke auf eine Komponente, um sie hinzuzufügen. Ziehe sie auf eine andere, um sie gleich zu verbinden.
-build-traffic-hint = Füge Nutzer hinzu, die Anfragen senden.
 
 ## Editing
 
 build-add-part = Komponente hinzufügen
+build-edit = Einstellungen bearbeiten
+build-edit-steps = Einstellungen und Schritte bearbeiten
 build-add = { $what } hinzufügen
 build-added = { $part } wurde hinzugefügt.
 build-remove-part = { $part } entfernen
@@ -45,7 +44,7 @@ build-next-service = Füge als Nächstes einen Dienst hinzu, der die Anfragen be
 build-next-cache = Füge als Nächstes einen Cache hinzu, der wiederholte Reads beantwortet.
 build-next-store = Füge als Nächstes eine Datenbank hinzu, die die Daten speichert.
 build-next-connect = Verbinde als Nächstes die Komponenten. Du kannst auch das Pluszeichen an einer Karte anklicken oder ziehen.
-build-next-explore = Klicke auf eine Komponente, um sie einzustellen oder abstürzen zu lassen, oder erhöhe die Anfragerate unter „Last“.
+build-next-explore = Klicke auf eine Komponente, um sie zu bearbeiten oder abstürzen zu lassen, oder auf eine Verbindung, um sie zu trennen. Die Anfragerate stellst du bei den Nutzern ein.
 build-default-latency = Jede Nachricht braucht 5 bis 15 ms, wie es für Dateien voreingestellt ist. In einem Rechenzentrum sind 0,5 ms üblich.
 build-use-data-center = 0,5 ms verwenden
 
@@ -125,7 +124,6 @@ build-instances = Instanzen
 build-none = Keins
 build-settings = Einstellungen
 build-domains = Zonen und Maschinen
-build-domains-hint = Um eine ganze Zone oder Maschine ausfallen zu lassen, wähle eine Komponente und verteile ihre Knoten unter „Zonen und Maschinen“.
 build-no-zone = Keine Zone
 build-zone-of = Zone von { $node }
 build-machines = Präfix der Maschinen
@@ -205,6 +203,7 @@ build-found-stale = { $count ->
 }
 build-trace-failed = Fehlschlag verfolgen
 build-trace-slow = Langsame Anfrage verfolgen
+build-trace = Anfrage verfolgen
 build-trace-none = Es gibt noch keine solche Anfrage, die sich verfolgen lässt.
 
 ## Kubernetes

@@ -8,11 +8,12 @@ editor-keywords = schreiben deinen eigenen Knoten Code Editor programmieren Prog
 
 ## Exercises
 
-editor-choose = Aufgabe
+editor-choose = Aufgaben
+editor-position = Aufgabe { $number } von { $of }
 editor-exercise = Aufgabe { $number } von { $of }: { $title }
 editor-solved = { $title } (gelöst)
 editor-free-play = Freies Üben: { $name }
-editor-free-play-help = Beim freien Üben gibt es keine Ziele. „Nachrichtenformat“ zeigt die Anfragen, die dein Knoten beantworten muss, und unter „Einstellungen“ änderst du Cluster und Netzwerk.
+editor-free-play-help = Beim freien Üben gibt es keine Ziele. „Nachrichtenformat“ zeigt die Anfragen, die dein Knoten beantworten muss, und unter „Alle Einstellungen“ änderst du Cluster und Netzwerk.
 editor-no-exercise = Dieser Lauf gehört zu einer Aufgabe, die nicht geladen ist. Öffne die Aufgabendatei, um Anleitung und Ziele zu sehen.
 editor-instructions = Anleitung
 editor-hide-instructions = Anleitung ausblenden
@@ -24,7 +25,8 @@ editor-invalid-exercise = Die Datei ist keine gültige Aufgabe. Korrigiere Folge
 ## The editor
 
 editor-format = Nachrichtenformat
-editor-settings = Einstellungen
+editor-open = Editor
+editor-close = Editor schließen
 editor-settings-note = Diese Einstellungen ändern den angezeigten Lauf. Die Ziele werden immer mit den Einstellungen der Aufgabe geprüft.
 editor-run = Ausführen
 editor-run-keys = Strg+Enter

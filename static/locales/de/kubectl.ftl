@@ -1,4 +1,4 @@
-# The kubectl buttons, the console and the YAML import.
+# The kubectl menu, the console and the YAML import.
 
 kubernetes-action-scale = Skalieren
 kubernetes-action-set-image = Ausrollen
@@ -22,9 +22,9 @@ kubectl-param-remove = Taint entfernen
 kubectl-param-manifest = YAML-Manifest
 
 kubectl-console = Konsole
+kubectl-menu = kubectl-Befehle
 kubectl-cluster = Cluster
 kubectl-service = Der Service, den die Nutzer aufrufen
-kubectl-calls = Nutzer rufen { $name } auf
 kubectl-node = Knoten
 kubectl-variant = Variante
 kubectl-line = kubectl-Befehl

@@ -11,9 +11,7 @@ build-cleared = You have started a new design.
 
 ## The palette
 
-build-tab-parts = Parts
-build-tab-faults = Faults
-build-tab-traffic = Traffic
+build-parts = Parts
 build-about-users = Steady, bursty, flash sale
 build-about-cdn = Edge caches
 build-about-balancer = HAProxy, NGINX, Envoy
@@ -23,11 +21,12 @@ build-about-store = Choose a system
 build-about-queue = Kafka, RabbitMQ
 build-about-api = Payments, shipping, email
 build-parts-hint = Click a part to add it. Drag it onto another part to connect it as well.
-build-traffic-hint = Add users to send requests.
 
 ## Editing
 
 build-add-part = Add a part
+build-edit = Edit settings
+build-edit-steps = Edit settings and steps
 build-add = Add { $what }
 build-added = Added { $part }.
 build-remove-part = Remove { $part }
@@ -45,7 +44,7 @@ build-next-service = Next, add a service to handle the requests.
 build-next-cache = Next, add a cache to answer repeated reads.
 build-next-store = Next, add a database to keep the data.
 build-next-connect = Next, connect the parts. You can also click or drag the plus sign on a card.
-build-next-explore = Click a part to change its settings or crash it, or raise the request rate under Traffic.
+build-next-explore = Click a part to edit it or crash it, or a wire to cut it. To send more requests, edit the users.
 build-default-latency = Each message takes 5 to 15 ms, which is the default for a file. Within one data center, 0.5 ms is typical.
 build-use-data-center = Use 0.5 ms
 
@@ -125,7 +124,6 @@ build-instances = Instances
 build-none = None
 build-settings = Settings
 build-domains = Zones and machines
-build-domains-hint = To simulate the failure of a whole zone or machine, first click a part and assign its nodes under “Zones and machines.”
 build-no-zone = No zone
 build-zone-of = Zone of { $node }
 build-machines = Machine name prefix
@@ -205,6 +203,7 @@ build-found-stale = { $count ->
 }
 build-trace-failed = Trace a failed request
 build-trace-slow = Trace a slow request
+build-trace = Trace a request
 build-trace-none = There is no such request to trace yet.
 
 ## Kubernetes

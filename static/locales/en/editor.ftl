@@ -9,11 +9,12 @@ editor-keywords = write your own node code editor programming exercises homework
 
 ## Exercises
 
-editor-choose = Exercise
+editor-choose = Exercises
+editor-position = Exercise { $number } of { $of }
 editor-exercise = Exercise { $number } of { $of }: { $title }
 editor-solved = { $title } (solved)
 editor-free-play = Free play: { $name }
-editor-free-play-help = Free play has no goals. “Message format” lists the requests that your node must answer, and “Settings” changes the cluster and the network.
+editor-free-play-help = Free play has no goals. “Message format” lists the requests that your node must answer, and “All settings” changes the cluster and the network.
 editor-no-exercise = This run belongs to an exercise that is not loaded. Open the exercise's file to see its instructions and goals.
 editor-instructions = Instructions
 editor-hide-instructions = Hide the instructions
@@ -25,7 +26,8 @@ editor-invalid-exercise = The file is not a valid exercise. Fix the following an
 ## The editor
 
 editor-format = Message format
-editor-settings = Settings
+editor-open = Editor
+editor-close = Close the editor
 editor-settings-note = These settings change the run that you watch. The goals are always checked with the exercise's own settings.
 editor-run = Run
 editor-run-keys = Ctrl+Enter

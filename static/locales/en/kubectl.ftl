@@ -1,4 +1,4 @@
-# The kubectl buttons, the console and the YAML import.
+# The kubectl menu, the console and the YAML import.
 
 kubernetes-action-scale = Scale
 kubernetes-action-set-image = Roll out
@@ -22,9 +22,9 @@ kubectl-param-remove = Remove the taint
 kubectl-param-manifest = YAML manifest
 
 kubectl-console = Console
+kubectl-menu = kubectl commands
 kubectl-cluster = Cluster
 kubectl-service = The Service that users call
-kubectl-calls = Users call { $name }
 kubectl-node = Node
 kubectl-variant = Variant
 kubectl-line = kubectl command
@@ -44,7 +44,7 @@ kubectl-sent = Command sent.
 kubectl-sent-paused = Command sent. Press Play to see its effect.
 kubectl-usage = Usage: { $usage }
 kubectl-unknown-command = This console has no command “{ $name }”.
-kubectl-set-unsupported = This console has “set image”, but not “set { $name }”. To change anything else, apply an edited manifest with Paste YAML.
+kubectl-set-unsupported = This console has “set image”, but not “set { $name }”. To change anything else, apply an edited manifest with “Paste YAML” in the kubectl menu.
 kubectl-unknown-resource = “{ $name }” is not a simulated resource type.
 kubectl-unknown-flag = { $name } is not supported here, so the command was not run.
 kubectl-not-found = There is no { $kind } named “{ $name }”.

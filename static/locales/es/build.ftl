@@ -11,9 +11,7 @@ build-cleared = Has empezado un diseño nuevo.
 
 ## The palette
 
-build-tab-parts = Piezas
-build-tab-faults = Fallos
-build-tab-traffic = Tráfico
+build-parts = Componentes
 build-about-users = Constante o con picos
 build-about-cdn = Cachés perimetrales
 build-about-balancer = HAProxy, NGINX, Envoy
@@ -23,11 +21,12 @@ build-about-store = Elige un sistema
 build-about-queue = Kafka, RabbitMQ
 build-about-api = Pagos, envíos, correo
 build-parts-hint = Haz clic en un componente para añadirlo. Arrástralo sobre otro para conectarlo también.
-build-traffic-hint = Añade usuarios que envíen peticiones.
 
 ## Editing
 
 build-add-part = Añadir componente
+build-edit = Editar los ajustes
+build-edit-steps = Editar los ajustes y los pasos
 build-add = Añadir { $what }
 build-added = Se ha añadido { $part }.
 build-remove-part = Quitar { $part }
@@ -45,7 +44,7 @@ build-next-service = Ahora añade un servicio que atienda las peticiones.
 build-next-cache = Ahora añade una caché que responda a las lecturas repetidas.
 build-next-store = Ahora añade una base de datos que guarde los datos.
 build-next-connect = Ahora conecta los componentes. También puedes pulsar o arrastrar el signo más de una tarjeta.
-build-next-explore = Haz clic en un componente para ajustarlo o provocar su caída, o aumenta las peticiones en «Tráfico».
+build-next-explore = Haz clic en un componente para editarlo o provocar su caída, o en una conexión para cortarla. Para enviar más peticiones, edita los usuarios.
 build-default-latency = Cada mensaje tarda de 5 a 15 ms, el valor predeterminado de un archivo. En un centro de datos, lo habitual es 0,5 ms.
 build-use-data-center = Usar 0,5 ms
 
@@ -125,7 +124,6 @@ build-instances = Instancias
 build-none = Ninguno
 build-settings = Ajustes
 build-domains = Zonas y máquinas
-build-domains-hint = Para hacer fallar una zona o una máquina entera, selecciona un componente y reparte sus nodos en «Zonas y máquinas».
 build-no-zone = Sin zona
 build-zone-of = Zona de { $node }
 build-machines = Prefijo de las máquinas
@@ -205,6 +203,7 @@ build-found-stale = { $count ->
 }
 build-trace-failed = Trazar una petición fallida
 build-trace-slow = Trazar una petición lenta
+build-trace = Trazar una petición
 build-trace-none = Todavía no hay ninguna petición así que trazar.
 
 ## Kubernetes

@@ -8,11 +8,12 @@ editor-keywords = escribe escribir tu propio nodo código editor programar progr
 
 ## Exercises
 
-editor-choose = Ejercicio
+editor-choose = Ejercicios
+editor-position = Ejercicio { $number } de { $of }
 editor-exercise = Ejercicio { $number } de { $of }: { $title }
 editor-solved = { $title } (resuelto)
 editor-free-play = Práctica libre: { $name }
-editor-free-play-help = La práctica libre no tiene objetivos. «Formato de mensajes» muestra las peticiones que debe responder tu nodo, y en «Ajustes» puedes cambiar el clúster y la red.
+editor-free-play-help = La práctica libre no tiene objetivos. «Formato de mensajes» muestra las peticiones que debe responder tu nodo, y en «Todos los ajustes» puedes cambiar el clúster y la red.
 editor-no-exercise = Esta ejecución pertenece a un ejercicio que no está cargado. Abre el archivo del ejercicio para ver sus instrucciones y objetivos.
 editor-instructions = Instrucciones
 editor-hide-instructions = Ocultar las instrucciones
@@ -24,7 +25,8 @@ editor-invalid-exercise = El archivo no es un ejercicio válido. Corrige lo sigu
 ## The editor
 
 editor-format = Formato de mensajes
-editor-settings = Ajustes
+editor-open = Editor
+editor-close = Cerrar el editor
 editor-settings-note = Estos ajustes cambian la ejecución que ves. Los objetivos siempre se comprueban con los ajustes del ejercicio.
 editor-run = Ejecutar
 editor-run-keys = Ctrl+Intro

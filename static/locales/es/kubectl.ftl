@@ -1,4 +1,4 @@
-# The kubectl buttons, the console and the YAML import.
+# The kubectl menu, the console and the YAML import.
 
 kubernetes-action-scale = Escalar
 kubernetes-action-set-image = Desplegar
@@ -22,9 +22,9 @@ kubectl-param-remove = Quitar el taint
 kubectl-param-manifest = Manifiesto YAML
 
 kubectl-console = Consola
+kubectl-menu = Comandos de kubectl
 kubectl-cluster = Clúster
 kubectl-service = El Service al que llaman los usuarios
-kubectl-calls = Los usuarios llaman a { $name }
 kubectl-node = Nodo
 kubectl-variant = Variante
 kubectl-line = Comando de kubectl

@@ -27,7 +27,15 @@ impl App {
             Menu::Systems => Some(systems_menu(run, dispatch)),
             Menu::Setting(setting) => setting_menu(run, ui, setting, dispatch),
             Menu::Faults(target, page) => {
-                Some(fault_menu(run, ui, self.stage.renderer.snapshot(), (target, page), dispatch))
+                let screen_items = self.view_region(Region::TargetMenu(target));
+                Some(fault_menu(
+                    run,
+                    ui,
+                    self.stage.renderer.snapshot(),
+                    (target, page),
+                    screen_items,
+                    dispatch,
+                ))
             }
             Menu::Speed => speed_menu(run, dispatch),
             Menu::Screen(title_id) => self

@@ -43,15 +43,15 @@ impl App {
 
     fn view_settings(&self) -> El {
         let Context { run, dispatch, .. } = &self.cx;
-        self.view_region(Region::Settings).unwrap_or_else(|| {
-            // With zero clients configured, keep the workload so that the user can add some.
-            let has_clients = client_count(&run.frame) > 0 || run.scenario.workload.clients == 0;
-            let kind = IslandKind::SettingsDrawer {
-                has_clients: has_clients && !run.scenario.is_design(),
-                workload_params: run.screen_layout.workload_params,
-            };
-            fragment().child(island(IslandProps::new(kind, run, dispatch)))
-        })
+        // With zero clients configured, keep the workload so that the user can add some.
+        let has_clients = client_count(&run.frame) > 0 || run.scenario.workload.clients == 0;
+        let kind = IslandKind::SettingsDrawer {
+            has_clients: has_clients && !run.scenario.is_design(),
+            workload_params: run.screen_layout.workload_params,
+        };
+        fragment()
+            .child(island(IslandProps::new(kind, run, dispatch)))
+            .child(self.view_region(Region::SettingsNote))
     }
 
     fn view_details(&self) -> El {

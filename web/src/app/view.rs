@@ -126,7 +126,6 @@ impl App {
             fragment().child(top_bar(ui, Some(self.destination()), dispatch)).child(run_bar(
                 run,
                 ui,
-                region(Region::Title),
                 region(Region::Actions),
                 dispatch,
             ))
@@ -135,7 +134,7 @@ impl App {
             Mode::Embed => ui.lesson.is_some() || ui.is_drawer_open(Drawer::Faults),
             _ => ui.mode == Mode::Workbench && ui.sheet.is_none(),
         };
-        let tools = || tool_row(run, ui, self.stage.partition.as_ref(), region(Region::Tools), dispatch);
+        let tools = || tool_row(run, ui, self.stage.partition.as_ref(), self.view_screen_tools(), dispatch);
         let footer = el("footer").class("time").attr("aria-label", raw_message("share-transport"));
         el("div")
             .class(self.root_classes(layout))
@@ -164,6 +163,12 @@ impl App {
     pub(super) fn view_region(&self, region: Region<'_>) -> Option<El> {
         let stages = Stages { stage: &self.stage, comparison: &self.comparison, surfaces: &self.surfaces };
         self.screens.iter().find_map(|screen| screen.view(region, &stages, &self.cx))
+    }
+
+    fn view_screen_tools(&self) -> Option<El> {
+        let stages = Stages { stage: &self.stage, comparison: &self.comparison, surfaces: &self.surfaces };
+        let tools = self.screens.iter().filter_map(|screen| screen.view(Region::Tools, &stages, &self.cx));
+        Some(fragment().children(tools))
     }
 
     /// Builds the left column, if a lesson or a screen has one.

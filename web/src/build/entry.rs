@@ -9,15 +9,15 @@ use netsplit_lab::catalog::design::designs;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::catalogue::ParamDecl;
 
-use super::model::{BuildMsg, Editor};
+use super::model::{BuildMsg, Editor, can_edit};
 use super::page::Page;
-use super::{image, inspector, map, palette, trace, update, verdict};
+use super::{image, inspector, map, palette, placement, tools, trace, update, verdict};
 use crate::context::Context;
 use crate::loading::systems;
 use crate::msg::Msg;
 use crate::screens::{Input, Region, Screen, Stages};
 use crate::share::model::ExportFormat;
-use crate::shell::model::{Selection, Ui};
+use crate::shell::model::{Selection, Tab, Ui};
 use crate::widgets::dom::El;
 
 /// The name of the part with the editor. Loading it also loads [`DESIGN_PART`].
@@ -56,8 +56,14 @@ impl Screen for BuildScreen {
         let editor = self.editor.get_or_insert_default();
         update::refresh(editor, stages, cx);
         let layout = &mut cx.run.screen_layout;
-        layout.classes = if editor.trace.is_some() { "design tracing" } else { "design" };
-        layout.rail_label = Some("build-tab-parts");
+        layout.classes = match editor.trace {
+            _ if editor.design().parts.is_empty() => "design blank",
+            Some(_) => "design tracing",
+            None => "design",
+        };
+        layout.rail_label = can_edit(&cx.ui).then_some("build-parts");
+        layout.node_groups =
+            editor.design().parts.iter().map(|part| (part.name.clone(), part.label().to_owned())).collect();
         layout.default_title_id = Some("build-untitled");
         (layout.replaces_map, layout.has_request_lane, layout.hides_client_count) = (true, true, true);
     }
@@ -68,6 +74,10 @@ impl Screen for BuildScreen {
         let page = &Page { editor, run, comparison, ui, stage, refs, dispatch, map_size: surfaces.map_size };
         match region {
             Region::Rail => Some(palette::palette(page)),
+            Region::Tools => tools::tool_buttons(page),
+            Region::RunMenu => tools::new_design_item(page),
+            Region::TargetMenu(target) => tools::part_items(page, target),
+            Region::Menu(placement::DOMAINS_MENU) => Some(placement::domain_items(page)),
             Region::Map(run) => map::map_view(page, run),
             Region::Verdict => {
                 trace::counts::counts_strip(page).or_else(|| Some(verdict::design_status_line(page)))
@@ -84,7 +94,7 @@ impl Screen for BuildScreen {
         self.editor.as_ref()?;
         match input {
             Input::Escape if ui.selection == Selection::None => Some(BuildMsg::Cancel.into()),
-            Input::Delete => Some(BuildMsg::RemoveSelected.into()),
+            Input::Delete if ui.shows_tab(Tab::Inspector) => Some(BuildMsg::RemoveSelected.into()),
             _ => None,
         }
     }

@@ -4,7 +4,8 @@
 //! - `edit` changes a design, `guide` suggests the next change, and `kinds` lists the parts on offer.
 //! - `deploy` moves a service onto Kubernetes.
 //! - `graph` and `layout` arrange the cards and wires, `status` reads the run, and `map` draws them.
-//! - `palette` and `inspector` are the two side panels, and `verdict` is the status line.
+//! - `palette` and `inspector` are the two side panels, `tools` fills the tool row and the menus, and `verdict` is the
+//!   status line.
 //! - `placement` handles zones and machines, `faults` finds the faults to mark, and `workers` draws a worker pool.
 //! - `trace` follows one request, and `image` saves the map as a file.
 //!
@@ -32,6 +33,7 @@ mod screen_tests;
 mod status;
 #[cfg(test)]
 mod tests;
+mod tools;
 mod trace;
 mod update;
 mod verdict;

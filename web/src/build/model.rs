@@ -9,6 +9,7 @@ use super::trace::log::RequestLog;
 use super::trace::update::{Progress, TraceMsg};
 use super::trace::{Subject, TraceSheet};
 use super::verdict::PartVerdict;
+use crate::faults::tool::Hit;
 use crate::shell::mode::Mode;
 use crate::shell::model::Ui;
 
@@ -19,8 +20,12 @@ pub enum BuildMsg {
     Edit(Edit),
     /// Replaces the design with the empty canvas.
     Clear,
-    /// Completes the wire or applies the fault tool, if one is active, and otherwise selects the part.
+    /// Completes the wire or picks a side of the partition, if one is being drawn, and otherwise opens the part's menu.
     ClickPart(String),
+    /// Opens the menu of the links between two parts, at this point in the window.
+    ClickWire(Hit, (i32, i32)),
+    /// Opens the inspector at a part.
+    Inspect(String),
     /// Starts a wire at a part, or abandons it.
     ToggleWire(String),
     /// Opens a card to show its part's own map and board, or closes it.
@@ -29,7 +34,6 @@ pub enum BuildMsg {
     ToggleStep(usize),
     /// Shows or hides a category's systems in the palette.
     ToggleCategory(Category),
-    SelectTab(PaletteTab),
     RemoveSelected,
     /// Opens the traces of the requests with this property.
     Trace(Subject),
@@ -38,21 +42,11 @@ pub enum BuildMsg {
     Cancel,
 }
 
-/// A tab of the palette.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum PaletteTab {
-    #[default]
-    Parts,
-    Faults,
-    Traffic,
-}
-
 /// The state of the Build page.
 #[derive(Default)]
 pub struct Editor {
     /// The state of the open run, and of the second run of a comparison.
     pub(super) runs: [Status; 2],
-    pub(super) tab: PaletteTab,
     pub(super) open_category: Option<Category>,
     pub(super) selected: Option<String>,
     pub(super) open_step: Option<usize>,

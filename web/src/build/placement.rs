@@ -1,10 +1,9 @@
 //! The zones and the shared machines of a design's nodes.
 
 use netsplit_lab::catalog::design::designs;
-use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::design::{Design, DesignNodes};
-use netsplit_lab::scenario::{Duration, Fault, Scenario, Target, Zone};
-use netsplit_lab::{FaultType, StringId};
+use netsplit_lab::scenario::{Scenario, Target, Zone};
 use yew::Event;
 
 use super::edit::Edit;
@@ -12,10 +11,14 @@ use super::fields::select;
 use super::model::BuildMsg;
 use super::page::Page;
 use super::status::NodeState;
-use crate::run::actions::RunMsg;
+use crate::faults::tool::{FaultPage, Hit, NodeBox};
+use crate::shell::menu::submenu_item;
+use crate::shell::model::Menu;
 use crate::widgets::controls::{dropdown, input_value};
-use crate::widgets::dom::{El, el};
+use crate::widgets::dom::{El, el, fragment};
 
+/// The message id of the title of the menu that lists the zones and machines.
+pub(super) const DOMAINS_MENU: &str = "build-domains";
 /// The zones that are offered in addition to those of the document.
 const ZONES: [&str; 3] = ["zone_a", "zone_b", "zone_c"];
 
@@ -69,45 +72,25 @@ pub(super) fn zone_picker(page: &Page<'_>, node: &NodeState) -> El {
     dropdown("pick", list.on_change(page.dispatch.reform(move |event| BuildMsg::Edit(place(event)).into())))
 }
 
-/// Renders each zone and shared machine, with a button that applies the active fault tool to it, or cuts its power.
-pub(super) fn failure_domains(page: &Page<'_>) -> El {
+/// Lists the zones and the shared machines, each with its processes.
+pub(super) fn failure_domains(page: &Page<'_>) -> Vec<NodeBox> {
     let nodes = page.editor.design().nodes(designs());
-    let is_down = |process: &String| {
-        let mut states = page.editor.runs[0].nodes.iter().flatten();
-        states.any(|node| node.name == *process && !node.is_running)
-    };
-    let row = |name: &String, target: Target, processes: Vec<String>| {
-        let plain =
-            |kind: FaultType| Fault { target: target.clone(), ..Fault::new(Duration::ZERO, kind.id()) };
-        let (label, fault) = match () {
-            () if processes.iter().all(is_down) => {
-                (translate("build-restart", &[]), plain(FaultType::Restart))
-            }
-            () => {
-                let mut fault = plain(FaultType::Crash);
-                fault.params.insert("host".to_owned(), true.into());
-                (translate("tool-power-cut", &[]), fault)
-            }
-        };
-        let button = page.button("btn sm line", RunMsg::InjectFault(fault));
-        el("li")
-            .child(el("b").child(name))
-            .child(button.attr("aria-label", format!("{label}: {name}")).child(label))
-            .child(el("small").child(processes.join(", ")))
-    };
+    let domain = |name: &String, servers| NodeBox { label: name.clone(), servers, clients: Vec::new() };
     let zones = page.run.scenario.topology.zones.iter();
-    let mut rows: Vec<El> =
-        zones.map(|zone| row(&zone.name, Target::Zone(zone.name.clone()), members(zone, &nodes))).collect();
-    let mut machines: Vec<&String> = Vec::new();
+    let mut domains: Vec<NodeBox> = zones.map(|zone| domain(&zone.name, members(zone, &nodes))).collect();
     for machine in nodes.parts().iter().flat_map(|part| &part.machines) {
-        if !machines.contains(&machine) {
-            machines.push(machine);
-            rows.push(row(machine, Target::Node(machine.clone()), nodes.expand(machine)));
+        if domains.iter().all(|domain| domain.label != *machine) {
+            domains.push(domain(machine, nodes.expand(machine)));
         }
     }
-    el("section")
-        .class("sec build-domains")
-        .child(el("h2").child(raw_message("build-domains")))
-        .child(rows.is_empty().then(|| el("p").class("hint").child(raw_message("build-domains-hint"))))
-        .child(el("ul").children(rows))
+    domains
+}
+
+/// Renders an item for each zone and shared machine, which leads to its faults.
+pub(super) fn domain_items(page: &Page<'_>) -> El {
+    fragment().children(failure_domains(page).into_iter().map(|domain| {
+        let processes = el("em").child(domain.servers.join(", "));
+        let label = fragment().child(&domain.label).child(" ").child(processes);
+        submenu_item("", label, Menu::Faults(Hit::Box(domain), FaultPage::First), page.dispatch)
+    }))
 }

@@ -22,7 +22,8 @@ use crate::navigation::request::{self, OpenRequest};
 use crate::playback::model::PlayState;
 use crate::run::session::Session;
 use crate::screens::Stages;
-use crate::shell::model::{Drawer, Selection, Tab, Toast};
+use crate::shell::model::{DRAWER_BESIDE_MAP_QUERY, Drawer, Selection, Tab, Toast};
+use crate::stage::menu::open_at_point;
 use crate::stage::model::StageMsg;
 
 /// The size of map from which a story opens the card that it is about.
@@ -44,6 +45,7 @@ pub(super) fn update(editor: &mut Editor, stages: &Stages<'_>, cx: &mut Context,
         BuildMsg::Clear if is_editable => {
             if let OpenRequest::Scenario(empty) = request::from_json(EMPTY_DESIGN, "") {
                 open_playing(cx, *empty);
+                cx.ui.drawer = Drawer::Closed;
                 cx.show_toast(Toast::undoable(translate("build-cleared", &[]), NOTICE_MS));
             }
         }
@@ -51,16 +53,21 @@ pub(super) fn update(editor: &mut Editor, stages: &Stages<'_>, cx: &mut Context,
         BuildMsg::ClickPart(to) => match editor.wire_start.take() {
             Some(from) if from == to => {}
             Some(from) => update(editor, stages, cx, BuildMsg::Edit(Edit::Connect { from, to })),
-            None if stages.stage.partition.is_some() => {
-                cx.request(Command::Route(StageMsg::Click(Hit::Node(to)).into()))
-            }
             None => {
-                select(editor, cx, to);
-                if is_editable {
-                    cx.ui.drawer = Drawer::Details;
+                // A run that cannot be changed has no menus, so the click opens the inspector.
+                let follows = cx.ui.shows_tab(Tab::Inspector) || !cx.ui.options.editable;
+                if follows && stages.stage.partition.is_none() {
+                    select(editor, cx, to.clone());
                 }
+                cx.request(Command::Route(StageMsg::Click(Hit::Node(to)).into()));
             }
         },
+        BuildMsg::ClickWire(link, (x, y)) => open_at_point(cx, link, x.into(), y.into()),
+        BuildMsg::Inspect(name) => {
+            select(editor, cx, name);
+            cx.ui.open_tab(Tab::Inspector);
+            (cx.focus.opener, cx.focus.pending_selector) = (None, Some("#panel"));
+        }
         BuildMsg::ToggleWire(name) => {
             toggle(&mut editor.wire_start, name);
             cx.request(Command::CancelPartition);
@@ -75,16 +82,11 @@ pub(super) fn update(editor: &mut Editor, stages: &Stages<'_>, cx: &mut Context,
         }
         BuildMsg::ToggleStep(index) => toggle(&mut editor.open_step, index),
         BuildMsg::ToggleCategory(category) => toggle(&mut editor.open_category, category),
-        BuildMsg::SelectTab(tab) => {
-            editor.tab = tab;
-            cx.request(Command::CancelPartition);
-        }
         BuildMsg::Trace(subject) => trace::update::update(editor, cx, &TraceMsg::Find { run: 0, subject }),
         BuildMsg::Tracing(msg) => trace::update::update(editor, cx, &msg),
         BuildMsg::Cancel => {
             if editor.wire_start.take().is_none() && editor.trace.take().is_none() {
                 editor.selected = None;
-                cx.ui.drawer = Drawer::Closed;
             }
         }
     }
@@ -134,7 +136,8 @@ fn apply_edit(editor: &mut Editor, cx: &mut Context, edit: &Edit, msg: &BuildMsg
                 browser::announce(&translate("build-added", &[("part", part.label().to_owned())]));
                 select(editor, cx, part.name);
             }
-            cx.ui.drawer = Drawer::Closed;
+            let has_room = browser::media_matches(DRAWER_BESIDE_MAP_QUERY);
+            cx.ui.drawer = if has_room { Drawer::Details } else { Drawer::Closed };
             // The first part replaces the empty canvas, and with it the button that may have had the focus.
             if browser::element_exists(".build-start :focus") {
                 cx.focus.pending_selector = Some(".build-guide button");

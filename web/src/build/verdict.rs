@@ -26,13 +26,7 @@ pub fn design_status_line(page: &Page<'_>) -> El {
     let guarantees = end_to_end_guarantees(session.experiment());
     let violation = guarantees.iter().filter(|it| it.is_violated()).max_by_key(|it| it.rank);
     let status = violation.map_or_else(|| status_without_findings(session.experiment()), Guarantee::status);
-    // With a violation, "Show why" traces a request.
-    let trace = request_to_trace(page).filter(|_| violation.is_none() && ui.options.editable);
-    single_run_line(run, ui, &status, violation, dispatch).child(
-        trace.map(|(subject, label)| {
-            page.button("btn sm status-extra", BuildMsg::Trace(subject)).child(label)
-        }),
-    )
+    single_run_line(run, ui, &status, violation, dispatch)
 }
 
 /// Renders a design's items in the Guarantees menu.

@@ -5,7 +5,6 @@ use netsplit_lab::present::code::{CodeCrash, ConsoleLine, Level, Location};
 use netsplit_lab::{Experiment, NodeFrame};
 
 use super::entry::CrashStop;
-use super::header::tool_toggles;
 use super::model::CodeMsg;
 use super::page::Page;
 use crate::settings::params::algorithm_of;
@@ -78,8 +77,7 @@ pub fn console_view(page: &Page<'_>) -> El {
     let header = el("header")
         .child(el("h2").child(toggle))
         .child(node_filters(page))
-        .child(el("span").class("muted").child(el("span").child(hint)))
-        .child(workspace.draft.is_some().then(|| tool_toggles(page)));
+        .child(el("span").class("muted").child(el("span").child(hint)));
     el("section")
         .class("code-console")
         .attr("aria-label", raw_message("editor-console"))

@@ -17,9 +17,8 @@ use super::model::{CodeMsg, Pane};
 use super::page::Page;
 use crate::browser::{self, Listener};
 use crate::msg::Msg;
-use crate::shell::island::{IslandKind, IslandProps, island};
 use crate::shell::mode::Mode;
-use crate::shell::model::Ui;
+use crate::shell::model::{Drawer, ShellMsg, Ui};
 use crate::widgets::controls::roving_tabindex;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
@@ -68,22 +67,10 @@ pub fn is_drawer(ui: &Ui) -> bool {
 }
 
 pub fn editor_column(page: &Page<'_>) -> El {
-    let Page { workspace, run, ui, dispatch } = *page;
+    let Page { workspace, ui, .. } = *page;
     let Some(draft) = &workspace.draft else { return fragment() };
     let pane = workspace.layout.pane;
-    let settings = || {
-        let (catalog, scenario) = (run.catalog.clone(), run.scenario.clone());
-        let kind = IslandKind::SettingsDrawer {
-            has_clients: true,
-            workload_params: run.screen_layout.workload_params,
-        };
-        let note = || el("p").class("notice").child(raw_message("editor-settings-note"));
-        el("div")
-            .class("code-pane")
-            .child(workspace.exercise.is_some().then(note))
-            .child(island(IslandProps { kind, catalog, scenario, dispatch: dispatch.clone() }))
-    };
-    // The editor stays in the page under the other tabs, so that it keeps its undo history.
+    // The editor stays in the page under the other tab, so that it keeps its undo history.
     let source = el("div")
         .class("code-pane")
         .bool_attr("hidden", pane != Pane::Source)
@@ -94,8 +81,7 @@ pub fn editor_column(page: &Page<'_>) -> El {
         .attr("role", "tabpanel")
         .attr("aria-labelledby", "code-tab")
         .child(source)
-        .child((pane == Pane::MessageFormat).then(|| guide::message_format(page)))
-        .child((pane == Pane::Settings).then(settings));
+        .child((pane == Pane::MessageFormat).then(|| guide::message_format(page)));
     el("div")
         .class("code-pane")
         .child(workspace.layout.shows_instructions.then(|| guide::instructions(page)))
@@ -125,8 +111,7 @@ fn tab_bar(page: &Page<'_>, draft: &Draft) -> El {
         .attr("aria-label", raw_message("editor-name"))
         .child(file_tab(&code.main))
         .children(code.files.keys().filter(|file| **file != code.main).map(file_tab))
-        .child(pane_tab(Pane::MessageFormat, "editor-format"))
-        .child(is_editable.then(|| pane_tab(Pane::Settings, "editor-settings")));
+        .child(pane_tab(Pane::MessageFormat, "editor-format"));
     let status = match (draft.save_state, draft.conflict()) {
         (SaveState::Saved, None) => raw_message("editor-saved"),
         (SaveState::Saved, Some(_)) => raw_message("editor-saved-in-tab"),
@@ -137,11 +122,16 @@ fn tab_bar(page: &Page<'_>, draft: &Draft) -> El {
         .attr("aria-keyshortcuts", "Control+Enter Meta+Enter")
         .child(raw_message("editor-run"))
         .child(el("kbd").attr("aria-hidden", true).child(raw_message("editor-run-keys")));
+    let close = page
+        .button("btn sm sq rail-close", ShellMsg::ToggleDrawer(Drawer::Closed))
+        .attr("aria-label", raw_message("editor-close"))
+        .child(icon("i-x", ""));
     el("div")
         .class("code-tabs")
         .child(tabs)
         .child(el("span").class("muted").child(status))
         .child(is_editable.then_some(run))
+        .child(close)
 }
 
 fn notices(page: &Page<'_>, draft: &Draft) -> El {

@@ -6,6 +6,7 @@
 use std::hint::black_box;
 
 use netsplit_lab::Experiment;
+use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::run::code::Workload;
 use netsplit_lab::scenario::json;
 use netsplit_lab::scenario::url_params::{UrlTarget, parameter, target};
@@ -23,7 +24,7 @@ use crate::run::model::Run;
 use crate::screens::{Input, Region, Screen, Stages};
 use crate::settings::params;
 use crate::shell::model::Ui;
-use crate::widgets::dom::El;
+use crate::widgets::dom::{El, el};
 use crate::workers::job::Runner;
 
 /// The workload parameters that apply to the clients of the user's code.
@@ -59,8 +60,8 @@ impl Screen for CodeScreen {
                 params::algorithm_of(catalog, scenario).map(|decl| decl.node_count(scenario).into());
         }
         if let Some(workspace) = &self.workspace {
-            layout.classes = workspace.root_classes();
-            layout.rail_label = Some("editor-name");
+            layout.classes = if workspace.draft.is_some() { "coding" } else { "coding recorded" };
+            layout.rail_label = workspace.draft.as_ref().map(|_| "editor-name");
         }
     }
 
@@ -68,8 +69,13 @@ impl Screen for CodeScreen {
         let Context { run, ui, dispatch, .. } = cx;
         let page = &Page { workspace: self.workspace.as_ref()?, run, ui, dispatch };
         match region {
-            Region::Title => header::title(page),
-            Region::Actions => header::actions(page),
+            Region::Actions if !header::uses_tool_row(page) => header::buttons(page),
+            Region::Tools if header::uses_tool_row(page) => header::buttons(page),
+            Region::Menu(header::EXERCISES_MENU) => Some(header::exercise_items(page)),
+            Region::RunMenu => header::export_item(page),
+            Region::SettingsNote if page.workspace.exercise.is_some() => {
+                Some(el("p").class("notice code-note").child(raw_message("editor-settings-note")))
+            }
             Region::Rail => Some(editor::editor_column(page)),
             Region::AboveStage => goals::goals_view(page),
             Region::AboveVerdict => Some(console::console_view(page)),

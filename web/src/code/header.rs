@@ -1,68 +1,73 @@
-//! The code screen's parts of the top bar, and the buttons that open and close the ordinary tools.
+//! The code screen's buttons in the run's bar or the tool row, and its menu items.
 
-use netsplit_lab::i18n::text::raw_message;
+use netsplit_lab::i18n::text::{raw_message, translate};
 
+use super::editor::is_drawer;
 use super::model::{CodeMsg, TaskChoice};
 use super::page::Page;
+use super::task::Task;
+use crate::msg::Msg;
+use crate::shell::menu::{item, menu_button, radio_item};
 use crate::shell::mode::Mode;
-use crate::shell::model::{Drawer, Selection, ShellMsg, Ui};
-use crate::widgets::controls::{dropdown, option};
+use crate::shell::model::{Drawer, Menu, ShellMsg};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
-/// Renders the heading and the exercise picker. A recording keeps the ordinary title.
-pub fn title(page: &Page<'_>) -> Option<El> {
-    let workspace = page.workspace;
+/// The message id of the title of the menu that lists the exercises.
+pub const EXERCISES_MENU: &str = "editor-choose";
+
+/// Returns whether the [`buttons`] go into the tool row, because the run's bar has no room for them.
+pub fn uses_tool_row(page: &Page<'_>) -> bool {
+    page.ui.mode != Mode::Embed && is_drawer(page.ui)
+}
+
+/// Renders the buttons for the editor, the instructions and the exercises. A recording has none of them.
+pub fn buttons(page: &Page<'_>) -> Option<El> {
+    let Page { workspace, ui, .. } = page;
     workspace.draft.as_ref()?;
-    let entry = |TaskChoice { task, label }: &TaskChoice| {
-        option(task.key(), label.clone(), *task == workspace.task).key(task.key())
+    // A narrow embed hides the labels.
+    let labeled = |button: El, icon_id, label_id, is_open: bool| {
+        let label = raw_message(label_id);
+        let button = button.attr("aria-label", label).attr("aria-expanded", is_open);
+        button.child(icon(icon_id, "")).child(el("span").class("word").child(label))
     };
-    let picker = el("select")
-        .class("select sm")
-        .attr("aria-label", raw_message("editor-choose"))
-        .emit_on_change(page.dispatch, CodeMsg::OpenTask)
-        .children(workspace.choices.iter().map(entry));
-    Some(fragment().child(el("h1").child(raw_message("editor-title"))).child(dropdown("pick", picker)))
-}
-
-/// Adds an icon, and a label that narrow layouts hide.
-fn labeled(button: El, icon_id: &str, label_id: &'static str) -> El {
-    let label = raw_message(label_id);
-    let button = button.attr("title", label).attr("aria-label", label);
-    button.child(icon(icon_id, "")).child(el("span").class("word").child(label))
-}
-
-pub fn actions(page: &Page<'_>) -> Option<El> {
-    page.workspace.draft.as_ref()?;
-    let editor = page
-        .button("btn sm code-open", ShellMsg::ToggleDrawer(Drawer::Rail))
-        .attr("aria-expanded", page.ui.is_drawer_open(Drawer::Rail));
-    let instructions = page
-        .button("btn code-action", CodeMsg::ToggleInstructions)
-        .attr("aria-expanded", page.workspace.layout.shows_instructions);
-    let export = page.button("btn code-action code-export", CodeMsg::ExportForMaelstrom);
+    let is_editor_open = !is_drawer(ui) || ui.is_drawer_open(Drawer::Rail);
+    let editor = page.button("btn rail-open", ShellMsg::ToggleDrawer(Drawer::Rail));
+    let instructions = page.button("btn code-action", CodeMsg::ToggleInstructions);
+    let shows_instructions = is_editor_open && workspace.layout.shows_instructions;
     Some(
         fragment()
-            .child(labeled(editor, "i-code", "editor-name"))
-            .child(labeled(instructions, "i-book", "editor-instructions"))
-            .child((page.ui.mode != Mode::Embed).then(|| labeled(export, "i-download", "editor-export"))),
+            .child(is_drawer(ui).then(|| labeled(editor, "i-code", "editor-open", is_editor_open)))
+            .child(labeled(instructions, "i-book", "editor-instructions", shows_instructions))
+            .child((ui.mode != Mode::Embed).then(|| exercises_button(page))),
     )
 }
 
-/// Returns whether the side panel covers the editor. `code.css` has the same conditions.
-pub fn is_side_panel_open(ui: &Ui) -> bool {
-    ui.is_drawer_open(Drawer::Details) || ui.selection != Selection::None || ui.shows_diagram()
+fn exercises_button(page: &Page<'_>) -> El {
+    let tasks = page.workspace.choices.iter().map(|choice| &choice.task);
+    let mut exercises = tasks.filter(|task| matches!(task, Task::Exercise(_)));
+    let count = exercises.clone().count();
+    let label = match exercises.position(|task| *task == page.workspace.task) {
+        Some(index) => {
+            translate("editor-position", &[("number", (index + 1).to_string()), ("of", count.to_string())])
+        }
+        None => translate(EXERCISES_MENU, &[]),
+    };
+    let button = menu_button(Menu::Screen(EXERCISES_MENU), page.ui, page.dispatch).class("btn code-action");
+    button.child(label).child(icon("i-down", "i14"))
 }
 
-/// Renders the buttons for the fault palette and the side panel, which this screen hides by default.
-pub fn tool_toggles(page: &Page<'_>) -> El {
-    let faults = page
-        .button("btn sm", CodeMsg::ToggleFaultTools)
-        .attr("aria-expanded", page.workspace.layout.shows_fault_tools);
-    let panel =
-        page.button("btn sm", CodeMsg::ToggleSidePanel).attr("aria-expanded", is_side_panel_open(page.ui));
-    el("div")
-        .class("code-toggles")
-        .child(page.ui.options.editable.then(|| labeled(faults, "i-partition", "label-faults")))
-        .child(labeled(panel, "i-chart", "label-analysis"))
+pub fn exercise_items(page: &Page<'_>) -> El {
+    fragment().children(page.workspace.choices.iter().map(|TaskChoice { task, label }| {
+        let is_open = *task == page.workspace.task;
+        let msg: Msg =
+            if is_open { ShellMsg::CloseMenu.into() } else { CodeMsg::OpenTask(task.key()).into() };
+        radio_item(is_open, label).emit_on_click(page.dispatch, msg)
+    }))
+}
+
+pub fn export_item(page: &Page<'_>) -> Option<El> {
+    page.workspace.draft.as_ref()?;
+    let item = item("i-download", raw_message("editor-export"));
+    Some(item.emit_on_click(page.dispatch, CodeMsg::ExportForMaelstrom))
 }

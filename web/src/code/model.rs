@@ -11,7 +11,6 @@ use super::check::GoalCheck;
 use super::draft::Draft;
 use super::task::Task;
 use crate::open_file::model::ChosenFile;
-use crate::shell::model::Tab;
 use crate::util::shared::Shared;
 
 /// The number of lines that the console shows at first.
@@ -23,7 +22,6 @@ pub enum Pane {
     #[default]
     Source,
     MessageFormat,
-    Settings,
 }
 
 #[derive(Clone, Debug)]
@@ -68,8 +66,6 @@ pub enum CodeMsg {
         file: String,
         line: u32,
     },
-    ToggleFaultTools,
-    ToggleSidePanel,
 }
 
 /// The user's open panels and selections. Choosing another task resets them.
@@ -88,9 +84,6 @@ pub(super) struct Layout {
     pub shows_console: bool,
     pub console_node: Option<u32>,
     pub console_limit: usize,
-    pub shows_fault_tools: bool,
-    /// The side panel's tab at the last refresh.
-    pub side_tab: Tab,
 }
 
 /// An entry of the exercise picker.
@@ -129,15 +122,6 @@ pub struct Workspace {
 }
 
 impl Workspace {
-    /// Returns the CSS classes that the screen adds to the page.
-    pub fn root_classes(&self) -> &'static str {
-        match (&self.draft, self.layout.shows_fault_tools) {
-            (None, _) => "coding recorded",
-            (_, true) => "coding with-faults",
-            (_, false) => "coding",
-        }
-    }
-
     /// Returns the crash that the editor marks: the latest one of the console's node, or of any node.
     pub(super) fn marked_crash(&self) -> Option<&CodeCrash> {
         let of_node = self.crashes.iter().rfind(|crash| Some(crash.node) == self.layout.console_node);

@@ -43,10 +43,6 @@ pub fn refresh(screen: &mut CodeScreen, cx: &mut Context) {
         editor::load_script(&cx.dispatch);
     }
     workspace.read_run(session);
-    // The side panel is closed by default here, so an action that chooses one of its tabs must open it.
-    if std::mem::replace(&mut workspace.layout.side_tab, cx.ui.tab) != cx.ui.tab {
-        cx.ui.drawer = Drawer::Details;
-    }
 }
 
 fn open_workspace(cx: &Context, task: Task) -> Workspace {
@@ -57,7 +53,6 @@ fn open_workspace(cx: &Context, task: Task) -> Workspace {
     let layout = Layout {
         shows_console: browser::media_matches(CONSOLE_FITS_QUERY),
         console_limit: CONSOLE_PAGE,
-        side_tab: cx.ui.tab,
         ..Layout::default()
     };
     let mut workspace = Workspace {

@@ -6,15 +6,15 @@ use super::check::{self, CheckState, GoalCheck};
 use super::draft::Draft;
 use super::model::{CONSOLE_PAGE, CodeMsg, CodeScreen, Workspace};
 use super::task::Task;
-use super::{editor, files, header, refresh};
+use super::{editor, files, refresh};
 use crate::browser;
-use crate::context::{Command, Context};
+use crate::context::Context;
 use crate::navigation::history::save_run_to_history;
 use crate::navigation::open::{install_session, open_paused, open_request, show_open_error};
 use crate::playback::model::PlayState;
 use crate::run::model::error_toast;
 use crate::screens::Stages;
-use crate::shell::model::{Dialog, Drawer, Selection, Tab};
+use crate::shell::model::{Dialog, Drawer, Selection};
 
 pub fn update(screen: &mut CodeScreen, cx: &mut Context, msg: CodeMsg) {
     if let CodeMsg::OpenFile(file) = &msg {
@@ -61,7 +61,7 @@ pub fn update(screen: &mut CodeScreen, cx: &mut Context, msg: CodeMsg) {
         CodeMsg::ToggleInstructions => {
             let is_column_hidden = editor::is_drawer(&cx.ui) && !cx.ui.is_drawer_open(Drawer::Rail);
             layout.shows_instructions = !layout.shows_instructions || is_column_hidden;
-            uncover_editor(screen, cx);
+            uncover_editor(cx);
         }
         CodeMsg::NextHint => {
             layout.hint_count += 1;
@@ -93,14 +93,8 @@ pub fn update(screen: &mut CodeScreen, cx: &mut Context, msg: CodeMsg) {
             workspace.select_file(&file);
             workspace.layout.reveal = Some(line);
             workspace.layout.reveal_count += 1;
-            uncover_editor(screen, cx);
+            uncover_editor(cx);
         }
-        CodeMsg::ToggleFaultTools => {
-            layout.shows_fault_tools = !layout.shows_fault_tools;
-            cx.request(Command::CancelPartition);
-        }
-        CodeMsg::ToggleSidePanel if header::is_side_panel_open(&cx.ui) => close_side_panel(screen, cx),
-        CodeMsg::ToggleSidePanel => cx.ui.drawer = Drawer::Details,
     }
 }
 
@@ -114,17 +108,9 @@ impl Workspace {
     }
 }
 
-fn close_side_panel(screen: &mut CodeScreen, cx: &mut Context) {
-    (cx.ui.drawer, cx.ui.selection, cx.ui.tab) = (Drawer::Closed, Selection::None, Tab::default());
-    screen.workspace.iter_mut().for_each(|workspace| workspace.layout.side_tab = Tab::default());
-}
-
-fn uncover_editor(screen: &mut CodeScreen, cx: &mut Context) {
-    close_side_panel(screen, cx);
-    cx.ui.sheet = None;
-    if editor::is_drawer(&cx.ui) {
-        cx.ui.drawer = Drawer::Rail;
-    }
+fn uncover_editor(cx: &mut Context) {
+    (cx.ui.sheet, cx.ui.selection) = (None, Selection::None);
+    cx.ui.drawer = if editor::is_drawer(&cx.ui) { Drawer::Rail } else { Drawer::Closed };
 }
 
 /// Opens a task in a new history entry.
@@ -196,7 +182,8 @@ pub fn poll(screen: &mut CodeScreen, stages: &Stages<'_>, cx: &Context, budget_m
         let session = cx.run.session.as_ref();
         let is_watching = session.is_some_and(|session| session.playback.playing || session.finished());
         let is_busy = cx.ui.dialog.is_some() || cx.ui.sheet.is_some() || stages.stage.partition.is_some();
-        if workspace.open_run.is_some() && is_watching && !is_busy && !header::is_side_panel_open(&cx.ui) {
+        let is_examining = cx.ui.menu.is_some() || cx.ui.drawer == Drawer::Details || cx.ui.shows_diagram();
+        if workspace.open_run.is_some() && is_watching && !is_busy && !is_examining {
             cx.dispatch.emit(CodeMsg::ShowGoal(index).into());
         }
     } else if workspace.draft.as_ref().is_some_and(|draft| draft.conflict().is_none()) {

@@ -30,12 +30,13 @@ struct FaultMenu<'a> {
     dispatch: &'a Callback<Msg>,
 }
 
-/// Renders one page of the menu for `target`.
+/// Renders one page of the menu for `target`. The first page starts with `screen_items`.
 pub fn fault_menu(
     run: &Run,
     ui: &Ui,
     snapshot: &Snapshot,
     (target, page): (&Hit, &FaultPage),
+    screen_items: Option<El>,
     dispatch: &Callback<Msg>,
 ) -> MenuBody {
     let menu = FaultMenu { run, ui, target, dispatch };
@@ -43,7 +44,7 @@ pub fn fault_menu(
     let offers = offers(run, ui, target);
     let back = || menu.page_item("i-left", raw_message("menu-back").to_owned(), FaultPage::First);
     let items = match page {
-        FaultPage::First => menu.first_page(&offers, selection),
+        FaultPage::First => fragment().child(screen_items).child(menu.first_page(&offers, selection)),
         FaultPage::More => {
             let groups = menu.groups(&offers, &SECOND_PAGE);
             fragment()
@@ -137,16 +138,32 @@ impl FaultMenu<'_> {
             let fault = Fault { target, ..Fault::new(Duration::ZERO, kind) };
             item("", label).emit_on_click(self.dispatch, RunMsg::InjectFault(fault))
         };
-        let others = self.run.frame.nodes.iter().filter(|node| node.is_present() && node.name != *name);
-        let links = others.take(MAX_PEERS).map(|peer| {
-            let label = translate("label-way", &[("from", name.clone()), ("to", peer.name.clone())]);
-            choice(label, link_target(kind, name, &peer.name))
+        let (groups, own_label) = (&self.run.screen_layout.node_groups, label_of(self.run, name));
+        // A group's links lead to the other groups.
+        let mut peers: Vec<&String> = groups.iter().map(|(group, _)| group).collect();
+        if !peers.contains(&name) {
+            peers =
+                self.run.frame.nodes.iter().filter(|node| node.is_present()).map(|node| &node.name).collect();
+        }
+        let links = peers.into_iter().filter(|peer| *peer != name).take(MAX_PEERS).map(|peer| {
+            let label =
+                translate("label-way", &[("from", own_label.clone()), ("to", label_of(self.run, peer))]);
+            choice(label, link_target(kind, name, peer))
         });
         fragment()
             .child(self.run.find_fault(kind).map(|decl| group_heading(decl.label)))
             .children(links)
-            .child(choice(translate("menu-all-links", &[("node", name.clone())]), Target::Node(name.clone())))
+            .child(choice(
+                translate("menu-all-links", &[("node", own_label.clone())]),
+                Target::Node(name.clone()),
+            ))
     }
+}
+
+/// Returns the label of the group with this name, or else the name.
+fn label_of(run: &Run, name: &String) -> String {
+    let group = run.screen_layout.node_groups.iter().find(|(group, _)| group == name);
+    group.map_or(name, |(_, label)| label).clone()
 }
 
 /// Returns the menu's title, the text beside it, and the selection that shows `target` in the inspector.
@@ -154,11 +171,11 @@ fn describe_target(run: &Run, snapshot: &Snapshot, target: &Hit) -> (String, Str
     let (title, detail) = match target {
         Hit::Node(name) => match run.node_id(name).and_then(|id| snapshot.actor(id)) {
             Some(actor) => (format!("{} {name}", actor.kind).trim().to_owned(), actor.state.text.clone()),
-            None => (name.clone(), String::new()),
+            None => (label_of(run, name), String::new()),
         },
         Hit::Box(node_box) => (node_box.label.clone(), node_box.servers.join(", ")),
         Hit::Link { from, to } => {
-            (translate("menu-link", &[("a", from.clone()), ("b", to.clone())]), String::new())
+            (translate("menu-link", &[("a", label_of(run, from)), ("b", label_of(run, to))]), String::new())
         }
         Hit::Message(id) => {
             let message = run.frame.messages.iter().find(|message| message.id == *id);

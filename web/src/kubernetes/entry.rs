@@ -6,7 +6,7 @@ use netsplit_lab::catalog::action_params::KUBERNETES;
 
 use super::model::{KubectlMsg, KubectlState, ManifestMsg, Panel};
 use super::view::{self, Page};
-use super::{manifest, update};
+use super::{manifest, menu, update};
 use crate::browser;
 use crate::context::Context;
 use crate::msg::Msg;
@@ -57,7 +57,9 @@ impl Screen for KubectlState {
         let Context { run, ui, dispatch, .. } = cx;
         let page = &Page { state: self, run, ui, dispatch };
         match region {
-            Region::AboveStage if has_cluster(run) => view::bar(page),
+            Region::Tools if has_cluster(run) => menu::button(page),
+            Region::Menu(menu::KUBECTL_MENU) => menu::items(page),
+            Region::AboveStage if has_cluster(run) => view::section(page),
             Region::Dialog if ui.dialog == Some(MANIFEST_DIALOG) => {
                 Some(black_box::<fn(&Page<'_>) -> El>(manifest::sheet)(page))
             }
@@ -67,9 +69,7 @@ impl Screen for KubectlState {
 
     fn translate_input(&self, input: Input<'_>, _ui: &Ui) -> Option<Msg> {
         match input {
-            Input::Escape if browser::element_exists(".kubectl") => {
-                Some(KubectlMsg::Toggle(self.panel?).into())
-            }
+            Input::Escape if browser::element_exists(".kubectl-panel") => Some(KubectlMsg::Close.into()),
             Input::TypingPause => Some(ManifestMsg::Check.into()),
             _ => None,
         }

@@ -8,7 +8,7 @@ use netsplit_lab::scenario::System;
 
 use crate::run::model::Run;
 
-/// The panel that a button opens below the bar.
+/// The panel that an item of the menu opens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Panel {
     Scale,
@@ -19,11 +19,11 @@ pub enum Panel {
     Console,
 }
 
-/// An interaction with the bar or the console.
+/// An interaction with the menu, a panel or the console.
 #[derive(Clone, Debug)]
 pub enum KubectlMsg {
-    /// Opens a panel, or closes it if it is open.
-    Toggle(Panel),
+    Open(Panel),
+    Close,
     SetCluster(String),
     /// Restarts the run with users calling this Service.
     SetService(String),
@@ -77,7 +77,7 @@ pub struct Report {
     pub ignored: [Vec<Note>; 2],
 }
 
-/// The line below the bar that leads to the report on the run's manifest.
+/// The line above the map that leads to the report on the run's manifest.
 pub struct Notice {
     /// The system and the manifest that `text` is about.
     pub system: System,
@@ -110,7 +110,7 @@ pub struct KubectlState {
     pub report: Option<Result<Report, Vec<Note>>>,
     /// Whether `manifest_text` has changed since `report` was made.
     pub is_report_outdated: bool,
-    /// It is computed when the bar is first rendered for a manifest.
+    /// It is computed when it is first rendered for a manifest.
     pub notice: RefCell<Option<Notice>>,
 }
 

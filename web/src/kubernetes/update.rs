@@ -1,4 +1,4 @@
-//! Handles the bar and the console.
+//! Handles the commands' panels and the console.
 
 use netsplit_lab::i18n::text::{problem_sentence, translate};
 use netsplit_lab::present::kubernetes::Response;
@@ -20,10 +20,12 @@ const MAX_HISTORY: usize = 30;
 pub(super) fn update(state: &mut KubectlState, cx: &mut Context, msg: KubectlMsg) {
     state.error = None;
     match msg {
-        KubectlMsg::Toggle(panel) if state.panel == Some(panel) => close_panel(state),
-        KubectlMsg::Toggle(panel) => {
+        KubectlMsg::Close => close_panel(state),
+        KubectlMsg::Open(panel) => {
             state.panel = Some(panel);
             fill_form(state, cx, None, None);
+            // The focus goes to the panel, and not back to the menu's button.
+            cx.focus.opener = None;
             cx.focus.pending_selector = Some(match panel {
                 Panel::Console => "#kubectl-line",
                 _ => ".kubectl-panel :is(select,[type=number],button)",
@@ -57,7 +59,7 @@ pub(super) fn update(state: &mut KubectlState, cx: &mut Context, msg: KubectlMsg
 }
 
 fn close_panel(state: &mut KubectlState) {
-    browser::focus(".kubectl [aria-expanded=true]");
+    browser::focus(".kubectl-open");
     state.panel = None;
 }
 

@@ -1,29 +1,21 @@
-//! Renders the bar of `kubectl` buttons, and the panel that they open.
+//! Renders the panel of a `kubectl` command, and the console.
 
 use std::hint::black_box;
 
-use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::present::kubernetes::spec::MAX_REPLICAS;
-use netsplit_lab::present::kubernetes::{ACTIONS, Kubectl, Response};
+use netsplit_lab::present::kubernetes::{Kubectl, Response};
 use yew::prelude::*;
 
 use super::manifest;
-use super::model::{KubectlMsg, KubectlState, ManifestMsg, Panel};
+use super::menu::{COMMANDS, has_commands};
+use super::model::{KubectlMsg, KubectlState, Panel};
 use crate::msg::Msg;
 use crate::run::model::Run;
 use crate::shell::model::Ui;
 use crate::widgets::controls::{dropdown, input_value, option};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
-
-/// Each button's panel, kind of action, icon, label and command.
-const BUTTONS: [(Panel, &str, &str, &str, &str); 5] = [
-    (Panel::Scale, "scale", "i-plus", "kubernetes-action-scale", "kubectl scale"),
-    (Panel::RollOut, "set_image", "i-redo", "kubernetes-action-set-image", "kubectl set image"),
-    (Panel::RollBack, "rollout_undo", "i-undo", "kubernetes-action-rollout-undo", "kubectl rollout undo"),
-    (Panel::Drain, "drain_node", "i-minus", "kubernetes-action-drain-node", "kubectl drain"),
-    (Panel::DeletePod, "delete_pod", "i-x", "kubernetes-action-delete-pod", "kubectl delete pod"),
-];
 
 /// The models that the views read.
 pub(super) struct Page<'a> {
@@ -33,57 +25,19 @@ pub(super) struct Page<'a> {
     pub dispatch: &'a Callback<Msg>,
 }
 
-/// Renders the bar. During a lesson, it has only the buttons that the lesson has introduced.
-pub(super) fn bar(page: &Page<'_>) -> Option<El> {
-    let (state, dispatch) = (page.state, page.dispatch);
-    let is_unlocked = |kind: &str| {
-        page.ui.lesson.as_ref().is_none_or(|lesson| lesson.has_tool(kind) && !lesson.blocks_playback())
+/// Renders the open panel, or else the notice about the run's manifest.
+pub(super) fn section(page: &Page<'_>) -> Option<El> {
+    let cluster = page.state.cluster(page.run).filter(|_| has_commands(page))?;
+    let content = match page.state.panel {
+        Some(open) => panel(page, &cluster, open),
+        // The code for manifests is loaded only if the run has one.
+        None if page.run.scenario.has_manifest() && page.ui.allows("apply") => {
+            black_box::<fn(&Page<'_>) -> Option<El>>(manifest::notice)(page)?
+        }
+        None => return None,
     };
-    if !page.ui.options.editable || !ACTIONS.iter().any(|action| is_unlocked(action.id)) {
-        return None;
-    }
-    let cluster = state.cluster(page.run)?;
-    let button = |kind: &'static str, icon_id, label_id, command: &'static str| {
-        el("button")
-            .class("btn line sm")
-            .attr("data-tool", kind)
-            .attr("title", command)
-            .child(icon(icon_id, "i16"))
-            .child(raw_message(label_id))
-    };
-    let panel_button = |(panel, kind, icon_id, label_id, command)| {
-        button(kind, icon_id, label_id, command)
-            .attr("aria-expanded", state.panel == Some(panel))
-            .emit_on_click(dispatch, KubectlMsg::Toggle(panel))
-    };
-    let yaml_button = button("apply", "i-open", "manifest-title", "kubectl apply")
-        .attr("aria-haspopup", "dialog")
-        .emit_on_click(dispatch, ManifestMsg::Open);
-    let clusters = page.run.session.as_ref()?.experiment().kubernetes_clusters();
-    let clusters = clusters.into_iter().map(|name| (name.to_owned(), name.to_owned())).collect();
-    let buttons = el("div")
-        .class("kubectl-buttons")
-        .child(el("b").attr("aria-hidden", true).child("kubectl"))
-        .child(select(page, "kubectl-cluster", clusters, &state.cluster, KubectlMsg::SetCluster))
-        .child(service_choice(page, &cluster))
-        .children(BUTTONS.into_iter().filter(|(_, kind, ..)| is_unlocked(kind)).map(panel_button))
-        .child(is_unlocked("apply").then_some(yaml_button))
-        .child(panel_button((Panel::Console, "console", "i-right", "kubectl-console", "kubectl")));
-    let panel = state.panel.map(|open| panel(page, &cluster, open));
-    // The code for manifests is loaded only if the run has one.
-    let has_notice = page.run.scenario.has_manifest() && state.panel.is_none() && is_unlocked("apply");
-    let notice =
-        has_notice.then(|| black_box::<fn(&Page<'_>) -> Option<El>>(manifest::notice)(page)).flatten();
-    let class = if state.panel == Some(Panel::Console) { "kubectl console" } else { "kubectl" };
-    Some(el("section").class(class).attr("aria-label", "kubectl").child(buttons).child(notice).child(panel))
-}
-
-/// Renders the choice of the Service that users call, if the manifest has several. A lesson keeps its own.
-fn service_choice(page: &Page<'_>, cluster: &Kubectl<'_>) -> Option<El> {
-    let (names, current) = cluster.status.entry_choices();
-    let choice = |name: &str| (name.to_owned(), translate("kubectl-calls", &[("name", name.to_owned())]));
-    let choices = names.into_iter().filter(|_| page.ui.lesson.is_none()).map(choice).collect();
-    select(page, "kubectl-service", choices, current, KubectlMsg::SetService)
+    let class = if page.state.panel == Some(Panel::Console) { "kubectl console" } else { "kubectl" };
+    Some(el("section").class(class).attr("aria-label", "kubectl").child(content))
 }
 
 /// Renders a drop-down list, unless there is nothing to choose.
@@ -165,8 +119,15 @@ fn panel(page: &Page<'_>, cluster: &Kubectl<'_>, panel: Panel) -> El {
         .class("btn solid sm")
         .emit_on_click(page.dispatch, KubectlMsg::Run)
         .child(raw_message("kubectl-run"));
+    let close = el("button")
+        .class("btn sm sq")
+        .attr("aria-label", raw_message("button-close"))
+        .emit_on_click(page.dispatch, KubectlMsg::Close)
+        .child(icon("i-x", "i16"));
+    let title = COMMANDS.iter().find(|command| command.0 == panel).map(|command| raw_message(command.3));
     let form = el("div")
         .class("kubectl-form")
+        .child(title.map(|title| el("b").child(title)))
         .child(select(
             page,
             target_label,
@@ -186,6 +147,7 @@ fn panel(page: &Page<'_>, cluster: &Kubectl<'_>, panel: Panel) -> El {
         .class("kubectl-panel")
         .child((panel == Panel::Console && !state.history.is_empty()).then(|| transcript(page, cluster)))
         .child(form)
+        .child(close)
         .child(note.attr("id", "kubectl-help").attr("role", "status"))
 }
 

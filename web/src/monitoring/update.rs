@@ -5,7 +5,7 @@ use netsplit_lab::present::monitoring::remove_monitoring;
 use netsplit_lab::scenario::monitoring::{self, Monitoring, Panel};
 use netsplit_lab::scenario::{Duration, Problems, Scenario, limits};
 
-use super::entry::{DASHBOARD_DIALOG, DashboardMsg};
+use super::entry::{DASHBOARD_DIALOG, DashboardMsg, Slot};
 use super::examples::{adapt_to_tiers, matching_truth, remove_request_queries};
 use super::model::{DashboardScreen, DashboardState};
 use super::placement::{Layout, Surroundings};
@@ -20,7 +20,7 @@ use crate::playback::model::PlayState;
 use crate::run::model::error_toast;
 use crate::screens::Stages;
 use crate::shell::mode::Mode;
-use crate::shell::model::{Tab, Toast};
+use crate::shell::model::{DRAWER_BESIDE_MAP_QUERY, Drawer, Tab, Toast};
 use crate::stage::draw::stage_layout_size;
 
 /// During playback, the dashboard waits this many times as long as its last update took.
@@ -158,6 +158,12 @@ pub fn refresh(screen: &mut DashboardScreen, stages: &Stages<'_>, cx: &mut Conte
     }
     let placement = surroundings(stages, cx, &state, session.finished()).place();
     cx.ui.needs_redraw |= placement != state.placement;
+    // A monitored run opens with its dashboard, unless that would cover the map.
+    let has_moved_to_tab = placement.slot == Slot::Side && state.placement.slot != Slot::Side;
+    let has_room = cx.ui.drawer == Drawer::Closed && !cx.ui.shows_diagram() && !cx.run.is_comparing();
+    if has_moved_to_tab && has_room && browser::media_matches(DRAWER_BESIDE_MAP_QUERY) {
+        cx.ui.open_tab(Tab::Dashboard);
+    }
     state.placement = placement;
     screen.state = Some(state);
 }

@@ -40,7 +40,8 @@ pub fn player(run: &Run, ui: &Ui, timeline: El, refs: &Refs, dispatch: &Callback
         .child(el("canvas").node_ref(&refs.clock).attr("aria-hidden", true))
         .child(el("span").class("sr").child(format::clock(session.now())))
         .child(el("small").class("sr").child(raw_message(state_message_id(run, session))));
-    let can_extend = session.can_extend() && ui.mode == Mode::Workbench && ui.lesson.is_none();
+    let can_extend =
+        session.can_extend() && !run.is_recording() && ui.mode == Mode::Workbench && ui.lesson.is_none();
     let extend = can_extend.then(|| {
         el("button")
             .class("btn line longer")
@@ -119,7 +120,7 @@ fn timeline_tools(run: &Run, ui: &Ui, session: &Session, dispatch: &Callback<Msg
     };
     let step = |direction| Msg::from(PlaybackMsg::StepEvent(direction));
     let history = |step| history_button(run, dispatch, step, "btn").child(history_step(step).1);
-    let editing = ui.options.editable.then(|| {
+    let editing = (ui.options.editable && !run.is_recording()).then(|| {
         let fork =
             ui.lesson.is_none().then(|| button("i-fork", "timeline-branch", "F", BranchMsg::Fork.into()));
         fragment().children([HistoryStep::Undo, HistoryStep::Redo].map(history)).child(fork)

@@ -14,6 +14,7 @@ use web_sys::Element;
 use self::table::Kind;
 use crate::compare::model::Comparison;
 use crate::context::Context;
+use crate::faults::tool::Hit;
 use crate::msg::Msg;
 use crate::share::model::ExportFormat;
 use crate::shell::model::Ui;
@@ -61,16 +62,16 @@ pub struct Stages<'a> {
 /// A place in the page that a screen can fill. An index is 0 for the open run, and 1 for a compared run.
 #[derive(Clone, Copy)]
 pub enum Region<'a> {
-    /// The place beside the run's title.
-    Title,
     /// The first buttons in the run's bar.
     Actions,
     /// Items in the menu of the run's title.
     RunMenu,
-    /// Buttons in the tool row, after the settings.
+    /// Buttons in the tool row, after the settings. Every screen can add some.
     Tools,
     /// The items of the screen's [`Menu::Screen`](crate::shell::model::Menu::Screen) with this title id.
     Menu(&'static str),
+    /// The first items in the menu of something on the map.
+    TargetMenu(&'a Hit),
     /// The left column, if there is a [`model::ScreenLayout::rail_label`].
     Rail,
     AboveStage,
@@ -90,8 +91,8 @@ pub enum Region<'a> {
     Inspector,
     /// The content of the dashboard's tab.
     Dashboard,
-    /// The content of the settings drawer.
-    Settings,
+    /// A note at the bottom of the settings drawer.
+    SettingsNote,
     /// A run's lane of response times on the timeline.
     Requests(usize),
     Alerts(&'a AlertArea<'a>),

@@ -16,6 +16,8 @@ pub struct ScreenLayout {
 
     /// Whether a screen draws its own map in place of the stage.
     pub replaces_map: bool,
+    /// The name and the label of each group of nodes that this map draws as one thing.
+    pub node_groups: Vec<(String, String)>,
     /// Whether a screen takes much of the stage's height.
     pub shortens_stage: bool,
     /// The area of the stage that is kept free for a panel.

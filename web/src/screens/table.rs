@@ -52,7 +52,7 @@ impl Kind {
 
     fn parts(self, scenario: &Scenario) -> Vec<&'static str> {
         match self {
-            // The bar and the console are in the part of the system itself.
+            // The menu and the console are in the part of the system itself.
             Self::Kubernetes => vec![MANIFEST_PART],
             Self::Build => [vec![DESIGN_PART, BUILD_PART], member_systems(scenario)].concat(),
             Self::Code => vec![CODE_PART, INTERPRETER_PART],

@@ -136,13 +136,13 @@ impl<'a> SetupPanel<'a> {
         self.props.catalog.workload.iter().filter(applies).collect()
     }
 
-    pub fn network_settings(&self) -> El {
+    pub(super) fn network_settings(&self) -> El {
         let decls = Vec::from_iter(&self.props.catalog.network);
         self.param_section(Section::Network, raw_message("rail-more-network"), &decls, &MAIN_NETWORK_PARAMS)
     }
 
     /// Renders the seed, with the buttons that pick another one and that run many.
-    pub fn seed_settings(&self) -> El {
+    pub(super) fn seed_settings(&self) -> El {
         let IslandProps { scenario, dispatch, .. } = self.props;
         let seed_field = el("input")
             .attr("id", "seed")

@@ -26,8 +26,6 @@ use crate::widgets::dom::el;
 pub enum IslandKind {
     /// The content of the settings drawer. It has a workload tab only if the run has clients.
     SettingsDrawer { has_clients: bool, workload_params: Option<&'static [&'static str]> },
-    /// The network settings and the seed.
-    NetworkPanel,
     /// The controls of a few settings, for a lesson's step or a chip's menu.
     Settings(Vec<Setting>),
     /// The dialog for injecting any kind of fault.
@@ -126,7 +124,6 @@ impl Component for Island {
             IslandKind::SettingsDrawer { has_clients, workload_params } => {
                 settings_drawer(&panel(), &self.settings_page, *has_clients, *workload_params).build()
             }
-            IslandKind::NetworkPanel => panel().network_settings().child(panel().seed_settings()).build(),
             IslandKind::Settings(settings) => panel().selected_settings(settings).build(),
             IslandKind::FaultDialog(targets) => {
                 fault_dialog(props, targets, &self.fault_form, &self.draft, &on_edit).build()

@@ -173,6 +173,9 @@ pub struct OpenMenu {
     pub anchor: Anchor,
 }
 
+/// Matches windows in which the drawer never covers the map.
+pub const DRAWER_BESIDE_MAP_QUERY: &str = "(min-width:1180px)";
+
 /// The panel that the user has opened. There is at most one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Drawer {

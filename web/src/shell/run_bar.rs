@@ -37,7 +37,7 @@ fn run_actions(run: &Run, ui: &Ui) -> Vec<RunAction> {
     let mut actions = Vec::new();
     if ui.mode == Mode::Story {
         actions.push(action("btn", "i-sliders", "first-workbench", "", ShellMsg::OpenWorkbench.into()));
-    } else if ui.offers_search() {
+    } else if ui.offers_search() && !run.is_recording() {
         let compare_id = if run.is_comparing() { "compare-end" } else { "button-compare" };
         actions.push(action("btn find-open", "i-bolt", "find-title", "Y", SearchMsg::Open.into()));
         actions.push(action("btn", "i-compare", compare_id, "M", CompareMsg::Toggle.into()));
@@ -52,14 +52,8 @@ fn run_actions(run: &Run, ui: &Ui) -> Vec<RunAction> {
     actions
 }
 
-/// Renders the bar. A screen can add something `beside_title`, and `screen_actions` before the usual ones.
-pub fn run_bar(
-    run: &Run,
-    ui: &Ui,
-    beside_title: Option<El>,
-    screen_actions: Option<El>,
-    dispatch: &Callback<Msg>,
-) -> El {
+/// Renders the bar. A screen can add `screen_actions` before the usual ones.
+pub fn run_bar(run: &Run, ui: &Ui, screen_actions: Option<El>, dispatch: &Callback<Msg>) -> El {
     let RunTitle { title, system, subtitle } = run_title(run);
     let menu = menu_button(Menu::Run, ui, dispatch)
         .class("sub")
@@ -80,12 +74,13 @@ pub fn run_bar(
         .class("run-bar")
         .attr("aria-label", raw_message("run-bar"))
         .child(el("div").class("title").child(el("h1").attr("title", &title).child(title)).child(menu))
-        .child(beside_title)
         .child(el("span").class("grow"))
         .child(screen_actions)
         .child(return_button(run, "btn line find-back", dispatch))
         .child(el("div").class("run-actions").children(run_actions(run, ui).into_iter().map(button)))
-        .child(share.child(icon("i-share", "")).child(raw_message("top-share")))
+        .child(
+            (!run.is_recording()).then(|| share.child(icon("i-share", "")).child(raw_message("top-share"))),
+        )
 }
 
 /// Renders the title's menu. `screen_items` come before Undo and Redo.
@@ -105,8 +100,8 @@ pub fn run_menu(run: &Run, ui: &Ui, screen_items: Option<El>, dispatch: &Callbac
             .emit_on_click(dispatch, msg)
     };
     let system = &run.scenario.system;
-    let is_workbench = ui.mode == Mode::Workbench && ui.options.editable;
-    let is_free = is_workbench && ui.lesson.is_none();
+    let is_editable = ui.options.editable && !run.is_recording();
+    let is_free = is_editable && ui.mode == Mode::Workbench && ui.lesson.is_none();
     let is_built_in = run.catalog.patterns.iter().any(|pattern| pattern.id == system.pattern);
     let reset =
         SetupMsg::ChooseAlgorithm { pattern: system.pattern.clone(), algorithm: system.algorithm.clone() };
@@ -125,7 +120,7 @@ pub fn run_menu(run: &Run, ui: &Ui, screen_items: Option<El>, dispatch: &Callbac
         )
         .child(is_free.then(|| with_key(sweep(), "N")))
         .child(screen_items)
-        .child(ui.options.editable.then(|| {
+        .child(is_editable.then(|| {
             fragment().child(separator()).children([HistoryStep::Undo, HistoryStep::Redo].map(history_item))
         }))
         .child((is_free && is_built_in).then(|| plain("i-restart", "run-reset", reset.into())));

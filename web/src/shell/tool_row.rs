@@ -43,7 +43,7 @@ pub fn tool_row(
             .then(|| button(icon_id, label_id, msg).attr("data-tool", kind))
     };
     let is_embed = ui.mode == Mode::Embed;
-    let is_recording = run.scenario.system.recording().is_some();
+    let is_recording = run.is_recording();
     let settings = match partition {
         Some(tool) => partition_instructions(tool, &run.frame, dispatch),
         None if ui.offers_settings() && !is_recording => fragment()
@@ -83,7 +83,7 @@ pub fn tool_row(
 fn allowed_faults(run: &Run, ui: &Ui) -> Option<El> {
     let hint = el("p").class("tool-hint");
     let Some(active) = &ui.lesson else {
-        return ui.options.editable.then(|| hint.child(raw_message("tools-hint")));
+        return (ui.options.editable && !run.is_recording()).then(|| hint.child(raw_message("tools-hint")));
     };
     let (unlocked, _) = lesson::tools(&active.lesson, active.step_index);
     let label = |kind: &&str| {

@@ -100,6 +100,8 @@ fn toggle_drawer(cx: &mut Context, drawer: Drawer) {
     cx.ui.drawer = if previous == drawer { Drawer::Closed } else { drawer };
     cx.focus.pending_selector = match (previous, cx.ui.drawer) {
         (_, Drawer::Settings | Drawer::Details) => Some(".drawer [aria-selected=true]"),
+        (_, Drawer::Rail) => Some(".rail-close"),
+        (Drawer::Rail, _) => Some(".rail-open"),
         (Drawer::Settings, _) => Some("[data-drawer=tools-settings]"),
         (Drawer::Details, _) => Some("[data-drawer=tools-details]"),
         _ => None,

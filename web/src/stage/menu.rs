@@ -26,8 +26,8 @@ pub fn captures_context_menu(cx: &Context, event: &Event) -> bool {
 /// Returns the event's target if it is the button of a node or a box, or a canvas, and the run is editable.
 fn context_menu_target(cx: &Context, event: &Event) -> Option<Element> {
     let target: Element = event.target()?.dyn_into().ok()?;
-    let is_on_stage = target.matches("[data-name],[data-box],canvas").unwrap_or(false);
-    (is_on_stage && has_menus(cx) && cx.ui.mode != Mode::Welcome).then_some(target)
+    let target = target.closest("[data-name],[data-box],canvas").ok()?;
+    target.filter(|_| has_menus(cx) && cx.ui.mode != Mode::Welcome)
 }
 
 fn has_menus(cx: &Context) -> bool {
@@ -54,7 +54,7 @@ pub fn on_context_menu(stage: &mut StageState, cx: &mut Context, event: &Event) 
 /// Opens the menu beside the button that has just been activated.
 pub fn open_at_button(cx: &mut Context, hit: Hit) {
     // Safari does not focus a button that is clicked.
-    let button = ["button:focus", "button:hover", ".main"]
+    let button = ["button:focus", ":is(button,[data-node]):hover", ".main"]
         .into_iter()
         .find_map(|selector| browser::document().query_selector(selector).ok().flatten());
     let Some(rect) = button.map(|button| button.get_bounding_client_rect()) else { return };

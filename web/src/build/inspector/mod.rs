@@ -36,13 +36,11 @@ pub fn inspector(page: &Page<'_>) -> Option<El> {
         );
     };
     let is_editable = can_edit(page.ui);
-    let close = page.button("btn sm sq", BuildMsg::Cancel).attr("aria-label", raw_message("button-close"));
     let header = el("div")
         .class("build-title")
         .child(icon(icon_of(part), "i20"))
         .child(el("h2").child(part.label().to_owned()))
-        .child(el("span").class("muted grow").child(category_label(category_of(part))))
-        .child(close.child(icon("i-x", "i16")));
+        .child(el("span").class("muted grow").child(category_label(category_of(part))));
     let workers = page.run.session.as_ref()?.experiment().design()?.workers(index);
     let verdicts = page.editor.verdicts_of(&part.name);
     let remove = || {
@@ -144,7 +142,7 @@ fn deployment(page: &Page<'_>, service: &Part, cluster: Option<&Part>) -> El {
     let hint = |text: &'static str| el("p").class("hint").child(text);
     match cluster {
         Some(cluster) => fragment()
-            .child(button(BuildMsg::ClickPart(cluster.name.clone()), raw_message("build-cluster-settings")))
+            .child(button(BuildMsg::Inspect(cluster.name.clone()), raw_message("build-cluster-settings")))
             .child(hint(raw_message("build-deployed-hint"))),
         None if service.consume_step().is_some() => hint(raw_message("build-deploy-consumer")),
         None => fragment().children(offers(Category::Cluster).map(|offer| {

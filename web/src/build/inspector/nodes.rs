@@ -44,7 +44,7 @@ pub(super) fn node_list(page: &Page<'_>, part: &Part, nodes: &[NodeState]) -> El
         .child(raw_message("build-whole-part"))
         .child(el("span").class("acts").child(fault_button(&part.name, is_running)));
     let has_actions = match category_of(part) {
-        // The kubectl bar above the map has the actions of a cluster.
+        // The kubectl menu has the actions of a cluster.
         Category::Cluster => false,
         // A job can only be submitted again once it has failed.
         Category::Processor => page.editor.runs[0].failed_jobs.contains(&part.name),

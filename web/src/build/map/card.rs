@@ -18,6 +18,8 @@ use crate::build::model::{BuildMsg, can_edit};
 use crate::build::page::Page;
 use crate::build::status::Status;
 use crate::build::verdict::part_summary;
+use crate::faults::tool::Hit;
+use crate::shell::model::{Menu, OpenMenu, Tab};
 use crate::util::format;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
@@ -69,7 +71,8 @@ impl Card<'_> {
             .attr("data-css", format!("--load:{:.2}", stats.load.unwrap_or(0.0)));
         let select_button = page
             .button("build-face", BuildMsg::ClickPart(part.name.clone()))
-            .attr("aria-pressed", page.editor.selected.as_ref() == Some(&part.name))
+            .attr("data-name", &part.name)
+            .attr("aria-pressed", self.is_selected(part))
             .child(icon(icon_of(part), "i20"))
             .child(el("b").attr("title", part.label().to_owned()).child(part.label().to_owned()))
             .child(el("small").class(if stats.nodes_up < stats.nodes { "c-bad" } else { "" }).child(subtitle))
@@ -109,6 +112,16 @@ impl Card<'_> {
             .child(self.port(part))
     }
 
+    /// Returns whether the inspector shows the part, its menu is open, or it is picked for a partition.
+    fn is_selected(&self, part: &Part) -> bool {
+        let Page { editor, stage, ui, .. } = self.page;
+        let has_menu =
+            |open: &OpenMenu| matches!(&open.menu, Menu::Faults(Hit::Node(name), _) if *name == part.name);
+        (ui.shows_tab(Tab::Inspector) && editor.selected.as_ref() == Some(&part.name))
+            || ui.menu.as_ref().is_some_and(has_menu)
+            || stage.partition.as_ref().is_some_and(|tool| tool.picked_nodes.contains(&part.name))
+    }
+
     fn classes(&self, part: &Part, stats: &PartStats, is_wired: bool) -> String {
         let Page { editor, stage, ui, run, .. } = self.page;
         let accepts_wire = editor
@@ -119,7 +132,6 @@ impl Card<'_> {
         let is_subject = |subject: &String| part_of_subject(subject) == part.name;
         let lesson = ui.lesson.as_ref().filter(|lesson| lesson.goal_reached_at.is_none());
         let is_pointed_out = lesson.is_some_and(|lesson| lesson.step().look_at.iter().any(is_subject));
-        let is_picked = stage.partition.as_ref().is_some_and(|tool| tool.picked_nodes.contains(&part.name));
         let classes = [
             (true, "build-card"),
             (self.interior.is_some(), "open"),
@@ -128,7 +140,7 @@ impl Card<'_> {
             (stats.nodes > 1 && category_of(part) == Category::Service, "stacked"),
             (self.status.bottleneck == Some(self.index), "bottleneck"),
             (stats.load.is_some_and(|load| load >= HIGH_LOAD), "saturated"),
-            (is_picked || editor.selected.as_ref() == Some(&part.name), "selected"),
+            (self.is_selected(part), "selected"),
             (accepts_wire == Some(true) || stage.partition.is_some(), "target"),
             (is_pointed_out || (ui.narrates(run) && subjects.iter().any(is_subject)), "subject"),
         ];

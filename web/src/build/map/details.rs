@@ -18,7 +18,7 @@ const MAX_CHIPS: usize = 5;
 /// Shorter queues come and go too quickly to be read.
 const MIN_SHOWN_QUEUE: u32 = 5;
 
-/// Renders a part's zones and nodes. While a fault tool is active, a click on one applies the tool to that node alone.
+/// Renders a part's zones and nodes. A click on a node opens its own menu.
 pub(super) fn node_chips(page: &Page<'_>, nodes: &[NodeState], category: Category) -> El {
     let has_names = category != Category::Users;
     let subjects = &page.stage.overlay.framing.spotlight.subjects;

@@ -24,10 +24,8 @@ use super::trace;
 use super::verdict::request_to_trace;
 use crate::settings::params::Section;
 use crate::setup::model::SetupMsg;
-use crate::shell::model::{Drawer, ShellMsg};
 use crate::util::format;
 use crate::widgets::dom::{El, el, fragment};
-use crate::widgets::icons::icon;
 use crate::widgets::svg::px;
 
 /// The latency to offer in place of a file's default.
@@ -73,19 +71,7 @@ pub fn map_view(page: &Page<'_>, run: usize) -> Option<El> {
 }
 
 fn header(page: &Page<'_>, status: &Status, is_first_run: bool) -> El {
-    let tools = || {
-        let add = page.button("btn sm line build-add", ShellMsg::ToggleDrawer(Drawer::Rail));
-        let clear = page.button("btn sm", BuildMsg::Clear).attr("title", raw_message("build-new"));
-        el("div")
-            .class("build-tools")
-            .child(add.child(icon("i-plus", "i16")).child(raw_message("build-add-part")))
-            .child(
-                clear
-                    .child(icon("i-service", "i16"))
-                    .child(el("span").class("word").child(raw_message("build-new"))),
-            )
-    };
-    // A lesson shows its goal in place of the status line, which usually has this link.
+    // Outside lessons, the tool row has this button.
     let request = request_to_trace(page).filter(|_| page.ui.lesson.is_some());
     let is_pending =
         !is_first_run && page.comparison.results.as_ref().is_some_and(|results| results.is_pending);
@@ -96,12 +82,7 @@ fn header(page: &Page<'_>, status: &Status, is_first_run: bool) -> El {
         .child(
             request.map(|(subject, label)| page.button("btn sm line", BuildMsg::Trace(subject)).child(label)),
         )
-        .child(
-            el("div")
-                .class("build-corner")
-                .child((can_edit(page.ui) && !page.run.is_comparing()).then(tools))
-                .child(monitoring::monitoring_servers(page).filter(|_| is_first_run)),
-        )
+        .child(monitoring::monitoring_servers(page).filter(|_| is_first_run))
 }
 
 /// Renders the cards and wires, scaled to fit, and returns the style of the cards too.

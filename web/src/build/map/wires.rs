@@ -1,10 +1,13 @@
 //! The wires between the cards, with their step numbers and the dots that stand for calls.
 
 use netsplit_lab::stage::Point;
+use yew::MouseEvent;
 
 use crate::build::layout::{Layout, Wire};
+use crate::build::model::BuildMsg;
 use crate::build::page::Page;
 use crate::build::status::{Dot, Status};
+use crate::faults::tool::Hit;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::svg::{path, px};
 
@@ -17,6 +20,17 @@ pub(super) fn wires(page: &Page<'_>, status: &Status, layout: &Layout) -> El {
     let is_highlighted = |Wire { edge, .. }: &Wire| {
         selected == Some(edge.from)
             && page.editor.open_step.is_some_and(|step| edge.steps.contains(&(step + 1)))
+    };
+    let has_menus =
+        page.ui.options.editable && page.stage.partition.is_none() && page.editor.wire_start.is_none();
+    // The keyboard reaches the same faults through a card's menu.
+    let click_area = |wire: &Wire| {
+        let [from, to] = [wire.edge.from, wire.edge.to].map(|part| status.design.parts[part].name.clone());
+        let (name, link) = (format!("{from}>{to}"), Hit::Link { from, to });
+        let on_click = page.dispatch.reform(move |event: MouseEvent| {
+            BuildMsg::ClickWire(link.clone(), (event.client_x(), event.client_y())).into()
+        });
+        path("click-area", rounded_path(&wire.points)).attr("data-wire", name).on_click(on_click)
     };
     let line = |(wire, is_faulty): (&Wire, &bool)| {
         let [.., before, end] = wire.points[..] else { return fragment() };
@@ -36,6 +50,7 @@ pub(super) fn wires(page: &Page<'_>, status: &Status, layout: &Layout) -> El {
             .class(class)
             .child(path("line", rounded_path(&wire.points)))
             .child(path("arrow", format!("M{arrow}z")))
+            .child(has_menus.then(|| click_area(wire)))
     };
     let label = |wire: &Wire| {
         let end = wire.points.last()?;
