@@ -6,6 +6,7 @@ import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { linkTo } from './links.mjs';
 import { ready, shot, suite } from './support.mjs';
+import { menuItem, openSettings } from './workbench.mjs';
 
 const site = suite();
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
@@ -40,6 +41,12 @@ const button = (page, name) => page.getByRole('button', { name, exact: true });
 const noViolations = async (page) => assert.deepEqual(
   (await axe(page)).map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target)}`), []);
 
+/** Chooses items one after another, starting in a card's menu. */
+async function choose(page, part, ...items) {
+  await card(page, part).click();
+  for (const name of items) await menuItem(page, name).click();
+}
+
 async function drag(page, from, to) {
   await from.hover();
   await page.mouse.down();
@@ -58,6 +65,7 @@ test('a newcomer follows the suggestions to a running system, which is downloade
 
   await page.locator('.pages').getByRole('link', { name: 'Build', exact: true }).click();
   await button(page, 'Add Users').focus();
+  assert.equal(await page.locator('.app > :not(.site, .rail, .main) button:visible').count(), 1, 'only the title has a menu');
   assert.ok(page.url().endsWith('#build') && !parts.has('single_leader'));
   for (const next of ['Add HAProxy', 'Connect Users to HAProxy', 'Add Service', 'Connect HAProxy to Service', 'Add Cache',
     'Connect Service to Cache', 'Add PostgreSQL', 'Connect Service to PostgreSQL']) {
@@ -81,7 +89,7 @@ test('a setting without an effect gets a notice, and the saved images show the m
   const { page, errors } = await site.open(linkTo({ ...SHOP, systems }));
   await page.locator('.notice', { hasText: '(backoff) has no effect' }).waitFor();
   await card(page, 'bank').waitFor();
-  await page.getByRole('banner').getByRole('button', { name: 'Share' }).click();
+  await button(page, 'Share').click();
   await page.getByRole('tab', { name: 'Image' }).click();
   const save = async (id) => {
     const [download] = await Promise.all([page.waitForEvent('download'), page.locator(`[data-save=${id}]`).click()]);
@@ -127,7 +135,10 @@ test('parts are added and wired by dragging and clicking, a senseless wire is ex
   await page.keyboard.press('Control+z');
   await card(page, 'api').waitFor({ state: 'detached' });
 
+  // The inspector has opened for the new parts, and now follows the clicked card.
   await card(page, 'shop').click();
+  await menuItem(page, 'Crash').waitFor();
+  await page.keyboard.press('Escape');
   await page.getByLabel('Workers per instance').fill('1');
   await page.keyboard.press('Enter');
   await page.getByText('Checkout is the bottleneck').waitFor();
@@ -140,9 +151,8 @@ test('parts are added and wired by dragging and clicking, a senseless wire is ex
 test('a card opens into its own stage, where a fault hits one node', async () => {
   const { page, errors } = await site.open(linkTo(SHOP), STILL);
   await button(page, 'Look inside PostgreSQL').click();
-  await page.getByRole('tab', { name: 'Faults' }).click();
-  await page.locator('[data-tool=crash]').click();
   await page.locator('.build-node[data-name="db.n1"]').click();
+  await menuItem(page, 'Crash').click();
   await card(page, 'db').getByText('1 of 3 down').waitFor();
   await shot(page, 'build-open');
   await noViolations(page);
@@ -155,21 +165,52 @@ test('a card opens into its own stage, where a fault hits one node', async () =>
 
 test('a node is placed in a zone, and a power cut there takes it down', async () => {
   const { page, errors } = await site.open(linkTo(SHOP), STILL);
-  await card(page, 'db').click();
+  assert.equal(await button(page, 'Zones and machines').count(), 0);
+  await choose(page, 'db', 'Edit settings');
   await page.locator('.build-inspector').getByText('Zones and machines').click();
   await page.getByLabel('Zone of db.n2').selectOption('zone_b');
-  await page.getByRole('tab', { name: 'Faults' }).click();
-  await button(page, 'Power cut: zone_b').click();
+  await button(page, 'Zones and machines').click();
+  for (const name of ['zone_b', 'Power cut']) await menuItem(page, name).click();
   await page.locator('.down[data-node="db.n2"]').waitFor();
 
-  await page.locator('[data-tool=pause]').click();
   await page.locator('[data-node="shop.n1"]').click();
+  await menuItem(page, 'Pause').click();
   await card(page, 'shop').getByText('1 of 2 paused').waitFor();
+  errors.none();
+});
+
+test('a card and a wire have their faults, and All settings has the traffic', async () => {
+  const { page, errors } = await site.open(linkTo(SHOP), STILL);
+  await card(page, 'db').click();
+  await page.getByRole('menu', { name: 'PostgreSQL' }).waitFor();
+  await noViolations(page);
+  await menuItem(page, 'Crash').click();
+  await card(page, 'db').getByText('3 of 3 down').waitFor();
+  await choose(page, 'db', 'Restart');
+  await card(page, 'db').getByText('3 of 3 down').waitFor({ state: 'detached' });
+
+  const cutWires = page.locator('.build-wires g.faulty');
+  await page.locator('[data-wire="users>shop"]').click({ force: true });
+  await menuItem(page, 'Cut link').click();
+  await cutWires.first().waitFor({ state: 'attached' });
+  await choose(page, 'shop', 'More faults', 'Cut link', 'Checkout to Payments');
+  await cutWires.nth(1).waitFor({ state: 'attached' });
+
+  await openSettings(page);
+  await page.getByRole('searchbox', { name: 'Find a setting' }).fill('users.rate');
+  const rate = page.locator('.drawer .num input').first();
+  await rate.fill('80');
+  await rate.press('Enter');
+  await choose(page, 'users', 'Edit settings');
+  await page.waitForFunction(() => [...document.querySelectorAll('.build-inspector input')].some(({ value }) => value === '80'));
   errors.none();
 });
 
 test('a phone wires by touch, and an embed shows the map without the editor', async () => {
   const { page, errors } = await site.open(linkTo(SHOP), PHONE);
+  await button(page, 'Add a part').tap();
+  await page.locator('.rail-close').tap();
+  await page.locator('.rail').waitFor({ state: 'hidden' });
   await button(page, 'Add a part').tap();
   await page.locator('[data-system=cdn]').tap();
   await button(page, 'Connect CDN to another part').tap();
@@ -193,7 +234,7 @@ test('the guide connects Flink to two topics and a consumer, and its card opens'
   for (const name of ['Add Kafka', 'Connect shop to Kafka', 'Connect Kafka to Flink', 'Add Kafka', 'Add Service']) {
     await button(page, name).click();
   }
-  await page.getByText('Exactly once so far').first().waitFor();
+  await page.getByText('No record was lost or counted twice').first().waitFor();
   await button(page, 'Look inside Flink').click();
   await page.locator('.build-interior [data-name="flink.sink1"]').waitFor();
   errors.none();
@@ -206,7 +247,7 @@ test('one click deploys a service on Kubernetes, which is downloaded only then',
   const systems = [SHOP.systems[0], { name: 'shop', system: 'service' }];
   await page.goto(`${site.server.url}${linkTo({ ...SHOP, duration: '120s', systems })}`);
   await ready(page);
-  await card(page, 'shop').click();
+  await choose(page, 'shop', 'Edit settings and steps');
   assert.ok(parts.has('design') && !parts.has('kubernetes'));
 
   await button(page, 'Deploy on Kubernetes').click();
@@ -215,6 +256,7 @@ test('one click deploys a service on Kubernetes, which is downloaded only then',
   await button(page, 'Look inside Kubernetes').click();
   await page.locator('.build-interior [data-name="k8s.worker1"]').waitFor();
   await button(page, 'Crash: k8s.worker1').click();
+  await button(page, 'kubectl').waitFor();
   await page.getByText('1 of the 3 worker nodes of Kubernetes is down').first().waitFor();
   errors.none();
 });

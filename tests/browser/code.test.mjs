@@ -6,6 +6,7 @@ import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { linkTo } from './links.mjs';
 import { fileChooser, ready, shot, suite, workersEnded } from './support.mjs';
+import { expandTimeline, menuItem, openDetails, openSettings, runMenu } from './workbench.mjs';
 
 const site = suite();
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
@@ -49,8 +50,8 @@ async function write(page, text) {
   await page.waitForFunction((text) => document.querySelector('code-editor').dataset.text === text, text);
 }
 
-async function download(page, name) {
-  const [file] = await Promise.all([page.waitForEvent('download'), button(page, name).click()]);
+async function download(page, trigger) {
+  const [file] = await Promise.all([page.waitForEvent('download'), trigger()]);
   return [file.suggestedFilename(), readFileSync(await file.path(), 'utf8')];
 }
 
@@ -80,24 +81,29 @@ test('a student fails the first exercise, solves it and hands it in', async () =
   await page.keyboard.press('Control+Enter');
   await page.getByText('Your code meets every goal.').waitFor();
   await workersEnded(page);
-  assert.deepEqual(await download(page, 'Download'), ['echo.js', SOLUTION]);
-  assert.match((await download(page, 'Export for Maelstrom'))[1], /^#!.*message\.body\.echo/s);
+  assert.deepEqual(await download(page, () => button(page, 'Download').click()), ['echo.js', SOLUTION]);
+  assert.match((await download(page, () => runMenu(page, 'Export for Maelstrom')))[1], /^#!.*message\.body\.echo/s);
 
   await button(page, 'Next exercise').click();
   await page.getByRole('tab', { name: 'unique-ids.js' }).waitFor();
-  assert.match(await page.locator('.title option').first().textContent(), /solved/);
+  await button(page, 'Exercise 2 of 8').click();
+  assert.match(await menuItem(page, 'Exercise 1 of 8').textContent(), /solved/);
+  await page.keyboard.press('Escape');
   await page.goBack();
   await shows(page, SOLUTION);
   errors.none();
 });
 
-test('the first screen and the gallery lead to the exercises', async () => {
+test('the top bar and the gallery lead to the exercises', async () => {
   const { page, errors } = await site.open('', { first: true });
-  for (const width of [1440, 1024, 768, 390]) {
+  for (const width of [1440, 1024, 768]) {
     await page.setViewportSize({ width, height: 844 });
-    assert.equal(await page.getByRole('link', { name: 'Code', exact: true }).count(), 1, `${width} px`);
+    assert.equal(await page.locator('.site').getByRole('link', { name: 'Code', exact: true }).count(), 1, `${width} px`);
   }
-  await page.getByRole('link', { name: 'Gallery' }).click();
+  await page.setViewportSize(PHONE.viewport);
+  await button(page, 'Menu').click();
+  await menuItem(page, 'Code').waitFor();
+  await menuItem(page, 'Explore').click();
   const link = page.locator('.shelf').getByRole('link', { name: 'Write your own node' });
   for (const query of ['raft exercise', 'Maelstrom']) {
     await page.getByRole('searchbox').fill('split brain');
@@ -127,6 +133,8 @@ test('a small laptop shows the hint button, a long fault label, and each kind of
       { at: '1400ms', for: '400ms', kind: 'partition', groups: [names.slice(0, 12), names.slice(12)] },
     ],
   }));
+  await page.locator('.run-bar [title*="25 nodes"]').waitFor();
+  await expandTimeline(page);
   await page.locator('.flab').filter({ hasText: /^Partition n0.*…$/ }).waitFor();
   await button(page, 'Try to break it').click();
   assert.ok(await page.getByRole('checkbox', { name: /duplicat/i }).isChecked());
@@ -152,11 +160,10 @@ test('an exception pauses playback at its line, and console lines lead to their 
   await button(lines.first(), 'main.js:3').click();
   await page.locator('.cm-activeLine', { hasText: 'console.log' }).waitFor();
 
-  await button(page, 'Analysis').click();
-  await page.getByRole('tab', { name: 'Space-time' }).click();
-  await page.locator('.code-side-close').click();
-  await button(page, 'Faults').click();
-  await page.locator('[data-tool=crash]').waitFor();
+  await openDetails(page, 'Diagram');
+  await button(page, 'Show the map').click();
+  await openSettings(page);
+  await page.locator('.drawer').getByText('The goals are always checked').waitFor();
   // Every latency is zero here, which a logarithmic axis must survive.
   await button(page, 'Compare').click();
   await page.locator('.app.two').waitFor();
@@ -225,13 +232,39 @@ test("a lecturer's exercise and a script open from files", async () => {
   await page.getByRole('alertdialog').filter({ hasText: 'goals' }).waitFor();
   await page.keyboard.press('Escape');
   await openFile(page, 'week-1.json', JSON.stringify(homework));
-  await page.getByRole('heading', { name: MARKUP }).waitFor();
+  await page.getByRole('heading', { name: MARKUP, level: 2 }).waitFor();
   await page.reload();
   await shows(page, '// Start here');
   await page.locator('.code-status').waitFor();
   await openFile(page, 'answer.js', SOLUTION);
   await page.getByText('Your code meets every goal.').waitFor();
   errors.none();
+});
+
+test('the German run bar fits, and the editor opens and closes wherever it covers the map', async () => {
+  const address = '?exercise=efficient-broadcast&autoplay=0&lang=de';
+  const { page, errors } = await site.open(address);
+  await button(page, 'Aufgabe 4 von 8').waitFor();
+  for (const width of [1366, 1024]) {
+    await page.setViewportSize({ width, height: 768 });
+    const isClipped = (elements) => elements.some((element) => element.scrollWidth > element.clientWidth);
+    assert.equal(await page.locator('.run-bar, .run-bar h1, .key-settings').evaluateAll(isClipped), false, `${width} px`);
+  }
+  const opensAndCloses = async (frame) => {
+    await button(frame, 'Editor').click();
+    await editor(frame).waitFor();
+    await button(frame, 'Editor schließen').click();
+    await editor(frame).waitFor({ state: 'hidden' });
+    await frame.locator('.rail-open:focus').waitFor();
+  };
+  for (const width of [768, 390]) {
+    await page.setViewportSize({ width, height: 844 });
+    await opensAndCloses(page);
+  }
+  errors.none();
+  const embed = await site.open(`${address}&embed=1`, { viewport: { width: 960, height: 540 } });
+  await opensAndCloses(embed.page);
+  embed.errors.none();
 });
 
 test('a phone without CodeMirror, storage or workers can still solve an exercise', async () => {

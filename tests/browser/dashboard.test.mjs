@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { linkTo } from './links.mjs';
 import { gallery, suite } from './support.mjs';
+import { menuItem, openDetails } from './workbench.mjs';
 
 const site = suite();
 const CRASH = linkTo({
@@ -21,6 +22,7 @@ test('Prometheus loads on demand, and its query and rules survive mistakes and a
   const query = page.getByRole('textbox', { name: 'PromQL query' });
   const twoTargets = page.getByRole('img', { name: /What your dashboard shows: 2(\. |$)/ });
   assert.equal(await page.evaluate(() => globalThis.netsplitParts.ready('monitoring')), false);
+  await openDetails(page, 'Dashboard');
   await button('What would your dashboard have shown?').click();
   await page.locator('.alert-lane .alert-notified').first().waitFor();
 
@@ -60,10 +62,10 @@ test('Prometheus loads on demand, and its query and rules survive mistakes and a
 test('in a design, each job is in the legend, and Prometheus can be crashed and then removed', async () => {
   const { page, errors } = await site.open('?scenario=web-shop&story=0&autoplay=0');
   const button = (name) => page.getByRole('button', { name });
+  await openDetails(page, 'Dashboard');
   await button('What would your dashboard have shown?').click();
-  await page.getByRole('tab', { name: 'Faults' }).click();
-  await page.locator('[data-tool=crash]').click();
   await button('am1').click();
+  await menuItem(page, 'Crash').click();
   await button('am1 crashed').waitFor();
 
   const query = page.getByRole('textbox', { name: 'PromQL query' });
@@ -91,6 +93,9 @@ test('on a phone, a lesson that asks for a query shows the editor, and Undo stay
   await page.getByRole('button', { name: 'Submit' }).click();
   await page.getByRole('button', { name: 'Next step' }).click();
   await page.getByRole('heading', { name: document.lesson.steps[step].title }).waitFor();
-  assert.ok(await page.locator('button[aria-label^=Undo]').first().isDisabled(), id);
+  // A lesson on a phone has no run bar.
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.locator('.run-bar .sub').click();
+  assert.ok(await menuItem(page, 'Undo').isDisabled(), id);
   errors.none();
 });

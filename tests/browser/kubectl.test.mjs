@@ -1,21 +1,27 @@
-// The kubectl buttons, the console and the sheet for pasting YAML.
+// The kubectl menu, the console and the sheet for pasting YAML.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { linkTo } from './links.mjs';
 import { ready, skip, suite } from './support.mjs';
+import { menuItem, openSettings } from './workbench.mjs';
 
 const site = suite();
 
-test('a pasted manifest starts a cluster, which a button scales and the console lists', async () => {
+test('a pasted manifest starts a cluster, which a form scales and the console lists', async () => {
   const { page, errors } = await site.open(`?autoplay=0${linkTo({ version: 1, system: 'kubernetes' })}`);
   /** @param {string} name */
   const click = (name) => page.getByRole('button', { name, exact: true }).click();
+  /** @param {string} name */
+  const kubectl = async (name) => {
+    await page.locator('.kubectl-open').click();
+    await menuItem(page, name).click();
+  };
   const editor = page.getByLabel('YAML manifest');
   const command = page.getByLabel('kubectl command');
 
-  await click('Paste YAML');
+  await kubectl('Paste YAML');
   await click('Insert an example');
   await page.getByText('Deployment web', { exact: true }).waitFor();
   const manifest = (await editor.inputValue()).replaceAll('web', 'shop');
@@ -24,17 +30,18 @@ test('a pasted manifest starts a cluster, which a button scales and the console 
   await page.getByText('The manifest has an error').waitFor();
   assert.match(await page.locator('.manifest-report').innerText(), /Line 6\s+spec.replicas .*<b>four<\/b>/);
   await page.keyboard.press('Escape');
-  await click('Paste YAML');
+  await kubectl('Paste YAML');
   assert.equal(await editor.inputValue(), invalid);
   await editor.fill(manifest);
   await page.getByText('Deployment shop', { exact: true }).waitFor();
   assert.deepEqual(await axe(page), []);
   await click('Start a new cluster');
 
+  await openSettings(page);
   await page.getByText('Your manifest sets the replicas').waitFor();
-  assert.equal(await page.locator('.rail').getByText('Workload kind').count(), 0);
+  assert.equal(await page.locator('.drawer').getByText('Workload kind').count(), 0);
 
-  await click('Scale');
+  await kubectl('Scale');
   await page.locator('.kubectl').getByLabel('Replicas').fill('2');
   await page.waitForFunction(() => document.querySelector('#kubectl-line').value === 'kubectl scale deployment/shop --replicas=2');
   await page.keyboard.press('Enter');
@@ -42,8 +49,8 @@ test('a pasted manifest starts a cluster, which a button scales and the console 
 
   await page.reload();
   await ready(page);
-  await click('Console');
-  await command.fill('kubectl get deploy -w');
+  await kubectl('Console');
+  await command.and(page.locator(':focus')).fill('kubectl get deploy -w');
   await command.press('Enter');
   await command.blur();
   await skip(page, 30);
@@ -51,6 +58,18 @@ test('a pasted manifest starts a cluster, which a button scales and the console 
   const [stage, panel] = await Promise.all(['.stage', '.kubectl-panel'].map((selector) => page.locator(selector).boundingBox()));
   assert.ok(stage.y + stage.height <= panel.y + 1, 'the console does not cover the stage');
   assert.deepEqual(await axe(page), []);
+  await page.locator('.kubectl-panel').getByRole('button', { name: 'Close' }).click();
+  await page.locator('.kubectl-open:focus').waitFor();
+  errors.none();
+});
+
+test('an embed has the menu among its fault tools', async () => {
+  const { page, errors } = await site.open(`?embed=1${linkTo({ version: 1, system: 'kubernetes' })}`, { viewport: { width: 720, height: 480 } });
+  await page.getByRole('button', { name: 'Faults', exact: true }).click();
+  await page.locator('.kubectl-open').click();
+  await menuItem(page, 'Drain').click();
+  await page.locator('.kubectl').getByRole('button', { name: 'Run' }).click();
+  await page.getByText('Command sent.').first().waitFor();
   errors.none();
 });
 

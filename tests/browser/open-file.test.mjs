@@ -6,6 +6,7 @@ import { gzipSync } from 'node:zlib';
 import { linkTo } from './links.mjs';
 import { slowTest } from './slow.mjs';
 import { fileChooser, gallery, ready, shot, suite } from './support.mjs';
+import { menuItem } from './workbench.mjs';
 
 const site = suite();
 const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true };
@@ -14,11 +15,23 @@ const RUN = '?scenario=minority-leader&autoplay=0';
 const scenario = (title, fields = {}) => ({ version: 1, title, system: { pattern: 'leader_election', algorithm: 'bully' }, ...fields });
 const json = (title, fields) => JSON.stringify(scenario(title, fields), null, 2);
 const utf16 = (text) => Buffer.from(text, 'utf16le');
-const heading = (page, name) => page.locator('.app > .top').getByRole('heading', { name, exact: true });
+const heading = (page, name) => page.locator('.app > :is(.run-bar, .top)').getByRole('heading', { name, exact: true });
 const traceHash = (page) => page.locator('[data-hash]').getAttribute('data-hash');
 
-/** Opens the picker with `trigger`, which defaults to a click on the visible button, and chooses a file. */
-async function pick(page, name, content, trigger = () => page.locator('[data-open-file]:visible').last().click()) {
+/** Opens the top bar's menu, and returns its item for opening a file. */
+async function openFileItem(page) {
+  await page.locator('.site > .btn:visible').last().click();
+  return menuItem(page, 'Open file');
+}
+
+/** Clicks the button of an open error, or else the item in the top bar's menu. */
+async function clickOpenFile(page) {
+  const inError = page.getByRole('alertdialog').locator('[data-open-file]');
+  await (await inError.count() ? inError : await openFileItem(page)).click();
+}
+
+/** Opens the picker with `trigger`, and chooses a file. */
+async function pick(page, name, content, trigger = () => clickOpenFile(page)) {
   const chooser = await fileChooser(page, trigger);
   await chooser.setFiles({ name, mimeType: 'application/octet-stream', buffer: Buffer.from(content) });
 }
@@ -30,7 +43,7 @@ const drag = (page, type, files) => page.evaluate(([type, files]) => {
   return !document.body.dispatchEvent(new DragEvent(type, { dataTransfer, bubbles: true, cancelable: true }));
 }, [type, files]);
 
-test('a dropped file opens from the first screen, the workbench, the gallery and the course', async () => {
+test('a dropped file opens from the home page, the workbench, the gallery and the course', async () => {
   for (const where of ['?first=1', RUN, '#gallery', '#course']) {
     const { page, errors } = await site.open(where);
     const files = { 'mine.json': json('My run') };
@@ -52,10 +65,10 @@ test('a dropped file opens from the first screen, the workbench, the gallery and
 
 slowTest('the picker opens by keyboard and on a phone, and Back returns to the previous run', async () => {
   const { page, errors } = await site.open(RUN);
-  const previousTitle = await page.locator('.top h1').textContent();
+  const previousTitle = await page.locator('.run-bar h1').textContent();
   await pick(page, 'a.json', json('First'), () => page.keyboard.press('Control+o'));
   await heading(page, 'First').waitFor();
-  await pick(page, 'a.json', json('Second'), () => page.locator('[data-open-file]').press('Enter'));
+  await pick(page, 'a.json', json('Second'), async () => (await openFileItem(page)).press('Enter'));
   await heading(page, 'Second').waitFor();
   await page.goBack();
   await heading(page, 'First').waitFor();

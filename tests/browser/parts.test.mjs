@@ -6,6 +6,7 @@ import { after, before, test } from 'node:test';
 
 import { slowTest } from './slow.mjs';
 import { BASE, gallery, ready, startServer, suite } from './support.mjs';
+import { switchSystem } from './workbench.mjs';
 
 const site = suite();
 let host;
@@ -37,18 +38,25 @@ const open = async (where, options) => {
 };
 
 const once = (pieces) => [...new Set(pieces)].sort();
+/** Switches to a system, and waits until the title's menu names it. */
+async function switchTo(page, id) {
+  const name = await page.locator('.run-bar .sub').innerText();
+  await switchSystem(page, id);
+  await page.locator('.run-bar .sub', { hasNotText: name }).waitFor();
+}
+
 const took = (pieces) => once(pieces.splice(0));
 const moves = (page, events = 100) => page.waitForFunction(
   (least) => Number(document.querySelector('[data-events]')?.dataset.events) > least, events);
 
-test('a first visit fetches the page alone, whatever it does there', async () => {
+test('a first visit fetches the page and its directory but no system, whatever it does there', async () => {
   const { page, pieces, errors } = await open('', { first: true });
   await moves(page);
   await page.getByRole('button', { name: 'Slow b4 down' }).click();
   await page.getByRole('button', { name: 'Undo', exact: true }).waitFor();
   await page.getByRole('button', { name: 'Open the workbench' }).click();
-  await page.getByRole('complementary', { name: 'Analysis' }).waitFor();
-  assert.deepEqual(pieces, ['bg']);
+  await page.locator('.tool-row').waitFor();
+  assert.deepEqual([...pieces].sort(), ['bg', 'pages', 'shared']);
   errors.none();
 });
 
@@ -56,12 +64,11 @@ test('another system, a sheet and a link fetch their systems, each once', async 
   const { page, pieces, errors } = await open('');
   await moves(page);
   assert.deepEqual(took(pieces), ['bg', 'raft', 'shared']);
-  for (const [pattern, ...parts] of [['sharding', 'consistent_hashing'], ['time', 'ping'], ['replication', 'single_leader'],
-    ['load_balancing'], ['sharding'], ['leader_election']]) {
-    await page.locator(`[data-pattern=${pattern}]`).click();
-    await page.locator(`[data-pattern=${pattern}][aria-selected=true]`).waitFor();
+  for (const [system, ...parts] of [['ring', 'ring'], ['ping', 'ping'], ['single_leader', 'single_leader'],
+    ['round_robin'], ['ring'], ['raft']]) {
+    await switchTo(page, system);
     await moves(page);
-    assert.deepEqual(took(pieces), parts, pattern);
+    assert.deepEqual(took(pieces), parts, system);
   }
   await page.locator('body').press('g');
   await page.getByRole('region', { name: 'Consistency vs. availability' }).waitFor();
@@ -96,7 +103,7 @@ test('the dashboard is fetched when Prometheus is chosen in the workbench', asyn
   const { page, pieces, errors } = await open('?scenario=broken-docker-stop');
   await moves(page, 0);
   assert.ok(!pieces.includes('dashboard'), pieces.join(', '));
-  await page.getByRole('combobox', { name: 'Algorithm' }).selectOption('prometheus');
+  await switchSystem(page, 'prometheus');
   await page.getByRole('textbox', { name: 'PromQL query' }).waitFor();
   assert.ok(pieces.includes('dashboard'), pieces.join(', '));
   errors.none();
@@ -132,13 +139,13 @@ test('a sandboxed embed on another origin fetches what its scenario needs', asyn
 
 test('a part that cannot be fetched is a sentence, and is fetched the next time', async () => {
   const { page } = await open('');
-  await page.route(/_consistent_hashing\.wasm/, (route) => route.abort());
-  await page.locator('[data-pattern=sharding]').click();
+  await page.route(/_ring\.wasm/, (route) => route.abort());
+  await switchSystem(page, 'ring');
   await page.getByText('Part of netsplit failed to load.').waitFor();
-  assert.equal(await page.locator('[data-pattern=leader_election]').getAttribute('aria-selected'), 'true');
-  await page.unroute(/_consistent_hashing\.wasm/);
-  await page.locator('[data-pattern=sharding]').click();
-  await page.locator('[data-pattern=sharding][aria-selected=true]').waitFor();
+  assert.equal(await page.locator('.run-bar .sub').innerText(), 'Raft');
+  await page.keyboard.press('Escape');
+  await page.unroute(/_ring\.wasm/);
+  await switchTo(page, 'ring');
 });
 
 test('a page whose system cannot be fetched says so', async () => {
@@ -159,9 +166,8 @@ test('what nobody has brought is fetched at the last moment', async () => {
   await page.goto(site.server.url);
   await ready(page);
   await moves(page);
-  await page.locator('[data-pattern=sharding]').click();
-  await page.locator('[data-pattern=sharding][aria-selected=true]').waitFor();
+  await switchTo(page, 'ring');
   await moves(page);
   const late = errors.heard.map((line) => /part (\w+) was not preloaded/.exec(line)?.[1]);
-  assert.deepEqual(once(late), ['consistent_hashing', 'raft', 'shared']);
+  assert.deepEqual(once(late), ['raft', 'ring', 'shared']);
 });

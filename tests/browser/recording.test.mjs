@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { CLI, fileChooser, shot, skip, suite } from './support.mjs';
+import { expandTimeline } from './workbench.mjs';
 
 const site = suite();
 
@@ -40,7 +41,7 @@ async function openFile(page, buffer) {
   await chooser.setFiles({ name: 'recording.jsonl', mimeType: 'application/octet-stream', buffer });
 }
 
-test('a recording replays with the same hash and verdict, and refuses changes', async () => {
+test('a recording replays with the same hash and verdict, and offers no changes', async () => {
   const { report, recording } = await record();
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
   await openFile(page, recording.subarray(0, -10));
@@ -50,12 +51,18 @@ test('a recording replays with the same hash and verdict, and refuses changes', 
   await page.getByRole('heading', { name: 'unique-ids: recorded run' }).first().waitFor();
   await page.locator(`[data-hash="${report.trace_hash}"]`).waitFor({ state: 'attached' });
   await page.getByText('<b>generate</b>').last().waitFor();
+  await page.locator('.status-summary').click();
   await page.getByText(report.failures[0].sentence).first().waitFor();
+  await page.keyboard.press('Escape');
 
-  await page.locator('button.fork').click();
+  await expandTimeline(page);
+  await page.locator('.run-bar .sub').click();
+  assert.deepEqual(await page.locator('.menu .mi:visible').allInnerTexts(), ['About this model']);
+  await page.keyboard.press('Escape');
+  const changes = /^(Share|Compare|Try to break it|Branch|Undo|All settings|Partition)/;
+  assert.deepEqual(await page.getByRole('button', { name: changes }).allInnerTexts(), []);
+  await page.keyboard.press('f');
   await page.getByText('it can only be replayed').first().waitFor();
-  await page.getByRole('button', { name: 'Share' }).click();
-  await page.getByText('does not fit in a link').first().waitFor();
 
   await page.getByRole('button', { name: 'Show why' }).first().click();
   await page.locator('.chain li').filter({ hasText: 'generate' }).first().waitFor();

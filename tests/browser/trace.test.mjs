@@ -6,6 +6,7 @@ import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { linkTo } from './links.mjs';
 import { shot, story, suite } from './support.mjs';
+import { expandTimeline } from './workbench.mjs';
 
 const site = suite();
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
@@ -30,6 +31,7 @@ const flaggedDot = (page) => page.locator('.build-requests .flagged[d^=M]').eval
 
 test('a dot in the timeline opens its trace, from which any other request can be reached', async () => {
   const { page, errors } = await site.open(ORDERS, STILL);
+  await expandTimeline(page);
   await page.mouse.click(...await flaggedDot(page));
   await headline(page, /customers were charged twice/);
   await page.locator('.build-waterfall').getByText('Checkout gives up here').first().waitFor();
@@ -59,6 +61,7 @@ test('a request can be followed into the replication of its database, where a me
   const db = { name: 'db', title: 'PostgreSQL', system: 'postgresql', nodes: 3 };
   const view = { cursor: { time: '3s', events: 0 } };
   const { page, errors } = await site.open(linkTo({ version: 1, duration: '5s', systems: [users, checkout, db], view }), STILL);
+  await expandTimeline(page);
   await button(page, 'Trace the request nearest to the playhead').press('Enter');
   await button(page, 'Previous request').click();
   await page.locator('.build-waterfall').getByRole('button', { name: 'PostgreSQL' }).click();
@@ -98,8 +101,12 @@ test('a fix forks the run, and the fork can be kept and undone', async () => {
   errors.none();
 });
 
-test('a phone traces a request by tapping its dot', async () => {
+test('a phone traces a request from the tool row, or by tapping its dot', async () => {
   const { page, errors } = await site.open(ORDERS, PHONE);
+  await button(page, 'Trace a request').tap();
+  await page.locator('.build-waterfall').waitFor();
+  await page.keyboard.press('Escape');
+  await expandTimeline(page);
   await page.touchscreen.tap(...await flaggedDot(page));
   await headline(page, /customers were charged twice/);
   assert.ok(await page.locator('.build-trace').evaluate((trace) => trace.scrollWidth <= trace.clientWidth));

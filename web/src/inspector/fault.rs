@@ -25,7 +25,8 @@ pub fn view(run: &Run, dispatch: &Callback<Msg>, index: usize) -> El {
     let is_active = (block.from..block.to).contains(&run.panels.now);
     let decl = run.catalog.fault(&block.kind);
     // Randomly generated (chaos) faults are not listed in the scenario, so they cannot be edited.
-    let editable = run.session.as_ref().and_then(|session| session.fault(index)).zip(decl);
+    let session = run.session.as_ref().filter(|_| !run.is_recording());
+    let editable = session.and_then(|session| session.fault(index)).zip(decl);
 
     let timing = match &editable {
         Some((fault, decl)) => fragment()
@@ -51,7 +52,7 @@ pub fn view(run: &Run, dispatch: &Callback<Msg>, index: usize) -> El {
             .child(el("div").class("acts").child(heal_button).child(remove_button))
             .child(el("p").class("hint").child(raw_message("fault-about")))
     } else {
-        el("p").class("hint").child(raw_message("inspector-chaos"))
+        el("p").class("hint").child(session.map_or("", |_| raw_message("inspector-chaos")))
     };
     let status = if is_active { raw_message("fault-active") } else { raw_message("fault-over") };
     let section = el("section")

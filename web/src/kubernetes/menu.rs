@@ -40,7 +40,10 @@ pub(super) fn button(page: &Page<'_>) -> Option<El> {
 pub(super) fn items(page: &Page<'_>) -> Option<El> {
     let Page { state, run, ui, dispatch } = *page;
     let command = |kind: &'static str, icon_id, label_id, subcommand: &'static str, msg: Msg| {
-        let label = fragment().child(raw_message(label_id)).child(" ").child(el("em").child(subcommand));
+        let label = fragment()
+            .child(raw_message(label_id))
+            .child(" ")
+            .child(el("em").child(format!("kubectl {subcommand}")));
         ui.allows(kind).then(|| item(icon_id, label).attr("data-command", kind).emit_on_click(dispatch, msg))
     };
     let forms = COMMANDS.into_iter().filter_map(|(panel, kind, icon_id, label_id, subcommand)| {

@@ -146,6 +146,8 @@ pub fn update_stage(stage: &mut StageState, cx: &mut Context, msg: StageMsg) {
             // An embed's instructions are in its tool row.
             if stage.partition.is_some() && cx.ui.mode == Mode::Embed {
                 cx.ui.drawer = Drawer::Faults;
+            } else if stage.partition.is_some() && cx.ui.drawer == Drawer::Rail {
+                cx.ui.drawer = Drawer::Closed;
             }
         }
     }
