@@ -78,9 +78,10 @@ const cutOff = async (page, keys, names) => {
 /** Breaks something, mends it, or has servers come and go: in the menu of a node, or in the tool row. */
 const does = async (page, keys, { kind, node, link, groups, replicas, host }) => {
   const press = hand(page, keys);
-  const kubectl = page.locator('.kubectl', { has: page.locator(`[data-tool=${kind}]`) });
-  if (await kubectl.count()) {
-    await press(kubectl.locator(`[data-tool=${kind}]`));
+  if (['scale', 'set_image', 'rollout_undo', 'rollout_restart', 'drain_node', 'delete_pod'].includes(kind)) {
+    const kubectl = page.locator('.kubectl');
+    await press(page.locator('.kubectl-open'));
+    await press(page.locator(`.menu [data-command=${kind}]`));
     if (replicas) await kubectl.getByLabel('Replicas').fill(String(replicas));
     await press(kubectl.getByRole('button', { name: 'Run', exact: true }));
     return;

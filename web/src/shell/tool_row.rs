@@ -42,7 +42,7 @@ pub fn tool_row(
             .then(|| button(icon_id, label_id, msg).attr("data-tool", kind))
     };
     let is_embed = ui.mode == Mode::Embed;
-    let is_recording = run.scenario.system.recording().is_some();
+    let is_recording = run.is_recording();
     let settings = match partition {
         Some(tool) => partition_instructions(tool, &run.frame, dispatch),
         None if ui.offers_settings() && !is_recording => fragment()
@@ -83,6 +83,7 @@ fn map_hint(run: &Run, ui: &Ui) -> Option<El> {
     match &ui.lesson {
         Some(_) if is_hint_in_panel(ui) => None,
         Some(active) => fault_hint(run, ui, active),
-        None => ui.options.editable.then(|| el("p").class("tool-hint").child(raw_message("tools-hint"))),
+        None => (ui.options.editable && !run.is_recording())
+            .then(|| el("p").class("tool-hint").child(raw_message("tools-hint"))),
     }
 }
