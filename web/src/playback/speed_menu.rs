@@ -31,7 +31,7 @@ pub fn speed_menu(run: &Run, dispatch: &Callback<Msg>) -> Option<MenuBody> {
     let choice = |is_chosen: bool, label: El, msg: PlaybackMsg| {
         let dispatch = dispatch.clone();
         radio_item(is_chosen, label).on_click(Callback::from(move |_| {
-            dispatch.emit(msg.clone().into());
+            dispatch.emit(msg.into());
             dispatch.emit(ShellMsg::CloseMenu.into());
         }))
     };
