@@ -2,32 +2,31 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { clickNode, suite } from './support.mjs';
+import { suite } from './support.mjs';
+import { choose, inspect, openDetails } from './workbench.mjs';
 
 const site = suite();
 const SPARK = '?scenario=spark-four-hosts&story=0&autoplay=0';
 
-const node = (page, name) => page.locator(`.nodes button[data-name=${name}]`);
-
-test('an executor can be killed from the palette and from the inspector', async () => {
+test('an executor can be killed from its host\'s menu and from the inspector', async () => {
   const { page, errors } = await site.open(SPARK);
   const inspector = page.locator('.ins');
-  await clickNode(node(page, 'driver1'));
+  await inspect(page, 'driver1');
   assert.ok(await inspector.getByRole('button', { name: 'Submit the job again' }).isDisabled());
   assert.equal(await inspector.getByRole('button', { name: 'Kill the executor' }).count(), 0);
-  await clickNode(node(page, 'host1'));
+  await inspect(page, 'host1');
   await inspector.getByRole('button', { name: 'Kill the executor' }).click();
   await inspector.getByText('0 tasks').first().waitFor();
-  await clickNode(node(page, 'host2'));
+  await inspect(page, 'host2');
   await inspector.getByText('1 task', { exact: true }).first().waitFor();
-  await page.locator('.palette').getByRole('button', { name: 'Kill the executor' }).click();
-  await clickNode(node(page, 'host2'));
+  await choose(page, 'host2', 'Kill the executor');
   await inspector.getByText('0 tasks').first().waitFor();
   errors.none();
 });
 
 test('the dashboard of a system without clients does not query requests', async () => {
   const { page, errors } = await site.open(SPARK);
+  await openDetails(page, 'Dashboard');
   await page.locator('.dashboard-add').click();
   assert.equal(await page.locator('.dashboard textarea').first().inputValue(), 'sum(up)');
   assert.equal(await page.locator('.query-examples select > option[value*=http_request]').count(), 0);

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { drawn, ready, shot, suite } from './support.mjs';
+import { expandTimeline, inspect, menuItem } from './workbench.mjs';
 
 const site = suite();
 const LAPTOP = { viewport: { width: 1366, height: 768 } };
@@ -33,21 +34,31 @@ async function expectCrashed(page, servers) {
 /** Waits for a partition that has these nodes on one side. */
 async function expectCutOff(page, servers) {
   await page.getByRole('group', { name: /partitioned/i }).waitFor();
+  await expandTimeline(page);
   await page.getByRole('button', { name: new RegExp(`^Fault: .*${servers.join(' ')}`) }).first().waitFor();
 }
 
-for (const [action, tool, menuItem, expect] of [
+test('while partitioning, one click cuts off a whole rack and ends the mode', async () => {
+  const { page, errors } = await site.open(RACKS, LAPTOP);
+  await page.getByRole('button', { name: 'Partition the network' }).click();
+  const { button, servers } = await firstRack(page);
+  await page.mouse.click(...await centerOf(button));
+  await expectCutOff(page, servers);
+  assert.equal(await page.locator('.aimbar').count(), 0);
+  errors.none();
+});
+
+for (const [action, kind, label, expect] of [
   ['crashes', 'crash', 'Crash', expectCrashed],
-  ['cuts off', 'partition', 'Isolate from the rest', expectCutOff],
+  ['cuts off', 'partition', 'Isolate', expectCutOff],
 ]) {
-  test(`one click ${action} a whole rack`, async () => {
+  test(`a box's menu ${action} a whole rack`, async () => {
     const { page, errors } = await site.open(RACKS, LAPTOP);
-    await page.locator(`.palette [data-tool=${tool}]`).click();
-    await drawn(page);
     const { button, servers } = await firstRack(page);
     await page.mouse.click(...await centerOf(button));
+    await menuItem(page, label).click();
     await expect(page, servers);
-    await shot(page, `rack-${tool}`);
+    await shot(page, `rack-${kind}`);
     errors.none();
   });
 
@@ -55,8 +66,8 @@ for (const [action, tool, menuItem, expect] of [
     const { page, errors } = await site.open(RACKS, LAPTOP);
     const { button, servers } = await firstRack(page);
     await button.press('Enter');
-    await page.locator('[role=menuitem]:focus').waitFor();
-    const item = page.getByRole('menuitem', { name: menuItem, exact: true });
+    await page.locator('.menu:focus').waitFor();
+    const item = menuItem(page, label);
     for (let step = 0; step < 20 && !await item.evaluate((element) => element === document.activeElement); step += 1) {
       await page.keyboard.press('ArrowDown');
     }
@@ -98,7 +109,7 @@ test('the board folds away and leaves its counters, and the list chooses another
   await page.getByRole('button', { name: 'Board', expanded: true }).click();
   await page.locator('.stage[data-board=""]').waitFor();
   assert.equal(await page.locator('.divider').count(), 0);
-  assert.ok(await page.locator('.board-bar .counter').first().isVisible());
+  assert.ok(await page.locator('.verdict .counter').first().isVisible());
 
   await page.getByRole('combobox', { name: 'Board to show' }).selectOption('logs');
   await page.locator('.stage[data-board=logs]').waitFor();
@@ -111,7 +122,7 @@ test('the board folds away and leaves its counters, and the list chooses another
 test('a selected node is the spotlight', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0', LAPTOP);
   await page.locator('.stage[data-subjects=""]').waitFor();
-  await page.locator('.nodes [data-name=n3]').press('Enter');
+  await inspect(page, 'n3');
   await page.locator('.stage[data-subjects=n3][data-missing-subjects=""]').waitFor();
   await shot(page, 'selection');
   await page.keyboard.press('Escape');

@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { firstOrAll } from './slow.mjs';
 import { ready, shot, suite } from './support.mjs';
+import { inspect, openDetails } from './workbench.mjs';
 
 const site = suite();
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
@@ -27,7 +28,7 @@ const play = async (page) => {
 
 test('at an instant, on an event, on a number, on a fact: playing stops there, and goes on beyond', async () => {
   const { page, errors } = await site.open(RAFT);
-  await page.getByRole('tab', { name: 'Events' }).click();
+  await openDetails(page, 'Events');
   await list(page).getByRole('button', { name: /^Breakpoints/ }).click();
   const form = list(page).getByRole('group', { name: 'Breakpoint settings' });
   await form.getByRole('textbox', { name: 'Pause at' }).fill('4.25');
@@ -124,14 +125,14 @@ test('they travel in the link, on or off, and stop the run where it is opened', 
   const here = await said(page);
   assert.equal(here.length, 4);
   assert.match(here[1], /^false .*Vote arrives$/);
-  await page.getByRole('banner').getByRole('button', { name: 'Share' }).click();
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
   const link = await page.getByRole('dialog').locator('input, textarea').first().inputValue();
   await page.keyboard.press('Escape');
   const there = await site.page();
   await there.page.goto(link);
   await ready(there.page);
   await there.page.waitForFunction(() => document.querySelectorAll('.brk').length > 0);
-  await there.page.getByRole('tab', { name: 'Events' }).click();
+  await openDetails(there.page, 'Events');
   await list(there.page).getByRole('button', { name: /^Breakpoints/ }).click();
   assert.deepEqual(await said(there.page), here);
   await play(there.page);
@@ -142,7 +143,7 @@ test('they travel in the link, on or off, and stop the run where it is opened', 
 
 test('with reduced motion as well, and on a phone', async () => {
   const { page, errors } = await site.open(RAFT, { ...PHONE, reducedMotion: 'reduce' });
-  await page.getByRole('navigation', { name: 'Panels' }).getByRole('button', { name: 'Events' }).tap();
+  await openDetails(page, 'Events');
   await list(page).getByRole('button', { name: /^Breakpoints/ }).tap();
   const at = ((await now(page)) + 5_000_000) / 1e9;
   await list(page).getByRole('textbox', { name: 'Pause at' }).fill(String(at));
@@ -150,7 +151,7 @@ test('with reduced motion as well, and on a phone', async () => {
   await shot(page, 'breakpoints-phone');
   await audit(page, 'phone');
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth), 0);
-  await page.getByRole('navigation', { name: 'Panels' }).getByRole('button', { name: 'Map' }).tap();
+  await page.locator('.drawer-close').tap();
   const before = await now(page);
   await page.getByRole('button', { name: 'Play', exact: true }).tap();
   await goes(page, before);
@@ -179,13 +180,11 @@ for (const by of firstOrAll(['pointer', 'keys'])) {
     await play(page);
     const said = await page.getByRole('alert').first().innerText();
     const node = /: (n\d): state becomes Candidate/.exec(said)[1];
-    const button = page.locator(`.nodes [data-name=${node}]`);
     if (by === 'pointer') {
-      const box = await button.boundingBox();
-      await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
+      await inspect(page, node);
     } else {
-      await button.focus();
-      await page.keyboard.press('Enter');
+      await page.locator(`.nodes [data-name=${node}]`).press('Enter');
+      await page.locator('.menu').press('Enter');
     }
     const panel = page.getByRole('tabpanel', { name: 'Inspector' });
     await panel.getByRole('heading', { name: /^Last event/ }).waitFor();

@@ -9,6 +9,7 @@ import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { firstOrAll } from './slow.mjs';
 import { CLI, shot, suite } from './support.mjs';
+import { openDetails } from './workbench.mjs';
 
 const site = suite();
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
@@ -90,7 +91,7 @@ for (const by of firstOrAll(['pointer', 'keys'])) {
     await page.locator(`.nodes [data-name=${node}][aria-pressed=true]`).waitFor({ state: 'attached' });
     const event = Number(/event (\d+)/.exec(await list(page).locator('[aria-selected=true]').innerText())[1]);
     const moment = await now(page);
-    if (by === 'pointer') await page.getByRole('tab', { name: 'Space-time' }).click();
+    if (by === 'pointer') await page.getByRole('tab', { name: 'Diagram' }).click();
     else {
       await page.evaluate(() => document.activeElement.blur());
       await page.keyboard.press('4');
@@ -109,7 +110,7 @@ for (const by of firstOrAll(['pointer', 'keys'])) {
 
 test('on a phone', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0', PHONE);
-  await page.getByRole('navigation', { name: 'Panels' }).getByRole('button', { name: 'Events' }).tap();
+  await openDetails(page, 'Events');
   const box = await page.getByRole('searchbox', { name: 'Search events' }).boundingBox();
   assert.ok(box.height >= 40, `${box.height} px`);
   await list(page).getByRole('option').first().tap();

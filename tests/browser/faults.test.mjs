@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { test } from 'node:test';
 import { CLI, shot, skip, suite } from './support.mjs';
+import { choose, expandTimeline, menuItem, nodeMenu, openDetails, openSettings, runMenu } from './workbench.mjs';
 
 const site = suite();
 
@@ -22,6 +23,7 @@ const timesAre = async (page, check, why) => {
 
 test('a block is moved and stretched by the pointer, and undone to the very hash', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
+  await expandTimeline(page);
   await skip(page, 40);
   await page.waitForFunction(() => Number(document.querySelector('[data-time]').dataset.time) >= 5.9e9);
   const first = await times(page);
@@ -55,6 +57,7 @@ test('a block is moved and stretched by the pointer, and undone to the very hash
 
 test('by keys: moved, stretched, looked into, edited and taken out', async () => {
   const { page, errors } = await site.open('?scenario=slow-backend&autoplay=0');
+  await expandTimeline(page);
   const first = await times(page);
   await block(page).focus();
   await page.keyboard.press('ArrowRight');
@@ -83,9 +86,8 @@ test('by keys: moved, stretched, looked into, edited and taken out', async () =>
   errors.none();
 });
 
-test('servers join and leave by the tools of the stage, and what does nothing here says so', async () => {
+test('servers join and leave from a node\'s menu, and faults without an effect are only in the dialog, with a warning', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
-  const tools = page.getByRole('toolbar', { name: 'Fault tools' });
   const time = () => page.locator('[data-time]').first().getAttribute('data-time').then(Number);
   const on = async (seconds) => {
     const goal = await time() + seconds * 1e9;
@@ -93,31 +95,33 @@ test('servers join and leave by the tools of the stage, and what does nothing he
     while (await time() < goal) await page.keyboard.press('Shift+ArrowRight');
   };
   assert.equal(await page.locator('.nodes [data-name=n6]').count(), 0);
-  await tools.getByRole('button', { name: 'Add a server' }).click();
+  await choose(page, 'n1', 'Add a server');
   await on(0.5);
   await page.locator('.nodes [data-name=n6]').waitFor();
-  await tools.getByRole('button', { name: 'Remove server' }).click();
-  await page.getByText('Select a node.').waitFor();
-  await page.locator('.nodes [data-name=n5]').press('Enter');
+  await choose(page, 'n5', 'Remove server');
   await on(1);
-  await page.getByRole('tab', { name: 'Events' }).click();
-  await page.getByText(/^Remove server n5$/).first().waitFor();
+  await openDetails(page, 'Events');
+  await page.getByRole('tabpanel').getByText(/^Remove server n5$/).first().waitFor();
 
   // Nobody reads a wall clock in Raft, and its clients wait for their answers.
-  assert.match(await page.locator('[data-tool=clock_offset]').getAttribute('aria-description'), /^This fault has no effect here\./);
-  assert.equal(await page.locator('[data-tool=crash]').getAttribute('aria-description'), null);
-  await tools.getByRole('button', { name: 'More' }).click();
+  await choose(page, 'n1', 'More faults');
+  await menuItem(page, 'Clock drift').waitFor();
+  assert.equal(await page.locator('[data-tool=clock_offset]').count(), 0);
+  await menuItem(page, 'All faults').click();
   await page.locator('[data-kind=traffic_spike]').click();
   const dialog = page.getByRole('dialog');
   await dialog.getByText(/^This fault has no effect here\. These clients wait/).waitFor();
   await dialog.getByRole('button', { name: 'Inject now' }).click();
   // It is not in force: at most the story's own partition is.
-  await page.getByRole('region', { name: 'Verdict' }).getByTitle(/^(No active faults|Partitioned for .*)$/).waitFor();
+  await page.locator('.toast').getByText(/Traffic spike/).waitFor();
+  assert.match(await page.locator('.status-faults').innerText(), /^(No active faults.*|[^.]* cut off from [^.]*)$/);
 
   // Where none can join, the field for their number says why.
-  await page.locator('[data-pattern=replication]').click();
+  await runMenu(page, 'Switch system', 'Single leader');
+  await openSettings(page);
   await page.getByText(/so none can join during a run\.$/).waitFor();
-  assert.equal(await tools.getByRole('button', { name: /^(Add|Remove)/ }).count(), 0);
+  await nodeMenu(page, 'n1');
+  assert.equal(await page.getByRole('menuitem', { name: /^(Add|Remove)/ }).count(), 0);
   errors.none();
 });
 
@@ -128,9 +132,8 @@ const linkTo = (scenario) => {
 
 test('after a power cut HDFS asks for a failover, and the button performs it', async () => {
   const { page, errors } = await site.open(linkTo({ system: 'hdfs', duration: '20s' }));
-  await page.locator('.palette').getByRole('button', { name: /^Power cut/ }).click();
-  await page.locator('.nodes [data-name=nn1]').press('Enter');
-  assert.match(await block(page).getAttribute('aria-label'), /Power cut nn1/);
+  await choose(page, 'nn1', 'Power cut');
+  await page.locator('.toast').getByText('Power cut nn1').waitFor();
   await skip(page, 20);
   const notice = page.locator('.notice');
   await notice.getByText(/An operator has to fail over to nn2/).waitFor();
@@ -151,7 +154,7 @@ test('a stuck system keeps its notice at the end of the run', async () => {
 test('conflicting settings get a warning, and the model says what it leaves out', async () => {
   const { page, errors } = await site.open(linkTo({ system: { algorithm: 'mongodb', params: { member: 'arbiter' } } }));
   await page.locator('.notice').getByText(/arbiter/).first().waitFor();
-  await page.getByRole('button', { name: 'About this model' }).click();
+  await runMenu(page, 'About this model');
   const dialog = page.getByRole('dialog', { name: 'About this model' });
   await dialog.getByRole('heading', { name: 'What it leaves out' }).waitFor();
   assert.match(await dialog.locator('.lead').innerText(), /MongoDB/);

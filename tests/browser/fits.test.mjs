@@ -21,9 +21,9 @@ const meet = (page, first, second) => page.evaluate(([first, second]) => {
   return a.left < b.right && a.right > b.left && a.top < b.bottom && a.bottom > b.top;
 }, [first, second]);
 
-/** Titles that the top bar has no room for. */
+/** Titles that the run's bar has no room for. */
 const untitled = (page, titles) => page.evaluate((titles) => {
-  const [title, bar] = ['.title h1', '.top'].map((selector) => document.querySelector(selector));
+  const [title, bar] = ['.title h1', '.run-bar'].map((selector) => document.querySelector(selector));
   const said = title.textContent;
   const cut = titles.filter((text) => {
     title.textContent = text;
@@ -56,8 +56,8 @@ for (const lang of ['de', 'es']) {
     test(`tools, verdict and the dialog that hands a run on have room in ${lang}: ${name}`, async () => {
       const { page, errors } = await site.open(`?scenario=minority-leader&autoplay=0&lang=${lang}`, options);
       await page.locator('.verdict b').first().waitFor();
-      assert.deepEqual(await cut(page, '.palette .tool, .verdict b span, .verdict .whole'), []);
-      await page.locator('.top nav .btn.line:has([href="#i-share"])').click();
+      assert.deepEqual(await cut(page, '.tool-row .btn, .key-settings, .setting-chip b, .run-bar .btn, .verdict :is(b, p), .ctrl .btn'), []);
+      await page.locator('.run-bar .btn.line:has([href="#i-share"])').click();
       await page.locator('.sharing [role=tab]').nth(1).click();
       await page.locator('.embedding .places').waitFor();
       assert.deepEqual(await cut(page, '.sharing .tabs, .embedding, .embedding .seg button'), []);

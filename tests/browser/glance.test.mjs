@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { firstOrAll, slowTest } from './slow.mjs';
 import { shot, skip, suite } from './support.mjs';
+import { expandTimeline, openDetails, runMenu } from './workbench.mjs';
 
 const site = suite();
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
@@ -46,32 +47,33 @@ const playhead = (page) => page.evaluate(() => {
   return inked.length && left + (inked[0] + inked.at(-1) + 1) / 2 * width / canvas.width;
 });
 
-for (const [name, options, inside] of firstOrAll([['desktop', {}, '.side'], ['laptop', LAPTOP, '.side'], ['phone', PHONE, '.main']])) {
+for (const [name, options] of firstOrAll([['desktop', {}], ['laptop', LAPTOP], ['phone', PHONE]])) {
   test(`what a scenario is about covers nothing of it: ${name}`, async () => {
     const { page, errors } = await site.open('?scenario=ring-worst-order&autoplay=0', options);
     const notes = page.getByRole('note', { name: 'Notes' });
     assert.match(await notes.innerText(), /^Each node sends its ID around the ring/);
-    assert.equal(await page.locator(`${inside} .about-run`).count(), 1);
+    assert.equal(await page.locator('.main .about-run').count(), 1);
     assert.deepEqual(await covered(page, '.about-run'), []);
     assert.equal(await page.locator('.toast').count(), 0);
     const violations = await axe(page, { within: ['.about-run'] });
     assert.deepEqual(violations.map(({ id }) => id), []);
     await shot(page, `notes-${name}`);
-    if (inside === '.side') {
-      // The inspector has it as well, and not twice.
-      await page.getByRole('tab', { name: 'Inspector' }).click();
-      await page.locator('.guide').getByText('Each node sends its ID around the ring', { exact: false }).waitFor();
-      assert.equal(await notes.count(), 0);
-      await page.getByRole('tab', { name: 'Metrics' }).click();
-    }
+    // The inspector has it as well, and not twice.
+    await openDetails(page, 'Inspector');
+    await page.locator('.guide').getByText('Each node sends its ID around the ring', { exact: false }).waitFor();
+    assert.equal(await notes.count(), 0);
+    await page.locator('.drawer-close').click();
     await notes.getByRole('button', { name: 'Close the notes' }).click();
     await notes.waitFor({ state: 'detached' });
+    await runMenu(page, 'Notes on this run');
+    await notes.waitFor();
     errors.none();
   });
 }
 
 slowTest('two who believe in themselves are named, and the playhead crosses no words beside the marks', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
+  await expandTimeline(page);
   await to(page, 60);
   await page.locator('.line-area').getByText('n1, term 1 and n4, term 2', { exact: true }).waitFor();
   for (let at = 0; at < 6; at += 1) {
@@ -90,6 +92,7 @@ slowTest('two who believe in themselves are named, and the playhead crosses no w
 
 test('the playhead stands where its instant is, also when the axis has grown under it', async () => {
   const { page, errors } = await site.open('?scenario=membership&autoplay=0');
+  await expandTimeline(page);
   // The axis ends at 10 s, and soon after at 14 s.
   await to(page, 80);
   for (let at = 0; at < 3; at += 1) {
@@ -103,6 +106,7 @@ test('the playhead stands where its instant is, also when the axis has grown und
 
 test('of a lane with hundreds of bands none is missing, and of those together none hides another', async () => {
   const { page, errors } = await site.open('?scenario=duelling-proposers&autoplay=0');
+  await expandTimeline(page);
   await to(page, 130);
   const bands = await page.locator('.line-area .band').evaluateAll((all) => all.map((band) => band.getBBox().x));
   const first = await page.locator('.line-area .gridl').first().boundingBox();
@@ -119,13 +123,10 @@ for (const [name, options] of firstOrAll([['desktop', {}], ['laptop', LAPTOP]]))
     for (const [id, tenths] of [['bully-partition', 70], ['late-client-none', 180], ['minority-leader', 90]]) {
       const { page, errors } = await site.open(`?scenario=${id}&autoplay=0`, options);
       await to(page, tenths);
-      const cut = await page.locator('.verdict b > span').evaluateAll((all) => all
-        .filter((words) => words.checkVisibility() && words.scrollWidth > words.clientWidth + 1 && words.clientWidth > 0)
+      const cut = await page.locator('.status-summary b, .status-grade, .status-requests, .status-faults').evaluateAll((all) => all
+        .filter((words) => words.scrollWidth > words.clientWidth + 1 || words.scrollHeight > words.clientHeight + 1)
         .map((words) => words.textContent));
       assert.deepEqual(cut, [], id);
-      // Nor what stands under the last second's and the network's, in two lines.
-      const below = await page.locator('.verdict > div + div p > span').evaluateAll((all) => all.filter((words) => words.scrollHeight > words.clientHeight + 1).map((words) => words.textContent));
-      assert.deepEqual(below, [], id);
       errors.none();
       await page.close();
     }

@@ -12,7 +12,8 @@ test('at its end a run goes on: the time line grows, what was stays', async () =
   const longer = page.getByRole('button', { name: /^Run .+ longer/ });
   assert.equal(await longer.count(), 0);
   const end = Number(await line.getAttribute('aria-valuemax'));
-  const faults = await page.locator('button[data-fault]').count();
+  const faults = await page.locator('.strip .fblock').count();
+  assert.equal(faults, 1);
   await line.focus();
   await page.keyboard.press('End');
   await longer.waitFor({ timeout: 20_000 });
@@ -20,6 +21,6 @@ test('at its end a run goes on: the time line grows, what was stays', async () =
   await page.keyboard.press('Enter');
   await page.waitForFunction((end) => Number(document.querySelector('[role=slider]').ariaValueNow) > end, end, { timeout: 20_000 });
   assert.equal(Number(await line.getAttribute('aria-valuemax')), end * 2);
-  assert.equal(await page.locator('button[data-fault]').count(), faults);
+  assert.equal(await page.locator('.strip .fblock').count(), faults);
   errors.none();
 });

@@ -1,10 +1,11 @@
-// What can be done to a node, a link or a message: by the right button, a long press, and the menu key.
+// The menus of nodes, links, clients and messages, by mouse, keyboard and touch. board.test.mjs has those of boxes.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { slowTest } from './slow.mjs';
-import { shot, suite } from './support.mjs';
+import { clickNode, drawn, shot, suite } from './support.mjs';
+import { choose, menuItem, nodeMenu, partition } from './workbench.mjs';
 
 const site = suite();
 const AT_REST = '?scenario=minority-leader&autoplay=0';
@@ -15,34 +16,111 @@ const middle = async (page, name) => {
   return [box.x + box.width / 2, box.y + box.height / 2];
 };
 const down = (page, name) => page.waitForFunction((which) => /crashed/i.test(document.querySelector(`.nodes [data-name=${which}]`).ariaLabel), name);
+const itemNames = (page) => page.getByRole('menuitem').evaluateAll((all) =>
+  all.map((item) => item.querySelector('span').firstChild.textContent));
+const faults = (page, text) => page.locator('.status-faults').filter({ hasText: text }).waitFor({ state: 'attached' });
+const focusOn = (page, selector) => page.locator(`${selector}:focus`).waitFor();
 
-test('the right button offers what fits a node, and a link, and it happens', async () => {
+/** A point on the link from the leader to n5 where no message is. */
+async function onLink(page) {
+  await drawn(page);
+  const [a, b] = [await middle(page, 'n1'), await middle(page, 'n5')];
+  return [a[0] * 0.4 + b[0] * 0.6, a[1] * 0.4 + b[1] * 0.6];
+}
+
+test("a node's menu crashes it, then offers Restart first, and the toast undoes a fault", async () => {
   const { page, errors } = await site.open(AT_REST);
-  await page.mouse.click(...await middle(page, 'n3'), { button: 'right' });
-  const menu = page.getByRole('menu', { name: 'n3' });
-  await menu.waitFor();
+  await nodeMenu(page, 'n3');
+  await page.getByRole('menu', { name: 'Server n3' }).waitFor();
+  assert.deepEqual(await itemNames(page),
+    ['Crash', 'Power cut', 'Pause', 'Slow node', 'Add a server', 'Remove server', 'More faults', 'Inspect']);
   await shot(page, 'menu');
   assert.deepEqual(await axe(page), []);
-  await menu.getByRole('menuitem', { name: 'Crash', exact: true }).click();
+  await menuItem(page, 'Crash').click();
   await down(page, 'n3');
   assert.equal(await page.getByRole('menu').count(), 0);
-  // What is down can be brought back.
+
   await page.mouse.click(...await middle(page, 'n3'), { button: 'right' });
-  await page.getByRole('menuitem', { name: 'Restart' }).waitFor();
-  assert.equal(await page.getByRole('menuitem', { name: 'Pause' }).count(), 0);
-  await page.keyboard.press('Escape');
-  await page.getByRole('menu').waitFor({ state: 'detached' });
-  // On the line from the leader to a follower, where no message is.
-  const [a, b] = [await middle(page, 'n1'), await middle(page, 'n5')];
-  const between = [a[0] * 0.4 + b[0] * 0.6, a[1] * 0.4 + b[1] * 0.6];
-  await page.mouse.click(...between, { button: 'right' });
-  await page.getByRole('menu', { name: /Link n1 – n5/ }).waitFor();
-  await page.getByRole('menuitem', { name: 'Inspect' }).click();
-  const panel = page.getByRole('tabpanel');
+  await menuItem(page, 'Restart').waitFor();
+  const names = await itemNames(page);
+  assert.equal(names[0], 'Restart');
+  assert.deepEqual(names.filter((name) => ['Crash', 'Pause'].includes(name)), []);
+  await menuItem(page, 'Restart').click();
+  await faults(page, /^No active faults/);
+
+  await choose(page, 'n2', 'Pause');
+  await faults(page, 'n2 is paused');
+  const toast = page.locator('.toast', { hasText: 'Fault injected: Pause n2' });
+  await toast.getByRole('button', { name: 'Undo' }).click();
+  await faults(page, /^No active faults/);
+  errors.none();
+});
+
+test("a link's menu cuts it, then offers Heal first, and leads to the inspector", async () => {
+  const { page, errors } = await site.open(AT_REST);
+  await page.mouse.click(...await onLink(page));
+  await page.getByRole('menu', { name: 'Link n1 – n5' }).waitFor();
+  assert.deepEqual(await itemNames(page), ['Cut link', 'Message loss', 'Latency', 'More faults', 'Inspect']);
+  await menuItem(page, 'Cut link').click();
+  await faults(page, /^A link is cut.*n1.*n5/);
+  await nodeMenu(page, 'n5');
+  assert.equal((await itemNames(page))[0], 'Heal');
+  await menuItem(page, 'Heal').click();
+  await faults(page, /^No active faults/);
+
+  await page.mouse.click(...await onLink(page), { button: 'right' });
+  await menuItem(page, 'Inspect').click();
+  const panel = page.getByRole('tabpanel', { name: 'Inspector' });
   await panel.getByText('n1 to n5').waitFor();
-  await panel.getByRole('button', { name: 'Cut', exact: false }).first().click();
-  await panel.getByText(/cut/).first().waitFor();
+  // The key acts on the selected link.
+  await page.keyboard.press('l');
+  await faults(page, /^Messages are being lost.*n1.*n5/);
+  await panel.getByRole('button', { name: 'Cut link' }).click();
+  await panel.getByText(/messages?, .*cut/).first().waitFor();
   await shot(page, 'link');
+  errors.none();
+});
+
+test('More faults lists the other ends for a link fault, and Back returns to the first page', async () => {
+  const { page, errors } = await site.open(AT_REST);
+  await choose(page, 'n3', 'More faults');
+  assert.deepEqual(await page.locator('.menu-group').allTextContents(), ['Disk', 'Clock', 'Network']);
+  assert.deepEqual(await axe(page, { within: ['.menu'] }), []);
+  for (const name of ['Back', 'More faults', 'One-way cut']) await menuItem(page, name).click();
+  const peers = ['n1', 'n2', 'n4', 'n5', 'c1', 'c2', 'c3', 'c4'].map((name) => `n3 to ${name}`);
+  assert.deepEqual(await itemNames(page), ['Back', ...peers, 'All links of n3']);
+  await menuItem(page, 'n3 to n1').click();
+  await faults(page, /^A link is cut in one direction.*n3.*n1/);
+  await choose(page, 'n2', 'More faults', 'Isolate');
+  await faults(page, 'n2 is cut off from n1, n3, n4 and n5');
+  errors.none();
+});
+
+test("a client's menu starts with the faults of the traffic", async () => {
+  const { page, errors } = await site.open('?scenario=slow-backend&autoplay=0');
+  await nodeMenu(page, 'c1');
+  assert.equal((await itemNames(page))[0], 'Traffic spike');
+  await menuItem(page, 'Traffic spike').click();
+  await faults(page, 'There is a traffic spike');
+  await choose(page, 'c1', 'Heal');
+  await page.locator('.status-faults').filter({ hasNotText: 'traffic spike' }).waitFor();
+  errors.none();
+});
+
+test('a partition of picked nodes ends the mode, and Escape cancels it', async () => {
+  const { page, errors } = await site.open(AT_REST);
+  await page.keyboard.press('p');
+  await clickNode(node(page, 'n4'));
+  await page.locator('.nodes [data-name=n4][aria-pressed=true]').waitFor();
+  assert.equal(await page.getByRole('menu').count(), 0);
+  await page.keyboard.press('Escape');
+  await page.locator('.aimbar').waitFor({ state: 'detached' });
+  await partition(page, 'n2', 'n3');
+  await faults(page, 'n2 and n3 are cut off from n1, n4 and n5');
+  assert.equal(await page.locator('.aimbar').count(), 0);
+  await focusOn(page, '[data-tool=partition]');
+  await choose(page, 'n2', 'Heal');
+  await faults(page, /^No active faults/);
   errors.none();
 });
 
@@ -63,7 +141,7 @@ slowTest('a message on its way is dropped by its menu', async () => {
     const length = Math.hypot(end[0] - leader[0], end[1] - leader[1]);
     for (let way = 45; way < length - 45; way += 6) {
       const share = way / length;
-      await page.mouse.click(leader[0] + (end[0] - leader[0]) * share, leader[1] + (end[1] - leader[1]) * share, { button: 'right' });
+      await page.mouse.click(leader[0] + (end[0] - leader[0]) * share, leader[1] + (end[1] - leader[1]) * share);
       if (await drop.count()) return true;
       await page.keyboard.press('Escape');
     }
@@ -73,37 +151,58 @@ slowTest('a message on its way is dropped by its menu', async () => {
   for (const name of ['c3', 'c1', 'c2', 'c4', 'n2', 'n3', 'n4', 'n5']) found ||= await along(name);
   assert.ok(found, 'no message anywhere on a link of the leader');
   await drop.click();
-  await page.getByRole('button', { name: /^Fault: Drop/ }).waitFor();
+  await page.locator('.toast').getByText(/^Fault injected: Drop/).waitFor();
   errors.none();
 });
 
-test('the menu key opens it on the node in focus; arrows walk, Escape gives the focus back', async () => {
+test('Enter and the menu key open the menu, arrows move in it, and the focus returns to the node', async () => {
   const { page, errors } = await site.open(AT_REST);
-  await node(page, 'n2').focus();
-  await page.keyboard.press('Shift+F10');
-  await page.getByRole('menu', { name: 'n2' }).waitFor();
-  await page.waitForFunction(() => document.activeElement.textContent === 'Inspect');
-  await page.keyboard.press('ArrowDown');
-  await page.waitForFunction(() => document.activeElement.matches('[role=menuitem]') && document.activeElement.textContent !== 'Inspect');
+  await node(page, 'n2').press('Shift+F10');
+  await page.getByRole('menu', { name: 'Server n2' }).waitFor();
+  await focusOn(page, '.menu');
+  for (const [key, item] of [['ArrowDown', 'Crash'], ['ArrowDown', 'Power cut'], ['End', 'Inspect'], ['ArrowDown', 'Crash']]) {
+    await page.keyboard.press(key);
+    await focusOn(page, `.mi:has-text("${item}")`);
+  }
   await page.keyboard.press('Escape');
-  await page.waitForFunction(() => document.activeElement.dataset.name === 'n2');
-  await page.keyboard.press('Shift+F10');
-  await page.waitForFunction(() => document.activeElement.textContent === 'Inspect');
-  await page.getByRole('menuitem', { name: 'Crash', exact: true }).focus();
+  await focusOn(page, '[data-name=n2]');
+  await page.keyboard.press('Enter');
+  await focusOn(page, '.menu');
+  await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
   await down(page, 'n2');
+  await focusOn(page, '[data-name=n2]');
   errors.none();
 });
 
-test('a finger that rests on a node opens it', async () => {
+test('a fault key acts in the open menu or on the focused node, and otherwise asks for a target', async () => {
+  const { page, errors } = await site.open(AT_REST);
+  await page.keyboard.press('c');
+  await page.locator('.toast').getByText('Select a node or a link first').waitFor();
+  await nodeMenu(page, 'n4');
+  await page.keyboard.press('s');
+  await faults(page, /^n4 is slow$/);
+  await node(page, 'n2').press('z');
+  await faults(page, 'n2 is paused');
+  await page.keyboard.press('r');
+  await faults(page, /^n4 is slow$/);
+  // A link fault needs the other end.
+  await page.keyboard.press('x');
+  await menuItem(page, 'n2 to n1').click();
+  await faults(page, /A link is cut.*n2/);
+  errors.none();
+});
+
+test('a tap opens the menu of a node or a link as a bottom sheet', async () => {
   const { page, errors } = await site.open(AT_REST, { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
-  const [x, y] = await middle(page, 'n5');
-  const session = await page.context().newCDPSession(page);
-  await session.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x, y, id: 0 }] });
-  await page.getByRole('menu', { name: 'n5' }).waitFor();
-  await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  await page.touchscreen.tap(...await onLink(page));
+  await page.getByRole('dialog', { name: 'Link n1 – n5' }).getByRole('button', { name: 'Close' }).tap();
+  await page.touchscreen.tap(...await middle(page, 'n5'));
+  await page.getByRole('menu', { name: 'Server n5' }).waitFor();
   await shot(page, 'menu-phone');
-  await page.getByRole('menuitem', { name: 'Crash', exact: true }).tap();
+  const heights = await page.getByRole('menuitem').evaluateAll((all) => all.map((item) => item.offsetHeight));
+  assert.ok(Math.min(...heights) >= 44, heights.join());
+  await menuItem(page, 'Crash').tap();
   await down(page, 'n5');
   errors.none();
 });

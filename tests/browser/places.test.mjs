@@ -9,7 +9,7 @@ const site = suite();
 
 /** Names of nodes of which some part lies under one of these. */
 const covered = (page) => page.evaluate(() => {
-  const over = [...document.querySelectorAll('.legend,.palette,.toast,.aimbar,.look')].filter((one) => one.checkVisibility());
+  const over = [...document.querySelectorAll('.legend,.tool-row,.toast,.look')].filter((one) => one.checkVisibility());
   const boxes = over.map((one) => one.getBoundingClientRect()).filter((box) => box.width > 0);
   const meets = (a, b) => a.left < b.right && a.right > b.left && a.top < b.bottom && a.bottom > b.top;
   return [...document.querySelectorAll('.nodes button')].filter((node) => boxes.some((box) => meets(node.getBoundingClientRect(), box))).map((node) => node.dataset.name);
@@ -31,7 +31,7 @@ for (const [width, height] of firstOrAll(SIZES)) {
     if (width >= 1024) {
       await page.keyboard.press('p');
       await page.locator('.aimbar').waitFor();
-      await clear(page, 'an armed tool');
+      await clear(page, 'the instructions for a partition');
       await page.keyboard.press('Escape');
       await page.keyboard.press('f');
       await page.locator('.toast').waitFor();

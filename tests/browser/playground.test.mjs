@@ -7,6 +7,7 @@ import test from 'node:test';
 import { promisify } from 'node:util';
 import { slowTest } from './slow.mjs';
 import { CLI, SOAK, shot, suite } from './support.mjs';
+import { choose, expandTimeline, menuItem, nodeMenu, openDetails, openSettings, runMenu } from './workbench.mjs';
 
 const site = suite();
 const run = promisify(execFile);
@@ -55,14 +56,7 @@ async function moves(page, name) {
   }
 }
 
-/** Clicks a node on the stage; its button is there for the keyboard, the canvas hears the pointer. */
-const click = async (page, name) => {
-  const box = await node(page, name).boundingBox();
-  await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
-};
-
 const node = (page, name) => page.locator(`.nodes button[data-name="${name}"]`);
-const tool = (page, kind) => page.locator(`.palette button[data-tool="${kind}"]`);
 
 /** Opens the share dialog and reads the link and the trace hash from it. */
 const shared = async (page) => {
@@ -82,26 +76,28 @@ const toEnd = async (page) => {
   await page.getByText('end of the run').waitFor({ timeout: 60_000 });
 };
 
-for (const [tab, first, algorithms] of PATTERNS) {
-  test(`${tab}: algorithms run, move and answer`, async () => {
+for (const [pattern, first, algorithms] of PATTERNS) {
+  test(`${pattern}: algorithms run, move and answer`, async () => {
     const { page, errors } = await site.open();
-    await page.getByRole('tab', { name: tab }).click();
-    await page.getByRole('tab', { name: tab, selected: true }).waitFor();
-    const picker = page.getByRole('combobox', { name: 'Algorithm' });
-    const names = await picker.locator('option').allTextContents();
+    await openDetails(page, 'Metrics');
+    const systems = page.getByRole('menu').getByRole('group', { name: pattern });
+    await runMenu(page, 'Switch system');
+    await systems.waitFor();
+    const names = await systems.getByRole('menuitemradio').allTextContents();
+    await page.keyboard.press('Escape');
     assert.ok(names.length >= algorithms && names.includes(first), names.join());
     // Native tests check the frames and charts of every algorithm, and parts.test.mjs opens each one in the page.
     for (const name of SOAK ? names : names.slice(0, 2)) {
-      const [old, was] = [await picker.inputValue(), await now(page)];
-      await picker.selectOption(name);
-      // The run before stays until the new one's part of the program is there.
-      if ((await picker.inputValue()) !== old) await page.waitForFunction((was) => Number(document.querySelector('[aria-label="Timeline"]').getAttribute('aria-valuenow')) < was, was);
+      await runMenu(page, 'Switch system');
+      await systems.getByRole('menuitemradio', { name, exact: true }).click();
+      // The previous run stays until the new system's module has loaded.
+      await page.getByRole('button', { name: `${name}: options for this run` }).waitFor();
       await reach(page, 0.2);
       await moves(page, name);
       const slider = page.getByRole('slider', { name: 'Timeline' });
       await slider.focus();
       await slider.press('PageUp');
-      await page.waitForFunction(() => /[1-9]/.test(document.querySelector('[aria-label="Verdict"]').textContent));
+      await page.locator('.verdict .counters').filter({ hasText: /[1-9]/ }).waitFor();
       // Some need longer than others until anybody leads and answers.
       const empty = () => page.locator('[role=tabpanel] [role=img]').evaluateAll((charts) =>
         charts.map((chart) => chart.getAttribute('aria-label')).filter((label) => !/\d/.test(label)));
@@ -111,7 +107,7 @@ for (const [tab, first, algorithms] of PATTERNS) {
       }
       assert.deepEqual(await empty(), [], `${name}: every chart has values`);
     }
-    await shot(page, `pattern-${tab.toLowerCase()}`);
+    await shot(page, `pattern-${pattern.toLowerCase()}`);
     errors.none();
   });
 }
@@ -119,11 +115,9 @@ for (const [tab, first, algorithms] of PATTERNS) {
 test('a node is crashed by a click and brought back', async () => {
   const { page, errors } = await site.open();
   await pause(page);
-  await tool(page, 'crash').click();
-  await click(page, 'n1');
+  await choose(page, 'n1', 'Crash');
   await page.waitForFunction(() => /crashed/i.test(document.querySelector('.nodes [data-name=n1]').ariaLabel));
-  await page.getByRole('region', { name: 'Verdict' }).getByText('1 node down').first().waitFor();
-  await page.keyboard.press('Escape');
+  await page.getByRole('region', { name: 'Verdict' }).getByText('n1 is down').waitFor();
   await page.locator('body').press('Space');
   // The others elect a leader.
   await page.waitForFunction(() => [...document.querySelectorAll('.nodes [data-name]')].some((button) =>
@@ -134,32 +128,36 @@ test('a node is crashed by a click and brought back', async () => {
   errors.none();
 });
 
-test('every tool of the palette breaks something, and each fault can be taken out again', async () => {
+test("every fault in a node's menu can be injected, healed and removed", async () => {
   const { page, errors } = await site.open();
   await pause(page);
-  const two = new Set(['cut', 'cut_link', 'link_cut']);
-  const kinds = await page.locator('.palette button[data-tool]').evaluateAll((all) =>
-    // Who joins and leaves breaks nothing.
-    all.map((one) => one.dataset.tool).filter((kind) => !['add_node', 'remove_node', 'decommission'].includes(kind)));
-  assert.ok(kinds.length >= 9, kinds.join());
+  await expandTimeline(page);
+  const offered = () => page.locator('.menu [data-tool]').evaluateAll((all) => all.map((item) => item.dataset.tool));
+  await nodeMenu(page, 'n1');
+  const common = (await offered()).filter((kind) => !['add_node', 'remove_node'].includes(kind));
+  await menuItem(page, 'More faults').click();
+  const more = await offered();
+  await page.keyboard.press('Escape');
+  assert.deepEqual(common, ['crash', 'power_cut', 'pause', 'slow']);
+  assert.ok(more.length >= 12, more.join());
+  const faults = page.getByRole('button', { name: /^Fault: / });
   let count = 0;
-  for (const kind of kinds) {
-    await tool(page, kind).click();
-    await click(page, 'n1');
-    const faults = page.getByRole('button', { name: /^Fault: / });
-    if (await faults.count() === count) await click(page, 'n2');
-    if (await faults.count() === count) await page.keyboard.press('Enter');
-    await page.waitForFunction((least) =>
-      document.querySelectorAll('[aria-label^="Fault: "]').length > least, count, { timeout: 5000 })
-      .catch(() => assert.fail(`${kind} did nothing${two.has(kind) ? ' to a link' : ''}`));
-    count = await faults.count();
-    await page.keyboard.press('Escape');
+  // A stopped node offers fewer faults, so each of the common ones gets a node of its own.
+  const cases = [...more.map((kind) => [kind, 'n5']), ...common.map((kind, index) => [kind, `n${index + 1}`])];
+  for (const [kind, name] of cases) {
+    await node(page, name).press('Enter');
+    if (more.includes(kind)) await menuItem(page, 'More faults').press('Enter');
+    const item = page.locator(`.menu [data-tool=${kind}]`);
+    const needsPeer = await item.getAttribute('aria-haspopup');
+    await item.press('Enter');
+    if (needsPeer) await menuItem(page, `${name} to n1`).press('Enter');
+    await faults.nth(count).waitFor({ timeout: 5000 }).catch(() => assert.fail(`${kind} did nothing`));
+    count += 1;
   }
   await page.locator('body').press('h');
-  await page.getByTitle('No active faults').waitFor();
+  await page.locator('.status-faults').getByText(/^No active faults/).waitFor();
   for (let left = count; left > 0; left -= 1) {
-    const block = page.getByRole('button', { name: /^Fault: / }).first();
-    await block.focus();
+    const block = faults.first();
     await block.press('Enter');
     await page.locator('body').press('Delete');
     await page.waitForFunction((most) => document.querySelectorAll('[aria-label^="Fault: "]').length < most, left);
@@ -170,7 +168,8 @@ test('every tool of the palette breaks something, and each fault can be taken ou
 test('a partition is drawn by hand, and the sides are named', async () => {
   const { page, errors } = await site.open();
   await pause(page);
-  await tool(page, 'partition').click();
+  const start = page.getByRole('button', { name: 'Partition the network' });
+  await start.click();
   const box = await page.locator('.stage canvas').first().boundingBox();
   const x = box.x + box.width * 0.42;
   await page.mouse.move(x, box.y + 60);
@@ -178,8 +177,9 @@ test('a partition is drawn by hand, and the sides are named', async () => {
   await page.mouse.move(x, box.y + box.height * 0.5, { steps: 5 });
   await page.mouse.move(x, box.y + box.height - 90, { steps: 5 });
   await page.mouse.up();
-  await page.getByRole('button', { name: /^Fault: Partition/ }).waitFor();
-  assert.match(await page.getByRole('group', { name: /Cluster/ }).getAttribute('aria-label'), /partitioned/);
+  await page.getByRole('group', { name: /^Cluster.*partitioned/ }).waitFor();
+  assert.match(await page.locator('.status-faults').innerText(), /^n\d.* cut off from n\d/);
+  assert.equal(await start.getAttribute('aria-pressed'), 'false', 'the mode has ended');
   await shot(page, 'partition');
   errors.none();
 });
@@ -187,22 +187,20 @@ test('a partition is drawn by hand, and the sides are named', async () => {
 test('with the keyboard alone: crash, step, heal', async () => {
   const { page, errors } = await site.open();
   await pause(page);
-  const before = await page.getByText(/[\d,]+ events/).innerText();
+  const before = await page.locator('[data-events]').getAttribute('data-events');
   await page.locator('body').press('ArrowRight');
-  await page.waitForFunction((was) => !document.body.innerText.includes(was), before);
-  await page.locator('body').press('c');
-  await node(page, 'n3').focus();
-  await page.keyboard.press('Enter');
+  await page.locator(`[data-events="${Number(before) + 1}"]`).waitFor();
+  await node(page, 'n3').press('c');
   await page.waitForFunction(() => /crashed/i.test(document.querySelector('.nodes [data-name=n3]').ariaLabel));
-  await page.keyboard.press('Escape');
-  await page.locator('body').press('h');
+  await page.keyboard.press('h');
   await page.waitForFunction(() => !/crashed/i.test(document.querySelector('.nodes [data-name=n3]').ariaLabel));
   errors.none();
 });
 
 test('what is folded away stays open, and says how much of it is set', async () => {
   const { page, errors } = await site.open();
-  const fold = (name) => page.locator('.rail details').filter({ has: page.locator('summary', { hasText: name }) });
+  const fold = (name) => page.locator('.drawer details').filter({ has: page.locator('summary', { hasText: name }) });
+  await openSettings(page, 'Workload');
   const more = fold('More workload settings');
   const summary = more.locator('summary');
   assert.equal(await more.getAttribute('open'), null);
@@ -224,24 +222,26 @@ test('what is folded away stays open, and says how much of it is set', async () 
   await retries.fill('0');
   await retries.press('Enter');
   await summary.getByText('1 changed').waitFor();
+  await openSettings(page, 'Network');
   assert.equal(await fold('More network settings').getAttribute('open'), null, 'the other one is still closed');
   errors.none();
 });
 
 test("a product's defaults are chosen, and say where they come from", async () => {
   const { page, errors } = await site.open('?scenario=queue-in-balancer');
+  await openSettings(page);
   const defaults = page.getByRole('combobox', { name: 'Defaults from', exact: true });
   const chosen = () => defaults.evaluate((list) => list.selectedOptions[0].textContent);
   const becomes = (name) => page.waitForFunction((start) =>
     document.querySelector('#preset').selectedOptions[0].textContent.startsWith(start), name);
-  const fold = (name) => page.locator('.rail details').filter({ has: page.locator('summary', { hasText: name }) });
+  const fold = (name) => page.locator('.drawer details').filter({ has: page.locator('summary', { hasText: name }) });
   assert.match(await chosen(), /custom/i, 'a limit of connections is nobody\'s default');
   await defaults.selectOption(await defaults.locator('option', { hasText: 'HAProxy' }).innerText());
   await becomes('HAProxy');
   await fold('Health checks').locator('summary').getByText(/\d changed/).waitFor();
   // Where the values come from: a link for each, to the product's own page.
-  await page.locator('.rail summary', { hasText: 'Where these values come from' }).click();
-  const links = page.locator('.rail details a[href^="https://"]');
+  await page.locator('.drawer summary', { hasText: 'Where these values come from' }).click();
+  const links = page.locator('.drawer details a[href^="https://"]');
   assert.ok(await links.count() > 10);
   for (const link of await links.all()) assert.match(await link.getAttribute('rel'), /noopener/);
   // A value of one's own, and back.
@@ -250,7 +250,7 @@ test("a product's defaults are chosen, and say where they come from", async () =
   await fall.fill('5');
   await fall.press('Enter');
   await becomes('Custom');
-  await page.getByRole('button', { name: 'Undo' }).first().click();
+  await runMenu(page, 'Undo');
   await becomes('HAProxy');
   await defaults.selectOption(await defaults.locator('option', { hasText: 'netsplit' }).innerText());
   await becomes('netsplit');
@@ -261,25 +261,26 @@ test("a product's defaults are chosen, and say where they come from", async () =
 test('a list shows what holds, also after an undo', async () => {
   const { page, errors } = await site.open();
   await reach(page, 0.1);
-  await page.locator('.rail summary', { hasText: 'More network settings' }).click();
+  await openSettings(page, 'Network');
+  await page.locator('.drawer summary', { hasText: 'More network settings' }).click();
   const transport = page.getByRole('combobox', { name: 'Transport' });
-  const undo = page.getByRole('button', { name: 'Undo' }).first();
   for (const [choice, value] of [['Datagrams', 'datagram'], ['Streams', 'stream'], ['Datagrams', 'datagram']]) {
     await transport.selectOption(choice);
     await page.getByText('Restarted the run').waitFor();
     assert.equal(await transport.inputValue(), value);
     await page.waitForTimeout(300);
   }
-  await undo.click();
-  await page.waitForFunction(() => document.querySelector('.rail [aria-label=Transport]').value === 'stream');
+  await runMenu(page, 'Undo');
+  await page.waitForFunction(() => document.querySelector('.drawer [aria-label=Transport]').value === 'stream');
   errors.none();
 });
 
 test('a fault from the list of all faults', async () => {
   const { page, errors } = await site.open();
   await pause(page);
-  await page.locator('.palette').getByRole('button', { name: 'More' }).click();
+  await choose(page, 'n2', 'More faults', 'All faults');
   const dialog = page.getByRole('dialog');
+  assert.deepEqual(await dialog.locator('.picks [aria-pressed=true]').allInnerTexts(), ['n2']);
   const kinds = await dialog.locator('[data-kind]').evaluateAll((all) => all.map((one) => one.dataset.kind));
   assert.ok(kinds.length >= 20, kinds.join());
   for (const kind of kinds) {
@@ -287,25 +288,24 @@ test('a fault from the list of all faults', async () => {
     assert.match(await dialog.getByRole('heading', { level: 3 }).innerText(), /\S/);
   }
   await dialog.locator('[data-kind="loss"]').click();
-  await dialog.getByRole('button', { name: 'n2', exact: true }).click();
+  await dialog.getByRole('button', { name: 'n4', exact: true }).click();
   await dialog.getByRole('textbox', { name: 'Duration' }).fill('2s');
   await dialog.getByRole('textbox', { name: 'Duration' }).press('Tab');
   await shot(page, 'fault-list');
   await dialog.getByRole('button', { name: 'Inject now' }).click();
-  await page.getByRole('button', { name: /^Fault: / }).first().waitFor();
+  await expandTimeline(page);
+  const label = await page.getByRole('button', { name: /^Fault: Message loss.*n2.*n4/ }).getAttribute('aria-label');
+  const [from, to] = label.match(/from ([\d.]+) s to ([\d.]+) s/).slice(1).map(Number);
+  assert.ok(Math.abs(to - from - 2) < 0.02, label);
   errors.none();
 });
 
 test('a shared run opens at the same moment with the same hash, in another browser and on the command line', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader');
   // Two faults by hand, in the midst of the traffic.
-  await tool(page, 'crash').click();
-  await click(page, 'n2');
-  await page.keyboard.press('Escape');
+  await choose(page, 'n2', 'Crash');
   await reach(page, 2.2);
-  await tool(page, 'pause').click();
-  await click(page, 'n4');
-  await page.keyboard.press('Escape');
+  await choose(page, 'n4', 'Pause');
   await pause(page);
   const moment = await now(page);
   const first = await shared(page);
@@ -405,8 +405,7 @@ slowTest('200 nodes with 2,000 messages in flight play', async () => {
   }));
   await reach(page, 0.8);
   await page.waitForTimeout(500);
-  const verdict = await page.getByRole('region', { name: 'Verdict' }).innerText();
-  const flying = Number(verdict.match(/([\d,]+) messages in flight/)?.[1].replaceAll(',', ''));
+  const flying = Number(await page.locator('[data-messages]').getAttribute('data-messages'));
   assert.ok(flying >= 1900, `${flying} messages`);
   await shot(page, 'crowd');
   errors.none();
@@ -437,7 +436,9 @@ slowTest('10,000 backends: every one is reached by the arrows, and the picture g
   const numbers = names.slice(-3).map((name) => Number(name.replace('b', '')));
   assert.ok(numbers.every((number) => number > 256), names.join());
   assert.equal(await page.locator('.nodes [tabindex="0"]').count(), 1);
-  // Enter looks into it.
+  // Enter opens its menu, and a second Enter inspects it.
+  await page.keyboard.press('Enter');
+  await page.locator('.menu:focus').waitFor();
   await page.keyboard.press('Enter');
   await page.locator('.ins').getByText(names.at(-1)).first().waitFor();
   // Back to the clients at the other end.

@@ -1,9 +1,10 @@
-// What is typed into a field and is not possible: the bounds are said beside it and aloud, and the focus stays.
+// Changing settings from the chips, the drawer and the title's menu, and what happens to invalid values.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
-import { clickNode, suite } from './support.mjs';
+import { suite } from './support.mjs';
+import { choose, expandTimeline, menuItem, openSettings, runMenu, switchSystem } from './workbench.mjs';
 
 const site = suite();
 const RAFT = '?scenario=minority-leader&autoplay=0';
@@ -18,6 +19,7 @@ const focused = (field) => field.evaluate((input) => input === document.activeEl
 
 test('a setting out of bounds gives way to what was there, and its bounds are said', async () => {
   const { page, errors } = await site.open(RAFT);
+  await openSettings(page);
   const nodes = page.getByRole('textbox', { name: 'Nodes, value' });
   await nodes.fill('99999');
   await nodes.press('Enter');
@@ -41,22 +43,24 @@ test('a setting out of bounds gives way to what was there, and its bounds are sa
   errors.none();
 });
 
-test('so do the amounts of a tool, of a fault and of the run beside', async () => {
+test('so do the amounts of a new fault, of an existing one and of the run beside', async () => {
   const { page, errors } = await site.open(RAFT);
-  await page.locator('body').press('s');
-  const factor = page.getByRole('group', { name: /^Selected tool: / }).getByRole('textbox', { name: /^Factor/ });
+  await choose(page, 'n3', 'More faults', 'All faults');
+  await page.locator('[data-kind=slow]').click();
+  const factor = page.getByRole('dialog').getByRole('textbox', { name: /^Factor/ });
   await factor.fill('-5');
   await factor.press('Enter');
-  assert.equal(await under(factor, '.aimbar'), '“-5” is not valid. Expected: 0.01 to 10,000.');
+  assert.equal(await under(factor, '.prow'), '“-5” is not valid. Expected: 0.01 to 10,000.');
   assert.ok(await focused(factor));
   await factor.fill('4');
   await factor.press('Enter');
   assert.equal(await said(page), '');
-  await clickNode(page.locator('.nodes button[data-name=n3]'));
-  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'Inject now' }).click();
   // The fault itself.
-  await page.locator('button[data-fault]').first().click();
-  const panel = page.getByRole('complementary', { name: 'Analysis' });
+  await expandTimeline(page);
+  await page.getByRole('button', { name: /^Fault: Slow node n3/ }).press('Enter');
+  const panel = page.getByRole('tabpanel', { name: 'Inspector' });
+  assert.equal(await panel.getByRole('textbox', { name: 'Factor' }).inputValue(), '4');
   const lasts = panel.getByRole('textbox', { name: 'Duration' });
   await lasts.fill('a while');
   await lasts.press('Tab');
@@ -74,20 +78,89 @@ test('so do the amounts of a tool, of a fault and of the run beside', async () =
 
 test('what is being typed stays while the run plays, and the page is made anew around it', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader');
-  await page.locator('body').press('s');
-  const factor = page.getByRole('group', { name: /^Selected tool: / }).getByRole('textbox', { name: /^Factor/ });
-  await factor.fill('12');
+  const chip = page.locator('.setting-chip', { hasText: 'Minimum election timeout' });
+  await chip.click();
+  const timeout = page.getByRole('dialog').getByRole('textbox');
+  await timeout.fill('120');
   const time = () => page.locator('[data-time]').first().getAttribute('data-time').then(Number);
   const then = await time();
   await page.waitForFunction((then) => Number(document.querySelector('[data-time]').dataset.time) > then + 1e8, then);
-  assert.equal(await factor.inputValue(), '12');
-  await factor.press('Enter');
-  assert.equal(await factor.inputValue(), '12');
-  await clickNode(page.locator('.nodes button[data-name=n3]'));
+  assert.equal(await timeout.inputValue(), '120');
+  await timeout.press('Enter');
+  await chip.getByText('120 ms').waitFor();
+  assert.ok(await focused(timeout), 'the menu stays open');
   await page.keyboard.press('Escape');
-  await page.locator('button[data-fault]').last().click();
-  const panel = page.getByRole('complementary', { name: 'Analysis' });
-  assert.match(await panel.innerText(), /Slow node n3/i);
-  assert.equal(await panel.getByRole('textbox', { name: 'Factor' }).inputValue(), '12');
+  await chip.and(page.locator(':focus')).waitFor();
+  errors.none();
+});
+
+test('after a chip changes acks, Compare shows the new value beside the previous one', async () => {
+  const { page, errors } = await site.open(RAFT);
+  await switchSystem(page, 'kafka');
+  const chip = page.locator('[data-setting=acks]');
+  const setAcks = async (value) => {
+    await chip.click();
+    await page.getByRole('menuitemradio', { name: value, exact: true }).click();
+    await page.getByRole('button', { name: `acks ${value}`, exact: true }).waitFor();
+  };
+  await setAcks('0');
+  await setAcks('1');
+  await page.getByRole('button', { name: 'Compare', exact: true }).click();
+  assert.match(await page.locator('.sh').first().innerText(), /Acknowledgments \(acks\): (acks=)?1/);
+  const other = page.getByRole('combobox', { name: 'Acknowledgments (acks) for run B' });
+  assert.match(await other.locator('option:checked').textContent(), /^(acks=)?0$/);
+  // A chip's menu compares its own setting.
+  await page.locator('.setting-chip', { hasText: 'min.insync.replicas' }).click();
+  await menuItem(page, 'Compare with another value').click();
+  await page.getByRole('textbox', { name: /^Minimum in-sync replicas.* for run B/ }).waitFor();
+  errors.none();
+});
+
+test('"Find a setting" searches every tab, including collapsed groups', async () => {
+  const { page, errors } = await site.open(RAFT);
+  await openSettings(page);
+  const [search, panel] = [page.getByRole('searchbox', { name: 'Find a setting' }), page.getByRole('tabpanel')];
+  await search.pressSequentially('timeout');
+  assert.deepEqual(await panel.getByRole('heading').allTextContents(), ['System', 'Workload']);
+  await search.fill('PREVOTE');
+  await panel.getByRole('switch', { name: 'PreVote' }).click();
+  await page.getByRole('button', { name: 'PreVote on' }).waitFor();
+  assert.equal(await search.inputValue(), 'PREVOTE');
+  await search.fill('no such thing');
+  await panel.getByText('No setting has that name.').waitFor();
+  await openSettings(page, 'Seed');
+  assert.equal(await search.inputValue(), '');
+  await panel.getByRole('textbox', { name: 'Seed' }).waitFor();
+  errors.none();
+});
+
+test('Rename changes only the title', async () => {
+  const { page, errors } = await site.open(RAFT);
+  const state = () => page.locator('[data-hash]').evaluate(({ dataset }) => [dataset.time, dataset.hash]);
+  await page.locator('[data-time="4000000000"]').waitFor();
+  const before = await state();
+  await runMenu(page, 'Rename');
+  await page.locator('.menu input:focus').fill('<b>My</b> run');
+  await page.keyboard.press('Enter');
+  await page.getByRole('heading', { level: 1, name: '<b>My</b> run' }).waitFor();
+  await page.locator(`[data-time="${before[0]}"]`).waitFor();
+  assert.deepEqual(await state(), before);
+  assert.equal(await page.locator('.menu').count(), 0);
+  errors.none();
+});
+
+test('"Reset settings and faults" restores the defaults, and can be undone', async () => {
+  const { page, errors } = await site.open(RAFT);
+  await page.getByRole('button', { name: 'PreVote off' }).click();
+  await page.getByRole('menuitemradio', { name: 'on', exact: true }).click();
+  await page.getByRole('button', { name: 'PreVote on' }).waitFor();
+  const faults = page.locator('.strip .fblock');
+  assert.equal(await faults.count(), 1);
+  await runMenu(page, 'Reset settings and faults');
+  await page.getByRole('button', { name: 'PreVote off' }).waitFor();
+  assert.equal(await faults.count(), 0);
+  await page.locator('.toast', { hasText: 'default settings' }).getByRole('button', { name: 'Undo' }).click();
+  await page.getByRole('button', { name: 'PreVote on' }).waitFor();
+  assert.equal(await faults.count(), 1);
   errors.none();
 });

@@ -8,7 +8,8 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { firstOrAll, slowTest } from './slow.mjs';
-import { CLI, ready, shot, suite } from './support.mjs';
+import { CLI, clickNode, ready, shot, suite } from './support.mjs';
+import { expandTimeline, menuItem } from './workbench.mjs';
 
 const site = suite();
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
@@ -29,15 +30,14 @@ const until = async (page, seconds) => {
     await page.waitForFunction((at) => Number(document.querySelector('[data-time]').dataset.time) > at, at);
   }
 };
-const select = { pointer: async (page, name) => {
-  const box = await page.locator(`.nodes [data-name=${name}]`).boundingBox();
-  await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
-}, keys: async (page, name) => {
+const select = { pointer: (page, name) => clickNode(page.locator(`.nodes [data-name=${name}]`)), keys: async (page, name) => {
   await page.locator(`.nodes [data-name=${name}]`).focus();
   await page.keyboard.press('Enter');
 } };
 const ask = async (page, by, node, line) => {
   await select[by](page, node);
+  if (by === 'pointer') await menuItem(page, 'Inspect').click();
+  else await page.locator('.menu').press('Enter');
   await page.getByRole('textbox', { name: new RegExp(`^Command for ${node}:`) }).fill(line);
   await page.keyboard.press('Enter');
 };
@@ -56,11 +56,10 @@ for (const by of firstOrAll(['pointer', 'keys'])) {
       if (by === 'pointer') await select.pointer(page, name);
       else await page.locator(`.nodes [data-name=${name}]`).press('Space');
     }
-    // With the tool in hand, Enter cuts.
+    // Once nodes are picked, Enter applies the partition.
     if (by === 'pointer') await page.getByRole('button', { name: 'Apply' }).click();
     else await page.locator('.nodes [data-name=c1]').press('Enter');
-    await verdict(page).getByText(/^Partitioned for/).waitFor();
-    await page.keyboard.press('v');
+    await verdict(page).getByText(/^n1 is cut off from/).waitFor();
     await ask(page, by, 'n1', 'put x 9');
     // n2 takes over, and knows nothing of it.
     await until(page, 9);
@@ -70,6 +69,7 @@ for (const by of firstOrAll(['pointer', 'keys'])) {
     await until(page, 10);
     await verdict(page).getByText(/^Stale read at/).waitFor();
     assert.equal((await page.locator('[role=alert]').allTextContents()).join(''), '');
+    await expandTimeline(page);
     await page.locator('.vbtn').first().click();
     await stopped(page);
     const at = await time(page);
@@ -116,7 +116,8 @@ for (const theme of firstOrAll(['dark', 'light'])) {
   test(`what a partition cost, beside other settings with the same faults, ${theme}`, async () => {
     const { page, errors } = await site.open(`?scenario=drift-apart&autoplay=0&theme=${theme}`);
     await until(page, 16);
-    await verdict(page).getByRole('button', { name: 'Trade-offs' }).click();
+    await page.locator('.status-summary').click();
+    await menuItem(page, 'Trade-offs').click();
     const sheet = page.getByRole('region', { name: 'Consistency vs. availability' });
     await page.waitForFunction(() => !document.querySelector('.cap .wait') && document.querySelectorAll('.cmp thead th').length >= 3, undefined, { timeout: 60_000 });
     const row = (name) => sheet.getByRole('row', { name }).first().getByRole('cell').allInnerTexts();
@@ -138,7 +139,7 @@ for (const theme of firstOrAll(['dark', 'light'])) {
     await page.getByRole('button', { name: 'Show a violation' }).click();
     await page.getByRole('heading', { name: 'Why is this a violation?' }).waitFor();
     await page.keyboard.press('Escape');
-    await page.getByRole('toolbar', { name: 'Fault tools' }).waitFor();
+    await page.locator('.tool-row').waitFor();
     errors.none();
   });
 }
@@ -174,7 +175,7 @@ test('a broken invariant stops the run, is named and explained', async () => {
   await stopped(page);
   const at = await time(page);
   assert.ok(at >= 6e9);
-  await verdict(page).getByText(/acknowledged writes were lost/).first().waitFor();
+  await verdict(page).getByText(/acknowledged writes were lost/i).first().waitFor();
   await verdict(page).getByText('assumption not met').first().waitFor();
   await verdict(page).getByRole('button', { name: 'Show why' }).click();
   const panel = page.getByRole('tabpanel', { name: 'Inspector' });
@@ -230,17 +231,25 @@ test('transactions that contradict each other: an arrow for each reason, by its 
 slowTest('the cursor shows the verdict as of its moment, and the run stays fluent', async () => {
   const { page, errors } = await site.open('?scenario=drift-apart&autoplay=0', { fluent: true });
   await until(page, 12);
-  const count = () => verdict(page).locator('b .short').first().textContent();
-  await page.waitForFunction(() => /^\d+ violations$/.test(document.querySelector('.verdict b .short').textContent));
-  const late = Number.parseInt(await count(), 10);
+  await expandTimeline(page);
+  // "Show why" opens the latest violation at the playhead, and its sheet has that violation's number.
+  const count = async () => {
+    const why = verdict(page).getByRole('button', { name: 'Show why' });
+    if (!await why.count()) return 0;
+    await page.locator('body').press('w');
+    const number = Number(/\d+/.exec(await page.locator('.vbar .jump').innerText())[0]);
+    await page.keyboard.press('Escape');
+    return number;
+  };
+  await verdict(page).getByRole('button', { name: 'Show why' }).waitFor();
+  const late = await count();
   // Backwards the number only falls, to none at the start.
   let last = late;
   for (const share of [0.3, 0.2, 0.1]) {
     const box = await page.locator('.line-area').boundingBox();
     await page.mouse.click(box.x + 104 + (box.width - 124) * share, box.y + 8);
     await page.waitForTimeout(300);
-    const now = await count();
-    const number = now.startsWith('No') ? 0 : Number.parseInt(now, 10);
+    const number = await count();
     assert.ok(number <= last, `${number} after ${last}`);
     last = number;
   }

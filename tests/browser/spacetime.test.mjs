@@ -6,6 +6,7 @@ import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { slowTest } from './slow.mjs';
 import { skip, suite } from './support.mjs';
+import { openDetails } from './workbench.mjs';
 
 const site = suite();
 
@@ -61,7 +62,7 @@ test('a key opens the diagram, keys walk along lanes and messages, and the chain
 
 test('a click selects, a drag moves time, buttons zoom', async () => {
   const { page, errors } = await open();
-  await page.getByRole('tab', { name: 'Space-time' }).click();
+  await openDetails(page, 'Diagram');
   await shown(page).waitFor();
   const box = await shown(page).boundingBox();
   // Along the lanes there is an event sooner or later.
@@ -109,9 +110,8 @@ test('two fingers zoom it', async () => {
   const { page, context, errors } = await site.open('?scenario=minority-leader&autoplay=0', {
     viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true,
   });
-  await page.getByRole('navigation', { name: 'Panels' }).getByRole('button', { name: 'Metrics' }).tap();
-  await page.getByRole('tab', { name: 'Space-time' }).tap();
-  await page.getByRole('navigation', { name: 'Panels' }).getByRole('button', { name: 'Map' }).tap();
+  await openDetails(page, 'Diagram');
+  await page.locator('.drawer-close').tap();
   await shown(page).waitFor();
   const box = await shown(page).boundingBox();
   const count = async () => Number(await shown(page).getAttribute('data-shown'));
@@ -224,11 +224,12 @@ test('it is there on a phone as well', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&panels=space-time', {
     viewport: { width: 390, height: 844 }, hasTouch: true,
   });
-  await page.getByRole('navigation', { name: 'Panels' }).getByRole('button', { name: 'Metrics' }).click();
-  await page.getByRole('tab', { name: 'Space-time' }).click();
+  await page.getByRole('tab', { name: 'Diagram', selected: true }).waitFor();
   await shown(page).waitFor();
   const box = await shown(page).boundingBox();
   assert.ok(box.width > 300 && box.height > 150, JSON.stringify(box));
+  await page.getByRole('button', { name: 'Show the map' }).click();
+  await shown(page).waitFor({ state: 'detached' });
   errors.none();
 });
 

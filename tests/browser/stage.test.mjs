@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { drawn, shot, suite } from './support.mjs';
+import { expandTimeline, openDetails, switchSystem } from './workbench.mjs';
 
 const site = suite();
 const AT_REST = '?scenario=minority-leader&autoplay=0';
@@ -45,7 +46,7 @@ test('the wheel magnifies what is under the pointer, a drag moves the stage, and
   errors.none();
 });
 
-test('a node is moved by a drag and by Alt with arrows, and is still looked into by a click', async () => {
+test('a node is moved by a drag and by Alt with arrows, and a click still opens its menu', async () => {
   const { page, errors } = await site.open(AT_REST);
   const first = await places(page);
   await page.mouse.move(...first.n2);
@@ -54,12 +55,13 @@ test('a node is moved by a drag and by Alt with arrows, and is still looked into
   await page.mouse.up();
   const moved = await until(page, (now) => apart(now.n2, [first.n2[0] + 80, first.n2[1] - 40]) <= 2, 'dragged');
   assert.deepEqual(moved.n3, first.n3);
-  assert.equal(await page.getByRole('tab', { name: 'Inspector' }).getAttribute('aria-selected'), 'false', 'a drag is no click');
+  assert.equal(await page.getByRole('menu').count(), 0, 'a drag is no click');
   await page.locator('.nodes button[data-name=n2]').focus();
   await page.keyboard.press('Alt+ArrowRight');
   const pushed = await until(page, (now) => now.n2[0] > moved.n2[0] + 8, 'pushed');
   await page.mouse.click(...pushed.n2);
-  await page.getByRole('tab', { name: 'Inspector', selected: true }).waitFor();
+  await page.getByRole('menu', { name: 'Server n2' }).waitFor();
+  await page.keyboard.press('Escape');
   await shot(page, 'moved-node');
   await page.getByRole('button', { name: 'Reset view' }).click();
   await until(page, (now) => apart(now.n2, first.n2) <= 1, 'tidy');
@@ -85,17 +87,20 @@ test('two fingers magnify and move', async () => {
 
 test('the stage takes the whole page and gives it back', async () => {
   const { page, errors } = await site.open(AT_REST);
-  const width = () => page.locator('.stage').evaluate((stage) => stage.clientWidth);
-  const before = await width();
+  const height = () => page.locator('.stage').evaluate((stage) => stage.clientHeight);
+  const before = await height();
   await page.getByRole('button', { name: 'Full screen' }).click();
-  await page.waitForFunction((was) => document.querySelector('.stage').clientWidth > was * 1.4, before);
+  await page.waitForFunction((was) => document.querySelector('.stage').clientHeight > was + 80, before);
+  assert.equal(await page.getByRole('banner').count(), 0);
   await page.getByRole('button', { name: 'Full screen' }).click();
-  await page.waitForFunction((was) => document.querySelector('.stage').clientWidth === was, before);
+  await page.waitForFunction((was) => document.querySelector('.stage').clientHeight === was, before);
   errors.none();
 });
 
 test('the line of a partition is drawn, and one end of it dragged elsewhere', async () => {
   const { page, errors } = await site.open(AT_REST);
+  await expandTimeline(page);
+  await drawn(page);
   const box = await page.locator('.stage canvas').first().boundingBox();
   const now = await places(page);
   const drag = async (from, to) => {
@@ -117,7 +122,6 @@ test('the line of a partition is drawn, and one end of it dragged elsewhere', as
   const bottom = [x, (await page.locator('.divider').boundingBox()).y - 16];
   await page.keyboard.press('p');
   await drag(top, bottom);
-  await page.keyboard.press('Escape');
   await page.locator(`button[data-fault="1"][aria-label*="${smallerSide(top, bottom)}"]`).waitFor();
   // Its lower end to the right, so that more servers are with n1.
   await drawn(page);
@@ -132,7 +136,7 @@ test('the line of a partition is drawn, and one end of it dragged elsewhere', as
 test('on a low stage legend and tools lie over no node, whatever the algorithm', async () => {
   const { page, errors } = await site.open(AT_REST, { viewport: { width: 900, height: 700 } });
   const covered = () => page.evaluate(() => {
-    const over = ['.legend', '.palette'].map((which) => document.querySelector(which).getBoundingClientRect());
+    const over = ['.legend', '.tool-row', '.look', '.board-controls'].map((which) => document.querySelector(which).getBoundingClientRect());
     const nodes = [...document.querySelectorAll('.nodes button')];
     return nodes.filter((node) => {
       const box = node.getBoundingClientRect();
@@ -140,9 +144,9 @@ test('on a low stage legend and tools lie over no node, whatever the algorithm',
       return over.some((one) => x > one.left && x < one.right && y > one.top && y < one.bottom);
     }).map((node) => node.dataset.name);
   });
-  for (const algorithm of ['raft', 'etcd', 'zookeeper']) {
-    await page.getByRole('combobox', { name: 'Algorithm' }).selectOption(algorithm);
-    await page.waitForFunction((id) => document.querySelector('[aria-label=Algorithm]').value === id, algorithm);
+  for (const [algorithm, name] of [['raft', 'Raft'], ['etcd', 'etcd'], ['zookeeper', 'ZooKeeper']]) {
+    await switchSystem(page, algorithm);
+    await page.locator('.run-bar .sub').getByText(name).waitFor();
     await page.waitForTimeout(600);
     assert.deepEqual(await covered(), [], algorithm);
   }
@@ -159,6 +163,7 @@ test('a crowd is counted by what its nodes know, and drawn beside the theory', a
   const all = counts.reduce((sum, count) => sum + Number(count.replaceAll(',', '')), 0);
   assert.equal(all, 1000, counts.join(' and '));
   assert.match(await legend.first().innerText(), /^Not reached/);
+  await openDetails(page, 'Metrics');
   const plot = page.locator('[data-plot=missed]');
   assert.match(await plot.getAttribute('aria-label'), /^Sites missed versus traffic: [\d.]+ %, [\d.]+ copies/);
   errors.none();

@@ -4,12 +4,14 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { shot, suite } from './support.mjs';
+import { expandTimeline, inspect, openDetails, openSettings, runMenu } from './workbench.mjs';
 
 const site = suite();
 const now = (page) => page.locator('[data-time]').first().getAttribute('data-time').then(Number);
 
 test('keys and buttons go to what is worth seeing, also where it has yet to be simulated', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
+  await expandTimeline(page);
   const start = await now(page);
   // The partition at five seconds is the next thing to happen.
   await page.locator('body').press('.');
@@ -30,18 +32,22 @@ test('keys and buttons go to what is worth seeing, also where it has yet to be s
 
 test('the speed is said beside real time', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0&speed=0.05');
+  await page.getByRole('button', { name: 'Speed: 0.05×' }).click();
   const slider = page.getByRole('slider', { name: 'Speed' });
   assert.equal(await slider.getAttribute('aria-valuetext'), '1/20 of real time');
   await slider.focus();
   await page.keyboard.press('Home');
-  await page.waitForFunction(() => document.querySelector('[aria-label=Speed]').getAttribute('aria-valuetext') === '1/1,000 of real time');
+  await page.waitForFunction(() => document.querySelector('input[aria-label=Speed]').getAttribute('aria-valuetext') === '1/1,000 of real time');
   await page.keyboard.press('End');
-  await page.waitForFunction(() => document.querySelector('[aria-label=Speed]').getAttribute('aria-valuetext') === '100× real time');
+  await page.waitForFunction(() => document.querySelector('input[aria-label=Speed]').getAttribute('aria-valuetext') === '100× real time');
+  await page.getByRole('menuitemradio', { name: '0.1×' }).click();
+  await page.getByRole('button', { name: 'Speed: 0.1×', expanded: false }).waitFor();
   errors.none();
 });
 
 test('a chart is also a table', async () => {
   const { page, errors } = await site.open('?scenario=slow-backend&autoplay=0');
+  await openDetails(page, 'Metrics');
   const button = page.getByRole('button', { name: 'Latency: view as table' });
   await button.focus();
   await page.keyboard.press('Enter');
@@ -58,12 +64,13 @@ test('a chart is also a table', async () => {
 
 test('settings that make no sense together are spoken of beside them', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
-  const rail = page.getByRole('complementary', { name: 'Settings' });
-  assert.equal(await rail.getByRole('status').count(), 0);
-  const heartbeat = rail.getByRole('textbox', { name: 'Heartbeat interval, value' });
+  await openSettings(page);
+  const drawer = page.getByRole('complementary', { name: 'Settings' });
+  assert.equal(await drawer.getByRole('status').count(), 0);
+  const heartbeat = drawer.getByRole('textbox', { name: 'Heartbeat interval, value' });
   await heartbeat.fill('400');
   await heartbeat.press('Tab');
-  await rail.getByText('The election timeout should be longer than the heartbeat interval', { exact: false }).waitFor();
+  await drawer.getByText('The election timeout should be longer than the heartbeat interval', { exact: false }).waitFor();
   await shot(page, 'advice');
   await page.keyboard.press('Control+z');
   await page.waitForFunction(() => !document.querySelector('.advice'));
@@ -76,7 +83,7 @@ test('an entry of the event log leads to its moment and its node, by pointer and
   await page.getByRole('slider', { name: 'Timeline' }).focus();
   for (let at = 0; at < 4; at += 1) await page.keyboard.press('PageUp');
   await page.waitForFunction(() => Number(document.querySelector('[data-time]').dataset.time) >= 9e9);
-  await page.getByRole('tab', { name: 'Events' }).click();
+  await openDetails(page, 'Events');
   const chip = page.getByRole('button', { name: /^Notable \d+$/ });
   await chip.click();
   const count = Number((await chip.innerText()).match(/\d+/)[0]);
@@ -108,6 +115,7 @@ test('an entry of the event log leads to its moment and its node, by pointer and
 
 test('charts are read at an instant, by pointer and by keys', async () => {
   const { page, errors } = await site.open('?scenario=slow-backend&autoplay=0');
+  await openDetails(page, 'Metrics');
   const chart = page.locator('.chart svg[data-chart]').first();
   const box = await chart.boundingBox();
   await page.mouse.move(box.x + box.width / 3, box.y + box.height / 2);
@@ -124,9 +132,7 @@ test('charts are read at an instant, by pointer and by keys', async () => {
 
 test('the inspector tells memory from disk, own clock from true time, and lives', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
-  const button = page.locator('.nodes [data-name=n4]');
-  await button.focus();
-  await page.keyboard.press('Enter');
+  await inspect(page, 'n4');
   const panel = page.getByRole('tabpanel', { name: 'Inspector' });
   for (const name of [/^Timers/, /^Memory and disk.* writes$/, /^Clock.*accurate$/, /^Uptime.*up since .*\(incarnation 1\)/]) {
     await panel.getByRole('heading', { name }).waitFor();
@@ -143,13 +149,15 @@ test('the inspector tells memory from disk, own clock from true time, and lives'
 
 test('where nobody asks, nothing is said of clients', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
-  const [rail, bar] = [page.locator('.rail'), page.getByRole('banner')];
-  const offered = () => rail.getByText('Workload', { exact: true }).count();
-  assert.match(await bar.innerText(), /4 clients/);
+  await openSettings(page);
+  const system = page.locator('.run-bar .sub');
+  const offered = () => page.getByRole('tab', { name: 'Workload' }).count();
+  assert.match(await system.getAttribute('title'), /4 clients/);
   assert.equal(await offered(), 1);
-  await page.getByRole('tab', { name: 'Clocks' }).click();
-  await bar.getByText('Distributed ping').waitFor();
-  assert.doesNotMatch(await bar.innerText(), /client/);
+  await runMenu(page, 'Switch system', 'Distributed ping');
+  await system.getByText('Distributed ping').waitFor();
+  assert.doesNotMatch(await system.getAttribute('title'), /client/);
+  await page.getByRole('tab', { name: 'Network' }).waitFor();
   assert.equal(await offered(), 0);
   errors.none();
 });

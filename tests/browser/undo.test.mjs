@@ -2,7 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { clickNode, suite } from './support.mjs';
+import { suite } from './support.mjs';
+import { choose, expandTimeline, menuItem, openSettings, runMenu } from './workbench.mjs';
 
 const site = suite();
 
@@ -12,6 +13,7 @@ const faults = (page) => page.locator('button[data-fault]').count();
 
 test('a crash, a parameter and another algorithm are undone and done again, by keys and by buttons', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
+  await expandTimeline(page);
   const [undo, redo] = [/^Undo/, /^Redo/].map((name) => page.getByRole('contentinfo').getByRole('button', { name }));
   assert.ok(await undo.isDisabled() && await redo.isDisabled());
   await page.keyboard.press('Shift+ArrowRight');
@@ -19,9 +21,7 @@ test('a crash, a parameter and another algorithm are undone and done again, by k
   const first = await hash(page);
   const before = await faults(page);
   // Something breaks, and time goes on.
-  await page.keyboard.press('c');
-  await clickNode(page.locator('.nodes button[data-name=n3]'));
-  await page.keyboard.press('Escape');
+  await choose(page, 'n3', 'Crash');
   assert.equal(await faults(page), before + 1);
   await page.keyboard.press('Shift+ArrowRight');
   await page.waitForFunction(() => document.querySelector('[data-time]').dataset.time > '4190000000');
@@ -39,6 +39,7 @@ test('a crash, a parameter and another algorithm are undone and done again, by k
   await page.waitForFunction(() => /^Redone: crash n3/.test(document.querySelector('.toast').innerText));
   await hashIs(page, broken);
   // Another seed starts anew; undone, the run stands where it was left.
+  await openSettings(page, 'Seed');
   await page.getByRole('button', { name: 'Pick a random seed' }).click();
   await page.waitForFunction((value) => document.querySelector('[data-hash]').dataset.hash !== value, broken);
   await undo.click();
@@ -56,32 +57,36 @@ test('a crash, a parameter and another algorithm are undone and done again, by k
   errors.none();
 });
 
-test('on a phone, undo and redo stand among the tools once something was done, and say what they undo', async () => {
+test('on a phone, the toast and the title\'s menu undo and redo, and say what they undo', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0', { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true });
-  const tools = page.getByRole('toolbar', { name: 'Fault tools' });
-  const [undo, redo] = [/^Undo/, /^Redo/].map((name) => tools.getByRole('button', { name }));
-  assert.equal(await undo.count() + await redo.count(), 0);
+  const [undo, redo] = ['Undo', 'Redo'].map((name) => menuItem(page, name));
   const first = await hash(page);
-  await tools.getByRole('button', { name: /^Crash/ }).tap();
-  await clickNode(page.locator('.nodes button[data-name=n3]'));
-  await undo.and(page.getByRole('button', { name: /^Undo: crash n3 \(\d\.\d+ s\)$/ })).waitFor();
-  const box = await undo.boundingBox();
+  await choose(page, 'n3', 'Crash');
+  const inToast = page.locator('.toast').getByRole('button', { name: 'Undo' });
+  const box = await inToast.boundingBox();
   assert.ok(box.width >= 44 && box.height >= 44, JSON.stringify(box));
-  assert.ok(await redo.isDisabled());
-  await undo.tap();
+  await inToast.tap();
   await page.waitForFunction(() => document.querySelector('.toast')?.innerText.startsWith('Undone: crash n3'));
   await hashIs(page, first);
-  await redo.and(page.getByRole('button', { name: /^Redo: crash n3/ })).waitFor();
+  await runMenu(page);
+  assert.match(await redo.textContent(), /^Redo crash n3 \(\d\.\d+ s\)$/);
   assert.ok(await undo.isDisabled());
+  await redo.tap();
+  await runMenu(page);
+  assert.match(await undo.textContent(), /^Undo crash n3 /);
+  assert.ok(await redo.isDisabled());
   errors.none();
 });
 
 test('another set-up and another seed are named by the buttons that undo them', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
+  await expandTimeline(page);
   const undo = page.getByRole('contentinfo').getByRole('button', { name: /^Undo/ });
   const named = (name) => page.waitForFunction((name) => document.querySelector('.ctrl [aria-label^=Undo]').getAttribute('aria-label') === name, name);
+  await openSettings(page, 'Seed');
   await page.getByRole('button', { name: 'Pick a random seed' }).click();
   await named('Undo: seed change');
+  await openSettings(page, 'System');
   const nodes = page.getByRole('textbox', { name: 'Nodes, value' });
   await nodes.fill('7');
   await nodes.press('Enter');
@@ -95,16 +100,13 @@ test('another set-up and another seed are named by the buttons that undo them', 
 
 test('what was done in a branch is named by the button that undoes it, and when it is undone', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
+  await expandTimeline(page);
   const label = (back) => page.getByRole('contentinfo').getByRole('button', { name: back ? /^Undo/ : /^Redo/ }).getAttribute('aria-label');
   const named = async (back, want) => {
     await page.waitForFunction(([word, want]) => new RegExp(want).test(document.querySelector(`.ctrl [aria-label^=${word}]`).getAttribute('aria-label')), [back ? 'Undo' : 'Redo', want]);
     assert.match(await label(back), new RegExp(want));
   };
-  const crash = async (node) => {
-    await page.keyboard.press('c');
-    await clickNode(page.locator(`.nodes button[data-name=${node}]`));
-    await page.keyboard.press('Escape');
-  };
+  const crash = (node) => choose(page, node, 'Crash');
   const moved = async (key, from) => {
     await page.keyboard.press(key);
     await page.waitForFunction((from) => document.querySelector('[data-time]').dataset.time !== from, from);
