@@ -114,7 +114,7 @@ test('servers join and leave from a node\'s menu, and faults without an effect a
   await dialog.getByRole('button', { name: 'Inject now' }).click();
   // It is not in force: at most the story's own partition is.
   await page.locator('.toast').getByText(/Traffic spike/).waitFor();
-  assert.match(await page.locator('.status-faults').innerText(), /^(No active faults.*|[^.]* cut off from [^.]*)$/);
+  assert.match(await page.locator('.status-faults').innerText(), /^(No active faults.*|The network is partitioned)$/);
 
   // Where none can join, the field for their number says why.
   await runMenu(page, 'Switch system', 'Single leader');

@@ -190,6 +190,10 @@ test('a fault key acts in the open menu or on the focused node, and otherwise as
   await page.keyboard.press('x');
   await menuItem(page, 'n2 to n1').click();
   await faults(page, /A link is cut.*n2/);
+  // The key also works for a fault under "More faults".
+  await nodeMenu(page, 'n3');
+  await page.keyboard.press('d');
+  await page.locator('.toast').getByText('Disk loss n3').waitFor();
   errors.none();
 });
 

@@ -66,7 +66,7 @@ test('so do the amounts of a new fault, of an existing one and of the run beside
   await lasts.press('Tab');
   assert.equal(await under(lasts, '.kv'), '“a while” is not valid. Expected: a duration such as 500ms or 2s.');
   // How many nodes the other run has.
-  await page.locator('body').press('m');
+  await page.getByRole('button', { name: 'Compare', exact: true }).click();
   await page.getByRole('combobox', { name: 'Setting to compare' }).selectOption('nodes');
   const nodes = page.getByRole('textbox', { name: 'Nodes for run B' });
   await page.waitForFunction(() => document.querySelectorAll('.stages canvas').length === 4);

@@ -36,9 +36,9 @@ test('the wheel magnifies what is under the pointer, a drag moves the stage, and
   assert.ok(apart(near.n3, first.n3) <= 2, `n3 stays under the pointer: ${near.n3} ${first.n3}`);
   // An empty place of the stage.
   const box = await page.locator('.stage canvas').first().boundingBox();
-  await page.mouse.move(box.x + 120, box.y + box.height / 2);
+  await page.mouse.move(box.x + 120, box.y + 60);
   await page.mouse.down();
-  await page.mouse.move(box.x + 60, box.y + box.height / 2 - 30, { steps: 4 });
+  await page.mouse.move(box.x + 60, box.y + 30, { steps: 4 });
   await page.mouse.up();
   await until(page, (now) => apart(now.n3, [near.n3[0] - 60, near.n3[1] - 30]) <= 2, 'moved');
   await page.keyboard.press('0');

@@ -13,6 +13,7 @@ use crate::breakpoints::model::BreakpointMsg;
 use crate::browser;
 use crate::compare::model::CompareMsg;
 use crate::embed::update::accepts_keys_from;
+use crate::faults::menu::shortcut_choice;
 use crate::faults::tool::SHORTCUTS;
 use crate::msg::Msg;
 use crate::navigation::modes::set_story_mode;
@@ -144,8 +145,9 @@ impl App {
             let has_own_undo = in_form_field && !in_slider && tag != "SELECT";
             return (!has_own_undo && self.cx.ui.dialog.is_none()).then_some(KeyAction::Send(msg));
         }
-        if self.cx.ui.menu.is_some() {
-            return menu_key_action(event, target.as_ref(), in_form_field);
+        if let Some(open) = &self.cx.ui.menu {
+            return menu_key_action(event, target.as_ref(), in_form_field)
+                .or_else(|| self.unlisted_fault_action(&open.menu, &key));
         }
         if key == "Enter"
             && !event.shift_key()
@@ -189,6 +191,16 @@ impl App {
             return None;
         }
         self.shortcut_action(self.shortcut_msg(&key, event, on_button)?)
+    }
+
+    /// Returns the action for the key of a fault that is on another page of the open menu.
+    fn unlisted_fault_action(&self, menu: &Menu, key: &str) -> Option<KeyAction> {
+        let Menu::Faults(target, _) = menu else { return None };
+        let shortcut = SHORTCUTS.iter().find(|shortcut| shortcut.key.eq_ignore_ascii_case(key))?;
+        if shortcut.kind == "partition" {
+            return self.shortcut_action(StageMsg::TogglePartition.into());
+        }
+        shortcut_choice(&self.cx.run, &self.cx.ui, target, shortcut.kind).map(KeyAction::Send)
     }
 
     /// Returns the action that opens the lookup. Embeds have none.

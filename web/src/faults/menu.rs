@@ -64,6 +64,15 @@ pub fn fault_menu(
     MenuBody { title, detail: Some(detail), content }
 }
 
+/// Returns the message for a fault's key: the fault itself, or the menu page that asks for the link's other end.
+pub fn shortcut_choice(run: &Run, ui: &Ui, target: &Hit, kind: &str) -> Option<Msg> {
+    let offer = offers(run, ui, target).into_iter().find(|offer| offer.kind == kind)?;
+    Some(match offer.edit {
+        Some(edit) => edit.into(),
+        None => ShellMsg::SwitchMenu(Menu::Faults(target.clone(), FaultPage::Peers(offer.kind))).into(),
+    })
+}
+
 impl FaultMenu<'_> {
     fn first_page(&self, offers: &[Offer], selection: Option<Selection>) -> El {
         let has_faults = offers.iter().any(|offer| self.run.find_fault(&offer.kind).is_some());

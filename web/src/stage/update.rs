@@ -12,8 +12,9 @@ use super::render::Line;
 use super::wheel::{self, captures_wheel};
 use crate::browser;
 use crate::context::{Command, Context, Timer};
-use crate::faults::offers::offers;
+use crate::faults::menu::shortcut_choice;
 use crate::faults::tool::{Hit, isolate};
+use crate::msg::Msg;
 use crate::navigation::edit::{apply_effects, edit_run};
 use crate::run::actions::RunMsg;
 use crate::shell::mode::Mode;
@@ -140,6 +141,10 @@ pub fn update_stage(stage: &mut StageState, cx: &mut Context, msg: StageMsg) {
         }
         StageMsg::Shortcut(kind) => inject_by_key(cx, kind),
         _ => {
+            // Apply and Cancel disappear with the mode.
+            if browser::element_exists(".aimbar :focus") {
+                cx.focus.pending_selector = Some(".tool-row [data-tool=partition]");
+            }
             if let Some(fault) = stage.update(msg) {
                 edit_run(cx, RunMsg::InjectFault(fault));
             }
@@ -161,13 +166,12 @@ fn inject_by_key(cx: &mut Context, kind: &str) {
     let Some(hit) = focused.map(Hit::Node).or_else(selected) else {
         return cx.show_toast(Toast::notice(translate("shortcut-needs-target", &[]), NOTICE_DURATION_MS));
     };
-    match offers(&cx.run, &cx.ui, &hit)
-        .into_iter()
-        .find(|offer| offer.kind == kind)
-        .and_then(|offer| offer.edit)
-    {
-        Some(edit) => cx.request(Command::Route(edit.into())),
-        // The menu shows what is possible instead.
-        None => open_at_button(cx, hit),
+    let choice = shortcut_choice(&cx.run, &cx.ui, &hit, kind);
+    if !matches!(choice, Some(Msg::Run(_))) {
+        // The menu asks for the link's other end, or shows what is possible instead.
+        open_at_button(cx, hit);
+    }
+    if let Some(msg) = choice {
+        cx.request(Command::Route(msg));
     }
 }
