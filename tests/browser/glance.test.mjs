@@ -51,6 +51,7 @@ for (const [name, options] of firstOrAll([['desktop', {}], ['laptop', LAPTOP], [
   test(`what a scenario is about covers nothing of it: ${name}`, async () => {
     const { page, errors } = await site.open('?scenario=ring-worst-order&autoplay=0', options);
     const notes = page.getByRole('note', { name: 'Notes' });
+    await runMenu(page, 'Notes on this run');
     assert.match(await notes.innerText(), /^Each node sends its ID around the ring/);
     assert.equal(await page.locator('.main .about-run').count(), 1);
     assert.deepEqual(await covered(page, '.about-run'), []);
@@ -65,8 +66,6 @@ for (const [name, options] of firstOrAll([['desktop', {}], ['laptop', LAPTOP], [
     await page.locator('.drawer-close').click();
     await notes.getByRole('button', { name: 'Close the notes' }).click();
     await notes.waitFor({ state: 'detached' });
-    await runMenu(page, 'Notes on this run');
-    await notes.waitFor();
     errors.none();
   });
 }

@@ -45,7 +45,7 @@ const ask = async (page, by, node, line) => {
 for (const by of firstOrAll(['pointer', 'keys'])) {
   test(`a stale read by hand in primary-backup: found, explained, shared, reopened (${by})`, async () => {
     const { page, context, errors } = await site.open('?scenario=try-a-copy&autoplay=0');
-    await page.getByText('Now cut off n1 and c1').waitFor();
+    await page.getByText('cut off n1 and c1').waitFor();
     await until(page, 3);
     await ask(page, by, 'n1', 'put x 7');
     await until(page, 4);
@@ -146,8 +146,9 @@ for (const theme of firstOrAll(['dark', 'light'])) {
 
 test('the sheets fit a phone', async () => {
   const { page, errors } = await site.open('?scenario=drift-apart&speed=20', PHONE);
-  await page.getByRole('button', { name: 'Show why' }).waitFor({ timeout: 30_000 });
-  await page.getByRole('button', { name: 'Show why' }).tap();
+  await page.locator('.status-why').waitFor({ state: 'attached', timeout: 30_000 });
+  await page.locator('.status-summary').tap();
+  await page.getByRole('menuitem', { name: /Show why/ }).first().tap();
   const fits = () => page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
   await page.getByRole('heading', { name: 'Why is this a violation?' }).waitFor();
   assert.equal(await fits(), 0);

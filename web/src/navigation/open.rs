@@ -92,14 +92,17 @@ pub fn install_session(cx: &mut Context, mut session: Session, play_state: PlayS
     let selection = session.linked_selection.take();
     let selection =
         selection.map(|name| Selection::from_link_name(&name, &session.frame())).unwrap_or_default();
+    // The first run keeps the tab that the URL asked for.
+    let linked_tab = cx.ui.options.panel.filter(|tab| cx.run.session.is_none() && cx.ui.shows_tab(*tab));
     cx.run.session = Some(session);
     cx.request(Command::RunOpened { has_new_cluster });
-    // Guided steps appear in the inspector tab.
-    if starts_guided_steps && cx.ui.mode == Mode::Workbench {
-        cx.ui.open_tab(Tab::Inspector);
-    }
     cx.run.open_error = None;
     reset_comparison(cx);
+    // Guided steps appear in the inspector tab.
+    let first_tab = starts_guided_steps.then_some(Tab::Inspector).or(linked_tab);
+    if let Some(tab) = first_tab.filter(|_| cx.ui.mode == Mode::Workbench) {
+        cx.ui.open_tab(tab);
+    }
     reset_for_new_branch(cx);
     if selection != Selection::None {
         cx.ui.inspect(selection);
