@@ -56,7 +56,9 @@ for (const lang of ['de', 'es']) {
     test(`tools, verdict and the dialog that hands a run on have room in ${lang}: ${name}`, async () => {
       const { page, errors } = await site.open(`?scenario=minority-leader&autoplay=0&lang=${lang}`, options);
       await page.locator('.verdict b').first().waitFor();
-      assert.deepEqual(await cut(page, '.tool-row .btn, .key-settings, .setting-chip b, .run-bar .btn, .verdict :is(b, p), .ctrl .btn'), []);
+      assert.deepEqual(await cut(page, '.tool-row .btn, .setting-chip b, .run-bar .btn, .verdict :is(b, p), .ctrl .btn'), []);
+      // On a phone, the row of chips scrolls.
+      if (name !== 'phone') assert.deepEqual(await cut(page, '.key-settings'), []);
       await page.locator('.run-bar .btn.line:has([href="#i-share"])').click();
       await page.locator('.sharing [role=tab]').nth(1).click();
       await page.locator('.embedding .places').waitFor();
