@@ -80,6 +80,32 @@ const FEATURED: [&str; 25] = [
     "broken-no-sessions",
 ];
 
+fn featured_rank(id: &str) -> usize {
+    FEATURED.iter().position(|featured| *featured == id).unwrap_or(FEATURED.len())
+}
+
+fn is_planted_bug(entry: &GalleryEntry) -> bool {
+    entry.id.starts_with("broken-")
+}
+
+/// Returns whether a scenario has narrated moments. Searching its text spares the home page from parsing it.
+fn is_story(entry: &GalleryEntry) -> bool {
+    entry.json.contains("\"moments\":[{")
+}
+
+pub fn stories() -> impl Iterator<Item = &'static GalleryEntry> {
+    gallery().iter().filter(|entry| is_story(entry))
+}
+
+/// Returns the story that introduces an algorithm, or else its first story. A planted bug never qualifies.
+pub fn introductory_story(pattern: &str, algorithm: &str) -> Option<&'static GalleryEntry> {
+    gallery()
+        .iter()
+        .filter(|entry| entry.pattern == pattern && entry.algorithm == algorithm)
+        .filter(|entry| is_story(entry) && !is_planted_bug(entry))
+        .min_by_key(|entry| (!entry.json.contains("\"introduction\""), featured_rank(entry.id)))
+}
+
 /// Returns the ids of the patterns that the gallery lists: those of the catalog, and the one of designs.
 pub fn pattern_ids(catalog: &Catalogue) -> impl Iterator<Item = &str> {
     catalog.patterns.iter().map(|pattern| pattern.id.as_str()).chain([design::PATTERN])
@@ -101,7 +127,7 @@ impl GalleryItem {
                 icons.push(icon);
             }
         }
-        let category = if entry.id.starts_with("broken-") {
+        let category = if is_planted_bug(entry) {
             Category::PlantedBug
         } else if array_field("moments").is_empty() {
             Category::Sandbox
@@ -198,10 +224,8 @@ impl GalleryIndex {
             gallery().iter().map(|entry| GalleryItem::new(entry, catalog)).collect();
         let pattern_rank =
             |item: &GalleryItem| catalog.patterns.iter().position(|pattern| pattern.id == item.pattern);
-        let featured_rank =
-            |item: &GalleryItem| FEATURED.iter().position(|id| *id == item.id).unwrap_or(FEATURED.len());
         items.sort_by_key(|item| {
-            (item.category, pattern_rank(item), featured_rank(item), !item.is_introduction())
+            (item.category, pattern_rank(item), featured_rank(item.id), !item.is_introduction())
         });
         let documents = items.iter().map(|item| item.to_document()).collect();
         Self { items, documents }
@@ -218,14 +242,6 @@ impl GalleryIndex {
         }
         let is_filtered_out = hits.is_empty() && coverage != Coverage::NotCovered;
         SearchResults { hits, coverage: if is_filtered_out { Coverage::NoMatch } else { coverage } }
-    }
-
-    /// Returns the story that introduces a system, or else its first story.
-    pub fn introduction(&self, pattern: &str, algorithm: &str) -> Option<&GalleryItem> {
-        let mut stories = self.items.iter().filter(|item| {
-            item.category == Category::Story && item.pattern == pattern && item.algorithm == algorithm
-        });
-        stories.clone().find(|item| item.is_introduction()).or_else(|| stories.next())
     }
 
     /// Returns the topics for the topic filter in alphabetical order. Rare topics are left out, as are those
@@ -262,6 +278,15 @@ mod tests {
     use netsplit_lab::catalog::declarations::catalog;
 
     use super::*;
+
+    #[test]
+    fn a_system_is_introduced_by_its_introduction_and_never_by_a_planted_bug() {
+        let story_id = |pattern, algorithm| introductory_story(pattern, algorithm).map(|entry| entry.id);
+        assert_eq!(story_id("replication", "kafka"), Some("kafka-failover"));
+        for entry in gallery() {
+            assert!(!story_id(entry.pattern, entry.algorithm).is_some_and(|id| id.starts_with("broken-")));
+        }
+    }
     use crate::pages::terms::{self, Term};
 
     fn top_results(index: &GalleryIndex, question: &str) -> Vec<&'static str> {

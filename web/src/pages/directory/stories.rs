@@ -1,13 +1,14 @@
 //! The stories that the home page features.
 
 use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::gallery;
 use netsplit_lab::i18n::text::translate_count;
-use netsplit_lab::{GalleryEntry, gallery};
 use yew::prelude::*;
 
 use super::{pictures, titled_section};
 use crate::msg::Msg;
 use crate::navigation::story_link::scenario_link;
+use crate::pages::gallery_index::stories;
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
 
@@ -18,11 +19,6 @@ const FEATURED: [(&str, fn() -> El); 4] = [
     ("kubernetes-pre-stop", pictures::rollout),
     ("bitcoin-double-spend", pictures::double_spend),
 ];
-
-/// Returns the scenarios that have narrated moments. Searching their text avoids parsing them again.
-pub fn stories() -> impl Iterator<Item = &'static GalleryEntry> {
-    gallery().iter().filter(|entry| entry.json.contains("\"moments\":[{"))
-}
 
 /// Renders the section "Start with a story".
 pub fn featured_stories(dispatch: &Callback<Msg>) -> El {
@@ -42,6 +38,7 @@ pub fn featured_stories(dispatch: &Callback<Msg>) -> El {
 
 #[cfg(test)]
 mod tests {
+    use netsplit_lab::GalleryEntry;
     use netsplit_lab::scenario::json;
 
     use super::*;

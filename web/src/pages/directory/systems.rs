@@ -3,26 +3,18 @@
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::scenario::catalogue::{AlgorithmDecl, PatternDecl};
-use netsplit_lab::{GalleryEntry, gallery, workbench_scenario};
+use netsplit_lab::workbench_scenario;
 use yew::prelude::*;
 
-use super::stories::stories;
 use super::titled_section;
 use crate::build::entry::BUILD_FRAGMENT;
 use crate::code::entry::CODE_FRAGMENT;
 use crate::msg::Msg;
 use crate::navigation::story_link::scenario_link;
+use crate::pages::gallery_index::introductory_story;
 use crate::setup::view::pattern_icon;
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
-
-/// Returns an algorithm's introduction, or else its first story that is not about a planted bug.
-fn introductory_story(pattern: &str, algorithm: &str) -> Option<&'static GalleryEntry> {
-    let is_own = |entry: &&GalleryEntry| entry.pattern == pattern && entry.algorithm == algorithm;
-    let introduction =
-        gallery().iter().find(|entry| is_own(entry) && entry.json.contains("\"introduction\""));
-    introduction.or_else(|| stories().find(|entry| is_own(entry) && !entry.id.starts_with("broken-")))
-}
 
 /// Renders the section "All systems".
 pub fn all_systems(dispatch: &Callback<Msg>) -> El {

@@ -6,9 +6,9 @@ use netsplit_lab::scenario::json;
 use netsplit_lab::small;
 
 use super::pictures;
-use super::stories::stories;
 use crate::lesson::store;
 use crate::loading::exercises;
+use crate::pages::gallery_index::stories;
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
 

@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use crate::code::entry::CODE_FRAGMENT;
 use crate::pages::exercises;
-use crate::pages::gallery_index::{GalleryIndex, add_topic, pattern_label};
+use crate::pages::gallery_index::{GalleryIndex, add_topic, introductory_story, pattern_label};
 use crate::pages::search::Document;
 use crate::pages::terms::Term;
 use crate::setup::view::pattern_icon;
@@ -93,13 +93,13 @@ impl Items {
         }
     }
 
-    pub fn add_systems(&mut self, catalog: &'static Catalogue, gallery: &GalleryIndex) {
+    pub fn add_systems(&mut self, catalog: &'static Catalogue) {
         for pattern in &catalog.patterns {
             let family = pattern_label(&pattern.id);
             for system in pattern.offered() {
                 let workbench = Target::Workbench { pattern: &pattern.id, algorithm: &system.id };
                 let story =
-                    gallery.introduction(&pattern.id, &system.id).map(|item| Target::Scenario(item.id));
+                    introductory_story(&pattern.id, &system.id).map(|story| Target::Scenario(story.id));
                 // The first word of the id, such as "kafka" or "redis", is the name that people use.
                 let short_name = system.id.split('_').next().unwrap_or_default();
                 let fields = [
