@@ -81,6 +81,8 @@ pub struct FocusState {
     pub pending_selector: Option<&'static str>,
     /// The id of an element to scroll into view after the next render.
     pub scroll_to_id: Option<&'static str>,
+    /// The node that was clicked on the home page. Its menu opens once the workbench has drawn it.
+    pub clicked_node: Option<String>,
 }
 
 impl Context {

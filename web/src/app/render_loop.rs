@@ -31,6 +31,7 @@ use crate::spacetime::update::{build_diagram_slice, draw_diagram_if_open, poll_d
 use crate::stage::content::{is_snapshot_due, take_snapshot};
 use crate::stage::controls::position_stage_controls;
 use crate::stage::draw::draw_stage;
+use crate::stage::menu::open_for_clicked_node;
 use crate::stage::render::{CROWD_THRESHOLD, MAX_GLYPHS, is_crowded};
 use crate::story::update::{advance_lookahead, offer_turn};
 use crate::surfaces::size_of_element;
@@ -155,6 +156,10 @@ impl App {
                     )
                 });
             }
+        }
+        // The workbench's stage counts as resized when it is first measured.
+        if resized && self.cx.ui.mode == Mode::Workbench {
+            out_of_line(|| open_for_clicked_node(&mut self.cx));
         }
         self.cx.ui.needs_redraw = false;
         self.diagram.needs_redraw |= resized;

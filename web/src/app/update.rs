@@ -88,7 +88,6 @@ impl App {
             Msg::Stage(StageMsg::Pointer(pointer)) => {
                 let changed = on_stage_pointer(&mut self.stage, &self.surfaces, &mut self.cx, pointer);
                 if changed {
-                    leave_welcome_if_needed(&mut self.cx, &msg);
                     self.refresh_panels();
                 }
                 changed

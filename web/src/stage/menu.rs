@@ -4,12 +4,12 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, MouseEvent};
 
 use super::boxes;
-use super::model::StageState;
+use super::model::{StageMsg, StageState};
 use crate::browser;
 use crate::context::Context;
 use crate::faults::tool::{FaultPage, Hit};
 use crate::shell::mode::Mode;
-use crate::shell::model::{Anchor, Menu, OpenMenu, Selection};
+use crate::shell::model::{Anchor, Menu, OpenMenu, Selection, ShellMsg};
 
 /// The room that a menu needs beside its target. With less on the right, it opens to the left (px).
 const MENU_ROOM: f64 = 320.0;
@@ -62,14 +62,29 @@ pub fn open_at_button(cx: &mut Context, hit: Hit) {
     open_beside(cx, hit, (rect.left() + half_width, rect.top() + rect.height() / 2.0), half_width + 8.0);
 }
 
+/// Opens the menu of the node that was clicked on the home page. The workbench must have positioned its buttons.
+pub fn open_for_clicked_node(cx: &mut Context) {
+    if let Some(name) = cx.focus.clicked_node.take()
+        && browser::focus(&format!(".nodes [data-name='{name}']"))
+    {
+        cx.dispatch.emit(StageMsg::Click(Hit::Node(name)).into());
+    }
+}
+
 /// Opens the menu beside a point in the window.
 pub fn open_at_point(cx: &mut Context, hit: Hit, x: f64, y: f64) {
     let clearance = if matches!(hit, Hit::Node(_)) { CLEARANCE } else { 8.0 };
     open_beside(cx, hit, (x, y), clearance);
 }
 
-/// Opens the menu. If the run cannot be changed, it opens the inspector instead.
+/// Opens the menu. If the run cannot be changed, it opens the inspector instead. The home page opens the workbench first.
 fn open_beside(cx: &mut Context, hit: Hit, (x, y): (f64, f64), clearance: f64) {
+    if cx.ui.mode == Mode::Welcome {
+        if let Hit::Node(name) = hit {
+            cx.focus.clicked_node = Some(name);
+        }
+        return cx.dispatch.emit(ShellMsg::OpenWorkbench.into());
+    }
     if !has_menus(cx) {
         return cx.ui.inspect(Selection::of_hit(&hit, &cx.run).unwrap_or_default());
     }

@@ -4,7 +4,7 @@
 //! election.
 
 use netsplit_lab::scenario::document::{Cursor, View};
-use netsplit_lab::scenario::{Duration, Scenario};
+use netsplit_lab::scenario::{Action, Duration, Fault, Scenario, Target};
 use netsplit_lab::teach::first_screen::{FirstScreen, Outcome};
 use web_sys::Element;
 
@@ -19,7 +19,7 @@ use crate::navigation::modes::leave_welcome;
 use crate::navigation::open::{open_playing, open_welcome_scenario};
 use crate::run::actions::RunMsg;
 use crate::shell::mode::Mode;
-use crate::shell::model::{Menu, Selection, ShellMsg};
+use crate::shell::model::{Selection, ShellMsg};
 use crate::stage::model::{StageMsg, StageState};
 use crate::surfaces::Surfaces;
 
@@ -30,10 +30,8 @@ pub fn leave_welcome_if_needed(cx: &mut Context, msg: &Msg) {
         Msg::Browser(_) | Msg::Playback(_) | Msg::Stage(StageMsg::Zoom(_)) => true,
         // Opening another run leaves the home page by itself.
         Msg::OpenGalleryScenario(_) => true,
-        // A click counts if it opens a fault menu.
-        Msg::Stage(StageMsg::Pointer(_)) => {
-            !cx.ui.menu.as_ref().is_some_and(|open| matches!(open.menu, Menu::Faults(..)))
-        }
+        // A click that hits something sends `OpenWorkbench`.
+        Msg::Stage(StageMsg::Click(_)) => true,
         // Escape sends this.
         Msg::Shell(ShellMsg::Select(Selection::None)) => true,
         Msg::Shell(msg) => !matches!(
@@ -73,10 +71,17 @@ pub fn is_live_cluster_offscreen() -> bool {
     card.is_some_and(|card| card.get_bounding_client_rect().bottom() < 0.0)
 }
 
-/// Injects the fault that the home page suggests and resumes playback.
+/// Injects the fault or performs the action that the home page suggests, and resumes playback.
 pub fn run_welcome_action(cx: &mut Context) {
     let Some(screen) = FirstScreen::from_scenario(&cx.run.scenario) else { return };
-    edit_run(cx, RunMsg::InjectFault(screen.fault));
+    let edit = match screen.fault {
+        Fault { kind, target, .. } if cx.run.find_action(&kind).is_some() => {
+            let node = if let Target::Node(node) = target { Some(node) } else { None };
+            RunMsg::PerformAction(Action { kind, node, ..Action::default() })
+        }
+        fault => RunMsg::InjectFault(fault),
+    };
+    edit_run(cx, edit);
     if let Some(session) = cx.run.session.as_mut() {
         // Slow down automatically for the interesting events that follow.
         session.playback.auto_speed = true;
