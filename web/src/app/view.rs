@@ -144,7 +144,7 @@ impl App {
             .child(has_tools.then(tools))
             .child(self.view_main(layout))
             .child(self.view_side())
-            .child((ui.mode != Mode::Story).then(|| self.view_status(two_runs)))
+            .child(ui.has_status_line().then(|| self.view_status(two_runs)))
             .child(footer.child(player(run, ui, timeline, refs, dispatch)))
     }
 

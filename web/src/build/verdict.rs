@@ -11,7 +11,6 @@ use super::page::Page;
 use super::trace::Subject;
 use super::trace::counts::PROBLEMS;
 use crate::shell::menu::{group_heading, item};
-use crate::shell::mode::Mode;
 use crate::util::format;
 use crate::verdict::menu::guarantee_items;
 use crate::verdict::model::{Guarantee, Status, Tone, grade_label_id, grade_style};
@@ -22,7 +21,7 @@ use crate::widgets::icons::icon;
 /// Renders the end-to-end findings, failing requests and the active faults.
 pub fn design_status_line(page: &Page<'_>) -> El {
     let Page { run, ui, dispatch, .. } = page;
-    let Some(session) = run.session.as_ref().filter(|_| ui.mode != Mode::Story) else { return fragment() };
+    let Some(session) = run.session.as_ref() else { return fragment() };
     let guarantees = end_to_end_guarantees(session.experiment());
     let violation = guarantees.iter().filter(|it| it.is_violated()).max_by_key(|it| it.rank);
     let status = violation.map_or_else(|| status_without_findings(session.experiment()), Guarantee::status);

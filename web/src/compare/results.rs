@@ -16,7 +16,6 @@ use crate::msg::Msg;
 use crate::run::model::Run;
 use crate::run::session::panels::operation_counts;
 use crate::run::session::second_run::ComparisonResults;
-use crate::shell::mode::Mode;
 use crate::shell::model::Ui;
 use crate::util::{format, math, scale};
 use crate::verdict::availability::availability;
@@ -278,9 +277,6 @@ pub fn comparison_verdict(
     dispatch: &Callback<Msg>,
 ) -> Option<El> {
     let results = comparison.results.as_deref().filter(|_| shows_two_runs(run, ui))?;
-    if ui.mode == Mode::Story {
-        return Some(fragment());
-    }
     let second = run.session.as_ref()?.second_run()?.experiment();
     let p99_row = results.rows.iter().find(|row| row.id == "latency_ms.p99");
     let run_summary = |index: usize, counts: &OperationCounts| {

@@ -390,6 +390,11 @@ impl Ui {
         self.timeline_expanded && self.mode == Mode::Workbench
     }
 
+    /// Returns whether there is a status line. A story has its caption instead, unless it is being presented.
+    pub fn has_status_line(&self) -> bool {
+        self.mode != Mode::Story || self.presenting
+    }
+
     /// Returns whether the story's captions and end card are on screen.
     pub fn narrates(&self, run: &Run) -> bool {
         let has_room = self.lesson.is_none() && self.sheet.is_none() && !self.shows_diagram();

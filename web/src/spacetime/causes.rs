@@ -45,6 +45,7 @@ const CLOCK_UNCERTAINTY_ICON: &str = "M1 3v8M23 3v8M1 7H8M14 7H23M8 7a3 3 0 1 0 
 pub fn causes_panel(run: &Run, diagram: &Diagram, dispatch: &Callback<Msg>) -> El {
     let Some((past, selected)) = diagram.causal_past.as_ref().zip(diagram.selected_step()) else {
         return fragment()
+            .child(el("h2").class("sr").child(raw_message("details-diagram")))
             .child(el("p").class("empty").child(raw_message("why-none")))
             .child(interval_legend(diagram))
             .child(export_buttons(run, dispatch));

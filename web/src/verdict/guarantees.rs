@@ -15,7 +15,6 @@ use crate::msg::Msg;
 use crate::run::model::Run;
 use crate::run::session::panels::ViolationKind;
 use crate::sheets::model::{Sheet, SheetMsg};
-use crate::shell::mode::Mode;
 use crate::shell::model::{Menu, Ui};
 use crate::util::format;
 
@@ -48,7 +47,7 @@ pub(super) struct Refresh {
 
 /// Updates the guarantees of the open run and of a compared run, if the status line shows them.
 pub fn refresh_guarantees(run: &mut Run, ui: &Ui) {
-    let is_shown = ui.mode != Mode::Story && ui.lesson.is_none() && !run.screen_layout.replaces_map;
+    let is_shown = ui.has_status_line() && ui.lesson.is_none() && !run.screen_layout.replaces_map;
     let Some(session) = run.session.as_ref().filter(|_| is_shown) else { return };
     let is_seeking = session.seek_target.is_some() || session.is_catching_up() || run.timeline_frozen;
     let refresh = Refresh {

@@ -13,17 +13,13 @@ use crate::run::actions::RunMsg;
 use crate::run::model::Run;
 use crate::sheets::model::{Sheet, SheetMsg};
 use crate::shell::menu::menu_button;
-use crate::shell::mode::Mode;
 use crate::shell::model::{Menu, Ui};
 use crate::stage::counters::counters;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
-/// Renders the status line of a single run. A story has its caption instead.
+/// Renders the status line of a single run.
 pub fn status_line(run: &Run, ui: &Ui, snapshot: &Snapshot, dispatch: &Callback<Msg>) -> El {
-    if ui.mode == Mode::Story {
-        return fragment();
-    }
     let guarantees = &run.guarantees[0];
     let status = guarantees.status(run.screen_layout.grades_requirements);
     // A caption has the counters beside it.
