@@ -6,7 +6,8 @@ import test from 'node:test';
 import { axe } from './axe.mjs';
 import { painted } from './sparing.mjs';
 import { firstOrAll, slowTest } from './slow.mjs';
-import { ready, shot, suite } from './support.mjs';
+import { drawn, ready, shot, suite } from './support.mjs';
+import { choose, expandTimeline, menuItem, nodeMenu, openDetails, openSettings, runMenu, siteMenu, switchSystem } from './workbench.mjs';
 
 const site = suite();
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
@@ -21,8 +22,8 @@ const pause = async (page) => {
 };
 
 /** Nothing that axe finds, with what it says about it. */
-const audit = async (page, where) => {
-  const violations = await axe(page);
+const audit = async (page, where, only) => {
+  const violations = await axe(page, only);
   // Axe takes a link to the glossary, which is a page of its own, for one to a part of this page.
   const leads = ({ id, nodes }) => id === 'skip-link' && nodes.every(({ html }) => html.includes('href="#glossary'));
   const found = violations.filter((violation) => !leads(violation)).map(({ id, help, nodes }) =>
@@ -57,51 +58,105 @@ test('the audit finds words that can hardly be read', async () => {
   assert.deepEqual((await axe(page, { within: ['h1'] })).map(({ id }) => id), ['color-contrast']);
 });
 
-for (const theme of firstOrAll(['dark', 'light'])) {
-  test(`axe finds nothing: the whole page, ${theme}`, async () => {
-    const { page, errors } = await site.open(`${RAFT}&theme=${theme}`);
+/** How to open each kind of menu. */
+const MENUS = {
+  site: (page) => page.getByRole('button', { name: 'Menu', exact: true }).click(),
+  run: (page) => runMenu(page),
+  rename: (page) => runMenu(page, 'Rename'),
+  systems: (page) => runMenu(page, 'Switch system'),
+  'a number': (page) => page.locator('[data-setting=nodes]').click(),
+  'a choice': (page) => page.locator('[data-setting=reads]').click(),
+  node: (page) => nodeMenu(page, 'n2'),
+  'more faults': (page) => choose(page, 'n2', 'More faults'),
+  'the other end of a link': (page) => choose(page, 'n2', 'More faults', 'Cut link'),
+  guarantees: (page) => page.locator('.status-summary').click(),
+  speed: async (page) => {
+    await expandTimeline(page);
+    await page.locator('.speed').click();
+  },
+};
+
+const SCREENS = [['dark', { colorScheme: 'dark' }], ['light', { colorScheme: 'light' }], ['phone', PHONE]];
+
+for (const [screen, options] of firstOrAll(SCREENS)) {
+  test(`axe finds nothing: the workbench, its drawers and its dialogs, ${screen}`, async () => {
+    const { page, errors } = await site.open(RAFT, options);
+    const check = async (where, ...within) => {
+      await audit(page, where, within.length ? { within } : undefined);
+      await fits(page, where);
+    };
     await page.waitForTimeout(500);
     await pause(page);
-    await audit(page, 'metrics');
-    await page.getByRole('tab', { name: 'Inspector' }).click();
-    await audit(page, 'inspector, empty');
+    await check('the workbench');
+    await page.locator('.tool-row [data-tool=partition]').click();
+    await check('a partition in the making', '.tool-row');
+    await page.keyboard.press('Escape');
+    await openSettings(page);
+    await check('settings');
+    for (const tab of ['Workload', 'Network', 'Seed', 'Planted bugs']) {
+      await openSettings(page, tab);
+      await check(tab, '.drawer');
+    }
+    for (const tab of ['Metrics', 'Events', 'Diagram', 'Dashboard', 'Inspector']) {
+      await openDetails(page, tab);
+      await check(tab, '.drawer');
+    }
     await page.locator('.nodepick button').first().click();
-    await audit(page, 'inspector, a node');
+    await check('inspector, a node', '.drawer');
+    await expandTimeline(page);
     await page.locator('.fbtn').first().click();
-    await audit(page, 'inspector, a fault');
-    await page.getByRole('tab', { name: 'Events' }).click();
-    await audit(page, 'events');
-    await page.locator('.palette [data-tool=slow]').click();
-    await audit(page, 'an armed tool');
-    for (const name of ['Share', 'Help and keyboard shortcuts', 'More']) {
-      await page.getByRole('button', { name, exact: true }).first().click();
-      await page.getByRole('dialog').waitFor();
+    await check('the expanded timeline and a fault');
+    for (const [name, open] of [['Share', () => page.getByRole('button', { name: 'Share' }).click()], ['Help', () => siteMenu(page, 'Help')]]) {
+      await open();
+      await page.locator('.dlg').waitFor();
       await audit(page, name);
       await page.keyboard.press('Escape');
     }
-    await page.goto(`${site.server.url}?theme=${theme}#s=1.AAAA.00000000`);
+    await page.goto(`${site.server.url}#s=1.AAAA.00000000`);
     await page.reload();
     await page.getByRole('alertdialog').waitFor();
     await audit(page, 'a bad link');
     errors.none();
   });
 
-  slowTest(`axe finds nothing: every pattern, first visit, embed and phone, ${theme}`, async () => {
+  test(`axe finds nothing: every kind of menu and the lookup, ${screen}`, async () => {
+    const { page, errors } = await site.open(`${RAFT}&autoplay=0`, options);
+    for (const [name, open] of Object.entries(MENUS)) {
+      await open(page);
+      await page.locator('.menu').waitFor();
+      await audit(page, name, { within: ['.menu'] });
+      await fits(page, name);
+      await page.keyboard.press('Escape');
+      await page.locator('.menu').waitFor({ state: 'detached' });
+    }
+    await page.locator('.site-search').click();
+    await page.locator('.lookup input').fill('raft');
+    await page.locator('.lookup [role=option]').first().waitFor();
+    await audit(page, 'lookup');
+    errors.none();
+  });
+}
+
+for (const theme of firstOrAll(['dark', 'light'])) {
+  slowTest(`axe finds nothing: every pattern, the home page and an embed, ${theme}`, async () => {
     const colorScheme = theme;
     const visitor = await site.open('', { first: true, colorScheme });
-    await visitor.page.getByRole('button', { name: 'Slow b4 down' }).waitFor();
-    await pause(visitor.page);
-    await audit(visitor.page, 'first visit');
+    await visitor.page.getByRole('button', { name: 'Pause', exact: true }).click();
+    await visitor.page.locator('.home-footer').waitFor();
+    await audit(visitor.page, 'home');
+    await visitor.page.getByRole('button', { name: '3 more' }).click();
+    await audit(visitor.page, 'home, more patterns', { within: ['.menu'] });
     await visitor.page.close();
     const small = await site.open('', { first: true, colorScheme, ...PHONE });
-    await pause(small.page);
-    await audit(small.page, 'first visit, phone');
+    await small.page.getByRole('button', { name: 'Pause', exact: true }).click();
+    await small.page.locator('.home-footer').waitFor();
+    await audit(small.page, 'home, phone');
     await small.page.close();
     const embed = await site.open(`?embed=1&scenario=minority-leader&panels=metrics&theme=${theme}`, { viewport: { width: 720, height: 420 } });
     await audit(embed.page, 'embed');
     await embed.page.getByRole('button', { name: 'Faults', exact: true }).click();
     await audit(embed.page, 'embed, faults');
-    await embed.page.getByRole('button', { name: 'Analysis' }).click();
+    await embed.page.getByRole('button', { name: 'Details' }).click();
     await audit(embed.page, 'embed, a panel');
     await embed.page.close();
     for (const scenario of ['slow-backend', 'one-more-shard', 'acknowledged-then-gone', 'drift-apart']) {
@@ -109,15 +164,6 @@ for (const theme of firstOrAll(['dark', 'light'])) {
       await pause(page);
       await audit(page, scenario);
       await page.close();
-    }
-    const { page } = await site.open(RAFT, { colorScheme, ...PHONE });
-    await pause(page);
-    await audit(page, 'phone');
-    for (const name of ['Settings', 'Metrics', 'Events']) {
-      await page.getByRole('navigation', { name: 'Panels' }).getByRole('button', { name }).click();
-      await page.waitForTimeout(400);
-      await audit(page, `phone, ${name}`);
-      await fits(page, `phone, ${name}`);
     }
     for (const { errors } of [visitor, small, embed]) errors.none();
   });
@@ -147,13 +193,19 @@ test('targets are large enough: 28 px, and 44 on a phone', async () => {
   const small = (page, least) => page.evaluate((least) => [...document.querySelectorAll('button,select,input')]
     .filter((element) => element.checkVisibility({ visibilityProperty: true }) && !element.closest('.nodes,.boxes,.line-area,[role=switch]'))
     .filter((element) => {
-      const box = element.getBoundingClientRect();
+      // The button of the title's menu covers the whole title.
+      const box = (element.closest('.title') ?? element).getBoundingClientRect();
       return box.width > 1 && (box.height < least - 0.5 || box.width < least - 0.5);
     }).map((element) => `${element.className} ${element.getAttribute('aria-label') ?? element.textContent.slice(0, 30)} ${element.offsetWidth}x${element.offsetHeight}`), least);
   const wide = await site.open(RAFT);
   assert.deepEqual(await small(wide.page, 28), []);
+  await expandTimeline(wide.page);
+  assert.deepEqual(await small(wide.page, 28), []);
   await wide.page.close();
   const phone = await site.open(RAFT, PHONE);
+  assert.deepEqual(await small(phone.page, 44), []);
+  await expandTimeline(phone.page);
+  await nodeMenu(phone.page, 'n2');
   assert.deepEqual(await small(phone.page, 44), []);
 });
 
@@ -211,23 +263,18 @@ slowTest('nothing jolts while it loads, the policy holds, and then the network i
   }
 });
 
-test('the palette is one stop for Tab, and a crowd of nodes another; arrows walk', async () => {
+test('a few nodes are a stop for Tab each, and a crowd of nodes is one; arrows walk', async () => {
   const { page, errors } = await site.open(RAFT);
   await pause(page);
   const stops = (selector) => page.locator(`${selector} button`).evaluateAll((all) => all.filter((one) => one.tabIndex === 0).length);
-  assert.equal(await stops('.palette'), 1);
-  await page.locator('.palette [tabindex="0"]').focus();
-  await page.keyboard.press('ArrowRight');
-  await page.keyboard.press('Enter');
-  await page.locator('.palette [aria-pressed=true][data-tool=crash]').waitFor();
-  assert.equal(await stops('.palette'), 1);
-  await page.keyboard.press('Escape');
   // Five nodes are a stop each.
   assert.ok(await stops('.nodes') > 5);
-  await page.getByRole('tab', { name: 'Eventual consistency' }).click();
+  await switchSystem(page, 'anti_entropy_lww');
+  await page.locator('[data-setting=nodes]').click();
   await page.getByRole('slider', { name: 'Nodes' }).focus();
   await page.keyboard.press('End');
   await page.waitForFunction(() => document.querySelector('.crowd'));
+  await page.keyboard.press('Escape');
   assert.equal(await stops('.nodes'), 1);
   await page.locator('.nodes [tabindex="0"]').focus();
   const seen = new Set();
@@ -267,12 +314,12 @@ test('what the page answers to is kept from the browser at once, however busy th
   assert.equal(await key('body', 'Tab'), false);
   assert.equal(await taken('.stage canvas', 'WheelEvent', 'wheel', { deltaY: 3 }), true);
   assert.equal(await taken('.nodes [data-name=n1]', 'MouseEvent', 'contextmenu'), true);
-  await page.waitForFunction(() => document.activeElement.matches('[role=menuitem]'));
+  await page.waitForFunction(() => document.activeElement.matches('.menu'));
   await page.keyboard.press('Escape');
   await page.getByRole('menu').waitFor({ state: 'detached' });
   // Enter picks the first node, as a click does. From then on it says that these are all.
   await page.keyboard.press('p');
-  await page.locator('.bar.aims').waitFor();
+  await page.locator('.aimbar').waitFor();
   assert.equal(await key('.nodes [data-name=n1]', 'Enter'), false);
   await page.locator('.nodes [data-name=n1]').press('Enter');
   await page.waitForFunction(() => document.querySelector('.nodes [data-name=n1][aria-pressed=true]'));
@@ -289,12 +336,13 @@ test('the focus is never lost', async () => {
   });
   await page.keyboard.press('Enter');
   await page.waitForFunction(() => document.activeElement.textContent === 'Undo', undefined, { timeout: 5000 });
+  assert.equal(await page.evaluate(() => window.nowhere), 0, 'not for a moment');
   await page.getByRole('button', { name: 'Open the workbench' }).focus();
   await page.keyboard.press('Enter');
-  // The rest of the page is made for the first time in between.
+  // The workbench replaces every element of the home page, and its play button takes the focus.
   await page.waitForFunction(() => document.activeElement.ariaLabel === 'Pause', undefined, { timeout: 2000 });
-  assert.equal(await page.evaluate(() => window.nowhere), 0, 'not for a moment');
   await pause(page);
+  await expandTimeline(page);
   const fault = page.getByRole('button', { name: /^Fault: Slow node b4/ });
   await fault.focus();
   await page.keyboard.press('Enter');
@@ -314,20 +362,25 @@ test('a whole session by keyboard: choose, run, break, read, share', async () =>
     }
     assert.fail(`${name} is not reached`);
   };
-  await tabTo(/^Leader election$/);
-  await page.keyboard.press('ArrowLeft');
-  await page.getByRole('heading', { level: 1, name: 'Replication' }).waitFor();
-  await tabTo(/^Algorithm$/);
-  const algorithm = page.getByRole('combobox', { name: 'Algorithm' });
-  const before = await algorithm.inputValue();
-  await page.keyboard.press('ArrowDown');
-  await page.waitForFunction((was) => document.querySelector('[aria-label=Algorithm]').value !== was, before);
-  await tabTo(/^n1\b/);
-  // A tool by its key, its target by Enter, and it is put away.
-  await page.keyboard.press('c');
-  await page.locator('.palette [data-tool=crash][aria-pressed=true]').waitFor();
+  const arrowTo = async (selector) => {
+    await page.locator('.menu:focus').waitFor();
+    for (let at = 0; !await page.locator(`${selector}:focus`).count(); at += 1) {
+      assert.ok(at < 80, `${selector} is not reached`);
+      await page.keyboard.press('ArrowDown');
+    }
+    await page.keyboard.press('Enter');
+  };
+  await tabTo(/options for this run$/);
   await page.keyboard.press('Enter');
-  await page.keyboard.press('Escape');
+  await arrowTo('.mi:has-text("Switch system")');
+  await page.locator('[data-system]').first().waitFor();
+  await arrowTo('[data-system=single_leader]');
+  await page.locator('.menu').waitFor({ state: 'detached' });
+  await page.locator('.nodes [data-name=n1]').waitFor();
+  await tabTo(/^n1\b/);
+  await page.keyboard.press('Enter');
+  await arrowTo('[data-tool=crash]');
+  await page.locator('.nodes [data-name=n1]:focus').waitFor();
   await page.waitForFunction(() => /crashed/i.test(document.querySelector('.nodes [data-name=n1]').ariaLabel));
   await tabTo(/^(Pause|Play)$/);
   const since = await now(page);
@@ -335,7 +388,7 @@ test('a whole session by keyboard: choose, run, break, read, share', async () =>
     Number(document.querySelector('[aria-label="Timeline"]').getAttribute('aria-valuenow')) > least, since + 0.05);
   await page.keyboard.press('Enter');
   // The result in words: verdict and events.
-  assert.match(await page.getByRole('region', { name: 'Verdict' }).innerText(), /1 node down/);
+  assert.match(await page.getByRole('region', { name: 'Verdict' }).innerText(), /n1 is down/);
   await page.keyboard.press('3');
   await page.getByRole('tabpanel', { name: 'Events' }).getByText(/Crash/).first().waitFor();
   await tabTo(/^Share$/);
@@ -349,28 +402,29 @@ test('a whole session by keyboard: choose, run, break, read, share', async () =>
 
 test('a whole session by touch on a phone', async () => {
   const { page, errors } = await site.open('', PHONE);
-  const nav = page.getByRole('navigation', { name: 'Panels' });
-  await nav.getByRole('button', { name: 'Settings' }).tap();
-  await page.getByRole('tab', { name: 'Replication' }).tap();
-  await nav.getByRole('button', { name: 'Map' }).tap();
-  await page.getByRole('heading', { level: 1, name: 'Replication' }).waitFor();
-  await page.locator('.palette [data-tool=crash]').tap();
-  const box = await page.locator('.nodes [data-name=n1]').boundingBox();
-  await page.touchscreen.tap(box.x + box.width / 2, box.y + box.height / 2);
+  await page.locator('.run-bar .sub').tap();
+  await menuItem(page, 'Switch system').tap();
+  await page.locator('[data-system=single_leader]').tap();
+  await page.locator('.nodes [data-name=n1]').waitFor();
+  await drawn(page);
+  await page.locator('.nodes [data-name=n1]').tap({ force: true });
+  await menuItem(page, 'Crash').tap();
   await page.waitForFunction(() => /crashed/i.test(document.querySelector('.nodes [data-name=n1]').ariaLabel));
   const before = await now(page);
   await page.waitForFunction((least) =>
     Number(document.querySelector('[aria-label="Timeline"]').getAttribute('aria-valuenow')) > least, before + 0.02);
   await page.locator('.play').tap();
-  await page.keyboard.press('Escape');
-  assert.match(await page.getByRole('region', { name: 'Verdict' }).innerText(), /1 node down/);
-  await nav.getByRole('button', { name: 'Metrics' }).tap();
+  await page.locator('.status-summary').tap();
+  await page.locator('.guarantees').getByText('n1 is down').waitFor();
+  await page.locator('.menu').getByRole('button', { name: 'Close' }).tap();
+  await page.getByRole('button', { name: 'Details' }).tap();
+  await page.getByRole('tab', { name: 'Metrics' }).tap();
   await page.waitForTimeout(400);
   assert.ok(await page.locator('.side [role=img]').first().isVisible());
   const sheet = await page.locator('.side').boundingBox();
   assert.ok(sheet.y > 844 * 0.35, 'the stage stays visible');
   await shot(page, 'phone-sheet');
-  await nav.getByRole('button', { name: 'Map' }).tap();
+  await page.locator('.drawer-close').tap();
   await page.getByRole('button', { name: 'Share', exact: true }).tap();
   assert.match(await page.getByRole('dialog').getByRole('textbox', { name: 'Link' }).inputValue(), /#s=1\./);
   errors.none();

@@ -28,6 +28,16 @@ const goHome = async (page) => {
   await heading(page, 'Six servers share the work');
 };
 
+/** Waits for the workbench and for a node's menu, which must be next to that node. */
+async function menuIsBeside(page, name) {
+  await page.getByRole('menu', { name }).waitFor();
+  assert.ok(await workbench(page).isVisible());
+  await drawn(page);
+  const [menu, node] = [await page.locator('.menu').boundingBox(), await page.locator(`.nodes [data-name=${name}]`).boundingBox()];
+  const gap = Math.max(menu.x - node.x - node.width, node.x - menu.x - menu.width);
+  assert.ok(gap >= 0 && gap < 20 && menu.y < node.y + node.height && node.y < menu.y + menu.height, JSON.stringify({ menu, node }));
+}
+
 /** Chooses a pattern by its tab, or in the menu if the tab has no room. */
 async function choosePattern(page, name) {
   const tab = page.getByRole('tab', { name });
@@ -130,10 +140,19 @@ test('the workbench opens around the same run, and the history leads both ways',
   await page.locator('.nodes [data-name=b4][aria-label*=slow]').waitFor();
   await goHome(page);
   await clickNode(page.locator('.nodes [data-name=b2]'));
-  await workbench(page).waitFor();
+  await menuIsBeside(page, 'b2');
   // The workbench has a stage of its own, where the wheel zooms.
   const wheel = () => !document.querySelector('.stage canvas').dispatchEvent(new WheelEvent('wheel', { bubbles: true, cancelable: true }));
   await page.waitForFunction(wheel);
+  errors.none();
+});
+
+test("Enter on a node opens the workbench with that node's menu, and Escape leaves the focus on the node", async () => {
+  const { page, errors } = await site.open('', { first: true });
+  await page.locator('.nodes [data-name=b5]').press('Enter');
+  await menuIsBeside(page, 'b5');
+  await page.keyboard.press('Escape');
+  await page.locator('.nodes [data-name=b5]:focus').waitFor();
   errors.none();
 });
 

@@ -64,13 +64,13 @@ test('Escape and Back return to the run as it was, a card opens another one', as
   const at = () => page.locator('[data-time]').first().getAttribute('data-time');
   const before = await at();
   const title = page.getByRole('heading', { level: 1, name: 'Two leaders at once' });
-  await page.getByRole('link', { name: 'Gallery' }).click();
+  await page.getByRole('link', { name: 'Explore', exact: true }).click();
   await heading(page, 'Scenarios');
   assert.equal(await page.title(), 'Scenarios · netsplit');
   await page.keyboard.press('Escape');
   await title.waitFor();
   assert.equal(await at(), before);
-  assert.match(page.url(), /\?scenario=minority-leader$/);
+  assert.match(page.url(), /\?scenario=minority-leader&first=0$/);
   assert.match(await page.title(), /^Two leaders/);
   await page.goBack();
   await heading(page, 'Scenarios');
@@ -137,7 +137,7 @@ test('a first visit may begin here, and an embed has no such page', async () => 
   const { page, errors } = await site.open('#gallery', { first: true });
   await heading(page, 'Scenarios');
   await page.keyboard.press('Escape');
-  await heading(page, 'Six servers share the work');
+  await page.getByRole('heading', { level: 2, name: 'Six servers share the work' }).waitFor();
   const embed = await site.open('?embed=1&scenario=slow-backend#gallery');
   await ready(embed.page);
   assert.equal(await embed.page.locator('.pages').count(), 0);

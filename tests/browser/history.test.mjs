@@ -4,21 +4,21 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { test } from 'node:test';
 import { slowTest } from './slow.mjs';
-import { clickNode, CLI, drawn, ready, story, suite } from './support.mjs';
+import { CLI, drawn, ready, story, suite } from './support.mjs';
+import { choose } from './workbench.mjs';
 
 const site = suite({}, { serviceWorker: true });
 
 const root = (page) => page.locator('[data-hash]').first();
 const hash = (page) => root(page).getAttribute('data-hash');
 const hashIs = (page, want) => page.waitForFunction((value) => document.querySelector('[data-hash]')?.dataset.hash === value, want);
-const faults = (page) => page.locator('button[data-fault]').count();
+const faults = (page) => page.locator('.time .fblock').count();
+const crash = (page, name) => choose(page, name, 'Crash');
 
 test('a crash by hand is still there after a reload, and after going elsewhere and back', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
   const before = await faults(page);
-  await page.keyboard.press('c');
-  await clickNode(page.locator('.nodes button[data-name=n3]'));
-  await page.keyboard.press('Escape');
+  await crash(page, 'n3');
   await page.keyboard.press('Shift+ArrowRight');
   assert.equal(await faults(page), before + 1);
   await page.waitForTimeout(400);
@@ -53,11 +53,6 @@ test('a crash by hand is still there after a reload, and after going elsewhere a
   errors.none();
 });
 
-const crash = async (page, name) => {
-  await page.keyboard.press('c');
-  await clickNode(page.locator(`.nodes button[data-name=${name}]`));
-  await page.keyboard.press('Escape');
-};
 const heading = (page, name) => page.getByRole('heading', { level: 1, name }).waitFor();
 
 slowTest('a run is kept past the gallery, and from a first visit on', async () => {
@@ -76,7 +71,7 @@ slowTest('a run is kept past the gallery, and from a first visit on', async () =
   const visitor = await site.open('', { first: true });
   await visitor.page.getByRole('button', { name: 'Slow b4 down' }).click();
   await visitor.page.getByRole('button', { name: 'Open the workbench' }).click();
-  await visitor.page.locator('.palette').waitFor();
+  await visitor.page.locator('.tool-row').waitFor();
   await visitor.page.reload();
   await ready(visitor.page);
   await heading(visitor.page, 'Six servers share the work');
@@ -96,12 +91,12 @@ test('Back leads to the run before, whichever way the next one was opened, and t
   await heading(page, 'Another node does not help with a hot key');
   await page.goBack();
   await heading(page, 'Two leaders at once');
-  await page.waitForFunction((want) => document.querySelectorAll('button[data-fault]').length === want, broken);
+  await page.waitForFunction((want) => document.querySelectorAll('.time .fblock').length === want, broken);
   errors.none();
 
   const visitor = await site.open('', { first: true });
-  await heading(visitor.page, 'Six servers share the work');
-  await visitor.page.getByRole('link', { name: 'Gallery' }).click();
+  await visitor.page.getByRole('heading', { level: 2, name: 'Six servers share the work' }).waitFor();
+  await visitor.page.getByRole('link', { name: 'Explore', exact: true }).click();
   await visitor.page.locator('[data-scenario=hot-key]').click();
   await heading(visitor.page, 'Another node does not help with a hot key');
   await visitor.page.goBack();

@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { slowTest } from './slow.mjs';
 import { framed, startServer, suite } from './support.mjs';
+import { openSettings, siteMenu } from './workbench.mjs';
 
 const site = suite();
 let host;
@@ -19,7 +20,8 @@ after(() => host?.close());
 
 const RUN = 'scenario=minority-leader&autoplay=0';
 const spoken = (page) => page.evaluate(() => document.documentElement.lang);
-const choice = (page) => page.locator('.top .tongue select').first();
+/** Chooses a language in the top bar's menu, and waits for the page to load again. */
+const choose = (page, name) => Promise.all([page.waitForEvent('load'), siteMenu(page, name)]);
 /** The address of every file of words that a page fetches. */
 const listen = (page) => {
   const fetched = [];
@@ -44,7 +46,8 @@ test('its address says it, else the browser; it fetches no other language', asyn
     await page.goto(site.server.url + where);
     await page.locator('[data-hash]').waitFor();
     assert.deepEqual([await spoken(page), fetched], [code, [code]], `${where} ${locale}`);
-    assert.equal(await choice(page).inputValue(), code);
+    await page.locator('#app .site>.btn').click();
+    assert.equal(await page.locator('.menu [aria-checked=true]').getAttribute('lang'), code);
     errors.none();
     await page.close();
   }
@@ -66,7 +69,7 @@ test('by hand it changes, is kept, and the run stays where it is', async () => {
   // The seek happens in a later frame, and the hash changes when it is complete.
   await page.locator(`[data-hash]:not([data-hash="${opening}"])`).waitFor();
   const before = await stands(page);
-  await Promise.all([page.waitForEvent('load'), choice(page).selectOption({ label: 'Deutsch' })]);
+  await choose(page, 'Deutsch');
   await page.locator('[data-hash]').waitFor();
   assert.equal(await spoken(page), 'de');
   await page.waitForFunction((before) => document.querySelector('[data-hash]').dataset.hash === before, before[1]);
@@ -96,7 +99,7 @@ test('who gets a link reads it in their own language', async () => {
 test('a first screen stays one, at its instant', async () => {
   const { page, errors } = await site.open('', { first: true, serviceWorker: true });
   await page.waitForFunction(() => Number(document.querySelector('[data-time]').dataset.time) > 1e9);
-  await Promise.all([page.waitForEvent('load'), choice(page).selectOption('es')]);
+  await choose(page, 'Español');
   await page.locator('#app .live-intro').waitFor();
   assert.equal(await spoken(page), 'es');
   await page.waitForFunction(() => Number(document.querySelector('[data-time]').dataset.time) > 1e9);
@@ -114,6 +117,7 @@ test('the first picture has its words before the program is there', async () => 
 test('numbers are written as the language does, and both forms can be typed', async () => {
   const { page, errors } = await site.open('?lang=de&first=0&autoplay=0');
   assert.match(await page.locator('.clock').first().textContent(), /\d,\d{3}/);
+  await openSettings(page);
   const field = page.locator('.prow', { hasText: 'Heartbeat' }).locator('input[type=text]');
   for (const [typed, shown] of [['41,5', '41,5'], ['60', '60'], ['41.5', '41,5']]) {
     await field.fill(typed);

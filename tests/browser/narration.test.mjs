@@ -93,7 +93,7 @@ test('"Try it yourself" opens the workbench before the end of the run', async ()
   const { page, errors } = await site.open(`?autoplay=0${LINK}`, LAPTOP);
   await stepTo(page, 1, 2, 4);
   await page.getByRole('button', { name: 'Try it yourself' }).click();
-  await page.getByRole('tab', { name: 'Metrics' }).waitFor();
+  await page.locator('.tool-row').waitFor();
   assert.ok(Number(await page.locator('[data-time]').getAttribute('data-time')) < 1e9);
   errors.none();
 });
@@ -126,7 +126,7 @@ test('the verdict under a story that loses data reports the loss', async () => {
   const { page, errors } = await site.open('?scenario=kafka-three-copies&embed=1', { viewport: { width: 720, height: 644 } });
   await page.locator('.play').focus();
   await stepTo(page, 4, 6, 25, 31, 39, 42, 48);
-  await page.locator('.verdict .short', { hasText: 'Data lost' }).waitFor();
-  await page.locator('.verdict .short', { hasText: 'No active faults' }).waitFor();
+  await page.locator('.status-summary', { hasText: /^Acknowledged .* lost/ }).waitFor();
+  await page.locator('.status-faults', { hasText: 'No active faults' }).waitFor({ state: 'attached' });
   errors.none();
 });

@@ -85,7 +85,8 @@ test('Kubernetes, Docker and Prometheus are cached only after they have been ope
 
 /** Chooses a language in the visible menu, and waits until the page has reloaded in it. */
 async function switchLanguage(page, code) {
-  await Promise.all([page.waitForEvent('load'), page.locator('.tongue:visible select').selectOption(code)]);
+  await page.locator('.site>.btn').last().click();
+  await Promise.all([page.waitForEvent('load'), page.locator(`.menu [lang=${code}]`).click()]);
   await ready(page);
   assert.equal(await page.locator('html').getAttribute('lang'), code);
 }
@@ -101,7 +102,7 @@ slowTest('after a first visit in English, every language works offline, with its
   // There is no reload here: the tab of the first visit must work too.
   for (const lang of ['de', 'es']) {
     await switchLanguage(page, lang);
-    await page.locator('.top h1', { hasText: titleIn(lang, 'lesson-leader-crashes') }).waitFor();
+    await page.locator('.run-bar h1', { hasText: titleIn(lang, 'lesson-leader-crashes') }).waitFor();
     const [{ term }] = JSON.parse(await readFile(join(DIST, `glossary.${lang}.json`), 'utf8'));
     await page.evaluate(() => { location.hash = '#glossary'; });
     await page.locator('.termcard h2', { hasText: term }).first().waitFor();
@@ -165,7 +166,7 @@ test('a run is saved as one file, which opens from disk at the same moment', asy
 /** Saves the run at `query` as one file and opens that offline. Returns the new page and the file's size. */
 async function saveAndOpen(query) {
   const { page, context } = await site.open(query, { serviceWorker: false, fluent: true });
-  await page.locator('.top .btn.line:has([href$="i-share"])').click();
+  await page.locator('.run-bar .btn.line:has([href$="i-share"])').click();
   await page.getByRole('dialog').getByRole('tab').last().click();
   const [download] = await Promise.all([page.waitForEvent('download'), page.locator('[data-save=page]').click()]);
   const file = join(folder, 'one.html');
@@ -186,19 +187,20 @@ slowTest('a saved file has every language, but only the systems of its run', asy
   assert.equal(await saved.locator('a[href="#gallery"]:visible').count(), 0);
   for (const lang of ['de', 'es', 'en']) {
     await switchLanguage(saved, lang);
-    await saved.locator('.top h1', { hasText: titleIn(lang, id) }).waitFor();
+    await saved.locator('.run-bar h1', { hasText: titleIn(lang, id) }).waitFor();
   }
   await saved.evaluate(() => { location.hash = '#glossary'; });
   await saved.locator('.termcard').first().waitFor();
   await switchLanguage(saved, 'de');
   await saved.locator('.termcard').first().waitFor();
   await saved.keyboard.press('Escape');
-  await saved.locator('.top h1', { hasText: titleIn('de', id) }).waitFor();
+  await saved.locator('.run-bar h1', { hasText: titleIn('de', id) }).waitFor();
   errors.none();
 
   // Only a release build is optimized and split into systems.
   if (!await saved.evaluate(() => 'netsplitParts' in globalThis)) return;
   assert.ok(bytes < 3.4e6, `${bytes} bytes`);
+  await saved.locator('.site>.btn').click();
   const chooser = await fileChooser(saved, () => saved.locator('[data-open-file]').click());
   const buffer = Buffer.from('{"version":1,"system":{"pattern":"leader_election","algorithm":"bully"}}');
   await chooser.setFiles({ name: 'bully.json', mimeType: 'application/json', buffer });
@@ -209,6 +211,6 @@ slowTest('a saved lesson opens as a lesson', async () => {
   const { saved, errors } = await saveAndOpen('?scenario=lesson-leader-crashes');
   await saved.locator('.app.taught').waitFor();
   await switchLanguage(saved, 'es');
-  await saved.locator('.taught .top h1', { hasText: titleIn('es', 'lesson-leader-crashes') }).waitFor();
+  await saved.locator('.taught .run-bar h1', { hasText: titleIn('es', 'lesson-leader-crashes') }).waitFor();
   errors.none();
 });

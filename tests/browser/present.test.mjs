@@ -39,8 +39,9 @@ for (const theme of firstOrAll(['dark', 'light'])) {
     const { page, errors } = await site.page({ ...PROJECTOR, colorScheme: theme });
     await measure(page);
     await page.goto(`${site.server.url}?scenario=minority-leader&story=0&theme=${theme}`);
+    await page.locator('.stage').hover();
     await page.getByRole('button', { name: 'Board', exact: true }).click();
-    await page.getByRole('button', { name: 'Presentation mode' }).click();
+    await page.getByRole('button', { name: 'Present', exact: true }).click();
     await page.locator('.app.presenting').waitFor();
     await page.waitForTimeout(500);
     const { least, count, scale } = await smallest(page);
@@ -48,7 +49,7 @@ for (const theme of firstOrAll(['dark', 'light'])) {
     assert.ok(Math.abs(scale - 2.2) < 0.1, `${scale}`);
     // Stage, verdict, play; nothing else.
     const buttons = await page.locator('button:visible:not(.nodes button):not(.skip)').evaluateAll((all) => all.map((one) => one.ariaLabel ?? one.textContent));
-    assert.deepEqual(buttons, ['Pause']);
+    assert.deepEqual(buttons, ['All 3 guarantees hold', 'Pause']);
     await shot(page, `presenting-${theme}`);
     const violations = await axe(page);
     assert.deepEqual(violations.map(({ id, nodes }) => `${id} ${nodes[0].html}`), []);
@@ -62,7 +63,7 @@ test('a story has the largest type at which its map and its board still fit', as
   const { page, errors } = await site.page({ story: true, viewport: { width: 1920, height: 1080 } });
   await measure(page);
   await page.goto(`${site.server.url}?scenario=minority-leader`);
-  await page.getByRole('button', { name: 'Presentation mode' }).click();
+  await page.getByRole('button', { name: 'Present', exact: true }).click();
   await page.locator('.app.presenting .caption').waitFor();
   await page.waitForTimeout(500);
   const { least } = await smallest(page);
@@ -75,8 +76,8 @@ test('by keys alone: A, Space, A', async () => {
   const playing = (want) => page.waitForFunction((value) => document.querySelector('[data-playing]').dataset.playing === value, want);
   await page.keyboard.press('a');
   await page.locator('.app.presenting').waitFor();
-  // No tool is armed before an audience.
-  await page.keyboard.press('c');
+  // No partition begins before an audience.
+  await page.keyboard.press('p');
   await page.keyboard.press('Space');
   await playing('true');
   await page.keyboard.press('Space');

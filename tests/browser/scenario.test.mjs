@@ -29,7 +29,7 @@ test('its link opens that run', async () => {
   await page.getByRole('link', { name: 'Open in the simulator' }).click();
   await ready(page);
   const { title } = scenarios.find((entry) => entry.id === 'no-quorum');
-  assert.match(await page.getByRole('banner').textContent(), new RegExp(title.slice(0, 20)));
+  assert.match(await page.getByRole('heading', { level: 1 }).textContent(), new RegExp(title.slice(0, 20)));
   errors.none();
 });
 

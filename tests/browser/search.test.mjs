@@ -143,7 +143,8 @@ test('"Show why" offers to simplify the run, which works without workers too', a
   });
   await page.goto(`${site.server.url}?speed=100${linkTo(raft('leader_local', BY_HAND))}`);
   await ready(page);
-  await button(page, 'Show why').click(SLOW);
+  await page.locator('.status-result:is(.alarm,.warned) .status-summary').click(SLOW);
+  await page.getByRole('menuitem', { name: /Show why$/ }).first().click();
   await button(page, 'Simplify this run').click();
   await heading(page, /stale read/).waitFor(SLOW);
   assert.match(await sheet(page).innerText(), /Original run\s+3 faults in 3 s\s+2 faults turned out not to matter/);

@@ -5,6 +5,7 @@ import { copyFileSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { BASE, inWorkbench, ready, startBrowser, startServer } from './support.mjs';
+import { expandTimeline, inspect, menuItem, nodeMenu, openDetails, openSettings } from './workbench.mjs';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
 const folder = join(here, 'shots');
@@ -45,9 +46,10 @@ const then = (...acts) => async (page) => {
   for (const act of acts) await act(page);
 };
 const click = (role, name) => (page) => page.getByRole(role, { name, exact: true }).first().click();
-const node = (name) => async (page) => {
-  const box = await page.locator(`.nodes [data-name="${name}"]`).boundingBox();
-  await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
+const details = (tab) => (page) => openDetails(page, tab);
+const tradeOffs = async (page) => {
+  await page.locator('.status-summary').click();
+  await menuItem(page, 'Trade-offs').click();
 };
 const wait = (page) => page.waitForTimeout(1500);
 
@@ -76,13 +78,15 @@ const SHOTS = [
   ['first-visit-phone', '', wait, { first: true, ...PHONE }],
   ['embed', null, at(8.4, (page) => page.frames()[1]), { viewport: { width: 840, height: 880 }, colorScheme: 'light' }],
   ['mobile', RAFT, at(8.4), PHONE],
-  ['mobile-metrics', WORKBENCH, then(at(8.4), click('button', 'Metrics'), wait), PHONE],
-  ['inspector', WORKBENCH, then(at(8.4), node('n1'), wait)],
-  ['events', WORKBENCH, then(at(8.4), click('tab', 'Events'), wait)],
+  ['mobile-metrics', WORKBENCH, then(at(8.4), details('Metrics'), wait), PHONE],
+  ['inspector', WORKBENCH, then(at(8.4), (page) => inspect(page, 'n1'), wait)],
+  ['node-menu', WORKBENCH, then(at(8.4), (page) => nodeMenu(page, 'n1'))],
+  ['settings', WORKBENCH, then(at(8.4), openSettings, expandTimeline, wait)],
+  ['events', WORKBENCH, then(at(8.4), details('Events'), wait)],
   ['why', '?scenario=acknowledged-then-gone&story=0', then(at(12), click('button', 'Show why'), wait)],
   ['why-light', '?scenario=acknowledged-then-gone&story=0', then(at(12), click('button', 'Show why'), wait), { colorScheme: 'light' }],
   ['why-phone', '?scenario=acknowledged-then-gone&story=0', then(at(12), click('button', 'Show why'), wait), PHONE],
-  ['given-up', '?scenario=drift-apart&story=0', then(at(16), click('button', 'Trade-offs'), wait, wait, wait)],
+  ['given-up', '?scenario=drift-apart&story=0', then(at(16), tradeOffs, wait, wait, wait)],
   ['try-a-copy', '?scenario=try-a-copy', at(2.3)],
   ['gallery', '#gallery', wait],
   ['gallery-light', '#gallery', wait, { colorScheme: 'light' }],

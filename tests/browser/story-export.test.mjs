@@ -6,7 +6,8 @@ import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { linkTo } from './links.mjs';
 import { slowTest } from './slow.mjs';
-import { clickNode, gallery, listen, ready, suite } from './support.mjs';
+import { gallery, listen, ready, suite } from './support.mjs';
+import { choose, menuItem, openSettings, runMenu } from './workbench.mjs';
 
 const site = suite();
 const STORY_ID = 'leader-crash';
@@ -87,22 +88,21 @@ for (const lang of ['de', 'es']) {
 
 const EDITS = {
   async 'a setting'(page) {
+    await openSettings(page);
     const field = page.getByRole('textbox', { name: /^Heartbeat interval, value/ });
     await field.fill('20');
     await field.press('Enter');
   },
-  async 'the faults'(page) {
-    await page.locator('.palette [data-tool=crash]').click();
-    await clickNode(page.locator('.nodes button[data-name=n4]'));
-  },
+  'the faults': (page) => choose(page, 'n4', 'Crash'),
 };
 
 for (const [name, edit] of Object.entries(EDITS)) {
   test(`after a change to ${name}, neither the page nor a link to it shows the story's ending`, async () => {
     const { page, errors } = await site.open(`?scenario=${STORY_ID}&autoplay=0`);
     await edit(page);
-    await page.getByRole('button', { name: 'Undo', disabled: false }).first().waitFor();
-    await page.getByRole('banner').getByRole('button', { name: 'Story' }).click();
+    await runMenu(page);
+    await page.getByRole('menuitem', { name: 'Undo', disabled: false }).waitFor();
+    await menuItem(page, 'Watch as a story').click();
     await page.getByRole('heading', { name: 'Run changed: captions describe the original' }).waitFor();
     await page.locator('.bar .legend').waitFor();
     assert.ok(!(await endCardText(page)).includes(galleryStory().ending.headline));

@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { linkTo } from './links.mjs';
 import { gallery, shot, suite } from './support.mjs';
+import { expandTimeline, runMenu } from './workbench.mjs';
 
 const site = suite();
 const STORY = { story: true };
@@ -23,7 +24,7 @@ test('a story opens just before its first moment, which comes within five second
   const told = page.getByRole('region', { name: 'Story' });
   await told.getByRole('heading', { name: 'About to happen' }).waitFor();
   assert.ok((await told.getByRole('status').innerText()).length > 20);
-  assert.equal(await page.getByRole('tab', { name: 'Metrics' }).count(), 0, 'nothing but the story');
+  assert.equal(await page.locator('.tool-row, .drawer').count(), 0, 'nothing but the story');
   assert.deepEqual(await audit(page), []);
   await shot(page, 'story');
   const start = Date.now();
@@ -65,22 +66,27 @@ test('one goes from moment to moment, and the end says what clients lived throug
 test('the workbench is one click away, and stays for who wants it', async () => {
   const { page, errors } = await site.open('?scenario=leader-crash&autoplay=0', STORY);
   await page.getByRole('button', { name: 'Open the workbench' }).click();
-  await page.getByRole('tab', { name: 'Metrics' }).waitFor();
+  await expandTimeline(page);
   assert.equal(await page.locator('.line-area .smark').count(), 6, 'the moments are on the time line');
   await page.reload();
-  await page.getByRole('tab', { name: 'Metrics' }).waitFor();
-  await page.getByRole('button', { name: 'Story', exact: true }).click();
+  await page.locator('.tool-row').waitFor();
+  await runMenu(page, 'Watch as a story');
   await page.getByRole('region', { name: 'Story' }).waitFor();
   errors.none();
 });
 
 test('who sets the speed has it, and can give it back', async () => {
   const { page, errors } = await site.open('?scenario=leader-crash&autoplay=0', STORY);
-  const [own, mine] = ['Story speed', 'Manual'].map((name) => page.getByRole('button', { name }));
-  assert.equal(await own.getAttribute('aria-pressed'), 'true');
+  const own = page.getByRole('menuitemradio', { name: 'Story speed' });
+  const speed = page.getByRole('button', { name: /^Speed: / });
+  await speed.click();
+  assert.equal(await own.getAttribute('aria-checked'), 'true');
+  await page.keyboard.press('Escape');
+  await own.waitFor({ state: 'detached' });
   await page.keyboard.press(']');
   await page.locator('.pacing').filter({ hasText: /^Manual speed/ }).waitFor();
-  assert.equal(await mine.getAttribute('aria-pressed'), 'true');
+  await speed.click();
+  assert.equal(await own.getAttribute('aria-checked'), 'false');
   await own.click();
   await page.locator('.pacing').filter({ hasText: /^Manual speed/ }).waitFor({ state: 'detached' });
   // An address that names a speed keeps it.

@@ -9,6 +9,7 @@ import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { firstOrAll, slowTest } from './slow.mjs';
 import { BASE, CLI, ready, shot, story, suite, workersEnded } from './support.mjs';
+import { openSettings, runMenu } from './workbench.mjs';
 
 const HOST = `<!doctype html><meta charset="utf-8"><title>A sandbox</title>
   <body style="margin:0"><iframe sandbox="allow-scripts" style="border:0;width:1400px;height:880px"
@@ -43,7 +44,7 @@ const known = (count) => {
 
 test('in workers: progress, figures as on the command line, a bar opens its run', async () => {
   const { page, errors } = await site.open(WHERE);
-  await page.getByRole('button', { name: 'Run with many seeds' }).click();
+  await runMenu(page, 'Run with many seeds');
   await sheet(page).waitFor();
   await shot(page, 'sweep-empty');
   await page.getByRole('combobox', { name: 'Number of seeds' }).selectOption('50');
@@ -70,6 +71,7 @@ test('in workers: progress, figures as on the command line, a bar opens its run'
   await shot(page, 'sweep');
   await bar.click();
   await sheet(page).waitFor({ state: 'detached' });
+  await openSettings(page, 'Seed');
   assert.equal(await page.getByRole('textbox', { name: 'Seed' }).inputValue(), String(seed));
   await page.getByRole('slider', { name: 'Timeline' }).press('End');
   const hash = reference.seeds.find((each) => each.seed === seed).trace_hash;
@@ -100,6 +102,7 @@ test('by keys: bars are walked along, Enter opens one; as a table', async () => 
   await bars.nth(1).press('Enter');
   await sheet(page).waitFor({ state: 'detached' });
   const seed = /Opens seed (\d+)/.exec(label)[1];
+  await openSettings(page, 'Seed');
   assert.equal(await page.getByRole('textbox', { name: 'Seed' }).inputValue(), seed);
   errors.none();
 });
@@ -150,7 +153,7 @@ test('in a sandboxed frame without an origin of its own', async () => {
   await page.goto(`${site.server.origin}/host.html`);
   const frame = page.frames()[1];
   await ready(frame);
-  await frame.getByRole('button', { name: 'Run with many seeds' }).click();
+  await runMenu(frame, 'Run with many seeds');
   await frame.getByRole('combobox', { name: 'Number of seeds' }).selectOption('50');
   await frame.getByRole('button', { name: 'Run sweep' }).click();
   await finished(frame, 50);

@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import test from 'node:test';
 import { axe } from './axe.mjs';
 import { drawn, shot, suite } from './support.mjs';
+import { inspect } from './workbench.mjs';
 
 const site = suite();
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
@@ -40,7 +41,7 @@ test('under a pointer: it stays while the pointer is on it, and Escape takes it 
   await shot(page, 'term');
   await page.mouse.move(700, 500);
   await gone(page);
-  await page.locator('.nodes button').first().press('Enter');
+  await inspect(page, 'n1');
   await word.hover();
   await said(page).waitFor();
   await page.keyboard.press('Escape');
@@ -68,7 +69,7 @@ test('the first touch explains, the second one leads on', async () => {
   await said(page).getByText(definition('heartbeat')).waitFor();
   const box = await said(page).boundingBox();
   assert.ok(box.x >= 0 && box.x + box.width <= 390 && box.y >= 0 && box.y + box.height <= 844, JSON.stringify(box));
-  await page.getByRole('heading', { level: 1 }).tap();
+  await page.locator('.clock').tap();
   await gone(page);
   await word.tap();
   await said(page).getByRole('link', { name: 'Open in the glossary' }).tap();

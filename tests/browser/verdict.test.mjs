@@ -3,7 +3,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
-import { shot, suite } from './support.mjs';
+import { linkTo } from './links.mjs';
+import { gallery, shot, suite } from './support.mjs';
+import { expandTimeline, inspect } from './workbench.mjs';
 
 const site = suite();
 const NO_VIOLATION = /^(Both guarantees hold|No violations so far)$/;
@@ -13,6 +15,7 @@ const stopped = (page) => page.locator('.clock small').filter({ hasText: 'paused
 const first = async (page) => {
   await page.getByRole('slider', { name: 'Timeline' }).press('End');
   await page.locator('.clock small').filter({ hasText: 'end of the run' }).waitFor({ timeout: 30_000 });
+  await expandTimeline(page);
   await page.locator('.vbtn').first().click();
   await stopped(page);
 };
@@ -23,8 +26,11 @@ test('a stale read that nobody ruled out does not stop the run; it is explained,
   const { page, context, errors } = await site.open('?scenario=acknowledged-then-gone&autoplay=0');
   const verdict = page.getByRole('region', { name: 'Verdict' });
   await verdict.getByText(NO_VIOLATION).waitFor();
+  await expandTimeline(page);
+  await page.locator('.speed').click();
   await page.getByRole('slider', { name: 'Speed' }).fill('860');
-  await page.locator('body').press('Space');
+  await page.keyboard.press('Escape');
+  await page.locator('.play').click();
   await page.locator('.clock small').filter({ hasText: 'end of the run' }).waitFor({ timeout: 30_000 });
   // What the story is about is told, in sober colours: none of it was promised.
   await verdict.getByText('Acknowledged writes were lost').waitFor();
@@ -109,10 +115,11 @@ test('taking the cause out makes the run, and its verdict, anew', async () => {
 
 test('on a phone the reason opens as a sheet', async () => {
   const { page, errors } = await site.open('?scenario=fast-clock&speed=10', { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true, colorScheme: 'light' });
-  await page.getByRole('button', { name: 'Show why' }).waitFor({ timeout: 30_000 });
+  await page.locator('.status-result:is(.alarm,.warned)').waitFor({ timeout: 30_000 });
   // What a fast clock excuses does not stop the run: there may be more by now.
   assert.ok(await page.locator('.strip .vmark').count() >= 1, 'the strip shows when it was');
-  await page.getByRole('button', { name: 'Show why' }).tap();
+  await page.locator('.status-summary').tap();
+  await page.getByRole('menuitem', { name: /Show why$/ }).first().tap();
   await page.getByRole('heading', { name: 'Why is this a violation?' }).waitFor();
   const wide = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
   assert.equal(wide, 0);
@@ -124,8 +131,7 @@ test('on a phone the reason opens as a sheet', async () => {
 test('what is typed at one node is read at another, and travels in the link', async () => {
   const { page, context, errors } = await site.open('?scenario=drift-apart&autoplay=0');
   const at = async (node, line) => {
-    await page.locator(`.nodes [data-name=${node}]`).focus();
-    await page.keyboard.press('Enter');
+    await inspect(page, node);
     await page.getByRole('textbox', { name: new RegExp(`^Command for ${node}:`) }).fill(line);
     await page.keyboard.press('Enter');
   };
@@ -156,14 +162,15 @@ test('what is typed at one node is read at another, and travels in the link', as
   const link = await page.getByRole('textbox', { name: 'Link' }).inputValue();
   const other = await context.newPage();
   await other.goto(link);
-  await other.locator('.nodes [data-name=n1]').focus();
-  await other.keyboard.press('Enter');
+  await inspect(other, 'n1');
   await other.waitForFunction(() => document.querySelectorAll('.console li').length === 3);
   errors.none();
 });
 
 test('on a phone the menu has what the status line leaves out, and a scenario says at first what it is about', async () => {
-  const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0', { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+  // A story has its captions instead.
+  const scenario = { ...gallery().find(({ id }) => id === 'minority-leader'), id: undefined, moments: [], ending: undefined };
+  const { page, errors } = await site.open(`?autoplay=0${linkTo(scenario)}`, { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
   const notes = page.getByRole('note', { name: 'Notes' });
   assert.match(await notes.innerText(), /^At 5 s a network partition/);
   await notes.getByRole('button', { name: 'Close the notes' }).tap();

@@ -108,8 +108,8 @@ test(`${engine}: the first page fits a phone`, async () => {
   await browser.open(`${site.origin}/phone`);
   const wide = await until(() => {
     const page = document.querySelector('iframe')?.contentDocument;
-    if (!page?.querySelector('.first .watch')) return undefined;
-    const all = [...page.querySelectorAll('html, .app, .main, .stage')];
+    if (!page?.querySelector('#app .live-metric')) return undefined;
+    const all = [...page.querySelectorAll('html, .home, .live, .stage')];
     return all.map((element) => [element.className, element.scrollWidth - element.clientWidth]);
   });
   assert.deepEqual(wide.filter(([, over]) => Number(over) > 0), []);
