@@ -91,7 +91,7 @@ test('by keys: bars are walked along, Enter opens one; as a table', async () => 
   const bars = sheet(page).getByRole('toolbar').first().getByRole('button');
   await bars.first().focus();
   await page.keyboard.press('ArrowRight');
-  const label = await page.evaluate(() => document.activeElement.getAttribute('aria-label'));
+  const label = await bars.nth(1).and(page.locator(':focus')).getAttribute('aria-label');
   assert.match(label, /runs?.*Opens seed \d+\.$/);
   await page.getByRole('button', { name: 'View as table' }).press('Enter');
   const runs = await sheet(page).getByRole('table').first().locator('tbody td:nth-child(2)').allInnerTexts();

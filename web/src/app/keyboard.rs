@@ -363,8 +363,9 @@ fn visible_elements(selector: &str) -> Vec<HtmlElement> {
 
 /// Wraps Tab from the last control of a dialog or menu to its first, and Shift+Tab from the first to the last.
 fn trap_focus(container: &str, backward: bool) -> Option<KeyAction> {
-    let mut controls =
-        visible_elements(&format!("{container} :is(button:enabled,input,select,a,textarea,.find-result)"));
+    let mut controls = visible_elements(&format!(
+        "{container} :is(button:enabled,input,select,a,textarea,.find-result,.body[tabindex])"
+    ));
     if !backward {
         controls.reverse();
     }

@@ -145,8 +145,10 @@ fn help_body() -> El {
             .child(el("span").child(raw_message(effect_id)))
             .child(el("kbd").child(translate_label(keys)))
     };
+    // The list may scroll, so it must be reachable by keyboard.
     el("div")
         .class("body")
+        .attr("tabindex", "0")
         .child(el("p").class("lead").child(raw_message("help-lead")))
         .child(el("div").class("keys").children(SHORTCUTS.into_iter().map(row)))
 }
