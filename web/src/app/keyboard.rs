@@ -181,8 +181,9 @@ impl App {
         {
             return Some(KeyAction::MoveNodeFocus(step));
         }
-        if role == "tab" && is_arrow {
-            return focus_neighbor_tab(target.as_ref(), &key);
+        let in_toolbar = target.as_ref().is_some_and(|element| browser::is_inside(element, "[role=toolbar]"));
+        if is_arrow && (role == "tab" || in_toolbar) {
+            return focus_neighbor(target.as_ref(), &key, !in_toolbar);
         }
         if handles_own_arrows && (is_arrow || is_home_or_end || matches!(key.as_str(), "PageUp" | "PageDown"))
         {
@@ -376,16 +377,16 @@ fn trap_focus(container: &str, backward: bool) -> Option<KeyAction> {
     Some(KeyAction::Focus { element, click: false })
 }
 
-/// Selects the next or previous tab of the enclosing list.
-fn focus_neighbor_tab(target: Option<&Element>, key: &str) -> Option<KeyAction> {
+/// Selects the next or previous tab of the enclosing list, or focuses that button of the enclosing toolbar.
+fn focus_neighbor(target: Option<&Element>, key: &str, is_tab: bool) -> Option<KeyAction> {
     let step: i32 = if matches!(key, "ArrowLeft" | "ArrowUp") { -1 } else { 1 };
     let target = target?;
-    let list = target.closest("[role=tablist]").ok()??;
-    let items = list.query_selector_all("[role=tab]").ok()?;
+    let list = target.closest("[role=tablist],[role=toolbar]").ok()??;
+    let items = list.query_selector_all(if is_tab { "[role=tab]" } else { "button" }).ok()?;
     let count = items.length() as i32;
     let index = (0..count)
         .find(|index| items.get(*index as u32).is_some_and(|item| target.is_same_node(Some(&item))))
         .unwrap_or(0);
     let next = items.get((index + step).rem_euclid(count.max(1)) as u32)?;
-    Some(KeyAction::Focus { element: next.dyn_into().ok()?, click: true })
+    Some(KeyAction::Focus { element: next.dyn_into().ok()?, click: is_tab })
 }
