@@ -98,11 +98,12 @@ impl App {
             }))
             .child(ui.menu.as_ref().map(|open| out_of_line(|| self.view_menu(open))))
             .child(fragment().child(terms::tooltip_host()))
-            .child(toast_view(ui, dispatch))
-            .child(drop_hint())
             // The class "sr" hides an element from everything but screen readers.
             .child(el("div").class("sr").attr("aria-live", "polite").child(&ui.announcer.text))
             .child(el("div").class("sr").attr("role", "alert").child(&ui.alert))
+            // A toast must not directly follow a component. Yew would insert elements before it after its removal.
+            .child(toast_view(ui, dispatch))
+            .child(drop_hint())
             .build()
     }
 

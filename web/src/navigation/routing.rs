@@ -70,6 +70,7 @@ fn is_home_entry(suffix: &str) -> bool {
         Some(saved) => saved.history_id.starts_with(WELCOME_HISTORY_PREFIX),
         None => {
             !suffix.contains('#')
+                && !is_exercise_url(suffix)
                 && url_params::target(suffix) == UrlTarget::Nothing
                 && UrlOptions::parse(suffix, false).allow_welcome
         }
