@@ -9,7 +9,9 @@ import { expandTimeline, inspect, menuItem, nodeMenu, openDetails, openSettings 
 
 const here = fileURLToPath(new URL('.', import.meta.url));
 const folder = join(here, 'shots');
-const README = 'kafka-story';
+/** The pictures that the README and docs/page.md show, with their files in static/. */
+const PUBLISHED = { home: 'picture.png', workbench: 'workbench.png' };
+const LAPTOP = { viewport: { width: 1366, height: 768 }, colorScheme: 'light' };
 
 const LESSON = `<!doctype html><meta charset="utf-8"><title>A lesson</title>
   <body style="margin:0 auto;width:720px;background:#fbfaf6;color:#22211d;font:17px/1.6 Georgia,serif">
@@ -59,6 +61,8 @@ const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch:
 
 /** Name, what the address says, what is done, and how the window is. */
 const SHOTS = [
+  ['home', '', then(click('tab', 'Leader election'), wait, wait), { first: true, ...LAPTOP, viewport: { width: 1366, height: 860 } }],
+  ['workbench', '?scenario=kafka-three-copies&story=0&autoplay=0', then(wait, node('b3'), wait), LAPTOP],
   ['kafka-story', '?scenario=kafka-three-copies&story=1&autoplay=0', async (page) => {
     await page.locator('.play').focus();
     for (let step = 0; step < 3; step += 1) await page.keyboard.press('PageDown');
@@ -111,7 +115,7 @@ for (const [name, where, act, { first = false, ...options } = {}] of SHOTS) {
   await act(page);
   await page.screenshot({ path: join(folder, `${name}.png`) });
   console.log(name);
-  if (name === README) copyFileSync(join(folder, `${name}.png`), join(here, '../../static/picture.png'));
+  if (name in PUBLISHED) copyFileSync(join(folder, `${name}.png`), join(here, '../../static', PUBLISHED[name]));
   await context.close();
 }
 await browser.close();

@@ -50,7 +50,6 @@ const SHARED_MODULES: [&str; 6] =
 /// The imports that still point upward, as pairs of a file and a module. Do not add to this list.
 const UPWARD_IMPORTS: &[(&str, &str)] = &[
     ("embed/view.rs", "lesson::store"),
-    ("faults/palette.rs", "playback::view"),
     ("inspector/view.rs", "branches::view"),
     ("lesson/entry.rs", "pages::course"),
     ("loading/update.rs", "embed::protocol"),
