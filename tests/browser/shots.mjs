@@ -62,7 +62,7 @@ const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch:
 /** Name, what the address says, what is done, and how the window is. */
 const SHOTS = [
   ['home', '', then(click('tab', 'Leader election'), wait, wait), { first: true, ...LAPTOP, viewport: { width: 1366, height: 860 } }],
-  ['workbench', '?scenario=kafka-three-copies&story=0&autoplay=0', then(wait, node('b3'), wait), LAPTOP],
+  ['workbench', '?scenario=kafka-three-copies&story=0&autoplay=0', then(wait, (page) => nodeMenu(page, 'b3'), wait), LAPTOP],
   ['kafka-story', '?scenario=kafka-three-copies&story=1&autoplay=0', async (page) => {
     await page.locator('.play').focus();
     for (let step = 0; step < 3; step += 1) await page.keyboard.press('PageDown');

@@ -56,7 +56,6 @@ const UPWARD_IMPORTS: &[(&str, &str)] = &[
     ("navigation/request.rs", "lesson::result"),
     ("navigation/startup.rs", "open_file::recording"),
     ("open_file/view.rs", "shell::dialogs"),
-    ("stage/view.rs", "compare::view"),
     ("surfaces.rs", "stage::render"),
     ("sweep/view.rs", "sheets::view"),
     ("timeline/view.rs", "branches::lane"),

@@ -8,7 +8,7 @@ run-switch = System wechseln
 run-watch = Als Geschichte ansehen
 run-reset = Einstellungen und Störungen zurücksetzen
 
-anew-reset = Ein neuer Lauf mit den Standardeinstellungen wurde gestartet.
+settings-were-reset = Ein neuer Lauf mit den Standardeinstellungen wurde gestartet.
 
 done-fault-in = Störung ausgelöst: { $fault }
 

@@ -10,7 +10,7 @@ run-switch = Switch system
 run-watch = Watch as a story
 run-reset = Reset settings and faults
 
-anew-reset = Started a new run with the default settings.
+settings-were-reset = Started a new run with the default settings.
 
 done-fault-in = Fault injected: { $fault }
 

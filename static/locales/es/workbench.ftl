@@ -8,7 +8,7 @@ run-switch = Cambiar de sistema
 run-watch = Ver como historia
 run-reset = Restablecer ajustes y fallos
 
-anew-reset = Se inició una nueva ejecución con los ajustes predeterminados.
+settings-were-reset = Se inició una nueva ejecución con los ajustes predeterminados.
 
 done-fault-in = Fallo inyectado: { $fault }
 

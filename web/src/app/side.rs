@@ -46,7 +46,7 @@ impl App {
         // With zero clients configured, keep the workload so that the user can add some.
         let has_clients = client_count(&run.frame) > 0 || run.scenario.workload.clients == 0;
         let kind = IslandKind::SettingsDrawer {
-            has_clients: has_clients && !run.scenario.is_design(),
+            has_clients: has_clients && !run.screen_layout.hides_workload,
             workload_params: run.screen_layout.workload_params,
         };
         fragment()
@@ -57,7 +57,7 @@ impl App {
     fn view_details(&self) -> El {
         let (Context { run, ui, dispatch, .. }, refs) = (&self.cx, &self.surfaces.refs);
         let can_monitor =
-            ui.offers_search() && !run.scenario.system.runs_code() && !run.frame.nodes.is_empty();
+            ui.offers_search() && !run.screen_layout.refuses_monitoring && !run.frame.nodes.is_empty();
         let add_prometheus = add_prometheus_button(&run.scenario, dispatch).filter(|_| can_monitor);
         let has_dashboard = add_prometheus.is_some() || run.screen_layout.has_dashboard_tab;
         let tab = if ui.tab == Tab::Dashboard && !has_dashboard { Tab::Metrics } else { ui.tab };

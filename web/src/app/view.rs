@@ -17,6 +17,7 @@ use crate::context::Context;
 use crate::embed::view::embed_header;
 use crate::lesson::tracker::goal_tracker;
 use crate::lesson::view::{is_phone, lesson_panel};
+use crate::navigation::Destination;
 use crate::open_file::view::drop_hint;
 use crate::playback::view::player;
 use crate::screens::{Region, RegionView, Stages};
@@ -29,7 +30,7 @@ use crate::shell::model::{Drawer, ShellMsg};
 use crate::shell::page_frame::page_frame;
 use crate::shell::run_bar::run_bar;
 use crate::shell::tool_row::tool_row;
-use crate::shell::top_bar::{Destination, top_bar};
+use crate::shell::top_bar::top_bar;
 use crate::shell::view::{scenario_notes, toast_view};
 use crate::spacetime::view::diagram_view;
 use crate::stage::board::view::counter_bar;
@@ -154,9 +155,7 @@ impl App {
         match () {
             () if ui.lesson.is_some() => Destination::Learn,
             () if ui.mode == Mode::Story => Destination::Explore,
-            () if run.scenario.is_design() => Destination::Build,
-            () if run.scenario.system.runs_code() => Destination::Code,
-            () => Destination::Explore,
+            () => run.screen_layout.destination,
         }
     }
 

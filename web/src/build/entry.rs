@@ -15,6 +15,7 @@ use super::{image, inspector, map, palette, placement, tools, trace, update, ver
 use crate::context::Context;
 use crate::loading::systems;
 use crate::msg::Msg;
+use crate::navigation::Destination;
 use crate::screens::{Input, Region, Screen, Stages};
 use crate::share::model::ExportFormat;
 use crate::shell::model::{Selection, Tab, Ui};
@@ -64,6 +65,8 @@ impl Screen for BuildScreen {
         layout.rail_label = can_edit(&cx.ui).then_some("build-parts");
         layout.node_groups =
             editor.design().parts.iter().map(|part| (part.name.clone(), part.label().to_owned())).collect();
+        layout.destination = Destination::Build;
+        layout.hides_workload = true;
         layout.default_title_id = Some("build-untitled");
         (layout.replaces_map, layout.has_request_lane, layout.hides_client_count) = (true, true, true);
     }

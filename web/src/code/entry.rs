@@ -18,6 +18,7 @@ use crate::context::Context;
 use crate::loading::exercises::{self, EXERCISES_PART};
 use crate::loading::systems;
 use crate::msg::Msg;
+use crate::navigation::Destination;
 use crate::navigation::request::OpenRequest;
 use crate::open_file::model::ChosenFile;
 use crate::run::model::Run;
@@ -52,6 +53,8 @@ impl Screen for CodeScreen {
         let Run { catalog, scenario, screen_layout: layout, .. } = &mut cx.run;
         if scenario.system.runs_code() {
             layout.workload_params = Some(&CODE_WORKLOAD_PARAMS);
+            layout.destination = Destination::Code;
+            layout.refuses_monitoring = true;
             layout.grades_requirements = true;
             layout.keeps_crashed_state = true;
             layout.hides_slow_button = true;

@@ -33,7 +33,7 @@ pub fn fault_hint(run: &Run, ui: &Ui, active: &ActiveLesson) -> Option<El> {
             TargetKind::None => "lesson-select-client",
             TargetKind::Message => "lesson-select-message",
             TargetKind::Link => "lesson-select-link",
-            _ if run.scenario.is_design() => "lesson-select-part",
+            _ if !run.screen_layout.node_groups.is_empty() => "lesson-select-part",
             _ => "lesson-select-node",
         };
         message_id = if labels.is_empty() || message_id == own_id { own_id } else { "lesson-select-link" };

@@ -23,3 +23,13 @@ pub mod story_link;
 pub mod suspend;
 pub mod undo;
 pub mod welcome_scenarios;
+
+/// One of the site's four ways in.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Destination {
+    Learn,
+    #[default]
+    Explore,
+    Build,
+    Code,
+}

@@ -43,6 +43,8 @@ pub struct GalleryItem {
     pub topics: Vec<String>,
     /// The icon ids of the kinds of faults in the scenario.
     pub icons: Vec<&'static str>,
+    /// Whether the scenario combines several systems.
+    is_composed: bool,
 }
 
 /// The maximum number of fault icons on a card.
@@ -135,8 +137,9 @@ impl GalleryItem {
             Category::Story
         };
         let topics = array_field("topics").iter().filter_map(Value::as_str).map(str::to_owned).collect();
+        let is_composed = entry.pattern == design::PATTERN;
         // Looking up the algorithm of designs would download their code.
-        let system_label = if entry.pattern == design::PATTERN {
+        let system_label = if is_composed {
             pattern_label(entry.pattern)
         } else {
             let system = catalog.algorithm(entry.pattern, entry.algorithm);
@@ -152,6 +155,7 @@ impl GalleryItem {
             category,
             topics,
             icons,
+            is_composed,
         }
     }
 
@@ -168,7 +172,7 @@ impl GalleryItem {
     /// Adjusts a search score to break ties. An introduction comes first, and a design, which combines several
     /// systems, comes last.
     pub fn rank(&self, score: u32) -> u32 {
-        score + u32::from(self.is_introduction()) + u32::from(self.pattern != design::PATTERN)
+        score + u32::from(self.is_introduction()) + u32::from(!self.is_composed)
     }
 
     /// Builds the search document. Matches count most in the title and least in the notes.

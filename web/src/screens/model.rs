@@ -2,15 +2,23 @@
 
 use netsplit_lab::stage::Rect;
 
+use crate::navigation::Destination;
+
 /// The open screens' changes to the shared views. The default is the ordinary workbench.
 #[derive(Default)]
 pub struct ScreenLayout {
+    /// The link of the top bar that is marked as current.
+    pub destination: Destination,
     /// CSS classes for the page's root.
     pub classes: &'static str,
     /// The message id of the left column's name, if there is such a column.
     pub rail_label: Option<&'static str>,
     /// The workload's settings, if the drawer offers only these.
     pub workload_params: Option<&'static [&'static str]>,
+    /// Whether the drawer has no workload, because the clients are set up on the map.
+    pub hides_workload: bool,
+    /// Whether Prometheus cannot be added to the run.
+    pub refuses_monitoring: bool,
     /// Whether the dashboard is in a tab of the details, and not beside the stage.
     pub has_dashboard_tab: bool,
 

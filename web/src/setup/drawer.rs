@@ -28,7 +28,7 @@ const TABS: [(SettingsTab, &str); 5] = [
     (SettingsTab::PlantedBugs, "settings-bugs"),
 ];
 
-/// What the drawer shows.
+/// The state of the drawer.
 #[derive(Clone, Default)]
 pub struct SettingsPage {
     pub tab: SettingsTab,

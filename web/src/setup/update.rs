@@ -121,7 +121,7 @@ fn switch_algorithm(cx: &mut Context, pattern: &str, algorithm: &str) {
     if open_playing(cx, next) || open_playing(cx, seed_only) {
         clear_run_url();
         if current.system.algorithm == algorithm {
-            cx.show_toast(Toast::undoable(translate("anew-reset", &[]), 8000.0));
+            cx.show_toast(Toast::undoable(translate("settings-were-reset", &[]), 8000.0));
         } else if had_faults {
             cx.show_toast(Toast::undoable(translate("anew-algorithm", &[]), 8000.0));
         }

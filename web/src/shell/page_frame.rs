@@ -5,8 +5,9 @@ use yew::prelude::*;
 
 use super::mode::Mode;
 use super::model::{Dialog, ShellMsg, Ui};
-use super::top_bar::{Destination, top_bar};
+use super::top_bar::top_bar;
 use crate::msg::Msg;
+use crate::navigation::Destination;
 use crate::navigation::dialog::visible_route;
 use crate::navigation::route::Route;
 use crate::pages::entry::page_view;

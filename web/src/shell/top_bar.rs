@@ -9,17 +9,9 @@ use crate::browser;
 use crate::build::entry::BUILD_FRAGMENT;
 use crate::code::entry::CODE_FRAGMENT;
 use crate::msg::Msg;
+use crate::navigation::Destination;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
-
-/// One of the site's four ways in.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Destination {
-    Learn,
-    Explore,
-    Build,
-    Code,
-}
 
 /// Each destination with its URL, and the ids of its icon and its label.
 pub const DESTINATIONS: [(Destination, &str, &str, &str); 4] = [

@@ -24,7 +24,7 @@ use crate::widgets::svg::{estimate_text_width, hatch, px, rect, svg_text};
 const HEIGHT: f64 = 44.0;
 const TRACK_Y: f64 = 24.0;
 const FAULT_HEIGHT: f64 = 10.0;
-/// Where the rows of alerts and bands begin, below the track (px).
+/// The top of the rows of alerts and bands, below the track (px).
 const ROWS_TOP: f64 = 32.0;
 
 /// Renders the strip. Dragging on it moves the playhead.

@@ -103,7 +103,7 @@ pub struct Guarantee {
     pub grade: Grade,
     /// The name of the violation, if there is one.
     pub violation: String,
-    /// What the checker found, or why it cannot decide.
+    /// The checker's finding, or the reason that it cannot decide.
     pub finding: String,
     /// The kind of fault that broke an assumption, as a variant of `summary-excused`. It is empty if that is unclear.
     pub cause: &'static str,

@@ -34,7 +34,7 @@ impl Kind {
     }
 }
 
-/// What choosing an entry opens.
+/// The place that an entry opens.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Target {
     /// The story, lesson or challenge with this id.
