@@ -85,7 +85,9 @@ fn group_state(snapshot: &Snapshot<'_>) -> Note {
 fn consumer_state(snapshot: &Snapshot<'_>, consumer: &Consumer) -> Note {
     let Some(membership) = &consumer.seat else {
         let processed: u64 = consumer.done.values().flatten().map(|(from, to)| to - from).sum();
-        return Note::new(text!("scene-kafka-records-read", count = count(processed)), Tone::Good);
+        // Records that the log lost afterward were read all the same.
+        let read = processed + consumer.vanished;
+        return Note::new(text!("scene-kafka-records-read", count = count(read)), Tone::Good);
     };
     let records: u64 = consumer.batch.iter().map(|(_, from, to)| to - from).sum();
     let is_busy =
