@@ -221,6 +221,16 @@ test('Continue leads to the lesson and to the last run, also after the tab was c
   assert.equal(await page.locator('.resume').isVisible(), false);
 });
 
+test('Continue goes on after a step that was completed but not left', async () => {
+  const { page } = await site.open('?scenario=lesson-three-words', { fluent: true });
+  await page.getByRole('radio', { name: /^It sends a request/ }).check();
+  await page.getByRole('button', { name: 'Submit and play' }).click();
+  await page.getByText(/^Goal: reached/).waitFor();
+  await goHome(page);
+  await page.getByRole('navigation', { name: 'Continue' }).getByRole('link', { name: /^Lesson 1: .* Step 2 of \d/ }).click();
+  await page.getByText(/^Lesson 1, step 2 of \d/).waitFor();
+});
+
 test('Continue works without storage, and embeds and hosted lessons leave no trace in it', async () => {
   const { page, errors } = await site.open('?embed=1&scenario=leader-crash', { first: true });
   for (const where of ['?scenario=lesson-cap&progress=', '']) {

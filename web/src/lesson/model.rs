@@ -382,6 +382,16 @@ impl ActiveLesson {
         document
     }
 
+    /// Returns the number of the step at which the learner goes on after a break, and the link that opens it.
+    pub fn resume_point(&self) -> (usize, String) {
+        let has_task = self.step().question.is_some() || self.step().goal.is_some();
+        let moves_on = has_task && self.is_step_complete() && !self.is_last_step();
+        let number = self.step_index + 1 + usize::from(moves_on);
+        let mut document = self.document.clone();
+        document.view.step = Some(number as u32);
+        (number, netsplit_lab::link(document))
+    }
+
     /// Returns the URL fragment that opens this lesson at the current step, or at the result from a link.
     pub fn link(&self) -> String {
         let link = netsplit_lab::link(self.link_document());

@@ -196,6 +196,7 @@ fn save_lesson_progress(cx: &mut Context) {
         });
         send_lesson_event(cx, "progress", fields);
     }
+    save_run_to_history(cx);
     if finishes_lesson {
         send_lesson_event(cx, "goal", json!({ "id": "lesson", "reached": true }));
     }

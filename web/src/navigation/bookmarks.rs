@@ -87,7 +87,7 @@ pub fn clear() {
     write(RUN, String::new());
 }
 
-/// Bookmarks the open lesson or run, which `link` reopens. Finishing a lesson removes its bookmark.
+/// Bookmarks the open lesson, or the run that `link` reopens. Finishing a lesson removes its bookmark.
 pub fn save(cx: &Context, link: &str) {
     let is_own_visit = !iframe::is_framed() && !is_hosted() && !browser::is_one_file();
     let Some(session) = cx.run.session.as_ref() else { return };
@@ -98,7 +98,7 @@ pub fn save(cx: &Context, link: &str) {
     if !is_own_visit || !can_reopen || is_fallback || !matches!(cx.ui.mode, Mode::Workbench | Mode::Story) {
         return;
     }
-    let (slot, scenario, title, position) = match cx.ui.lesson.as_deref() {
+    let (slot, link, scenario, title, position) = match cx.ui.lesson.as_deref() {
         Some(active) if active.result.is_some() => {
             if Bookmark::parse(&read(LESSON)).is_some_and(|saved| saved.title == active.document.title) {
                 write(LESSON, String::new());
@@ -107,10 +107,13 @@ pub fn save(cx: &Context, link: &str) {
         }
         Some(active) => {
             let (number, step_count) = (active.lesson.number.unwrap_or(0), active.lesson.steps.len());
-            let position = format!("{number} {} {step_count}", active.step_index + 1);
-            (LESSON, &active.document, active.document.title.clone(), position)
+            let (step, link) = active.resume_point();
+            let position = format!("{number} {step} {step_count}");
+            (LESSON, link, &active.document, active.document.title.clone(), position)
         }
-        None => (RUN, &*cx.run.scenario, run_title(&cx.run).title, session.now().to_string()),
+        None => {
+            (RUN, link.to_owned(), &*cx.run.scenario, run_title(&cx.run).title, session.now().to_string())
+        }
     };
     let gallery_id = scenario.view.story.as_deref().unwrap_or_default();
     write(slot, format!("{link}\n{position}\n{gallery_id}\n{}\n{title}", language()));
