@@ -46,6 +46,8 @@ pub fn phrase_position(words: &[Word], phrase: &[Word]) -> Option<usize> {
 
 /// Splits a text into lowercase words without accents.
 fn normalized_words(text: &str) -> Vec<String> {
+    // A soft hyphen only says where a long word may break.
+    let text = text.replace('\u{ad}', "");
     let words = text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
     let normalize = |word: &str| {
         if word.is_ascii() {
