@@ -9,7 +9,7 @@ use netsplit_lab::present::event_log::{FilteredLog, LogFilter, LogKind};
 use netsplit_lab::{Experiment, LogEntry};
 
 /// The height of a row (px).
-pub const ROW_HEIGHT: f64 = 30.0;
+pub const ROW_HEIGHT: f64 = 44.0;
 /// The number of extra rows that are built above and below the viewport.
 const OVERSCAN_ROWS: usize = 20;
 /// The number of future entries that stay visible above the cursor's row.
