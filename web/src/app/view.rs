@@ -205,12 +205,14 @@ impl App {
         let has_footnotes = !narrates && !has_own_map;
         // On a phone, a lesson has the notices in its panel, so that they do not move the map.
         let has_notices = !story_mode && ui.sheet.is_none() && !(ui.lesson.is_some() && is_phone());
+        // The status line has the counters of one run, if it is wide enough.
+        let has_counters = two_runs || (ui.mode == Mode::Workbench && ui.lesson.is_none() && is_phone());
         let first_pane = el("div")
             .class("half")
             .child(two_runs.then(|| first_run_header(run, ui, dispatch)).flatten())
             .child(stage_view(run, ui, stage, refs, dispatch).child(self.view_region(Region::InStage)))
             .child(self.view_region(Region::Map(0)))
-            .child((has_footnotes && two_runs).then(|| counter_bar(snapshot)).flatten())
+            .child((has_footnotes && has_counters).then(|| counter_bar(snapshot)).flatten())
             .child(has_footnotes.then(|| latest_decision(run, &run.frame)).flatten());
         let second_pane = two_runs
             .then(|| second_run_pane(run, ui, stage, comparison, refs, dispatch))

@@ -49,7 +49,7 @@ pub fn divider(board: &BoardState, picture: &Picture, dispatch: &Callback<Msg>) 
     Some(divider.on_key_down(on_key_down))
 }
 
-/// Renders a run's counters below its stage, for a comparison.
+/// Renders a run's counters below its stage, for a comparison or a phone.
 pub fn counter_bar(snapshot: &Snapshot) -> Option<El> {
     (!snapshot.scene.counters.is_empty()).then(|| el("div").class("counter-bar").child(counters(snapshot)))
 }
