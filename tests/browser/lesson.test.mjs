@@ -313,7 +313,7 @@ test('time waits for an answer, tools come one after the other, and a reload fin
   assert.deepEqual(await menuLabels(page), ['Notes on this run', 'About this model', 'Undo', 'Redo']);
   await page.keyboard.press('Escape');
   await page.keyboard.press('p');
-  await page.getByText('That tool is locked in this step.').waitFor();
+  await page.getByText('This step does not allow that.').waitFor();
   await solve(page, false, goal.solution);
   await end(page);
   await panel.getByRole('button', { name: 'Next step' }).click();

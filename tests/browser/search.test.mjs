@@ -163,7 +163,7 @@ test('an embedded lesson unlocks the tools, and its step survives watching the r
   await page.getByRole('radio', { name: 'One' }).check();
   assert.equal(await button(page, 'Try to break it').count(), 0);
   await page.locator('.play').press('y');
-  await page.getByText('That tool is locked in this step.').waitFor();
+  await page.getByText('This step does not allow that.').waitFor();
   await button(page, 'Simplify this run').click();
   await button(page, 'Watch it').click(SLOW);
   await title(page).getByText(/stale read/).waitFor();

@@ -18,10 +18,10 @@ test('keys and buttons go to what is worth seeing, also where it has yet to be s
   await page.waitForFunction(() => Number(document.querySelector('[data-time]').dataset.time) >= 5e9);
   const cut = await now(page);
   assert.equal(cut, 5e9);
-  await page.getByRole('button', { name: /^Next marker/ }).click();
+  await page.getByRole('button', { name: /^Next notable event/ }).click();
   await page.waitForFunction((was) => Number(document.querySelector('[data-time]').dataset.time) > was, cut);
   assert.ok(await now(page) < 7e9, 'a new leader, or operations that fail');
-  await page.waitForFunction(() => /^Marker \d+ of \d+$/.test(document.querySelector('.jump span').textContent));
+  await page.waitForFunction(() => /^Notable event \d+ of \d+$/.test(document.querySelector('.jump span').textContent));
   await page.locator('body').press(',');
   await page.waitForFunction((was) => Number(document.querySelector('[data-time]').dataset.time) === was, cut);
   await page.locator('body').press(',');

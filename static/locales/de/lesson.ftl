@@ -49,7 +49,7 @@ lesson-settings = Einstellungen
 ## The toolbar during a lesson
 
 lesson-heal = Beheben
-lesson-later = Dieses Werkzeug ist in diesem Schritt gesperrt.
+lesson-later = Das ist in diesem Schritt nicht erlaubt.
 lesson-select-node = Wähle einen Knoten auf der Karte. In diesem Schritt erlaubt: { $faults }.
 lesson-select-part = Wähle eine Komponente auf der Karte. In diesem Schritt erlaubt: { $faults }.
 lesson-select-link = Wähle eine Verbindung oder einen Knoten auf der Karte. In diesem Schritt erlaubt: { $faults }.

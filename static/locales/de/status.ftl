@@ -59,7 +59,7 @@ summary-all-failed = { $span ->
 }
 summary-unanswered = { $span ->
     [run] In diesem Lauf kam keine Antwort
-   *[second] In der letzten Sekunde kam keine Antwort
+   *[second] Seit einer Sekunde keine Antwort
 }
 summary-no-requests = { $span ->
     [run] In diesem Lauf endete keine Anfrage

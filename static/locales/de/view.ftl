@@ -109,7 +109,7 @@ help-move = Karte oder fokussierten Knoten verschieben
 help-menu = Menü des fokussierten Knotens öffnen
 help-step = Voriges oder nächstes Ereignis
 help-shift = 100 ms zurück oder vor
-help-jump = Vorige oder nächste Marke (Störung, Verletzung oder wichtiges Ereignis)
+help-jump = Voriges oder nächstes wichtiges Ereignis, etwa eine Störung oder Verletzung
 help-why = Verletzung erklären
 cap-title = Konsistenz vs. Verfügbarkeit
 help-fork = Ab diesem Moment einen neuen Zweig beginnen
@@ -263,15 +263,15 @@ transport-events = { $count ->
     [one] { $count } Ereignis
    *[other] { $count } Ereignisse
 }
-transport-previous = Vorige Marke: Störung, Verletzung oder wichtiges Ereignis (,)
-transport-next = Nächste Marke: Störung, Verletzung oder wichtiges Ereignis (.)
+transport-previous = Voriges wichtiges Ereignis, etwa eine Störung oder Verletzung (,)
+transport-next = Nächstes wichtiges Ereignis, etwa eine Störung oder Verletzung (.)
 # A marker is a fault, violation or notable event that the playhead can jump to.
-transport-mark = Marke { $number } von { $all }
+transport-mark = Ereignis { $number } von { $all }
 # Replaces transport-mark until the playhead reaches the first marker.
 transport-marks = { $count ->
-    [0] Keine Marken
-    [one] { $count } Marke
-   *[other] { $count } Marken
+    [0] Keine Ereignisse
+    [one] { $count } Ereignis
+   *[other] { $count } Ereignisse
 }
 transport-speed = Tempo
 timeline-and = {" und "}
@@ -295,11 +295,11 @@ violations-count = { $count ->
 violations-breaches = { $count ->
     [one] { $count } Verletzung
    *[other] { $count } Verletzungen
-} im System
+} im Zustand der Server
 violations-both = { $count ->
     [one] { $count } Verletzung
    *[other] { $count } Verletzungen
-} bei Clients und { $all } im System
+} bei Clients und { $all } im Zustand der Server
 # $what is one of the three counts above.
 violations-allowed = { $what }. Dieses System lässt das zu.
 violations-excused = { $what }. Eine Annahme war nicht erfüllt.

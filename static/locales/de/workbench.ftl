@@ -1,5 +1,6 @@
 run-bar = Dieser Lauf
 run-menu = { $system }: Optionen für diesen Lauf
+run-modified = { $system } (Lauf geändert)
 run-present = Präsentieren
 run-rename = Umbenennen
 run-title = Titel dieses Laufs

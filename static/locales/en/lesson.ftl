@@ -49,7 +49,7 @@ lesson-settings = Settings
 ## The tools of a step
 
 lesson-heal = Heal
-lesson-later = That tool is locked in this step.
+lesson-later = This step does not allow that.
 lesson-select-node = Select a node on the map. This step allows: { $faults }.
 lesson-select-part = Select a part on the map. This step allows: { $faults }.
 lesson-select-link = Select a link or a node on the map. This step allows: { $faults }.

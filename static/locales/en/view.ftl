@@ -112,7 +112,7 @@ help-move = Pan the map or move the focused node
 help-menu = Open the focused node's menu
 help-step = Previous or next event
 help-shift = Go back or forward 100 ms
-help-jump = Previous or next marker (a fault, violation or notable event)
+help-jump = Previous or next notable event, such as a fault or a violation
 help-why = Explain a violation
 cap-title = Consistency vs. availability
 help-fork = Start a new branch from this moment
@@ -266,15 +266,15 @@ transport-events = { $count ->
     [one] { $count } event
    *[other] { $count } events
 }
-transport-previous = Previous marker: a fault, violation or notable event (,)
-transport-next = Next marker: a fault, violation or notable event (.)
+transport-previous = Previous notable event, such as a fault or a violation (,)
+transport-next = Next notable event, such as a fault or a violation (.)
 # A marker is a fault, violation or notable event that the playhead can jump to.
-transport-mark = Marker { $number } of { $all }
+transport-mark = Notable event { $number } of { $all }
 # Replaces transport-mark until the playhead reaches the first marker.
 transport-marks = { $count ->
-    [0] No markers
-    [one] { $count } marker
-   *[other] { $count } markers
+    [0] No notable events
+    [one] { $count } notable event
+   *[other] { $count } notable events
 }
 transport-speed = Speed
 timeline-and = {" and "}
@@ -298,11 +298,11 @@ violations-count = { $count ->
 violations-breaches = { $count ->
     [one] { $count } violation
    *[other] { $count } violations
-} inside the system
+} in the servers' state
 violations-both = { $count ->
     [one] { $count } violation
    *[other] { $count } violations
-} seen by clients and { $all } inside the system
+} seen by clients and { $all } in the servers' state
 # $what is one of the three counts above.
 violations-allowed = { $what }. This system allows that.
 violations-excused = { $what }. An assumption was not met.

@@ -2,6 +2,7 @@
 
 run-bar = This run
 run-menu = { $system }: options for this run
+run-modified = { $system } (run modified)
 run-present = Present
 run-rename = Rename
 run-title = Title of this run

@@ -49,7 +49,7 @@ lesson-settings = Ajustes
 ## The toolbar during a lesson
 
 lesson-heal = Reparar
-lesson-later = Esa herramienta está bloqueada en este paso.
+lesson-later = Este paso no lo permite.
 lesson-select-node = Selecciona un nodo en el mapa. Este paso permite: { $faults }.
 lesson-select-part = Selecciona un componente en el mapa. Este paso permite: { $faults }.
 lesson-select-link = Selecciona un enlace o un nodo en el mapa. Este paso permite: { $faults }.

@@ -59,7 +59,7 @@ summary-all-failed = { $span ->
 }
 summary-unanswered = { $span ->
     [run] No hubo respuestas en esta ejecución
-   *[second] No hubo respuestas en el último segundo
+   *[second] Un segundo sin respuestas
 }
 summary-no-requests = { $span ->
     [run] No terminó ninguna petición en esta ejecución

@@ -112,7 +112,7 @@ help-move = Desplazar el mapa o mover el nodo enfocado
 help-menu = Abrir el menú del nodo enfocado
 help-step = Evento anterior o siguiente
 help-shift = Retroceder o avanzar 100 ms
-help-jump = Marca anterior o siguiente (fallo, violación o evento destacado)
+help-jump = Evento destacado anterior o siguiente, como un fallo o una violación
 help-why = Explicar una violación
 cap-title = Consistencia frente a disponibilidad
 help-fork = Crear una rama a partir de este momento
@@ -269,15 +269,15 @@ transport-events = { $count ->
     [one] { $count } evento
    *[other] { $count } eventos
 }
-transport-previous = Marca anterior: fallo, violación o evento destacado (,)
-transport-next = Marca siguiente: fallo, violación o evento destacado (.)
+transport-previous = Evento destacado anterior, como un fallo o una violación (,)
+transport-next = Evento destacado siguiente, como un fallo o una violación (.)
 # A marker is a fault, violation or notable event that the playhead can jump to.
-transport-mark = Marca { $number } de { $all }
+transport-mark = Evento { $number } de { $all }
 # Replaces transport-mark until the playhead reaches the first marker.
 transport-marks = { $count ->
-    [0] Sin marcas
-    [one] { $count } marca
-   *[other] { $count } marcas
+    [0] Sin eventos
+    [one] { $count } evento
+   *[other] { $count } eventos
 }
 transport-speed = Velocidad
 timeline-and = {" y "}
@@ -301,11 +301,11 @@ violations-count = { $count ->
 violations-breaches = { $count ->
     [one] { $count } violación
    *[other] { $count } violaciones
-} dentro del sistema
+} en el estado de los servidores
 violations-both = { $count ->
     [one] { $count } violación
    *[other] { $count } violaciones
-} en los clientes y { $all } dentro del sistema
+} en los clientes y { $all } en el estado de los servidores
 # $what is one of the three counts above.
 violations-allowed = { $what }. Este sistema lo permite.
 violations-excused = { $what }. No se cumplió un supuesto.

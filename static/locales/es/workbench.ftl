@@ -1,5 +1,6 @@
 run-bar = Esta ejecución
 run-menu = { $system }: opciones de esta ejecución
+run-modified = { $system } (ejecución modificada)
 run-present = Presentar
 run-rename = Cambiar el nombre
 run-title = Título de esta ejecución

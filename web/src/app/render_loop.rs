@@ -319,11 +319,13 @@ impl App {
         }
     }
 
-    /// Fits the timeline's axis to the simulated part of the run, unless the user is dragging on it.
+    /// Fits the timeline's axis to the simulated part of the run and to what is scheduled, unless the user is dragging on it.
     fn update_timeline_end(&mut self) {
         if !self.cx.run.timeline_frozen {
             let panels = &self.cx.run.panels;
-            let end = scale::timeline_end(panels.frontier, panels.duration, &panels.faults);
+            let last_action = self.cx.run.scenario.actions.iter().map(|action| action.at.nanos()).max();
+            let known_until = panels.frontier.max(last_action.unwrap_or(0));
+            let end = scale::timeline_end(known_until, panels.duration, &panels.faults);
             // Rescaling the axis moves the playhead.
             self.cx.ui.needs_redraw |= end != self.cx.run.timeline_end;
             self.cx.run.timeline_end = end;

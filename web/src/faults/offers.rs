@@ -3,7 +3,7 @@
 use netsplit_lab::catalog::action_params::{accepts_role, is_kubectl_kind};
 use netsplit_lab::i18n::text::{lookup, translate};
 use netsplit_lab::present::frame::NodeStatus;
-use netsplit_lab::scenario::catalogue::{ActionDecl, FaultDecl, NodeUse, TargetKind};
+use netsplit_lab::scenario::catalogue::{ActionDecl, FaultDecl, NodeUse, ParamDecl, ParamKind, TargetKind};
 use netsplit_lab::scenario::{Action, Duration, Fault, Target};
 use netsplit_lab::{FaultType, NodeFrame, no_op_reason};
 
@@ -13,6 +13,7 @@ use crate::run::actions::RunMsg;
 use crate::run::model::Run;
 use crate::settings::params;
 use crate::shell::model::Ui;
+use crate::util::format;
 
 /// The sections of a menu, in order. Those from `Disk` on are under "More faults".
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -126,12 +127,20 @@ fn fault_offer(run: &Run, decl: &FaultDecl, hit: &Hit) -> Option<Offer> {
             translate("label-way", &[("from", link.from.clone()), ("to", link.to.clone())])
         }
         Some(_) => lookup(&format!("effect-{}", kind.replace('_', "-")))
-            .or_else(|| decl.params.first().map(|param| params::describe_value(param, &param.default)))
+            .or_else(|| decl.params.first().map(describe_default))
             .unwrap_or_default(),
         None => String::new(),
     };
     let edit = target.map(|target| RunMsg::InjectFault(Fault { target, ..Fault::new(Duration::ZERO, kind) }));
     Some(Offer { kind: kind.to_owned(), group, icon: fault_icon(kind), label, detail, edit })
+}
+
+/// Describes the value that a fault gets from the menu. A number that cannot exceed 1 is a probability.
+fn describe_default(param: &ParamDecl) -> String {
+    match (&param.kind, param.default.as_f64()) {
+        (ParamKind::Real { max, .. }, Some(share)) if *max <= 1.0 => format::percent(share),
+        _ => params::describe_value(param, &param.default),
+    }
 }
 
 fn is_client(run: &Run, name: &str) -> bool {

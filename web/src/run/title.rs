@@ -19,10 +19,12 @@ pub fn server_count(frame: &Frame) -> u64 {
 /// The heading of a run.
 pub struct RunTitle {
     pub title: String,
-    /// The name of the algorithm, or what is being compared.
+    /// The name of the algorithm, or what is being compared. The size of the cluster if the title has that name.
     pub system: String,
     /// The algorithm and the size of the cluster, or what is being compared.
     pub subtitle: String,
+    /// Whether the title describes a story of the gallery that the user has changed since.
+    pub is_modified: bool,
 }
 
 /// Builds the heading. A scenario without a title uses the name of its pattern, such as "Leader election".
@@ -34,11 +36,12 @@ pub fn run_title(run: &Run) -> RunTitle {
     let layout = &run.screen_layout;
     let servers =
         layout.node_count.unwrap_or_else(|| server_count(&run.frame).saturating_sub(layout.observer_count));
-    let mut subtitle = format!("{name}, {}", translate_count("count-nodes", servers));
+    let mut size = translate_count("count-nodes", servers);
     let clients = client_count(&run.frame);
     if clients > 0 && !layout.hides_client_count {
-        subtitle = format!("{subtitle}, {}", translate_count("count-clients", clients));
+        size = format!("{size}, {}", translate_count("count-clients", clients));
     }
+    let subtitle = format!("{name}, {size}");
     let second_run = run.session.as_ref().and_then(|session| session.second_run());
     // The runs' titles are just "A" and "B" if there is nothing more descriptive to call them.
     let subtitle = second_run.map_or(subtitle, |second_run| {
@@ -65,5 +68,12 @@ pub fn run_title(run: &Run) -> RunTitle {
             .map_or_else(String::new, |pattern| pattern.label.clone()),
         (title, _) => title.to_owned(),
     };
-    RunTitle { title, system: if second_run.is_some() { subtitle.clone() } else { name }, subtitle }
+    let is_modified = !scenario.moments.is_empty()
+        && run.session.as_ref().is_some_and(|session| session.differs_from_story());
+    let system = match second_run {
+        Some(_) => subtitle.clone(),
+        None if name == scenario.title => size,
+        None => name,
+    };
+    RunTitle { title, system, subtitle, is_modified }
 }

@@ -55,8 +55,12 @@ fn run_actions(run: &Run, ui: &Ui) -> Vec<RunAction> {
 
 /// Renders the bar. A screen can add `screen_actions` before the usual ones.
 pub fn run_bar(run: &Run, ui: &Ui, screen_actions: Option<El>, dispatch: &Callback<Msg>) -> El {
-    let RunTitle { title, system, subtitle } = run_title(run);
-    let system = ui.lesson.as_deref().map_or(system, position_label);
+    let RunTitle { title, system, subtitle, is_modified } = run_title(run);
+    let system = match ui.lesson.as_deref() {
+        Some(active) => position_label(active),
+        None if is_modified => translate("run-modified", &[("system", system)]),
+        None => system,
+    };
     let menu = menu_button(Menu::Run, ui, dispatch)
         .class("sub")
         .attr("aria-label", translate("run-menu", &[("system", system.clone())]))

@@ -115,13 +115,15 @@ pub fn timeline_view(
         rect("simmed", axis.left, RULER_HEIGHT, axis.x(time) - axis.left, px(height - RULER_HEIGHT - 6.0))
     };
     let hues_are_shards = hues_are_shards(&run.scenario);
+    let moments: Vec<u64> =
+        session.lookahead.iter().flat_map(|it| it.moments()).map(|(_, time)| time).collect();
     let ticks = scale::time_ticks(0, run.timeline_end, (axis.width as usize / 70).clamp(3, 12));
     let drawing = time_slider(run, dispatch, session.duration())
         .attr("viewBox", format!("0 0 {:.0} {height:.0}", axis.total_width))
         .attr("preserveAspectRatio", "none")
         .child(shade_until(panels.frontier))
         .child(shade_until(panels.now))
-        .children(ticks.into_iter().map(|tick| ruler_tick(&axis, tick, panels.now, bottom)))
+        .children(ticks.into_iter().map(|tick| ruler_tick(&axis, tick, panels.now, &moments, bottom)))
         .child(lane_label(&axis, raw_message("label-faults"), 0))
         .children((0..panels.faults.len()).map(|position| fault_block(&axis, position, &panels.faults)))
         .child(
@@ -168,19 +170,20 @@ pub fn timeline_view(
         .child(el("canvas").class("headc").node_ref(&refs.playhead).attr("aria-hidden", true))
 }
 
-/// Draws a tick's grid line, and its label unless the playhead at `now` would cover it.
-fn ruler_tick(axis: &Axis, tick: u64, now: u64, bottom: f64) -> El {
+/// Draws a tick's grid line, and its label unless the playhead at `now` or a moment's marker would cover it.
+fn ruler_tick(axis: &Axis, tick: u64, now: u64, moments: &[u64], bottom: f64) -> El {
     let x = axis.x(tick);
     let anchor = match tick {
         0 => "start",
         _ if x > axis.left + axis.width - 8.0 => "end",
         _ => "middle",
     };
-    let avoids_playhead = (x - axis.x(now)).abs() > 52.0;
+    let is_clear =
+        (x - axis.x(now)).abs() > 52.0 && moments.iter().all(|time| (x - axis.x(*time)).abs() > 20.0);
     let label =
         || svg_text("ax", px(x), "13".to_owned()).attr("text-anchor", anchor).child(format::time_tick(tick));
     fragment()
-        .child(avoids_playhead.then(label))
+        .child(is_clear.then(label))
         .child(path("gridl", format!("M{:.1} 18V{bottom}", x.round() + 0.5)))
 }
 
