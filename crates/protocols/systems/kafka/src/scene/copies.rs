@@ -56,9 +56,21 @@ impl<'a> Snapshot<'a> {
     /// Returns the number of acknowledged records that no broker has. Until the clients' history confirms a loss, it is
     /// a lower bound.
     pub(super) fn lost(&self) -> u64 {
-        if self.context.lost_writes > 0 {
-            return self.context.lost_writes;
+        let confirmed = self.context.lost_writes;
+        let partitions = 0..self.cluster.plan.config.partitions;
+        let diverged: u64 = partitions.filter_map(|it| self.diverged(it)).map(|(from, to)| to - from).sum();
+        if confirmed == 0 {
+            self.missing_from_logs()
+        } else if diverged == 0 || self.cluster.plan.config.acks == Acks::None {
+            confirmed
+        } else {
+            // The history may already count the records that a follower is about to truncate.
+            confirmed.saturating_sub(diverged).max(self.missing_from_logs().min(confirmed))
         }
+    }
+
+    /// Returns a lower bound on the number of lost records, from the lengths of the logs.
+    fn missing_from_logs(&self) -> u64 {
         let partitions = 0..self.cluster.plan.config.partitions;
         let stored = |partition: u32| {
             self.cluster.log(partition).map_or(0, Log::end)
