@@ -149,6 +149,7 @@ impl Items {
             );
             let topics = file["topics"].as_array().into_iter().flatten().filter_map(Value::as_str);
             topics.for_each(|topic| add_topic(&mut document, topic));
+            document.add_field(4, &pattern_label(source.pattern));
             // A challenge assumes that its topic is known, so it ranks below a lesson.
             if lesson["number"].is_null() {
                 document.fields.iter_mut().for_each(|(weight, _)| *weight -= 1);
