@@ -121,13 +121,14 @@ fn the_glossary_has_each_term_in_each_language() {
 }
 
 /// Messages whose count is never one, so that they need no singular form.
-const ALWAYS_PLURAL: [&str; 16] = [
+const ALWAYS_PLURAL: [&str; 17] = [
     "breach-lease-holders",
     "breach-spark-files",
     "breach-spark-result-extra-file",
     "dynamo-merges",
     "finding-proof",
     "gallery-more-of",
+    "home-all-stories",
     "lanes-held",
     "lanes-held-short",
     "lesson-check-long",

@@ -627,8 +627,6 @@ compare-no-values = keine Daten
 compare-curves = Latenz: { $a } in A, { $b } in B
 compare-slowest = Das langsamste Prozent der Anfragen brauchte bisher mindestens { $time }.
 compare-part = Erster Unterschied
-compare-begin = Zwei Läufe nebeneinander vergleichen (M)
-compare-fork = Ab diesem Moment einen neuen Zweig beginnen (F)
 
 ## Charts and key distribution
 

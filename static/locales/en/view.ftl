@@ -633,8 +633,6 @@ compare-no-values = no data
 compare-curves = Latency: { $a } in A, { $b } in B
 compare-slowest = So far, the slowest 1% of requests took { $time } or more.
 compare-part = Where the runs diverge
-compare-begin = Compare two runs side by side (M)
-compare-fork = Start a new branch from this moment (F)
 
 ## Charts and key distribution
 

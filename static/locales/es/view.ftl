@@ -633,8 +633,6 @@ compare-no-values = sin datos
 compare-curves = Latencia: { $a } en A, { $b } en B
 compare-slowest = Hasta ahora, el 1 % más lento de las peticiones tardó { $time } o más.
 compare-part = Primera diferencia
-compare-begin = Comparar dos ejecuciones en paralelo (M)
-compare-fork = Crear una rama a partir de este momento (F)
 
 ## Charts and key distribution
 
