@@ -97,7 +97,7 @@ kafka-lane-partitions = Leader
 kafka-lane-group = Consumer
 kafka-promise-durable = Ein bestätigter Record geht nie verloren.
 kafka-promise-in-sync = Jedes In-Sync-Replikat stimmt bis zur High Watermark mit dem Log des aktuellen Leaders überein.
-kafka-promise-reads-stay = Ein Record, den ein Consumer gelesen hat, bleibt an seinem Offset.
+kafka-promise-reads-stay = Jeder neue Leader hat die Records, die Consumer bereits gelesen haben.
 kafka-promise-offsets-rise = Die committeten Offsets einer Gruppe sinken nie.
 kafka-promise-once = Die Records eines Producers werden ohne Duplikate und in der richtigen Reihenfolge geschrieben.
 kafka-promise-exactly-once = Jeder Record hat genau ein committetes Ergebnis.
@@ -266,7 +266,12 @@ scene-kafka-leads = führt { $count ->
         [one] { $count } Partition
        *[other] { $count } Partitionen
     }
-scene-kafka-acked = { $count } bestätigt
+scene-kafka-acked = Record bestätigt
+scene-kafka-sent = Record gesendet
+scene-kafka-awaits-leader = wartet auf Leader
+scene-kafka-past-end = dem Log voraus
+scene-kafka-keeping-up = hält Schritt
+scene-kafka-behind = { $lag } im Rückstand
 scene-kafka-awaits-acks = wartet auf Acks
 scene-kafka-group = Consumer Group
 scene-kafka-rebalancing = Rebalancing

@@ -97,7 +97,7 @@ kafka-lane-partitions = Leaders
 kafka-lane-group = Consumers
 kafka-promise-durable = An acknowledged record is never lost.
 kafka-promise-in-sync = Every in-sync replica matches the current leader's log up to the high watermark.
-kafka-promise-reads-stay = A record that a consumer has read stays at its offset.
+kafka-promise-reads-stay = Every new leader has the records that consumers have already read.
 kafka-promise-offsets-rise = A group's committed offsets never move backward.
 kafka-promise-once = A producer's records are written without duplicates and in order.
 kafka-promise-exactly-once = Each record has exactly one committed result.
@@ -239,7 +239,12 @@ scene-kafka-leads = leads { $count ->
         [one] { $count } partition
        *[other] { $count } partitions
     }
-scene-kafka-acked = { $count } acknowledged
+scene-kafka-acked = write acknowledged
+scene-kafka-sent = write sent
+scene-kafka-awaits-leader = waiting for a leader
+scene-kafka-past-end = ahead of the log
+scene-kafka-keeping-up = keeping up
+scene-kafka-behind = behind by { $lag }
 scene-kafka-awaits-acks = waiting for acks
 scene-kafka-group = Consumer group
 scene-kafka-rebalancing = rebalancing

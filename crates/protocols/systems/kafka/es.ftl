@@ -97,7 +97,7 @@ kafka-lane-partitions = Líderes
 kafka-lane-group = Consumidores
 kafka-promise-durable = Un registro confirmado nunca se pierde.
 kafka-promise-in-sync = Cada réplica sincronizada coincide con el log del líder actual hasta el high watermark.
-kafka-promise-reads-stay = Un registro que un consumidor ha leído permanece en su offset.
+kafka-promise-reads-stay = Cada nuevo líder tiene los registros que los consumidores ya han leído.
 kafka-promise-offsets-rise = Los offsets confirmados de un grupo nunca retroceden.
 kafka-promise-once = Los registros de un productor se escriben sin duplicados y en orden.
 kafka-promise-exactly-once = Cada registro tiene exactamente un resultado confirmado.
@@ -266,7 +266,12 @@ scene-kafka-leads = lidera { $count ->
         [one] { $count } partición
        *[other] { $count } particiones
     }
-scene-kafka-acked = { $count } confirmados
+scene-kafka-acked = escritura confirmada
+scene-kafka-sent = escritura enviada
+scene-kafka-awaits-leader = espera un líder
+scene-kafka-past-end = más allá del log
+scene-kafka-keeping-up = al día
+scene-kafka-behind = { $lag } de retraso
 scene-kafka-awaits-acks = espera los acks
 scene-kafka-group = Grupo de consumidores
 scene-kafka-rebalancing = reequilibrando

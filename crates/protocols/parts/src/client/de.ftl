@@ -21,11 +21,7 @@ scene-client-locked = hat das Lock
 scene-client-unlocked = Lock freigegeben
 scene-client-declined = nicht überwiesen
 scene-client-committed = committet
-scene-client-answered =
-    { $count ->
-        [one] { $count } Antwort
-       *[other] { $count } Antworten
-    }
+scene-client-answered = erhielt Antwort
 scene-client-reading = liest { $key }
 scene-client-writing = schreibt { $key } = { $value }
 scene-client-locking = wartet auf das Lock

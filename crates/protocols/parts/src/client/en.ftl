@@ -21,11 +21,7 @@ scene-client-locked = got the lock
 scene-client-unlocked = released the lock
 scene-client-declined = transfer declined
 scene-client-committed = committed
-scene-client-answered =
-    { $count ->
-        [one] { $count } response
-       *[other] { $count } responses
-    }
+scene-client-answered = got a response
 scene-client-reading = reading { $key }
 scene-client-writing = writing { $key } = { $value }
 scene-client-locking = waiting for the lock

@@ -21,11 +21,7 @@ scene-client-locked = obtuvo el lock
 scene-client-unlocked = liberó el lock
 scene-client-declined = sin transferir
 scene-client-committed = confirmado
-scene-client-answered =
-    { $count ->
-        [one] { $count } respuesta
-       *[other] { $count } respuestas
-    }
+scene-client-answered = recibió respuesta
 scene-client-reading = leyendo { $key }
 scene-client-writing = escribe { $key } = { $value }
 scene-client-locking = espera el lock

@@ -1,7 +1,7 @@
 //! Describes a client's latest outcome, or what it is waiting for, on the stage.
 
 use netsplit_sim::history::{Cause, Function, Operation, Outcome};
-use netsplit_sim::scene::{Note, Tone, count};
+use netsplit_sim::scene::{Note, Tone};
 use netsplit_sim::text;
 use netsplit_sim::time::{MILLISECOND, Nanos};
 
@@ -77,7 +77,7 @@ impl Client {
             (Function::Release, _) => text!("scene-client-unlocked"),
             (Function::Transfer, Some(0)) => return Note::new(text!("scene-client-declined"), Tone::Warning),
             (Function::Transact | Function::Transfer, _) => text!("scene-client-committed"),
-            _ => text!("scene-client-answered", count = count(self.ok_count)),
+            _ => text!("scene-client-answered"),
         };
         Note::new(text, Tone::Good)
     }

@@ -3,7 +3,7 @@
 use netsplit_parts::client::Client;
 use netsplit_sim::scene::{Flow, Group, NodeLabel, Note, Scene, Tone, count};
 use netsplit_sim::text;
-use netsplit_sim::time::SECOND;
+use netsplit_sim::time::{Nanos, SECOND};
 
 use super::Snapshot;
 use crate::group::Stage;
@@ -12,6 +12,8 @@ use crate::{Acks, Consumer, Phase, Reader, Sharing};
 
 /// More partitions than this are counted instead of listed.
 const MAX_LISTED: usize = 3;
+/// A consumer that keeps up can be this far behind, because a fetch is always on its way.
+const USUAL_LAG: Nanos = SECOND / 2;
 
 pub(super) fn draw_producers(snapshot: &Snapshot<'_>, clients: &[(usize, &Client)], scene: &mut Scene) {
     let config = &snapshot.cluster.plan.config;
@@ -28,9 +30,8 @@ pub(super) fn draw_producers(snapshot: &Snapshot<'_>, clients: &[(usize, &Client
         let node = *index as u32;
         let activity = client.activity(snapshot.context.status(node).elapsed);
         let state = match activity.tone {
-            Tone::Good => {
-                Note::new(text!("scene-kafka-acked", count = count(producer.acknowledged)), Tone::Good)
-            }
+            Tone::Good if config.acks == Acks::None => Note::new(text!("scene-kafka-sent"), Tone::Good),
+            Tone::Good => Note::new(text!("scene-kafka-acked"), Tone::Good),
             Tone::Waiting => Note::new(text!("scene-kafka-awaits-acks"), Tone::Waiting),
             _ => activity,
         };
@@ -83,12 +84,7 @@ fn group_state(snapshot: &Snapshot<'_>) -> Note {
 }
 
 fn consumer_state(snapshot: &Snapshot<'_>, consumer: &Consumer) -> Note {
-    let Some(membership) = &consumer.seat else {
-        let processed: u64 = consumer.done.values().flatten().map(|(from, to)| to - from).sum();
-        // Records that the log lost afterward were read all the same.
-        let read = processed + consumer.vanished;
-        return Note::new(text!("scene-kafka-records-read", count = count(read)), Tone::Good);
-    };
+    let Some(membership) = &consumer.seat else { return reading_state(snapshot, consumer) };
     let records: u64 = consumer.batch.iter().map(|(_, from, to)| to - from).sum();
     let is_busy =
         consumer.phase == Phase::Works && records.saturating_mul(consumer.processing_time()) >= SECOND;
@@ -104,6 +100,30 @@ fn consumer_state(snapshot: &Snapshot<'_>, consumer: &Consumer) -> Note {
             Note::new(text!("scene-kafka-reads", partitions = names.join(" ")), Tone::Good)
         }
         (_, assigned) => Note::new(text!("scene-kafka-partitions", count = assigned), Tone::Good),
+    }
+}
+
+/// Describes a consumer outside a group by how far it is behind its partitions' high watermarks.
+fn reading_state(snapshot: &Snapshot<'_>, consumer: &Consumer) -> Note {
+    let (mut lag, mut committed) = (0, 0);
+    for (partition, position) in consumer.lines.iter() {
+        let leader =
+            snapshot.partition(*partition).leader.filter(|_| snapshot.cluster.has_leader(*partition));
+        let Some(replica) = leader.and_then(|node| snapshot.broker(node)?.replicas.get(partition)) else {
+            return Note::new(text!("scene-kafka-awaits-leader"), Tone::Waiting);
+        };
+        if position.until > replica.log.end() {
+            return Note::new(text!("scene-kafka-past-end"), Tone::Warning);
+        }
+        committed += replica.log.high;
+        lag += replica.log.high.saturating_sub(position.next.unwrap_or(0));
+    }
+    if consumer.lines.is_empty() {
+        text!("scene-kafka-standby").into()
+    } else if lag <= committed.saturating_mul(USUAL_LAG) / snapshot.context.now().max(1) {
+        Note::new(text!("scene-kafka-keeping-up"), Tone::Good)
+    } else {
+        Note::new(text!("scene-kafka-behind", lag = count(lag)), Tone::Waiting)
     }
 }
 

@@ -111,9 +111,7 @@ fn draw_publisher(snapshot: &Snapshot<'_>, node: u32, client: &Client, scene: &m
     let blocked_at = snapshot.blocked_at(node);
     let state = match activity.tone {
         _ if blocked_at.is_some() => Note::new(text!("scene-rabbitmq-blocked"), Tone::Bad),
-        Tone::Good => {
-            Note::new(text!("scene-rabbitmq-confirmed", count = count(client.counts().0)), Tone::Good)
-        }
+        Tone::Good => Note::new(text!("scene-rabbitmq-confirmed"), Tone::Good),
         Tone::Waiting => Note::new(text!("scene-rabbitmq-awaits-confirm"), Tone::Waiting),
         _ => activity,
     };
