@@ -6,7 +6,7 @@
 use std::sync::OnceLock;
 
 use netsplit_protocols::registry::ALL_PATTERNS;
-use netsplit_scenario::{Moment, Scenario, design, from_value, json};
+use netsplit_scenario::{Compare, Moment, Scenario, design, from_value, json};
 use netsplit_sim::small;
 use serde::Serialize;
 use serde_json::Value;
@@ -156,7 +156,11 @@ pub fn localize(scenario: &mut Scenario) {
     scenario.notes = translated.notes;
     scenario.moments = translated.moments;
     if let Some((compare, translated_compare)) = scenario.compare.as_mut().zip(translated.compare) {
-        compare.title = translated_compare.title;
+        // The gallery's title would be false for a comparison that the user has chosen.
+        let title = translated_compare.title.clone();
+        if *compare == (Compare { title: compare.title.clone(), ..translated_compare }) {
+            compare.title = title;
+        }
     }
 }
 

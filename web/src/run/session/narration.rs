@@ -60,7 +60,7 @@ impl Session {
 
     /// Recognizes a gallery story that was changed before it was saved or linked, by its missing ending.
     pub fn detect_changed_story(&mut self) {
-        // A link loses the story's id if it has any text of its own, such as the title of a comparison.
+        // A link loses the story's id if it has any text of its own, such as edited notes.
         let same_title =
             gallery().iter().find(|entry| entry.title == self.scenario.title).map(|entry| entry.id);
         let original = self.scenario.view.story.as_deref().or(same_title).and_then(gallery::document);
