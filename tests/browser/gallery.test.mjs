@@ -16,7 +16,7 @@ const ids = (page) => cards(page).evaluateAll((all) => all.map((card) => card.da
 test('what students say finds what shows it, and the list stays in the address', async () => {
   const { page, errors } = await site.open('');
   await page.evaluate(() => { location.hash = '#gallery'; });
-  await heading(page, 'Scenarios');
+  await heading(page, 'Explore');
   await page.waitForFunction(() => document.activeElement.type === 'search');
   const all = await cards(page).count();
   for (const [words, shown] of [['sharding', 'one-more-shard'], ['split brain', 'minority-leader'], ['two leaders', 'minority-leader'],
@@ -65,27 +65,27 @@ test('Escape and Back return to the run as it was, a card opens another one', as
   const before = await at();
   const title = page.getByRole('heading', { level: 1, name: 'Two leaders at once' });
   await page.getByRole('link', { name: 'Explore', exact: true }).click();
-  await heading(page, 'Scenarios');
-  assert.equal(await page.title(), 'Scenarios · netsplit');
+  await heading(page, 'Explore');
+  assert.equal(await page.title(), 'Explore · netsplit');
   await page.keyboard.press('Escape');
   await title.waitFor();
   assert.equal(await at(), before);
   assert.match(page.url(), /\?scenario=minority-leader&first=0$/);
   assert.match(await page.title(), /^Two leaders/);
   await page.goBack();
-  await heading(page, 'Scenarios');
+  await heading(page, 'Explore');
   await page.goBack();
   await title.waitFor();
   assert.equal(await at(), before);
   await page.goForward();
-  await heading(page, 'Scenarios');
+  await heading(page, 'Explore');
   await page.locator('.pagefind').fill('hot key');
   await page.locator('[data-scenario=hot-key]').click();
   await heading(page, 'Another node does not help with a hot key');
   assert.match(page.url(), /\?scenario=hot-key$/);
   // The way back leads to what had been found.
   await page.goBack();
-  await heading(page, 'Scenarios');
+  await heading(page, 'Explore');
   assert.equal(await page.locator('.pagefind').inputValue(), 'hot key');
   errors.none();
 });
@@ -135,7 +135,7 @@ for (const [name, options] of firstOrAll([['dark', { colorScheme: 'dark' }], ['l
 
 test('a first visit may begin here, and an embed has no such page', async () => {
   const { page, errors } = await site.open('#gallery', { first: true });
-  await heading(page, 'Scenarios');
+  await heading(page, 'Explore');
   await page.keyboard.press('Escape');
   await page.getByRole('heading', { level: 2, name: 'Six servers share the work' }).waitFor();
   const embed = await site.open('?embed=1&scenario=slow-backend#gallery');

@@ -60,7 +60,7 @@ slowTest('a run is kept past the gallery, and from a first visit on', async () =
   const before = await faults(page);
   await crash(page, 'n3');
   await page.evaluate(() => { location.hash = '#gallery'; });
-  await heading(page, 'Scenarios');
+  await heading(page, 'Explore');
   await page.keyboard.press('Escape');
   await heading(page, 'Two leaders at once');
   await page.reload();
@@ -100,7 +100,7 @@ test('Back leads to the run before, whichever way the next one was opened, and t
   await visitor.page.locator('[data-scenario=hot-key]').click();
   await heading(visitor.page, 'Another node does not help with a hot key');
   await visitor.page.goBack();
-  await heading(visitor.page, 'Scenarios');
+  await heading(visitor.page, 'Explore');
   await visitor.page.goBack();
   await visitor.page.getByRole('button', { name: 'Slow b4 down' }).waitFor();
   visitor.errors.none();

@@ -37,8 +37,8 @@ pub enum Command {
     NotifyHost(String),
     /// Stops drawing a partition.
     CancelPartition,
-    /// Folds or unfolds the stage's board.
-    FoldBoard(bool),
+    /// Unfolds the stage's board, and puts the map in front of it where the two take turns.
+    ResetBoard,
     /// Another run has replaced the open one. It may have a different system or number of nodes.
     RunOpened { has_new_cluster: bool },
     /// The run's scenario may have changed, so cached views of it are out of date.

@@ -63,7 +63,7 @@ fn draw(
     let mut picture = Picture { bounds, map_area: split.map, board_area: split.board, ..Picture::default() };
     let mut painter = Painter::new(snapshot, &options.spotlight);
     painter.taken.extend(options.panel);
-    if options.blank_map {
+    if options.blank_map || (options.hides_map && split.board.is_some()) {
         painter.taken.push(split.map);
     } else {
         map::draw(&mut painter, options, &mut picture);
@@ -92,6 +92,9 @@ fn beside(area: Rect, board_share: f64, max_height: f64) -> Split {
 
 /// Returns the split in which the map and the board together lose the least detail.
 fn choose_split(snapshot: &Snapshot, options: &Options, area: Rect) -> Split {
+    if options.hides_map && snapshot.scene.board.is_some() {
+        return Split { map: rect(area.x, area.y, area.width, 0.0), board: Some(area) };
+    }
     if let Some(panel) = options.panel {
         let has_board = snapshot.scene.board.is_some() && !options.hides_board && panel.y > area.y + GAP;
         let board = has_board.then(|| rect(panel.x, area.y, panel.width, panel.y - GAP - area.y));

@@ -26,6 +26,8 @@ pub struct Options {
     pub spotlight: Spotlight,
     /// Whether the map gets all the space.
     pub hides_board: bool,
+    /// Whether the board, if there is one, gets all the space.
+    pub hides_map: bool,
     /// The fraction of the height that the map gets, with the board below it. By default, the layout chooses.
     pub map_share: Option<f64>,
     /// Whether the board is always below the map, and never beside it.

@@ -116,7 +116,6 @@ language-missing = Diese Sprache konnte nicht geladen werden. Prüfe deine Verbi
 
 ## Gallery
 
-gallery-title = Szenarien
 gallery-find = Suche: Split Brain, Retries, CAP
 search-empty = aber als am an auf aus bedeutet bei beim beispiel erklare funktioniert unterschied vs zwischen bin da damit dann das dass dem den denn der des die dies diese doch ein eine einem einen einer eines er es etwas fur geht gibt hat ich ihr im in ist kann kommt man mir mit nach noch nur ob oder passiert sein sich sie sind so soll und uber um von vom vor war warum was wenn wer werden weshalb wie wieso wird wo wozu zu zum zur
 gallery-pattern = Muster

@@ -115,3 +115,11 @@ summary-fault-clock-offset = Eine Uhr geht falsch
 summary-fault-clock-drift = Eine Uhr driftet
 summary-fault-traffic-spike = Es gibt eine Lastspitze
 summary-fault-chaos = Zufällige Störungen werden ausgelöst
+
+versus-no-violation = Bisher in keinem Lauf eine Verletzung
+versus-both = Beide Läufe: { $what }
+versus-run = Lauf { $run }: { $what }
+versus-only = Nur Lauf { $run }: { $what }
+versus-no-remedy = Der Unterschied zwischen A und B hat das nicht verhindert.
+versus-guarantee = Nur Lauf { $run } garantiert: { $what }
+versus-latency = Die p99-Latenz beträgt { $a } in Lauf A und { $b } in Lauf B.

@@ -230,6 +230,7 @@ compare-run = Lauf B
 stage-lost = Verloren
 stage-board = Datentafel
 stage-board-choice = Angezeigte Datentafel
+stage-map = Karte
 stage-divider = Trennlinie zwischen Karte und Datentafel
 stage-box = { $name }, enthält { $servers }
 aim-apply = Anwenden
@@ -342,7 +343,7 @@ breaks-form = Breakpoint-Einstellungen
 
 ## Event log
 
-events-filter = Filter
+events-filter = Art des Ereignisses
 events-looking = Suche läuft …
 events-none-such = Keine Ereignisse passen zu deiner Suche.
 events-none = Noch keine Ereignisse dieser Art.
@@ -350,6 +351,7 @@ events-follow = Zum aktuellen Zeitpunkt
 events-search = Ereignisse suchen
 events-any-node = Alle Knoten
 events-name = Ereignisse, neueste zuerst
+events-violation = Verletzung:
 events-at = { $time }, Ereignis { $number }
 
 ## Inspector
@@ -625,7 +627,6 @@ compare-within = 99 % beantwortet in { $time }
 compare-ever = { $share } insgesamt beantwortet
 compare-no-values = keine Daten
 compare-curves = Latenz: { $a } in A, { $b } in B
-compare-slowest = Das langsamste Prozent der Anfragen brauchte bisher mindestens { $time }.
 compare-part = Erster Unterschied
 
 ## Charts and key distribution

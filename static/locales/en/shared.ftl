@@ -122,7 +122,6 @@ language-missing = Could not load that language. Check your connection and try a
 
 ## Gallery
 
-gallery-title = Scenarios
 gallery-find = Search: split brain, retries, CAP
 # Words that a search ignores, in lowercase and separated by spaces.
 search-empty = a about an and are as at be between by can could did difference do does example explain explained for from get gets happen happens how i if in is it its me mean means my of on or please s should show that the there this to versus vs what when where which while why will with

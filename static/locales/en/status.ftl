@@ -119,3 +119,12 @@ summary-fault-clock-offset = A clock is wrong
 summary-fault-clock-drift = A clock is drifting
 summary-fault-traffic-spike = There is a traffic spike
 summary-fault-chaos = Random faults are being injected
+
+# The status line of a comparison. $what is a whole sentence.
+versus-no-violation = No violations in either run so far
+versus-both = Both runs: { $what }
+versus-run = Run { $run }: { $what }
+versus-only = Only run { $run }: { $what }
+versus-no-remedy = The difference between A and B did not prevent this.
+versus-guarantee = Only run { $run } guarantees this: { $what }
+versus-latency = The p99 latency is { $a } in run A and { $b } in run B.

@@ -233,6 +233,7 @@ compare-run = run B
 stage-lost = Lost
 stage-board = Board
 stage-board-choice = Board to show
+stage-map = Map
 stage-divider = Divider between the map and the board
 stage-box = { $name }, containing { $servers }
 aim-apply = Apply
@@ -345,14 +346,15 @@ breaks-form = Breakpoint settings
 
 ## Event log
 
-events-filter = Filter
+events-filter = Type of event
 events-looking = Searching…
 events-none-such = No events match your search.
 events-none = No events of this type yet.
 events-follow = Jump to current time
 events-search = Search events
-events-any-node = Any node
+events-any-node = All nodes
 events-name = Events, newest first
+events-violation = Violation:
 events-at = { $time }, event { $number }
 
 ## Inspector
@@ -631,7 +633,6 @@ compare-within = 99% answered within { $time }
 compare-ever = { $share } answered in total
 compare-no-values = no data
 compare-curves = Latency: { $a } in A, { $b } in B
-compare-slowest = So far, the slowest 1% of requests took { $time } or more.
 compare-part = Where the runs diverge
 
 ## Charts and key distribution

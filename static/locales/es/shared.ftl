@@ -116,7 +116,6 @@ language-missing = No se pudo cargar ese idioma. Comprueba tu conexión e intén
 
 ## Gallery
 
-gallery-title = Escenarios
 gallery-find = Busca: split brain, reintentos, CAP
 search-empty = a al algo ante como diferencia ejemplo entre explica funciona significa vs con cual cuando de del desde donde e el ella en es esa ese eso esta este esto hace hay la las le lo los mas me mi muestra no o para pasa pero por porque puede que quien se ser si sin sobre son su sucede sus te tiene tu u un una uno unos y
 gallery-pattern = Patrón

@@ -115,3 +115,11 @@ summary-fault-clock-offset = Un reloj va mal
 summary-fault-clock-drift = Un reloj tiene deriva
 summary-fault-traffic-spike = Hay un pico de tráfico
 summary-fault-chaos = Se inyectan fallos aleatorios
+
+versus-no-violation = Sin violaciones en ninguna ejecución por ahora
+versus-both = En ambas ejecuciones: { $what }
+versus-run = En { $run }: { $what }
+versus-only = Solo en { $run }: { $what }
+versus-no-remedy = La diferencia entre A y B no lo evitó.
+versus-guarantee = Solo { $run } garantiza esto: { $what }
+versus-latency = La latencia p99 es de { $a } en A y de { $b } en B.

@@ -236,6 +236,7 @@ compare-run = ejecución B
 stage-lost = Perdido
 stage-board = Tablero
 stage-board-choice = Tablero que se muestra
+stage-map = Mapa
 stage-divider = Separador entre el mapa y el tablero
 stage-box = { $name }, contiene { $servers }
 aim-apply = Aplicar
@@ -348,14 +349,15 @@ breaks-form = Ajustes del breakpoint
 
 ## Event log
 
-events-filter = Filtro
+events-filter = Tipo de evento
 events-looking = Buscando…
 events-none-such = Ningún evento coincide con tu búsqueda.
 events-none = Aún no hay eventos de este tipo.
 events-follow = Ir al momento actual
 events-search = Buscar eventos
-events-any-node = Todos
+events-any-node = Todos los nodos
 events-name = Eventos, los más recientes primero
+events-violation = Violación:
 events-at = { $time }, evento { $number }
 
 ## Inspector
@@ -631,7 +633,6 @@ compare-within = 99 % respondidas en { $time }
 compare-ever = { $share } respondidas en total
 compare-no-values = sin datos
 compare-curves = Latencia: { $a } en A, { $b } en B
-compare-slowest = Hasta ahora, el 1 % más lento de las peticiones tardó { $time } o más.
 compare-part = Primera diferencia
 
 ## Charts and key distribution

@@ -25,7 +25,9 @@ impl App {
             }
             Command::NotifyHost(message) => self.host.iter().for_each(|host| host.send(&message)),
             Command::CancelPartition => self.stage.partition = None,
-            Command::FoldBoard(is_folded) => self.stage.board.is_folded = is_folded,
+            Command::ResetBoard => {
+                (self.stage.board.is_folded, self.stage.board.is_in_front) = (false, false)
+            }
             Command::RunOpened { has_new_cluster } => {
                 self.cx.run.guarantees = Default::default();
                 if has_new_cluster {

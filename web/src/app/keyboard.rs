@@ -146,6 +146,9 @@ impl App {
             return (!has_own_undo && self.cx.ui.dialog.is_none()).then_some(KeyAction::Send(msg));
         }
         if let Some(open) = &self.cx.ui.menu {
+            if let Some((parent, _)) = open.parent.as_ref().filter(|_| key == "ArrowLeft") {
+                return Some(KeyAction::Send(ShellMsg::SwitchMenu(parent.clone()).into()));
+            }
             return menu_key_action(event, target.as_ref(), in_form_field)
                 .or_else(|| self.unlisted_fault_action(&open.menu, &key));
         }
@@ -209,9 +212,7 @@ impl App {
         let action = if self.cx.ui.is_lookup_open() {
             KeyAction::Suppress
         } else {
-            KeyAction::Send(
-                ShellMsg::OpenMenu(OpenMenu { menu: Menu::Lookup, anchor: Anchor::default() }).into(),
-            )
+            KeyAction::Send(ShellMsg::OpenMenu(OpenMenu::new(Menu::Lookup, Anchor::default())).into())
         };
         (self.cx.ui.mode != Mode::Embed).then_some(action)
     }
@@ -354,6 +355,10 @@ fn menu_key_action(
     let index = match key.as_str() {
         "ArrowDown" => position.map_or(0, |index| (index + 1) % items.len()),
         "ArrowUp" => position.filter(|index| *index > 0).unwrap_or(items.len()).checked_sub(1)?,
+        "ArrowRight" => {
+            let focused = items.into_iter().nth(position?);
+            return focused.filter(|item| item.has_attribute("aria-haspopup")).map(KeyAction::Click);
+        }
         "Home" => 0,
         "End" => items.len().checked_sub(1)?,
         // A focused control keeps these for itself.

@@ -41,7 +41,7 @@ pub(super) fn cancelable_handler(
 fn close_menu_on_press(dispatch: Callback<Msg>) -> impl Fn(Event) + use<> {
     move |event| {
         let belongs_to_menu =
-            |target| browser::is_inside(&target, ".menu,[aria-haspopup][aria-expanded=true]");
+            |target| browser::is_inside(&target, ".menu,.parent-menu,[aria-haspopup][aria-expanded=true]");
         if browser::element_exists(".menu") && !event.target_dyn_into().is_some_and(belongs_to_menu) {
             dispatch.emit(ShellMsg::CloseMenu.into());
         }

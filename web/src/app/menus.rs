@@ -10,7 +10,7 @@ use crate::playback::speed_menu::speed_menu;
 use crate::screens::Region;
 use crate::setup::chips::setting_menu;
 use crate::shell::menu::{MenuBody, popover};
-use crate::shell::model::{Menu, OpenMenu};
+use crate::shell::model::{Anchor, Menu, OpenMenu};
 use crate::shell::run_bar::{rename_form, run_menu, systems_menu};
 use crate::shell::top_bar::site_menu;
 use crate::verdict::menu::guarantees_menu;
@@ -19,8 +19,16 @@ use crate::widgets::dom::{El, fragment};
 
 impl App {
     pub(super) fn view_menu(&self, open: &OpenMenu) -> El {
+        let parent =
+            open.parent.as_ref().map(|(menu, anchor)| self.view_popover(menu, *anchor, "parent-menu"));
+        // A menu that is held ignores clicks.
+        let class = if self.stage.menu_locked { "menu held" } else { "menu" };
+        fragment().child(parent).child(self.view_popover(&open.menu, open.anchor, class))
+    }
+
+    fn view_popover(&self, menu: &Menu, anchor: Anchor, class: &'static str) -> El {
         let Context { run, ui, dispatch, .. } = &self.cx;
-        let body = match &open.menu {
+        let body = match menu {
             Menu::Site => Some(site_menu(dispatch)),
             Menu::Run => Some(run_menu(run, ui, self.view_region(Region::RunMenu), dispatch)),
             Menu::Rename => Some(rename_form(run, dispatch)),
@@ -52,6 +60,6 @@ impl App {
                 return fragment().child(lookup_view(initial_text, dispatch));
             }
         };
-        body.map_or_else(fragment, |body| popover(open, body, self.stage.menu_locked, dispatch))
+        body.map_or_else(fragment, |body| popover(anchor, body, class, dispatch))
     }
 }

@@ -69,7 +69,7 @@ impl App {
                 fragment().child(comparison_results(run, &self.comparison, ResultsLocation::MetricsPanel))
             }
             Tab::Metrics => metrics_tab(run, &self.charts, dispatch),
-            Tab::Events => event_log_panel(run, &self.event_log, refs, dispatch),
+            Tab::Events => event_log_panel(run, ui, &self.event_log, refs, dispatch),
             Tab::SpaceTime => causes_panel(run, &self.diagram, dispatch),
             Tab::Dashboard => match add_prometheus {
                 Some(button) => fragment()

@@ -234,7 +234,7 @@ impl App {
 /// open when the run behind it sends a message, as the code editor does after a pause.
 fn closes_menu(msg: &Msg, menu: &Menu) -> bool {
     match (msg, menu) {
-        (Msg::Shell(ShellMsg::SwitchMenu(_)), _) => false,
+        (Msg::Shell(ShellMsg::SwitchMenu(_) | ShellMsg::OpenFlyout(..)), _) => false,
         (Msg::Setup(_), Menu::Setting(_)) | (Msg::Playback(_), Menu::Speed) => false,
         (Msg::Shell(_) | Msg::Browser(_) | Msg::OpenGalleryScenario(_) | Msg::OpenSystem { .. }, _) => true,
         _ => *menu != Menu::Lookup,

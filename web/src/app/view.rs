@@ -16,7 +16,7 @@ use crate::compare::view::{RESULTS_BELOW_STAGES_QUERY, first_run_header, second_
 use crate::context::Context;
 use crate::embed::view::embed_header;
 use crate::lesson::tracker::goal_tracker;
-use crate::lesson::view::{is_phone, lesson_panel};
+use crate::lesson::view::lesson_panel;
 use crate::navigation::Destination;
 use crate::open_file::view::drop_hint;
 use crate::playback::view::player;
@@ -34,8 +34,7 @@ use crate::shell::top_bar::top_bar;
 use crate::shell::view::{scenario_notes, toast_view};
 use crate::spacetime::view::diagram_view;
 use crate::stage::board::view::counter_bar;
-use crate::stage::legend::legend;
-use crate::stage::view::{latest_decision, stage_view};
+use crate::stage::view::{latest_decision, legend_bar, stage_view};
 use crate::story::caption::{narration, pause_note};
 use crate::story::ending::ending_card;
 use crate::story::timeline::story_timeline;
@@ -204,9 +203,10 @@ impl App {
         // A story has its counters beside the caption.
         let has_footnotes = !narrates && !has_own_map;
         // On a phone, a lesson has the notices in its panel, so that they do not move the map.
-        let has_notices = !story_mode && ui.sheet.is_none() && !(ui.lesson.is_some() && is_phone());
+        let has_notices = !story_mode && ui.sheet.is_none() && !(ui.lesson.is_some() && browser::is_phone());
         // The status line has the counters of one run, if it is wide enough.
-        let has_counters = two_runs || (ui.mode == Mode::Workbench && ui.lesson.is_none() && is_phone());
+        let has_counters =
+            two_runs || (ui.mode == Mode::Workbench && ui.lesson.is_none() && browser::is_phone());
         let first_pane = el("div")
             .class("half")
             .child(two_runs.then(|| first_run_header(run, ui, dispatch)).flatten())
@@ -234,7 +234,7 @@ impl App {
             .child((!story_mode).then(|| self.view_region(Region::AboveStage)).flatten())
             .child(stages)
             .child(self.view_region(Region::BelowStage))
-            .child((!has_own_map).then(|| el("div").class("bar").child(legend(run, ui, stage))))
+            .child((!has_own_map).then(|| legend_bar(run, ui, stage, dispatch)))
             .child(
                 results_below
                     .then(|| comparison_results(run, comparison, ResultsLocation::BelowStages))
@@ -282,6 +282,7 @@ impl App {
             (!screens.classes.is_empty(), screens.classes),
             (matches!(ui.sheet, Some(Sheet::Cap(_) | Sheet::Sweep)), "costs"),
             (ui.shows_diagram(), "times"),
+            (self.stage.board.hides_map(&self.cx.run, ui), "board-only"),
             (layout.two_runs, "two"),
             (layout.results_below, "roomy"),
         ];

@@ -61,7 +61,7 @@ pub(super) fn end_to_end_guarantees(experiment: &Experiment) -> Vec<Guarantee> {
             let count = if is_about_promise { subject.requests(experiment).len() as u64 } else { 0 };
             if count > 0 {
                 // A less serious problem of the same guarantee becomes a detail.
-                guarantee.finding = std::mem::replace(&mut guarantee.violation, subject.headline(count));
+                guarantee.remark = std::mem::replace(&mut guarantee.violation, subject.headline(count));
                 // The invariant that monitors a promise knows whether its assumptions held.
                 let grades = || experiment.checks().invariant_violation_grades().into_iter();
                 let grade = promise.promised.then(|| grades().find(|it| *it != Grade::NeverPromised));

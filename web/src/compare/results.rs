@@ -19,14 +19,12 @@ use crate::run::session::second_run::ComparisonResults;
 use crate::shell::model::Ui;
 use crate::util::{format, math, scale};
 use crate::verdict::availability::availability;
-use crate::verdict::model::{OperationCounts, Status, Tone};
-use crate::verdict::view::{faults_part, line, status_icon, summary_button};
+use crate::verdict::comparison::{RUN_LETTERS, comparison_status};
+use crate::verdict::model::Status;
+use crate::verdict::view::{faults_part, line, result_part, status_icon, summary_button};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 use crate::widgets::svg::{path, px, run_marker, run_marker_icon, svg_text};
-
-/// The names of the two runs, by run index.
-const RUN_LETTERS: [&str; 2] = ["A", "B"];
 
 /// The y coordinates of the top and bottom of the latency chart's plot area (px).
 const CURVE_TOP: f64 = 24.0;
@@ -269,7 +267,7 @@ fn p99_arrow(results: &ComparisonResults, left: f64, right: f64, y: f64) -> El {
     fragment().child(path("span", arrow)).child(label.child(format!("p99 {}", ratio.unwrap_or_default())))
 }
 
-/// Renders the status line of a comparison: what happened in each run, the faults, and a link to where the runs diverge.
+/// Renders the status line of a comparison: how the outcomes differ, the faults, and a link to where the runs diverge.
 pub fn comparison_verdict(
     run: &Run,
     ui: &Ui,
@@ -278,39 +276,29 @@ pub fn comparison_verdict(
 ) -> Option<El> {
     let results = comparison.results.as_deref().filter(|_| shows_two_runs(run, ui))?;
     let second = run.session.as_ref()?.second_run()?.experiment();
-    let p99_row = results.rows.iter().find(|row| row.id == "latency_ms.p99");
-    let run_summary = |index: usize, counts: &OperationCounts| {
-        let mut status = run.guarantees[index].status(run.screen_layout.grades_requirements);
-        let (requests, is_violated) =
-            (availability(counts), run.guarantees[index].main_violation().is_some());
-        if index == 1 && results.is_pending {
-            status = Status::new(Grade::Undecided, translate("compare-catching", &[]));
-        } else if requests.tone == Tone::Warn && !is_violated {
-            // Without a violation, the requests are what sets the runs apart.
-            status = Status { detail: status.text, ..requests };
-        } else if requests.tone == Tone::Warn {
-            status.detail = format!("{}. {}.", status.detail, requests.text);
-        } else if let Some(ms) =
-            p99_row.and_then(|row| [row.a, row.b][index]).filter(|_| status.detail.is_empty())
-        {
-            status.detail = translate("compare-slowest", &[("time", format::duration(to_rounded_ns(ms)))]);
-        }
-        let title = el("b").child(format!("{}: {}", RUN_LETTERS[index], status.text));
-        el("span")
-            .class(if status.tone == Tone::Bad { "status-run alarm" } else { "status-run" })
-            .child(status_icon(&status))
-            .child(el("span").child(title).child(el("small").child(&status.detail)))
-    };
-    let runs = el("span")
+    let requests =
+        [run.panels.operations, operation_counts(second, second.startup())].map(|it| availability(&it));
+    let mut status = comparison_status(&run.guarantees, requests);
+    let p99_row = results.rows.iter().find(|row| row.id == "latency_ms.p99" && row.a.and(row.b).is_some());
+    if results.is_pending {
+        status = Status::new(Grade::Undecided, translate("compare-catching", &[]));
+    } else if let Some(row) = p99_row.filter(|_| status.detail.is_empty()) {
+        status.detail = translate(
+            "versus-latency",
+            &[("a", format_value(row.a, "ms")), ("b", format_value(row.b, "ms"))],
+        );
+    }
+    let sentences = el("span")
         .class("status-runs")
-        .child(run_summary(0, &run.panels.operations))
-        .child(run_summary(1, &operation_counts(second, second.startup())));
+        .child(el("b").child(&status.text))
+        .child(el("small").child(&status.detail));
     let divergence = el("button")
         .class("btn sm status-extra")
         .emit_on_click(dispatch, CompareMsg::GoToDivergence)
         .child(icon("i-fork", "i16"))
         .child(raw_message("compare-part"));
-    let result = el("div").class("status-result").child(summary_button(ui, dispatch, runs));
+    let result =
+        result_part(&status).child(summary_button(ui, dispatch, status_icon(&status).child(sentences)));
     Some(line().child(result).child(faults_part(run, ui, None, false, dispatch)).child(divergence))
 }
 

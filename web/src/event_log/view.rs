@@ -5,7 +5,7 @@
 //! unfiltered log.
 
 use netsplit_lab::i18n::text::{raw_message, translate};
-use netsplit_lab::present::event_log::LogKind;
+use netsplit_lab::present::event_log::{FilteredLog, LogKind};
 use netsplit_lab::{LogEntry, NodeFrame};
 use yew::prelude::*;
 
@@ -13,6 +13,8 @@ use super::model::{EventLog, EventLogMsg, KindFilter, ROW_HEIGHT};
 use crate::breakpoints::view::breakpoint_list;
 use crate::msg::Msg;
 use crate::run::model::Run;
+use crate::shell::mode::Mode;
+use crate::shell::model::Ui;
 use crate::surfaces::Refs;
 use crate::util::format;
 use crate::widgets::controls::{dropdown, input_value, option};
@@ -25,19 +27,10 @@ const ROWS_PER_PAGE: i64 = 12;
 const MAX_NODE_OPTIONS: usize = 400;
 
 /// Renders the tab.
-pub fn event_log_panel(run: &Run, log: &EventLog, refs: &Refs, dispatch: &Callback<Msg>) -> El {
-    let counts = run.panels.log.counts;
-    let chip = |(filter, label_id): (KindFilter, &'static str)| {
-        let count = el("small").child(format::count(filter.count(&counts)));
-        el("button")
-            .class("chip")
-            .attr("aria-pressed", log.kind_filter == filter)
-            .emit_on_click(dispatch, EventLogMsg::SetKindFilter(filter))
-            .child(raw_message(label_id))
-            .child(count)
-    };
-    let chips =
-        el("div").class("chips").attr("role", "group").attr("aria-label", raw_message("events-filter"));
+pub fn event_log_panel(run: &Run, ui: &Ui, log: &EventLog, refs: &Refs, dispatch: &Callback<Msg>) -> El {
+    // The expanded timeline opens the breakpoints, but an embed has no such timeline.
+    let has_breakpoints =
+        run.breakpoints.expanded || !run.breakpoints.list.is_empty() || ui.mode == Mode::Embed;
     let has_text_or_node_filter = !log.filter.text.is_empty() || log.filter.node.is_some();
     let empty_text = || match (log.search_complete, has_text_or_node_filter) {
         (false, _) => raw_message("events-looking"),
@@ -45,16 +38,18 @@ pub fn event_log_panel(run: &Run, log: &EventLog, refs: &Refs, dispatch: &Callba
         (true, false) => raw_message("events-none"),
     };
     let is_empty = log.rows.is_empty();
-    let filter_bar =
-        el("div").class("logbar").child(search_field(log, dispatch)).child(node_filter(run, log, dispatch));
+    let filter_bar = el("div")
+        .class("logbar")
+        .child(search_field(log, dispatch))
+        .child(kind_filter(log, dispatch))
+        .child(node_filter(run, log, dispatch));
     let follow_button = || {
         let button =
             el("button").class("btn line sm tocursor").emit_on_click(dispatch, EventLogMsg::FollowCursor);
         button.child(icon("i-fit", "i16")).child(raw_message("events-follow"))
     };
     fragment()
-        .child(breakpoint_list(run, dispatch))
-        .child(chips.children(KindFilter::ALL.map(chip)))
+        .child(has_breakpoints.then(|| breakpoint_list(run, dispatch)))
         .child(filter_bar.child((!log.follows_cursor && !is_empty).then(follow_button)))
         .child(is_empty.then(|| el("p").class("empty").attr("role", "status").child(empty_text())))
         .child((!is_empty).then(|| entry_list(run, log, refs, dispatch)))
@@ -71,6 +66,18 @@ fn search_field(log: &EventLog, dispatch: &Callback<Msg>) -> El {
         .on_input(Callback::from(move |event: InputEvent| {
             dispatch.emit(EventLogMsg::SetSearchText(input_value(&event)).into())
         }))
+}
+
+fn kind_filter(log: &EventLog, dispatch: &Callback<Msg>) -> El {
+    let kind_option = |(filter, label_id): (KindFilter, &'static str)| {
+        option(label_id.to_owned(), raw_message(label_id).to_owned(), log.kind_filter == filter)
+    };
+    let choose = |chosen_id: String| {
+        let chosen = KindFilter::ALL.into_iter().find(|(_, label_id)| *label_id == chosen_id);
+        EventLogMsg::SetKindFilter(chosen.unwrap_or_default().0)
+    };
+    let select = el("select").class("select sm").attr("aria-label", raw_message("events-filter"));
+    dropdown("pick", select.emit_on_change(dispatch, choose).children(KindFilter::ALL.map(kind_option)))
 }
 
 fn node_filter(run: &Run, log: &EventLog, dispatch: &Callback<Msg>) -> El {
@@ -146,7 +153,10 @@ fn row(
     row_index: usize,
 ) -> El {
     let is_in_future = row_index < log.future_rows;
+    let is_violation =
+        run.session.as_ref().is_some_and(|it| FilteredLog::is_violation(it.experiment(), line));
     let icon_id = match entry.kind() {
+        _ if is_violation => "i-bad",
         LogKind::Fault => "i-bolt",
         LogKind::Lost => "i-loss",
         LogKind::Operation => "i-warn",
@@ -157,7 +167,15 @@ fn row(
     let parts = entry.sentence_parts();
     let time = format::short_time(entry.time, 3);
     let is_selected = log.selected_line == Some(line);
-    let sentence = el("span").child(el("b").child(parts.subject)).child(parts.predicate);
+    // A violation is a sentence of its own, and its node is only where it was detected.
+    let sentence = if is_violation {
+        el("span")
+            .child(el("b").class("violation").child(raw_message("events-violation")))
+            .child(" ")
+            .child(&entry.sentence)
+    } else {
+        el("span").child(el("b").child(parts.subject)).child(parts.predicate)
+    };
     let details = || {
         el("small").child(translate(
             "events-at",

@@ -10,7 +10,9 @@ use super::tool::{FaultPage, Hit, SHORTCUTS, link_target};
 use crate::msg::Msg;
 use crate::run::actions::RunMsg;
 use crate::run::model::Run;
-use crate::shell::menu::{MenuBody, group_heading, item, item_list, separator, submenu_item, with_key};
+use crate::shell::menu::{
+    MenuBody, flyout_item, group_heading, has_flyout, item, item_list, separator, submenu_item, with_key,
+};
 use crate::shell::model::{Dialog, Menu, Selection, ShellMsg, Ui};
 use crate::widgets::dom::{El, el, fragment};
 
@@ -42,19 +44,27 @@ pub fn fault_menu(
     let menu = FaultMenu { run, ui, target, dispatch };
     let (title, detail, selection) = describe_target(run, snapshot, target);
     let offers = offers(run, ui, target);
-    let back = || menu.page_item("i-left", raw_message("menu-back").to_owned(), FaultPage::First);
+    let is_flyout = has_flyout(ui) && *page != FaultPage::First;
+    let back = || {
+        let previous =
+            Menu::Faults(target.clone(), if is_flyout { FaultPage::More } else { FaultPage::First });
+        item("i-left", raw_message("menu-back")).emit_on_click(dispatch, ShellMsg::SwitchMenu(previous))
+    };
     let items = match page {
         FaultPage::First => fragment().child(screen_items).child(menu.first_page(&offers, selection)),
         FaultPage::More => {
             let groups = menu.groups(&offers, &SECOND_PAGE);
             fragment()
-                .child(back())
+                .child((!is_flyout).then(back))
                 .child(groups)
                 .child(separator())
                 .child(menu.dialog_item("menu-all-faults"))
         }
         FaultPage::Peers(kind) => fragment().child(back()).child(menu.peers(kind)),
     };
+    if is_flyout {
+        return MenuBody::list(raw_message("menu-more"), items);
+    }
     let is_empty = offers.is_empty() && ui.lesson.is_some();
     let is_waiting = ui.lesson.as_ref().is_some_and(|lesson| lesson.blocks_playback());
     let note = raw_message(if is_waiting { "lesson-answer-first" } else { "menu-nothing-allowed" });
@@ -84,7 +94,8 @@ impl FaultMenu<'_> {
                 .child(self.groups(offers, &SECOND_PAGE.map(|(group, _)| (group, ""))))
                 .child(has_faults.then(|| self.dialog_item("menu-options")))
         } else if has_more {
-            self.page_item("i-more", raw_message("menu-more").to_owned(), FaultPage::More)
+            let more = Menu::Faults(self.target.clone(), FaultPage::More);
+            flyout_item("i-more", raw_message("menu-more"), more, self.ui, self.dispatch)
         } else {
             self.dialog_item("menu-all-faults")
         };
@@ -109,8 +120,9 @@ impl FaultMenu<'_> {
 
     fn offer_item(&self, offer: &Offer) -> El {
         let Some(edit) = &offer.edit else {
-            let page = FaultPage::Peers(offer.kind.clone());
-            return self.page_item(offer.icon, offer.label.clone(), page).attr("data-tool", &offer.kind);
+            let peers = Menu::Faults(self.target.clone(), FaultPage::Peers(offer.kind.clone()));
+            return submenu_item(offer.icon, &offer.label, peers, self.dispatch)
+                .attr("data-tool", &offer.kind);
         };
         let detail =
             (!offer.detail.is_empty()).then(|| fragment().child(" ").child(el("em").child(&offer.detail)));
@@ -121,16 +133,6 @@ impl FaultMenu<'_> {
         match SHORTCUTS.iter().find(|shortcut| shortcut.kind == offer.kind && offer.kind != "partition") {
             Some(shortcut) => with_key(item, shortcut.key),
             None => item,
-        }
-    }
-
-    fn page_item(&self, icon_id: &str, label: String, page: FaultPage) -> El {
-        let goes_back = page == FaultPage::First;
-        let menu = Menu::Faults(self.target.clone(), page);
-        if goes_back {
-            item(icon_id, label).emit_on_click(self.dispatch, ShellMsg::SwitchMenu(menu))
-        } else {
-            submenu_item(icon_id, label, menu, self.dispatch)
         }
     }
 

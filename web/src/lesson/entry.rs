@@ -10,7 +10,7 @@ use super::model::ActiveLesson;
 pub use super::position::position_label;
 use super::store;
 pub use super::store::is_hosted;
-use crate::browser::{self, iframe};
+use crate::browser::iframe;
 use crate::context::{Command, Context};
 use crate::msg::Msg;
 use crate::pages::course::suggestions_after;
@@ -19,9 +19,6 @@ use crate::run::actions::RunMsg;
 use crate::search::model::SearchMsg;
 use crate::shell::mode::Mode;
 use crate::stage::model::StageMsg;
-
-/// Matches a screen with no room for a step's text, the map and the board together. `lesson.css` has it too.
-const SHORT_PHONE_QUERY: &str = "(max-width:599px) and (max-height:699px)";
 
 /// Starts the lesson in `document`, if it has one, where the learner left off.
 pub fn resume_lesson(document: &Scenario) -> Option<ActiveLesson> {
@@ -51,7 +48,7 @@ pub fn enter_lesson(cx: &mut Context, scenario: Scenario) -> Scenario {
     let Some(active) = cx.ui.lesson.as_deref_mut() else { return scenario };
     suggest_next_lessons(active, cx.ui.mode);
     let scenario = active.entry_scenario();
-    cx.request(Command::FoldBoard(browser::media_matches(SHORT_PHONE_QUERY)));
+    cx.request(Command::ResetBoard);
     scenario
 }
 

@@ -28,11 +28,6 @@ pub const TAKEAWAY_ID: &str = "lesson-takeaway";
 /// Matches a window whose lesson panel has room for a step's text, question and feedback together.
 const TALL_PANEL_QUERY: &str = "(min-width:1180px) and (min-height:760px)";
 
-/// Returns whether the panel is below the picture, which then has a fixed height.
-pub fn is_phone() -> bool {
-    browser::media_matches("(max-width:599px)")
-}
-
 /// Renders the current step. `settings` holds the controls for any settings that the learner has to change.
 pub fn lesson_panel(
     run: &Run,
@@ -76,7 +71,7 @@ pub fn lesson_panel(
         .child(is_hint_in_panel(ui).then(|| fault_hint(run, ui, active)).flatten())
         .child(aids)
         .child(takeaway)
-        .child(is_phone().then(|| operator_notices(run, ui, dispatch)));
+        .child(browser::is_phone().then(|| operator_notices(run, ui, dispatch)));
     let body = result_card(active, dispatch).unwrap_or(body);
     fragment().child(body).child(footer(run, ui, active, dispatch))
 }

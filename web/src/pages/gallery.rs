@@ -138,7 +138,7 @@ pub fn Gallery(props: &Props) -> Html {
     html! {
         <main class="shelves" onkeydown={|event: KeyboardEvent| on_list_key(&event, ".scene")}>
             <div class="finder">
-                <h1 tabindex="-1">{translate("gallery-title", &[])}</h1>
+                <h1 tabindex="-1">{translate("site-explore", &[])}</h1>
                 {search_field(&query, &on_query)}
                 {filter_dropdowns(&index, &query, &on_query)}
                 {open_file_button("btn line").build()}

@@ -22,7 +22,7 @@ pub fn PageLayout(props: &Props) -> Html {
     let Props { route, dispatch } = props;
     let title_id = match route {
         Route::Course => "course-title",
-        Route::Gallery => "gallery-title",
+        Route::Gallery => "site-explore",
         Route::Glossary(_) => "glossary-title",
     };
     let title = translate(title_id, &[]);

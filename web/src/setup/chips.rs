@@ -61,12 +61,14 @@ impl KeySetting {
 pub fn setting_chips(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
     let chip = |id: Difference| {
         let setting = KeySetting::new(run, &id)?;
-        let name = match &setting.real_name {
+        // A single letter, such as a paper's symbol, says nothing without its label.
+        let real_name = setting.real_name.as_ref().filter(|name| name.len() > 1);
+        let name = match real_name {
             Some(name) => el("code").child(name),
             None => el("span").child(&setting.decl.label),
         };
         // A long name is shortened if the row is full.
-        let is_brief = setting.real_name.as_ref().unwrap_or(&setting.decl.label).len() <= 14;
+        let is_brief = real_name.unwrap_or(&setting.decl.label).len() <= 14;
         let chip = menu_button(Menu::Setting(id), ui, dispatch)
             .class(if is_brief { "setting-chip brief" } else { "setting-chip" })
             .attr("data-setting", &setting.decl.id)

@@ -15,6 +15,8 @@ use crate::widgets::icons::icon;
 
 /// The distance between a popover and the element that it belongs to (px).
 const GAP: f64 = 6.0;
+/// The room that a flyout needs beside its parent (px).
+const FLYOUT_ROOM: f64 = 300.0;
 
 /// Starts a button that opens or closes a menu.
 pub fn menu_button(menu: Menu, ui: &Ui, dispatch: &Callback<Msg>) -> El {
@@ -22,7 +24,7 @@ pub fn menu_button(menu: Menu, ui: &Ui, dispatch: &Callback<Msg>) -> El {
     let on_click = dispatch.reform(move |event: MouseEvent| {
         let button = event.target_dyn_into::<Element>().and_then(|it| it.closest("button").ok().flatten());
         match button.filter(|_| !is_open) {
-            Some(button) => ShellMsg::OpenMenu(OpenMenu { menu: menu.clone(), anchor: next_to(&button) }),
+            Some(button) => ShellMsg::OpenMenu(OpenMenu::new(menu.clone(), next_to(&button))),
             None => ShellMsg::CloseMenu,
         }
         .into()
@@ -62,9 +64,9 @@ impl MenuBody {
     }
 }
 
-/// Renders the popover. While it `is_locked`, it ignores clicks.
-pub fn popover(open: &OpenMenu, body: MenuBody, is_locked: bool, dispatch: &Callback<Msg>) -> El {
-    let Anchor { x, y, opens_left, opens_up } = open.anchor;
+/// Renders a popover. Its `class` is `menu` if it has the keyboard, and `parent-menu` if its flyout does.
+pub fn popover(anchor: Anchor, body: MenuBody, class: &'static str, dispatch: &Callback<Msg>) -> El {
+    let Anchor { x, y, opens_left, opens_up } = anchor;
     let shift = |is_reversed: bool| if is_reversed { " - 100%" } else { "" };
     let (shift_x, shift_y) = (shift(opens_left), shift(opens_up));
     let close = el("button")
@@ -78,7 +80,7 @@ pub fn popover(open: &OpenMenu, body: MenuBody, is_locked: bool, dispatch: &Call
         .child(el("span").child(body.detail.unwrap_or_default()))
         .child(close);
     el("section")
-        .class(if is_locked { "menu held" } else { "menu" })
+        .class(class)
         .attr("role", "dialog")
         .attr("tabindex", "-1")
         .attr("aria-label", body.title)
@@ -111,6 +113,34 @@ pub fn link_item(href: &str, icon_id: &str, label: impl Content) -> El {
 pub fn submenu_item(icon_id: &str, label: impl Content, menu: Menu, dispatch: &Callback<Msg>) -> El {
     let item = item(icon_id, label).attr("aria-haspopup", true);
     item.emit_on_click(dispatch, ShellMsg::SwitchMenu(menu)).child(icon("i-right", "i14"))
+}
+
+/// Renders an item that opens another menu beside the open one, or in its place if there is no room.
+pub fn flyout_item(icon_id: &str, label: impl Content, menu: Menu, ui: &Ui, dispatch: &Callback<Msg>) -> El {
+    let on_click = dispatch.reform(move |event: MouseEvent| {
+        let item = event.target_dyn_into::<Element>().and_then(|it| it.closest("button").ok().flatten());
+        match item.as_ref().and_then(beside) {
+            Some(anchor) => ShellMsg::OpenFlyout(menu.clone(), anchor),
+            None => ShellMsg::SwitchMenu(menu.clone()),
+        }
+        .into()
+    });
+    let item = item(icon_id, label).attr("aria-haspopup", true).attr("aria-expanded", has_flyout(ui));
+    item.on_click(on_click).child(icon("i-right", "i14"))
+}
+
+/// Returns whether the open menu is a flyout of another.
+pub fn has_flyout(ui: &Ui) -> bool {
+    ui.menu.as_ref().is_some_and(|open| open.parent.is_some())
+}
+
+/// Returns the place for the flyout of an item, if the window has room for one.
+fn beside(item: &Element) -> Option<Anchor> {
+    let rect = item.get_bounding_client_rect();
+    let opens_left = rect.right() + FLYOUT_ROOM > browser::viewport_size().0;
+    let x = if opens_left { rect.left() - GAP } else { rect.right() + GAP };
+    let has_room = !browser::is_phone() && (!opens_left || x >= FLYOUT_ROOM);
+    has_room.then_some(Anchor { x, y: rect.top() - GAP, opens_left, opens_up: false })
 }
 
 /// Starts one of several items of which one is chosen.

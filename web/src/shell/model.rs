@@ -171,6 +171,14 @@ pub struct Anchor {
 pub struct OpenMenu {
     pub menu: Menu,
     pub anchor: Anchor,
+    /// The menu that this one is a flyout of. It stays visible.
+    pub parent: Option<(Menu, Anchor)>,
+}
+
+impl OpenMenu {
+    pub fn new(menu: Menu, anchor: Anchor) -> Self {
+        Self { menu, anchor, parent: None }
+    }
 }
 
 /// Matches windows in which the drawer never covers the map.
@@ -229,6 +237,8 @@ pub enum ShellMsg {
     OpenMenu(OpenMenu),
     /// Replaces the content of the open menu.
     SwitchMenu(Menu),
+    /// Opens a menu beside the open one.
+    OpenFlyout(Menu, Anchor),
     CloseMenu,
     /// Opens or closes a drawer.
     ToggleDrawer(Drawer),

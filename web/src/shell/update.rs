@@ -35,10 +35,22 @@ pub fn update_shell(cx: &mut Context, msg: ShellMsg) {
         ShellMsg::OpenMenu(open) => cx.open_menu(open),
         ShellMsg::SwitchMenu(menu) => {
             if let Some(open) = cx.ui.menu.take() {
-                cx.open_menu(OpenMenu { menu, ..open });
+                cx.open_menu(match open.parent {
+                    Some((parent, anchor)) if parent == menu => OpenMenu::new(menu, anchor),
+                    _ => OpenMenu { menu, ..open },
+                });
             }
             if cx.ui.menu.as_ref().is_some_and(|open| open.menu == Menu::Rename) {
                 cx.focus.pending_selector = Some(".menu input");
+            }
+        }
+        ShellMsg::OpenFlyout(menu, anchor) => {
+            if let Some(open) = cx.ui.menu.take() {
+                cx.open_menu(OpenMenu {
+                    menu,
+                    anchor,
+                    parent: open.parent.or(Some((open.menu, open.anchor))),
+                });
             }
         }
         // `app` closes the menu before it routes a message.

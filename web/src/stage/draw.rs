@@ -2,6 +2,7 @@
 
 use netsplit_lab::catalog::defaults::hues_are_shards;
 
+use super::board::takes_turns;
 use super::layout;
 use super::model::StageState;
 use crate::context::Context;
@@ -31,6 +32,7 @@ pub fn stage_layout_size(
 /// Returns whether the map has the stage to itself.
 fn hides_board(stage: &StageState, surfaces: &Surfaces, cx: &Context) -> bool {
     let has_room = match cx.ui.mode {
+        _ if takes_turns(&cx.run, &cx.ui) => stage.board.is_in_front,
         Mode::Welcome => surfaces.stage_size.1 >= MIN_WELCOME_HEIGHT_FOR_BOARD,
         Mode::Workbench if cx.run.screen_layout.shortens_stage => {
             !stage.board.is_folded && surfaces.stage_size.1 >= MIN_SHORTENED_HEIGHT_FOR_BOARD
@@ -69,6 +71,7 @@ fn update_overlay(stage: &mut StageState, surfaces: &Surfaces, cx: &Context, wal
     stage.overlay.framing.panel = cx.run.screen_layout.stage_panel;
     stage.overlay.framing.hides_board =
         hides_board(stage, surfaces, cx) || cx.run.screen_layout.replaces_board;
+    stage.overlay.framing.hides_map = stage.board.hides_map(&cx.run, &cx.ui);
     let overlay = &mut stage.overlay;
     overlay.wall_ms = wall_ms;
     let board = &stage.board;

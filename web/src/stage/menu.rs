@@ -91,5 +91,5 @@ fn open_beside(cx: &mut Context, hit: Hit, (x, y): (f64, f64), clearance: f64) {
     let opens_left = x + clearance + MENU_ROOM > browser::viewport_size().0;
     let x = if opens_left { x - clearance } else { x + clearance };
     let anchor = Anchor { x, y: y - HEADING_HEIGHT, opens_left, opens_up: false };
-    cx.open_menu(OpenMenu { menu: Menu::Faults(hit, FaultPage::First), anchor });
+    cx.open_menu(OpenMenu::new(Menu::Faults(hit, FaultPage::First), anchor));
 }

@@ -39,6 +39,8 @@ pub enum StageMsg {
     Zoom(ZoomStep),
     /// Folds the board away, or brings it back.
     ToggleBoard,
+    /// Shows the board or the map, where they take turns.
+    SetBoardInFront(bool),
     /// Shows the system's board with this id.
     ChooseBoard(String),
     /// Moves the divider between the map and the board down by this fraction of the stage's height.
@@ -160,6 +162,7 @@ impl StageState {
         match msg {
             StageMsg::TogglePartition => {
                 self.partition = self.partition.is_none().then(PartitionTool::default);
+                self.board.is_in_front = false;
                 self.overlay.dragged_line = None;
             }
             StageMsg::ApplyPartition => {
@@ -173,6 +176,7 @@ impl StageState {
             }
             StageMsg::Zoom(step) => self.apply_zoom_step(step),
             StageMsg::ToggleBoard => self.board.is_folded = !self.board.is_folded,
+            StageMsg::SetBoardInFront(is_in_front) => self.board.is_in_front = is_in_front,
             StageMsg::ChooseBoard(id) => self.board.choose(id),
             StageMsg::MoveDivider(step) => self.board.move_divider_by(self.renderer.picture(), step),
             // `update_stage` and `on_stage_pointer` handle these.

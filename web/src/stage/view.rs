@@ -12,14 +12,15 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::board::view::{board_controls, board_id, board_text, divider};
+use super::board::takes_turns;
+use super::board::view::{board_controls, board_id, board_switch, board_text, divider};
 use super::boxes::box_buttons;
+use super::legend::legend;
 use super::model::{PointerInput, PointerPhase, StageMsg, StageState, ZoomStep};
 use super::neighbors::with_neighbors;
 use super::render::{Renderer, is_crowd};
 use crate::faults::tool::Hit;
 use crate::msg::Msg;
-use crate::out_of_line;
 use crate::run::model::{Run, error_toast};
 use crate::run::title::{client_count, server_count};
 use crate::shell::model::{Drawer, Selection, ShellMsg, Ui};
@@ -28,6 +29,7 @@ use crate::util::format;
 use crate::widgets::controls::roving_tabindex;
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
+use crate::{browser, out_of_line};
 
 /// The number of nodes that always have a button. Beyond that, only the focused node and its neighbors do.
 const MAX_BUTTONS: usize = 256;
@@ -66,12 +68,22 @@ pub fn stage_view(run: &Run, ui: &Ui, stage: &StageState, refs: &Refs, dispatch:
         .child(node_buttons(run, ui, stage, (&run.frame, &stage.renderer), dispatch))
         .child(can_edit.then(|| out_of_line(|| box_buttons(renderer, dispatch))))
         .child(divider(&stage.board, renderer.picture(), dispatch))
-        .child(board_controls(&stage.board, renderer, dispatch))
+        .child(board_controls(&stage.board, renderer, dispatch).filter(|_| !browser::is_phone()))
         .child(stage.board.is_adjustable.then(|| view_buttons(ui, renderer, dispatch)))
         .child(board_text(renderer.snapshot()))
         .child(lag_notice)
         .child(seek_notice)
         .child(open_error)
+}
+
+/// Renders the row below the stage. On a phone it has the board's controls, which would otherwise cover the map.
+pub fn legend_bar(run: &Run, ui: &Ui, stage: &StageState, dispatch: &Callback<Msg>) -> El {
+    let controls = if takes_turns(run, ui) {
+        board_switch(&stage.board, stage.renderer.snapshot(), dispatch)
+    } else {
+        browser::is_phone().then(|| board_controls(&stage.board, &stage.renderer, dispatch)).flatten()
+    };
+    el("div").class("bar").child(legend(run, ui, stage)).child(controls)
 }
 
 /// Adds attributes that tell scripts, such as the browser tests, whether everything has found a place.

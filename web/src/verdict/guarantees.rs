@@ -29,7 +29,7 @@ const SLOW_CHECK_MS: f64 = 100.0;
 /// The length from which a stall violates liveness (ns).
 const LONG_STALL: u64 = 10_000_000_000;
 /// The id of the promise that no acknowledged write is lost.
-const DURABLE: &str = "durable";
+pub(super) const DURABLE: &str = "durable";
 /// The id of the promise that requests are eventually answered.
 const LIVE: &str = "live";
 
@@ -119,6 +119,27 @@ impl Guarantees {
     /// The violation that the status line names.
     pub fn main_violation(&self) -> Option<&Guarantee> {
         self.list.iter().rev().filter(|it| it.is_violated()).max_by_key(|it| it.rank)
+    }
+
+    /// Whether the last full check found that this property holds, be it guaranteed or not.
+    pub(super) fn has_kept(&self, id: &str) -> bool {
+        let mut results = self.check.iter().flat_map(|check| &check.results);
+        !self.is_outdated
+            && self.violation_of(id).is_none()
+            && results.any(|it| it.id == id && it.grade == Grade::Kept)
+    }
+
+    pub(super) fn violation_of(&self, id: &str) -> Option<&Guarantee> {
+        self.list.iter().find(|it| it.id == id && it.is_violated())
+    }
+
+    /// The guarantees that this run makes and `other` does not.
+    pub(super) fn beyond<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = &'a Guarantee> {
+        let is_shared =
+            |id: &str| other.list.iter().any(|it| it.id == id && it.grade != Grade::NeverPromised);
+        self.list
+            .iter()
+            .filter(move |it| other.check.is_some() && !it.statement.is_empty() && !is_shared(&it.id))
     }
 
     /// Sums up the guarantees, which the user's own code has as `requirements`.
@@ -223,6 +244,7 @@ impl<'a> Marks<'a> {
                 continue;
             }
             let mut guarantee = Guarantee {
+                id: result.id.clone(),
                 statement: match declared.filter(|_| result.promised) {
                     Some(declared) if declared.promised => promise(algorithm, declared),
                     Some(_) => promise_outcome(algorithm, &result.id, true).unwrap_or_default(),
@@ -338,8 +360,7 @@ impl<'a> Marks<'a> {
             });
             guarantee.cause = common_cause(&faults);
             if !result.assuming.is_empty() {
-                let assumptions = translate("summary-assumes", &[("what", result.assuming.join("; "))]);
-                guarantee.finding = format!("{}. {assumptions}", guarantee.finding.trim_end_matches('.'));
+                guarantee.remark = translate("summary-assumes", &[("what", result.assuming.join("; "))]);
             }
         }
     }

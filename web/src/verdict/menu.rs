@@ -6,6 +6,8 @@ use netsplit_lab::{FaultType, Grade, capabilities_of};
 use yew::prelude::*;
 
 use super::availability::availability;
+use super::comparison::RUN_LETTERS;
+use super::guarantees::DURABLE;
 use super::model::{Guarantee, OperationCounts, Status, Tone};
 use super::view::{active_faults, can_edit, can_heal};
 use crate::compare::model::CompareMsg;
@@ -33,10 +35,18 @@ pub fn guarantees_menu(
     let has_clients =
         run.session.as_ref().is_some_and(|session| session.experiment().instance().has_clients());
     let run_items = |items: Option<El>, index: usize, counts: &OperationCounts| {
-        let heading = second_run.map(|_| translate("summary-run", &[("run", ["A", "B"][index].to_owned())]));
+        let heading = second_run.map(|_| translate("summary-run", &[("run", RUN_LETTERS[index].to_owned())]));
+        let own = &run.guarantees[index];
+        let lacking = run.guarantees[1 - index].beyond(own);
+        let lacking =
+            lacking.filter(|it| second_run.is_some() && own.violation_of(&it.id).is_none()).map(|it| {
+                let grade = el("em").child(raw_message("summary-unpromised"));
+                item("i-never", &it.statement).attr("aria-disabled", true).child(grade)
+            });
         fragment()
             .child(heading.map(group_heading))
-            .child(items.unwrap_or_else(|| guarantee_items(&run.guarantees[index].list, ui, dispatch)))
+            .child(items.unwrap_or_else(|| guarantee_items(&own.list, ui, dispatch)))
+            .children(lacking)
             .child(separator())
             .child(has_clients.then(|| availability_item(counts)))
     };
@@ -73,14 +83,23 @@ pub fn guarantees_menu(
 /// Renders the guarantees with their grades, followed by the violated properties that are not guaranteed.
 pub fn guarantee_items(list: &[Guarantee], ui: &Ui, dispatch: &Callback<Msg>) -> El {
     let entry = |guarantee: &Guarantee| {
-        let Guarantee { statement, violation, finding, grade, .. } = guarantee;
-        let (title, subtitle) =
-            if statement.is_empty() { (violation, statement) } else { (statement, violation) };
+        let Guarantee { statement, violation, finding, remark, grade, .. } = guarantee;
+        let why = guarantee.why.clone().filter(|_| ui.options.editable);
+        // The finding repeats the violation in more detail, which "Show why" has too. For lost writes, it is their number.
+        let is_loss = guarantee.id == DURABLE && !finding.is_empty();
+        let (title, details) = match (statement.is_empty(), is_loss) {
+            (true, true) => (finding, statement),
+            (true, false) => (violation, finding),
+            (false, false) if finding.is_empty() || (why.is_some() && !violation.is_empty()) => {
+                (statement, violation)
+            }
+            (false, _) => (statement, finding),
+        };
         let note = |text: &String| (!text.is_empty()).then(|| el("small").child(text));
-        let label = fragment().child(title).child(note(subtitle)).child(note(finding));
+        let label = fragment().child(title).child(note(details)).child(note(remark));
         let entry = status_item(&Status::new(*grade, String::new()), label);
         let grade = el("em").child(guarantee.grade_in_words());
-        match guarantee.why.clone().filter(|_| ui.options.editable) {
+        match why {
             Some(why) => entry.emit_on_click(dispatch, why).child(grade.child(action_label("verdict-why"))),
             None => entry.attr("aria-disabled", true).child(grade),
         }

@@ -1,6 +1,7 @@
 //! The status line (guarantees, requests, faults and counters), its menu, and the operator notices above the stage.
 
 pub mod availability;
+pub mod comparison;
 pub mod faults;
 pub mod guarantees;
 pub mod menu;

@@ -98,6 +98,8 @@ impl Status {
 /// A guarantee, or another property that the run has violated, with its grade at the playhead.
 #[derive(Clone, Default)]
 pub struct Guarantee {
+    /// The id of the check. It is empty for an anomaly that only the online checker found.
+    pub id: String,
     /// The sentence that states the guarantee. It is empty for a property that is only listed because it was violated.
     pub statement: String,
     pub grade: Grade,
@@ -105,6 +107,8 @@ pub struct Guarantee {
     pub violation: String,
     /// The checker's finding, or the reason that it cannot decide.
     pub finding: String,
+    /// A further sentence, such as the assumptions if one of them was not met.
+    pub remark: String,
     /// The kind of fault that broke an assumption, as a variant of `summary-excused`. It is empty if that is unclear.
     pub cause: &'static str,
     /// The message that explains the violation, if it has a mark on the timeline.

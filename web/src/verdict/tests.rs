@@ -3,6 +3,7 @@
 use netsplit_lab::{Band, Experiment, FaultBlock, Frame, Grade, NodeFrame, PartitionFrame};
 
 use super::availability::availability;
+use super::comparison::comparison_status;
 use super::faults::fault_sentences;
 use super::guarantees::Refresh;
 use super::model::{Guarantees, OperationCounts, Tone, is_violation};
@@ -107,4 +108,45 @@ fn faults_are_described_in_words() {
     assert_eq!(describe(&[], &[], &[cut], &[]), "A link is cut (n1<>n2)");
     let hung = Band { lane: "process_faults".into(), label: "web is hung".into(), ..Band::default() };
     assert_eq!(describe(&[], &[], &[], &[hung]), "web is hung");
+}
+
+/// Returns the status line at `time` for Kafka's story about lost records, compared with another value of `param`.
+fn compared_line(param: &str, value: serde_json::Value, time: u64) -> (String, String) {
+    let first = open("kafka-three-copies");
+    let mut changed = first.scenario();
+    changed.system.params.insert(param.to_owned(), value);
+    let runs = [first, Experiment::open(&changed).expect("a valid scenario")].map(|mut run| {
+        let mut guarantees = Guarantees::default();
+        line_at(&mut guarantees, &mut run, time, false);
+        guarantees
+    });
+    let status = comparison_status(&runs, [OperationCounts::default(); 2].map(|it| availability(&it)));
+    (status.text, status.detail)
+}
+
+#[test]
+fn a_comparison_says_whether_the_change_mattered() {
+    let (text, detail) = compared_line("acks", "1".into(), 4 * SECOND);
+    assert_eq!(text, "No violations in either run so far");
+    assert_eq!(detail, "Only run A guarantees this: An acknowledged record is never lost.");
+    let (text, detail) = compared_line("acks", "1".into(), 48 * SECOND);
+    assert_eq!(text, "Both runs: Acknowledged writes were lost");
+    assert_eq!(detail, "The difference between A and B did not prevent this.");
+    let (text, _) = compared_line("min_insync", 2.into(), 48 * SECOND);
+    assert_eq!(text, "Only run A: Acknowledged writes were lost");
+}
+
+#[test]
+fn a_comparison_names_the_run_whose_requests_fail() {
+    let text = |failures: [u64; 2]| {
+        let counts = failures.map(|window_failed| OperationCounts {
+            window_ok: 1,
+            window_failed,
+            ..Default::default()
+        });
+        comparison_status(&Default::default(), counts.map(|it| availability(&it))).text
+    };
+    assert!(text([0, 1]).starts_with("Only run B: 50%"));
+    assert!(text([1, 1]).starts_with("Both runs: 50%"));
+    assert!(text([3, 1]).starts_with("Run A: 75%"));
 }

@@ -53,12 +53,7 @@ pub fn single_run_line(
         // The menu has the checker's finding.
         None => Some(menu_button(Menu::Guarantees, ui, dispatch)),
     });
-    let result = el("div")
-        .class(match status.tone {
-            Tone::Bad => "status-result alarm",
-            Tone::Warn => "status-result warned",
-            Tone::Ok | Tone::Plain => "status-result",
-        })
+    let result = result_part(status)
         .child(summary)
         .child((!status.detail.is_empty()).then(|| el("p").class("status-grade").child(&status.detail)))
         .child(why.map(|button| button.class("btn sm solid status-why").child(raw_message("verdict-why"))));
@@ -70,6 +65,15 @@ pub fn single_run_line(
 /// Starts the root of a status line.
 pub fn line() -> El {
     el("section").class("verdict").attr("aria-label", raw_message("label-verdict"))
+}
+
+/// Starts the first part of a status line, which is tinted if something went wrong.
+pub fn result_part(status: &Status) -> El {
+    el("div").class(match status.tone {
+        Tone::Bad => "status-result alarm",
+        Tone::Warn => "status-result warned",
+        Tone::Ok | Tone::Plain => "status-result",
+    })
 }
 
 /// Renders the button that opens the Guarantees menu.

@@ -13,9 +13,7 @@ use crate::widgets::icons::icon;
 /// Renders the strip. Without bookmarks it is an empty element, with which the prerendered page reserves its height.
 pub fn continue_strip(bookmarks: &[Bookmark], dispatch: &Callback<Msg>) -> El {
     let strip = el("div").class("resume");
-    if bookmarks.is_empty() {
-        return strip;
-    }
+    let Some(first) = bookmarks.first() else { return strip };
     let dismiss = el("button")
         .class("btn sq")
         .attr("aria-label", raw_message("home-dismiss"))
@@ -25,7 +23,9 @@ pub fn continue_strip(bookmarks: &[Bookmark], dispatch: &Callback<Msg>) -> El {
         el("nav")
             .class("home-column")
             .attr("aria-label", raw_message("home-continue"))
-            .child(el("b").child(raw_message("home-continue")))
+            .child(
+                el("a").class("resume-first").attr("href", &first.link).child(raw_message("home-continue")),
+            )
             .children(bookmarks.iter().map(bookmark_link))
             .child(dismiss),
     )

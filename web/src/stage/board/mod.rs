@@ -6,6 +6,11 @@ use netsplit_lab::scene::BoardKind;
 use netsplit_lab::stage::Picture;
 use netsplit_lab::{Experiment, Frame};
 
+use crate::browser;
+use crate::run::model::Run;
+use crate::shell::mode::Mode;
+use crate::shell::model::Ui;
+
 /// The smallest and the largest fraction of the stage's height that the divider leaves to the map.
 const MAP_SHARES: (f64, f64) = (0.2, 0.85);
 /// The distance from the divider's center to the board, and to the edge of its grip (CSS pixels).
@@ -15,6 +20,8 @@ const DIVIDER_REACH: f64 = 7.0;
 #[derive(Default)]
 pub struct BoardState {
     pub is_folded: bool,
+    /// Whether the board is the one on display, while it [takes turns](takes_turns) with the map.
+    pub is_in_front: bool,
     /// Whether the page offers the divider and the other controls.
     pub is_adjustable: bool,
     /// The map's fraction of the height, once the user has moved the divider.
@@ -25,7 +32,19 @@ pub struct BoardState {
     pub available: Option<Vec<(&'static str, String)>>,
 }
 
+/// Returns whether the stage shows either the map or the board. That is so on a phone, if a lesson's text or a second
+/// run needs half of the screen.
+pub fn takes_turns(run: &Run, ui: &Ui) -> bool {
+    let shares_screen = ui.lesson.is_some() || (ui.mode == Mode::Workbench && run.is_comparing());
+    shares_screen && !ui.presenting && ui.sheet.is_none() && browser::is_phone()
+}
+
 impl BoardState {
+    /// Returns whether the board has the stage to itself.
+    pub fn hides_map(&self, run: &Run, ui: &Ui) -> bool {
+        self.is_in_front && !run.screen_layout.replaces_board && takes_turns(run, ui)
+    }
+
     pub fn choose(&mut self, id: String) {
         (self.choice, self.is_folded) = (Some(id), false);
     }
@@ -46,7 +65,9 @@ impl BoardState {
     pub fn divider_y(&self, picture: &Picture) -> Option<f64> {
         picture
             .board_area
-            .filter(|board| self.is_adjustable && board.y >= picture.map_area.bottom())
+            .filter(|board| {
+                self.is_adjustable && picture.map_area.height > 0.0 && board.y >= picture.map_area.bottom()
+            })
             .map(|board| board.y - DIVIDER_OFFSET)
     }
 

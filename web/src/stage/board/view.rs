@@ -54,7 +54,7 @@ pub fn counter_bar(snapshot: &Snapshot) -> Option<El> {
     (!snapshot.scene.counters.is_empty()).then(|| el("div").class("counter-bar").child(counters(snapshot)))
 }
 
-/// Renders the controls at the board's top edge, or the button that brings a folded board back.
+/// Renders the controls that choose the board, fold it away and bring it back.
 pub fn board_controls(board: &BoardState, renderer: &Renderer, dispatch: &Callback<Msg>) -> Option<El> {
     let snapshot = renderer.snapshot();
     let top = board.divider_y(renderer.picture());
@@ -71,6 +71,21 @@ pub fn board_controls(board: &BoardState, renderer: &Renderer, dispatch: &Callba
         .class(if board.is_folded { "board-controls folded" } else { "board-controls" })
         .attr("data-css", format!("--top:{:.0}px", top.unwrap_or_default()));
     Some(controls.child(board_chooser(snapshot, board, dispatch)).child(fold_button))
+}
+
+/// Renders the buttons that choose between the map and the board, for a stage on which they take turns.
+pub fn board_switch(board: &BoardState, snapshot: &Snapshot, dispatch: &Callback<Msg>) -> Option<El> {
+    snapshot.scene.board.as_ref()?;
+    let button = |(is_board, label_id): (bool, &'static str)| {
+        el("button")
+            .class("btn sm")
+            .attr("aria-pressed", board.is_in_front == is_board)
+            .emit_on_click(dispatch, StageMsg::SetBoardInFront(is_board))
+            .child(raw_message(label_id))
+    };
+    let chooser = board_chooser(snapshot, board, dispatch).filter(|_| board.is_in_front);
+    let buttons = [(false, "stage-map"), (true, "stage-board")].map(button);
+    Some(el("div").class("board-controls").child(chooser).children(buttons))
 }
 
 /// Renders a list of the system's boards if it has several.

@@ -16,6 +16,8 @@ pub struct Framing {
     pub spotlight: Spotlight,
     /// Whether the map gets all the space.
     pub hides_board: bool,
+    /// Whether the board gets all the space.
+    pub hides_map: bool,
     /// Whether the board is always below the map.
     pub stacks: bool,
     /// The area that the dashboard covers.
@@ -103,7 +105,8 @@ impl Renderer {
         options.stacks = stacks && self.snapshot.scene.topology.is_none();
         options.panel = overlay.framing.panel;
         options.map_share = map_share;
-        options.blank_map = self.draws_crowd(frame);
+        options.hides_map = overlay.framing.hides_map && self.snapshot.scene.board.is_some();
+        options.blank_map = self.draws_crowd(frame) && !options.hides_map;
         options.moved_nodes = self.moved_nodes.iter().map(|(id, at)| (*id, point(*at))).collect();
         options.drawn_partitions =
             overlay.drawn_lines.iter().map(|(fault, (a, b))| (*fault, [point(*a), point(*b)])).collect();
@@ -113,7 +116,14 @@ impl Renderer {
     /// Lays out the picture if its snapshot or its options have changed. Returns whether it looks different.
     fn update_picture(&mut self, mut options: Options, framing: &Framing) -> bool {
         let space = |options: &Options| {
-            (options.width, options.height, options.stacks, options.map_share, options.panel)
+            (
+                options.width,
+                options.height,
+                options.stacks,
+                options.map_share,
+                options.panel,
+                options.hides_map,
+            )
         };
         let keeps_split =
             framing.keeps_split && !self.needs_new_split && space(&options) == space(&self.options);

@@ -124,6 +124,13 @@ impl FilteredLog {
             .collect()
     }
 
+    /// Returns whether a line reports the violation of an invariant.
+    #[must_use]
+    pub fn is_violation(experiment: &Experiment, line: u64) -> bool {
+        record_at(experiment, line)
+            .is_some_and(|record| matches!(record.kind, LogEvent::InvariantViolation(_)))
+    }
+
     /// Returns the row of a line, counting from the newest, or `None` if the line does not match.
     #[must_use]
     pub fn position_of(&self, line: u64) -> Option<usize> {
