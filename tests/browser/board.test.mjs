@@ -67,6 +67,7 @@ for (const [action, kind, label, expect] of [
     const { button, servers } = await firstRack(page);
     await button.press('Enter');
     await page.locator('.menu:focus').waitFor();
+    assert.deepEqual(await axe(page, { within: ['.menu'] }), []);
     const item = menuItem(page, label);
     for (let step = 0; step < 20 && !await item.evaluate((element) => element === document.activeElement); step += 1) {
       await page.keyboard.press('ArrowDown');

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { firstOrAll } from './slow.mjs';
 import { ready, shot, suite } from './support.mjs';
-import { inspect, openDetails } from './workbench.mjs';
+import { expandTimeline, inspect, openDetails } from './workbench.mjs';
 
 const site = suite();
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
@@ -28,8 +28,8 @@ const play = async (page) => {
 
 test('at an instant, on an event, on a number, on a fact: playing stops there, and goes on beyond', async () => {
   const { page, errors } = await site.open(RAFT);
-  await openDetails(page, 'Events');
-  await list(page).getByRole('button', { name: /^Breakpoints/ }).click();
+  await expandTimeline(page);
+  await page.getByRole('button', { name: 'Breakpoints' }).click();
   const form = list(page).getByRole('group', { name: 'Breakpoint settings' });
   await form.getByRole('textbox', { name: 'Pause at' }).fill('4.25');
   await form.getByRole('button', { name: 'Add' }).click();
@@ -143,8 +143,8 @@ test('they travel in the link, on or off, and stop the run where it is opened', 
 
 test('with reduced motion as well, and on a phone', async () => {
   const { page, errors } = await site.open(RAFT, { ...PHONE, reducedMotion: 'reduce' });
-  await openDetails(page, 'Events');
-  await list(page).getByRole('button', { name: /^Breakpoints/ }).tap();
+  await expandTimeline(page);
+  await page.getByRole('button', { name: 'Breakpoints' }).tap();
   const at = ((await now(page)) + 5_000_000) / 1e9;
   await list(page).getByRole('textbox', { name: 'Pause at' }).fill(String(at));
   await list(page).getByRole('button', { name: 'Add' }).tap();

@@ -260,3 +260,12 @@ test('one click deploys a service on Kubernetes, which is downloaded only then',
   await page.getByText('1 of the 3 worker nodes of Kubernetes is down').first().waitFor();
   errors.none();
 });
+
+test('a blueprint opens in Build, ready to edit', async () => {
+  const { page, errors } = await site.open('#build&lang=en', { story: true });
+  await page.locator('.build-start [data-scenario=web-shop]').click();
+  await page.getByRole('heading', { name: /^A web shop/ }).waitFor();
+  await button(page, 'Add Cache').waitFor();
+  assert.equal(await page.locator('.site [aria-current]').innerText(), 'Build');
+  errors.none();
+});

@@ -176,7 +176,7 @@ test('two runs beside each other, by pointer: algorithm, numbers, the first diff
       || a.right <= b.left + 1 || b.right <= a.left + 1 || a.bottom <= b.top + 1 || b.bottom <= a.top + 1));
   });
   assert.ok(apart);
-  assert.equal(await page.locator('.status-run').count(), 2);
+  assert.match(await page.locator('.status-runs').innerText(), /run A/i);
   // The same requests have come in both; the first event that is another is found and gone to.
   await page.getByRole('button', { name: 'Where the runs diverge' }).click();
   await page.waitForFunction(() => /The runs first differ at event/.test(document.querySelector('.toast')?.textContent));
@@ -316,8 +316,7 @@ test('what the second run violates is marked on the time line, stops the playbac
   }, begun, { timeout: 60_000 });
   const at = await time(page);
   assert.match(await page.locator('.sr[role=alert]').innerText(), /^In run B: .+ Playback is paused\.$/);
-  assert.match(await page.locator('.status-run').nth(1).innerText(), /^B: Invariant violated at /);
-  assert.match(await page.locator('.status-run').first().innerText(), /^A: All \d+ guarantees hold/);
+  assert.match(await page.locator('.status-runs').innerText(), /^Only run B: Invariant violated at /);
   await page.locator('.vbtn').first().waitFor({ state: 'attached' });
   // Told apart by the lane's name, the mark's shape, and its name.
   assert.equal(await page.locator('.vmark:not(.b)').count(), 0);

@@ -192,3 +192,12 @@ test('after loading it asks the network for nothing', async () => {
   await waits(page);
   assert.deepEqual(requests, []);
 });
+
+test('panels=space-time opens the diagram, and a button leads back to the map', async () => {
+  const { page, errors } = await site.open('?embed=1&scenario=minority-leader&panels=space-time');
+  await page.getByRole('button', { name: 'Details' }).click();
+  await page.getByRole('tab', { name: 'Diagram', selected: true }).waitFor();
+  await page.getByRole('button', { name: 'Show the map' }).click();
+  await page.locator('.app:not(.times)').waitFor();
+  errors.none();
+});

@@ -79,7 +79,7 @@ for (const by of firstOrAll(['pointer', 'keys'])) {
     await page.waitForFunction(() => Number(document.querySelector('[data-time]').dataset.time) >= 9e9);
     await page.evaluate(() => document.activeElement.blur());
     await page.keyboard.press('3');
-    await page.getByRole('button', { name: /^Notable/ }).click();
+    await page.getByLabel('Type of event').selectOption('log-notable');
     const row = list(page).getByRole('option').first();
     const node = /^(n\d)\b/.exec((await row.locator('b').innerText()))[1];
     if (by === 'pointer') await row.click();

@@ -118,3 +118,19 @@ test('the goal and the tools appear only after the answer', async () => {
   await Promise.all(giveaways.map((element) => element.waitFor()));
   errors.none();
 });
+
+test('a phone shows the map or the board, with the counters and the limit on faults', async () => {
+  const { page, errors } = await site.open('?scenario=challenge-one-wire', phone(390, 750));
+  const node = page.locator('.nodes [data-name=n1]');
+  await page.locator('.stage[data-board=""]').waitFor();
+  await page.locator('.counter').first().waitFor();
+  await page.getByText('Faults used: 0 of 1').waitFor();
+  const place = await node.boundingBox();
+  await page.getByRole('button', { name: 'Board', exact: true }).tap();
+  await page.locator('.stage[data-board=logs][data-problems="0"]').waitFor();
+  assert.equal(await node.isVisible(), false);
+  await page.getByRole('button', { name: 'Map', exact: true }).tap();
+  await page.locator('.stage[data-board=""]').waitFor();
+  assert.deepEqual(await node.boundingBox(), place);
+  errors.none();
+});

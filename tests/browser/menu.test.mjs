@@ -16,7 +16,7 @@ const middle = async (page, name) => {
   return [box.x + box.width / 2, box.y + box.height / 2];
 };
 const down = (page, name) => page.waitForFunction((which) => /crashed/i.test(document.querySelector(`.nodes [data-name=${which}]`).ariaLabel), name);
-const itemNames = (page) => page.getByRole('menuitem').evaluateAll((all) =>
+const itemNames = (page) => page.locator('.menu').getByRole('menuitem').evaluateAll((all) =>
   all.map((item) => item.querySelector('span').firstChild.textContent));
 const faults = (page, text) => page.locator('.status-faults').filter({ hasText: text }).waitFor({ state: 'attached' });
 const focusOn = (page, selector) => page.locator(`${selector}:focus`).waitFor();
@@ -61,6 +61,7 @@ test("a link's menu cuts it, then offers Heal first, and leads to the inspector"
   await page.mouse.click(...await onLink(page));
   await page.getByRole('menu', { name: 'Link n1 – n5' }).waitFor();
   assert.deepEqual(await itemNames(page), ['Cut link', 'Message loss', 'Latency', 'More faults', 'Inspect']);
+  assert.deepEqual(await axe(page, { within: ['.menu'] }), []);
   await menuItem(page, 'Cut link').click();
   await faults(page, /^A link is cut.*n1.*n5/);
   await nodeMenu(page, 'n5');
@@ -81,12 +82,16 @@ test("a link's menu cuts it, then offers Heal first, and leads to the inspector"
   errors.none();
 });
 
-test('More faults lists the other ends for a link fault, and Back returns to the first page', async () => {
+test('More faults opens beside the menu, and lists the other ends for a link fault', async () => {
   const { page, errors } = await site.open(AT_REST);
   await choose(page, 'n3', 'More faults');
   assert.deepEqual(await page.locator('.menu-group').allTextContents(), ['Disk', 'Clock', 'Network']);
   assert.deepEqual(await axe(page, { within: ['.menu'] }), []);
-  for (const name of ['Back', 'More faults', 'One-way cut']) await menuItem(page, name).click();
+  const [parent, flyout] = [await page.locator('.parent-menu').boundingBox(), await page.locator('.menu').boundingBox()];
+  assert.ok(flyout.x >= parent.x + parent.width || flyout.x + flyout.width <= parent.x);
+  await page.keyboard.press('ArrowLeft');
+  await menuItem(page, 'More faults').press('ArrowRight');
+  for (const name of ['Cut link', 'Back', 'One-way cut']) await menuItem(page, name).click();
   const peers = ['n1', 'n2', 'n4', 'n5', 'c1', 'c2', 'c3', 'c4'].map((name) => `n3 to ${name}`);
   assert.deepEqual(await itemNames(page), ['Back', ...peers, 'All links of n3']);
   await menuItem(page, 'n3 to n1').click();

@@ -49,7 +49,7 @@ for (const theme of firstOrAll(['dark', 'light'])) {
     assert.ok(Math.abs(scale - 2.2) < 0.1, `${scale}`);
     // Stage, verdict, play; nothing else.
     const buttons = await page.locator('button:visible:not(.nodes button):not(.skip)').evaluateAll((all) => all.map((one) => one.ariaLabel ?? one.textContent));
-    assert.deepEqual(buttons, ['All 3 guarantees hold', 'Pause']);
+    assert.deepEqual(buttons, ['All 3 guarantees hold', 'Pause', 'Stop presenting']);
     await shot(page, `presenting-${theme}`);
     const violations = await axe(page);
     assert.deepEqual(violations.map(({ id, nodes }) => `${id} ${nodes[0].html}`), []);
@@ -85,5 +85,16 @@ test('by keys alone: A, Space, A', async () => {
   await page.keyboard.press('a');
   await page.locator('.app:not(.presenting)').waitFor();
   assert.equal(await page.locator('.aimbar').count(), 0);
+  errors.none();
+});
+
+test('a lesson can be answered while presenting, and a button ends the presentation', async () => {
+  const { page, errors } = await site.open('?scenario=lesson-leader-crashes', PROJECTOR);
+  await page.getByRole('button', { name: 'Present', exact: true }).click();
+  await page.locator('.presenting').getByRole('radio').last().check();
+  await page.getByRole('button', { name: 'Submit' }).click();
+  await page.locator('.presenting .goal').waitFor();
+  await page.getByRole('button', { name: 'Stop presenting' }).click();
+  await page.locator('.app:not(.presenting)').waitFor();
   errors.none();
 });

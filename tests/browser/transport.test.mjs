@@ -84,9 +84,9 @@ test('an entry of the event log leads to its moment and its node, by pointer and
   for (let at = 0; at < 4; at += 1) await page.keyboard.press('PageUp');
   await page.waitForFunction(() => Number(document.querySelector('[data-time]').dataset.time) >= 9e9);
   await openDetails(page, 'Events');
-  const chip = page.getByRole('button', { name: /^Notable \d+$/ });
-  await chip.click();
-  const count = Number((await chip.innerText()).match(/\d+/)[0]);
+  const kind = page.getByLabel('Type of event');
+  await kind.selectOption('log-notable');
+  const count = Number((await kind.locator(':checked').innerText()).match(/\d+/)[0]);
   const entries = page.getByRole('listbox', { name: /Events/ }).getByRole('option');
   assert.equal(await entries.count(), count);
   const seconds = Number(await entries.first().locator('time').innerText());

@@ -69,6 +69,8 @@ pub enum Msg {
     Story(StoryMsg),
     /// Opens the gallery scenario with this id.
     OpenGalleryScenario(String),
+    /// Opens the gallery scenario with this id for editing, even if it is a story.
+    EditGalleryScenario(String),
     /// Opens a system in the workbench with its default settings, whatever is open now.
     OpenSystem {
         pattern: &'static str,

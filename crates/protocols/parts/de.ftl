@@ -1,10 +1,10 @@
 # Messages that several systems share.
 
-group-broken = Eingebaute Fehler
+group-broken = Eingebaute Bugs
 group-log = Log
 group-machine = Rechner
 
-param-broken = Eingebauter Fehler
+param-broken = Eingebauter Bug
     .none = Keiner
 param-service = CPU-Zeit pro Nachricht
     .help = So lange verarbeitet ein Knoten eine Nachricht. Die Störung „Langsam“ vervielfacht diese Zeit.

@@ -1,10 +1,10 @@
 # Messages that several systems share.
 
-group-broken = Errores deliberados
+group-broken = Bugs intencionados
 group-log = Log
 group-machine = Máquina
 
-param-broken = Error deliberado
+param-broken = Bug intencionado
     .none = Ninguno
 param-service = Tiempo de CPU por mensaje
     .help = Cuánto tarda un nodo en procesar un mensaje. El fallo «Lento» multiplica este tiempo.

@@ -81,10 +81,6 @@ summary-invite = { $input ->
     [touch] Keine aktive Störung. Tippe auf einen Knoten, eine Verbindung oder eine Box, um eine auszulösen.
    *[mouse] Keine aktive Störung. Klicke auf einen Knoten, eine Verbindung oder eine Box, um eine auszulösen.
 }
-summary-invite-card = { $input ->
-    [touch] Keine aktive Störung. Tippe auf eine Karte, um eine auszulösen.
-   *[mouse] Keine aktive Störung. Klicke auf eine Karte, um eine auszulösen.
-}
 summary-heal = Alle beheben
 summary-list = { $first } und { $last }
 summary-down = { $count ->

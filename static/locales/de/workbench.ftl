@@ -2,6 +2,7 @@ run-bar = Dieser Lauf
 run-menu = { $system }: Optionen für diesen Lauf
 run-modified = { $system } (Lauf geändert)
 run-present = Präsentieren
+run-present-end = Präsentation beenden
 run-rename = Umbenennen
 run-title = Titel dieses Laufs
 run-notes = Notizen zu diesem Lauf

@@ -85,10 +85,6 @@ summary-invite = { $input ->
     [touch] No active faults. Tap a node, a link or a box to inject one.
    *[mouse] No active faults. Click a node, a link or a box to inject one.
 }
-summary-invite-card = { $input ->
-    [touch] No active faults. Tap a card to inject one.
-   *[mouse] No active faults. Click a card to inject one.
-}
 summary-heal = Heal all
 summary-list = { $first } and { $last }
 summary-down = { $count ->

@@ -4,6 +4,7 @@ run-bar = This run
 run-menu = { $system }: options for this run
 run-modified = { $system } (run modified)
 run-present = Present
+run-present-end = Stop presenting
 run-rename = Rename
 run-title = Title of this run
 run-notes = Notes on this run

@@ -81,10 +81,6 @@ summary-invite = { $input ->
     [touch] Sin fallos activos. Toca un nodo, un enlace o una caja para inyectar uno.
    *[mouse] Sin fallos activos. Haz clic en un nodo, un enlace o una caja para inyectar uno.
 }
-summary-invite-card = { $input ->
-    [touch] Sin fallos activos. Toca una tarjeta para inyectar uno.
-   *[mouse] Sin fallos activos. Haz clic en una tarjeta para inyectar uno.
-}
 summary-heal = Reparar todo
 summary-list = { $first } y { $last }
 summary-down = { $count ->

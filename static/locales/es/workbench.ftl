@@ -2,6 +2,7 @@ run-bar = Esta ejecución
 run-menu = { $system }: opciones de esta ejecución
 run-modified = { $system } (ejecución modificada)
 run-present = Presentar
+run-present-end = Terminar la presentación
 run-rename = Cambiar el nombre
 run-title = Título de esta ejecución
 run-notes = Notas sobre esta ejecución

@@ -107,7 +107,8 @@ impl App {
         let busy = playing || session.seek_target.is_some() || session.is_catching_up();
         let just_settled = (was_busy && !busy) || session.checker_caught_up() || rest_changed || turn_offered;
         let mut nodes_are_current = true;
-        if moved || self.cx.ui.needs_redraw {
+        // A compared run can catch up while the playhead stands still.
+        if moved || (was_busy && !busy) || self.cx.ui.needs_redraw {
             // In a large cluster, most frames update only the messages.
             let large_cluster = self.cx.run.frame.nodes.len() > CROWD_THRESHOLD;
             let throttles_nodes = large_cluster && playing && !self.cx.ui.needs_redraw;

@@ -172,6 +172,10 @@ impl App {
                     browser::set_scenario_url(&id);
                 }
             }
+            Msg::EditGalleryScenario(id) => {
+                browser::push_run_url();
+                open_request(&mut self.cx, request::from_gallery(&id), "?story=0");
+            }
             Msg::OpenSystem { pattern, algorithm } => open_system(&mut self.cx, pattern, algorithm),
             Msg::Shell(msg) => self.route_shell(msg),
             // Any other message belongs to a screen.

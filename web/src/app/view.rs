@@ -28,7 +28,7 @@ use crate::shell::island::{IslandKind, IslandProps, island};
 use crate::shell::mode::Mode;
 use crate::shell::model::{Drawer, ShellMsg};
 use crate::shell::page_frame::page_frame;
-use crate::shell::run_bar::run_bar;
+use crate::shell::run_bar::{exit_button, run_bar};
 use crate::shell::tool_row::tool_row;
 use crate::shell::top_bar::top_bar;
 use crate::shell::view::{scenario_notes, toast_view};
@@ -132,7 +132,7 @@ impl App {
             ))
         };
         let has_tools = match ui.mode {
-            Mode::Embed => ui.lesson.is_some() || ui.is_drawer_open(Drawer::Faults),
+            Mode::Embed => ui.lesson.is_some() || ui.shows_diagram() || ui.is_drawer_open(Drawer::Faults),
             _ => ui.mode == Mode::Workbench && ui.sheet.is_none(),
         };
         let tools = || tool_row(run, ui, self.stage.partition.as_ref(), self.view_screen_tools(), dispatch);
@@ -145,7 +145,11 @@ impl App {
             .child(self.view_main(layout))
             .child(self.view_side())
             .child(ui.has_status_line().then(|| self.view_status(two_runs)))
-            .child(footer.child(player(run, ui, timeline, refs, dispatch)))
+            .child(
+                footer
+                    .child(player(run, ui, timeline, refs, dispatch))
+                    .child(ui.presenting.then(|| exit_button(dispatch))),
+            )
     }
 
     /// Returns the part of the site that the open run belongs to.
@@ -204,9 +208,9 @@ impl App {
         let has_footnotes = !narrates && !has_own_map;
         // On a phone, a lesson has the notices in its panel, so that they do not move the map.
         let has_notices = !story_mode && ui.sheet.is_none() && !(ui.lesson.is_some() && browser::is_phone());
-        // The status line has the counters of one run, if it is wide enough.
+        // The status line has the counters of one run, unless it is too narrow or tracks a lesson's goal.
         let has_counters =
-            two_runs || (ui.mode == Mode::Workbench && ui.lesson.is_none() && browser::is_phone());
+            two_runs || ui.lesson.is_some() || (ui.mode == Mode::Workbench && browser::is_phone());
         let first_pane = el("div")
             .class("half")
             .child(two_runs.then(|| first_run_header(run, ui, dispatch)).flatten())
@@ -250,7 +254,7 @@ impl App {
         let Context { run, ui, dispatch, .. } = &self.cx;
         let comparison_verdict = || results::comparison_verdict(run, ui, &self.comparison, dispatch);
         let line = match &ui.lesson {
-            Some(active_lesson) => goal_tracker(run, active_lesson, dispatch),
+            Some(active_lesson) => goal_tracker(run, ui, active_lesson, dispatch),
             None => self
                 .view_region(Region::Verdict)
                 .or_else(|| two_runs.then(comparison_verdict).flatten())

@@ -20,6 +20,7 @@ use crate::loading::systems;
 use crate::msg::Msg;
 use crate::navigation::Destination;
 use crate::navigation::request::OpenRequest;
+use crate::navigation::route::has_fragment;
 use crate::open_file::model::ChosenFile;
 use crate::run::model::Run;
 use crate::screens::{Input, Region, Screen, Stages};
@@ -114,7 +115,7 @@ fn open_when_loaded(open: fn(&str) -> OpenRequest, text: &str) -> OpenRequest {
 /// Returns whether a URL asks for an exercise or for free play.
 pub fn is_exercise_url(url: &str) -> bool {
     let names_task = || ["exercise", "workload"].iter().any(|name| parameter(url, name).is_some());
-    url.ends_with(CODE_FRAGMENT) || (target(url) == UrlTarget::Nothing && names_task())
+    has_fragment(url, CODE_FRAGMENT) || (target(url) == UrlTarget::Nothing && names_task())
 }
 
 /// Returns the request for such a URL, or `None` for any other.

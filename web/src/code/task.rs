@@ -17,6 +17,7 @@ use super::entry::CODE_FRAGMENT;
 use crate::browser;
 use crate::loading::exercises;
 use crate::navigation::request::{BadLink, OpenRequest, list_problems};
+use crate::navigation::route::has_fragment;
 
 /// The `localStorage` key of the task that was opened last.
 const LAST_TASK_KEY: &str = "netsplit-last-task";
@@ -174,7 +175,7 @@ pub fn request_from_url(url: &str) -> OpenRequest {
         None => ("workload", parameter(url, "workload").unwrap_or_default()),
     };
     let prefix = format!("{kind}-");
-    let task = if url.ends_with(CODE_FRAGMENT) {
+    let task = if has_fragment(url, CODE_FRAGMENT) {
         Some(Task::most_recent())
     } else {
         Task::from_key(&(prefix.clone() + &name))

@@ -41,7 +41,7 @@ pub fn event_log_panel(run: &Run, ui: &Ui, log: &EventLog, refs: &Refs, dispatch
     let filter_bar = el("div")
         .class("logbar")
         .child(search_field(log, dispatch))
-        .child(kind_filter(log, dispatch))
+        .child(kind_filter(run, log, dispatch))
         .child(node_filter(run, log, dispatch));
     let follow_button = || {
         let button =
@@ -68,9 +68,10 @@ fn search_field(log: &EventLog, dispatch: &Callback<Msg>) -> El {
         }))
 }
 
-fn kind_filter(log: &EventLog, dispatch: &Callback<Msg>) -> El {
+fn kind_filter(run: &Run, log: &EventLog, dispatch: &Callback<Msg>) -> El {
     let kind_option = |(filter, label_id): (KindFilter, &'static str)| {
-        option(label_id.to_owned(), raw_message(label_id).to_owned(), log.kind_filter == filter)
+        let count = format::count(filter.count(&run.panels.log.counts));
+        option(label_id.to_owned(), format!("{} ({count})", raw_message(label_id)), log.kind_filter == filter)
     };
     let choose = |chosen_id: String| {
         let chosen = KindFilter::ALL.into_iter().find(|(_, label_id)| *label_id == chosen_id);

@@ -118,6 +118,7 @@ fn fault_offer(run: &Run, decl: &FaultDecl, hit: &Hit) -> Option<Offer> {
             group = Group::Featured;
             Some(Target::None)
         }
+        (Hit::Link { from, to }, TargetKind::Link) if kind == "cut" && is_cut(run, from, to) => return None,
         (Hit::Link { from, to }, TargetKind::Link) => Some(link_target(kind, from, to)),
         (Hit::Message(id), TargetKind::Message) => Some(Target::Message(id.parse().ok()?)),
         _ => return None,
@@ -133,6 +134,14 @@ fn fault_offer(run: &Run, decl: &FaultDecl, hit: &Hit) -> Option<Offer> {
     };
     let edit = target.map(|target| RunMsg::InjectFault(Fault { target, ..Fault::new(Duration::ZERO, kind) }));
     Some(Offer { kind: kind.to_owned(), group, icon: fault_icon(kind), label, detail, edit })
+}
+
+/// Returns whether an active fault cuts exactly this link.
+fn is_cut(run: &Run, from: &str, to: &str) -> bool {
+    let targets = [link_target("cut", from, to), link_target("cut", to, from)];
+    let mut faults =
+        run.panels.active_faults.iter().filter_map(|block| run.session.as_ref()?.fault(block.index));
+    faults.any(|fault| fault.kind == "cut" && targets.contains(&fault.target))
 }
 
 /// Describes the value that a fault gets from the menu. A number that cannot exceed 1 is a probability.

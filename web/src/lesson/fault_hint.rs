@@ -36,7 +36,13 @@ pub fn fault_hint(run: &Run, ui: &Ui, active: &ActiveLesson) -> Option<El> {
             _ if !run.screen_layout.node_groups.is_empty() => "lesson-select-part",
             _ => "lesson-select-node",
         };
-        message_id = if labels.is_empty() || message_id == own_id { own_id } else { "lesson-select-link" };
+        message_id = match (message_id, own_id) {
+            _ if labels.is_empty() || message_id == own_id => own_id,
+            ("lesson-select-node", "lesson-select-link") | ("lesson-select-link", "lesson-select-node") => {
+                "lesson-select-link"
+            }
+            _ => "lesson-select-target",
+        };
         labels.push(label);
     }
     let is_needed = !labels.is_empty() && active.goal_reached_at.is_none();

@@ -8,14 +8,17 @@ use yew::prelude::*;
 
 use super::model::{ActiveLesson, LessonMsg};
 use crate::breakpoints::model::describe_goal_condition;
+use crate::browser;
 use crate::msg::Msg;
 use crate::run::model::Run;
+use crate::shell::mode::Mode;
+use crate::shell::model::Ui;
 use crate::util::format;
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
 
 /// Renders the goal's status, a checklist of its conditions, and a button for the next hint or the solution.
-pub fn goal_tracker(run: &Run, active: &ActiveLesson, dispatch: &Callback<Msg>) -> El {
+pub fn goal_tracker(run: &Run, ui: &Ui, active: &ActiveLesson, dispatch: &Callback<Msg>) -> El {
     let section = el("section").class("verdict tracker").attr("aria-label", translate("lesson-tracker", &[]));
     // Until the learner has made a prediction, the goal would give the answer away.
     let Some(goal) = active.goal().filter(|_| !active.blocks_playback()) else {
@@ -33,14 +36,32 @@ pub fn goal_tracker(run: &Run, active: &ActiveLesson, dispatch: &Callback<Msg>) 
     let label = translate("lesson-tracker", &[]);
     let title = el("b").attr("role", "status").child(label).child(": ").child(status);
     let is_reached = active.goal_reached_at.is_some();
+    let fault_budget = goal.faults.map(|max_faults| {
+        let args = [("count", active.fault_count.to_string()), ("most", max_faults.to_string())];
+        el("li")
+            .class(if active.fault_count > max_faults as usize { "off" } else { "on" })
+            .child(translate("lesson-faults", &args))
+    });
+    let conditions = if are_conditions_in_panel(ui) { Vec::new() } else { condition_items(run, active) };
+    let help = if is_reached { None } else { help_button(active, dispatch) };
+    section
+        .child(if is_reached { icon("i-ok", "c-ok") } else { icon("i-flag", "") })
+        .child(title)
+        .child(el("ul").class("slots").children(conditions).child(fault_budget))
+        .child(help)
+}
+
+/// Renders a list item for each of the goal's conditions, with a check mark if it is met.
+pub fn condition_items(run: &Run, active: &ActiveLesson) -> Vec<El> {
+    let Some(goal) = active.goal() else { return Vec::new() };
     let condition_item = |(index, text): (usize, String)| {
-        let is_met = is_reached || active.conditions_met.get(index) == Some(&true);
+        let is_met = active.goal_reached_at.is_some() || active.conditions_met.get(index) == Some(&true);
         el("li")
             .class(if is_met { "on" } else { "" })
             .child(is_met.then(|| icon("i-check", "i16")))
             .child(text)
     };
-    let conditions: Vec<El> = run.session.as_ref().map_or_else(Vec::new, |session| {
+    run.session.as_ref().map_or_else(Vec::new, |session| {
         let experiment = session.experiment();
         breakpoints::from_specs(experiment, &goal.when)
             .iter()
@@ -51,19 +72,12 @@ pub fn goal_tracker(run: &Run, active: &ActiveLesson, dispatch: &Callback<Msg>) 
             .enumerate()
             .map(condition_item)
             .collect()
-    });
-    let fault_budget = goal.faults.map(|max_faults| {
-        let args = [("count", active.fault_count.to_string()), ("most", max_faults.to_string())];
-        el("li")
-            .class(if active.fault_count > max_faults as usize { "off" } else { "on" })
-            .child(translate("lesson-faults", &args))
-    });
-    let help = if is_reached { None } else { help_button(active, dispatch) };
-    section
-        .child(if is_reached { icon("i-ok", "c-ok") } else { icon("i-flag", "") })
-        .child(title)
-        .child(el("ul").class("slots").children(conditions).child(fault_budget))
-        .child(help)
+    })
+}
+
+/// Returns whether the conditions are listed in the lesson's panel, because the tracker has no room for them.
+pub fn are_conditions_in_panel(ui: &Ui) -> bool {
+    ui.mode == Mode::Embed || browser::media_matches("(max-width:899px)")
 }
 
 /// Adds the share that a finished run achieved to a condition on the share of answered requests.

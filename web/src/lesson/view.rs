@@ -8,6 +8,7 @@ use super::fault_hint::{fault_hint, is_hint_in_panel};
 use super::footer::footer;
 use super::model::{ActiveLesson, LessonMsg};
 use super::result::view::result_card;
+use super::tracker::{are_conditions_in_panel, condition_items};
 use crate::browser;
 use crate::msg::Msg;
 use crate::run::model::Run;
@@ -59,6 +60,10 @@ pub fn lesson_panel(
     let aids = has_task.then(|| {
         fragment()
             .child(settings)
+            .child(
+                are_conditions_in_panel(ui)
+                    .then(|| el("ul").class("slots").children(condition_items(run, active))),
+            )
             .child((active.hints_shown > 0).then_some(hints))
             .child(goal_preview(active, refs, dispatch))
     });

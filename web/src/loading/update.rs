@@ -52,9 +52,9 @@ fn required_systems(cx: &Context, msg: &Msg) -> Vec<&'static str> {
         Msg::Setup(SetupMsg::ChooseAlgorithm { pattern, algorithm }) => {
             systems::for_algorithm(pattern, algorithm)
         }
-        Msg::Sweep(SweepMsg::SweepGalleryScenario(id)) | Msg::OpenGalleryScenario(id) => {
-            systems_for_request(&request::from_gallery(id))
-        }
+        Msg::Sweep(SweepMsg::SweepGalleryScenario(id))
+        | Msg::OpenGalleryScenario(id)
+        | Msg::EditGalleryScenario(id) => systems_for_request(&request::from_gallery(id)),
         Msg::OpenSystem { pattern, algorithm } => systems::for_algorithm(pattern, algorithm),
         Msg::Shell(ShellMsg::SetDialog(Some(Dialog::Page(_) | Dialog::AboutModel))) => vec![PAGES_PART],
         Msg::Browser(BrowserMsg::UrlChanged) if requested_route(cx).is_some() => vec![PAGES_PART],

@@ -13,6 +13,7 @@ use crate::build::entry::{BUILD_FRAGMENT, BUILD_PART, EMPTY_DESIGN};
 use crate::code::entry as code_entry;
 use crate::lesson::result::link::attach_result;
 use crate::loading::systems::awaits_designs;
+use crate::navigation::route::has_fragment;
 
 /// The most validation problems to list for a broken link.
 const MAX_LISTED_PROBLEMS: usize = 12;
@@ -78,7 +79,7 @@ pub fn has_guided_steps(scenario: &Scenario) -> bool {
 
 /// Interprets a URL suffix, which starts at the `?` or `#`.
 pub fn from_url(suffix: &str) -> OpenRequest {
-    if suffix.ends_with(BUILD_FRAGMENT) {
+    if has_fragment(suffix, BUILD_FRAGMENT) {
         return from_json(EMPTY_DESIGN, BUILD_FRAGMENT);
     }
     if let Some(request) = code_entry::request_from_url(suffix) {
@@ -235,6 +236,17 @@ mod tests {
         let customized = reopened(&netsplit_lab::link(*spanish));
         assert_eq!((customized.title.as_str(), customized.view.story), ("Dos líderes", None));
         assert_eq!(reopened(&netsplit_lab::link(*run)).view.story.as_deref(), Some("minority-leader"));
+    }
+
+    #[test]
+    fn a_link_with_another_comparison_keeps_its_story() {
+        let OpenRequest::Scenario(mut run) = from_gallery("kafka-three-copies") else { panic!("not found") };
+        let compare = run.compare.as_mut().expect("the story has a comparison");
+        compare.title.clear();
+        compare.params.insert("acks".to_owned(), "1".into());
+        let OpenRequest::Scenario(reopened) = from_link(&netsplit_lab::link(*run)) else { panic!("invalid") };
+        assert_eq!(reopened.view.story.as_deref(), Some("kafka-three-copies"));
+        assert_eq!(reopened.compare.map(|compare| compare.title), Some(String::new()));
     }
 
     #[test]

@@ -24,11 +24,22 @@ impl Route {
     }
 }
 
+/// Returns whether the fragment of `url` is `name`, such as `#code`. Parameters may follow it.
+pub fn has_fragment(url: &str, name: &str) -> bool {
+    url.split('&').any(|part| part.ends_with(name))
+}
+
 #[cfg(test)]
 mod tests {
     use netsplit_lab::scenario::url_params::{UrlTarget, target};
 
     use super::*;
+
+    #[test]
+    fn parameters_may_precede_or_follow_a_fragment() {
+        assert!(["#code", "?lang=de#code", "#code&lang=de"].iter().all(|url| has_fragment(url, "#code")));
+        assert!(!["#codes", "#gallery&find=code"].iter().any(|url| has_fragment(url, "#code")));
+    }
 
     #[test]
     fn parses_page_fragments_and_rejects_others() {

@@ -9,7 +9,7 @@ use super::history::{WELCOME_HISTORY_PREFIX, restore_cursor, save_position};
 use super::modes::{choose_story_mode, leave_welcome};
 use super::open::{open_paused, open_request, return_to_welcome};
 use super::request::{self, OpenRequest};
-use super::route::Route;
+use super::route::{Route, has_fragment};
 use super::suspend::resume_suspended_run;
 use crate::browser;
 use crate::build::entry::BUILD_FRAGMENT;
@@ -54,7 +54,7 @@ pub fn on_url_changed(cx: &mut Context) {
         browser::set_run_url_suffix(&suffix);
         open_request(cx, request::from_url(&suffix), &suffix);
         // Opening a scenario clears the URL. Put back the address of the Build page, exercise or gallery scenario.
-        if suffix.ends_with(BUILD_FRAGMENT) {
+        if has_fragment(&suffix, BUILD_FRAGMENT) {
             browser::replace_run_url(BUILD_FRAGMENT);
         } else if is_exercise_url(&suffix) && cx.ui.dialog.is_none() {
             browser::replace_run_url(&fragment);

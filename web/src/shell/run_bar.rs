@@ -90,6 +90,13 @@ pub fn run_bar(run: &Run, ui: &Ui, screen_actions: Option<El>, dispatch: &Callba
         )
 }
 
+/// Renders the button that ends a presentation.
+pub fn exit_button(dispatch: &Callback<Msg>) -> El {
+    let label = raw_message("run-present-end");
+    let button = el("button").class("btn sq present-exit").attr("aria-label", label).attr("title", label);
+    button.emit_on_click(dispatch, ShellMsg::SetPresenting(false)).child(icon("i-x", ""))
+}
+
 /// Renders the title's menu. `screen_items` come before Undo and Redo.
 pub fn run_menu(run: &Run, ui: &Ui, screen_items: Option<El>, dispatch: &Callback<Msg>) -> MenuBody {
     let RunTitle { title, subtitle, .. } = run_title(run);

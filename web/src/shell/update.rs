@@ -2,6 +2,7 @@
 
 use netsplit_lab::i18n::text::translate;
 
+use super::mode::Mode;
 use super::model::{Drawer, Menu, OpenMenu, Selection, ShellMsg, Tab, Toast};
 use crate::browser::{self, iframe};
 use crate::context::{Command, Context};
@@ -110,6 +111,9 @@ pub fn update_shell(cx: &mut Context, msg: ShellMsg) {
 fn toggle_drawer(cx: &mut Context, drawer: Drawer) {
     let previous = cx.ui.drawer;
     cx.ui.drawer = if previous == drawer { Drawer::Closed } else { drawer };
+    if cx.ui.mode == Mode::Embed && cx.ui.drawer == Drawer::Details {
+        cx.ui.tab = cx.ui.options.panel.unwrap_or(cx.ui.tab);
+    }
     cx.focus.pending_selector = match (previous, cx.ui.drawer) {
         (_, Drawer::Settings | Drawer::Details) => Some(".drawer [aria-selected=true]"),
         (_, Drawer::Rail) => Some(".rail-close"),

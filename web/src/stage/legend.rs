@@ -5,6 +5,7 @@ use netsplit_lab::catalog::defaults::hues_are_shards;
 use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::stage::{Color, LegendItem, Shape, svg};
 
+use super::board::takes_turns;
 use super::crowd::{self, DotStyle, StateGroup};
 use super::layout::is_huge_graph;
 use super::model::StageState;
@@ -29,6 +30,10 @@ pub fn legend(run: &Run, ui: &Ui, stage: &StageState) -> El {
         // The symbols that follow the board's samples belong to the map, which a crowd does not use.
         symbols.truncate(stage.renderer.snapshot().scene.legend.len());
         symbols.retain(|item| !groups.iter().any(|group| group.state == item.label));
+    }
+    if takes_turns(run, ui) && !stage.board.is_in_front {
+        // Few entries fit, and the first ones are the board's.
+        symbols.drain(..stage.renderer.snapshot().scene.legend.len().min(symbols.len()));
     }
     let hues_are_shards = hues_are_shards(&run.scenario);
     // A huge graph does not draw its messages.

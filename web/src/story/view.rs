@@ -32,7 +32,7 @@ pub fn pace_label(run: &Run) -> El {
     } else if session.is_resting() {
         String::new()
     } else {
-        format::relative_speed(session.playback.speed)
+        format::speed(session.playback.speed)
     };
     let reason = match lookahead.plan.segment_at(session.now()) {
         _ if session.finished() => translate("pace-end", &[]),

@@ -92,12 +92,17 @@ pub fn status_icon(status: &Status) -> El {
 /// says how to inject one if it `invites`.
 pub fn faults_part(run: &Run, ui: &Ui, requests: Option<El>, invites: bool, dispatch: &Callback<Msg>) -> El {
     let faults = active_faults(run).unwrap_or_else(|| {
-        if !invites || !can_edit(run, ui) || ui.presenting || ui.sheet.is_some() {
+        // A screen with its own map also has its own instructions.
+        if !invites
+            || run.screen_layout.replaces_map
+            || !can_edit(run, ui)
+            || ui.presenting
+            || ui.sheet.is_some()
+        {
             return translate("summary-no-faults", &[]);
         }
-        let id = if run.screen_layout.replaces_map { "summary-invite-card" } else { "summary-invite" };
         let input = if browser::media_matches("(pointer:coarse)") { "touch" } else { "mouse" };
-        translate(id, &[("input", input.to_owned())])
+        translate("summary-invite", &[("input", input.to_owned())])
     });
     let heal = can_heal(run, ui).then(|| {
         let button = el("button").class("btn sm line status-heal").emit_on_click(dispatch, RunMsg::HealAll);

@@ -17,7 +17,7 @@ pub(super) fn start_page(page: &Page<'_>) -> El {
     small::sort_by_key(&mut blueprints, |entry| u64::from(entry.id != FEATURED));
     let item = |entry: &&GalleryEntry| {
         let button =
-            page.button("", Msg::OpenGalleryScenario(entry.id.to_owned())).attr("data-scenario", entry.id);
+            page.button("", Msg::EditGalleryScenario(entry.id.to_owned())).attr("data-scenario", entry.id);
         el("li").child(button.child(el("b").child(entry.title)).child(el("span").child(entry.notes)))
     };
     el("div")

@@ -1,3 +1,4 @@
 //! Integration tests of Kafka.
 
 mod fault_cases;
+mod scene;
