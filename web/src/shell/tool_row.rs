@@ -58,11 +58,14 @@ pub fn tool_row(
     let all_faults =
         || button("i-more", "menu-all-faults", ShellMsg::SetDialog(Some(Dialog::Faults(None))).into());
     let details = || drawer_button(Drawer::Details, "i-panel", "tools-details");
+    // A phone leaves this button out while there is nothing to heal.
+    let heal = lesson_button("heal", "i-heal", "lesson-heal", RunMsg::HealAll.into())
+        .map(|heal| heal.bool_attr("data-idle", run.panels.active_faults.is_empty()));
     let tools = el("div")
         .class("map-tools")
         .child(lesson_button("search", "i-bolt", "find-title", SearchMsg::Open.into()))
         .child(lesson_button("simplify", "i-shrink", "find-simplify", SearchMsg::Simplify.into()))
-        .child(lesson_button("heal", "i-heal", "lesson-heal", RunMsg::HealAll.into()))
+        .child(heal)
         .child(map_tool)
         .child((is_embed && ui.offers_search()).then(all_faults))
         .child((!is_embed && ui.offers_details()).then(details));
@@ -83,7 +86,7 @@ fn map_hint(run: &Run, ui: &Ui) -> Option<El> {
     match &ui.lesson {
         Some(_) if is_hint_in_panel(ui) => None,
         Some(active) => fault_hint(run, ui, active),
-        None => (ui.options.editable && !run.is_recording())
+        None => (ui.options.editable && !run.is_recording() && !ui.shows_diagram())
             .then(|| el("p").class("tool-hint").child(raw_message("tools-hint"))),
     }
 }
