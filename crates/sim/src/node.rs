@@ -227,6 +227,9 @@ pub trait Node: Clone + 'static {
     fn recall(&mut self, _disk: &Self::Disk) -> bool {
         false
     }
+    /// Receives the disk without its page cache, after [`Node::start`] and after [`Node::recall`]. A real process cannot
+    /// tell the two apart, so this may only change [`DisplayOnly`](crate::scene::DisplayOnly) state.
+    fn note_durable(&mut self, _durable: &Self::Disk) {}
     /// Handles a message. If the message has a [`demand`](Node::demand), this is called after a worker has
     /// processed it.
     fn receive(&mut self, from: NodeId, message: Self::Message, ctx: &mut Ctx<'_, Self>);

@@ -303,6 +303,11 @@ where
             }
         }
     }
+    fn note_durable(&mut self, durable: &Self::Disk) {
+        if let Self::Server(server) = self {
+            server.note_durable(durable);
+        }
+    }
     fn recall(&mut self, disk: &Self::Disk) -> bool {
         match self {
             Self::Server(server) => server.recall(disk),

@@ -270,8 +270,8 @@ scene-kafka-acked = Record bestätigt
 scene-kafka-sent = Record gesendet
 scene-kafka-awaits-leader = wartet auf Leader
 scene-kafka-past-end = dem Log voraus
-scene-kafka-keeping-up = hält Schritt
 scene-kafka-behind = { $lag } im Rückstand
+scene-kafka-caught-up = kein Rückstand
 scene-kafka-awaits-acks = wartet auf Acks
 scene-kafka-group = Consumer Group
 scene-kafka-rebalancing = Rebalancing
@@ -319,6 +319,7 @@ scene-kafka-lost-note =
        *[other] { $count } Records
     }
 scene-kafka-acknowledged = Producern bestätigt
+scene-kafka-all-sent = Gesendet
 scene-kafka-in-sync = Replikate im ISR
 scene-kafka-single-copy = Nur auf einem Broker
 scene-kafka-lost = Verloren

@@ -243,8 +243,8 @@ scene-kafka-acked = write acknowledged
 scene-kafka-sent = write sent
 scene-kafka-awaits-leader = waiting for a leader
 scene-kafka-past-end = ahead of the log
-scene-kafka-keeping-up = keeping up
 scene-kafka-behind = behind by { $lag }
+scene-kafka-caught-up = caught up
 scene-kafka-awaits-acks = waiting for acks
 scene-kafka-group = Consumer group
 scene-kafka-rebalancing = rebalancing
@@ -296,6 +296,7 @@ scene-kafka-lost-note =
        *[other] { $count } records
     }
 scene-kafka-acknowledged = Acked to producers
+scene-kafka-all-sent = Sent by producers
 scene-kafka-in-sync = Replicas in the ISR
 scene-kafka-single-copy = On one broker only
 scene-kafka-lost = Lost

@@ -270,8 +270,8 @@ scene-kafka-acked = escritura confirmada
 scene-kafka-sent = escritura enviada
 scene-kafka-awaits-leader = espera un líder
 scene-kafka-past-end = más allá del log
-scene-kafka-keeping-up = al día
 scene-kafka-behind = { $lag } de retraso
+scene-kafka-caught-up = al día
 scene-kafka-awaits-acks = espera los acks
 scene-kafka-group = Grupo de consumidores
 scene-kafka-rebalancing = reequilibrando
@@ -323,6 +323,7 @@ scene-kafka-lost-note =
        *[other] { $count } registros
     }
 scene-kafka-acknowledged = Acks a productores
+scene-kafka-all-sent = Enviados
 scene-kafka-in-sync = Réplicas en el ISR
 scene-kafka-single-copy = En un solo broker
 scene-kafka-lost = Perdidos

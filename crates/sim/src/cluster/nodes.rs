@@ -219,7 +219,9 @@ impl<N: Node> Nodes<N> {
     pub(super) fn recalled_state(&self, index: usize) -> Option<N> {
         let mut state = self.initial_states[index].clone();
         let disk = &self.disks[index];
-        state.recall(disk.with_cache().as_ref().unwrap_or(&disk.durable)).then_some(state)
+        let has_state = state.recall(disk.with_cache().as_ref().unwrap_or(&disk.durable));
+        state.note_durable(&disk.durable);
+        has_state.then_some(state)
     }
 
     /// Clones all states, replacing that of each crashed node with what it would restore from its disk.
@@ -260,6 +262,7 @@ impl<N: Node> AnyNodes for Nodes<N> {
         self.up[node as usize] = true;
         self.recover(core, node);
         self.run_handler_with_disk(core, node, |state, disk, ctx| state.start(disk, ctx));
+        self.states[node as usize].note_durable(&self.disks[node as usize].durable);
     }
 
     fn reset_state(&mut self, node: u32) {

@@ -23,6 +23,8 @@ pub trait Role<N: Node> {
     fn recall(&mut self, _disk: &N::Disk) -> bool {
         false
     }
+    /// Receives the disk without its page cache; see [`Node::note_durable`].
+    fn note_durable(&mut self, _durable: &N::Disk) {}
     /// Handles a completed disk sync; see [`Node::synced`].
     fn synced(&mut self, _ticket: u64, _ctx: &mut Ctx<'_, N>) {}
     /// Returns the CPU time that a message needs; see [`Node::demand`].
@@ -62,6 +64,9 @@ impl<N: Node, R: Role<N> + ?Sized> Role<N> for Box<R> {
     }
     fn recall(&mut self, disk: &N::Disk) -> bool {
         (**self).recall(disk)
+    }
+    fn note_durable(&mut self, durable: &N::Disk) {
+        (**self).note_durable(durable);
     }
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, N>) {
         (**self).synced(ticket, ctx);
@@ -136,6 +141,9 @@ macro_rules! roles {
 
             fn start(&mut self, disk: &$disk, ctx: &mut ::netsplit_sim::node::Ctx<'_, Self>) {
                 match self { $(Self::$role(node) => $crate::declare::Role::<Self>::start(node, disk, ctx),)* }
+            }
+            fn note_durable(&mut self, durable: &$disk) {
+                match self { $(Self::$role(node) => $crate::declare::Role::<Self>::note_durable(node, durable),)* }
             }
             fn recall(&mut self, disk: &$disk) -> bool {
                 match self { $(Self::$role(node) => $crate::declare::Role::<Self>::recall(node, disk),)* }

@@ -249,13 +249,19 @@ impl Role<Member> for Broker {
         }
     }
 
+    fn note_durable(&mut self, durable: &Disk) {
+        for (partition, replica) in self.replicas.iter_mut() {
+            replica.history.0.flushed =
+                durable.logs.get(partition).map_or(0, Log::end).min(replica.log.end());
+        }
+    }
+
     fn recall(&mut self, disk: &Disk) -> bool {
         for (partition, log) in disk.logs.iter() {
             let checkpoint = disk.highs.iter().find(|(other, _)| other == partition);
             let mut log = log.clone();
             log.high = checkpoint.map_or(0, |(_, high)| *high).min(log.end());
-            let history = DisplayOnly(ReplicaHistory { flushed: log.end(), truncated: 0 });
-            self.replicas.insert(*partition, Replica { log, history, ..Replica::default() });
+            self.replicas.insert(*partition, Replica { log, ..Replica::default() });
         }
         true
     }

@@ -8,6 +8,7 @@ use std::sync::Arc;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::{Cause, Function};
 use netsplit_sim::node::{Ctx, NodeId, NodeStatus};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Body, Detail, Item, NodeView, Text};
@@ -95,6 +96,8 @@ pub struct Producer {
     is_timeout_timer_running: bool,
     /// The number of records acknowledged since this process started.
     pub acknowledged: u64,
+    /// The same records, counted by the leader epoch in which they were acknowledged.
+    pub(super) acknowledged_by_epoch: DisplayOnly<Map<u32, u64>>,
 }
 
 impl Producer {
@@ -111,6 +114,7 @@ impl Producer {
             linger_deadline: 0,
             is_timeout_timer_running: false,
             acknowledged: 0,
+            acknowledged_by_epoch: DisplayOnly(Map::new()),
             plan,
         }
     }
@@ -276,7 +280,10 @@ impl Producer {
         {
             partition_queue.acked_sequence = partition_queue.acked_sequence.max(last.sequence + last.count);
         }
-        self.acknowledged += producer_batch.batches.iter().map(|batch| u64::from(batch.count)).sum::<u64>();
+        let records: u64 = producer_batch.batches.iter().map(|batch| u64::from(batch.count)).sum();
+        self.acknowledged += records;
+        let epoch = self.metadata.epoch(producer_batch.partition);
+        *self.acknowledged_by_epoch.0.get_or_insert_with(epoch, || 0) += records;
         producer_batch.calls.iter().for_each(|call| reply(call, Answer::Ok(None), ctx));
     }
 

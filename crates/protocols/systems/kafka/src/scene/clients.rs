@@ -121,7 +121,7 @@ fn reading_state(snapshot: &Snapshot<'_>, consumer: &Consumer) -> Note {
     if consumer.lines.is_empty() {
         text!("scene-kafka-standby").into()
     } else if lag <= committed.saturating_mul(USUAL_LAG) / snapshot.context.now().max(1) {
-        Note::new(text!("scene-kafka-keeping-up"), Tone::Good)
+        Note::new(text!("scene-kafka-caught-up"), Tone::Good)
     } else {
         Note::new(text!("scene-kafka-behind", lag = count(lag)), Tone::Waiting)
     }

@@ -59,14 +59,28 @@ impl<'a> Snapshot<'a> {
         let confirmed = self.context.lost_writes;
         let partitions = 0..self.cluster.plan.config.partitions;
         let diverged: u64 = partitions.filter_map(|it| self.diverged(it)).map(|(from, to)| to - from).sum();
-        if confirmed == 0 {
-            self.missing_from_logs()
-        } else if diverged == 0 || self.cluster.plan.config.acks == Acks::None {
+        if confirmed == 0 || self.cluster.plan.config.acks == Acks::None {
+            self.missing_from_logs().max(confirmed)
+        } else if diverged == 0 {
             confirmed
         } else {
             // The history may already count the records that a follower is about to truncate.
             confirmed.saturating_sub(diverged).max(self.missing_from_logs().min(confirmed))
         }
+    }
+
+    /// Returns where the lost records of a topic with one partition began: after what survives of the leader epoch that
+    /// lacks the most acknowledged records.
+    pub(super) fn first_lost_offset(&self) -> Option<u64> {
+        let log = self.cluster.log(0)?;
+        let missing = |epoch: &u32| {
+            let producers = self.cluster.nodes.iter().filter_map(|(_, member)| member.producer());
+            let acknowledged: u64 = producers.filter_map(|it| it.acknowledged_by_epoch.0.get(epoch)).sum();
+            let start = epoch.checked_sub(1).map_or(0, |previous| log.end_of_epoch(previous).1);
+            acknowledged.saturating_sub(log.end_of_epoch(*epoch).1 - start)
+        };
+        let epoch = (0..=self.partition(0).leader_epoch).rev().max_by_key(missing)?;
+        self.logs(0).map(|(_, log)| log.end_of_epoch(epoch).1).max()
     }
 
     /// Returns a lower bound on the number of lost records, from the lengths of the logs.
@@ -77,8 +91,9 @@ impl<'a> Snapshot<'a> {
                 + self.diverged(partition).map_or(0, |(from, to)| to - from)
         };
         let missing = self.acknowledged().saturating_sub(partitions.clone().map(stored).sum());
-        // With acks=0, a record counts as acknowledged while it is still on its way.
-        if missing == 0 || self.cluster.plan.config.acks == Acks::None {
+        // With acks=0, a record counts as acknowledged while it is still on its way to a leader.
+        let has_leader = partitions.clone().any(|partition| self.cluster.has_leader(partition));
+        if missing == 0 || (self.cluster.plan.config.acks == Acks::None && has_leader) {
             return 0;
         }
         // Stored records that await their acknowledgment must not hide lost ones.

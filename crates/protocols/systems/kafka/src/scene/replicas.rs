@@ -7,7 +7,7 @@ use netsplit_sim::text;
 
 use super::copies::{SingleCopy, common_prefix};
 use super::{FIRST_HUE, Snapshot, axis, map};
-use crate::{Acks, Broker, Log, Replica};
+use crate::{Acks, Broker, Replica};
 
 /// Ranges below this fraction of the axis are ordinary replication lag, and are not pointed out.
 const NOTICEABLE: u64 = 25;
@@ -111,13 +111,9 @@ fn push_records(row: &mut Track, replica: &Replica, committed: u64, shared: u64)
     }
 }
 
-/// Draws the lost records at the offsets that they had: after what survives of the earlier leader epochs.
+/// Draws the lost records at the offsets that they had.
 fn lost_row(snapshot: &Snapshot<'_>, lost: u64) -> Track {
-    let survived = |log: &Log| match log.epochs().last() {
-        Some((_, start)) if snapshot.cluster.has_leader(0) => *start,
-        _ => log.end(),
-    };
-    let from = snapshot.diverged(0).map(|(_, to)| to).or(snapshot.cluster.log(0).map(survived)).unwrap_or(0);
+    let from = snapshot.first_lost_offset().unwrap_or(0);
     Track::new(Header::new(text!("scene-kafka-lost-row")))
         .with(Span::cells(from, from + lost).id("lost").fill(Fill::Lost))
         .note(Note::new(text!("scene-kafka-lost-note", count = count(lost)), Tone::Bad))
@@ -165,8 +161,12 @@ fn counters(snapshot: &Snapshot<'_>, partition: u32, lost: u64, single_copy: u64
     } else {
         Counter::problem(text!("scene-kafka-lost"), lost, Tone::Bad)
     };
+    let written = match snapshot.cluster.plan.config.acks {
+        Acks::None => text!("scene-kafka-all-sent"),
+        _ => text!("scene-kafka-acknowledged"),
+    };
     vec![
-        Counter::count(text!("scene-kafka-acknowledged"), snapshot.acknowledged()),
+        Counter::count(written, snapshot.acknowledged()),
         Counter::part(text!("scene-kafka-in-sync"), in_sync as u64, metadata.replicas.len() as u64),
         risk,
     ]

@@ -20,7 +20,7 @@ fn run_with_faults(faults: Value) -> Experiment {
     documents::run(&variation("kafka-kill-processes", &json!({}), faults))
 }
 
-fn story_document(id: &str) -> Value {
+pub(super) fn story_document(id: &str) -> Value {
     let entry = gallery().iter().find(|entry| entry.id == id).expect("a story");
     serde_json::from_str(entry.json).expect("JSON")
 }
