@@ -39,6 +39,8 @@ pub enum Command {
     CancelPartition,
     /// Unfolds the stage's board, and puts the map in front of it where the two take turns.
     ResetBoard,
+    /// Only puts the map in front.
+    BringMapToFront,
     /// Another run has replaced the open one. It may have a different system or number of nodes.
     RunOpened { has_new_cluster: bool },
     /// The run's scenario may have changed, so cached views of it are out of date.
@@ -81,6 +83,8 @@ pub struct FocusState {
     pub pending_selector: Option<&'static str>,
     /// The id of an element to scroll into view after the next render.
     pub scroll_to_id: Option<&'static str>,
+    /// A selector for several elements to scroll into view, as far as they fit.
+    pub scroll_to_all: Option<&'static str>,
     /// The node that was clicked on the home page. Its menu opens once the workbench has drawn it.
     pub clicked_node: Option<String>,
 }

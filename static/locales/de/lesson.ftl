@@ -56,6 +56,7 @@ lesson-select-link = Wähle eine Verbindung oder einen Knoten auf der Karte. In 
 lesson-select-client = Wähle einen Client auf der Karte. In diesem Schritt erlaubt: { $faults }.
 lesson-select-message = Halte an und wähle eine Nachricht auf der Karte. In diesem Schritt erlaubt: { $faults }.
 lesson-select-target = Wähle das Ziel der Störung auf der Karte. In diesem Schritt erlaubt: { $faults }.
+lesson-presenting = Beende die Präsentation (Esc), um eine Störung auszulösen.
 
 ## Questions
 

@@ -56,6 +56,7 @@ lesson-select-link = Select a link or a node on the map. This step allows: { $fa
 lesson-select-client = Select a client on the map. This step allows: { $faults }.
 lesson-select-message = Pause, and select a message on the map. This step allows: { $faults }.
 lesson-select-target = Select the fault's target on the map. This step allows: { $faults }.
+lesson-presenting = To inject a fault, stop presenting (Esc).
 
 ## Questions
 

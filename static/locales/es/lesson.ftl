@@ -56,6 +56,7 @@ lesson-select-link = Selecciona un enlace o un nodo en el mapa. Este paso permit
 lesson-select-client = Selecciona un cliente en el mapa. Este paso permite: { $faults }.
 lesson-select-message = Pausa y selecciona un mensaje en el mapa. Este paso permite: { $faults }.
 lesson-select-target = Selecciona el objetivo del fallo en el mapa. Este paso permite: { $faults }.
+lesson-presenting = Para inyectar un fallo, termina la presentación (Esc).
 
 ## Questions
 

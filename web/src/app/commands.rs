@@ -25,6 +25,7 @@ impl App {
             }
             Command::NotifyHost(message) => self.host.iter().for_each(|host| host.send(&message)),
             Command::CancelPartition => self.stage.partition = None,
+            Command::BringMapToFront => self.stage.board.is_in_front = false,
             Command::ResetBoard => {
                 (self.stage.board.is_folded, self.stage.board.is_in_front) = (false, false)
             }

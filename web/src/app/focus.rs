@@ -14,6 +14,7 @@ impl App {
     pub(super) fn restore_focus(&mut self) {
         let focus = &mut self.cx.focus;
         focus.scroll_to_id.take().into_iter().for_each(browser::scroll_into_view);
+        focus.scroll_to_all.take().into_iter().for_each(browser::scroll_all_into_view);
         if focus.pending_selector.take().is_some_and(browser::focus) {
             // The focus was placed on purpose, so the play button must not take it below.
             focus.previous = None;

@@ -71,7 +71,13 @@ pub fn focused_element() -> Option<Element> {
 
 /// Scrolls the element with this id into view.
 pub fn scroll_into_view(id: &str) {
-    if let Some(element) = document().get_element_by_id(id) {
+    scroll_all_into_view(&format!("[id='{id}']"));
+}
+
+/// Does the same for each element that matches `selector`, in order.
+pub fn scroll_all_into_view(selector: &str) {
+    let Ok(list) = document().query_selector_all(selector) else { return };
+    for element in (0..list.length()).filter_map(|index| list.get(index)?.dyn_into::<Element>().ok()) {
         let options = ScrollIntoViewOptions::new();
         options.set_block(ScrollLogicalPosition::Nearest);
         element.scroll_into_view_with_scroll_into_view_options(&options);

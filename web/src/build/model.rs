@@ -63,6 +63,8 @@ pub struct Editor {
     pub(super) progress: Progress,
     /// The text of the story's callout that the map last adapted to.
     pub(super) callout: String,
+    /// The lesson's step whose parts the map last scrolled to.
+    pub(super) revealed_step: Option<usize>,
 }
 
 impl Editor {

@@ -198,6 +198,11 @@ pub(super) fn refresh(editor: &mut Editor, stages: &Stages<'_>, cx: &mut Context
     if cx.ui.sheet.is_some() || cx.ui.shows_diagram() {
         editor.trace = None;
     }
+    let step = cx.ui.lesson.as_ref().map(|lesson| lesson.step_index);
+    if editor.revealed_step != step && stages.surfaces.map_size.0 > 0.0 {
+        editor.revealed_step = step;
+        cx.focus.scroll_to_all = Some(".build-card.subject");
+    }
     let spotlight = &stages.stage.overlay.framing.spotlight;
     if editor.callout != spotlight.callout {
         editor.callout.clone_from(&spotlight.callout);

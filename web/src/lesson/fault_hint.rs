@@ -12,13 +12,21 @@ use crate::run::model::Run;
 use crate::shell::model::Ui;
 use crate::widgets::dom::{El, el};
 
+/// The hint names at most this many faults.
+const MAX_LISTED: usize = 8;
+
 /// Returns whether the hint goes into the lesson's panel, because the tool row has no room for it.
 pub fn is_hint_in_panel(ui: &Ui) -> bool {
-    ui.offers_settings() || browser::media_matches("(max-width:1179px)")
+    ui.presenting || ui.offers_settings() || browser::media_matches("(max-width:1179px)")
 }
 
 /// Renders the hint, unless the menus offer nothing or the goal has been reached.
 pub fn fault_hint(run: &Run, ui: &Ui, active: &ActiveLesson) -> Option<El> {
+    if ui.presenting {
+        return active
+            .awaits_fault()
+            .then(|| el("p").class("tool-hint").child(translate("lesson-presenting", &[])));
+    }
     let (mut kinds, _) = lesson::tools(&active.lesson, active.step_index);
     kinds.push(POWER_CUT);
     let (mut labels, mut message_id) = (Vec::new(), "");
@@ -44,6 +52,9 @@ pub fn fault_hint(run: &Run, ui: &Ui, active: &ActiveLesson) -> Option<El> {
             _ => "lesson-select-target",
         };
         labels.push(label);
+    }
+    if labels.len() > MAX_LISTED {
+        message_id = "tools-hint";
     }
     let is_needed = !labels.is_empty() && active.goal_reached_at.is_none();
     is_needed

@@ -362,10 +362,16 @@ impl ActiveLesson {
         let rule_violation = edits.rule_violation(&allowed_tools, goal);
         let met_at = experiment.stop_conditions().goal_met_at();
         self.fault_count = edits.fault_count();
-        self.rejection_reason = met_at.and_then(|time| {
-            let is_too_early = time < earliest_goal_time(start, experiment.document(), goal);
-            rule_violation.or_else(|| is_too_early.then(|| translate("result-goal-too-early", &[])))
-        });
+        self.rejection_reason = match met_at {
+            Some(time) => {
+                let is_too_early = time < earliest_goal_time(start, experiment.document(), goal);
+                rule_violation.or_else(|| is_too_early.then(|| translate("result-goal-too-early", &[])))
+            }
+            // With too many faults, there is no point in playing on.
+            None => {
+                rule_violation.filter(|_| goal.faults.is_some_and(|most| self.fault_count > most as usize))
+            }
+        };
         if self.rejection_reason.is_none() && met_at.is_some() {
             self.goal_reached_at = met_at;
             self.goal_run = Some(experiment.scenario());

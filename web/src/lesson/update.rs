@@ -38,6 +38,9 @@ pub fn update_lesson(cx: &mut Context, msg: &LessonMsg) {
             let Some((answer_index, is_correct)) = active.submit_answer() else { return };
             let should_play = active.plays_on_submit();
             let step_number = active.step_index + 1;
+            if active.awaits_fault() {
+                cx.request(Command::BringMapToFront);
+            }
             send_lesson_event(
                 cx,
                 "answer",
@@ -113,6 +116,7 @@ fn go_to_lesson_step(cx: &mut Context, step: usize) {
     }
     // A step starts with its question, its map and its tools uncovered.
     cx.ui.drawer = Drawer::Closed;
+    cx.request(Command::BringMapToFront);
     if cx.ui.shows_diagram() && !is_restart {
         cx.ui.tab = Tab::Events;
     }

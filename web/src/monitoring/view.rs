@@ -77,6 +77,12 @@ fn header(page: &Page<'_>) -> El {
         if panel.truth == "none" { "dashboard-title".to_owned() } else { truth_message(&panel.truth) };
     let run_name = page.run.is_comparing().then(|| el("span").child("A: "));
     let fold = (placement.slot == Slot::BelowStage).then(|| {
+        if !placement.is_folded && page.ui.lesson.is_some() && crate::browser::is_phone() {
+            // The panel covers the map there.
+            let button =
+                el("button").class("btn sm line").emit_on_click(page.dispatch, DashboardMsg::ToggleFolded);
+            return button.child(raw_message("stage-map"));
+        }
         let icon_id = if placement.is_folded { "i-up" } else { "i-down" };
         page.icon_button(icon_id, "dashboard-fold", DashboardMsg::ToggleFolded)
             .attr("aria-expanded", !placement.is_folded)
