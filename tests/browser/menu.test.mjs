@@ -90,7 +90,8 @@ test('More faults opens beside the menu, and lists the other ends for a link fau
   const [parent, flyout] = [await page.locator('.parent-menu').boundingBox(), await page.locator('.menu').boundingBox()];
   assert.ok(flyout.x >= parent.x + parent.width || flyout.x + flyout.width <= parent.x);
   await page.keyboard.press('ArrowLeft');
-  await menuItem(page, 'More faults').press('ArrowRight');
+  await focusOn(page, '.mi:has-text("More faults")');
+  await page.keyboard.press('ArrowRight');
   for (const name of ['Cut link', 'Back', 'One-way cut']) await menuItem(page, name).click();
   const peers = ['n1', 'n2', 'n4', 'n5', 'c1', 'c2', 'c3', 'c4'].map((name) => `n3 to ${name}`);
   assert.deepEqual(await itemNames(page), ['Back', ...peers, 'All links of n3']);

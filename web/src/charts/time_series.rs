@@ -190,13 +190,18 @@ impl<'a> TimeSeries<'a> {
             if counts_failures && value <= 0.0 {
                 return None;
             }
+            // A run's letter goes first, because after a number it would read as a unit.
+            let (prefix, suffix) = match self.lines.len() {
+                // The chart's title already names a single line.
+                1 => (String::new(), ""),
+                _ if line.label.len() == 1 => (format!("{}:\u{a0}", line.label), ""),
+                _ => (String::new(), line.label),
+            };
             let number = el("tspan")
                 .attr("fill", if counts_failures { "var(--bad)" } else { "var(--ink)" })
                 .attr("font-weight", "600")
-                .child(format!("\u{a0}\u{a0}{}", format::number(value)));
-            // The chart's title already names a single line.
-            let label = if self.lines.len() == 1 { "" } else { line.label };
-            Some(fragment().child(number).child(muted_suffix(label)))
+                .child(format!("\u{a0}\u{a0}{prefix}{}", format::number(value)));
+            Some(fragment().child(number).child(muted_suffix(suffix)))
         };
         let is_below_title = self.label_placement == LabelPlacement::BelowTitle;
         let values = (is_below_title || self.label_placement == LabelPlacement::Header)

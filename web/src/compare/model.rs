@@ -82,17 +82,19 @@ impl Run {
         let Some(session) = self.session.as_mut() else { return Effects::default() };
         let catalog = *self.catalog;
         let scenario = session.experiment().document();
+        let mut fallbacks = Vec::new().into_iter();
         let spec = match msg {
             CompareMsg::Toggle if session.second_run().is_some() => {
                 session.stop_comparison();
                 return Effects::run_changed();
             }
             CompareMsg::Toggle => {
+                fallbacks = difference::suggested_comparisons(catalog, scenario).into_iter();
                 let with_previous_value = session.previous_setting.as_ref();
                 with_previous_value
                     .map(|(difference, value)| difference::with_value(scenario, difference, value))
                     .or_else(|| session.compare_spec().cloned())
-                    .or_else(|| difference::default_comparison(catalog, scenario, &Difference::Algorithm))
+                    .or_else(|| fallbacks.next())
             }
             CompareMsg::SetDifference(id) => {
                 let spec = Difference::from_id(id)
@@ -117,7 +119,10 @@ impl Run {
         };
         let Some(spec) = spec else { return Effects::run_changed() };
         session.previous_setting = None;
-        match session.start_comparison(spec) {
+        let result = session.start_comparison(spec).or_else(|problems| {
+            fallbacks.find_map(|spec| session.start_comparison(spec).ok()).ok_or(problems)
+        });
+        match result {
             Ok(()) => Effects { comparison_started: true, ..Effects::run_changed() },
             Err(problems) => {
                 // A rejected edit leaves the previous run B in place. `comparison_started` resets its pane,

@@ -298,7 +298,7 @@ pub fn second_run_pane(
         .child(node_buttons(run, ui, stage_state, (&comparison.frame, &comparison.renderer), dispatch))
         .child(board_text(snapshot))
         .child(is_catching_up.then(catching_up_notice));
-    let has_footnotes = !ui.narrates(run);
+    let has_footnotes = !ui.narrates(run) && !run.screen_layout.replaces_map;
     let pane = el("div")
         .class("half")
         .child(second_run_header(run, comparison, dispatch))

@@ -109,8 +109,12 @@ fn systems_for_comparison(cx: &Context, msg: &CompareMsg) -> Vec<&'static str> {
         CompareMsg::Toggle
         | CompareMsg::GoToDivergence
         | CompareMsg::GoToFinding { .. }
-        | CompareMsg::ClickStage { .. } => current_algorithm.or_else(default_algorithm),
-        CompareMsg::SetDifference(_) => default_algorithm(),
+        | CompareMsg::ClickStage { .. } => current_algorithm.or_else(|| {
+            difference::suggested_comparisons(*cx.run.catalog, &cx.run.scenario)
+                .into_iter()
+                .find_map(|it| it.algorithm)
+        }),
+        CompareMsg::SetDifference(id) => default_algorithm().filter(|_| *id == Difference::Algorithm.id()),
     };
     algorithm.map_or_else(Vec::new, |algorithm| systems::for_algorithm(&system.pattern, &algorithm))
 }

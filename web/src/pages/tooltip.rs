@@ -21,7 +21,7 @@ pub fn Tooltip(props: &Props) -> Html {
     let id = props.word.get_attribute("data-term").unwrap_or_default();
     let Some(term) = terms.iter().find(|term| term.id == id) else { return html! {} };
     html! {
-        <div class="explained">
+        <div class="explained" role="complementary" aria-label={term.term.to_string()}>
             <b>{&term.term}</b>
             <p id="explained">{&term.text}</p>
             <a href={format!("#glossary/{id}")} tabindex="-1">{translate("glossary-open", &[])}</a>

@@ -6,8 +6,12 @@ use netsplit_lab::scenario::catalogue::{AlgorithmDecl, Catalogue, ParamDecl, Par
 use netsplit_lab::scenario::{Compare, Scenario};
 use serde_json::Value;
 
+use super::key::key_settings;
 use super::params::{self, Section};
 use super::slider;
+
+/// Up to this, a number is likely to count replicas, so that a much larger one would make no sense.
+const MAX_SMALL_COUNT: i64 = 5;
 
 /// The setting that differs between the two compared runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -91,6 +95,25 @@ pub fn is_alternative(scenario: &Scenario, algorithm: &AlgorithmDecl) -> bool {
         || params::is_comparable(scenario, &scenario.system.pattern, &algorithm.id)
 }
 
+/// Lists the comparisons that Compare tries, best first. The scenario's faults and operations can rule some out.
+///
+/// The system's own preference comes first, then its key settings with few values, and then the other key settings.
+pub fn suggested_comparisons(catalog: &Catalogue, scenario: &Scenario) -> Vec<Compare> {
+    let has_preference = capabilities_of(scenario).first_difference != FirstDifference::Algorithm(None);
+    let kind_of = |setting: &Difference| match setting {
+        Difference::Param(id) => params::system_param(catalog, scenario, id).map(|decl| decl.kind),
+        _ => None,
+    };
+    let mut settings = key_settings(catalog, scenario);
+    settings.retain(|it| !matches!(kind_of(it), Some(ParamKind::Distribution { .. })));
+    let (choices, numbers): (Vec<_>, Vec<_>) = settings
+        .into_iter()
+        .partition(|it| matches!(kind_of(it), Some(ParamKind::Bool | ParamKind::Choice { .. })));
+    let differences =
+        has_preference.then_some(Difference::Algorithm).into_iter().chain(choices).chain(numbers);
+    differences.filter_map(|difference| default_comparison(catalog, scenario, &difference)).collect()
+}
+
 /// Builds a comparison for `difference`, picking a value for run B that differs from run A's.
 pub fn default_comparison(
     catalog: &Catalogue,
@@ -141,8 +164,8 @@ pub fn default_comparison(
     }
 }
 
-/// Picks a value that contrasts with `current`: the opposite boolean, the next option, or a number from the
-/// other half of the slider.
+/// Picks a value that contrasts with `current`: the opposite boolean, the next option, the next small count, or
+/// a number from the other half of the slider.
 fn other_value(decl: &ParamDecl, current: &Value) -> Value {
     match &decl.kind {
         ParamKind::Bool => Value::from(!current.as_bool().unwrap_or_default()),
@@ -150,6 +173,10 @@ fn other_value(decl: &ParamDecl, current: &Value) -> Value {
             let index = options.iter().position(|(id, _)| current.as_str() == Some(id)).unwrap_or(0);
             let (next_id, _label) = &options[(index + 1) % options.len()];
             Value::from(next_id.as_str())
+        }
+        ParamKind::Int { min, max, .. } if current.as_i64().is_some_and(|count| count <= MAX_SMALL_COUNT) => {
+            let count = current.as_i64().unwrap_or_default();
+            Value::from(if count < *max { count + 1 } else { (count - 1).max(*min) })
         }
         _ => {
             let number = params::to_number(decl, current).unwrap_or_default();
@@ -200,6 +227,21 @@ mod tests {
     use netsplit_lab::default_scenario;
 
     use super::*;
+    use crate::navigation::request::{OpenRequest, from_gallery};
+
+    #[test]
+    fn every_scenario_of_the_gallery_has_a_valid_comparison() {
+        for entry in netsplit_lab::gallery() {
+            let OpenRequest::Scenario(scenario) = from_gallery(entry.id) else { panic!("{}", entry.id) };
+            let is_valid = |compare| {
+                let both = Scenario { compare: Some(compare), ..(*scenario).clone() };
+                let other =
+                    netsplit_lab::run::branches::compared_scenario(&both).expect("it compares something");
+                other.system != scenario.system && netsplit_lab::Experiment::open_lightweight(&other).is_ok()
+            };
+            assert!(suggested_comparisons(catalog(), &scenario).into_iter().any(is_valid), "{}", entry.id);
+        }
+    }
 
     #[test]
     fn default_comparison_differs_in_the_chosen_setting() {

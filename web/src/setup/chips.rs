@@ -1,5 +1,6 @@
 //! The chips above the map, which show a system's key settings, and the menu of each.
 
+use netsplit_lab::i18n::labels::param_zero;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::scenario::catalogue::{ParamDecl, ParamKind};
 use netsplit_lab::scenario::from_value;
@@ -67,15 +68,20 @@ pub fn setting_chips(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
             Some(name) => el("code").child(name),
             None => el("span").child(&setting.decl.label),
         };
-        // A long name is shortened if the row is full.
+        // A long name wraps if the row is full.
         let is_brief = real_name.unwrap_or(&setting.decl.label).len() <= 14;
+        let is_zero = params::to_number(&setting.decl, &setting.value) == Some(0.0);
+        let zero_label =
+            run.session.as_ref().filter(|_| is_zero).and_then(|session| {
+                param_zero(session.experiment().instance().algorithm(), &setting.decl.id)
+            });
         let chip = menu_button(Menu::Setting(id), ui, dispatch)
             .class(if is_brief { "setting-chip brief" } else { "setting-chip" })
             .attr("data-setting", &setting.decl.id)
             .attr("title", &setting.decl.help)
             .child(name)
             .child(" ")
-            .child(el("b").child(setting.describe(&setting.value)))
+            .child(el("b").child(zero_label.unwrap_or_else(|| setting.describe(&setting.value))))
             .child(icon("i-down", "i14"));
         Some(chip)
     };

@@ -12,7 +12,7 @@ use super::model::{Dialog, Menu, ShellMsg, Ui};
 use crate::compare::model::CompareMsg;
 use crate::lesson::position::{position_label, progress_bar};
 use crate::msg::Msg;
-use crate::playback::view::history_step;
+use crate::playback::view::{history_button, history_step};
 use crate::run::model::Run;
 use crate::run::title::{RunTitle, run_title};
 use crate::run::undo::HistoryStep;
@@ -75,6 +75,9 @@ pub fn run_bar(run: &Run, ui: &Ui, screen_actions: Option<El>, dispatch: &Callba
             .child(icon(icon_id, ""))
             .child(raw_message(label_id))
     };
+    // A story has no status line or expanded timeline from which to take a fault back.
+    let undo = (ui.mode == Mode::Story && is_modified && run.history.can_step(HistoryStep::Undo))
+        .then(|| history_button(run, dispatch, HistoryStep::Undo, "btn").child(raw_message("button-undo")));
     let share = el("button").class("btn line").emit_on_click(dispatch, ShellMsg::OpenShareDialog);
     el("section")
         .class("run-bar")
@@ -84,7 +87,9 @@ pub fn run_bar(run: &Run, ui: &Ui, screen_actions: Option<El>, dispatch: &Callba
         .child(el("span").class("grow"))
         .child(screen_actions)
         .child(return_button(run, "btn line find-back", dispatch))
-        .child(el("div").class("run-actions").children(run_actions(run, ui).into_iter().map(button)))
+        .child(
+            el("div").class("run-actions").child(undo).children(run_actions(run, ui).into_iter().map(button)),
+        )
         .child(
             (!run.is_recording()).then(|| share.child(icon("i-share", "")).child(raw_message("top-share"))),
         )

@@ -36,10 +36,13 @@ pub fn update_shell(cx: &mut Context, msg: ShellMsg) {
         ShellMsg::OpenMenu(open) => cx.open_menu(open),
         ShellMsg::SwitchMenu(menu) => {
             if let Some(open) = cx.ui.menu.take() {
-                cx.open_menu(match open.parent {
-                    Some((parent, anchor)) if parent == menu => OpenMenu::new(menu, anchor),
-                    _ => OpenMenu { menu, ..open },
-                });
+                match open.parent {
+                    Some((parent, anchor)) if parent == menu => {
+                        cx.open_menu(OpenMenu::new(menu, anchor));
+                        cx.focus.pending_selector = Some(".menu .mi[aria-expanded]");
+                    }
+                    _ => cx.open_menu(OpenMenu { menu, ..open }),
+                }
             }
             if cx.ui.menu.as_ref().is_some_and(|open| open.menu == Menu::Rename) {
                 cx.focus.pending_selector = Some(".menu input");

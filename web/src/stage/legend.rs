@@ -72,7 +72,7 @@ fn message_kind_item(kinds: &[LegendEntry], index: usize, run: &Run, stage: &Sta
         .key(format!("{} {}", kind.role, kind.shape))
         .attr("title", &labels)
         .child(message_glyph(kind))
-        .child(link_first_term(if is_verbatim { &labels } else { &kind.label }));
+        .child(el("span").child(link_first_term(if is_verbatim { &labels } else { &kind.label })));
     Some(item)
 }
 

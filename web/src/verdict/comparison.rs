@@ -13,7 +13,12 @@ pub const RUN_LETTERS: [&str; 2] = ["A", "B"];
 /// Violations come first, then failing `requests`, and then the guarantees that only one run makes.
 pub fn comparison_status(runs: &[Guarantees; 2], requests: [Status; 2]) -> Status {
     let mut findings = violation_findings(runs);
-    findings.extend(request_findings(requests));
+    let mut requests = request_findings(requests);
+    if let ([_], [first, _]) = (&findings[..], &mut requests[..]) {
+        // Only one more sentence fits, and it must not single out run A.
+        first.text = translate("versus-requests", &[]);
+    }
+    findings.extend(requests);
     let mut findings = findings.into_iter();
     let mut status = findings.next().unwrap_or_else(|| {
         let is_decided = runs.iter().all(|run| run.status(false).tone == Tone::Ok);
@@ -29,7 +34,10 @@ pub fn comparison_status(runs: &[Guarantees; 2], requests: [Status; 2]) -> Statu
             let guarantee = runs[index].beyond(&runs[1 - index]).next()?;
             Some(about_run("versus-guarantee", index, &guarantee.statement))
         };
-        status.detail = (0..2).find_map(extra_guarantee).unwrap_or_default();
+        status.detail = match [0, 1].map(extra_guarantee) {
+            [Some(_), Some(_)] => translate("versus-trade-off", &[]),
+            [a, b] => a.or(b).unwrap_or_default(),
+        };
     }
     status
 }

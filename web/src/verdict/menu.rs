@@ -38,14 +38,17 @@ pub fn guarantees_menu(
         let heading = second_run.map(|_| translate("summary-run", &[("run", RUN_LETTERS[index].to_owned())]));
         let own = &run.guarantees[index];
         let lacking = run.guarantees[1 - index].beyond(own);
-        let lacking =
-            lacking.filter(|it| second_run.is_some() && own.violation_of(&it.id).is_none()).map(|it| {
+        let mut lacking = lacking
+            .filter(|it| second_run.is_some() && own.violation_of(&it.id).is_none())
+            .map(|it| {
                 let grade = el("em").child(raw_message("summary-unpromised"));
                 item("i-never", &it.statement).attr("aria-disabled", true).child(grade)
-            });
+            })
+            .peekable();
         fragment()
-            .child(heading.map(group_heading))
+            .child(heading.map(|text| group_heading(el("b").child(text))))
             .child(items.unwrap_or_else(|| guarantee_items(&own.list, ui, dispatch)))
+            .child(lacking.peek().map(|_| group_heading(raw_message("versus-lacking"))))
             .children(lacking)
             .child(separator())
             .child(has_clients.then(|| availability_item(counts)))

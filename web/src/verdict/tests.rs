@@ -128,7 +128,7 @@ fn compared_line(param: &str, value: serde_json::Value, time: u64) -> (String, S
 fn a_comparison_says_whether_the_change_mattered() {
     let (text, detail) = compared_line("acks", "1".into(), 4 * SECOND);
     assert_eq!(text, "No violations in either run so far");
-    assert_eq!(detail, "Only run A guarantees this: An acknowledged record is never lost.");
+    assert_eq!(detail, "Only run A guarantees, under its assumptions: An acknowledged record is never lost.");
     let (text, detail) = compared_line("acks", "1".into(), 48 * SECOND);
     assert_eq!(text, "Both runs: Acknowledged writes were lost");
     assert_eq!(detail, "The difference between A and B did not prevent this.");

@@ -70,6 +70,12 @@ pub fn system_summary(algorithm: &Algorithm) -> String {
     translate(&format!("{}.summary", slug(algorithm.id)), &[])
 }
 
+/// Returns the word for a parameter's value 0, if that has a special meaning, such as "off".
+#[must_use]
+pub fn param_zero(algorithm: &Algorithm, id: &str) -> Option<String> {
+    find(algorithm, &format!("param-{}.zero", slug(id)))
+}
+
 /// Returns a parameter's name.
 #[must_use]
 pub fn param(algorithm: &Algorithm, param: &Param) -> String {

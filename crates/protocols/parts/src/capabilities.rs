@@ -299,8 +299,8 @@ impl FeaturedAction {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum FirstDifference {
-    /// Another algorithm of the same pattern: the one with this id, or else the next one. With any other variant,
-    /// the system cannot be compared with another algorithm.
+    /// Another algorithm of the same pattern: the one with this id. Without an id, a key setting differs at first. With
+    /// any other variant, the system cannot be compared with another algorithm.
     Algorithm(Option<&'static str>),
     /// The number of nodes.
     Nodes,

@@ -8,6 +8,7 @@ ceph-param-size = Replikate
     .help = Die Anzahl der OSDs, die jedes Objekt speichern (size).
 ceph-param-min-size = Mindestzahl an Replikaten
     .help = Laufen weniger Replikate, blockiert die Placement Group Lese- und Schreibzugriffe. 0 bedeutet die Hälfte der Replikate, aufgerundet. Die Obergrenze ist die Zahl der Replikate (min_size).
+    .zero = automatisch
 ceph-param-apart = Failure Domain
     .help = Die CRUSH-Regel verteilt die Replikate eines Objekts auf verschiedene Hosts, Racks oder Platten (osd_crush_chooseleaf_type).
     .host = Host

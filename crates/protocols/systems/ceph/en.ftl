@@ -8,6 +8,7 @@ ceph-param-size = Replicas
     .help = The number of OSDs that store each object (size).
 ceph-param-min-size = Minimum replicas
     .help = A placement group blocks reads and writes if fewer than this many of its replicas are up. A value of 0 means half of the replicas, rounded up. The value is capped at the number of replicas (min_size).
+    .zero = automatic
 ceph-param-apart = Failure domain
     .help = The CRUSH rule places each replica of an object in a different host, rack or disk (osd_crush_chooseleaf_type).
     .host = Host

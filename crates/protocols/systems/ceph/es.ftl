@@ -8,6 +8,7 @@ ceph-param-size = Réplicas
     .help = El número de OSD que almacenan cada objeto (size).
 ceph-param-min-size = Mínimo de réplicas
     .help = Con menos réplicas activas, el placement group bloquea lecturas y escrituras. 0 significa la mitad de las réplicas, redondeada hacia arriba. El límite es el número de réplicas (min_size).
+    .zero = automático
 ceph-param-apart = Dominio de fallo
     .help = La regla de CRUSH coloca cada réplica de un objeto en un host, rack o disco distinto (osd_crush_chooseleaf_type).
     .host = Host

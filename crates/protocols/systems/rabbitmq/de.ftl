@@ -27,6 +27,7 @@ rabbitmq-param-consumers = Consumer
     .help = Die Zahl der Consumer, die sich die Nachrichten der Queue teilen. Jeder verbindet sich mit einem Broker.
 rabbitmq-param-prefetch = Prefetch Count
     .help = Die Höchstzahl unbestätigter Nachrichten pro Consumer (prefetch_count). 0 bedeutet bei einer Classic Queue keine Grenze und bei einer Quorum Queue 2.000.
+    .zero = nicht gesetzt
 rabbitmq-param-processing = Verarbeitungszeit pro Nachricht
     .help = Wie lange ein Consumer braucht, um eine Nachricht zu verarbeiten.
 rabbitmq-param-join = Verzögerter Start

@@ -27,6 +27,7 @@ rabbitmq-param-consumers = Consumers
     .help = The number of consumers that compete for the queue's messages. Each connects to one broker.
 rabbitmq-param-prefetch = Prefetch count
     .help = The maximum number of unacknowledged messages per consumer (prefetch_count). 0 means no limit for a classic queue, and 2,000 for a quorum queue.
+    .zero = not set
 rabbitmq-param-processing = Processing time per message
     .help = How long a consumer takes to process one message.
 rabbitmq-param-join = Subscription delay

@@ -27,6 +27,7 @@ rabbitmq-param-consumers = Consumidores
     .help = Número de consumidores que compiten por los mensajes de la cola. Cada uno se conecta a un broker.
 rabbitmq-param-prefetch = Prefetch
     .help = Número máximo de mensajes sin confirmar por consumidor (prefetch_count). 0 significa sin límite en una classic queue, y 2.000 en una quorum queue.
+    .zero = sin definir
 rabbitmq-param-processing = Tiempo de proceso por mensaje
     .help = Lo que tarda un consumidor en procesar un mensaje.
 rabbitmq-param-join = Retraso de suscripción

@@ -24,6 +24,7 @@ search-param-quantile = Hedging-Quantil
     .help = Die Root sendet eine Kopie, wenn eine Anfrage länger als dieses Quantil der Leaf-Latenz dauert. Bei 0,95 geht jede zwanzigste doppelt hinaus.
 search-param-timeout = Such-Timeout
     .help = Nach dieser Zeit liefert die Root die vorhandenen Ergebnisse. Bei 0 wartet sie auf alle Shards.
+    .zero = aus
 search-param-enough = Mindestanteil erfolgreicher Shards
     .help = Eine Suche schlägt fehl, wenn nicht mindestens dieser Anteil der Shards antwortet. 100 verbietet Teilergebnisse.
     .unit = %

@@ -24,6 +24,7 @@ search-param-quantile = Hedging quantile
     .help = The root hedges a query that takes longer than this quantile of leaf latency. At 0.95, one query in twenty is sent twice.
 search-param-timeout = Search timeout
     .help = After this time, the root returns the results that it has. With 0, it waits for all shards.
+    .zero = off
 search-param-enough = Minimum successful shards
     .help = A search fails unless at least this share of the shards responds. At 100%, partial results are not allowed.
     .unit = %

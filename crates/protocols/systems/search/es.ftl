@@ -24,6 +24,7 @@ search-param-quantile = Cuantil de hedging
     .help = La raíz duplica una consulta que tarda más que este cuantil de la latencia de las hojas. Con 0,95, una de cada veinte se envía dos veces.
 search-param-timeout = Timeout de búsqueda
     .help = Tras este tiempo, la raíz devuelve los resultados que tenga. Con 0, espera a todos los shards.
+    .zero = desactivado
 search-param-enough = Mínimo de shards con respuesta
     .help = Una búsqueda falla si no responde al menos esta parte de los shards. 100 prohíbe los resultados parciales.
     .unit = %

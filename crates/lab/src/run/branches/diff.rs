@@ -40,8 +40,12 @@ impl Entry for Fault {
     }
     fn label(&self) -> String {
         let mut label = fault_label(self);
-        // Lowercase the first letter, because the label appears inside a phrase.
-        label.get_mut(..1).into_iter().for_each(str::make_ascii_lowercase);
+        // Lowercase the first letter, because the label appears inside a phrase. German capitalizes its nouns.
+        label
+            .get_mut(..1)
+            .filter(|_| crate::i18n::text::language() != "de")
+            .into_iter()
+            .for_each(str::make_ascii_lowercase);
         label
     }
 }
