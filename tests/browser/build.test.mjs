@@ -265,7 +265,7 @@ test('a blueprint opens in Build, ready to edit', async () => {
   const { page, errors } = await site.open('#build&lang=en', { story: true });
   await page.locator('.build-start [data-scenario=web-shop]').click();
   await page.getByRole('heading', { name: /^A web shop/ }).waitFor();
-  await button(page, 'Add Cache').waitFor();
+  await page.locator('.build-palette').waitFor();
   assert.equal(await page.locator('.site [aria-current]').innerText(), 'Build');
   errors.none();
 });

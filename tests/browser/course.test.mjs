@@ -316,7 +316,7 @@ test('what the second run violates is marked on the time line, stops the playbac
   }, begun, { timeout: 60_000 });
   const at = await time(page);
   assert.match(await page.locator('.sr[role=alert]').innerText(), /^In run B: .+ Playback is paused\.$/);
-  assert.match(await page.locator('.status-runs').innerText(), /^Only run B: Invariant violated at /);
+  assert.match(await page.locator('.status-runs').innerText(), /^Run B: Invariant violated at /);
   await page.locator('.vbtn').first().waitFor({ state: 'attached' });
   // Told apart by the lane's name, the mark's shape, and its name.
   assert.equal(await page.locator('.vmark:not(.b)').count(), 0);
