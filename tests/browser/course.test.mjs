@@ -213,7 +213,7 @@ test('two runs that differ in a parameter, and in a branch, by keyboard', async 
   await page.keyboard.press('Enter');
   await page.waitForFunction(() => document.querySelector('[aria-label="Heartbeat interval for run B"]').value === '20');
   const title = (want) => page.waitForFunction((want) => document.querySelector('.title .sub').textContent === want, want);
-  await title('Raft: Heartbeat interval 50\u00a0ms vs. 20\u00a0ms');
+  await title('Raft: Heartbeat interval = 50\u00a0ms vs. 20\u00a0ms');
   await page.keyboard.press('Escape');
   await page.evaluate(() => document.activeElement.blur());
   await page.keyboard.press('Shift+ArrowRight');

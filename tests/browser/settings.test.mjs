@@ -164,3 +164,13 @@ test('"Reset settings and faults" restores the defaults, and can be undone', asy
   assert.equal(await faults.count(), 1);
   errors.none();
 });
+
+test('Compare starts with a key setting, and says if no other algorithm fits the run', async () => {
+  const { page, errors } = await site.open('?scenario=docker-introduction&autoplay=0');
+  await page.getByRole('button', { name: 'Compare', exact: true }).click();
+  const differs = page.getByRole('combobox', { name: 'Setting to compare' });
+  await differs.selectOption('algorithm');
+  await page.locator('.toast', { hasText: 'No other algorithm' }).waitFor();
+  assert.equal(await differs.locator(':checked').innerText(), 'Restart policy');
+  errors.none();
+});

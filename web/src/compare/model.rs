@@ -16,7 +16,7 @@ use crate::run::session::Session;
 use crate::run::session::panels::ViolationKind;
 use crate::run::session::second_run::ComparisonResults;
 use crate::settings::difference::{self, Difference};
-use crate::shell::model::Selection;
+use crate::shell::model::{Selection, Toast};
 use crate::stage::render::Renderer;
 use crate::stage::theme::Theme;
 
@@ -99,6 +99,9 @@ impl Run {
             CompareMsg::SetDifference(id) => {
                 let spec = Difference::from_id(id)
                     .and_then(|difference| difference::default_comparison(catalog, scenario, &difference));
+                if *id == Difference::Algorithm.id() {
+                    fallbacks = difference::algorithm_comparisons(catalog, scenario).into_iter();
+                }
                 session.chosen_difference = Difference::from_id(id);
                 spec
             }
@@ -119,16 +122,22 @@ impl Run {
         };
         let Some(spec) = spec else { return Effects::run_changed() };
         session.previous_setting = None;
+        let has_other_algorithm = spec.algorithm.is_some();
         let result = session.start_comparison(spec).or_else(|problems| {
             fallbacks.find_map(|spec| session.start_comparison(spec).ok()).ok_or(problems)
         });
         match result {
             Ok(()) => Effects { comparison_started: true, ..Effects::run_changed() },
             Err(problems) => {
-                // A rejected edit leaves the previous run B in place. `comparison_started` resets its pane,
-                // so that the controls drop the rejected choice.
+                // A rejected edit leaves the previous run B in place.
+                session.rejected_comparisons += 1;
                 let is_edit = matches!(msg, CompareMsg::SetDifference(_) | CompareMsg::SetValue(_));
-                let toast = Some(error_toast(&problems));
+                let notice = |id| Toast::notice(translate(id, &[]), NOTICE_DURATION_MS);
+                let toast = Some(match msg {
+                    CompareMsg::SetDifference(_) if has_other_algorithm => notice("compare-no-algorithm"),
+                    CompareMsg::SetValue(_) if has_other_algorithm => notice("compare-unfit-algorithm"),
+                    _ => error_toast(&problems),
+                });
                 Effects { comparison_started: is_edit, toast, ..Effects::run_changed() }
             }
         }

@@ -160,8 +160,12 @@ fn second_run_header(run: &Run, comparison: &Comparison, dispatch: &Callback<Msg
         Difference::Branch(_) => None,
     };
     let letter = el("b").child(run_marker_icon(1)).child("B");
-    let header =
-        el("div").key(difference.id()).class("sh").child(letter).child(dropdown("pick", select)).child(value);
+    let header = el("div")
+        .key(format!("{} {}", difference.id(), session.rejected_comparisons))
+        .class("sh")
+        .child(letter)
+        .child(dropdown("pick", select))
+        .child(value);
     Some(header.child(longest_queue_note(&comparison.frame)))
 }
 

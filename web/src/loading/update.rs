@@ -100,9 +100,6 @@ fn systems_for_comparison(cx: &Context, msg: &CompareMsg) -> Vec<&'static str> {
     let system = &cx.run.scenario.system;
     let spec = cx.run.session.as_ref().and_then(Session::compare_spec);
     let current_algorithm = spec.and_then(|spec| spec.algorithm.clone());
-    let default_algorithm = || {
-        difference::default_comparison(*cx.run.catalog, &cx.run.scenario, &Difference::Algorithm)?.algorithm
-    };
     let algorithm = match msg {
         // The value may be an algorithm's id. Any other value matches no system.
         CompareMsg::SetValue(value) => value.as_str().map(str::to_owned),
@@ -114,7 +111,15 @@ fn systems_for_comparison(cx: &Context, msg: &CompareMsg) -> Vec<&'static str> {
                 .into_iter()
                 .find_map(|it| it.algorithm)
         }),
-        CompareMsg::SetDifference(id) => default_algorithm().filter(|_| *id == Difference::Algorithm.id()),
+        // Any of them may be the first that can run the scenario.
+        CompareMsg::SetDifference(id) if *id == Difference::Algorithm.id() => {
+            let others = difference::algorithm_comparisons(*cx.run.catalog, &cx.run.scenario).into_iter();
+            return others
+                .filter_map(|it| it.algorithm)
+                .flat_map(|id| systems::for_algorithm(&system.pattern, &id))
+                .collect();
+        }
+        CompareMsg::SetDifference(_) => None,
     };
     algorithm.map_or_else(Vec::new, |algorithm| systems::for_algorithm(&system.pattern, &algorithm))
 }

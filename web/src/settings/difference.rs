@@ -95,6 +95,14 @@ pub fn is_alternative(scenario: &Scenario, algorithm: &AlgorithmDecl) -> bool {
         || params::is_comparable(scenario, &scenario.system.pattern, &algorithm.id)
 }
 
+/// Lists a comparison with each of the other algorithms that are offered.
+pub fn algorithm_comparisons(catalog: &Catalogue, scenario: &Scenario) -> Vec<Compare> {
+    let Some(pattern) = catalog.pattern(&scenario.system.pattern) else { return Vec::new() };
+    let current_id = pattern.offered_id(&scenario.system.algorithm);
+    let others = pattern.offered().filter(|other| other.id != current_id && is_alternative(scenario, other));
+    others.map(|other| Compare { algorithm: Some(other.id.clone()), ..Compare::default() }).collect()
+}
+
 /// Lists the comparisons that Compare tries, best first. The scenario's faults and operations can rule some out.
 ///
 /// The system's own preference comes first, then its key settings with few values, and then the other key settings.

@@ -67,6 +67,8 @@ pub struct Session {
     comparing: bool,
     /// The kind of difference that the user chose for the comparison.
     pub chosen_difference: Option<Difference>,
+    /// The number of comparisons that could not start. Run B's controls are rebuilt after each, to drop that choice.
+    pub rejected_comparisons: u32,
     /// The setting that the user has just changed, with the value that it had. A new comparison starts from it.
     pub previous_setting: Option<(Difference, serde_json::Value)>,
     /// The latest time that the user has seen on the current branch.
@@ -160,6 +162,7 @@ impl Session {
             second_run: None,
             comparing: scenario.view.compare && scenario.compare.is_some(),
             chosen_difference: None,
+            rejected_comparisons: 0,
             previous_setting: None,
             edited_panel: None,
             viewed_until: experiment.frontier(),

@@ -163,7 +163,7 @@ impl Session {
                     Some((decl.label, value))
                 };
                 let ((label, first), (_, second)) = (describe(a)?, describe(b)?);
-                (format!("{label} {first}"), second)
+                (format!("{label} = {first}"), second)
             }
         })
     }

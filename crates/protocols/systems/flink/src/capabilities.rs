@@ -6,7 +6,7 @@ use netsplit_parts::capabilities::{Capabilities, FeaturedAction, FirstDifference
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
-    .with_key_settings("aggregation sink checkpoint_interval unaligned")
+    .with_key_settings("sink checkpoint_interval unaligned")
     .without_clients()
     .featuring(&[FeaturedAction::new("submit_job").offered_by(&["jobmanager"]).only_as_remedy()])
     .comparing(FirstDifference::Param("sink"))
