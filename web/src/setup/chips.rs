@@ -65,7 +65,9 @@ pub fn setting_chips(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
         // A single letter, such as a paper's symbol, says nothing without its label.
         let real_name = setting.real_name.as_ref().filter(|name| name.len() > 1);
         let name = match real_name {
-            Some(name) => el("code").child(name),
+            Some(name) => el("code").children(
+                name.split_inclusive('.').map(|part| fragment().child(part.to_owned()).child(el("wbr"))),
+            ),
             None => el("span").child(&setting.decl.label),
         };
         // A long name wraps if the row is full.

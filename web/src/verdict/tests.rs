@@ -128,12 +128,15 @@ fn compared_line(param: &str, value: serde_json::Value, time: u64) -> (String, S
 fn a_comparison_says_whether_the_change_mattered() {
     let (text, detail) = compared_line("acks", "1".into(), 4 * SECOND);
     assert_eq!(text, "No violations in either run so far");
-    assert_eq!(detail, "Only run A guarantees, under its assumptions: An acknowledged record is never lost.");
+    assert_eq!(
+        detail,
+        "Guaranteed only in run A, if its assumptions hold: An acknowledged record is never lost."
+    );
     let (text, detail) = compared_line("acks", "1".into(), 48 * SECOND);
     assert_eq!(text, "Both runs: Acknowledged writes were lost");
     assert_eq!(detail, "The difference between A and B did not prevent this.");
     let (text, _) = compared_line("min_insync", 2.into(), 48 * SECOND);
-    assert_eq!(text, "Only run A: Acknowledged writes were lost");
+    assert_eq!(text, "Only in run A: Acknowledged writes were lost");
 }
 
 #[test]
@@ -146,7 +149,7 @@ fn a_comparison_names_the_run_whose_requests_fail() {
         });
         comparison_status(&Default::default(), counts.map(|it| availability(&it))).text
     };
-    assert!(text([0, 1]).starts_with("Only run B: 50%"));
+    assert!(text([0, 1]).starts_with("Only in run B: 50%"));
     assert!(text([1, 1]).starts_with("Both runs: 50%"));
     assert!(text([3, 1]).starts_with("Run A: 75%"));
 }
