@@ -133,13 +133,12 @@ impl Guarantees {
         self.list.iter().find(|it| it.id == id && it.is_violated())
     }
 
-    /// The guarantees that this run makes and `other` does not.
+    /// The guarantees that this run makes and `other` explicitly does not. Another system may have one under another id.
     pub(super) fn beyond<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = &'a Guarantee> {
-        let is_shared =
-            |id: &str| other.list.iter().any(|it| it.id == id && it.grade != Grade::NeverPromised);
-        self.list
-            .iter()
-            .filter(move |it| other.check.is_some() && !it.statement.is_empty() && !is_shared(&it.id))
+        let is_waived = |id: &str| {
+            other.check.iter().flat_map(|check| &check.results).any(|it| it.id == id && !it.promised)
+        };
+        self.list.iter().filter(move |it| !it.statement.is_empty() && is_waived(&it.id))
     }
 
     /// Sums up the guarantees, which the user's own code has as `requirements`.
