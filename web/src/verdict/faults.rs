@@ -45,7 +45,9 @@ pub fn fault_sentences(frame: &Frame, faults: &[FaultBlock], bands: &[Band]) -> 
         let sentence = lookup(&format!("summary-fault-{}", fault.kind.replace('_', "-")));
         let sentence = match (sentence, target) {
             (Some(what), None | Some("")) => what,
-            (Some(what), Some(target)) => format!("{what} ({target})"),
+            (Some(what), Some(target)) => {
+                format!("{what} ({})", target.replace("<>", " – ").replace('>', " → "))
+            }
             (None, _) => translate("summary-fault", &[("what", fault.label.clone())]),
         };
         if !sentences.contains(&sentence) {

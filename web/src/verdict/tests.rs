@@ -104,7 +104,7 @@ fn faults_are_described_in_words() {
     assert_eq!(describe(&["up"; 3], &[&[2, 3], &[1]], &[], &[]), "n1 is cut off from n2 and n3");
     assert_eq!(describe(&["up"; 3], &[&[1], &[2], &[3]], &[], &[]), "The network is partitioned");
     let mut cut = FaultBlock { kind: "cut".into(), ..FaultBlock::default() };
-    cut.label = format!("{} n1 – n2", cut.name());
+    cut.label = format!("{} n1<>n2", cut.name());
     assert_eq!(describe(&[], &[], &[cut], &[]), "A link is cut (n1 – n2)");
     let hung = Band { lane: "process_faults".into(), label: "web is hung".into(), ..Band::default() };
     assert_eq!(describe(&[], &[], &[], &[hung]), "web is hung");

@@ -178,7 +178,7 @@ pub(crate) fn fault_label(fault: &Fault) -> String {
         Target::None => String::new(),
         Target::Node(node) => node.clone(),
         Target::Nodes(nodes) => nodes.join(" "),
-        Target::Link(link) => format!("{} {} {}", link.from, if link.both { '–' } else { '→' }, link.to),
+        Target::Link(link) => link.to_string(),
         Target::Message(name) => name.to_string(),
         Target::Groups(groups) => groups.iter().map(|group| group.join(" ")).collect::<Vec<_>>().join(" | "),
         Target::Zone(name) | Target::Role(name) => name.clone(),
