@@ -53,8 +53,7 @@ test('tens of thousands of entries: few rows, a scroll to any of them, filters b
   await page.getByRole('button', { name: 'Jump to current time' }).click();
   await page.locator('[aria-posinset="1"]').waitFor();
 
-  const kind = page.getByRole('group', { name: 'Filter' });
-  await kind.getByRole('button', { name: /^Lost/ }).click();
+  await page.getByLabel('Type of event').selectOption('log-lost');
   const lost = await of(page);
   assert.ok(lost > 0 && lost < all);
   assert.match(await rows.first().innerText(), /lost/);

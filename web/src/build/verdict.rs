@@ -34,7 +34,8 @@ pub fn design_menu_items(page: &Page<'_>) -> Option<El> {
     let trace = request_to_trace(page).filter(|_| page.ui.options.editable).map(|(subject, label)| {
         item("i-search", label).emit_on_click(page.dispatch, BuildMsg::Trace(subject))
     });
-    let items = (!guarantees.is_empty()).then(|| guarantee_items(&guarantees, page.ui, page.dispatch));
+    let items =
+        (!guarantees.is_empty()).then(|| guarantee_items(&guarantees, page.run, page.ui, page.dispatch));
     Some(fragment().child(group_heading(raw_message("build-part-guarantees"))).child(items).child(trace))
 }
 

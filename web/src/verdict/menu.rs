@@ -47,7 +47,7 @@ pub fn guarantees_menu(
             .peekable();
         fragment()
             .child(heading.map(|text| group_heading(el("b").child(text))))
-            .child(items.unwrap_or_else(|| guarantee_items(&own.list, ui, dispatch)))
+            .child(items.unwrap_or_else(|| guarantee_items(&own.list, run, ui, dispatch)))
             .child(lacking.peek().map(|_| group_heading(raw_message("versus-lacking"))))
             .children(lacking)
             .child(separator())
@@ -84,18 +84,18 @@ pub fn guarantees_menu(
 }
 
 /// Renders the guarantees with their grades, followed by the violated properties that are not guaranteed.
-pub fn guarantee_items(list: &[Guarantee], ui: &Ui, dispatch: &Callback<Msg>) -> El {
+pub fn guarantee_items(list: &[Guarantee], run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
     let entry = |guarantee: &Guarantee| {
         let Guarantee { statement, violation, finding, remark, grade, .. } = guarantee;
         let why = guarantee.why.clone().filter(|_| ui.options.editable);
         // The finding repeats the violation in more detail, which "Show why" has too. For lost writes, it is their number.
         let is_loss = guarantee.id == DURABLE && !finding.is_empty();
+        // The author of a program needs that detail at once.
+        let is_brief = why.is_some() && !violation.is_empty() && !run.screen_layout.grades_requirements;
         let (title, details) = match (statement.is_empty(), is_loss) {
             (true, true) => (finding, statement),
             (true, false) => (violation, finding),
-            (false, false) if finding.is_empty() || (why.is_some() && !violation.is_empty()) => {
-                (statement, violation)
-            }
+            (false, false) if finding.is_empty() || is_brief => (statement, violation),
             (false, _) => (statement, finding),
         };
         let note = |text: &String| (!text.is_empty()).then(|| el("small").child(text));
