@@ -81,7 +81,7 @@ pub fn build(
         TrunkLink::Css(path) => {
             // The first tag becomes the link to the combined file, whose version is filled in below.
             let is_first = styles.is_empty();
-            styles += &read_web_file(&path)?;
+            styles += &without_comments(&read_web_file(&path)?);
             let tag = format!("<link rel=\"stylesheet\" href=\"{STYLE_SHEET}?v=__STYLES__\" />");
             Ok(if is_first { tag } else { String::new() })
         }
@@ -95,6 +95,21 @@ pub fn build(
     })?;
     fs::write(out_dir.join(STYLE_SHEET), &styles).map_err(|error| format!("{STYLE_SHEET}: {error}"))?;
     Ok(page.replace("__STYLES__", &content_hash(&[styles.as_bytes()])))
+}
+
+/// Removes a style sheet's indentation, and the comments that have lines of their own.
+fn without_comments(css: &str) -> String {
+    let mut result = String::new();
+    let mut rest = css.trim_start();
+    while !rest.is_empty() {
+        let is_comment = rest.starts_with("/*");
+        let (text, after) = rest.split_once(if is_comment { "*/" } else { "\n" }).unwrap_or((rest, ""));
+        if !is_comment {
+            result.extend([text, "\n"]);
+        }
+        rest = after.trim_start();
+    }
+    result
 }
 
 /// Returns the content of `sw.js`. Its version is the hash of `index_html`, which contains the versions of
@@ -134,4 +149,13 @@ fn copy_asset(path: &str, out_dir: &Path) -> Result<String> {
     let name = source.file_name().unwrap_or_default().to_string_lossy().into_owned();
     fs::write(out_dir.join(&name), &bytes).map_err(|error| error.to_string())?;
     Ok(format!("{name}?v={}", content_hash(&[&bytes])))
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn comments_are_removed_but_strings_are_kept() {
+        let css = "/* one\n   two */\na{\n  /* three */ content:\"/* four */\"}";
+        assert_eq!(super::without_comments(css), "a{\ncontent:\"/* four */\"}\n");
+    }
 }

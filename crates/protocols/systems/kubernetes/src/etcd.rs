@@ -4,9 +4,8 @@
 //! also covers the previous value. No value ever repeats, which makes comparing values equivalent to comparing
 //! modification revisions.
 
-use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use netsplit_parts::client::ClientMessage;
 use netsplit_parts::declare::Role;
@@ -16,6 +15,7 @@ use netsplit_parts::raft::{self, Command, Disk, Members, Payload};
 use netsplit_sim::declare::{MessageKind, Settings};
 use netsplit_sim::history::{Function, Operation};
 use netsplit_sim::node::{Message as _, NodeStatus};
+use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, Item, NodeView};
 use netsplit_sim::{NodeId, digest};
@@ -26,25 +26,33 @@ use crate::objects::{Change, Key, Object, Objects};
 use crate::topology::Topology;
 
 /// The object behind each digest. An entry never changes, so snapshots of a run can share the table.
-#[derive(Debug, Default)]
-pub(crate) struct Contents(Mutex<BTreeMap<u64, Object>>);
+///
+/// It is divided into buckets, because inserting into a [`Map`] moves the entries that follow.
+#[derive(Debug)]
+pub(crate) struct Contents(Vec<Mutex<Map<u64, Object>>>);
+
+impl Default for Contents {
+    fn default() -> Self {
+        Self((0..=u8::MAX).map(|_| Mutex::new(Map::new())).collect())
+    }
+}
 
 impl Contents {
+    fn bucket(&self, value: u64) -> MutexGuard<'_, Map<u64, Object>> {
+        self.0[usize::from(value as u8)].lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
     /// Returns the value that replaces `previous` with an object or, for `None`, with a tombstone.
     pub fn encode(&self, previous: u64, object: Option<&Object>) -> u64 {
         let value = digest::hashed(&(previous, object));
         if let Some(object) = object {
-            self.0
-                .lock()
-                .unwrap_or_else(PoisonError::into_inner)
-                .entry(value)
-                .or_insert_with(|| object.clone());
+            self.bucket(value).get_or_insert_with(value, || object.clone());
         }
         value
     }
 
     pub fn decode(&self, key: u64, value: u64, revision: u64) -> Change {
-        let object = self.0.lock().unwrap_or_else(PoisonError::into_inner).get(&value).cloned();
+        let object = self.bucket(value).get(&value).cloned();
         Change { key: Key(key), object: object.map(|object| object.stored_at(revision)) }
     }
 
