@@ -15,6 +15,7 @@ use crate::compare::model::CompareMsg;
 use crate::embed::update::accepts_keys_from;
 use crate::faults::menu::shortcut_choice;
 use crate::faults::tool::SHORTCUTS;
+use crate::loading::update::opens_lookup;
 use crate::msg::Msg;
 use crate::navigation::modes::set_story_mode;
 use crate::pages::entry::SEARCH_FIELD_SELECTOR;
@@ -67,7 +68,13 @@ impl App {
     pub(super) fn on_key_down(&mut self, event: &Event) -> bool {
         let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return false };
         match self.key_action(event) {
-            Some(KeyAction::Send(msg)) => self.cx.dispatch.emit(msg),
+            Some(KeyAction::Send(msg)) => {
+                // The first letters of a query can already be queued ahead of this message.
+                if opens_lookup(&msg) {
+                    self.cx.ui.lookup_typeahead.get_or_insert_default();
+                }
+                self.cx.dispatch.emit(msg);
+            }
             Some(KeyAction::SendInWorkbench(msg)) => {
                 set_story_mode(&mut self.cx, false);
                 self.cx.dispatch.emit(msg);

@@ -38,7 +38,7 @@ pub fn defer_until_loaded(cx: &mut Context, msg: &Msg) -> bool {
     is_deferred
 }
 
-fn opens_lookup(msg: &Msg) -> bool {
+pub fn opens_lookup(msg: &Msg) -> bool {
     matches!(msg, Msg::Shell(ShellMsg::OpenMenu(open)) if open.menu == Menu::Lookup)
 }
 
