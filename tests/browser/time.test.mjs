@@ -107,10 +107,11 @@ for (const [id, change, until] of LONG) {
     const slope = (what) => (last[what] - half[what]) / minutes / 2 ** 20;
     t.diagnostic(`${(last.at / 60e9).toFixed(1)} min: WebAssembly ${(last.wasm / 2 ** 20).toFixed(1)} MiB, ${slope('wasm').toFixed(2)} MiB more a minute; `
       + `JavaScript ${(last.heap / 2 ** 20).toFixed(1)} MiB, ${slope('heap').toFixed(2)} MiB more a minute`);
-    // The limit is the budget for snapshots, trace and series, plus an allowance for other allocations.
+    // The limit is the budget for snapshots, trace and series, plus allowances for other allocations and for the status
+    // line's check of the whole history.
     // The last sample may be a minute or more past `until`, so subtract the growth since then.
     const wasmAtLimit = last.wasm - slope('wasm') * 2 ** 20 * (last.at - until) / 60e9;
-    assert.ok(wasmAtLimit < (64 + 16) * 2 ** 20, `${wasmAtLimit} bytes`);
+    assert.ok(wasmAtLimit < (64 + 16 + 6) * 2 ** 20, `${wasmAtLimit} bytes`);
     assert.ok(last.heap < 32 * 2 ** 20, `${last.heap} bytes`);
     // What remains to grow is the history of operations.
     assert.ok(slope('wasm') < 1.8, `${slope('wasm')} MiB a minute`);
