@@ -1,10 +1,10 @@
 # Messages that several systems share.
 
-group-broken = Eingebaute Bugs
+group-broken = Eingebaute Fehler
 group-log = Log
 group-machine = Rechner
 
-param-broken = Eingebauter Bug
+param-broken = Eingebauter Fehler
     .none = Keiner
 param-service = CPU-Zeit pro Nachricht
     .help = So lange verarbeitet ein Knoten eine Nachricht. Die Störung „Langsam“ vervielfacht diese Zeit.

@@ -1,10 +1,10 @@
 # Messages that several systems share.
 
-group-broken = Bugs intencionados
+group-broken = Errores deliberados
 group-log = Log
 group-machine = Máquina
 
-param-broken = Bug intencionado
+param-broken = Error deliberado
     .none = Ninguno
 param-service = Tiempo de CPU por mensaje
     .help = Cuánto tarda un nodo en procesar un mensaje. El fallo «Lento» multiplica este tiempo.
