@@ -33,6 +33,12 @@ struct Split {
 pub(crate) fn compose(snapshot: &Snapshot, options: &Options, bounds: Rect) -> Picture {
     let margin = if bounds.width < 600.0 { 6.0 } else { 12.0 };
     let area = bounds.trim(margin, 2.0, margin, 2.0);
+    let moved = (!snapshot.partitions.is_empty() && !options.blank_map).then(|| {
+        // The previous areas may be those of a map whose nodes had already moved.
+        let options = Options { previous_areas: None, ..options.clone() };
+        map::sides::moved_apart(snapshot, &options, choose_split(snapshot, &options, area).map)
+    });
+    let snapshot = moved.as_ref().and_then(Option::as_ref).unwrap_or(snapshot);
     let picture = draw(
         snapshot,
         options,

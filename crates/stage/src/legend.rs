@@ -2,17 +2,18 @@
 
 use netsplit_sim::scene::{Board, Chip, Fill, FlowKind, Tone};
 use netsplit_sim::text;
-use netsplit_sim::view::Mark;
 
 use crate::geometry::{Rect, point};
 use crate::metrics::bold;
 use crate::painter::Painter;
 use crate::picture::Spotlight;
 use crate::shape::{Color, Shape};
-use crate::snapshot::{LinkState, Snapshot, Status};
+use crate::snapshot::{Actor, LinkState, Snapshot, Status};
 
 /// The width and height of a legend item's sample.
 pub const SWATCH_SIZE: f64 = 18.0;
+/// The most entries that a legend has, including those for messages.
+pub const MAX_LEGEND_ITEMS: usize = 6;
 
 /// One entry of the legend.
 #[derive(Clone, Debug, PartialEq)]
@@ -24,7 +25,8 @@ pub struct LegendItem {
     pub label: String,
 }
 
-/// Returns the legend, most important entries first. It does not cover messages.
+/// Returns the legend, most important entries first. It does not cover messages, or the states that the map has in
+/// words.
 #[must_use]
 pub fn legend(snapshot: &Snapshot) -> Vec<LegendItem> {
     let spotlight = Spotlight::default();
@@ -53,22 +55,18 @@ pub fn legend(snapshot: &Snapshot) -> Vec<LegendItem> {
             }
         });
     }
-    for (mark, id) in
-        [(Mark::Leader, "scene-legend-leader"), (Mark::LeaderInDoubt, "scene-legend-doubtful-leader")]
-    {
-        let is_shown = snapshot.actors.iter().any(|actor| actor.has_crown() && actor.mark == mark);
-        add(is_shown, &text!(id), &|painter| {
-            painter.crown(center, 0.65, Color::MUTED, mark == Mark::LeaderInDoubt)
-        });
-    }
-    let has_status = |status: Status| snapshot.actors.iter().any(|actor| actor.status == status);
-    add(has_status(Status::Crashed), &text!("scene-legend-crashed"), &|painter| {
-        painter.circle(center, 7.0, None, Some(Color::BAD.stroke(1.3)));
-        painter.cross(center, 3.0, Color::BAD);
+    let has_one_way_cut = snapshot.links.iter().any(|link| link.state == LinkState::OneWayCut);
+    add(has_one_way_cut, &text!("scene-legend-one-way"), &|painter| {
+        painter.arrow(vec![across[0], center.offset(1.0, 0.0)], 1.4, Color::BAD);
+        painter.cross(center.offset(5.0, 0.0), 3.0, Color::BAD);
     });
-    add(has_status(Status::Paused), &text!("scene-legend-paused"), &|painter| {
-        painter.circle(center, 7.0, None, Some(Color::BAD.stroke(1.3)));
-        painter.pause_bars(center, 3.4, Color::BAD);
+    add(!snapshot.partitions.is_empty(), &text!("scene-partition"), &|painter| {
+        let corners =
+            (0..5).map(|index| point(1.0 + f64::from(index) * 4.0, 12.5 - f64::from(index % 2) * 7.0));
+        painter.line(corners.collect(), Color::BAD.stroke(1.8));
+    });
+    add(snapshot.actors.iter().any(Actor::has_crown), &text!("scene-legend-leader"), &|painter| {
+        painter.crown(center, 0.65, Color::MUTED, false);
     });
     let has_flow = |kind: FlowKind| snapshot.scene.flows.iter().any(|flow| flow.kind == kind);
     add(has_flow(FlowKind::Pipe), &text!("scene-legend-pipe"), &|painter| {
@@ -80,14 +78,10 @@ pub fn legend(snapshot: &Snapshot) -> Vec<LegendItem> {
     add(has_dead_link || has_flow(FlowKind::Stopped), &text!("scene-legend-stopped"), &|painter| {
         painter.line(across.clone(), Color::STRONG_LINE.stroke(1.4).dotted());
     });
-    add(!snapshot.partitions.is_empty(), &text!("scene-partition"), &|painter| {
-        let corners =
-            (0..5).map(|index| point(1.0 + f64::from(index) * 4.0, 12.5 - f64::from(index % 2) * 7.0));
-        painter.line(corners.collect(), Color::BAD.stroke(1.8));
-    });
     let has_timer = snapshot.actors.iter().any(|actor| actor.timer.is_some() && actor.status == Status::Up);
     add(has_timer && snapshot.scene.machines.is_empty(), &text!("scene-legend-timer"), &|painter| {
         painter.line(center.arc(7.0, 0.0, 0.7), Color::STRONG_LINE.stroke(2.0));
     });
+    items.truncate(MAX_LEGEND_ITEMS);
     items
 }

@@ -37,7 +37,7 @@ pub mod svg;
 
 pub use describe::describe_board;
 pub use geometry::{Point, Rect};
-pub use legend::{LegendItem, SWATCH_SIZE, legend};
+pub use legend::{LegendItem, MAX_LEGEND_ITEMS, SWATCH_SIZE, legend};
 pub use metrics::Font;
 pub use picture::{BoxPlace, NodePlace, Options, Picture, Spotlight};
 pub use route::Route;

@@ -122,6 +122,8 @@ pub struct Picture {
     pub lines: Vec<(u32, u32)>,
     /// The partitions that are drawn as one straight line, by fault index.
     pub partition_lines: Vec<(usize, [Point; 2])>,
+    /// The nodes that share a card, each with the node that has the card's place.
+    pub(crate) stand_ins: Vec<(u32, u32)>,
     /// The elements that a spotlight can name, with their bounds.
     pub anchors: Vec<(String, Rect)>,
     /// The texts that were shortened or left out for lack of space.
@@ -149,6 +151,7 @@ impl Picture {
     /// Returns the path between two nodes. This searches for obstacles, so cache the result while animating.
     #[must_use]
     pub fn route(&self, from: u32, to: u32) -> Option<Route> {
+        let [from, to] = [from, to].map(|node| crate::snapshot::stand_in(&self.stand_ins, node));
         Some(Route::between(self.node(from)?, self.node(to)?, &self.nodes, self.map_area))
     }
 

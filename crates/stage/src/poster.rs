@@ -59,9 +59,10 @@ impl Poster {
             legend(snapshot).into_iter().map(|item| (item.swatch, item.label)).collect();
         for (index, message) in messages.iter().enumerate() {
             let looks_the_same = |other: &InFlight| {
-                (other.kind.role, other.kind.shape) == (message.kind.role, message.kind.shape)
+                other.name == message.name
+                    || (other.kind.role, other.kind.shape) == (message.kind.role, message.kind.shape)
             };
-            if !messages[..index].iter().any(looks_the_same) {
+            if items.len() < crate::MAX_LEGEND_ITEMS && !messages[..index].iter().any(looks_the_same) {
                 painter.message(point(SWATCH_SIZE / 2.0, SWATCH_SIZE / 2.0), &message.kind);
                 items.push((std::mem::take(&mut painter.shapes), message.name.clone()));
             }

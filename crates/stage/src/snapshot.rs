@@ -20,6 +20,15 @@ pub struct Snapshot {
     pub hues_are_shards: bool,
     /// Renders a text from the scene in the user's language.
     pub translate: fn(&str) -> String,
+    /// The cards that stand for several nodes.
+    pub(crate) shared_cards: Vec<Actor>,
+    /// The nodes that share a card, each with the id of that card.
+    pub(crate) stand_ins: Vec<(u32, u32)>,
+}
+
+/// Returns the id of the card or circle that stands for a node.
+pub(crate) fn stand_in(stand_ins: &[(u32, u32)], node: u32) -> u32 {
+    stand_ins.iter().find(|(member, _)| *member == node).map_or(node, |(_, card)| *card)
 }
 
 impl Default for Snapshot {
@@ -31,6 +40,8 @@ impl Default for Snapshot {
             partitions: Vec::new(),
             hues_are_shards: false,
             translate: str::to_owned,
+            shared_cards: Vec::new(),
+            stand_ins: Vec::new(),
         }
     }
 }
@@ -56,14 +67,43 @@ impl Snapshot {
         (self.translate)(text)
     }
 
+    /// Draws `card` in place of all `members`, and leads their lines and messages to it. The card has the id of one of
+    /// them, and the scene's groups must list none of the others.
+    pub fn stack(&mut self, card: Actor, members: &[u32]) {
+        self.stand_ins.extend(members.iter().map(|member| (*member, card.id)));
+        for mut link in std::mem::take(&mut self.links) {
+            link.ends = (stand_in(&self.stand_ins, link.ends.0), stand_in(&self.stand_ins, link.ends.1));
+            if link.ends.0 != link.ends.1 && !self.links.contains(&link) {
+                self.links.push(link);
+            }
+        }
+        for mut flow in std::mem::take(&mut self.scene.flows) {
+            [flow.from, flow.to] = [flow.from, flow.to].map(|node| stand_in(&self.stand_ins, node));
+            if !self.scene.flows.contains(&flow) {
+                self.scene.flows.push(flow);
+            }
+        }
+        self.shared_cards.push(card);
+    }
+
+    /// Returns whether another node's card stands for this one.
+    #[must_use]
+    pub fn is_stacked(&self, node: u32) -> bool {
+        stand_in(&self.stand_ins, node) != node
+    }
+
     pub(crate) fn machine(&self, node: u32) -> Option<&Machine> {
         self.scene.machines.iter().find(|machine| machine.node == node)
     }
 
-    /// Returns whether a cut link or a partition separates two nodes, in either direction.
+    /// Returns whether a cut link or a partition keeps messages from getting from `a` to `b`.
     pub(crate) fn is_cut(&self, a: u32, b: u32) -> bool {
         self.partitions.iter().any(|partition| partition.separates(a, b))
-            || self.links.iter().any(|link| link.joins(a, b) && link.state == LinkState::Cut)
+            || self.links.iter().any(|link| match link.state {
+                LinkState::Cut => link.joins(a, b),
+                LinkState::OneWayCut => link.ends == (a, b),
+                _ => false,
+            })
     }
 
     /// Returns whether there are servers among these nodes, and all of them have crashed.
@@ -115,7 +155,8 @@ pub struct Actor {
     pub is_card: bool,
     /// The things that it holds.
     pub chips: Vec<Chip>,
-    /// The area of its circle as a percentage of the largest possible one, if that stands for a quantity.
+    /// The area of its circle as a percentage of the largest possible one, if that stands for a quantity. For
+    /// a card, it says how full its buffer is.
     pub size: Option<u8>,
     /// That quantity, such as "30%".
     pub quantity: String,
@@ -170,6 +211,8 @@ pub enum LinkState {
     Cut,
     /// A fault with this translated name slows it down or damages its traffic.
     Degraded(String),
+    /// A fault blocks the messages from its first end to its second, but not those in the other direction.
+    OneWayCut,
 }
 
 /// A link between two nodes, in either direction.

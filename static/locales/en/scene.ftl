@@ -44,12 +44,24 @@ scene-branch = Branch { $number }
 scene-range = { $from } to { $to }
 scene-percent = { $percent }%
 scene-legend-leader = Leader
-scene-legend-doubtful-leader = Thinks it is the leader
-scene-legend-crashed = Crashed
-scene-legend-paused = Paused
 scene-legend-stopped = Nothing gets through
 scene-legend-timer = Time left on a timer
 scene-legend-pipe = Bulk copy
+scene-legend-one-way = Blocked in this direction
+scene-stack-state = { $state } (×{ $count })
+# A story shows heartbeats and gossip, or acknowledgments, if a word of its caption begins with one of these.
+scene-words-periodic = heartbeat gossip ping pong keep-alive keepalive hear silen renew suspect
+scene-words-ack = ack confirm
+# The legend has these in place of names such as GossipDigestAck2.
+plain-heartbeat = Heartbeat
+plain-gossip = Gossip
+plain-role-append = Replication
+plain-role-vote-request = Coordination request
+plain-role-vote = Coordination reply
+plain-role-client = Request or reply
+plain-role-data = Data transfer
+plain-role-gossip = Status update
+plain-vote-request = Vote request
 scene-fill-present = present
 scene-fill-old = old
 scene-fill-pending = pending

@@ -8,7 +8,7 @@
 use netsplit_protocols::parts::names;
 use netsplit_protocols::registry::{self, Algorithm, Preset};
 use netsplit_scenario::catalogue::{ParamDecl, ParamKind};
-use netsplit_sim::declare::{ActionKind, MessageKind, Param, Promise, Series};
+use netsplit_sim::declare::{ActionKind, MessageKind, Param, Promise, Role, Series, Shape};
 use netsplit_sim::history::Function;
 
 use crate::i18n::numbers::group_digits;
@@ -121,6 +121,38 @@ pub fn message(algorithm: &Algorithm, kind: &MessageKind) -> String {
         };
     }
     find(algorithm, &format!("kind-{}", slug(kind.label))).unwrap_or_else(|| kind.label.to_owned())
+}
+
+/// Returns whether nodes send this kind of message all the time, just to show that they are alive.
+#[must_use]
+pub fn is_periodic(kind: &MessageKind) -> bool {
+    let label = kind.label.to_ascii_lowercase();
+    let terms = ["heartbeat", "gossip", "ping", "pong", "keep-alive", "keep alive", "beacon"];
+    (kind.role, kind.shape) == (Role::Append, Shape::HollowSquare)
+        || terms.iter().any(|term| label.contains(term))
+}
+
+/// Like [`message`], but replaces an identifier from the product's source, such as `GossipDigestAck2`, with the
+/// message's purpose.
+#[must_use]
+pub fn plain_message(algorithm: &Algorithm, kind: &MessageKind) -> String {
+    let is_plain = kind.label.starts_with(|first: char| first.is_ascii_uppercase())
+        && kind.label.chars().skip(1).all(|next| next.is_ascii_lowercase() || " -?'".contains(next));
+    if is_plain || registry::capabilities(algorithm.pattern.id, algorithm.id).has_verbatim_messages {
+        return message(algorithm, kind);
+    }
+    let id = match kind.role {
+        _ if kind.label.contains("Gossip") => "plain-gossip",
+        Role::Append => "plain-role-append",
+        _ if is_periodic(kind) => "plain-heartbeat",
+        Role::VoteRequest if kind.label.contains("Vote") => "plain-vote-request",
+        Role::VoteRequest => "plain-role-vote-request",
+        Role::Vote => "plain-role-vote",
+        Role::Client => "plain-role-client",
+        Role::Data => "plain-role-data",
+        Role::Gossip => "plain-role-gossip",
+    };
+    translate(id, &[])
 }
 
 /// Like [`message`], but takes the kind's index. Returns "message" if that is out of range.

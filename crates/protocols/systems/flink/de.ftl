@@ -301,18 +301,18 @@ scene-flink-job-running = läuft
 scene-flink-job-checkpoint = läuft, Checkpoint { $number } in Arbeit
 scene-flink-restarted-task =
     { $operator ->
-        [source] neu gestartet (Quelle { $number } fiel bei { $time } aus)
-        [counter] neu gestartet (Zähler { $number } fiel bei { $time } aus)
-       *[sink] neu gestartet (Senke { $number } fiel bei { $time } aus)
+        [source] hat den Job neu gestartet (Quelle { $number } fiel bei { $time } aus)
+        [counter] hat den Job neu gestartet (Zähler { $number } fiel bei { $time } aus)
+       *[sink] hat den Job neu gestartet (Senke { $number } fiel bei { $time } aus)
     }
-scene-flink-restarted-checkpoint = neu gestartet (Checkpoint scheiterte bei { $time })
+scene-flink-restarted-checkpoint = hat den Job neu gestartet (Checkpoint scheiterte bei { $time })
 scene-flink-restarting-task =
     { $operator ->
-        [source] startet neu, Quelle { $number } ist ausgefallen
-        [counter] startet neu, Zähler { $number } ist ausgefallen
-       *[sink] startet neu, Senke { $number } ist ausgefallen
+        [source] startet den Job neu, Quelle { $number } ist ausgefallen
+        [counter] startet den Job neu, Zähler { $number } ist ausgefallen
+       *[sink] startet den Job neu, Senke { $number } ist ausgefallen
     }
-scene-flink-restarting-checkpoint = startet neu, Checkpoint gescheitert
+scene-flink-restarting-checkpoint = startet den Job neu, Checkpoint gescheitert
 scene-flink-job-failed = fehlgeschlagen, kein Neustart
 scene-flink-job-waiting =
     { $operator ->

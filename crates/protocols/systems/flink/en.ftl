@@ -301,18 +301,18 @@ scene-flink-job-running = running
 scene-flink-job-checkpoint = running, checkpoint { $number } in progress
 scene-flink-restarted-task =
     { $operator ->
-        [source] restarted (Source { $number } failed at { $time })
-        [counter] restarted (Counter { $number } failed at { $time })
-       *[sink] restarted (Sink { $number } failed at { $time })
+        [source] restarted the job (Source { $number } failed at { $time })
+        [counter] restarted the job (Counter { $number } failed at { $time })
+       *[sink] restarted the job (Sink { $number } failed at { $time })
     }
-scene-flink-restarted-checkpoint = restarted (a checkpoint failed at { $time })
+scene-flink-restarted-checkpoint = restarted the job (a checkpoint failed at { $time })
 scene-flink-restarting-task =
     { $operator ->
-        [source] restarting, because Source { $number } failed
-        [counter] restarting, because Counter { $number } failed
-       *[sink] restarting, because Sink { $number } failed
+        [source] restarting the job: Source { $number } failed
+        [counter] restarting the job: Counter { $number } failed
+       *[sink] restarting the job: Sink { $number } failed
     }
-scene-flink-restarting-checkpoint = restarting, because a checkpoint failed
+scene-flink-restarting-checkpoint = restarting the job: a checkpoint failed
 scene-flink-job-failed = job failed, no restart
 scene-flink-job-waiting =
     { $operator ->

@@ -301,18 +301,18 @@ scene-flink-job-running = en marcha
 scene-flink-job-checkpoint = en marcha, checkpoint { $number } en curso
 scene-flink-restarted-task =
     { $operator ->
-        [source] reiniciado (Fuente { $number } falló a los { $time })
-        [counter] reiniciado (Contador { $number } falló a los { $time })
-       *[sink] reiniciado (Sumidero { $number } falló a los { $time })
+        [source] reinició el job (Fuente { $number } falló a los { $time })
+        [counter] reinició el job (Contador { $number } falló a los { $time })
+       *[sink] reinició el job (Sumidero { $number } falló a los { $time })
     }
-scene-flink-restarted-checkpoint = reiniciado (un checkpoint falló a los { $time })
+scene-flink-restarted-checkpoint = reinició el job (un checkpoint falló a los { $time })
 scene-flink-restarting-task =
     { $operator ->
-        [source] reiniciando, falló Fuente { $number }
-        [counter] reiniciando, falló Contador { $number }
-       *[sink] reiniciando, falló Sumidero { $number }
+        [source] reinicia el job, falló Fuente { $number }
+        [counter] reinicia el job, falló Contador { $number }
+       *[sink] reinicia el job, falló Sumidero { $number }
     }
-scene-flink-restarting-checkpoint = reiniciando, falló un checkpoint
+scene-flink-restarting-checkpoint = reinicia el job, falló un checkpoint
 scene-flink-job-failed = job fallido, sin reinicio
 scene-flink-job-waiting =
     { $operator ->

@@ -32,7 +32,7 @@ pub(super) fn draw_links(
     let mut lines = Vec::new();
     for link in &snapshot.links {
         let (from, to) = link.ends;
-        let is_fault = matches!(link.state, LinkState::Cut | LinkState::Degraded(_));
+        let is_fault = matches!(link.state, LinkState::Cut | LinkState::OneWayCut | LinkState::Degraded(_));
         let is_declared = snapshot.scene.flows.iter().any(|flow| link.joins(flow.from, flow.to));
         let Some(route) = picture.route(from, to).filter(|_| is_fault || !is_declared) else { continue };
         let is_unrelated = !bright_nodes.contains(&from) && !bright_nodes.contains(&to);
@@ -51,7 +51,11 @@ pub(super) fn draw_links(
             }
             _ => Color::STRONG_LINE.stroke(1.0).faded(0.55),
         };
-        painter.line(route.points(), stroke);
+        if link.state == LinkState::OneWayCut {
+            draw_one_way_cut(painter, &route);
+        } else {
+            painter.line(route.points(), stroke);
+        }
         if link.state == LinkState::Cut {
             cross_out(painter, route.point_at(0.5));
         }
@@ -93,6 +97,19 @@ pub(super) fn draw(painter: &mut Painter<'_>, picture: &mut Picture, bright_node
         picture.lines.push((flow.from, flow.to));
     }
     lines
+}
+
+/// Draws an arrow that ends at a cross halfway, and beside it one that gets through in the opposite direction.
+pub(super) fn draw_one_way_cut(painter: &mut Painter<'_>, route: &Route) {
+    let beside =
+        |fraction: f64, across: f64| route.point_at(fraction).step(route.direction_at(fraction), 0.0, across);
+    let lane = |from: f64, to: f64, across: f64| {
+        (0..=8).map(|i| beside(from + (to - from) * f64::from(i) / 8.0, across)).collect()
+    };
+    let gap = (8.0 / route.point_at(0.0).distance(route.point_at(1.0))).min(0.2);
+    painter.arrow(lane(1.0, 0.0, -5.0), 1.2, Color::STRONG_LINE);
+    painter.arrow(lane(0.0, 0.55 - gap, 5.0), 1.6, Color::BAD);
+    cross_out(painter, beside(0.55, 5.0));
 }
 
 fn cross_out(painter: &mut Painter<'_>, at: Point) {

@@ -2,7 +2,8 @@
 //!
 //! `plan` chooses a level of detail and a grid for each group, `place` turns that plan into positions, and the
 //! other modules draw. Positions depend only on the groups and on the kinds of their nodes, so nodes stay where
-//! they are while their states change. Scenes with machines, a streaming job or a topology have their own
+//! they are while their states change. Only a partition moves them (`sides`).
+//! Scenes with machines, a streaming job or a topology have their own
 //! layouts, in `machines`, `stream` and `topology`.
 
 mod band;
@@ -15,6 +16,7 @@ mod outlines;
 mod partition;
 mod place;
 mod plan;
+pub(crate) mod sides;
 pub(crate) mod stream;
 pub(crate) mod topology;
 
@@ -74,6 +76,7 @@ pub(crate) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut P
     let mut layout = place::place(snapshot, &plan, body_area);
     move_nodes(&mut layout.nodes, options, area);
     let band = band_area.map(|area| band::Band::new(snapshot, area));
+    picture.stand_ins.clone_from(&snapshot.stand_ins);
     picture.nodes = layout.nodes.clone();
     picture.nodes.extend(band.iter().flat_map(band::Band::places));
 
@@ -94,10 +97,10 @@ pub(crate) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut P
     }
     let outlines = outlines::draw(painter, &layout.nodes);
     let lines = lines::draw(painter, picture, &bright_nodes);
-    let boundaries = partition::draw(painter, options, picture, body_area);
+    let cuts = partition::draw(painter, options, picture, area);
     let mut strokes: Vec<_> = lines.iter().map(|line| line.route.points()).collect();
-    painter.key_lines.extend(boundaries.iter().flatten());
-    strokes.extend(boundaries.iter().flatten().map(|segment| segment.to_vec()));
+    painter.key_lines.extend(cuts.iter().map(|cut| cut.line));
+    strokes.extend(cuts.iter().map(|cut| cut.line.to_vec()));
     strokes.extend(outlines.iter().map(|(_, hull)| hull.clone()));
 
     let first_foreground_shape = painter.shapes.len();
@@ -109,13 +112,17 @@ pub(crate) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut P
         band.draw_nodes(painter, &bright_nodes);
     }
     for place in &layout.nodes {
-        if let Some(actor) = snapshot.actor(place.id) {
+        let shared_card = snapshot.shared_cards.iter().find(|card| card.id == place.id);
+        if let Some(actor) = shared_card.or(snapshot.actor(place.id)) {
             painter.focus(bright_nodes.contains(&place.id) || actor.has_fault());
+            if shared_card.is_some() {
+                nodes::draw_cards_behind(painter, place.body);
+            }
             nodes::draw(painter, actor, place, plan.density);
         }
     }
     outlines::draw_labels(painter, &outlines, area);
-    partition::draw_labels(painter, &boundaries, picture, body_area);
+    partition::draw_labels(painter, &cuts, picture, body_area);
     lines::draw_labels(painter, &lines, area);
     let bodies: Vec<Rect> = layout.nodes.iter().map(|node| node.body).collect();
     painter.back_crossed_text(first_foreground_shape, &strokes, &bodies);

@@ -16,6 +16,8 @@ use crate::snapshot::{Actor, Status};
 const MIN_NAMED_SIZE: f64 = 18.0;
 /// A smaller circle has room only for its name.
 const MIN_RADIUS_FOR_QUANTITY: f64 = 17.0;
+/// A card with less room has only its name in its first line.
+const MIN_WIDTH_FOR_BUFFER: f64 = 105.0;
 
 pub(super) fn draw(painter: &mut Painter<'_>, actor: &Actor, place: &NodePlace, density: Density) {
     if place.body.width <= MIN_NAMED_SIZE {
@@ -34,6 +36,38 @@ pub(super) fn draw(painter: &mut Painter<'_>, actor: &Actor, place: &NodePlace, 
     painter.taken.push(place.body);
     // A callout must not point at the empty corner of a circle's bounding box.
     painter.anchor(&actor.name, place.body.grow(if place.is_round { place.body.width * -0.1 } else { 0.0 }));
+}
+
+/// Draws the edges of further cards, for a card that stands for several nodes.
+pub(super) fn draw_cards_behind(painter: &mut Painter<'_>, body: Rect) {
+    for shift in [body.height * 0.12, body.height * 0.06] {
+        painter.panel(
+            body.trim(shift, shift, -shift, -shift),
+            8.0,
+            Color::STAGE,
+            Color::STRONG_LINE.stroke(1.0),
+        );
+    }
+    // A dimmed card is translucent.
+    let dimmed = std::mem::take(&mut painter.dimmed);
+    painter.fill(body, 8.0, Color::STAGE);
+    painter.dimmed = dimmed;
+}
+
+/// Draws a buffer that is `percent` full, with the number of its items to its left. Returns the width that it took.
+fn draw_buffer(painter: &mut Painter<'_>, right: Point, percent: u8, actor: &Actor) -> f64 {
+    const SLOTS: u8 = 8;
+    let color =
+        painter.color(1, if actor.state.tone == Tone::Warning { Tone::Warning } else { Tone::Normal });
+    let left = right.x - f64::from(SLOTS) * 6.0;
+    for slot in 0..SLOTS {
+        let is_filled = u32::from(slot) * 100 < u32::from(percent) * u32::from(SLOTS);
+        let area = rect(left + f64::from(slot) * 6.0, right.y - 6.0, 4.5, 12.0);
+        painter.fill(area, 1.0, if is_filled { color } else { Color::LINE });
+    }
+    right.x
+        - painter.text(point(left - 4.0, right.y), Align::Right, KIND_FONT, Color::MUTED, &actor.quantity).x
+        + 4.0
 }
 
 /// Draws a node's background and outline, and returns its color.
@@ -160,6 +194,9 @@ fn draw_card(painter: &mut Painter<'_>, actor: &Actor, body: Rect) {
             painter.tone_icon(symbol, actor.state.tone);
         }
         room.width -= ICON_WIDTH;
+    }
+    if let Some(percent) = actor.size.filter(|_| room.width >= MIN_WIDTH_FOR_BUFFER) {
+        room.width -= draw_buffer(painter, point(room.right(), title_y), percent, actor);
     }
     let title = Some(actor.title()).filter(|title| font.width(title) <= room.width);
     let ink = if actor.status == Status::Crashed { Color::MUTED } else { Color::INK };

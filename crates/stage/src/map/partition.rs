@@ -1,91 +1,117 @@
-//! Draws a network partition as a zigzag line between its sides.
+//! Draws a network partition as a straight zigzag line between each two neighboring sides.
 //!
-//! The line is straight if one fits between the sides. Otherwise it follows the points that are equally far from
-//! the nearest node of two different sides (the edges of a Voronoi diagram), so nodes never have to move.
+//! `sides` moves the nodes apart if such lines do not fit. A map whose nodes cannot move shades its smaller sides instead.
 
+use netsplit_sim::scene::{Arrangement, Group};
 use netsplit_sim::text;
 
+use super::sides::sides;
 use crate::geometry::{Point, Rect, point};
 use crate::metrics::bold;
 use crate::painter::{Align, Painter};
 use crate::picture::{NodePlace, Options, Picture};
 use crate::shape::{Color, Figure};
-use crate::snapshot::Partition;
+use crate::snapshot::Snapshot;
 
 const DIRECTIONS: u32 = 48;
 const TOOTH_HEIGHT: f64 = 7.0;
 const FENCE_TOOTH_HEIGHT: f64 = 4.0;
 const TOOTH_LENGTH: f64 = 8.0;
-/// The Voronoi diagram takes cubic time, so a larger cluster gets no line unless a straight one fits.
-const MAX_VORONOI_NODES: usize = 80;
+/// The gap between two sides in which a line is clearly between them, and the one in which it just fits.
+pub(super) const ROOMY_GAP: f64 = 16.0;
+const TIGHT_GAP: f64 = 2.0;
+/// The width of the shade around a node.
+const SHADE_WIDTH: f64 = 7.0;
 
 type Segment = [Point; 2];
 
-/// Draws every partition, and returns the segments of each.
+/// A line that has one side of a partition to itself.
+pub(super) struct Cut {
+    /// The index of the fault.
+    fault: usize,
+    pub line: Segment,
+}
+
+/// Returns lines that separate all sides and divide none, or `None` if there are no such lines with this gap.
+pub(super) fn cuts(
+    snapshot: &Snapshot,
+    options: &Options,
+    nodes: &[NodePlace],
+    area: Rect,
+    gap: f64,
+) -> Option<Vec<Cut>> {
+    let mut rest = sides(snapshot);
+    rest.retain(|side| nodes.iter().any(|node| side.contains(&node.id)));
+    let all = rest.concat();
+    let (mut behind, mut cuts): (Vec<u32>, Vec<Cut>) = Default::default();
+    // Each line has one more side behind it than the previous one.
+    while rest.len() > 1 {
+        let (index, cut) = rest.iter().enumerate().find_map(|(index, side)| {
+            let other = rest[usize::from(index == 0)][0];
+            let fault = snapshot.partitions.iter().find(|it| it.separates(side[0], other))?.fault;
+            let placed = nodes.iter().filter(|node| all.contains(&node.id));
+            let placed: Vec<_> =
+                placed.map(|node| (node, behind.contains(&node.id) || side.contains(&node.id))).collect();
+            let drawn =
+                options.drawn_partitions.iter().find(|(it, line)| *it == fault && separates(*line, &placed));
+            let line = drawn.map(|(_, line)| *line).or_else(|| straight_line(&placed, area, gap))?;
+            cuts.iter().all(|cut| !intersect(cut.line, line)).then_some((index, Cut { fault, line }))
+        })?;
+        behind.extend(rest.remove(index));
+        cuts.push(cut);
+    }
+    Some(cuts)
+}
+
+/// Draws the partitions, and returns their lines.
 pub(super) fn draw(
     painter: &mut Painter<'_>,
     options: &Options,
     picture: &mut Picture,
     area: Rect,
-) -> Vec<Vec<Segment>> {
-    painter.focus(true);
-    let mut boundaries = Vec::new();
-    for partition in &painter.snapshot.partitions {
-        // The band has a fixed order, so it would only bend the line, unless a side has no other nodes.
-        let is_in_band = |id: &u32| painter.snapshot.scene.control.contains(id);
-        let needs_band = partition.sides.iter().any(|side| side.iter().all(is_in_band));
-        let area = if needs_band { picture.map_area } else { area };
-        let nodes = picture.nodes.iter().filter(|node| needs_band || !is_in_band(&node.id));
-        let nodes: Vec<(&NodePlace, usize)> =
-            nodes.filter_map(|node| Some((node, partition.side_of(node.id)?))).collect();
-        let drawn = options
-            .drawn_partitions
-            .iter()
-            .find(|(fault, _)| *fault == partition.fault)
-            .map(|(_, line)| *line);
-        let straight = drawn.filter(|line| separates(*line, &nodes)).or_else(|| straight_line(&nodes, area));
-        let segments = match straight.filter(|_| partition.sides.len() == 2) {
-            Some(line) => {
-                picture.partition_lines.push((partition.fault, line));
-                vec![line]
-            }
-            None if nodes.len() <= MAX_VORONOI_NODES => voronoi_edges(&nodes, area),
-            None => Vec::new(),
-        };
-        painter.draw(
-            Figure::Paths(segments.iter().map(|segment| zigzag(*segment, TOOTH_HEIGHT)).collect()),
-            None,
-            Some(Color::BAD.stroke(2.0)),
-        );
-        if let Some([from, to]) = longest(&segments) {
-            painter.anchor("partition", Rect::around(from.mix(to, 0.5), 10.0, 10.0));
-        }
-        boundaries.push(segments);
+) -> Vec<Cut> {
+    if painter.snapshot.partitions.is_empty() {
+        return Vec::new();
     }
-    boundaries
+    painter.focus(true);
+    let Some(cuts) = cuts(painter.snapshot, options, &picture.nodes, area, TIGHT_GAP) else {
+        mark_smaller_sides(painter, picture);
+        return Vec::new();
+    };
+    for &Cut { fault, line } in &cuts {
+        // A user can drag only the line of a partition into two sides.
+        picture
+            .partition_lines
+            .extend((cuts.iter().filter(|cut| cut.fault == fault).count() == 1).then_some((fault, line)));
+        painter.line(zigzag(line, TOOTH_HEIGHT), Color::BAD.stroke(2.0));
+        painter.anchor("partition", Rect::around(line[0].mix(line[1], 0.5), 10.0, 10.0));
+    }
+    cuts
 }
 
-/// Draws a zigzag line around each node that is not on a partition's largest side, for a map whose cards
-/// are too close together for a line across it.
-pub(super) fn fence_off_smaller_sides(painter: &mut Painter<'_>, picture: &Picture) {
-    for partition in &painter.snapshot.partitions {
-        let largest = (0..partition.sides.len()).max_by_key(|side| partition.sides[*side].len());
-        for node in &picture.nodes {
-            if partition.side_of(node.id).is_none_or(|side| Some(side) == largest) {
-                continue;
+/// Marks each side but the largest, for a map that no line can cross. A single node gets a zigzag line around it. Such
+/// lines would cut the links within a larger side, so its nodes are shaded in one color.
+pub(super) fn mark_smaller_sides(painter: &mut Painter<'_>, picture: &Picture) {
+    let mut sides = sides(painter.snapshot);
+    netsplit_sim::small::sort_by_key(&mut sides, |side| side.len() as u64);
+    sides.pop();
+    for (side, color) in sides.iter().zip([Color::BAD, Color::WARNING, Color::MUTED].into_iter().cycle()) {
+        for node in picture.nodes.iter().filter(|node| side.contains(&node.id)) {
+            let area = node.body.grow(SHADE_WIDTH / 2.0);
+            if side.len() > 1 {
+                let corner = if node.is_round { area.width / 2.0 } else { SHADE_WIDTH };
+                painter.outline(area, corner, color.stroke(SHADE_WIDTH).faded(0.35));
+            } else {
+                let area = if node.is_round { area } else { node.body };
+                let (x, y, right, bottom) = (area.x, area.y, area.right(), area.bottom());
+                let corners =
+                    [point(x, y), point(right, y), point(right, bottom), point(x, bottom), point(x, y)];
+                let edges = corners.windows(2).map(|ends| zigzag([ends[0], ends[1]], FENCE_TOOTH_HEIGHT));
+                painter.draw(Figure::Paths(edges.collect()), None, Some(Color::BAD.stroke(1.6)));
             }
-            let Rect { x, y, .. } = node.body;
-            let (right, bottom) = (node.body.right(), node.body.bottom());
-            let corners = [point(x, y), point(right, y), point(right, bottom), point(x, bottom), point(x, y)];
-            let edges = corners.windows(2).map(|ends| zigzag([ends[0], ends[1]], FENCE_TOOTH_HEIGHT));
-            painter.draw(Figure::Paths(edges.collect()), None, Some(Color::BAD.stroke(1.6)));
             painter.anchor("partition", node.body);
         }
     }
-}
-
-fn longest(segments: &[Segment]) -> Option<Segment> {
-    segments.iter().copied().reduce(|a, b| if b[0].distance(b[1]) > a[0].distance(a[1]) { b } else { a })
 }
 
 fn zigzag([from, to]: Segment, tooth_height: f64) -> Vec<Point> {
@@ -111,18 +137,18 @@ fn intersect(a: Segment, b: Segment) -> bool {
     is_left_of(a, b[0]) != is_left_of(a, b[1]) && is_left_of(b, a[0]) != is_left_of(b, a[1])
 }
 
-fn separates(line: Segment, nodes: &[(&NodePlace, usize)]) -> bool {
+fn separates(line: Segment, nodes: &[(&NodePlace, bool)]) -> bool {
     let is_left = |node: &NodePlace| is_left_of(line, node.body.center());
     nodes.windows(2).all(|pair| (is_left(pair[0].0) == is_left(pair[1].0)) == (pair[0].1 == pair[1].1))
 }
 
-/// Returns the line through the widest gap between side 0 and the rest, if there is a gap.
-fn straight_line(nodes: &[(&NodePlace, usize)], area: Rect) -> Option<Segment> {
+/// Returns the line through the widest gap between the marked nodes and the rest, if it is at least `min_gap`.
+fn straight_line(nodes: &[(&NodePlace, bool)], area: Rect, min_gap: f64) -> Option<Segment> {
     let mut best: Option<(f64, Segment)> = None;
     for step in 0..DIRECTIONS * 2 {
         let normal = point(0.0, 0.0).orbit(1.0, f64::from(step) / f64::from(DIRECTIONS * 2));
         let (mut near, mut far) = (f64::MIN, f64::MAX);
-        for (node, side) in nodes {
+        for (node, is_marked) in nodes {
             let Rect { width, height, .. } = node.body;
             let reach =
                 if node.is_round { width } else { width * normal.x.abs() + height * normal.y.abs() } / 2.0;
@@ -130,7 +156,7 @@ fn straight_line(nodes: &[(&NodePlace, usize)], area: Rect) -> Option<Segment> {
             // The line also has to pass below a circle's state, and above its crown.
             let [top, bottom] =
                 [node.cell.y, node.cell.bottom()].map(|y| dot(point(node.body.center().x, y), normal));
-            if *side == 0 {
+            if *is_marked {
                 near = near.max(center + reach).max(top.max(bottom))
             } else {
                 far = far.min(center - reach).min(top.min(bottom))
@@ -138,7 +164,7 @@ fn straight_line(nodes: &[(&NodePlace, usize)], area: Rect) -> Option<Segment> {
         }
         // Vertical and horizontal lines look best.
         let score = (far - near).min(60.0) + if step % (DIRECTIONS / 2) == 0 { 25.0 } else { 0.0 };
-        let has_gap = (2.0..area.width + area.height).contains(&(far - near));
+        let has_gap = (min_gap..area.width + area.height).contains(&(far - near));
         if has_gap && best.is_none_or(|(best_score, _)| score > best_score) {
             let (origin, along) = (point(0.0, 0.0), (near + far) / 2.0);
             let line = area.clip(origin.step(normal, along, -1e4), origin.step(normal, along, 1e4));
@@ -148,104 +174,53 @@ fn straight_line(nodes: &[(&NodePlace, usize)], area: Rect) -> Option<Segment> {
     best.map(|(_, line)| line)
 }
 
-fn voronoi_edges(nodes: &[(&NodePlace, usize)], area: Rect) -> Vec<Segment> {
-    let mut sites: Vec<(Point, usize)> = Vec::new();
-    for (node, side) in nodes {
-        // A card counts as one site near each end, which keeps the line from cutting through it.
-        let reach = (node.body.width - node.body.height) / 2.0;
-        let offsets: &[f64] = if reach > 10.0 { &[-reach, reach] } else { &[0.0] };
-        sites.extend(offsets.iter().map(|dx| (node.cell.center().offset(*dx, 0.0), *side)));
-    }
-    let mut edges = Vec::new();
-    for (index, (a, side)) in sites.iter().enumerate() {
-        for (b, _) in sites[..index].iter().filter(|(_, other_side)| other_side != side) {
-            // Walk along the bisector of a and b, and keep the stretch where no other site is closer.
-            let (middle, direction) = (a.mix(*b, 0.5), a.direction(*b));
-            let along = point(-direction.y, direction.x);
-            let (mut start, mut end) = (-1e4_f64, 1e4_f64);
-            for (other, _) in sites.iter().filter(|(other, _)| other != a && other != b) {
-                let toward = point(other.x - a.x, other.y - a.y);
-                let (slope, slack) =
-                    (dot(along, toward), dot(a.mix(*other, 0.5), toward) - dot(middle, toward));
-                match slope {
-                    1e-9.. => end = end.min(slack / slope),
-                    ..-1e-9 => start = start.max(slack / slope),
-                    _ if slack < 0.0 => end = f64::MIN,
-                    _ => {}
-                }
-            }
-            if start < end {
-                edges.extend(area.clip(middle.step(along, start, 0.0), middle.step(along, end, 0.0)));
-            }
-        }
-    }
-    edges
-}
-
-/// Labels each side with the number of its servers, close to the line.
-pub(super) fn draw_labels(
-    painter: &mut Painter<'_>,
-    boundaries: &[Vec<Segment>],
-    picture: &Picture,
-    area: Rect,
-) {
+/// Labels each side with the number of its servers, close to a line.
+pub(super) fn draw_labels(painter: &mut Painter<'_>, cuts: &[Cut], picture: &Picture, area: Rect) {
+    let Some(Cut { line: [from, to], .. }) = cuts.first() else { return };
     painter.focus(true);
-    let snapshot = painter.snapshot;
-    for (partition, segments) in snapshot.partitions.iter().zip(boundaries) {
-        let Some([from, to]) = longest(segments) else { continue };
-        let mut is_named = false;
-        for (side, label) in side_labels(painter, partition) {
-            // A spot is on the side of the nearest node that no part of the line separates it from.
-            let is_on_side = |at: Point| {
-                let distance = |node: &&NodePlace| node.body.nearest(at).distance(at);
-                let is_reachable = |node: &&NodePlace| {
-                    !segments.iter().any(|segment| intersect(*segment, [at, node.body.center()]))
-                };
-                let nodes = picture.nodes.iter().filter(is_reachable);
-                let nearest = nodes.reduce(|a, b| if distance(&b) < distance(&a) { b } else { a });
-                nearest.is_some_and(|node| partition.side_of(node.id) == Some(side))
-            };
-            let (font, direction) = (bold(11.5), from.direction(to));
+    let (font, mut is_named) = (bold(11.5), false);
+    for side in sides(painter.snapshot) {
+        let member = side.iter().find_map(|id| picture.node(*id));
+        let Some((member, label)) = member.zip(side_label(painter, &side)) else { continue };
+        let is_on_side = |at: Point| {
+            cuts.iter().all(|it| is_left_of(it.line, at) == is_left_of(it.line, member.body.center()))
+        };
+        let mut places = Vec::new();
+        for Cut { line: [from, to], .. } in cuts {
+            let direction = from.direction(*to);
             let clearance = 12.0 + font.width(&label) / 2.0 * direction.y.abs();
-            let spots = [0.08, 0.92, 0.2, 0.8, 0.35, 0.65, 0.5].into_iter().flat_map(|fraction| {
-                [clearance, -clearance].map(|across| from.mix(to, fraction).step(direction, 0.0, across))
-            });
-            let places: Vec<_> =
-                spots.filter(|spot| is_on_side(*spot)).map(|spot| (spot, Align::Center)).collect();
-            is_named |= painter.placed(area, &places, font, Color::BAD, &label).is_some();
+            for fraction in [0.05, 0.95, 0.2, 0.8, 0.35, 0.65, 0.5] {
+                let spots = [clearance, -clearance]
+                    .map(|across| from.mix(*to, fraction).step(direction, 0.0, across));
+                places.extend(
+                    spots.into_iter().filter(|spot| is_on_side(*spot)).map(|spot| (spot, Align::Center)),
+                );
+            }
         }
-        if !is_named {
-            let places = [0.5, 0.3, 0.7, 0.1, 0.9].map(|fraction| (from.mix(to, fraction), Align::Center));
-            let label = painter.translate(&text!("scene-partition"));
-            painter.placed(area, &places, bold(11.5), Color::BAD, &label);
-        }
+        is_named |= painter.placed(area, &places, font, Color::BAD, &label).is_some();
+    }
+    if !is_named {
+        let places = [0.5, 0.3, 0.7, 0.1, 0.9].map(|fraction| (from.mix(*to, fraction), Align::Center));
+        let label = painter.translate(&text!("scene-partition"));
+        painter.placed(area, &places, font, Color::BAD, &label);
     }
 }
 
 /// Returns "Majority, 3 of 5" and so on, if the partition divides a single group of peers.
-fn side_labels(painter: &Painter<'_>, partition: &Partition) -> Vec<(usize, String)> {
-    if painter.snapshot.partitions.len() > 1 {
-        // Another partition may split this one's larger side, which is then no majority.
-        return Vec::new();
-    }
-    let columns = &painter.snapshot.scene.columns;
-    let mut circles =
-        columns.iter().filter(|group| group.arrangement == netsplit_sim::scene::Arrangement::Circle);
-    let (Some(peers), None) = (circles.next(), circles.next()) else { return Vec::new() };
-    let all = peers
-        .all_nodes()
-        .into_iter()
-        .filter(|id| painter.snapshot.actor(*id).is_some_and(|actor| !actor.is_client));
-    let all: Vec<u32> = all.collect();
-    let label = |(side, nodes): (usize, &Vec<u32>)| {
-        let count = nodes.iter().filter(|node| all.contains(node)).count();
-        let id = match (count * 2).cmp(&all.len()) {
-            std::cmp::Ordering::Greater => "scene-side-majority",
-            std::cmp::Ordering::Less => "scene-side-minority",
-            std::cmp::Ordering::Equal => "scene-side-half",
-        };
-        (count > 0 && count < all.len())
-            .then(|| (side, painter.translate(&text!(id, count = count, all = all.len()))))
+fn side_label(painter: &Painter<'_>, side: &[u32]) -> Option<String> {
+    let snapshot = painter.snapshot;
+    let circles = || snapshot.scene.columns.iter().filter(|group| group.arrangement == Arrangement::Circle);
+    let first = circles().next()?;
+    // A group whose nodes have moved apart has a column on each side.
+    let is_one_group = circles().all(|group| (&group.id, &group.label) == (&first.id, &first.label));
+    let mut peers: Vec<u32> = circles().flat_map(Group::all_nodes).collect();
+    peers.retain(|id| snapshot.actor(*id).is_some_and(|actor| !actor.is_client));
+    let count = side.iter().filter(|node| peers.contains(node)).count();
+    let id = match (count * 2).cmp(&peers.len()) {
+        std::cmp::Ordering::Greater => "scene-side-majority",
+        std::cmp::Ordering::Less => "scene-side-minority",
+        std::cmp::Ordering::Equal => "scene-side-half",
     };
-    partition.sides.iter().enumerate().filter_map(label).collect()
+    (is_one_group && count > 0 && count < peers.len())
+        .then(|| painter.translate(&text!(id, count = count, all = peers.len())))
 }

@@ -32,7 +32,7 @@ pub(super) fn complete(experiment: &Experiment, frame: &Frame, snapshot: &mut Sn
 
 /// Returns the links that carry messages or join neighbors. A fault on any other link would only be clutter.
 fn links_in_use(experiment: &Experiment, frame: &Frame, snapshot: &Snapshot) -> Vec<Link> {
-    let mut in_use = links::links(frame, &[], Some(&experiment.simulation.core().trace), snapshot);
+    let mut in_use = links::links(frame, &[], Some(&experiment.simulation.core().trace), &[], snapshot);
     let topology = snapshot.scene.topology.iter();
     let sparse =
         topology.filter(|topology| topology.edges.len() <= topology.servers.len() * SPARSE_EDGES_PER_SERVER);
@@ -43,7 +43,7 @@ fn links_in_use(experiment: &Experiment, frame: &Frame, snapshot: &Snapshot) -> 
     }
     for link in &mut in_use {
         if let Some(fault) = frame.links.iter().find(|fault| link.joins(fault.from, fault.to)) {
-            link.state = links::fault_state(fault);
+            *link = links::faulty_link(fault, &frame.links);
         }
     }
     in_use

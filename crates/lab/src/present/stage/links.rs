@@ -16,21 +16,31 @@ const MAX_NODES_WITH_TRAFFIC: usize = 60;
 /// More lines per node than this make a mesh. The least recently used ones are dropped.
 const MAX_LINKS_PER_NODE: f64 = 1.5;
 
-pub(super) fn fault_state(link: &LinkFrame) -> LinkState {
-    if link.is_cut() { LinkState::Cut } else { LinkState::Degraded(labels::fault(&link.state)) }
+/// Describes a link from the fault on one of its directions. `all` has the other direction, if that has a fault too.
+pub(super) fn faulty_link(link: &LinkFrame, all: &[LinkFrame]) -> Link {
+    let is_cut = |from: u32, to: u32| all.iter().any(|it| (it.from, it.to) == (from, to) && it.is_cut());
+    let (low, high) = (link.from.min(link.to), link.from.max(link.to));
+    match (is_cut(low, high), is_cut(high, low)) {
+        (true, true) => Link { ends: (low, high), state: LinkState::Cut },
+        (true, false) => Link { ends: (low, high), state: LinkState::OneWayCut },
+        (false, true) => Link { ends: (high, low), state: LinkState::OneWayCut },
+        (false, false) => Link { ends: (low, high), state: LinkState::Degraded(labels::fault(&link.state)) },
+    }
 }
 
+/// Messages of the `hidden` kinds do not make a link visible.
 pub(super) fn links(
     frame: &Frame,
     faulty_links: &[LinkFrame],
     trace: Option<&Ring>,
+    hidden: &[u8],
     snapshot: &Snapshot,
 ) -> Vec<Link> {
-    let mut links: Map<(u32, u32), LinkState> = Map::new();
+    let mut links: Map<(u32, u32), Link> = Map::new();
     let key = |a: u32, b: u32| (a.min(b), a.max(b));
     for link in faulty_links {
         if links.len() < MAX_FAULTY_LINKS {
-            links.get_or_insert_with(key(link.from, link.to), || fault_state(link));
+            links.get_or_insert_with(key(link.from, link.to), || faulty_link(link, faulty_links));
         }
     }
     // A topology hides most of its clients.
@@ -40,11 +50,14 @@ pub(super) fn links(
         let limit = links.len() + (snapshot.actors.len() as f64 * MAX_LINKS_PER_NODE) as usize;
         let since = frame.time.saturating_sub(RECENT_NS);
         let records = trace.into_iter().flat_map(|trace| trace.iter().rev()).take(RECENT_EVENTS);
-        let records = records
-            .take_while(|record| record.time >= since)
-            .filter(|record| matches!(record.kind, Kind::Arrive | Kind::Lost));
-        let in_flight =
-            frame.messages.iter().map(|message| (message.from, message.to, message.lost || message.held));
+        let records = records.take_while(|record| record.time >= since).filter(|record| {
+            matches!(record.kind, Kind::Arrive | Kind::Lost) && !hidden.contains(&record.label)
+        });
+        let in_flight = frame
+            .messages
+            .iter()
+            .filter(|message| !hidden.contains(&message.kind))
+            .map(|message| (message.from, message.to, message.lost || message.held));
         for (from, to, is_lost) in
             in_flight.chain(records.map(|record| (record.peer, record.node, record.kind == Kind::Lost)))
         {
@@ -55,11 +68,12 @@ pub(super) fn links(
                 |node: u32| snapshot.actor(node).is_some_and(|actor| actor.status == Status::Crashed);
             if links.len() < limit && from != to && is_drawn(from) && is_drawn(to) && !is_crashed(from) {
                 let is_lost = is_lost || is_crashed(to);
-                links.get_or_insert_with(key(from, to), || {
-                    if is_lost { LinkState::Losing } else { LinkState::Busy }
+                links.get_or_insert_with(key(from, to), || Link {
+                    ends: key(from, to),
+                    state: if is_lost { LinkState::Losing } else { LinkState::Busy },
                 });
             }
         }
     }
-    links.into_iter().map(|(ends, state)| Link { ends, state }).collect()
+    links.into_iter().map(|(_, link)| link).collect()
 }

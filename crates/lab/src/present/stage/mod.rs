@@ -8,6 +8,7 @@ mod code;
 mod figures;
 mod groups;
 mod links;
+mod narration;
 
 use netsplit_protocols::parts::record::Hues;
 use netsplit_scenario::Zone;
@@ -16,7 +17,7 @@ use netsplit_sim::scene::{BoardKind, DECIMAL_MARK, GROUP_MARK, Group, Scene, Sce
 use netsplit_sim::trace::Ring;
 use netsplit_stage::{InFlight, Partition, Snapshot};
 
-use crate::i18n::{numbers, text};
+use crate::i18n::{labels, numbers, text};
 use crate::present::frame::{Frame, GroupFrame, LegendEntry, PartitionFrame};
 use crate::present::presenter::presenter;
 use crate::run::design::on_demand;
@@ -51,7 +52,17 @@ impl Experiment {
     /// Returns the messages of a frame that a still picture shows.
     #[must_use]
     pub fn still_messages(&self, frame: &Frame) -> Vec<InFlight> {
-        still_messages(frame, &self.instance().legend())
+        still_messages(frame, &self.plain_legend())
+    }
+
+    /// Returns the legend of the main instance's messages, with plain words as labels.
+    #[must_use]
+    pub fn plain_legend(&self) -> Vec<LegendEntry> {
+        let (mut legend, algorithm) = (self.instance().legend(), self.instance().algorithm());
+        for (entry, kind) in legend.iter_mut().zip(algorithm.messages) {
+            entry.label = labels::plain_message(algorithm, kind);
+        }
+        legend
     }
 }
 
@@ -69,7 +80,7 @@ fn snapshot(frame: &Frame, scene: Scene, zones: &[Zone], trace: Option<&Ring>) -
     snapshot.actors = actors::actors(frame, &scene);
     snapshot.scene = scene;
     groups::complete(&mut snapshot, zones);
-    snapshot.links = links::links(frame, &frame.links, trace, &snapshot);
+    snapshot.links = links::links(frame, &frame.links, trace, &[], &snapshot);
     let partition = |frame: &PartitionFrame| Partition { fault: frame.fault, sides: frame.sides.clone() };
     snapshot.partitions = frame.partitions.iter().map(partition).collect();
     snapshot.translate = translate;

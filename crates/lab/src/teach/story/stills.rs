@@ -98,16 +98,21 @@ impl Still {
     /// Captures the stage at the cursor, with the caption and the spotlight of one of the scenario's moments.
     #[must_use]
     pub fn new(experiment: &Experiment, moment: Option<usize>) -> Self {
-        let (scenario, frame) = (experiment.document(), experiment.frame());
+        let (scenario, mut frame) = (experiment.document(), experiment.frame());
         let spotlight = moment.map(|index| scenario.spotlight(index)).unwrap_or_default();
         let board = spotlight.board.or_else(|| scenario.board());
+        let caption = moment.and_then(|index| scenario.moments.get(index)).map(|moment| moment.text.clone());
+        let mut snapshot = experiment.stage_snapshot(&frame, board.as_deref(), &spotlight.subjects);
+        if let Some(caption) = &caption {
+            let hidden = experiment.background_kinds(caption);
+            frame.messages.retain(|message| !hidden.contains(&message.kind));
+            experiment.simplify_for_story(&mut snapshot, &frame, scenario, &hidden);
+        }
         Self {
             moment,
             time: frame.time,
-            caption: moment
-                .and_then(|index| scenario.moments.get(index))
-                .map_or_else(String::new, |moment| moment.text.clone()),
-            snapshot: experiment.stage_snapshot(&frame, board.as_deref(), &spotlight.subjects),
+            caption: caption.unwrap_or_default(),
+            snapshot,
             messages: experiment.still_messages(&frame),
             spotlight: Spotlight { subjects: spotlight.subjects, callout: spotlight.callout },
         }

@@ -52,7 +52,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut P
         }
     }
     if options.drawn_partitions.is_empty() {
-        partition::fence_off_smaller_sides(painter, picture);
+        partition::mark_smaller_sides(painter, picture);
     } else {
         partition::draw(painter, options, picture, body_area);
     }

@@ -23,7 +23,7 @@ impl Lane<'_> {
         let (snapshot, Channel { from, to, .. }) = (painter.snapshot, self.channel);
         let is_down = |node: &u32| snapshot.actor(*node).is_some_and(|actor| actor.status == Status::Crashed);
         let is_degraded = |state: &LinkState| matches!(state, LinkState::Degraded(_));
-        let stroke = if snapshot.is_cut(*from, *to) {
+        let stroke = if snapshot.is_cut(*from, *to) || snapshot.is_cut(*to, *from) {
             painter.focus(true);
             painter.cross(self.entry[self.entry.len() * 3 / 4], 4.0, Color::BAD);
             Color::BAD.stroke(1.3).dotted()

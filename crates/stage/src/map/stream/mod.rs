@@ -55,7 +55,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut P
         }
     }
     if options.drawn_partitions.is_empty() {
-        partition::fence_off_smaller_sides(painter, picture);
+        partition::mark_smaller_sides(painter, picture);
     } else {
         partition::draw(painter, options, picture, area);
     }
@@ -95,12 +95,14 @@ fn draw_input_and_output(painter: &mut Painter<'_>, graph: &StreamGraph, layout:
 /// Draws the links that a fault affects, except those that have a channel.
 fn draw_faulty_links(painter: &mut Painter<'_>, graph: &StreamGraph, picture: &mut Picture) {
     for link in &painter.snapshot.links {
-        let is_faulty = matches!(link.state, LinkState::Cut | LinkState::Degraded(_));
+        let is_faulty = matches!(link.state, LinkState::Cut | LinkState::OneWayCut | LinkState::Degraded(_));
         if !is_faulty || graph.channels.iter().any(|channel| link.joins(channel.from, channel.to)) {
             continue;
         }
         let Some(route) = picture.route(link.ends.0, link.ends.1) else { continue };
-        if link.state == LinkState::Cut {
+        if link.state == LinkState::OneWayCut {
+            super::lines::draw_one_way_cut(painter, &route);
+        } else if link.state == LinkState::Cut {
             painter.line(route.points(), Color::BAD.stroke(1.3).dotted());
             painter.cross(route.point_at(0.5), 4.5, Color::BAD);
         } else {

@@ -25,7 +25,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, topology: &Topology, picture: &mut
     for &(a, b) in declared(topology).iter().chain(&topology.clients) {
         let has_own_line = picture.lines.contains(&(a, b)) || picture.lines.contains(&(b, a));
         let Some(route) = picture.route(a, b).filter(|_| !has_own_line) else { continue };
-        let is_blocked = is_crashed(a) || is_crashed(b) || snapshot.is_cut(a, b);
+        let is_blocked = is_crashed(a) || is_crashed(b) || snapshot.is_cut(a, b) || snapshot.is_cut(b, a);
         if is_blocked { &mut blocked } else { &mut open }.push(route.points());
         picture.lines.push((a, b));
     }

@@ -8,6 +8,9 @@ use netsplit_sim::text;
 use super::{HUE, Snapshot};
 use crate::{Broker, Consumer, Delivery, Kind, MAIN};
 
+/// The fewest messages that fill the picture of an unlimited buffer.
+const MIN_BUFFER_SCALE: u64 = 8;
+
 pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
     for (node, client) in snapshot.publishers {
         draw_publisher(snapshot, *node as u32, client, scene);
@@ -27,7 +30,15 @@ pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
         scene.columns.push(consumer_box(snapshot).nodes(nodes));
     }
     for (node, consumer) in &snapshot.consumers {
-        let label = NodeLabel::new(*node, text!("scene-rabbitmq-consumer")).card(true);
+        let mut label = NodeLabel::new(*node, text!("scene-rabbitmq-consumer")).card(true);
+        // Without a prefetch limit, a buffer is drawn as a share of all the messages that consumers hold.
+        let held_by = |node: u32| snapshot.held_by(node).count() as u64;
+        let capacity = match consumer.prefetch() {
+            0 => snapshot.consumers.iter().map(|(node, _)| held_by(*node)).sum::<u64>().max(MIN_BUFFER_SCALE),
+            limit => limit.into(),
+        };
+        label.size = Some((held_by(*node) * 100).div_ceil(capacity).min(100) as u8);
+        label.quantity = count(held_by(*node));
         scene.labels.push(label.state(consumer_state(snapshot, *node, consumer)));
         scene.flows.extend(consumer_flow(snapshot, *node, consumer));
     }

@@ -1,0 +1,112 @@
+//! Removes what a story's moment is not about from its picture: background traffic, and clients that are all alike.
+
+use netsplit_scenario::Scenario;
+use netsplit_sim::declare::{MessageKind, Role, Shape};
+use netsplit_sim::scene::{Group, Note, Tone};
+use netsplit_stage::{Actor, Snapshot, Status};
+
+use super::links;
+use crate::i18n::labels;
+use crate::i18n::text::{raw_message, translate};
+use crate::present::frame::Frame;
+use crate::run::experiment::Experiment;
+
+/// Fewer clients than this keep their own cards.
+const MIN_STACK: usize = 4;
+
+impl Experiment {
+    /// Returns the legend indices of the messages that a story hides while it shows this caption: heartbeats, gossip and
+    /// acknowledgments between servers, unless the caption mentions them.
+    #[must_use]
+    pub fn background_kinds(&self, caption: &str) -> Vec<u8> {
+        let caption = caption.to_lowercase();
+        let is_mentioned = |list_id| {
+            raw_message(list_id).split(' ').any(|stem| words(&caption).any(|word| word.starts_with(stem)))
+        };
+        let is_ack = |kind: &MessageKind| (kind.role, kind.shape) == (Role::Append, Shape::TickSquare);
+        let kinds = self.instance().algorithm().messages;
+        // If the servers send nothing else, or if the user has written them, every message matters.
+        let has_other_traffic =
+            kinds.iter().any(|kind| kind.role != Role::Client && !labels::is_periodic(kind) && !is_ack(kind));
+        if !has_other_traffic
+            || self.capabilities.has_verbatim_messages
+            || is_mentioned("scene-words-periodic")
+        {
+            return Vec::new();
+        }
+        let hides_acks = !is_mentioned("scene-words-ack");
+        let is_hidden = |kind: &MessageKind| labels::is_periodic(kind) || (hides_acks && is_ack(kind));
+        (0..=u8::MAX).zip(kinds).filter(|(_, kind)| is_hidden(kind)).map(|(index, _)| index).collect()
+    }
+
+    /// Simplifies the [`Self::stage_snapshot`] of `frame` for `story`. It loses the links that only messages of the
+    /// `hidden` kinds use, and the clients that the story never names share a card.
+    pub fn simplify_for_story(
+        &self,
+        snapshot: &mut Snapshot,
+        frame: &Frame,
+        story: &Scenario,
+        hidden: &[u8],
+    ) {
+        let scene = &snapshot.scene;
+        if scene.topology.is_some() || scene.stream.is_some() || !scene.machines.is_empty() {
+            return;
+        }
+        snapshot.links =
+            links::links(frame, &frame.links, Some(&self.simulation.core().trace), hidden, snapshot);
+        let mut texts = String::new();
+        for (index, moment) in story.moments.iter().enumerate() {
+            let spotlight = story.spotlight(index);
+            texts = [texts, moment.text.clone(), spotlight.callout, spotlight.subjects.join(" ")].join(" ");
+        }
+        let mut columns = std::mem::take(&mut snapshot.scene.columns);
+        stack_clients(snapshot, &mut columns, &texts);
+        snapshot.scene.columns = columns;
+    }
+}
+
+fn words(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|character: char| !character.is_alphanumeric())
+}
+
+/// Gives the healthy clients of each group that `texts` does not name one card, if there are enough of them.
+fn stack_clients(snapshot: &mut Snapshot, groups: &mut [Group], texts: &str) {
+    for group in groups {
+        stack_clients(snapshot, &mut group.groups, texts);
+        let is_extra = |actor: &&Actor| {
+            actor.is_client
+                && actor.status == Status::Up
+                && !actor.is_impaired
+                && !words(texts).any(|it| it == actor.name)
+        };
+        let mut clients: Vec<&Actor> =
+            group.nodes.iter().filter_map(|id| snapshot.actor(*id)).filter(is_extra).collect();
+        let Some(last) = clients.last().copied() else { continue };
+        let sides = || snapshot.partitions.iter().flat_map(|partition| &partition.sides);
+        clients.retain(|it| {
+            it.kind == last.kind && sides().all(|side| side.contains(&it.id) == side.contains(&last.id))
+        });
+        if clients.len() >= MIN_STACK {
+            let (card, members): (_, Vec<u32>) =
+                (shared_card(&clients), clients.iter().map(|it| it.id).collect());
+            group.nodes.retain(|node| !members[1..].contains(node));
+            snapshot.stack(card, &members);
+        }
+    }
+}
+
+/// The card has the id of the first client, and counts those that are in trouble.
+fn shared_card(clients: &[&Actor]) -> Actor {
+    let mut card = Actor::clone(clients[0]);
+    card.name = format!("×{}", clients.len());
+    card.chips.clear();
+    let worst = [Tone::Bad, Tone::Warning]
+        .into_iter()
+        .find_map(|tone| clients.iter().find(|it| it.state.tone == tone));
+    if let Some(Actor { state, .. }) = worst {
+        let count = clients.iter().filter(|it| it.state == *state).count();
+        let args = [("count", count.to_string()), ("state", state.text.clone())];
+        card.state = Note::new(translate("scene-stack-state", &args), state.tone);
+    }
+    card
+}
