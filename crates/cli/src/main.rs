@@ -18,8 +18,8 @@ use std::process::ExitCode;
 use clap::{Parser, Subcommand};
 
 use commands::{
-    cards, check_history, compare, exercise, export, find, hash, lesson, link, maelstrom, merge, patterns,
-    pictures, run, serve, shrink, story, sweep, validate,
+    cards, check_history, compare, exercise, explain, export, find, hash, lesson, link, maelstrom, merge,
+    patterns, pictures, run, serve, shrink, story, sweep, validate,
 };
 use failure::Failure;
 
@@ -39,6 +39,8 @@ enum Command {
     Sweep(sweep::SweepArgs),
     /// Search for faults that violate a guarantee, and shrink the first failing run. Exits with 1 if there is one.
     Find(find::FindArgs),
+    /// Explain why a run violates a guarantee, or why a request fails, and which setting would prevent it.
+    Explain(explain::ExplainArgs),
     /// Reduce a failing scenario until no single fault or operation can be removed.
     Shrink(shrink::ShrinkArgs),
     /// Combine the parts of a sweep or search that ran on several machines, as if it had run on one.
@@ -86,6 +88,7 @@ fn main() -> ExitCode {
         Command::Run(args) => run::run(&args),
         Command::Sweep(args) => sweep::run(&args),
         Command::Find(args) => find::run(&args),
+        Command::Explain(args) => explain::run(&args),
         Command::Shrink(args) => shrink::run(&args),
         Command::Merge(args) => merge::run(&args),
         Command::Compare(args) => compare::run(&args),

@@ -68,7 +68,7 @@ pub struct Step {
     pub at: Option<Duration>,
     /// Switches to a different run from this step on, by overriding some of the [`RUN_FIELDS`].
     pub run: Params,
-    /// The names of nodes to highlight.
+    /// The names of nodes to highlight. One entry may be an [`Self::evidence_time`].
     pub look_at: Vec<String>,
     /// The fault kinds, action kinds, [`BUILTIN_TOOLS`] and [`SEARCH_TOOLS`] that this step unlocks. They stay
     /// unlocked until a later step lists them with [`LOCK_PREFIX`].
@@ -81,6 +81,13 @@ pub struct Step {
     pub hints: Vec<String>,
     /// A one-sentence summary of what the step teaches.
     pub takeaway: String,
+}
+
+impl Step {
+    /// The time among [`Self::look_at`], if there is one. The run goes back to it once the goal is reached.
+    pub fn evidence_time(&self) -> Option<Duration> {
+        self.look_at.iter().find_map(|entry| entry.parse().ok())
+    }
 }
 
 impl Record for Step {

@@ -102,6 +102,11 @@ impl Scenario {
     pub fn with_fix(&self) -> Option<Scenario> {
         let document = replay_document(to_value(self).as_object()?)?;
         let mut replay: Scenario = from_value(&Value::Object(document)).ok()?;
+        // The story's title and notes describe the failure.
+        let ending = replay.ending().unwrap_or_default();
+        if !ending.headline.is_empty() {
+            (replay.title, replay.notes) = (ending.headline, ending.cause);
+        }
         replay.view.story.clone_from(&self.view.story);
         Some(replay)
     }

@@ -84,6 +84,10 @@ mod types {
         pub type JsShrinkOptions;
         #[wasm_bindgen(typescript_type = "ShrinkResult")]
         pub type JsShrinkResult;
+        #[wasm_bindgen(typescript_type = "ExplainOptions")]
+        pub type JsExplainOptions;
+        #[wasm_bindgen(typescript_type = "Explanation")]
+        pub type JsExplanation;
         #[wasm_bindgen(typescript_type = "ShrinkProgress")]
         pub type JsShrinkProgress;
     }

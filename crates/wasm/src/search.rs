@@ -1,4 +1,4 @@
-//! Searching for violations and shrinking them, with the same results as `netsplit find` and `netsplit shrink`.
+//! Finding, shrinking and explaining violations, with the same results as the commands with those names.
 
 use std::ops::Range;
 
@@ -6,6 +6,7 @@ use js_sys::{Array, Number, Object, Reflect};
 use netsplit_lab::batch::search::{self, Query};
 use netsplit_lab::scenario::{Duration, Scenario};
 use netsplit_lab::teach::counterexample::report::{Example, SearchReport, Seeds};
+use netsplit_lab::teach::explanation::{self, Question};
 use serde_json::json;
 use wasm_bindgen::prelude::*;
 
@@ -37,6 +38,23 @@ pub fn shrink(
     let mut shrinker = Shrinker::new(scenario, options)?;
     shrinker.advance(f64::INFINITY)?;
     shrinker.result()
+}
+
+/// Explains why a run violates a guarantee, or why a request fails. Throws an `Error` if it has no such violation or
+/// request. This replays the run several times, and blocks until it is done.
+#[wasm_bindgen]
+pub fn explain(
+    scenario: &JsScenarioInput,
+    options: Option<JsExplainOptions>,
+) -> Result<JsExplanation, JsError> {
+    let options = Options::new(options.map(Into::into), &["promise", "request"])?;
+    let question = match (options.promise()?, options.get("request", "a whole number", parse_integer)?) {
+        (Some(_), Some(_)) => return Err(JsError::new("give either promise or request, but not both")),
+        (Some(id), None) => Question::Promise(id),
+        (None, Some(number)) => Question::Request(number),
+        (None, None) => Question::Worst,
+    };
+    to_js(&explanation::explain(&read_scenario(scenario)?, &question)?)
 }
 
 /// Does the work of `find` a few runs at a time. To cancel, stop calling `advance`. Call `free` afterward.

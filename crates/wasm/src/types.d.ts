@@ -403,6 +403,33 @@ export interface FindOptions {
   from?: number | string;
 }
 
+/** Without either option, the subject is the run's worst violation or, if it has none, a typical failed request. */
+export interface ExplainOptions {
+  /** The id of the violated guarantee or invariant. */
+  promise?: string;
+  /** The number of a failed request. They are counted from 1, in the order in which they fail. */
+  request?: number;
+}
+
+/** The result that `netsplit explain --json` prints. */
+export interface Explanation {
+  headline: string;
+  promise: string | null;
+  request: number | null;
+  /** What happened, in chronological order. The last step is the harm, and `subjects` are names of nodes. */
+  steps: { at_ns: number; text: string; subjects: string[] }[];
+  /** What the replays without the faults have shown. */
+  cause: string;
+  /** Whether the system allows the violation, and what prevents it. May be empty. */
+  prevention: string;
+  /** The settings that prevent the violation, as overrides of `system.params`. */
+  fix: Record<string, unknown> | null;
+  /** Those settings in words. Empty if there are none. */
+  fix_label: string;
+  replays: number;
+  replayed_until_ns: number;
+}
+
 export interface ShrinkOptions {
   /** The id of the guarantee that the scenario violates. The default is the run's worst violation. */
   promise?: string;

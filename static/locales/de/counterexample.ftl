@@ -35,6 +35,7 @@ counterexample-effect-durable = einen bestätigten Write zu verlieren
 counterexample-effect-read-lasts = bereits gelesene Daten zu verlieren
 counterexample-effect-lost-updates = ein Update zu verlieren
 counterexample-effect-stall = das System zum Stillstand zu bringen
+    .outcome = Keine Anfrage gelingt mehr
 counterexample-effect-one-holder = zwei Clients dieselbe Sperre zu geben
 counterexample-effect-read-your-writes = einem Client seinen eigenen Write vorzuenthalten
 counterexample-effect-monotonic-reads = einen Client nach einem neuen Wert einen älteren lesen zu lassen

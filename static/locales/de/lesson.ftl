@@ -16,7 +16,12 @@ lesson-too-many = Du hast { $count ->
     [one] nur eine
    *[other] nur { $most }
 }. Starte den Schritt neu.
-lesson-over = Der Lauf war zu Ende, bevor du das Ziel erreicht hast. Starte den Schritt neu.
+lesson-over = Der Lauf ist zu Ende, und dieser Teil des Ziels ist nicht erfüllt: { $conditions }. Starte den Schritt neu.
+lesson-over-without-fault = Der Lauf ist ohne eine Störung von dir zu Ende gegangen, und dieser Teil des Ziels ist nicht erfüllt: { $conditions }. Starte den Schritt neu und löse zuerst eine Störung aus.
+lesson-in-this-step = { $condition } in diesem Schritt
+lesson-value-achieved = { $condition } (dieser Lauf: { $value })
+lesson-new-run = Neuer Lauf: Dieser Schritt beginnt bei { $time }.
+lesson-rewound = Zurück bei { $time }, wo der Grund zu sehen ist.
 
 ## Problems that `netsplit lesson` reports to a lesson's author
 
@@ -25,6 +30,8 @@ lesson-check-before = Dieser Schritt ist nicht erreichbar, weil die Lösung eine
 lesson-check-never = Die Lösung erreicht das Ziel nicht.
 lesson-check-alone = Das Ziel wird bei { $time } auch ohne jeden Eingriff erreicht.
 lesson-check-already = Das Ziel ist schon erreicht, bevor der Schritt beginnt.
+lesson-check-holds = Die Bedingung { $condition } gilt schon zu Beginn des Schritts. Das ist in Ordnung, wenn sie wahr bleiben soll.
+lesson-check-holds-metric = Die Bedingung { $condition } gilt schon zu Beginn des Schritts, denn der Wert ist { $value }. Falls sie nicht bloß wahr bleiben soll, verwende „increase({ $metric })“, das ab Beginn des Schritts zählt.
 
 ## The lesson panel and the goal tracker
 
@@ -138,6 +145,10 @@ goal-fewer-failed = { $count ->
     [0] Keine Anfrage scheitert
    *[other] Weniger als { $limit } Anfragen scheitern
 }
+goal-more-ok = { $count ->
+    [one] Eine Anfrage gelingt
+   *[other] { $count } Anfragen gelingen
+ }
 goal-fewer-targets-up = { $count ->
     [0] Prometheus erreicht keinen Server
    *[other] Prometheus erreicht weniger als { $limit } Server

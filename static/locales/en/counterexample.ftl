@@ -41,6 +41,7 @@ counterexample-effect-durable = lose an acknowledged write
 counterexample-effect-read-lasts = lose data that a client has read
 counterexample-effect-lost-updates = lose an update
 counterexample-effect-stall = stall the system
+    .outcome = Requests stop succeeding
 counterexample-effect-one-holder = give two clients the same lock
 counterexample-effect-read-your-writes = hide a client's own write from it
 counterexample-effect-monotonic-reads = make a client's reads go back in time

@@ -16,7 +16,12 @@ lesson-too-many = You injected { $count ->
     [one] only one
    *[other] only { $most }
 }. Restart the step to try again.
-lesson-over = The run ended before you reached the goal. Restart the step to try again.
+lesson-over = The run has ended, and this part of the goal is not met: { $conditions }. Restart the step to try again.
+lesson-over-without-fault = The run has ended without a fault from you, and this part of the goal is not met: { $conditions }. Restart the step, and inject a fault before you play.
+lesson-in-this-step = { $condition } in this step
+lesson-value-achieved = { $condition } (this run: { $value })
+lesson-new-run = New run: this step starts over at { $time }.
+lesson-rewound = Rewound to { $time }, where you can see why.
 
 ## Problems that `netsplit lesson` reports to a lesson's author
 
@@ -25,6 +30,8 @@ lesson-check-before = This step can't be reached, because the solution to an ear
 lesson-check-never = The solution does not reach the goal.
 lesson-check-alone = The goal is reached at { $time } even if the student does nothing.
 lesson-check-already = The goal is reached before the step begins.
+lesson-check-holds = The condition { $condition } already holds when the step begins. Ignore this if it is meant to stay true.
+lesson-check-holds-metric = The condition { $condition } already holds when the step begins, because the value is { $value }. Unless it is meant to stay true, use “increase({ $metric })”, which counts from the start of the step.
 
 ## The lesson panel and the goal tracker
 
@@ -138,6 +145,10 @@ goal-fewer-failed = { $count ->
     [0] No request fails
    *[other] Fewer than { $limit } requests fail
 }
+goal-more-ok = { $count ->
+    [one] A request succeeds
+   *[other] { $count } requests succeed
+ }
 goal-fewer-targets-up = { $count ->
     [0] Prometheus reaches no server
    *[other] Prometheus reaches fewer than { $limit } servers

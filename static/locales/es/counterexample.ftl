@@ -35,6 +35,7 @@ counterexample-effect-durable = perder una escritura confirmada
 counterexample-effect-read-lasts = perder datos que un cliente ya ha leído
 counterexample-effect-lost-updates = perder una actualización
 counterexample-effect-stall = paralizar el sistema
+    .outcome = Las peticiones dejan de tener éxito
 counterexample-effect-one-holder = dar el mismo lock a dos clientes
 counterexample-effect-read-your-writes = que un cliente no vea su propia escritura
 counterexample-effect-monotonic-reads = que las lecturas de un cliente retrocedan en el tiempo

@@ -16,7 +16,12 @@ lesson-too-many = Has inyectado { $count ->
     [one] solo permite uno
    *[other] solo permite { $most }
 }. Reinicia el paso para volver a intentarlo.
-lesson-over = La ejecución terminó antes de que alcanzaras el objetivo. Reinicia el paso para volver a intentarlo.
+lesson-over = La ejecución terminó y esta parte del objetivo no se cumple: { $conditions }. Reinicia el paso para volver a intentarlo.
+lesson-over-without-fault = La ejecución terminó sin que provocaras un fallo, y esta parte del objetivo no se cumple: { $conditions }. Reinicia el paso y provoca un fallo antes de reproducir.
+lesson-in-this-step = { $condition } en este paso
+lesson-value-achieved = { $condition } (esta ejecución: { $value })
+lesson-new-run = Nueva ejecución: este paso empieza en { $time }.
+lesson-rewound = De vuelta en { $time }, donde se ve el motivo.
 
 ## Problems that `netsplit lesson` reports to a lesson's author
 
@@ -25,6 +30,8 @@ lesson-check-before = No se puede llegar a este paso porque falla la solución d
 lesson-check-never = La solución no alcanza el objetivo.
 lesson-check-alone = El objetivo se alcanza a los { $time } aunque el estudiante no haga nada.
 lesson-check-already = El objetivo se alcanza antes de que empiece el paso.
+lesson-check-holds = La condición { $condition } ya se cumple al empezar el paso. No importa si debe seguir cumpliéndose.
+lesson-check-holds-metric = La condición { $condition } ya se cumple al empezar el paso, porque el valor es { $value }. Salvo que deba seguir cumpliéndose, usa «increase({ $metric })», que cuenta desde el inicio del paso.
 
 ## The lesson panel and the goal tracker
 
@@ -138,6 +145,10 @@ goal-fewer-failed = { $count ->
     [0] Ninguna petición falla
    *[other] Fallan menos de { $limit } peticiones
 }
+goal-more-ok = { $count ->
+    [one] Una petición tiene éxito
+   *[other] { $count } peticiones tienen éxito
+ }
 goal-fewer-targets-up = { $count ->
     [0] Prometheus no llega a ningún servidor
    *[other] Prometheus llega a menos de { $limit } servidores

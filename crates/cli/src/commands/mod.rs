@@ -4,6 +4,7 @@ pub(crate) mod cards;
 pub(crate) mod check_history;
 pub(crate) mod compare;
 pub(crate) mod exercise;
+pub(crate) mod explain;
 pub(crate) mod export;
 pub(crate) mod find;
 pub(crate) mod hash;

@@ -14,6 +14,7 @@ use crate::catalog::ids::EventKind;
 use crate::catalog::ids::StringId;
 use crate::present::trace_window::TraceWindow;
 use crate::run::experiment::Experiment;
+use crate::run::recording::records::LogEvent;
 use crate::run::time_travel::replay::Replay;
 use crate::run::trace::{NO_NODE, TraceRecord};
 
@@ -151,6 +152,20 @@ pub fn describe_events(experiment: &Experiment, events: &[u64]) -> Vec<CausalSte
     }
     let window = TraceWindow::replay(experiment, first, last);
     events.iter().filter_map(|event| Some(to_step(experiment, &window, window.event(*event)?))).collect()
+}
+
+/// Finds the event up to the cursor that is most worth explaining: the latest violation or, without one, the latest
+/// important decision or failed request.
+#[must_use]
+pub fn key_event(experiment: &Experiment) -> Option<u64> {
+    let checks = experiment.checks();
+    let violations = checks.violations().into_iter().chain(checks.invariant_violation_marks());
+    let violation = violations.map(|(event, _)| event).filter(|event| *event <= experiment.events()).max();
+    let past = experiment.recorder.log.iter().take_while(|record| record.event <= experiment.events());
+    let notable = past.filter(|it| {
+        matches!(it.kind, LogEvent::Note(_, true) | LogEvent::Failed(..) | LogEvent::Answered(..))
+    });
+    violation.or_else(|| Some(notable.last()?.source))
 }
 
 /// Finds the last event that a node of any instance has at this time (ns).

@@ -5,6 +5,7 @@
 mod condition_warnings;
 pub mod counterexample;
 pub mod exercise;
+pub mod explanation;
 pub mod first_screen;
 pub mod lesson;
 pub mod story;

@@ -489,7 +489,7 @@ fn lesson(faults: &[FaultDecl]) -> Value {
         "text": text,
         "at": duration,
         "run": object(Value::Object(run), &[]),
-        "look_at": list(json!({"$ref": "#/$defs/node"}), limits::CONDITIONS),
+        "look_at": list(json!({"anyOf": [{"$ref": "#/$defs/node"}, {"$ref": "#/$defs/duration"}]}), limits::CONDITIONS),
         "tools": {"type": "array", "items": tool},
         "question": object(json!({"text": line, "answers": list(answer, limits::ANSWERS)}), &["text", "answers"]),
         "goal": object(goal, &["text", "when"]),

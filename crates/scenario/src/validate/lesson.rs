@@ -124,7 +124,9 @@ impl Validator<'_> {
         }
         if let Some((value, path)) = lookup("look_at") {
             for (index, node) in self.check_list(&path, value, 0, MAX_HIGHLIGHTED_NODES).iter().enumerate() {
-                self.check_node_as(&format!("{path}[{index}]"), node, NodeUsage::Group);
+                if node.as_str().is_none_or(|entry| entry.parse::<crate::Duration>().is_err()) {
+                    self.check_node_as(&format!("{path}[{index}]"), node, NodeUsage::Group);
+                }
             }
         }
         if let Some((value, path)) = lookup("tools") {

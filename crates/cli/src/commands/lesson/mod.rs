@@ -72,6 +72,9 @@ fn test_and_package(args: &LessonArgs, scenario: &Scenario, lesson: &Lesson) -> 
         for problem in &result.troubles {
             let _ = writeln!(out, "                  ! {problem}");
         }
+        for warning in lesson::step_warnings(scenario, lesson, index) {
+            let _ = writeln!(out, "                  warning: {warning}");
+        }
         if args.alternatives {
             let moves = lesson::alternative_solutions(scenario, lesson, index);
             if !moves.is_empty() {

@@ -1,4 +1,4 @@
-//! [`SearchError`]: the reasons why a search or a shrink cannot start.
+//! [`SearchError`]: the reasons why a search, a shrink or an explanation cannot start.
 
 use std::fmt;
 
@@ -11,7 +11,7 @@ use crate::i18n::text::translate;
 pub struct SearchError(String);
 
 impl SearchError {
-    pub(super) fn new(message_id: &str, args: &[(&str, String)]) -> Self {
+    pub(crate) fn new(message_id: &str, args: &[(&str, String)]) -> Self {
         Self(translate(message_id, args))
     }
 }

@@ -182,7 +182,7 @@ fn requested_kinds(scenario: &Scenario, query: &Query) -> Result<Vec<&'static st
 }
 
 /// Checks that `id` names something that is checked in this run.
-pub(super) fn check_known(experiment: &Experiment, id: &str) -> Result<(), SearchError> {
+pub(crate) fn check_known(experiment: &Experiment, id: &str) -> Result<(), SearchError> {
     let mut ids = terms::checkable_ids(experiment);
     // Systems do not declare the invariants that belong to no promise, but each of them has a display name.
     let mut all_declared = registry::records().flat_map(|algorithm| algorithm.invariants);

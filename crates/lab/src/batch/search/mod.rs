@@ -55,6 +55,7 @@ use goals::Attack;
 
 pub use coverage::Coverage;
 pub use error::SearchError;
+pub(crate) use goals::check_known;
 pub use goals::{Goal, fault_kinds, goals};
 pub use shrink::{Shrinker, Shrunk, shrink};
 
@@ -260,7 +261,11 @@ fn replay(scenario: &Scenario) -> Result<Experiment, SearchError> {
 }
 
 /// The violations of one promise, or of all declared promises and all invariants. The worst grade comes first.
-fn violations(experiment: &Experiment, promise: Option<&str>, step_budget: u64) -> Vec<CheckResult> {
+pub(crate) fn violations(
+    experiment: &Experiment,
+    promise: Option<&str>,
+    step_budget: u64,
+) -> Vec<CheckResult> {
     let results = match promise {
         Some(id) => Vec::from_iter(check_one(experiment, id, step_budget)),
         None => check_declared(experiment, step_budget),

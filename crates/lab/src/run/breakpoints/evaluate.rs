@@ -115,6 +115,19 @@ fn metric_value(experiment: &Experiment, id: &str) -> Option<f64> {
     }
 }
 
+impl Experiment {
+    /// The value at the cursor of a metric that a breakpoint or a goal can name.
+    #[must_use]
+    pub fn condition_metric(&self, id: &str) -> Option<f64> {
+        metric_value(self, id)
+    }
+
+    /// Whether a condition on a state, such as a metric or a node's role, holds at the cursor.
+    pub(crate) fn meets(&self, condition: &StopCondition) -> bool {
+        condition_holds(self, condition)
+    }
+}
+
 /// Whether a state condition holds at the cursor. Always false for an occurrence.
 pub(super) fn condition_holds(experiment: &Experiment, condition: &StopCondition) -> bool {
     match condition {

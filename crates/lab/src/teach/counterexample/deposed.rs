@@ -9,7 +9,7 @@ use crate::run::experiment::Experiment;
 use crate::teach::counterexample::draft::{Draft, join_sentences, phrase};
 
 /// Adds a sentence to the violation's step if a deposed leader answered its operation. This moves the cursor.
-pub(super) fn mention_deposed_leader(experiment: &mut Experiment, step: &mut Draft) {
+pub(crate) fn mention_deposed_leader(experiment: &mut Experiment, step: &mut Draft) {
     // An operation's subjects are its client and the server that answered.
     let Some(server) = step.subjects.get(1).filter(|_| step.invoke.is_some()) else { return };
     experiment.seek(step.at);

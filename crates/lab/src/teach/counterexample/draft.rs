@@ -15,7 +15,7 @@ const LEAD_END: char = '|';
 
 /// The subject of a step.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Topic {
+pub(crate) enum Topic {
     /// A fault or an operator action.
     Disturbance,
     /// A note that its first subject has become a leader.
@@ -28,7 +28,7 @@ pub(super) enum Topic {
 
 /// Everything that the steps, the diagram and the story need to know about one step.
 #[derive(Clone)]
-pub(super) struct Draft {
+pub(crate) struct Draft {
     /// The time at which the stage shows the step (ns).
     pub at: u64,
     pub topic: Topic,
@@ -50,7 +50,7 @@ pub(super) struct Draft {
 
 impl Draft {
     /// Creates a draft for something instantaneous.
-    pub(super) fn new(at: u64, topic: Topic, sentence: String, label: String, subjects: Vec<String>) -> Self {
+    pub(crate) fn new(at: u64, topic: Topic, sentence: String, label: String, subjects: Vec<String>) -> Self {
         let period = Period { from: at, to: at };
         Self {
             at,
@@ -65,7 +65,7 @@ impl Draft {
         }
     }
 
-    pub(super) fn caption(&self) -> String {
+    pub(crate) fn caption(&self) -> String {
         self.sentence.replacen(LEAD_END, "", 1)
     }
 
@@ -139,13 +139,13 @@ pub(super) fn capitalize(text: &str) -> String {
 }
 
 /// Joins the texts that are not empty with spaces.
-pub(super) fn join_sentences(texts: &[&str]) -> String {
+pub(crate) fn join_sentences(texts: &[&str]) -> String {
     let present: Vec<&str> = texts.iter().map(|text| text.trim()).filter(|text| !text.is_empty()).collect();
     present.join(" ")
 }
 
 /// Joins items as in "a, b and c".
-pub(super) fn join_list(items: &[String]) -> String {
+pub(crate) fn join_list(items: &[String]) -> String {
     match items {
         [] => String::new(),
         [only] => only.clone(),
@@ -154,6 +154,6 @@ pub(super) fn join_list(items: &[String]) -> String {
 }
 
 /// Formats a duration with at most three significant digits.
-pub(super) fn rough_duration(nanos: u64) -> String {
+pub(crate) fn rough_duration(nanos: u64) -> String {
     format_duration(truncate_duration(nanos))
 }

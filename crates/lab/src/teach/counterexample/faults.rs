@@ -30,7 +30,7 @@ const MAX_NAMED_CLIENTS: usize = 2;
 type Args = Vec<(&'static str, String)>;
 
 /// The faults and operator actions that had an effect.
-pub(super) struct Disturbances {
+pub(crate) struct Disturbances {
     pub fault_count: usize,
     pub action_count: usize,
     /// The number of different nodes that the faults crash, reboot or pause.
@@ -46,14 +46,22 @@ enum Disturbance {
 }
 
 impl Disturbances {
-    /// Describes those that begin no later than `violation_time` (ns). The experiment must have reached its end.
-    /// This moves its cursor.
-    pub(super) fn until(experiment: &mut Experiment, violation_time: u64) -> Self {
-        let mut all = effective_disturbances(experiment);
-        all.retain(|(at, _)| *at <= violation_time);
+    /// Describes those that begin no later than `violation_time` (ns), except the `irrelevant` ones. The experiment
+    /// must have reached that time. This moves its cursor.
+    pub(crate) fn until(experiment: &mut Experiment, violation_time: u64, irrelevant: &[Origin]) -> Self {
+        let mut all: Vec<(u64, Disturbance)> = Vec::new();
+        for (at, origin, disturbance) in effective_disturbances(experiment) {
+            // A restart matters only if the fault that it ends does.
+            let is_idle_restart = matches!(&disturbance, Disturbance::Fault(fault) if fault.kind == FaultKind::Restart
+                && !irrelevant.is_empty()
+                && !select(experiment, &fault.from).iter().any(|node| stopped_nodes(experiment, &all).contains(node)));
+            if at <= violation_time && !irrelevant.contains(&origin) && !is_idle_restart {
+                all.push((at, disturbance));
+            }
+        }
         let fault_count = all.iter().filter(|(_, what)| matches!(what, Disturbance::Fault(_))).count();
         let action_count = all.len() - fault_count;
-        let stopped_nodes = count_stopped_nodes(experiment, &all);
+        let stopped_nodes = stopped_nodes(experiment, &all).len();
         let all = merge_simultaneous(all);
         let (early, recent) = all.split_at(if all.len() > MAX_STEPS { all.len() - RECENT_STEPS } else { 0 });
         let mut steps = Vec::from_iter(summarize(early, action_count > 0));
@@ -71,7 +79,7 @@ impl Disturbances {
     }
 }
 
-fn count_stopped_nodes(experiment: &Experiment, disturbances: &[(u64, Disturbance)]) -> usize {
+fn stopped_nodes(experiment: &Experiment, disturbances: &[(u64, Disturbance)]) -> Vec<NodeId> {
     let mut selectors = Vec::new();
     for (_, disturbance) in disturbances {
         if let Disturbance::Fault(fault) = disturbance
@@ -83,32 +91,37 @@ fn count_stopped_nodes(experiment: &Experiment, disturbances: &[(u64, Disturbanc
             selectors.extend(&fault.from);
         }
     }
-    select(experiment, &selectors).len()
+    select(experiment, &selectors)
+}
+
+/// Returns the times and origins of the faults and operator actions that had an effect.
+pub(crate) fn effective_origins(experiment: &Experiment) -> Vec<(u64, Origin)> {
+    effective_disturbances(experiment).into_iter().map(|(at, origin, _)| (at, origin)).collect()
 }
 
 /// Returns the timeline's faults and operator actions with their times, except those that had no effect.
-fn effective_disturbances(experiment: &Experiment) -> Vec<(u64, Disturbance)> {
+fn effective_disturbances(experiment: &Experiment) -> Vec<(u64, Origin, Disturbance)> {
     let blocks = experiment.faults();
     let mut faults = experiment.engine_faults();
-    let mut disturbances = Vec::new();
+    let mut disturbances: Vec<(u64, Origin, Disturbance)> = Vec::new();
     for (index, entry) in (0u32..).zip(&experiment.timeline.entries) {
         let block = match entry.origin {
             Origin::Fault(position) => &blocks[position],
             Origin::Chaos(position) => &blocks[experiment.scenario.faults.len() + position],
             Origin::Action(position) => {
                 // An action on a whole part has an entry for each node.
-                if matches!(disturbances.last(), Some((_, Disturbance::Action(last))) if *last == position) {
+                if matches!(disturbances.last(), Some((.., Disturbance::Action(last))) if *last == position) {
                     continue;
                 }
                 if !experiment.recorder.no_op_entries.iter().any(|(_, no_op)| *no_op == index) {
-                    disturbances.push((entry.at, Disturbance::Action(position)));
+                    disturbances.push((entry.at, entry.origin, Disturbance::Action(position)));
                 }
                 continue;
             }
             Origin::Operation(_) => continue,
         };
         let fault = faults.next().filter(|_| !block.no_effect && !experiment.timeline.continues_fault(index));
-        disturbances.extend(fault.map(|fault| (entry.at, Disturbance::Fault(fault))));
+        disturbances.extend(fault.map(|fault| (entry.at, entry.origin, Disturbance::Fault(fault))));
     }
     disturbances
 }
@@ -305,7 +318,7 @@ fn partition_sides(experiment: &Experiment, groups: &[Vec<Selector>]) -> (Vec<No
     (sides.iter().min_by_key(server_count).cloned().unwrap_or_default(), sides)
 }
 
-fn is_client(experiment: &Experiment, node: NodeId) -> bool {
+pub(crate) fn is_client(experiment: &Experiment, node: NodeId) -> bool {
     let role = experiment.simulation.core().meta[node.index()].role;
     experiment.instance().algorithm().roles.get(usize::from(role)).is_some_and(|role| role.client)
 }
@@ -325,7 +338,7 @@ fn leader_role(experiment: &Experiment, node: NodeId) -> Option<String> {
 }
 
 /// Returns the items of a list of nodes, such as "n1 (the leader)", "n2" and "3 clients".
-fn describe_nodes(experiment: &Experiment, nodes: &[NodeId], with_roles: bool) -> Vec<String> {
+pub(crate) fn describe_nodes(experiment: &Experiment, nodes: &[NodeId], with_roles: bool) -> Vec<String> {
     let client_count = nodes.iter().filter(|node| is_client(experiment, **node)).count();
     let counts_clients = client_count > MAX_NAMED_CLIENTS;
     let describe = |node: &NodeId| {

@@ -7,16 +7,16 @@
 //!
 //! A step states only what happened. The steps are in chronological order, and none claims to cause the next.
 
-mod deposed;
-mod draft;
-mod faults;
+pub(super) mod deposed;
+pub(super) mod draft;
+pub(super) mod faults;
 mod lanes;
-mod notes;
+pub(super) mod notes;
 mod operations;
 pub mod report;
 mod setting;
 mod story;
-mod violation;
+pub(super) mod violation;
 
 use netsplit_scenario::{Problem, ProblemMessage, Problems, Scenario};
 use netsplit_sim::small;
@@ -125,8 +125,9 @@ pub fn explain(scenario: &Scenario, promise: &str) -> Result<Counterexample, Pro
         return Err(Problems::one(Problem::new("conflict", "", message, "")));
     };
 
+    violation.step.detail = draft::join_sentences(&[&violation.step.detail, &violation.verdict]);
     deposed::mention_deposed_leader(part.as_mut().unwrap_or(&mut experiment), &mut violation.step);
-    let disturbances = Disturbances::until(&mut experiment, violation.step.at);
+    let disturbances = Disturbances::until(&mut experiment, violation.step.at, &[]);
     let headline = headline(&disturbances, &violation);
     let mut drafts = disturbances.steps;
     drafts.extend(violation.operations.iter().cloned());
@@ -137,6 +138,7 @@ pub fn explain(scenario: &Scenario, promise: &str) -> Result<Counterexample, Pro
         &drafts,
         &violation.step,
         room,
+        &[],
     ));
     small::sort_by_key(&mut drafts, |draft| draft.at);
     drafts.push(violation.step.clone());
@@ -152,7 +154,7 @@ pub fn explain(scenario: &Scenario, promise: &str) -> Result<Counterexample, Pro
 
 /// For an id such as `db.durable`, returns the part and its own id. The part's nodes get their names in the design,
 /// such as `db.n1`, so that all steps use the same names.
-fn violated_part<'a>(design: &Experiment, id: &'a str) -> (Option<Experiment>, &'a str) {
+pub(super) fn violated_part<'a>(design: &Experiment, id: &'a str) -> (Option<Experiment>, &'a str) {
     let Some((_, own_id)) = design.part_of_check(id, u64::MAX) else { return (None, id) };
     (design.part_with_design_names(part_name(id)), own_id)
 }

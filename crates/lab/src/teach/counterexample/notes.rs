@@ -3,7 +3,8 @@
 //! Systems mark their important notes, but do not classify them. The ranking therefore goes by the words in a
 //! note's id. A poor choice makes an explanation less helpful, but never wrong, because every note is true.
 
-use netsplit_sim::view::Text;
+use netsplit_protocols::parts::names;
+use netsplit_sim::view::{Arg, Text};
 
 use crate::present::event_log::SentenceParts;
 use crate::run::experiment::Experiment;
@@ -51,14 +52,17 @@ impl Candidate<'_> {
 }
 
 /// Returns steps for the notes that matter most: `room` of them, or a few more if they are important. `drafts`
-/// are the other steps before the violation.
-pub(super) fn relevant_notes(
+/// are the other steps before the violation. The notes with the ids in `routine` also occur without faults.
+pub(crate) fn relevant_notes(
     experiment: &Experiment,
     drafts: &[Draft],
     violation: &Draft,
     room: usize,
+    routine: &[&str],
 ) -> Vec<Draft> {
     let mut candidates = candidates(experiment, drafts, violation);
+    candidates
+        .retain(|note| note.is_takeover || note.rank() == (true, true) || !routine.contains(&note.text.id));
     let mut shard = violation.shard.as_deref();
     let mut notes = Vec::new();
     loop {
@@ -100,7 +104,14 @@ fn candidates<'a>(experiment: &'a Experiment, drafts: &[Draft], violation: &Draf
         // An operation's own step already says that the client got the lock.
         let repeats_step = text.id.ends_with("-holds")
             && steps().any(|draft| draft.invoke.is_some() && draft.at == record.time);
-        let is_relevant = !repeats_step && (is_involved || first_fault.is_some());
+        let is_other_key = text.args.iter().any(|(name, arg)| match (*name, arg) {
+            ("key", Arg::Number(key)) if first_request.is_some() => {
+                let key = names::format_key(*key as u64);
+                !steps().any(|draft| draft.sentence.split([' ', ',', '.']).any(|word| word == key))
+            }
+            _ => false,
+        });
+        let is_relevant = !repeats_step && !is_other_key && (is_involved || first_fault.is_some());
         let is_major = is_takeover || has_part(&TURNING_POINTS);
         is_relevant.then_some(Candidate { record, text, is_takeover, is_major, is_involved })
     };
@@ -108,13 +119,18 @@ fn candidates<'a>(experiment: &'a Experiment, drafts: &[Draft], violation: &Draf
     log.filter(|record| (since..=violation.at).contains(&record.time)).filter_map(to_candidate).collect()
 }
 
+/// Renders a node's note as a sentence.
+pub(crate) fn note_sentence(experiment: &Experiment, node: u32, text: &Text) -> String {
+    let parts = SentenceParts::new(&experiment.node_name(node), &render_system_text(experiment, text));
+    // After a colon, the predicate is a sentence of its own about another node.
+    to_sentence(
+        &parts.predicate.strip_prefix(": ").map_or_else(|| parts.subject + &parts.predicate, capitalize),
+    )
+}
+
 fn to_draft(experiment: &Experiment, candidate: &Candidate<'_>) -> Draft {
     let node = experiment.node_name(candidate.record.node);
-    let parts = SentenceParts::new(&node, &render_system_text(experiment, candidate.text));
-    // After a colon, the predicate is a sentence of its own about another node.
-    let text =
-        parts.predicate.strip_prefix(": ").map_or_else(|| parts.subject + &parts.predicate, capitalize);
-    let sentence = to_sentence(&text);
+    let sentence = note_sentence(experiment, candidate.record.node, candidate.text);
     let (topic, label) = if candidate.is_takeover {
         (Topic::Takeover, phrase("label-takeover", &[("node", node.clone())]))
     } else {

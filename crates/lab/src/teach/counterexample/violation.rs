@@ -10,6 +10,7 @@ use crate::check::consistency::LINEARIZABLE;
 use crate::check::excuses::is_excused_by;
 use crate::check::grade::Grade;
 use crate::check::liveness::find_stalls;
+use crate::check::period::Period;
 use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET, check_one};
 use crate::i18n::labels;
 use crate::i18n::text::{self, lookup, translate};
@@ -18,6 +19,7 @@ use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 use crate::run::monitors::lost_writes::ACKED_WRITES_SURVIVE;
 use crate::run::recording::records::ViolationRecord;
+use crate::run::timeline::recovery::MIN_RECOVERY_TIME;
 use crate::teach::counterexample::draft::{
     Draft, Topic, capitalize, join_list, join_sentences, lead_of, phrase, render_system_text, rough_duration,
     shard_of, to_sentence,
@@ -30,13 +32,19 @@ const TEXTS_WITHOUT_SUBJECT: [&str; 4] =
     ["breach-acknowledged-is-copied", "breach-lease-fenced", "search-breach-lacks", "search-breach-odd"];
 
 /// A violation in words.
-pub(super) struct Violation {
+pub(crate) struct Violation {
     /// The end of the headline, such as "cause a stale read".
     pub effect: String,
     /// The violation, in one short sentence without a period.
     pub outcome: String,
     /// Says that the system does not give the guarantee, or which assumption was not met. Otherwise empty.
     pub excuse: String,
+    /// The excuse, or else the name of the guarantee if the headline lacks it.
+    pub verdict: String,
+    /// Like `excuse`, but without what only a replay could confirm.
+    pub terms: String,
+    /// Whether the violation is that requests do not succeed.
+    pub is_stall: bool,
     pub step: Draft,
     /// The steps for the earlier operations that are needed to see the violation.
     pub operations: Vec<Draft>,
@@ -50,12 +58,36 @@ struct Account {
     operations: Vec<Draft>,
 }
 
+/// Grades the guarantee or invariant `id` at the cursor. An invariant has a result only if it is violated.
+pub(crate) fn grade(experiment: &Experiment, id: &str) -> Option<CheckResult> {
+    let id = if id == ACKED_WRITES_SURVIVE { "durable" } else { id };
+    let result = check_one(experiment, id, DEFAULT_STEP_BUDGET);
+    if id != "durable"
+        || result.as_ref().is_some_and(|result| result.number > 0 && result.grade != Grade::Undecided)
+    {
+        return result;
+    }
+    // The monitor can see a loss that the final state no longer shows.
+    let records = &experiment.recorder.invariant_violations;
+    let is_loss =
+        |it: &ViolationRecord| it.violation.invariant == ACKED_WRITES_SURVIVE && it.time <= experiment.now();
+    let loss =
+        records.iter().position(is_loss).and_then(|index| experiment.checks().invariant_violation(index));
+    let Some(loss) = loss else { return result };
+    Some(CheckResult {
+        grade: loss.grade,
+        first: Some((loss.event, loss.time)),
+        sentence: to_sentence(&capitalize(&loss.sentence)),
+        ..result.unwrap_or_default()
+    })
+}
+
 impl Violation {
-    /// Returns `None` if the run does not violate the guarantee or invariant `id`. The cursor must be at the end.
-    pub(super) fn find(experiment: &Experiment, id: &str) -> Option<Self> {
+    /// Returns `None` if the run does not violate the guarantee or invariant `id` up to the cursor.
+    pub(crate) fn find(experiment: &Experiment, id: &str) -> Option<Self> {
         let id = if id == ACKED_WRITES_SURVIVE { "durable" } else { id };
-        let result = check_one(experiment, id, DEFAULT_STEP_BUDGET)
-            .filter(|result| !matches!(result.grade, Grade::Kept | Grade::Undecided))?;
+        let result =
+            grade(experiment, id).filter(|result| !matches!(result.grade, Grade::Kept | Grade::Undecided))?;
         let Account { kind, mut step, operations } = account(experiment, &result);
         step.topic = Topic::Violation;
 
@@ -82,7 +114,20 @@ impl Violation {
         // A headline without an effect of its own already names the guarantee.
         let is_unnamed = excuse.is_empty() && effect.is_some();
         let verdict = if is_unnamed { phrase("broken", &property) } else { excuse.clone() };
-        step.detail = join_sentences(&[&step.detail, &verdict]);
+        let is_stall = result.aspect() == Some(Aspect::Liveness);
+        let terms = match result.grade {
+            Grade::NeverPromised => translate("explain-allowed", &[]),
+            Grade::AssumptionBroken => {
+                let unmet = unmet_assumptions(experiment, &result, step.at);
+                let args = [("count", unmet.len().to_string()), ("assumptions", join_list(&unmet))];
+                match (unmet.is_empty(), is_stall) {
+                    (true, _) => String::new(),
+                    (_, true) => translate("explain-assumes", &args),
+                    (_, false) => excuse.clone(),
+                }
+            }
+            _ => String::new(),
+        };
         if step.label.is_empty() {
             step.label = phrase(if is_invariant { "invariant.label" } else { "guarantee.label" }, &[]);
         }
@@ -90,6 +135,9 @@ impl Violation {
             effect: effect.unwrap_or_else(|| phrase("effect", &property)),
             outcome: outcome.unwrap_or_else(|| capitalize(&phrase("effect.outcome", &property))),
             excuse,
+            verdict,
+            terms,
+            is_stall,
             step,
             operations,
         })
@@ -97,7 +145,7 @@ impl Violation {
 }
 
 /// Names the assumptions that were not met by `time` (ns).
-fn describe_assumptions(experiment: &Experiment, result: &CheckResult, time: u64) -> String {
+fn unmet_assumptions(experiment: &Experiment, result: &CheckResult, time: u64) -> Vec<String> {
     let is_liveness = result.aspect() == Some(Aspect::Liveness);
     let is_unmet = |condition: Condition| match is_liveness {
         true => is_excused_by(experiment, condition, time),
@@ -107,7 +155,12 @@ fn describe_assumptions(experiment: &Experiment, result: &CheckResult, time: u64
         let name = text::condition_name(*condition);
         (result.assuming.contains(&name) && is_unmet(*condition)).then(|| phrase("quoted", &[("text", name)]))
     };
-    let unmet: Vec<String> = Condition::ALL.iter().filter_map(unmet_name).collect();
+    Condition::ALL.iter().filter_map(unmet_name).collect()
+}
+
+fn describe_assumptions(experiment: &Experiment, result: &CheckResult, time: u64) -> String {
+    let (unmet, is_liveness) =
+        (unmet_assumptions(experiment, result, time), result.aspect() == Some(Aspect::Liveness));
     if unmet.is_empty() {
         // A stall can also be excused by the settings, by overload, or by a wait for an operator.
         return translate("verdict-assumption-broken", &[]);
@@ -121,7 +174,22 @@ fn account(experiment: &Experiment, result: &CheckResult) -> Account {
     let witness: Vec<Operation> =
         result.operations.iter().filter_map(|invoke| Operation::new(experiment, *invoke)).collect();
     let account = match (result.id.as_str(), witness.first()) {
-        (_, None) => violated_invariant(experiment, result),
+        // Requests that carry no data are not in the history.
+        (_, None) => violated_invariant(experiment, result).or_else(|| {
+            let is_stall = result.aspect() == Some(Aspect::Liveness)
+                && experiment.instance().history().records().is_empty();
+            let (_, from) =
+                result.first.filter(|(_, from)| is_stall && from + MIN_RECOVERY_TIME <= experiment.now())?;
+            let step = Draft::new(
+                from + MIN_RECOVERY_TIME,
+                Topic::Violation,
+                result.sentence.clone(),
+                String::new(),
+                Vec::new(),
+            );
+            let step = Draft { period: Period { from, to: step.at }, ..step };
+            Some(Account { kind: result.id.clone(), step, operations: Vec::new() })
+        }),
         (id, _) if experiment.is_judged_by_workload() && id != LINEARIZABLE => {
             Some(workload_failure(experiment, result))
         }
@@ -139,7 +207,7 @@ fn account(experiment: &Experiment, result: &CheckResult) -> Account {
     };
     account.unwrap_or_else(|| {
         // The check has no witness, so its own summary has to do.
-        let at = result.first.map_or(experiment.duration(), |(_, time)| time);
+        let at = result.first.map_or(experiment.now(), |(_, time)| time);
         let step = Draft::new(at, Topic::Violation, result.sentence.clone(), String::new(), Vec::new());
         Account { kind: result.id.clone(), step, operations: Vec::new() }
     })
@@ -155,7 +223,7 @@ fn workload_failure(experiment: &Experiment, result: &CheckResult) -> Account {
         draft.period.from = operation.from;
         Some(Draft { invoke: Some(*invoke), ..draft })
     };
-    let at = result.first.map_or(experiment.duration(), |(_, time)| time);
+    let at = result.first.map_or(experiment.now(), |(_, time)| time);
     Account {
         kind: result.id.clone(),
         step: Draft::new(at, Topic::Violation, result.sentence.clone(), String::new(), Vec::new()),
@@ -222,8 +290,12 @@ fn loss(experiment: &Experiment, result: &CheckResult, operation: &Operation) ->
         record.violation.invariant == ACKED_WRITES_SURVIVE
             && record.violation.text.args.iter().any(lists_write)
     });
-    // The monitor reports a loss only once no replica has the value. Otherwise, the final state shows it.
-    let at = report.map_or(experiment.duration(), |record| record.time);
+    // The monitor reports a loss only once no replica has the value. Otherwise, the samples or the final state show it.
+    let (recorder, interval) = (&experiment.recorder, experiment.recorder.sample_interval);
+    let mut sample_times =
+        (operation.end() / interval + 1..=experiment.now() / interval).map(|index| index * interval);
+    let sampled = sample_times.find(|time| result.id == "durable" && recorder.lost_writes_at(*time) > 0);
+    let at = report.map(|record| record.time).or(sampled).unwrap_or(experiment.now());
     let earlier = operation.to_draft(experiment, 0, at);
     let id = format!("lost-{}", result.id.replace('_', "-"));
     args.push(("count", result.number.to_string()));

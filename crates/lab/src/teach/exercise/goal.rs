@@ -179,9 +179,12 @@ impl Mark {
 }
 
 impl Goal {
-    pub(super) fn grade(&self, results: &[Option<RunResult>], allowed_services: &[String]) -> GoalResult {
+    pub(super) fn grade(&self, results: &[Option<RunResult>], exercise: &super::Exercise) -> GoalResult {
+        // The result names the simplest run that fails.
+        let mut runs = self.runs.clone();
+        netsplit_sim::small::sort_by_key(&mut runs, |run| exercise.runs[*run].complexity());
         let mut outcome = GoalResult { status: GoalStatus::Passed, value: None, run: None, failure: None };
-        for &run in &self.runs {
+        for run in runs {
             let Some(Some(result)) = results.get(run) else {
                 outcome.status = GoalStatus::Pending;
                 continue;
@@ -192,7 +195,7 @@ impl Goal {
                 run: Some(run),
                 failure: Some(failure),
             };
-            if let Some(failure) = result.failure(allowed_services) {
+            if let Some(failure) = result.failure(&exercise.services) {
                 return failed(failure);
             }
             let Some(mark) = self.mark else { continue };

@@ -56,7 +56,7 @@ impl Exercise {
     /// evaluated.
     #[must_use]
     pub fn grade(&self, results: &[Option<RunResult>]) -> Vec<GoalResult> {
-        self.goals.iter().map(|goal| goal.grade(results, &self.services)).collect()
+        self.goals.iter().map(|goal| goal.grade(results, self)).collect()
     }
 }
 
@@ -77,6 +77,13 @@ pub struct Run {
 }
 
 impl Run {
+    /// Orders runs by how hard their failures are to understand: by their faults, and then by their size.
+    #[must_use]
+    pub fn complexity(&self) -> u64 {
+        let scenario = self.scenario(&Code::single(""));
+        ((scenario.faults.len() as u64) << 32) + u64::from(scenario.system.nodes.unwrap_or(0))
+    }
+
     /// Returns the scenario that tests `code`.
     #[must_use]
     pub fn scenario(&self, code: &Code) -> Scenario {

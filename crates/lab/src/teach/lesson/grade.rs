@@ -78,6 +78,7 @@ fn replay_step(
     let start_cursor = start.view.cursor.unwrap_or_default();
     let earliest = earliest_goal_time(&start, &run, goal);
     let rewound = (earliest < start_cursor.time.0).then_some(Cursor { time: Duration(earliest), events: 0 });
+    let goal = &Goal { when: super::absolute_conditions(goal, &start, &run), ..goal.clone() };
     let reached_at =
         goal_time(run, rewound.unwrap_or(start_cursor), goal)?.ok_or("the run does not reach the goal")?;
     Ok(StepGrade::Solved { faults, time: reached_at.saturating_sub(start_cursor.time.0) })
@@ -110,6 +111,11 @@ fn check_continued_run(
     check_rules(opening, start, &earlier_tools, &Goal { faults: fault_limit, solution, ..Goal::default() })?;
 
     let Some(previous_goal) = &lesson.steps[index - 1].goal else { return Ok(()) };
+    // The link does not say where that step started, so an upper limit on an increase cannot be checked.
+    let previous_goal = &mut previous_goal.clone();
+    for condition in previous_goal.when.iter_mut().filter(|it| super::increasing_metric(it).is_some()) {
+        condition.below = condition.below.map(|_| f64::MAX);
+    }
     let start_time = start.view.cursor.map_or(0, |cursor| cursor.time.0);
     match goal_time(start.clone(), Cursor::default(), previous_goal)? {
         Some(time) if time <= start_time => Ok(()),

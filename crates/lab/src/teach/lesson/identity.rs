@@ -8,6 +8,17 @@ use crate::catalog::declarations::catalog;
 use crate::catalog::gallery;
 use crate::teach::lesson::{opening_scenario, run_as_json};
 
+/// The built-in lessons whose goals were released with totals and now state increases, as `(hash, released hash)`. The
+/// same runs reach those goals, so saved progress and result links stay valid.
+const RESTATED_RULES: [(u32, u32); 6] = [
+    (0x4559_cc89, 0x8623_0329), // challenge-heal-this-cluster
+    (0x4183_0914, 0x263e_ee34), // lesson-latency
+    (0xb032_d083, 0x9cd3_d01e), // lesson-load-balancing
+    (0x572a_b853, 0x4271_8113), // lesson-on-call
+    (0x8eaa_5c95, 0x7553_94e8), // lesson-two-leaders
+    (0x92b3_a83e, 0x4ded_587e), // lesson-what-happened
+];
+
 /// The 32-bit FNV-1a hash of a text. Saved progress and result links contain these hashes, so the function
 /// must never change.
 #[must_use]
@@ -42,7 +53,8 @@ pub fn rules_hash(document: &Scenario, lesson: &Lesson) -> u32 {
             rules.push(to_value(&goal.faults));
         }
     }
-    text_hash(&json::compact(&Value::Array(rules)))
+    let hash = text_hash(&json::compact(&Value::Array(rules)));
+    RESTATED_RULES.iter().find(|(restated, _)| *restated == hash).map_or(hash, |(_, released)| *released)
 }
 
 /// A hash of a lesson's title, rules and tasks. It survives corrections to explanations and hints.

@@ -14,6 +14,7 @@
 
 mod alternatives;
 mod attempt;
+pub(super) mod conditions;
 mod design;
 mod edits;
 mod grade;
@@ -29,6 +30,7 @@ use serde_json::{Map, Value};
 
 pub use alternatives::alternative_solutions;
 pub use attempt::{Attempt, StepRecord};
+pub use conditions::{absolute_conditions, increasing_metric};
 pub use edits::{LearnerEdits, learner_edits};
 pub use grade::{StepGrade, grade};
 pub use identity::{built_in, built_in_id, content_hash, rules_hash, text_hash};
@@ -36,7 +38,7 @@ pub use netsplit_scenario::lesson::{Answer, Goal, Lesson, Question, Solution, St
 pub use saved_run::{SavedRun, earliest_goal_time};
 pub use solve::{scenario_at_step, solve};
 pub use submission::{RESULT_PARAMETER, Submission};
-pub use validate::{StepReport, validate_lesson};
+pub use validate::{StepReport, step_warnings, validate_lesson};
 
 /// The scenario that a step opens. Returns `None` if the step continues the run of the previous step.
 #[must_use]

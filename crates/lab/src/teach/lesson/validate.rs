@@ -1,10 +1,12 @@
 //! Checks a lesson for its author: each solution must reach its goal within the rules, and must be necessary.
 
 use netsplit_scenario::lesson::{Lesson, Solution};
-use netsplit_scenario::{Problems, Scenario};
+use netsplit_scenario::{Problems, Scenario, json, to_value};
 
+use super::conditions::{counted_from, increasing_metric};
 use crate::i18n::numbers::format_time;
 use crate::i18n::text::translate;
+use crate::run::breakpoints::from_specs;
 use crate::run::experiment::Experiment;
 use crate::teach::lesson::edits::learner_edits;
 use crate::teach::lesson::solve::{scenario_at_step, solve};
@@ -27,6 +29,40 @@ pub struct StepReport {
 #[must_use]
 pub fn validate_lesson(document: &Scenario, lesson: &Lesson) -> Vec<StepReport> {
     (0..lesson.steps.len()).map(|step_index| validate_step(document, lesson, step_index)).collect()
+}
+
+/// Returns a warning for each of a step's conditions that already holds when the step begins. That is no error, because
+/// the learner may have to keep it true.
+#[must_use]
+pub fn step_warnings(document: &Scenario, lesson: &Lesson, step_index: usize) -> Vec<String> {
+    let goal = lesson.steps.get(step_index).and_then(|step| step.goal.as_ref());
+    let start = goal.and_then(|_| Experiment::open(&scenario_at_step(document, lesson, step_index)?).ok());
+    let Some((goal, mut start)) = goal.zip(start) else { return Vec::new() };
+    start.seek_to_opening();
+    let mut warnings = Vec::new();
+    for (written, absolute) in goal.when.iter().zip(counted_from(&start, goal)) {
+        // These are limits by their nature.
+        let is_limit = increasing_metric(written).is_some()
+            || written.is.as_deref() == Some("kept")
+            || written.answered.is_some();
+        let holds = written.at.is_some_and(|time| time.0 <= start.now())
+            || from_specs(&start, &[absolute]).iter().any(|condition| start.meets(&condition.at));
+        if holds && !is_limit {
+            let mut args = vec![("condition", json::compact(&to_value(written)))];
+            let id = match written.metric.as_ref().and_then(|id| Some((id, start.condition_metric(id)?))) {
+                Some((id, value)) => {
+                    args.extend([
+                        ("metric", id.clone()),
+                        ("value", ((value * 1e3).round() / 1e3).to_string()),
+                    ]);
+                    "lesson-check-holds-metric"
+                }
+                None => "lesson-check-holds",
+            };
+            warnings.push(translate(id, &args));
+        }
+    }
+    warnings
 }
 
 fn validate_step(document: &Scenario, lesson: &Lesson, step_index: usize) -> StepReport {

@@ -7,6 +7,7 @@ pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
     .without_operations()
     .in_real_time()
     .comparing(FirstDifference::Param("workers"))
+    .with_key_settings("idempotency_key leases compensate")
     .with_own_traffic()
     .checking_every_property()
     .tracing_requests()

@@ -1,0 +1,43 @@
+//! `netsplit explain`: says why a run violated a guarantee, or why a request failed.
+
+use clap::Args;
+use netsplit_lab::teach::explanation::{Question, explain};
+
+use crate::args::{ParamOverrides, ScenarioArg};
+use crate::input::LoadedScenario;
+use crate::{Failure, output};
+
+#[derive(Args)]
+pub(crate) struct ExplainArgs {
+    #[command(flatten)]
+    scenario: ScenarioArg,
+    /// The violated guarantee or invariant. `netsplit run` lists the ids. The default is the run's worst violation or,
+    /// if it has none, a typical failed request.
+    #[arg(long, value_name = "ID")]
+    promise: Option<String>,
+    /// Explain the Nth failed request instead, counting from 1.
+    #[arg(long, value_name = "N", conflicts_with = "promise")]
+    request: Option<u64>,
+    #[command(flatten)]
+    overrides: ParamOverrides,
+    /// Print the result as a JSON object.
+    #[arg(long)]
+    json: bool,
+}
+
+pub(crate) fn run(args: &ExplainArgs) -> Result<(), Failure> {
+    let LoadedScenario { mut scenario, warnings } = args.scenario.load()?;
+    args.overrides.apply(&mut scenario)?;
+    output::print_warnings(&warnings);
+    let question = args.promise.clone().map(Question::Promise).or(args.request.map(Question::Request));
+    let explanation = explain(&scenario, &question.unwrap_or(Question::Worst))
+        .map_err(|error| Failure::BadInput(error.to_string()))?;
+    if args.json {
+        return output::print_json(&explanation);
+    }
+    output::print_line(&explanation.to_string())?;
+    let Some(fix) = &explanation.fix else { return Ok(()) };
+    let flags: Vec<String> =
+        fix.iter().map(|(id, value)| format!("--set {id}={}", value.to_string().trim_matches('"'))).collect();
+    output::print_line(&format!("To replay it with the fix, add this to `netsplit run`: {}", flags.join(" ")))
+}

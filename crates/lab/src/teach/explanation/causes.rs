@@ -1,0 +1,220 @@
+//! Finds the faults that the harm depends on, by replaying the run without them.
+//!
+//! A *suspect* is a fault or an operator action before the harm. Those of one kind that begin together are one suspect.
+//! The first replay has no suspects, the next ones each lack one, and the last has only those that turned out to be
+//! needed. No replay has the faults that follow the harm, because they might cause another like it.
+
+use netsplit_scenario::Scenario;
+
+use super::chain;
+use super::harm::{Case, Harm, Trial};
+use crate::catalog::ids::{FaultType, StringId};
+use crate::i18n::numbers::format_time;
+use crate::i18n::text::translate;
+use crate::run::recording::records::LogEvent;
+use crate::run::timeline::entry::Origin;
+use crate::teach::counterexample::draft::{join_list, join_sentences};
+use crate::teach::counterexample::faults::effective_origins;
+
+/// Only this many of the latest suspects are left out one by one.
+const MAX_TESTED: usize = 12;
+
+struct Suspect {
+    at: u64,
+    kind: String,
+    origins: Vec<Origin>,
+}
+
+/// What the replays have shown.
+pub(super) struct Causes {
+    pub sentence: String,
+    /// The faults and actions that the harm does not need.
+    pub irrelevant: Vec<Origin>,
+    /// The ids of the notes that a replay without faults also has, from the time of the first suspect on.
+    pub routine_notes: Vec<&'static str>,
+}
+
+pub(super) struct CauseSearch {
+    suspects: Vec<Suspect>,
+    /// The indices of the suspects that have yet to be left out. `None` before the first replay.
+    untested: Option<Vec<usize>>,
+    needed: Vec<usize>,
+    has_undecided_replay: bool,
+    routine_notes: Vec<&'static str>,
+}
+
+impl CauseSearch {
+    pub(super) fn new(case: &Case) -> Self {
+        let scenario = case.run.document();
+        let mut suspects: Vec<Suspect> = Vec::new();
+        for (at, origin) in effective_origins(&case.run).into_iter().filter(|(at, _)| *at <= case.time()) {
+            let kind = match origin {
+                Origin::Fault(index) => scenario.faults[index].kind.as_str(),
+                Origin::Action(index) => &scenario.actions[index].kind,
+                Origin::Chaos(_) | Origin::Operation(_) => "",
+            };
+            match suspects.last_mut() {
+                // A restart only ends a crash.
+                _ if matches!(origin, Origin::Fault(_)) && kind == FaultType::Restart.id() => {}
+                Some(last) if last.at == at && last.kind == kind => last.origins.push(origin),
+                _ => suspects.push(Suspect { at, kind: kind.to_owned(), origins: vec![origin] }),
+            }
+        }
+        Self {
+            suspects,
+            untested: None,
+            needed: Vec::new(),
+            has_undecided_replay: false,
+            routine_notes: Vec::new(),
+        }
+    }
+
+    /// Runs the next replay. Returns the result once it is known.
+    pub(super) fn step(&mut self, case: &mut Case) -> Option<Causes> {
+        let count = self.suspects.len();
+        let Some(untested) = &mut self.untested else { return self.replay_without_faults(case) };
+        if let Some(index) = untested.pop() {
+            match case.replay(&self.scenario_with(case, &|other| other != index)) {
+                Trial::Unharmed(_) => self.needed.insert(0, index),
+                Trial::Undecided => self.has_undecided_replay = true,
+                Trial::Harmed => {}
+            }
+            return None;
+        }
+        if self.needed.is_empty() {
+            return Some(self.find_sufficient(case));
+        }
+        let unneeded = count - self.needed.len();
+        let only_needed = self.scenario_with(case, &|index| self.needed.contains(&index));
+        if unneeded > 0
+            && !matches!(case.replay(&only_needed), Trial::Harmed)
+            && case.harmful_seed(&only_needed).is_none()
+        {
+            return Some(self.find_sufficient(case));
+        }
+        let lucky = self.remove_lucky(case);
+        let id = match self.needed[..] {
+            [only] if matches!(self.suspects[only].origins[0], Origin::Action(_)) => "action",
+            [_] => "fault",
+            _ => "together",
+        };
+        let mut causes = self.conclude(case, id);
+        let others = (0..count).filter(|index| !self.needed.contains(index) && !lucky.contains(index));
+        causes.irrelevant = others.flat_map(|index| self.suspects[index].origins.clone()).collect();
+        let remarks = [
+            (!lucky.is_empty()).then(|| translate("explain-cause-luck", &[("times", self.times(&lucky))])),
+            (unneeded > 0).then(|| translate("explain-cause-others", &[("count", unneeded.to_string())])),
+        ];
+        causes.sentence =
+            remarks.iter().flatten().fold(causes.sentence, |text, next| join_sentences(&[&text, next]));
+        Some(causes)
+    }
+
+    /// If several combinations of suspects do harm, finds one from which none can be removed.
+    fn find_sufficient(&mut self, case: &mut Case) -> Causes {
+        if self.has_undecided_replay || self.suspects.len() > MAX_TESTED {
+            return self.conclude(case, "unknown");
+        }
+        self.needed = (0..self.suspects.len()).collect();
+        for index in self.needed.clone().into_iter().rev() {
+            let without = self.scenario_with(case, &|other| other != index && self.needed.contains(&other));
+            if matches!(case.replay(&without), Trial::Harmed) {
+                self.needed.retain(|other| *other != index);
+            }
+        }
+        self.conclude(case, "enough")
+    }
+
+    /// Any fault shifts the events after it, which can make a later one harmful by chance. Removes and returns the needed
+    /// suspects that the harm does not need with another seed.
+    fn remove_lucky(&mut self, case: &mut Case) -> Vec<usize> {
+        let mut lucky = Vec::new();
+        if self.needed.len() < 2 {
+            return lucky;
+        }
+        // A fault that is still active on a node of the explanation plays a part in it, whatever other seeds do.
+        let (nodes, mut active) = (chain::nodes_involved(case), case.run.faults());
+        active.retain(|fault| {
+            fault.to >= case.start()
+                && nodes.iter().any(|node| fault.label.split([' ', '<', '>']).any(|word| word == node))
+        });
+        for index in self.needed.clone() {
+            let without = self.scenario_with(case, &|other| other != index && self.needed.contains(&other));
+            if self.needed.len() > 1
+                && !active
+                    .iter()
+                    .any(|fault| self.suspects[index].origins.contains(&Origin::Fault(fault.index)))
+                && let Some(seed) = case.harmful_seed(&without)
+                && let Trial::Unharmed(_) =
+                    case.replay(&Scenario { seed, ..self.scenario_with(case, &|_| false) })
+            {
+                self.needed.retain(|other| *other != index);
+                lucky.push(index);
+            }
+        }
+        lucky
+    }
+
+    fn times(&self, indices: &[usize]) -> String {
+        let mut times: Vec<String> =
+            indices.iter().map(|index| format_time(self.suspects[*index].at)).collect();
+        times.dedup();
+        join_list(&times)
+    }
+
+    fn replay_without_faults(&mut self, case: &mut Case) -> Option<Causes> {
+        let Some(first) = self.suspects.first() else { return Some(self.conclude(case, "no-faults")) };
+        if case.run.document().system.recording().is_some() {
+            return Some(self.conclude(case, "recording"));
+        }
+        let run = match case.replay(&self.scenario_with(case, &|_| false)) {
+            Trial::Unharmed(run) => run,
+            Trial::Harmed => {
+                // The faults that are still active may have shaped this particular case.
+                let ended =
+                    case.run.faults().into_iter().filter(|it| it.from < it.to && it.to < case.start());
+                let irrelevant = ended.map(|fault| Origin::Fault(fault.index)).collect();
+                return Some(Causes { irrelevant, ..self.conclude(case, "anyway") });
+            }
+            Trial::Undecided => return Some(self.conclude(case, "unknown")),
+        };
+        for record in run.recorder.log.iter().filter(|record| record.time > first.at) {
+            match &record.kind {
+                LogEvent::Note(text, _) if !self.routine_notes.contains(&text.id) => {
+                    self.routine_notes.push(text.id)
+                }
+                _ => {}
+            }
+        }
+        let count = self.suspects.len();
+        self.needed.extend((count == 1).then_some(0));
+        self.untested = Some((count.saturating_sub(MAX_TESTED)..count).filter(|_| count > 1).collect());
+        None
+    }
+
+    /// The scenario with only the suspects whose indices `keeps` accepts.
+    fn scenario_with(&self, case: &Case, keeps: &dyn Fn(usize) -> bool) -> Scenario {
+        let is_kept = |origin: Origin| {
+            self.suspects.iter().position(|suspect| suspect.origins.contains(&origin)).is_none_or(keeps)
+        };
+        let mut scenario = case.scenario();
+        let mut origins = (0..).map(Origin::Fault);
+        scenario.faults.retain(|fault| {
+            origins.next().is_some_and(is_kept)
+                && (fault.at.0 <= case.time() || fault.kind == FaultType::Restart.id())
+        });
+        let mut origins = (0..).map(Origin::Action);
+        scenario.actions.retain(|action| origins.next().is_some_and(is_kept) && action.at.0 <= case.time());
+        scenario
+    }
+
+    /// Ends the search with the message `explain-cause-ID`.
+    fn conclude(&self, case: &Case, id: &str) -> Causes {
+        let args = [
+            ("harm", if matches!(case.harm, Harm::Request(_)) { "request" } else { "violation" }.to_owned()),
+            ("times", self.times(&self.needed)),
+        ];
+        let sentence = translate(&format!("explain-cause-{id}"), &args);
+        Causes { sentence, irrelevant: Vec::new(), routine_notes: self.routine_notes.clone() }
+    }
+}

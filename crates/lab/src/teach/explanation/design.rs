@@ -1,0 +1,93 @@
+//! Describes a request in a design from its spans, which know more than the messages do.
+
+use crate::i18n::text::{render_text, translate};
+use crate::run::design::{Action, Ending, Finding, Run, Span, SpanKind};
+use crate::run::experiment::Experiment;
+use crate::run::time_travel::replay::Replay;
+
+/// A request with more remarkable spans than this gets steps for the first ones only.
+const MAX_STEPS: usize = 4;
+
+/// The time (ns), the sentence, and the names of the nodes and parts that it is about.
+pub(super) type SpanStep = (u64, String, Vec<String>);
+
+/// Describes the request of `client` that failed at `time` (ns), and the design's bottleneck at that time.
+pub(super) fn failure(experiment: &Experiment, client: u32, time: u64) -> Option<Vec<SpanStep>> {
+    let run = experiment.design()?;
+    let is_wanted = |span: &Span| (span.node, span.end) == (client, time) && span.ending.is_failure();
+    let (number, request) = run.ended_requests().find(|(_, span)| is_wanted(span))?;
+    let mut steps = request_steps(experiment, run, number, time, false)?;
+    let mut replay = Replay::before_time(experiment, time.max(1));
+    replay.run(experiment, time, u64::MAX);
+    let bottleneck = Run::of(replay.simulation.as_ref())?.bottleneck();
+    if let Some(part) = bottleneck.part {
+        let sentence = render_text(&bottleneck.sentence, |node| experiment.node_name(node));
+        steps.push((request.end, sentence, vec![run.design().parts[part].name.clone()]));
+    }
+    Some(steps)
+}
+
+/// Describes the first request that violates the design's own guarantee `id`, up to `time` (ns).
+pub(super) fn violation(experiment: &Experiment, id: &str, time: u64) -> Option<Vec<SpanStep>> {
+    let run = experiment.design()?;
+    let findings = Finding::ALL.iter().filter(|finding| finding.promise() == id);
+    let first = findings.filter_map(|finding| run.findings(*finding).next()).min_by_key(|(_, at)| *at);
+    let lost = || Some(experiment.lost_requests().first()?.request);
+    request_steps(experiment, run, first.map(|(number, _)| number).or_else(lost)?, time, true)
+}
+
+fn request_steps(
+    experiment: &Experiment,
+    run: Run<'_>,
+    number: u32,
+    until: u64,
+    has_effects: bool,
+) -> Option<Vec<SpanStep>> {
+    let (trace, parts) = (run.trace(number)?, &run.design().parts);
+    let mut steps: Vec<SpanStep> = Vec::new();
+    for (_, span) in &trace.spans {
+        let has_ended = span.end <= until && span.ending != Ending::Open;
+        let is_served = trace.spans.iter().any(|(_, child)| child.parent == span.id);
+        let (time, id) = match (span.kind, span.ending) {
+            (SpanKind::Request, _) => (span.start, "begins"),
+            (SpanKind::Serve, _) if span.dequeued > until => (until, "queued"),
+            (SpanKind::Attempt, _) if !has_ended && !is_served && !has_effects => (until, "waiting"),
+            _ if !has_ended => continue,
+            (SpanKind::Serve, Ending::Overload | Ending::Crashed) => (span.end, span.ending.id()),
+            (SpanKind::Serve, Ending::Effect) if has_effects => (span.end, "effect"),
+            (SpanKind::Attempt, Ending::Timeout | Ending::Refused | Ending::BreakerOpen | Ending::Locked) => {
+                (span.end, span.ending.id())
+            }
+            (SpanKind::Attempt, Ending::Error | Ending::Overload) if !is_served => (span.end, "error"),
+            (SpanKind::Attempt, Ending::Hit) if has_effects => (span.end, "hit"),
+            (SpanKind::Attempt, Ending::Ok)
+                if has_effects && matches!(span.action, Action::Write | Action::Publish) =>
+            {
+                (span.end, "stored")
+            }
+            _ => continue,
+        };
+        let (part, target) = (&parts[usize::from(span.part)], &parts[usize::from(span.target)]);
+        let caller = trace.spans.iter().find(|(_, other)| other.id == span.parent);
+        let args = [
+            ("part", part.title.clone()),
+            ("target", target.title.clone()),
+            ("node", experiment.node_name(span.node)),
+            ("number", number.to_string()),
+            ("attempt", (u32::from(caller.map_or(0, |(_, caller)| caller.attempt)) + 1).to_string()),
+        ];
+        let mut sentence = translate(&format!("explain-span-{id}"), &args);
+        let is_retry = |other: &Span| {
+            (other.parent, other.step) == (span.parent, span.step) && other.attempt > span.attempt
+        };
+        if span.kind == SpanKind::Attempt && trace.spans.iter().any(|(_, other)| is_retry(other)) {
+            sentence = format!("{sentence} {}", translate("explain-span-retries", &args));
+        }
+        if span.start <= until && steps.iter().all(|(_, other, _)| *other != sentence) {
+            steps.push((time, sentence, vec![experiment.node_name(span.node), target.name.clone()]));
+        }
+    }
+    netsplit_sim::small::sort_by_key(&mut steps, |(time, ..)| *time);
+    steps.truncate(1 + MAX_STEPS);
+    Some(steps)
+}

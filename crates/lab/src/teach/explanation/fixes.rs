@@ -1,0 +1,279 @@
+//! Looks for settings that prevent a violation.
+//!
+//! The candidates are, in this order: removing a planted bug, the fix of the run's story, the settings with which the
+//! system gives the guarantee or assumes less for it, and the other values of its key settings. One is offered only if
+//! the violation is gone in a replay.
+
+use netsplit_protocols::registry;
+use netsplit_scenario::catalogue::{ParamDecl, ParamKind};
+use netsplit_scenario::{Duration, ParamValue, Params, Scenario, to_value, validate};
+use netsplit_sim::declare::Promise;
+use netsplit_sim::small;
+use serde_json::Value;
+
+use super::harm::{Case, Harm, Trial};
+use crate::catalog::declarations::catalog;
+use crate::catalog::params::{resolve_settings, value_to_json};
+use crate::check::promises::promise_implying;
+use crate::check::terms::Terms;
+use crate::i18n::numbers::{format_count, format_duration};
+use crate::i18n::text::translate;
+use crate::run::experiment::Experiment;
+use crate::run::instance::Instance;
+use crate::teach::counterexample::draft::{join_list, join_sentences};
+
+const MAX_REPLAYS: usize = 16;
+/// The id of the parameter that plants a bug.
+const PLANTED_BUG: &str = "broken";
+
+/// Returns the scenario with other settings, or `None` if they are invalid.
+fn apply(scenario: &Scenario, changes: &Params) -> Option<Scenario> {
+    let mut scenario = scenario.clone();
+    scenario.system.params.extend(changes.clone());
+    // This also moves the settings of a design into its parts.
+    validate(to_value(&scenario), catalog()).ok()
+}
+
+pub(super) struct FixSearch {
+    /// Every setting, with its value in the run as its default.
+    settings: Vec<ParamDecl>,
+    /// The next one is the last.
+    candidates: Vec<Params>,
+    /// The candidates that are more than a guess. A guess has to work with other seeds too.
+    reasoned: Vec<Params>,
+    tried: u64,
+}
+
+impl FixSearch {
+    pub(super) fn new(case: &Case) -> Self {
+        let settings = current_settings(&case.run);
+        // The settings of a user's program are those of its test.
+        let [reasoned, guesses] = match &case.harm {
+            Harm::Violation { id, .. } if !case.run.is_judged_by_workload() => {
+                candidates(&case.run, &settings, id)
+            }
+            _ => Default::default(),
+        };
+        let mut candidates: Vec<Params> = Vec::new();
+        for changes in reasoned.iter().chain(&guesses) {
+            if !candidates.contains(changes) {
+                candidates.push(changes.clone());
+            }
+        }
+        candidates.truncate(MAX_REPLAYS);
+        candidates.reverse();
+        Self { settings, candidates, reasoned, tried: 0 }
+    }
+
+    /// Tries the next candidate. Once the result is known, returns it in words and as settings.
+    pub(super) fn step(&mut self, case: &mut Case) -> Option<(String, Option<Params>)> {
+        let mut fix = None;
+        if let Some(changes) = self.candidates.pop() {
+            let scenario = apply(&case.scenario(), &changes)?;
+            self.tried += 1;
+            let Trial::Unharmed(run) = case.replay(&scenario) else { return None };
+            // A system that serves nobody violates no safety property.
+            let is_idle = run.tally().ok == 0 && case.run.tally().ok > 0;
+            if is_idle || (!self.reasoned.contains(&changes) && case.harmful_seed(&scenario).is_some()) {
+                return None;
+            }
+            fix = Some((changes, run));
+        }
+        case.run.seek(case.time());
+        let remedy = case.run.remedy().map(|remedy| remedy.sentence).unwrap_or_default();
+        let Harm::Violation { id, violation, .. } = &case.harm else { return Some((remedy, None)) };
+        let Some((changes, run)) = fix else {
+            let result =
+                (self.tried > 0).then(|| translate("explain-fix-none", &[("count", self.tried.to_string())]));
+            return Some((join_sentences(&[&violation.terms, &result.unwrap_or_default(), &remedy]), None));
+        };
+        let message_id = match Terms::of(&run, id).promised {
+            _ if changes.keys().all(|id| own_id(id) == PLANTED_BUG) => "explain-fix-bug",
+            true => "explain-fix",
+            false => "explain-fix-this-run",
+        };
+        let result = translate(
+            message_id,
+            &[("settings", self.label(&changes)), ("bug", self.current_option(&changes))],
+        );
+        case.run.seek(case.horizon);
+        let (before, after) = (case.run.tally().failed, run.tally().failed);
+        let args =
+            [("count", after.to_string()), ("after", format_count(after)), ("before", format_count(before))];
+        let price =
+            if after > before + before / 10 { translate("explain-fix-price", &args) } else { String::new() };
+        Some((join_sentences(&[&violation.terms, &result, &price]), Some(changes)))
+    }
+
+    /// The label of the option that the run has in place of the first change.
+    fn current_option(&self, changes: &Params) -> String {
+        let setting = self.settings.iter().find(|setting| changes.contains_key(&setting.id));
+        let Some(ParamDecl { kind: ParamKind::Choice { options }, default, .. }) = setting else {
+            return String::new();
+        };
+        options.iter().find(|(id, _)| default == id).map(|(_, label)| label.clone()).unwrap_or_default()
+    }
+
+    pub(super) fn label(&self, changes: &Params) -> String {
+        join_list(&changes.iter().filter_map(|(id, value)| self.describe(id, value)).collect::<Vec<_>>())
+    }
+
+    /// Returns a phrase such as `“Replicas” set to 3`.
+    fn describe(&self, id: &str, value: &Value) -> Option<String> {
+        let setting = self.settings.iter().find(|setting| setting.id == id)?;
+        let (form, value) = match (setting.read(value)?, &setting.kind) {
+            (ParamValue::Bool(is_on), _) => (if is_on { "on" } else { "off" }, String::new()),
+            (ParamValue::Duration(time), _) => ("number", format_duration(time.0)),
+            (ParamValue::Text(id), ParamKind::Choice { options }) => {
+                ("option", options.iter().find(|(option, _)| *option == id)?.1.clone())
+            }
+            _ => ("number", value.to_string()),
+        };
+        Some(translate(
+            &format!("explain-setting-{form}"),
+            &[("setting", setting.label.clone()), ("value", value)],
+        ))
+    }
+}
+
+/// An id without the name of its part.
+fn own_id(id: &str) -> &str {
+    id.rsplit('.').next().unwrap_or(id)
+}
+
+fn current_settings(run: &Experiment) -> Vec<ParamDecl> {
+    let system = &run.document().system;
+    if let Some((design, designs)) = run.document().design().and_then(|it| Some((it, catalog().designs()?))) {
+        return design.params(designs);
+    }
+    let declared =
+        catalog().pattern(&system.pattern).and_then(|pattern| pattern.algorithm(&system.algorithm));
+    let with_value = |decl: &ParamDecl| {
+        Some(ParamDecl { default: value_to_json(run.instance().settings().get(&decl.id)?), ..decl.clone() })
+    };
+    declared.iter().flat_map(|algorithm| &algorithm.params).filter_map(with_value).collect()
+}
+
+/// The values to try for a setting, the smallest change first.
+fn other_values(setting: &ParamDecl) -> Vec<Value> {
+    let mut values: Vec<Value> = match (&setting.kind, setting.read(&setting.default)) {
+        (_, Some(ParamValue::Bool(is_on))) => vec![(!is_on).into()],
+        (ParamKind::Choice { options }, _) => options.iter().map(|(id, _)| id.as_str().into()).collect(),
+        (&ParamKind::Int { min, max }, Some(ParamValue::Int(value))) => {
+            [value + 1, value + 2, value * 4].map(|value| value.clamp(min, max).into()).into()
+        }
+        (ParamKind::Duration { min, max }, Some(ParamValue::Duration(time))) => {
+            [time.0.saturating_mul(4), 0].map(|time| to_value(&Duration(time.clamp(min.0, max.0)))).into()
+        }
+        _ => Vec::new(),
+    };
+    values.retain(|value| *value != setting.default);
+    values
+}
+
+/// Returns the candidates for which there is a reason, and the guesses.
+fn candidates(run: &Experiment, settings: &[ParamDecl], id: &str) -> [Vec<Params>; 2] {
+    let owner = |id: &str| {
+        let mut nested = run.instances().iter().skip(1);
+        nested.find(|instance| instance.qualify(own_id(id)) == id).unwrap_or(run.instance())
+    };
+    let change = |setting: &ParamDecl, value: Value| Params::from_iter([(setting.id.clone(), value)]);
+    let (mut bugs, mut singles) = (Vec::new(), Vec::new());
+    for setting in settings {
+        let algorithm = owner(&setting.id).algorithm();
+        let key_settings = registry::capabilities(algorithm.pattern.id, algorithm.id).key_settings;
+        let rank = key_settings.split(' ').position(|key| key == own_id(&setting.id) && key != "nodes");
+        match &setting.kind {
+            ParamKind::Choice { options } if own_id(&setting.id) == PLANTED_BUG => {
+                bugs.extend(
+                    options
+                        .first()
+                        .filter(|none| setting.default != none.0)
+                        .map(|none| change(setting, none.0.as_str().into())),
+                );
+            }
+            // Another duration shifts all later events, which can avoid a violation by luck.
+            kind => {
+                let rank = rank.filter(|_| !matches!(kind, ParamKind::Duration { .. }));
+                singles.extend(other_values(setting).into_iter().map(|value| (rank, change(setting, value))));
+            }
+        }
+    }
+    small::sort_by_key(&mut singles, |(rank, _)| rank.map_or(u64::MAX, |rank| rank as u64));
+
+    let guarantee = Guarantee::new(owner(id), own_id(id));
+    let improvements = |changes: Vec<Params>| changes.into_iter().filter(|it| guarantee.is_improved_by(it));
+    let key_changes: Vec<Params> =
+        singles.iter().filter(|(rank, _)| rank.is_some()).map(|it| it.1.clone()).collect();
+    let singles: Vec<Params> = singles.into_iter().map(|(_, changes)| changes).collect();
+    let mut list = bugs;
+    list.extend(story_fix(run, settings));
+    list.extend(improvements(singles.clone()).take(MAX_REPLAYS / 4));
+    list.extend(improvements(combine(&key_changes, &singles)).take(MAX_REPLAYS / 4));
+    [list, key_changes.into_iter().filter(|it| !guarantee.weakens_another(it)).collect()]
+}
+
+/// Each change from `first` together with each change of another setting from `second`.
+fn combine(first: &[Params], second: &[Params]) -> Vec<Params> {
+    let mut pairs = Vec::new();
+    for other in second {
+        for one in first.iter().filter(|one| other.keys().all(|id| !one.contains_key(id))) {
+            pairs.push(one.clone().into_iter().chain(other.clone()).collect());
+        }
+    }
+    pairs
+}
+
+/// The settings that the replay at the end of the run's story changes.
+fn story_fix(run: &Experiment, settings: &[ParamDecl]) -> Option<Params> {
+    let replay =
+        run.document().with_fix().filter(|it| it.system.algorithm == run.document().system.algorithm)?;
+    let mut fixed = current_settings(&Experiment::open_lightweight(&replay).ok()?);
+    fixed.retain(|new| settings.iter().any(|old| old.id == new.id && old.default != new.default));
+    (!fixed.is_empty()).then(|| fixed.into_iter().map(|setting| (setting.id, setting.default)).collect())
+}
+
+/// What a system declares about the violated guarantee, for any settings.
+struct Guarantee<'a> {
+    instance: &'a Instance,
+    id: &'a str,
+    promises: Vec<Promise>,
+}
+
+impl<'a> Guarantee<'a> {
+    fn new(instance: &'a Instance, id: &'a str) -> Self {
+        let algorithm = instance.algorithm();
+        let id = algorithm.invariants.iter().find(|tie| tie.id == id).map_or(id, |tie| tie.promise);
+        Self { instance, id, promises: (algorithm.promises)(instance.settings()) }
+    }
+
+    fn promises_with(&self, changes: &Params) -> Vec<Promise> {
+        let (algorithm, mut settings) = (self.instance.algorithm(), self.instance.settings().clone());
+        for param in algorithm.params {
+            let Some(value) = changes.get(&self.instance.qualify(param.id)) else { continue };
+            let layer = Params::from_iter([(param.id.to_owned(), value.clone())]);
+            if let Some(value) = resolve_settings(std::slice::from_ref(param), &[&layer]).get(param.id) {
+                // This cannot fail, because the parameter is the algorithm's own.
+                let _ = settings.set(param.id, value.clone());
+            }
+        }
+        (algorithm.promises)(&settings)
+    }
+
+    /// Whether the system gives the guarantee only after these changes, or drops one of its assumptions.
+    fn is_improved_by(&self, changes: &Params) -> bool {
+        let changed = self.promises_with(changes);
+        promise_implying(&changed, self.id).is_some_and(|new| {
+            promise_implying(&self.promises, self.id)
+                .is_none_or(|old| old.assuming.iter().any(|condition| !new.assuming.contains(condition)))
+        })
+    }
+
+    fn weakens_another(&self, changes: &Params) -> bool {
+        let changed = self.promises_with(changes);
+        self.promises.iter().filter(|old| old.promised).any(|old| {
+            let assumes_more = |new: &Promise| new.assuming.iter().any(|it| !old.assuming.contains(it));
+            promise_implying(&changed, old.id).is_none_or(assumes_more)
+        })
+    }
+}

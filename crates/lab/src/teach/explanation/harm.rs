@@ -1,0 +1,216 @@
+//! Finds the violation or the failed request that a question is about, and looks for it in changed runs.
+
+use crate::teach::counterexample::faults::effective_origins;
+use netsplit_scenario::{Scenario, Seed};
+use netsplit_sim::history::{Cause, Outcome};
+use netsplit_sim::small;
+use netsplit_sim::time::SECOND;
+
+use super::request::FailedRequest;
+use super::{Explanation, Question};
+use crate::batch::search::{SearchError, check_known, violations};
+use crate::check::consistency::LINEARIZABLE;
+use crate::check::grade::Grade;
+use crate::check::promises::DEFAULT_STEP_BUDGET;
+use crate::run::experiment::Experiment;
+use crate::run::experiment::options::Options;
+use crate::run::recording::records::{LogEvent, LogRecord};
+use crate::teach::counterexample::violated_part;
+use crate::teach::counterexample::violation::{Violation, grade};
+
+/// A replay goes on for at least this long after the run, so that a change that only delays a violation is not taken
+/// for one that prevents it (ns).
+const MIN_EXTRA_TIME: u64 = 20 * SECOND;
+/// A replay is abandoned after this many times the events of the run, plus [`EXTRA_EVENTS`].
+const MAX_EVENT_RATIO: u64 = 10;
+const EXTRA_EVENTS: u64 = 2_000_000;
+/// The number of other seeds that tell an effect from luck.
+const OTHER_SEEDS: u64 = 3;
+
+pub(super) enum Harm {
+    /// `part` is the part of a design that the guarantee `id` belongs to.
+    Violation {
+        id: String,
+        violation: Box<Violation>,
+        part: Option<Box<Experiment>>,
+    },
+    Request(FailedRequest),
+}
+
+/// The result of a replay.
+pub(super) enum Trial {
+    Harmed,
+    /// The harm is gone. This is the run, at the time at which the replay ended.
+    Unharmed(Box<Experiment>),
+    /// The changed scenario is invalid, or its run could not be graded.
+    Undecided,
+}
+
+/// A run with its harm.
+pub(super) struct Case {
+    /// Its chaos entries are expanded, so that each fault can be left out.
+    pub run: Experiment,
+    pub harm: Harm,
+    /// The time up to which the question looks at the run (ns).
+    pub until: u64,
+    /// The time at which replays end (ns).
+    pub horizon: u64,
+    pub replays: u64,
+    event_limit: u64,
+}
+
+impl Case {
+    pub(super) fn open(scenario: &Scenario, question: &Question, until: u64) -> Result<Self, SearchError> {
+        let mut run = Experiment::open(scenario)?;
+        if scenario.faults.iter().any(|fault| fault.chaos().is_some())
+            && scenario.system.recording().is_none()
+        {
+            run = Experiment::open(&Scenario {
+                branches: Vec::new(),
+                compare: None,
+                ..run.expanded_scenario()
+            })?;
+        }
+        run.seek(until.min(run.duration()));
+        while !run.run_checker(u64::MAX) {}
+        let (harm, until) = (find_harm(&run, question)?, run.now());
+        let horizon = match &harm {
+            Harm::Violation { .. } => until + until.max(MIN_EXTRA_TIME),
+            Harm::Request(request) => request.ended + (request.ended - request.sent),
+        };
+        let event_limit = run.total_events(run.simulation.as_ref()) * MAX_EVENT_RATIO + EXTRA_EVENTS;
+        Ok(Self { horizon: horizon.min(run.duration()), run, harm, until, replays: 0, event_limit })
+    }
+
+    /// The time of the harm (ns).
+    pub(super) fn time(&self) -> u64 {
+        match &self.harm {
+            Harm::Violation { violation, .. } => violation.step.at,
+            Harm::Request(request) => request.ended,
+        }
+    }
+
+    /// The time at which the first request that shows the harm was sent (ns).
+    pub(super) fn start(&self) -> u64 {
+        match &self.harm {
+            Harm::Violation { violation, .. } => {
+                violation.operations.first().unwrap_or(&violation.step).period.from
+            }
+            Harm::Request(request) => request.sent,
+        }
+    }
+
+    /// The fields of the explanation that need no replay.
+    pub(super) fn outline(&self) -> Explanation {
+        let (headline, promise, request) = match &self.harm {
+            Harm::Violation { id, violation, .. } => (violation.outcome.clone(), Some(id.clone()), None),
+            Harm::Request(request) => (request.headline(&self.run), None, Some(request.number)),
+        };
+        Explanation { headline, promise, request, replayed_until_ns: self.horizon, ..Explanation::default() }
+    }
+
+    /// The run's scenario, without the sections that could refer to a fault that a replay leaves out.
+    pub(super) fn scenario(&self) -> Scenario {
+        let scenario = self.run.document().clone();
+        Scenario { branches: Vec::new(), compare: None, moments: Vec::new(), lesson: None, ..scenario }
+    }
+
+    /// Runs a changed scenario, and looks for the same kind of harm.
+    pub(super) fn replay(&mut self, scenario: &Scenario) -> Trial {
+        let Ok(mut run) = Experiment::open_with_options(scenario, Options::FORWARD_ONLY) else {
+            return Trial::Undecided;
+        };
+        self.replays += 1;
+        let mut is_decided = true;
+        let is_violation = matches!(self.harm, Harm::Violation { .. });
+        // With another seed, the client sends its requests at other times.
+        let slack = if is_violation || scenario.seed == self.run.document().seed { 0 } else { SECOND };
+        let end = (self.horizon + slack).min(run.duration());
+        // Lost data can come back, so a violation at the first time may be gone at the second.
+        for time in (is_violation && self.until < end).then_some(self.until).into_iter().chain([end]) {
+            while !run.advance(time, self.event_limit).done {
+                if run.total_events(run.simulation.as_ref()) >= self.event_limit {
+                    return Trial::Undecided;
+                }
+            }
+            while !run.run_checker(u64::MAX) {}
+            match self.has_harm(&run) {
+                Some(true) => return Trial::Harmed,
+                result => is_decided = result.is_some() && run.now() >= time,
+            }
+        }
+        if is_decided { Trial::Unharmed(Box::new(run)) } else { Trial::Undecided }
+    }
+
+    /// Returns a seed other than the run's with which a changed scenario has the harm, if it finds one.
+    pub(super) fn harmful_seed(&mut self, scenario: &Scenario) -> Option<Seed> {
+        let mut seeds = (1..=OTHER_SEEDS).map(|bits| Seed::from_value(scenario.seed.value() ^ bits));
+        seeds.find(|seed| {
+            matches!(self.replay(&Scenario { seed: seed.clone(), ..scenario.clone() }), Trial::Harmed)
+        })
+    }
+
+    /// Returns `None` if that is undecided.
+    fn has_harm(&self, run: &Experiment) -> Option<bool> {
+        match &self.harm {
+            // An invariant has a result only if it is violated.
+            Harm::Violation { id, .. } => match grade(run, id).map_or(Grade::Kept, |result| result.grade) {
+                Grade::Undecided => None,
+                grade => Some(grade != Grade::Kept),
+            },
+            // A client that waits for each reply sends other requests in a changed run, so any failure counts.
+            Harm::Request(request) => {
+                let is_failure = |record: &LogRecord| {
+                    matches!(record.kind, LogEvent::Failed(_, _, Outcome::Fail(cause) | Outcome::Unknown(cause), _) if (cause == Cause::ClientCrash) == (request.cause == Cause::ClientCrash))
+                        && record.node == request.client
+                        && record.time >= request.sent
+                };
+                Some(run.recorder.log.iter().any(is_failure))
+            }
+        }
+    }
+}
+
+fn find_harm(run: &Experiment, question: &Question) -> Result<Harm, SearchError> {
+    let request = |number: Option<u64>, client: Option<&str>, message_id: &str| {
+        let error = |count: u64| SearchError::new(message_id, &[("count", count.to_string())]);
+        FailedRequest::find(run, number, client).map(Harm::Request).map_err(error)
+    };
+    match question {
+        Question::Worst => {
+            let mut results = violations(run, None, DEFAULT_STEP_BUDGET);
+            let since = effective_origins(run).first().map_or(0, |(at, _)| *at);
+            // A bug comes first, then lost data, and then what the faults may have caused.
+            small::sort_by_key(&mut results, |result| {
+                let is_early = result.first.is_some_and(|(_, time)| time < since);
+                4 * u64::from(result.grade != Grade::Broken)
+                    + 2 * u64::from(result.aspect != "durability")
+                    + u64::from(is_early)
+            });
+            if let Some(worst) = results.first() {
+                return find_violation(run, &worst.id);
+            }
+            let failures_before =
+                |time: u64| FailedRequest::last(run, &|it| it.ended < time).map_or(0, |it| it.number);
+            let middle = (failures_before(since) + failures_before(u64::MAX)).div_ceil(2);
+            request(Some(middle), None, "explain-nothing")
+        }
+        Question::Promise(id) => find_violation(run, id),
+        Question::Anomaly => {
+            let mut ids = run.instance().algorithm().operations.iter().map(|object| object.promise);
+            ids.find_map(|id| find_violation(run, id).ok())
+                .map_or_else(|| find_violation(run, LINEARIZABLE), Ok)
+        }
+        Question::Request(number) => request(Some(*number), None, "explain-no-request"),
+        Question::LastFailure(client) => request(None, client.as_deref(), "explain-no-failure"),
+    }
+}
+
+fn find_violation(run: &Experiment, id: &str) -> Result<Harm, SearchError> {
+    let (part, own_id) = violated_part(run, id);
+    let Some(violation) = Violation::find(part.as_ref().unwrap_or(run), own_id) else {
+        check_known(run, id)?;
+        return Err(SearchError::new("explain-holds", &[("name", id.to_owned())]));
+    };
+    Ok(Harm::Violation { id: id.to_owned(), violation: Box::new(violation), part: part.map(Box::new) })
+}
