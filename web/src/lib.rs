@@ -33,8 +33,8 @@
 //! | `setup`, `settings` | The parameter panel, and the functions that read and write parameters |
 //! | `verdict`, `sheets` | The checker's results, and explanations of violations and partitions |
 //! | `charts`, `inspector`, `event_log`, `spacetime` | The four tabs of the side panel |
-//! | `breakpoints`, `branches`, `compare`, `sweep`, `search` | Tools for exploring a run |
-//! | `workers` | The Web Workers that run sweeps and searches |
+//! | `breakpoints`, `branches`, `compare`, `sweep`, `search`, `why` | Tools for exploring a run |
+//! | `workers` | The Web Workers that run sweeps, searches and explanations |
 //! | `welcome` | The home page |
 //! | `story`, `lesson`, `embed` | Guided and embedded presentations of a run |
 //! | `share`, `language` | Links, exports and the choice of language |
@@ -94,6 +94,7 @@ mod timeline;
 mod util;
 mod verdict;
 mod welcome;
+mod why;
 mod widgets;
 mod workers;
 

@@ -26,6 +26,7 @@ use crate::spacetime::model::DiagramMsg;
 use crate::stage::model::StageMsg;
 use crate::story::model::StoryMsg;
 use crate::sweep::model::SweepMsg;
+use crate::why::model::WhyMsg;
 
 /// A message to the root component.
 #[derive(Clone, Debug)]
@@ -58,6 +59,7 @@ pub enum Msg {
     Sheets(SheetMsg),
     Sweep(SweepMsg),
     Search(SearchMsg),
+    Why(WhyMsg),
     /// An action on the Build page.
     Build(BuildMsg),
     /// An action on the "Write your own node" screen.
@@ -129,6 +131,7 @@ impl_from_feature_msg! {
     Sheets: SheetMsg,
     Sweep: SweepMsg,
     Search: SearchMsg,
+    Why: WhyMsg,
     Build: BuildMsg,
     Code: CodeMsg,
     Dashboard: DashboardMsg,

@@ -22,6 +22,7 @@ const LAYERS: &[&[&str]] = &[
     &["inspector"],
     &["story"],
     &["search"],
+    &["why"],
     &["embed"],
     &["lesson"],
     &["event_log"],

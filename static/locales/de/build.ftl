@@ -258,3 +258,52 @@ build-found-missing = { $count ->
     [one] { $count } Record hat den Consumer nie erreicht
    *[other] { $count } Records haben den Consumer nie erreicht
 }
+
+## The board of a story or a lesson
+
+mechanism-name = Das Innere der Komponenten
+mechanism-scale = 1 Quadrat = { $number }
+mechanism-workers = Worker
+mechanism-waiting = { $number } { $count ->
+    [one] wartet
+   *[other] warten
+ } auf { $target }
+mechanism-working = { $number } beschäftigt
+mechanism-idle = { $number } frei
+mechanism-processor = Prozessor, letzte Sekunde
+mechanism-disk = Festplatte, letzte Sekunde
+mechanism-load-busy = { $number } % belegt
+mechanism-load-idle = { $number } % frei
+mechanism-queue = Warteschlange
+mechanism-queued = { $number } { $count ->
+    [one] wartet
+   *[other] warten
+ }
+mechanism-calls = Aufrufe, letzte Sekunde
+mechanism-lookups = Abfragen, letzte Sekunde
+mechanism-hits = { $number } Treffer
+mechanism-misses = { $number } ohne Treffer
+mechanism-succeeded = { $number } erfolgreich
+mechanism-retries = { $number } { $count ->
+    [one] Wiederholung
+   *[other] Wiederholungen
+ } erfolgreich
+mechanism-timed-out = { $number } mit Timeout
+mechanism-rejected = { $number } abgewiesen
+mechanism-failed = { $number } gescheitert
+mechanism-failed-retries = { $number } { $count ->
+    [one] Wiederholung
+   *[other] Wiederholungen
+ } gescheitert
+mechanism-blocked = { $number } vom Circuit Breaker gestoppt
+mechanism-charges = Abbuchungen bisher
+mechanism-charged = { $number } ausgeführt, keine doppelt
+mechanism-charged-other = { $number } weitere
+mechanism-refunded = { $number } erstattet
+mechanism-charged-twice = { $number } doppelt
+mechanism-unshipped = { $number } nie versandt
+mechanism-harm = Bisher
+mechanism-breaker = { $count ->
+    [0] Circuit Breaker zu { $target }: geschlossen, Aufrufe gehen durch
+   *[other] Circuit Breaker zu { $target }: offen auf { $count } von { $all }, Aufrufe scheitern sofort
+ }

@@ -674,6 +674,7 @@ spacetime-name = Raum-Zeit-Diagramm: { $events ->
 } ab { $time }. Mit Links und Rechts folgst du der Linie eines Knotens, mit Hoch und Runter einer Nachricht. Plus und Minus zoomen, und Enter springt zum gewählten Ereignis.
 spacetime-view = Verschieben und zoomen
 spacetime-earlier = Früher
+spacetime-all = Alle Ereignisse
 spacetime-later = Später
 spacetime-more = Längeren Zeitraum anzeigen
 spacetime-less = Kürzeren Zeitraum anzeigen

@@ -255,3 +255,58 @@ build-found-missing = { $count ->
     [one] { $count } record never reached the consumer
    *[other] { $count } records never reached the consumer
 }
+
+## The board of a story or a lesson
+
+mechanism-name = Inside the parts
+mechanism-scale = 1 square = { $number }
+mechanism-workers = Workers
+mechanism-waiting = { $number } waiting for { $target }
+mechanism-working = { $number } working
+mechanism-idle = { $number } idle
+mechanism-processor = Processor, last second
+mechanism-disk = Disk, last second
+mechanism-load-busy = { $number }% busy
+mechanism-load-idle = { $number }% idle
+mechanism-queue = Queue
+mechanism-queued = { $number } waiting
+mechanism-calls = Calls, last second
+mechanism-lookups = Lookups, last second
+mechanism-hits = { $number } { $count ->
+    [one] hit
+   *[other] hits
+ }
+mechanism-misses = { $number } { $count ->
+    [one] miss
+   *[other] misses
+ }
+mechanism-succeeded = { $number } succeeded
+mechanism-retries = { $number } { $count ->
+    [one] retry
+   *[other] retries
+ } succeeded
+mechanism-timed-out = { $number } timed out
+mechanism-rejected = { $number } rejected
+mechanism-failed = { $number } failed
+mechanism-failed-retries = { $number } { $count ->
+    [one] retry
+   *[other] retries
+ } failed
+mechanism-blocked = { $number } stopped by a breaker
+mechanism-charges = Charges so far
+mechanism-charged = { $number } made, none twice
+mechanism-charged-other = { $number } { $count ->
+    [one] other
+   *[other] others
+ }
+mechanism-refunded = { $number } refunded
+mechanism-charged-twice = { $number } { $count ->
+    [one] second charge
+   *[other] second charges
+ }
+mechanism-unshipped = { $number } never shipped
+mechanism-harm = So far
+mechanism-breaker = { $count ->
+    [0] Breaker to { $target }: closed, so calls go through
+   *[other] Breaker to { $target }: open on { $count } of { $all }, so calls fail at once
+ }

@@ -680,6 +680,7 @@ spacetime-name = Space-time diagram: { $events ->
 } starting at { $time }. Use Left and Right to move along a node's line, Up and Down to follow a message, plus and minus to zoom, and Enter to jump to the selected event.
 spacetime-view = Pan and zoom
 spacetime-earlier = Earlier
+spacetime-all = Show all events
 spacetime-later = Later
 spacetime-more = Show a longer time range
 spacetime-less = Show a shorter time range

@@ -270,3 +270,64 @@ build-found-missing = { $count ->
     [one] { $count } registro nunca llegó al consumidor
    *[other] { $count } registros nunca llegaron al consumidor
 }
+
+## The board of a story or a lesson
+
+mechanism-name = Dentro de los componentes
+mechanism-scale = 1 cuadro = { $number }
+mechanism-workers = Workers
+mechanism-waiting = { $number } esperando a { $target }
+mechanism-working = { $number } trabajando
+mechanism-idle = { $number } { $count ->
+    [one] libre
+   *[other] libres
+ }
+mechanism-processor = Procesador, último segundo
+mechanism-disk = Disco, último segundo
+mechanism-load-busy = { $number } % ocupado
+mechanism-load-idle = { $number } % libre
+mechanism-queue = Cola
+mechanism-queued = { $number } en espera
+mechanism-calls = Llamadas, último segundo
+mechanism-lookups = Consultas, último segundo
+mechanism-hits = { $number } { $count ->
+    [one] acierto
+   *[other] aciertos
+ }
+mechanism-misses = { $number } sin acierto
+mechanism-succeeded = { $number } con éxito
+mechanism-retries = { $number } { $count ->
+    [one] reintento
+   *[other] reintentos
+ } con éxito
+mechanism-timed-out = { $number } con timeout
+mechanism-rejected = { $number } { $count ->
+    [one] rechazada
+   *[other] rechazadas
+ }
+mechanism-failed = { $number } { $count ->
+    [one] fallida
+   *[other] fallidas
+ }
+mechanism-failed-retries = { $number } { $count ->
+    [one] reintento fallido
+   *[other] reintentos fallidos
+ }
+mechanism-blocked = { $number } sin enviar por el circuit breaker
+mechanism-charges = Cobros hasta ahora
+mechanism-charged = { $number } en total, ninguno duplicado
+mechanism-charged-other = { $number } más
+mechanism-refunded = { $number } { $count ->
+    [one] reembolsado
+   *[other] reembolsados
+ }
+mechanism-charged-twice = { $number } { $count ->
+    [one] duplicado
+   *[other] duplicados
+ }
+mechanism-unshipped = { $number } sin envío
+mechanism-harm = Hasta ahora
+mechanism-breaker = { $count ->
+    [0] Circuit breaker hacia { $target }: cerrado, las llamadas pasan
+   *[other] Circuit breaker hacia { $target }: abierto en { $count } de { $all }, las llamadas fallan al instante
+ }

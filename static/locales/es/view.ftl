@@ -680,6 +680,7 @@ spacetime-name = Diagrama espacio-tiempo: { $events ->
 } desde { $time }. Usa Izquierda y Derecha para recorrer la línea de un nodo, Arriba y Abajo para seguir un mensaje, más y menos para el zoom, y Enter para ir al evento seleccionado.
 spacetime-view = Desplazamiento y zoom
 spacetime-earlier = Antes
+spacetime-all = Todos los eventos
 spacetime-later = Después
 spacetime-more = Mostrar un intervalo más largo
 spacetime-less = Mostrar un intervalo más corto

@@ -56,7 +56,7 @@ impl App {
                 self.stage.overlay.dragged_line = None;
             }
             Command::TabSelected => {
-                reveal_in_diagram(&mut self.diagram, &self.cx);
+                reveal_in_diagram(&mut self.diagram, &mut self.cx);
                 reveal_in_event_log(&mut self.event_log, &self.cx);
             }
             Command::ThemeChanged => {

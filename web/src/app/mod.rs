@@ -67,6 +67,7 @@ use crate::stage::wheel::captures_wheel;
 use crate::surfaces::Surfaces;
 use crate::sweep::model::SweepSheet;
 use crate::welcome::directory::load_directory;
+use crate::why::entry::Why;
 use crate::workers::pool::WorkerPool;
 
 /// Matches if `web/first.js` is showing the placeholder, a prerendered picture of the home page.
@@ -87,6 +88,7 @@ pub struct App {
     /// The seed sweep, created when its sheet first opens.
     sweep: Option<SweepSheet>,
     search: Search,
+    why: Why,
     screens: Screens,
 
     surfaces: Surfaces,
@@ -148,6 +150,7 @@ impl Component for App {
             diagram: Diagram::default(),
             sweep: None,
             search: Search::default(),
+            why: Why::default(),
             screens: Screens::default(),
             surfaces: Surfaces::default(),
             indicators: TimeIndicators::default(),

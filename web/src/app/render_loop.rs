@@ -28,7 +28,7 @@ use crate::sheets::update::{advance_cap_analysis, refresh_sheet};
 use crate::shell::mode::Mode;
 use crate::shell::model::{Selection, Tab};
 use crate::spacetime::update::{build_diagram_slice, draw_diagram_if_open, poll_diagram};
-use crate::stage::content::{is_snapshot_due, take_snapshot};
+use crate::stage::content::{background_kinds, hide_background, is_snapshot_due, take_snapshot};
 use crate::stage::controls::position_stage_controls;
 use crate::stage::draw::draw_stage;
 use crate::stage::menu::open_for_clicked_node;
@@ -123,6 +123,7 @@ impl App {
                 &mut self.cx.run.frame,
                 FrameUpdate { messages_only: !nodes_are_current, message_ids },
             );
+            hide_background(&self.stage, &mut self.cx.run.frame);
             // The second frame belongs to the other run of a comparison.
             update_second_frame(&mut self.comparison, &self.cx, nodes_are_current);
         }
@@ -197,6 +198,7 @@ impl App {
         diagram_moved
             | advance_cap_analysis(&mut self.sheets, &self.cx, budget_ms)
             | poll_sweep(&mut self.sweep, &mut self.sweep_workers, &self.cx, budget_ms)
+            | self.why.poll(&self.cx, budget_ms)
             | poll_search(&mut self.search, &mut self.cx, budget_ms)
             | self.poll_screens(wall_ms, budget_ms)
             | advance_lookahead(&mut self.cx, budget_scale)
@@ -238,6 +240,7 @@ impl App {
     /// Takes a new snapshot of the run, and updates every model that depends on it.
     pub(super) fn refresh_panels(&mut self) {
         self.run_commands();
+        self.stage.hidden_kinds = background_kinds(&self.cx);
         let Some(session) = self.cx.run.session.as_mut() else { return };
         self.panels_updated_ms = browser::now_ms();
         session.sync_auto_speed();
@@ -252,6 +255,7 @@ impl App {
         });
         let message_ids = !session.playback.playing || self.cx.run.frame.messages.len() <= MAX_GLYPHS;
         session.update_frame(&mut self.cx.run.frame, FrameUpdate { messages_only: false, message_ids });
+        hide_background(&self.stage, &mut self.cx.run.frame);
         // `sought` marks the key that the user is looking up on the hash ring.
         let ring_position = session.find_key(&self.charts.lookup_key).and_then(|key| key.at);
         self.cx.run.frame.sought = ring_position;

@@ -29,6 +29,7 @@ impl App {
         }
         let (label_id, content) = match ui.drawer {
             _ if ui.mode == Mode::Story => return None,
+            Drawer::Why => ("label-analysis", self.why.view(&self.cx)?),
             Drawer::Settings => ("label-setup", self.view_settings()),
             Drawer::Details if ui.offers_details() => ("tools-details", self.view_details()),
             _ => return None,

@@ -158,6 +158,7 @@ impl App {
             }
             Msg::Sheets(msg) => update_sheets(&mut self.sheets, &mut self.cx, msg),
             Msg::Sweep(msg) => update_sweep(&mut self.sweep, &mut self.sweep_workers, &mut self.cx, msg),
+            Msg::Why(msg) => self.why.update(&mut self.cx, msg),
             Msg::Search(msg) => update_search(&mut self.search, &mut self.cx, msg),
             Msg::Lesson(msg) => update_lesson(&mut self.cx, &msg),
             Msg::Story(msg) => update_story(&mut self.cx, msg),

@@ -16,7 +16,7 @@ use crate::compare::view::{RESULTS_BELOW_STAGES_QUERY, first_run_header, second_
 use crate::context::Context;
 use crate::embed::view::embed_header;
 use crate::lesson::tracker::goal_tracker;
-use crate::lesson::view::lesson_panel;
+use crate::lesson::view::{jump_notice, lesson_panel};
 use crate::navigation::Destination;
 use crate::open_file::view::drop_hint;
 use crate::playback::view::player;
@@ -234,6 +234,7 @@ impl App {
             .child(ui.presenting.then(|| el("h1").class("sr").child(&run.scenario.title)))
             .child(scenario_notes(run, ui, dispatch))
             .child(has_notices.then(|| operator_notices(run, ui, dispatch)))
+            .child(ui.lesson.as_deref().filter(|_| has_notices).and_then(|lesson| jump_notice(run, lesson)))
             .child(narrates.then(|| narration(run, snapshot, dispatch)))
             .child((!story_mode).then(|| self.view_region(Region::AboveStage)).flatten())
             .child(stages)

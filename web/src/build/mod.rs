@@ -24,6 +24,7 @@ mod inspector;
 mod kinds;
 mod layout;
 mod map;
+mod mechanism;
 pub mod model;
 mod page;
 mod palette;

@@ -12,6 +12,7 @@ use netsplit_lab::scene::Process;
 use super::faults::{is_faulty, node_faults};
 use super::graph::{Edge, edges};
 use super::kinds::category_of;
+use super::mechanism::Mechanism;
 use super::placement::zone_of;
 use super::trace::Subject;
 
@@ -85,6 +86,8 @@ pub struct Status {
     /// The sentence that names the bottleneck of the last second, or of the whole run once that has ended.
     pub headline: String,
     pub dots: Vec<Dot>,
+    /// The parts on the board, which only stories and lessons have.
+    pub mechanisms: Vec<Mechanism>,
     /// The simulated time and the wall-clock time of the latest refresh.
     refreshed_at: (u64, f64),
 }

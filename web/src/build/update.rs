@@ -7,8 +7,10 @@ use netsplit_lab::scenario::design::Design;
 
 use super::edit::Edit;
 use super::entry::{EMPTY_DESIGN, member_systems};
+use super::map::board::parts_to_show;
 use super::map::interior::Interior;
 use super::map::spotlight::{CALLOUT_ID, part_to_open};
+use super::mechanism::Mechanism;
 use super::model::{BuildMsg, Editor, can_edit};
 use super::trace;
 use super::trace::update::TraceMsg;
@@ -219,6 +221,16 @@ pub(super) fn refresh(editor: &mut Editor, stages: &Stages<'_>, cx: &mut Context
     if let Some(interior) = editor.interior.as_mut() {
         interior.refresh(session.experiment(), stages.stage);
     }
+    let subjects = match &cx.ui.lesson {
+        // An open card shows its own board.
+        _ if session.second_run().is_some() || editor.interior.is_some() => None,
+        Some(lesson) => Some(lesson.step().look_at.clone()),
+        None => cx.ui.narrates(&cx.run).then(|| session.spotlight().unwrap_or_default().subjects),
+    };
+    let (status, run) = (&mut editor.runs[0], session.experiment().design());
+    let parts = subjects.map(|subjects| parts_to_show(status, &subjects)).unwrap_or_default();
+    status.mechanisms =
+        parts.into_iter().filter_map(|part| Some(Mechanism::measure(&run?, status, part))).collect();
     grade_parts(editor, session, wall_ms);
     trace::update::refresh(editor, session, wall_ms);
 }

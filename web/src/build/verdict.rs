@@ -4,6 +4,7 @@ use netsplit_lab::check::promises::check_declared;
 use netsplit_lab::i18n::labels::promise_outcome;
 use netsplit_lab::i18n::text::{lookup, raw_message, translate, translate_count};
 use netsplit_lab::run::design::{CHARGED_ONCE, EXACTLY_ONCE};
+use netsplit_lab::teach::explanation::Question;
 use netsplit_lab::{CheckResult, Experiment, Grade};
 
 use super::model::BuildMsg;
@@ -15,6 +16,7 @@ use crate::util::format;
 use crate::verdict::menu::guarantee_items;
 use crate::verdict::model::{Guarantee, Status, Tone, grade_label_id, grade_style};
 use crate::verdict::view::single_run_line;
+use crate::why::model::Inquiry;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
@@ -67,7 +69,10 @@ pub(super) fn end_to_end_guarantees(experiment: &Experiment) -> Vec<Guarantee> {
                 let grades = || experiment.checks().invariant_violation_grades().into_iter();
                 let grade = promise.promised.then(|| grades().find(|it| *it != Grade::NeverPromised));
                 guarantee.grade = grade.map_or(Grade::NeverPromised, |it| it.unwrap_or(Grade::Broken));
-                (guarantee.why, guarantee.rank) = (Some(BuildMsg::Trace(subject).into()), rank);
+                let evidence = Some((BuildMsg::Trace(subject).into(), "explain-trace"));
+                let inquiry =
+                    Inquiry { question: Question::Promise(promise.id.to_owned()), run_index: 0, evidence };
+                (guarantee.why, guarantee.rank) = (Some(inquiry.into()), rank);
             }
         }
         guarantees.push(guarantee);

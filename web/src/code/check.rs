@@ -140,11 +140,11 @@ impl GoalCheck {
         self.goals.iter().filter(|goal| goal.status == GoalStatus::Passed).count()
     }
 
-    /// Returns the index of a failed goal, preferring one that failed in the open run.
-    pub fn failed_goal(&self, open_run: Option<usize>) -> Option<usize> {
-        let has_failed = |goal: &GoalResult| goal.status == GoalStatus::Failed;
-        let in_open_run = self.goals.iter().position(|goal| has_failed(goal) && goal.run == open_run);
-        in_open_run.or_else(|| self.goals.iter().position(has_failed))
+    /// Returns the index of the goal that failed in the open run, or else in the simplest run.
+    pub fn failed_goal(&self, exercise: &Exercise, open_run: Option<usize>) -> Option<usize> {
+        let rank = |run: Option<usize>| (run != open_run, run.map(|run| exercise.runs[run].complexity()));
+        let failed = (0..self.goals.len()).filter(|index| self.goals[*index].status == GoalStatus::Failed);
+        failed.min_by_key(|index| rank(self.goals[*index].run))
     }
 }
 

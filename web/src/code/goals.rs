@@ -81,7 +81,7 @@ fn status_line(page: &Page<'_>, exercise: &Exercise) -> El {
         }
         Some((_, CheckState::Canceled)) => (text("editor-canceled"), None),
         Some((_, CheckState::Aborted)) => (text("editor-aborted"), None),
-        Some((check, CheckState::Finished)) => match check.failed_goal(workspace.open_run) {
+        Some((check, CheckState::Finished)) => match check.failed_goal(exercise, workspace.open_run) {
             Some(index) => {
                 let reason = failure_reason(page, exercise, &check.goals[index]);
                 (reason, Some((CodeMsg::ShowGoal(index), "editor-show-failure")))

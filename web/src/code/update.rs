@@ -177,12 +177,14 @@ pub fn poll(screen: &mut CodeScreen, stages: &Stages<'_>, cx: &Context, budget_m
     if check.state != CheckState::Finished {
         return true;
     }
-    if let Some(index) = check.failed_goal(workspace.open_run) {
+    if let Some(index) = check.failed_goal(exercise, None) {
         // Show the failure, unless the user has changed the open run or is examining it.
         let session = cx.run.session.as_ref();
         let is_watching = session.is_some_and(|session| session.playback.playing || session.finished());
         let is_busy = cx.ui.dialog.is_some() || cx.ui.sheet.is_some() || stages.stage.partition.is_some();
-        let is_examining = cx.ui.menu.is_some() || cx.ui.drawer == Drawer::Details || cx.ui.shows_diagram();
+        let is_examining = cx.ui.menu.is_some()
+            || matches!(cx.ui.drawer, Drawer::Details | Drawer::Why)
+            || cx.ui.shows_diagram();
         if workspace.open_run.is_some() && is_watching && !is_busy && !is_examining {
             cx.dispatch.emit(CodeMsg::ShowGoal(index).into());
         }

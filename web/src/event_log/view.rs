@@ -17,6 +17,7 @@ use crate::shell::mode::Mode;
 use crate::shell::model::Ui;
 use crate::surfaces::Refs;
 use crate::util::format;
+use crate::why::model::explain_failure;
 use crate::widgets::controls::{dropdown, input_value, option};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
@@ -49,6 +50,7 @@ pub fn event_log_panel(run: &Run, ui: &Ui, log: &EventLog, refs: &Refs, dispatch
         button.child(icon("i-fit", "i16")).child(raw_message("events-follow"))
     };
     fragment()
+        .child(failure_button(run, log, dispatch))
         .child(has_breakpoints.then(|| breakpoint_list(run, dispatch)))
         .child(filter_bar.child((!log.follows_cursor && !is_empty).then(follow_button)))
         .child(is_empty.then(|| el("p").class("empty").attr("role", "status").child(empty_text())))
@@ -96,6 +98,19 @@ fn node_filter(run: &Run, log: &EventLog, dispatch: &Callback<Msg>) -> El {
     let is_listed = |node: &&NodeFrame| node.is_present() || selected_node == Some(node.id);
     let nodes = run.frame.nodes.iter().filter(is_listed).take(MAX_NODE_OPTIONS);
     dropdown("pick", select.child(any_node).children(nodes.map(node_option)))
+}
+
+/// If the selected entry is a failed request, offers to explain it.
+fn failure_button(run: &Run, log: &EventLog, dispatch: &Callback<Msg>) -> Option<El> {
+    let (_, entry) = log.rows.iter().find(|(line, _)| log.selected_line == Some(*line))?;
+    let experiment = run.session.as_ref().filter(|_| run.panels.now == entry.time)?.experiment();
+    experiment.last_failure_of(run.node_id(&entry.node)?).filter(|time| *time == entry.time)?;
+    let button = el("button").class("btn solid sm log-why");
+    Some(
+        button
+            .emit_on_click(dispatch, explain_failure(Some(entry.node.clone())))
+            .child(raw_message("explain-failure")),
+    )
 }
 
 fn entry_list(run: &Run, log: &EventLog, refs: &Refs, dispatch: &Callback<Msg>) -> El {

@@ -14,6 +14,8 @@ use crate::shell::menu::{
     MenuBody, flyout_item, group_heading, has_flyout, item, item_list, separator, submenu_item, with_key,
 };
 use crate::shell::model::{Dialog, Menu, Selection, ShellMsg, Ui};
+use crate::util::format;
+use crate::why::model::explain_failure;
 use crate::widgets::dom::{El, el, fragment};
 
 /// The most nodes that the menu lists as the other end of a link. The dialog has more.
@@ -104,7 +106,29 @@ impl FaultMenu<'_> {
             let item = with_key(item.emit_on_click(self.dispatch, ShellMsg::Select(selection)), "Enter");
             fragment().child(separator()).child(item)
         });
-        fragment().child(self.groups(offers, &FIRST_PAGE)).child(rest).child(inspect)
+        fragment()
+            .child(self.failure_item())
+            .child(self.groups(offers, &FIRST_PAGE))
+            .child(rest)
+            .child(inspect)
+    }
+
+    /// For a client that has had a failure, offers to explain the latest one.
+    fn failure_item(&self) -> Option<El> {
+        let Hit::Node(name) = self.target else { return None };
+        let experiment = self
+            .run
+            .session
+            .as_ref()
+            .filter(|_| self.ui.lesson.is_none() || self.ui.offers_details())?
+            .experiment();
+        let time = format::time(experiment.last_failure_of(self.run.node_id(name)?)?);
+        let item = item("i-warn", translate("explain-failure-at", &[("time", time)]));
+        Some(
+            fragment()
+                .child(item.emit_on_click(self.dispatch, explain_failure(Some(name.clone()))))
+                .child(separator()),
+        )
     }
 
     fn groups(&self, offers: &[Offer], groups: &[(Group, &'static str)]) -> El {

@@ -56,7 +56,8 @@ pub fn enter_lesson(cx: &mut Context, scenario: Scenario) -> Scenario {
 pub fn begin_lesson_step(cx: &mut Context) {
     if let (Some(active), Some(session)) = (cx.ui.lesson.as_deref_mut(), cx.run.session.as_mut()) {
         active.step_start.get_or_insert_with(|| session.experiment().scenario());
-        session.wait_for(&active.pending_conditions());
+        active.conditions = active.pending_conditions(session.experiment().document());
+        session.wait_for(&active.conditions);
         if active.blocks_playback() {
             session.playback.set_playing(false);
         }

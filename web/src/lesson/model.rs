@@ -76,6 +76,8 @@ pub struct ActiveLesson {
     pub goal_preview: Option<Box<(Frame, Snapshot)>>,
     /// Why the attempt does not count although it met the goal's conditions, such as too many faults.
     pub rejection_reason: Option<String>,
+    /// The conditions that the run is waiting for, with totals in place of increases.
+    pub conditions: Vec<BreakpointSpec>,
     /// Whether each of the goal's conditions currently holds.
     pub conditions_met: Vec<bool>,
     /// The number of faults that the learner has injected in this step.
@@ -147,6 +149,7 @@ impl ActiveLesson {
             goal_reached_at: None,
             goal_preview: None,
             rejection_reason: None,
+            conditions: Vec::new(),
             conditions_met: Vec::new(),
             fault_count: 0,
             step_start: None,
@@ -278,7 +281,7 @@ impl ActiveLesson {
     }
 
     /// Returns the conditions at which the run stops, or nothing once the goal has been reached.
-    pub fn pending_conditions(&self) -> Vec<BreakpointSpec> {
+    pub fn pending_conditions(&self, run: &Scenario) -> Vec<BreakpointSpec> {
         let Some(goal) = self.goal().filter(|_| !self.goal_satisfied()) else { return Vec::new() };
         // Undo and rewinding replay the time before the step, when a goal such as "the queue is short" may
         // have held without the learner's help.
@@ -287,7 +290,10 @@ impl ActiveLesson {
             self.step_start.as_ref().and_then(|start| start.view.cursor).filter(|_| needs_edit);
         let has_begun =
             start_cursor.map(|cursor| BreakpointSpec { at: Some(cursor.time), ..Default::default() });
-        goal.when.iter().cloned().chain(has_begun).collect()
+        lesson::absolute_conditions(goal, self.step_start.as_ref().unwrap_or(run), run)
+            .into_iter()
+            .chain(has_begun)
+            .collect()
     }
 
     fn submitted_answer(&self) -> Option<&Answer> {
@@ -411,6 +417,8 @@ impl ActiveLesson {
     pub fn solution_scenario(&self) -> Option<Scenario> {
         let mut solved = self.solve()?.document().clone();
         solved.view = self.step_start.as_ref()?.view.clone();
+        // Other settings also change the run before the step.
+        solved.view.trace_hash = None;
         Some(solved)
     }
 
@@ -450,7 +458,7 @@ mod tests {
         let mut experiment = Experiment::open(&active.entry_scenario()).expect("valid scenario");
         experiment.seek_to_opening();
         active.step_start = Some(experiment.scenario());
-        experiment.set_goal(&active.pending_conditions());
+        experiment.set_goal(&active.pending_conditions(&active.base_scenario()));
         experiment
     }
 

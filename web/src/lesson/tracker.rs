@@ -3,7 +3,8 @@
 use netsplit_lab::Experiment;
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::run::breakpoints::{self, StopCondition};
-use netsplit_lab::teach::lesson::Solution;
+use netsplit_lab::scenario::BreakpointSpec;
+use netsplit_lab::teach::lesson::{Solution, increasing_metric};
 use yew::prelude::*;
 
 use super::model::{ActiveLesson, LessonMsg};
@@ -53,7 +54,6 @@ pub fn goal_tracker(run: &Run, ui: &Ui, active: &ActiveLesson, dispatch: &Callba
 
 /// Renders a list item for each of the goal's conditions, with a check mark if it is met.
 pub fn condition_items(run: &Run, active: &ActiveLesson) -> Vec<El> {
-    let Some(goal) = active.goal() else { return Vec::new() };
     let condition_item = |(index, text): (usize, String)| {
         let is_met = active.goal_reached_at.is_some() || active.conditions_met.get(index) == Some(&true);
         el("li")
@@ -61,18 +61,45 @@ pub fn condition_items(run: &Run, active: &ActiveLesson) -> Vec<El> {
             .child(is_met.then(|| icon("i-check", "i16")))
             .child(text)
     };
-    run.session.as_ref().map_or_else(Vec::new, |session| {
-        let experiment = session.experiment();
-        breakpoints::from_specs(experiment, &goal.when)
-            .iter()
-            .map(|breakpoint| {
-                let text = describe_goal_condition(&breakpoint.at, experiment, &session.legend);
-                with_result(text, &breakpoint.at, experiment)
-            })
-            .enumerate()
-            .map(condition_item)
-            .collect()
-    })
+    condition_texts(run, active).into_iter().enumerate().map(condition_item).collect()
+}
+
+/// Describes the conditions that do not hold.
+pub fn unmet_conditions(run: &Run, active: &ActiveLesson) -> Vec<String> {
+    let texts = condition_texts(run, active).into_iter().zip(&active.conditions_met);
+    texts.filter(|(_, is_met)| !**is_met).map(|(text, _)| text).collect()
+}
+
+/// Describes each of the goal's conditions. After a run that has missed the goal, they include what it achieved.
+fn condition_texts(run: &Run, active: &ActiveLesson) -> Vec<String> {
+    let Some((goal, session)) = active.goal().zip(run.session.as_ref()) else { return Vec::new() };
+    let experiment = session.experiment();
+    let describe = |(index, written): (usize, &BreakpointSpec)| {
+        let increase = increasing_metric(written);
+        let spec = BreakpointSpec {
+            metric: increase.map(str::to_owned).or(written.metric.clone()),
+            ..written.clone()
+        };
+        let condition = breakpoints::from_specs(experiment, &[spec]).pop()?.at;
+        let mut text = describe_goal_condition(&condition, experiment, &session.legend);
+        if increase.is_some() {
+            text = translate("lesson-in-this-step", &[("condition", text)]);
+        }
+        let value = match &condition {
+            StopCondition::Metric(id, _, limit) if experiment.finished() && !active.goal_satisfied() => {
+                let total_limit = active.conditions.get(index).and_then(|it| it.above.or(it.below));
+                experiment.condition_metric(id).zip(total_limit).map(|(value, total)| value - (total - limit))
+            }
+            _ => None,
+        };
+        Some(match value {
+            Some(value) => {
+                translate("lesson-value-achieved", &[("condition", text), ("value", format::number(value))])
+            }
+            None => with_result(text, &condition, experiment),
+        })
+    };
+    goal.when.iter().enumerate().filter_map(describe).collect()
 }
 
 /// Returns whether the conditions are listed in the lesson's panel, because the tracker has no room for them.

@@ -16,6 +16,7 @@ use crate::context::{Command, Context};
 use crate::embed::protocol;
 use crate::navigation::history::save_run_to_history;
 use crate::navigation::open::{open_paused, open_playing};
+use crate::playback::model::PlaybackMsg;
 use crate::run::session::Session;
 use crate::run::undo::UndoHistory;
 use crate::shell::model::{Drawer, Tab};
@@ -174,6 +175,9 @@ pub fn check_lesson_goal(cx: &mut Context) {
     if active.check_goal(session.experiment()) {
         let step = active.step_index + 1;
         let outcome_id = if active.explained_answer.is_some() { FEEDBACK_ID } else { TAKEAWAY_ID };
+        if let Some(time) = active.step().evidence_time() {
+            cx.dispatch.emit(PlaybackMsg::PauseAt(time.0).into());
+        }
         cx.request(Command::CancelPartition);
         cx.focus.scroll_to_id = Some(outcome_id);
         send_lesson_event(cx, "goal", json!({ "id": step, "reached": true }));

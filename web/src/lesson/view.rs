@@ -1,20 +1,21 @@
 //! The lesson panel to the left of the stage, or below it on a phone.
 
 use netsplit_lab::i18n::text::translate;
-use netsplit_lab::teach::lesson::Answer;
+use netsplit_lab::teach::lesson::{Answer, opening_step};
 use yew::prelude::*;
 
 use super::fault_hint::{fault_hint, is_hint_in_panel};
 use super::footer::footer;
 use super::model::{ActiveLesson, LessonMsg};
 use super::result::view::result_card;
-use super::tracker::{are_conditions_in_panel, condition_items};
+use super::tracker::{are_conditions_in_panel, condition_items, unmet_conditions};
 use crate::browser;
 use crate::msg::Msg;
 use crate::run::model::Run;
 use crate::shell::mode::Mode;
 use crate::shell::model::Ui;
 use crate::surfaces::Refs;
+use crate::util::format;
 use crate::verdict::notices::operator_notices;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
@@ -70,6 +71,7 @@ pub fn lesson_panel(
     let body = el("div")
         .class("scroll")
         .attr("tabindex", "0")
+        .child(browser::is_phone().then(|| jump_notice(run, active)).flatten())
         .child(step_text(ui, active))
         .child(question_form(active, dispatch))
         .child(goal)
@@ -98,6 +100,19 @@ fn step_text(ui: &Ui, active: &ActiveLesson) -> El {
     } else {
         el("div").class("reading").child(heading).children(paragraphs)
     }
+}
+
+/// Says that the stage does not continue from where it was: the step has opened a new run, or gone back to its evidence.
+pub fn jump_notice(run: &Run, active: &ActiveLesson) -> Option<El> {
+    let start = active.step_start.as_ref()?.view.cursor.map_or(0, |cursor| cursor.time.0);
+    let opens_run =
+        active.step_index > 0 && opening_step(&active.lesson, active.step_index) == active.step_index;
+    let (id, time) = match active.goal_reached_at.and(active.step().evidence_time()) {
+        Some(time) if time.0 == run.panels.now => ("lesson-rewound", time.0),
+        _ => ("lesson-new-run", opens_run.then_some(start)?),
+    };
+    let text = translate(id, &[("time", format::time(time))]);
+    active.result.is_none().then(|| el("p").class("lesson-jump").child(icon("i-undo", "i16")).child(text))
 }
 
 fn goal_card(active: &ActiveLesson) -> Option<El> {
@@ -155,7 +170,10 @@ fn question_form(active: &ActiveLesson, dispatch: &Callback<Msg>) -> Option<El> 
 /// Explains why the attempt failed: it broke a rule, or the run ended before the goal was reached.
 pub fn stuck_notice(run: &Run, active: &ActiveLesson) -> Option<El> {
     let run_ended = run.session.as_ref().is_some_and(|session| session.finished());
-    let out_of_time = (run_ended && !active.goal_satisfied()).then(|| translate("lesson-over", &[]));
+    let out_of_time = (run_ended && !active.goal_satisfied()).then(|| {
+        let id = if active.awaits_fault() { "lesson-over-without-fault" } else { "lesson-over" };
+        translate(id, &[("conditions", unmet_conditions(run, active).join("; "))])
+    });
     let reason = active.rejection_reason.clone().or(out_of_time)?;
     Some(
         el("p")

@@ -89,7 +89,7 @@ fn required_systems(cx: &Context, msg: &Msg) -> Vec<&'static str> {
             scenario.map_or_else(Vec::new, |scenario| systems::for_scenario(&scenario))
         }
 
-        Msg::Search(_) => vec![SEARCH_PART],
+        Msg::Search(_) | Msg::Why(_) => vec![SEARCH_PART],
         Msg::Compare(msg) => systems_for_comparison(cx, msg),
         _ => screens::parts_for_msg(msg),
     }

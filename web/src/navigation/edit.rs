@@ -11,7 +11,7 @@ use crate::run::session::Session;
 use crate::run::session::document::LinkTarget;
 use crate::run::undo::HistoryStep;
 use crate::shell::mode::Mode;
-use crate::shell::model::{Dialog, Selection, Tab, Toast};
+use crate::shell::model::{Dialog, Drawer, Selection, Tab, Toast};
 
 /// Applies an edit to the run. Returns the index of the fault that it injected, if any.
 pub fn edit_run(cx: &mut Context, msg: RunMsg) -> Option<usize> {
@@ -58,6 +58,9 @@ pub fn on_run_changed(cx: &mut Context) -> bool {
     if cx.ui.dialog == Some(Dialog::Search) {
         cx.ui.resume_after_dialog = false;
         set_dialog(cx, None);
+    }
+    if cx.ui.drawer == Drawer::Why {
+        cx.ui.drawer = Drawer::Closed;
     }
     cx.request(Command::RunChanged);
     (cx.run.last_change, cx.run.selected_event) = (None, None);

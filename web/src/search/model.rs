@@ -9,8 +9,8 @@ use netsplit_lab::scenario::Scenario;
 use netsplit_lab::teach::counterexample::Counterexample;
 
 use super::form::{FaultChoice, SearchForm};
-use super::wire::{self, Reply, Request, Subject};
-use crate::workers::job::Job;
+use super::wire::{Reply, Request, Subject};
+use crate::workers::job::{Job, decode, encode};
 
 /// Batches grow by one seed for every this many seeds, so that progress shows early even if runs are slow.
 const SEEDS_PER_BATCH_GROWTH: u64 = 32;
@@ -202,7 +202,7 @@ impl Job for SearchJob {
                 let size = (1 + start / SEEDS_PER_BATCH_GROWTH).min(MAX_BATCH_SIZE);
                 self.next_seed = (start + size).min(self.run_limit);
                 self.pending_batches.push(start);
-                return Some(wire::encode(&Request::Try(start, self.next_seed)));
+                return Some(encode(&Request::Try(start, self.next_seed)));
             }
             _ if self.is_assigned => return None,
             (Stage::Shrinking, Some((_, violation))) => {
@@ -216,11 +216,11 @@ impl Job for SearchJob {
             _ => return None,
         };
         self.is_assigned = true;
-        Some(wire::encode(&request))
+        Some(encode(&request))
     }
 
     fn on_reply(&mut self, reply: &str) {
-        match wire::decode(reply) {
+        match decode(reply) {
             Some(Reply::Coverage(coverage)) => self.coverage = Some(coverage),
             Some(Reply::Tried(start, failure)) if self.stage == Stage::Searching => {
                 self.finish_batch(start, failure);
@@ -310,7 +310,7 @@ mod tests {
     }
 
     fn runner_for(job: &SearchJob) -> Box<dyn Runner> {
-        new_runner(&wire::encode(&job.subject)).expect("a runner")
+        new_runner(&encode(&job.subject)).expect("a runner")
     }
 
     fn finish(job: &mut SearchJob) {
@@ -336,7 +336,7 @@ mod tests {
         }
         let later_seed = job.next_seed;
         job.next_request();
-        job.on_reply(&wire::encode(&Reply::Tried(later_seed, Some((later_seed, violation)))));
+        job.on_reply(&encode(&Reply::Tried(later_seed, Some((later_seed, violation)))));
         assert_eq!((job.next_request(), job.runs_tried()), (None, 0));
         let mut runner = runner_for(&job);
         for request in requests.iter().rev() {

@@ -3,8 +3,8 @@
 use netsplit_lab::batch::search::{Search, Shrinker};
 use netsplit_lab::teach::counterexample::explain;
 
-use super::wire::{self, Reply, Request, Subject};
-use crate::workers::job::Runner;
+use super::wire::{Reply, Request, Subject};
+use crate::workers::job::{Runner, decode, encode};
 
 struct SearchRunner {
     subject: Subject,
@@ -18,7 +18,7 @@ struct SearchRunner {
 
 /// Creates a runner for an encoded [`Subject`].
 pub fn new_runner(subject: &str) -> Option<Box<dyn Runner>> {
-    let subject = wire::decode(subject)?;
+    let subject = decode(subject)?;
     Some(Box::new(SearchRunner {
         subject,
         search: None,
@@ -67,7 +67,7 @@ impl SearchRunner {
 
 impl Runner for SearchRunner {
     fn begin(&mut self, request: &str) -> bool {
-        let Some(request) = wire::decode(request) else { return false };
+        let Some(request) = decode(request) else { return false };
         (self.request, self.tried, self.shrinker) = (request, 0, None);
         true
     }
@@ -76,7 +76,7 @@ impl Runner for SearchRunner {
         let Some(reply) = self.step().unwrap_or_else(|reason| Some(Reply::Refused(reason))) else {
             return false;
         };
-        send(&wire::encode(&reply));
+        send(&encode(&reply));
         !matches!(reply, Reply::Coverage(_) | Reply::Shrunk(_, false))
     }
 }

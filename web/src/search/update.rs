@@ -8,7 +8,6 @@ use netsplit_lab::scenario::Scenario;
 use super::entry::{SEARCH_PART, Search};
 use super::form::{RUN_LIMITS, SearchForm};
 use super::model::{SearchJob, SearchMsg, SearchSheet, Stage, bare_run};
-use super::wire;
 use crate::browser;
 use crate::context::Context;
 use crate::loading::systems;
@@ -16,7 +15,7 @@ use crate::navigation::dialog::set_dialog;
 use crate::navigation::story_link::STORY_SUFFIX;
 use crate::navigation::suspend::{return_from_story, watch_story};
 use crate::shell::model::Dialog;
-use crate::workers::job::{Job, SEARCH_RUNNER, runner_setup};
+use crate::workers::job::{Job, SEARCH_RUNNER, encode, runner_setup};
 use crate::workers::pool::MAX_WORKERS;
 
 /// Selects the button that starts or stops the search.
@@ -108,7 +107,7 @@ fn run_job(search: &mut Search, cx: &mut Context) {
     let Some(job) = sheet.job.as_ref().filter(|job| job.borrow().is_running()) else { return };
     let mut parts = systems::for_worker(&sheet.scenario);
     parts.push(SEARCH_PART);
-    let setup = runner_setup(SEARCH_RUNNER, &parts, &wire::encode(&job.borrow().subject));
+    let setup = runner_setup(SEARCH_RUNNER, &parts, &encode(&job.borrow().subject));
     // Each step of shrinking depends on the previous one.
     let max_workers = if job.borrow().stage == Stage::Searching { MAX_WORKERS } else { 1 };
     search.workers.start(job.clone(), setup, max_workers);

@@ -1,9 +1,8 @@
 //! The messages between a search and its runners, which travel as JSON.
 
 use netsplit_lab::batch::search::{Coverage, Query, Shrunk, Violation};
-use netsplit_lab::scenario::{Scenario, json};
+use netsplit_lab::scenario::Scenario;
 use netsplit_lab::teach::counterexample::Counterexample;
-use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 /// The scenario and query. Every runner gets it once.
@@ -36,14 +35,4 @@ pub enum Reply {
     Explained(Box<Counterexample>),
     /// The request cannot be executed, for the reason that this sentence gives.
     Refused(String),
-}
-
-/// Encodes a message.
-pub fn encode(message: &impl Serialize) -> String {
-    serde_json::to_value(message).map_or_else(|_| String::new(), |value| json::compact(&value))
-}
-
-/// Decodes a message. Returns `None` if it is malformed.
-pub fn decode<T: DeserializeOwned>(text: &str) -> Option<T> {
-    serde_json::from_value(json::parse(text).ok()?).ok()
 }

@@ -192,6 +192,8 @@ pub enum Drawer {
     Settings,
     /// The inspector, the metrics and the other [`Tab`]s.
     Details,
+    /// The explanation of a violation or of a failed request.
+    Why,
     /// A screen's left column, in a window that is too narrow to show it all the time.
     Rail,
     /// The tool row of an embed.
@@ -294,6 +296,8 @@ pub struct Ui {
     pub options: UrlOptions,
     pub tab: Tab,
     pub selection: Selection,
+    /// The names of the nodes that the chosen step of an explanation is about.
+    pub explained_nodes: Vec<String>,
     pub dialog: Option<Dialog>,
     pub menu: Option<OpenMenu>,
     pub drawer: Drawer,
@@ -345,6 +349,7 @@ impl Ui {
             drawer: if options.panel.is_some() && !options.embed { Drawer::Details } else { Drawer::Closed },
             options,
             selection: Selection::None,
+            explained_nodes: Vec::new(),
             dialog: None,
             menu: None,
             sheet: None,

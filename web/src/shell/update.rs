@@ -120,6 +120,7 @@ fn toggle_drawer(cx: &mut Context, drawer: Drawer) {
     cx.focus.pending_selector = match (previous, cx.ui.drawer) {
         (_, Drawer::Settings | Drawer::Details) => Some(".drawer [aria-selected=true]"),
         (_, Drawer::Rail) => Some(".rail-close"),
+        (Drawer::Why, _) => Some(".status-summary"),
         (Drawer::Rail, _) => Some(".rail-open"),
         (Drawer::Settings, _) => Some("[data-drawer=tools-settings]"),
         (Drawer::Details, _) => Some("[data-drawer=tools-details]"),

@@ -67,7 +67,7 @@ pub fn causes_panel(run: &Run, diagram: &Diagram, dispatch: &Callback<Msg>) -> E
     el("div")
         .class("because")
         .child(el("h2").attr("aria-live", "polite").child(title.trim_end().to_owned()))
-        .child(el("p").child(translate("why-past", &counts)))
+        .child(diagram.shows_all.then(|| el("p").child(translate("why-past", &counts))))
         .child(has_older_causes.then(|| button("why-older", DiagramMsg::LoadOlderCauses)))
         .child(
             el("ol")

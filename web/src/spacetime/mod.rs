@@ -7,6 +7,7 @@
 
 pub mod causes;
 mod dense;
+mod focus;
 mod intervals;
 pub mod model;
 mod render;

@@ -16,6 +16,8 @@ use netsplit_lab::{Experiment, capabilities_of};
 
 use crate::share::model::ExportFormat;
 
+use super::focus::{Focus, exchange_start};
+
 /// The maximum number of events in the diagram.
 const MAX_EVENTS: usize = 20_000;
 /// The initial window is sized to contain about this many events.
@@ -53,6 +55,8 @@ pub enum DiagramMsg {
         y: f64,
     },
     ClearSelection,
+    /// Switches between all events and those that matter.
+    ToggleAllEvents,
     /// Selects the next or the previous event in the same lane.
     StepAlongLane {
         forward: bool,
@@ -147,6 +151,10 @@ pub struct Diagram {
     pub causal_past: Option<CausalPast>,
     /// The first events in the window whose causes lead back to the selected one.
     pub effects: Vec<CausalStep>,
+    /// Whether the user has asked for all events.
+    pub shows_all: bool,
+    /// The part of `data` that is drawn, unless all of it is.
+    pub(super) focus: Option<Focus>,
     /// The range that `data` covers.
     built: Option<BuildRange>,
     /// The build that will replace `data`.
@@ -205,9 +213,13 @@ impl Diagram {
             }
             DiagramMsg::Click { x, y } => match self.event_at(x, y, size) {
                 Some(event) => return Some(event),
-                None => self.clear_selection(),
+                None => self.clear_selection(experiment),
             },
-            DiagramMsg::ClearSelection => self.clear_selection(),
+            DiagramMsg::ClearSelection => self.clear_selection(experiment),
+            DiagramMsg::ToggleAllEvents => {
+                self.shows_all ^= true;
+                self.refocus(experiment);
+            }
             DiagramMsg::Zoom { zoom_in: true, anchor } => self.zoom(ZOOM_STEP_FACTOR, anchor),
             DiagramMsg::Zoom { zoom_in: false, anchor } => self.zoom(1.0 / ZOOM_STEP_FACTOR, anchor),
             DiagramMsg::Scale { factor, anchor } => self.zoom(factor, anchor),
@@ -293,8 +305,7 @@ impl Diagram {
         let old_lane_count = self.data.lanes.len();
         self.data = builder.finish(experiment);
         self.built = Some(range);
-        self.needs_redraw = true;
-        self.version.data += 1;
+        self.refocus(experiment);
         if self.data.lanes.len() != old_lane_count {
             self.version.layout += 1;
         }
@@ -335,7 +346,7 @@ impl Diagram {
         let first = self.dot_index(event).map(|index| self.data.events[index.saturating_sub(lookback)].event);
         self.causal_past = causality::causal_past(experiment, event, first.unwrap_or(event));
         self.effects = causality::describe_events(experiment, &self.effects_of(event));
-        self.needs_redraw = true;
+        self.refocus(experiment);
     }
 
     /// Returns the first events in the window that an event caused, directly or through others.
@@ -349,9 +360,46 @@ impl Diagram {
         effects
     }
 
-    fn clear_selection(&mut self) {
+    fn clear_selection(&mut self, experiment: &Experiment) {
         self.causal_past = None;
+        self.refocus(experiment);
+    }
+
+    /// Selects an event, and fits the window to the exchange of messages that led to it.
+    pub fn open_on(&mut self, experiment: &Experiment, event: u64) {
+        self.follow_cursor(experiment);
+        let chain = causality::causal_chain(experiment, event, causality::MAX_CHAIN_STEPS);
+        if let Some((start, last)) =
+            exchange_start(&chain).zip(chain.last()).filter(|(start, last)| *start < last.time)
+        {
+            self.window_length = ((last.time - start) * 8 / 5).clamp(MIN_WINDOW_NS, MAX_WINDOW_NS);
+            self.window_start =
+                last.time.saturating_sub((self.window_length as f64 * CURSOR_FRACTION) as u64);
+        }
+        self.build_now(experiment);
+        self.select_event(experiment, event);
+        // "Show earlier causes" brings back the steps before that exchange.
+        if let Some((past, start)) = self.causal_past.as_mut().zip(exchange_start(&chain)) {
+            past.chain.retain(|step| step.time >= start);
+            past.older = past.chain.first().map_or(0, |step| step.cause);
+        }
+        self.refocus(experiment);
+    }
+
+    /// Chooses the events to draw, after the data or the selection has changed.
+    fn refocus(&mut self, experiment: &Experiment) {
+        let is_in_view = |step: &CausalStep| (self.window_start..=self.window_end()).contains(&step.time);
+        self.focus = match self.causal_past.as_ref().filter(|past| past.chain.iter().any(is_in_view)) {
+            _ if self.shows_all => None,
+            Some(past) => Some(Focus::on_steps(past.chain.iter().chain(&self.effects))),
+            None => Focus::without_background(&self.data, experiment),
+        };
+        self.version.data += 1;
         self.needs_redraw = true;
+    }
+
+    pub fn shows_event(&self, event: u64) -> bool {
+        self.focus.as_ref().is_none_or(|focus| focus.has_event(event))
     }
 
     /// Prepends the next batch of older causes to the chain.
@@ -362,7 +410,7 @@ impl Diagram {
         past.older = chain.first().map_or(0, |step| step.cause);
         chain.append(&mut past.chain);
         past.chain = chain;
-        self.needs_redraw = true;
+        self.refocus(experiment);
     }
 
     /// Finds an event in the data. Each instance numbers its own events, so the numbers are not in ascending order.
@@ -435,7 +483,7 @@ impl Diagram {
             let (dx, dy) = (projection.x(dot.time) - x, projection.y(dot.node) - y);
             dx * dx + dy * dy
         };
-        let dots = self.data.events.iter().filter(|dot| dot.node != NO_NODE);
+        let dots = self.data.events.iter().filter(|dot| dot.node != NO_NODE && self.shows_event(dot.event));
         let nearest = dots.min_by(|a, b| distance_squared(a).total_cmp(&distance_squared(b)))?;
         (distance_squared(&nearest) <= HIT_TOLERANCE * HIT_TOLERANCE).then_some(nearest.event)
     }

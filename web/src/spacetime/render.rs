@@ -1,6 +1,6 @@
 //! Draws the space-time diagram on its canvas. All lengths are in CSS pixels.
 //!
-//! Time runs from left to right, and each node has a horizontal *lane*. If an event is selected, its *causal
+//! Time runs from left to right, and each node has a horizontal *lane*. If all events are shown, a selected one's *causal
 //! past* (the events that happened before it) is emphasized, and everything else is faded.
 
 use std::f64::consts::TAU;
@@ -70,12 +70,17 @@ impl Painter<'_> {
         self.draw_lanes();
         let interval_labels = intervals::draw_bars(self);
 
-        let passes: &[Pass] =
-            if diagram.causal_past.is_some() { &[Pass::Unrelated, Pass::CausalPast] } else { &[Pass::All] };
+        let passes: &[Pass] = if diagram.causal_past.is_some() && diagram.shows_all {
+            &[Pass::Unrelated, Pass::CausalPast]
+        } else {
+            &[Pass::All]
+        };
         let mut is_complete = true;
         for &pass in passes {
             canvas.set_global_alpha(if pass == Pass::Unrelated { FADED_OPACITY } else { 1.0 });
-            if DenseRenderer::is_needed(diagram) {
+            if DenseRenderer::is_needed(diagram)
+                && !diagram.focus.as_ref().is_some_and(|focus| focus.is_causal)
+            {
                 is_complete &= dense.draw(self, pass);
             } else {
                 canvas.set_line_width(if pass == Pass::CausalPast { 2.0 } else { 1.2 });
@@ -86,6 +91,7 @@ impl Painter<'_> {
         }
         canvas.set_global_alpha(1.0);
         intervals::draw_labels(canvas, theme, &interval_labels);
+        self.draw_message_names();
         self.draw_causal_chain();
         self.draw_lane_names();
         is_complete
@@ -98,7 +104,7 @@ impl Painter<'_> {
     /// Returns whether an event is drawn in this pass.
     pub fn includes_event(&self, pass: Pass, event: u64) -> bool {
         match pass {
-            Pass::All => true,
+            Pass::All => self.diagram.shows_event(event),
             Pass::Unrelated => !self.is_in_causal_past(event),
             Pass::CausalPast => self.is_in_causal_past(event),
         }
@@ -108,7 +114,7 @@ impl Painter<'_> {
     /// its sending either does too or happened before the window.
     pub fn includes_arrow(&self, pass: Pass, arrow: &MessageArrow) -> bool {
         if pass == Pass::All {
-            return true;
+            return self.diagram.focus.as_ref().is_none_or(|focus| focus.has_arrow(arrow));
         }
         let MessageArrow { cause: send_event, event: arrival_event, .. } = *arrow;
         // Event number 0 means "none".
@@ -258,6 +264,33 @@ impl Painter<'_> {
                 }
             }
             canvas.fill();
+        }
+    }
+
+    /// Names the messages among the selected event's causes and effects, where there is room.
+    fn draw_message_names(&self) {
+        let Self { canvas, diagram, theme, .. } = *self;
+        let Some(focus) = diagram.focus.as_ref().filter(|focus| focus.is_causal) else { return };
+        canvas.set_font(&format!("12px {}", theme.font));
+        canvas.set_text_align("center");
+        let mut taken: Vec<(f64, f64, f64)> = Vec::new();
+        for arrow in
+            diagram.data.arrows.iter().filter(|arrow| focus.has_arrow(arrow) && arrow.from != arrow.to)
+        {
+            let Some(LegendEntry { label, .. }) = self.legend.get(usize::from(arrow.kind)) else { continue };
+            let (points, _) = arrow_path(arrow, &self.projection);
+            let (x, y) = (points[0].0.midpoint(points[1].0), points[0].1.midpoint(points[1].1));
+            let reach = label.chars().count() as f64 * 3.4;
+            let is_free = taken
+                .iter()
+                .all(|it| (it.0 - x).abs() > it.2 + reach || (it.1 - y).abs() > 2.0 * LABEL_SPACE);
+            if is_free && x - reach > self.projection.margin_left {
+                taken.push((x, y, reach));
+                canvas.set_fill_style_str(&theme.background);
+                canvas.fill_rect(x - reach, y - LABEL_SPACE / 2.0, 2.0 * reach, LABEL_SPACE);
+                canvas.set_fill_style_str(&theme.text_muted);
+                let _ = canvas.fill_text(label, x, y + 4.0);
+            }
         }
     }
 

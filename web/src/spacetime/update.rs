@@ -4,6 +4,7 @@
 //! a few milliseconds, so that the page stays responsive.
 
 use netsplit_lab::catalog::defaults::hues_are_shards;
+use netsplit_lab::present::causality::key_event;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlCanvasElement, WheelEvent};
 
@@ -93,15 +94,17 @@ pub fn attach_diagram_wheel(
     }
 }
 
-/// Shows the event that was selected in the event log, if the diagram is visible.
-pub fn reveal_in_diagram(diagram: &mut Diagram, cx: &Context) {
+/// If the diagram is visible, opens it on the event that was selected in the event log, or else on the run's key event.
+pub fn reveal_in_diagram(diagram: &mut Diagram, cx: &mut Context) {
     diagram.needs_redraw = true;
-    if let (Some(session), Some(event)) = (cx.run.session.as_ref(), cx.run.selected_event)
-        && cx.ui.shows_diagram()
-        && diagram.selected_event() != Some(event)
+    let Some(session) = cx.run.session.as_mut().filter(|_| cx.ui.shows_diagram()) else { return };
+    // In a lesson, finding that event may be the task.
+    let key_event = || cx.ui.lesson.is_none().then(|| key_event(session.experiment())).flatten();
+    if let Some(event) =
+        cx.run.selected_event.or_else(key_event).filter(|it| diagram.selected_event() != Some(*it))
     {
-        diagram.build_now(session.experiment());
-        diagram.select_event(session.experiment(), event);
+        session.playback.set_playing(false);
+        diagram.open_on(session.experiment(), event);
     }
 }
 

@@ -57,6 +57,13 @@ pub fn diagram_view(diagram: &Diagram, refs: &Refs, dispatch: &Callback<Msg>) ->
                 .class("look")
                 .attr("role", "group")
                 .attr("aria-label", raw_message("spacetime-view"))
+                .child(
+                    el("button")
+                        .class("btn sm all-events")
+                        .attr("aria-pressed", diagram.shows_all)
+                        .emit_on_click(dispatch, DiagramMsg::ToggleAllEvents)
+                        .child(raw_message("spacetime-all")),
+                )
                 .child(button("i-left", "spacetime-earlier", DiagramMsg::Pan(-BUTTON_PAN)))
                 // Zooming out shows more time, and zooming in less.
                 .child(button("i-minus", "spacetime-more", ZOOM_OUT))

@@ -1,5 +1,6 @@
 //! Decides what the stage shows: when a snapshot of the run is taken, with which board and which spotlight.
 
+use netsplit_lab::Frame;
 use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::scene::{Board, Marker};
 use netsplit_lab::stage::{Snapshot, Spotlight};
@@ -10,7 +11,7 @@ use crate::context::Context;
 use crate::out_of_line;
 use crate::run::session::Session;
 use crate::shell::mode::Mode;
-use crate::shell::model::Selection;
+use crate::shell::model::{Drawer, Selection};
 
 /// The intervals between snapshots while playing or seeking, in wall-clock milliseconds.
 const SNAPSHOT_INTERVAL_MS: f64 = 100.0;
@@ -33,6 +34,11 @@ pub fn take_snapshot(stage: &mut StageState, cx: &Context, wall_ms: f64, lookup_
     }
     let (spotlight, board) = spotlight_and_board(stage, cx, session);
     let mut snapshot = experiment.stage_snapshot(frame, board.as_deref(), &spotlight.subjects);
+    if cx.ui.narrates(&cx.run) && stage.partition.is_none() && !is_crowd(frame) {
+        out_of_line(|| {
+            experiment.simplify_for_story(&mut snapshot, frame, &session.scenario, &stage.hidden_kinds)
+        });
+    }
     if let Some(position) = frame.sought {
         mark_key(&mut snapshot, position, lookup_key);
     }
@@ -46,16 +52,45 @@ pub fn take_snapshot(stage: &mut StageState, cx: &Context, wall_ms: f64, lookup_
     board
 }
 
+/// Returns the kinds of message that the story's current moment is not about.
+pub fn background_kinds(cx: &Context) -> Vec<u8> {
+    let session = cx.run.session.as_ref().filter(|_| cx.ui.narrates(&cx.run) && !cx.run.is_comparing());
+    let kinds = |session: &Session| {
+        let moment = session.scenario.moments.get(session.current_moment()?.index)?;
+        Some(session.experiment().background_kinds(&moment.text))
+    };
+    session.and_then(kinds).unwrap_or_default()
+}
+
+/// Removes those messages from a frame, and those of a control plane that is not in the spotlight.
+pub fn hide_background(stage: &StageState, frame: &mut Frame) {
+    if !stage.hidden_kinds.is_empty() {
+        let (snapshot, subjects) = (stage.renderer.snapshot(), &stage.overlay.framing.spotlight.subjects);
+        let is_subject = |id: &u32| snapshot.actor(*id).is_some_and(|actor| subjects.contains(&actor.name));
+        let shows_control =
+            subjects.iter().any(|id| id == "control-plane") || snapshot.scene.control.iter().any(is_subject);
+        let is_quiet = |node: &u32| !shows_control && snapshot.scene.control.contains(node);
+        frame
+            .messages
+            .retain(|it| !stage.hidden_kinds.contains(&it.kind) && !is_quiet(&it.from) && !is_quiet(&it.to));
+    }
+}
+
 /// Returns the story's spotlight and board while it is narrated, and otherwise the user's.
 fn spotlight_and_board(stage: &StageState, cx: &Context, session: &Session) -> (Spotlight, Option<String>) {
-    if let Some(moment) = cx.ui.narrates(&cx.run).then(|| session.spotlight()).flatten() {
+    let explains = cx.ui.drawer == Drawer::Why;
+    if let Some(moment) = (cx.ui.narrates(&cx.run) && !explains).then(|| session.spotlight()).flatten() {
         // The end card is about the whole run, not about its last moment.
         let spotlight = Spotlight { subjects: moment.subjects, callout: moment.callout };
         return (if session.finished() { Spotlight::default() } else { spotlight }, moment.board);
     }
     let selected = cx.run.frame.nodes.iter().filter(|node| cx.ui.selection == Selection::Node(node.id));
-    let spotlight =
-        Spotlight { subjects: selected.map(|node| node.name.clone()).collect(), callout: String::new() };
+    let subjects = if explains {
+        cx.ui.explained_nodes.clone()
+    } else {
+        selected.map(|node| node.name.clone()).collect()
+    };
+    let spotlight = Spotlight { subjects, callout: String::new() };
     let choice = stage.board.choice.clone().filter(|_| cx.ui.mode == Mode::Workbench);
     (spotlight, choice.or_else(|| session.scenario.board()))
 }

@@ -2,8 +2,9 @@
 
 use netsplit_lab::LegendEntry;
 use netsplit_lab::catalog::defaults::hues_are_shards;
+use netsplit_lab::catalog::ids::Role;
 use netsplit_lab::i18n::text::raw_message;
-use netsplit_lab::stage::{Color, LegendItem, Shape, svg};
+use netsplit_lab::stage::{Color, LegendItem, MAX_LEGEND_ITEMS, Shape, svg};
 
 use super::board::takes_turns;
 use super::crowd::{self, DotStyle, StateGroup};
@@ -12,6 +13,7 @@ use super::model::StageState;
 use super::theme;
 use crate::browser;
 use crate::run::model::Run;
+use crate::run::session::Session;
 use crate::shell::model::Ui;
 use crate::util::format;
 use crate::widgets::dom::{El, el, fragment};
@@ -25,55 +27,62 @@ pub fn legend(run: &Run, ui: &Ui, stage: &StageState) -> El {
     let groups = if is_crowd { crowd::group_by_state(&run.frame) } else { Vec::new() };
     // A count is not informative if all nodes are in the same state.
     let groups = if groups.len() > 1 { groups.as_slice() } else { &[] };
-    let mut symbols = stage.legend_symbols();
-    if is_crowd {
-        // The symbols that follow the board's samples belong to the map, which a crowd does not use.
-        symbols.truncate(stage.renderer.snapshot().scene.legend.len());
-        symbols.retain(|item| !groups.iter().any(|group| group.state == item.label));
-    }
-    if takes_turns(run, ui) && !stage.board.is_in_front {
-        // Few entries fit, and the first ones are the board's.
-        symbols.drain(..stage.renderer.snapshot().scene.legend.len().min(symbols.len()));
-    }
+    let mut samples = stage.legend_symbols();
+    let chips = &stage.renderer.snapshot().scene.legend;
+    // The symbols that follow the board's samples belong to the map, which a crowd does not use.
+    let mut symbols = samples.split_off(chips.len().min(samples.len()));
+    symbols.retain(|_| !is_crowd);
+    samples.retain(|item| {
+        (!takes_turns(run, ui) || stage.board.is_in_front)
+            && !groups.iter().any(|group| group.state == item.label)
+    });
     let hues_are_shards = hues_are_shards(&run.scenario);
     // A huge graph does not draw its messages.
-    let kind_count = if is_huge_graph(&run.frame) { 0 } else { session.legend.len() };
+    let mut messages = if is_huge_graph(&run.frame) { Vec::new() } else { message_items(session, stage) };
     let lost_item =
         || el("li").key(String::new()).child(lost_message_glyph()).child(raw_message("stage-lost"));
+    messages.extend(stage.legend_shows_lost().then(lost_item));
+    // The board's samples come first. Messages then share the room with the map's symbols.
+    let room = MAX_LEGEND_ITEMS.saturating_sub(groups.len());
+    samples.truncate(room);
+    let room = room - samples.len();
+    symbols.truncate(room - messages.len().min(room.div_ceil(2)));
+    messages.truncate(room - symbols.len());
     el("ul")
         .class("legend")
         .optional_attr("tabindex", (browser::is_phone() && !ui.narrates(run)).then_some("0"))
         .attr("aria-label", raw_message("label-legend"))
-        .children(groups.iter().map(|group| state_group_item(group, hues_are_shards)))
-        .children(symbols.iter().enumerate().map(symbol_item))
-        .children((0..kind_count).filter_map(|index| message_kind_item(&session.legend, index, run, stage)))
-        .child(stage.legend_shows_lost().then(lost_item))
+        .children(groups.iter().take(MAX_LEGEND_ITEMS).map(|group| state_group_item(group, hues_are_shards)))
+        .children(samples.iter().chain(&symbols).enumerate().map(symbol_item))
+        .children(messages)
 }
 
-/// Renders the legend item for the message kind at `index`.
-///
-/// Kinds with the same glyph share one item, which belongs to the first of them and lists them all in its
-/// tooltip. Returns `None` for the others, or if none of them is visible.
-fn message_kind_item(kinds: &[LegendEntry], index: usize, run: &Run, stage: &StageState) -> Option<El> {
-    let kind = &kinds[index];
-    let same_glyph =
-        || kinds.iter().enumerate().filter(|(_, other)| other.role == kind.role && other.shape == kind.shape);
-    let is_first = same_glyph().next().is_some_and(|(first, _)| first == index);
-    let owns_visible_item = is_first && same_glyph().any(|(other, _)| stage.legend_shows_kind(other));
-    if !owns_visible_item {
-        return None;
+/// Renders an item for each visible kind of message, those between servers first. Kinds with the same glyph or the same
+/// plain name share an item, whose tooltip has their real names.
+fn message_items(session: &Session, stage: &StageState) -> Vec<El> {
+    let plain = session.experiment().plain_legend();
+    let kind = |index: usize| plain.get(index).unwrap_or(&session.legend[index]);
+    let mut visible: Vec<usize> =
+        (0..session.legend.len()).filter(|index| stage.legend_shows_kind(*index)).collect();
+    netsplit_lab::small::sort_by_key(&mut visible, |index| u64::from(kind(*index).role() == Role::Client));
+    // Among the kinds that the user names, unrelated ones share a glyph.
+    let is_verbatim = netsplit_lab::capabilities_of(&session.scenario).has_verbatim_messages;
+    let mut items = Vec::new();
+    while let Some(first) = visible.first().map(|index| kind(*index)) {
+        let is_alike = |other: &LegendEntry| {
+            other.label == first.label || (&other.role, &other.shape) == (&first.role, &first.shape)
+        };
+        let alike = visible.extract_if(.., |index| is_alike(kind(*index)));
+        let names = alike.map(|index| session.legend[index].label.as_str()).collect::<Vec<_>>().join(", ");
+        // The key lets the item keep the focus while other items come and go.
+        let item = el("li")
+            .key(format!("{} {}", first.role, first.shape))
+            .attr("title", &names)
+            .child(message_glyph(first))
+            .child(el("span").child(link_first_term(if is_verbatim { &names } else { &first.label })));
+        items.push(item);
     }
-    // Among the kinds that the user names, unrelated ones share a glyph, so the item names those that are in flight.
-    let is_verbatim = netsplit_lab::capabilities_of(&run.scenario).has_verbatim_messages;
-    let listed = same_glyph().filter(|(other, _)| !is_verbatim || stage.legend_shows_kind(*other));
-    let labels = listed.map(|(_, other)| other.label.as_str()).collect::<Vec<_>>().join(", ");
-    // The key lets the item keep the focus while other items come and go.
-    let item = el("li")
-        .key(format!("{} {}", kind.role, kind.shape))
-        .attr("title", &labels)
-        .child(message_glyph(kind))
-        .child(el("span").child(link_first_term(if is_verbatim { &labels } else { &kind.label })));
-    Some(item)
+    items
 }
 
 /// Renders a legend item with a group's dot, state and count.

@@ -130,6 +130,8 @@ struct PressedPointer {
 /// The state of the main stage.
 #[derive(Default)]
 pub struct StageState {
+    /// The legend indices of the kinds of message that a story hides at the moment.
+    pub hidden_kinds: Vec<u8>,
     pub renderer: Renderer,
     pub overlay: Overlay,
     pub board: BoardState,

@@ -229,7 +229,10 @@ pub fn node_buttons(
 ) -> El {
     // A topology's clients come and go, so their buttons could not keep the focus.
     let topology = renderer.snapshot().scene.topology.as_ref();
-    let stays = |id: &u32| topology.is_none_or(|map| map.servers.contains(id) || map.services.contains(id));
+    let stays = |id: &u32| {
+        !renderer.snapshot().is_stacked(*id)
+            && topology.is_none_or(|map| map.servers.contains(id) || map.services.contains(id))
+    };
     let present = || frame.nodes.iter().enumerate().filter(|(_, node)| node.is_present() && stays(&node.id));
     // In a crowd, only the focused node is a tab stop.
     let is_crowd = is_crowd(frame);

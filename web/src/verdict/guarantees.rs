@@ -6,17 +6,17 @@
 use netsplit_lab::check::promises::check_declared;
 use netsplit_lab::i18n::labels::{promise, promise_outcome};
 use netsplit_lab::i18n::text::{invariant_name, language, translate, translate_count};
+use netsplit_lab::teach::explanation::Question;
 use netsplit_lab::{ACKED_WRITES_SURVIVE, CheckResult, Consistency, Experiment, FaultBlock, Grade};
 
 use super::model::{FullCheck, Guarantee, Guarantees, Status, is_violation};
 use crate::browser;
-use crate::compare::model::CompareMsg;
 use crate::msg::Msg;
 use crate::run::model::Run;
-use crate::run::session::panels::ViolationKind;
 use crate::sheets::model::{Sheet, SheetMsg};
 use crate::shell::model::{Menu, Ui};
 use crate::util::format;
+use crate::why::model::Inquiry;
 
 /// The number of search steps for each consistency model.
 const STEP_BUDGET: u64 = 100_000;
@@ -203,17 +203,12 @@ impl<'a> Marks<'a> {
         self.consistency.filter(|it| it.violations > 0)
     }
 
-    fn explain(&self, kind: ViolationKind, index: usize, time: u64) -> Msg {
-        match kind {
-            _ if self.run_index > 0 => CompareMsg::GoToFinding { index, kind, time }.into(),
-            ViolationKind::Consistency => SheetMsg::Open(Some(Sheet::Witness(index))).into(),
-            ViolationKind::Invariant => SheetMsg::GoToInvariantViolation { index, time }.into(),
-        }
-    }
-
-    fn explain_anomaly(&self) -> Option<Msg> {
-        let (_, time) = self.anomalies.last()?;
-        Some(self.explain(ViolationKind::Consistency, self.anomalies.len() - 1, *time))
+    /// Returns the message that explains a violation. If it `has_witness`, the explanation links to its operations.
+    fn explain(&self, question: Question, has_witness: bool) -> Msg {
+        let witness =
+            (has_witness && self.run_index == 0).then(|| SheetMsg::Open(Some(Sheet::Witness(0))).into());
+        Inquiry { question, run_index: self.run_index, evidence: witness.map(|msg| (msg, "witness-draw")) }
+            .into()
     }
 
     /// Lists the guarantees, and the other properties that were violated.
@@ -275,7 +270,7 @@ impl<'a> Marks<'a> {
                 grade: anomaly.grade,
                 violation: anomaly.title.clone(),
                 finding: anomaly.sentence.clone(),
-                why: self.explain_anomaly(),
+                why: Some(self.explain(Question::Anomaly, true)),
                 rank: if anomaly.grade == Grade::Broken { 16 } else { 0 },
                 ..Guarantee::default()
             });
@@ -312,11 +307,10 @@ impl<'a> Marks<'a> {
             // Some systems, such as Kafka, mark only the consequences of lost writes.
             .or_else(|| latest(&|_| is_loss));
         let anomaly = self.anomaly().filter(|_| self.is_anomaly(result));
-        let explain_mark = mark.map(|mark| self.explain(ViolationKind::Invariant, mark.index, mark.time));
-        guarantee.why = match explain_mark.filter(|_| anomaly.is_none()) {
-            None if anomaly.is_some() || result.aspect == "consistency" => self.explain_anomaly(),
-            why => why,
-        };
+        guarantee.why = Some(self.explain(Question::Promise(result.id.clone()), anomaly.is_some()));
+        let has_mark = mark.is_some()
+            || anomaly.is_some()
+            || (result.aspect == "consistency" && !self.anomalies.is_empty());
 
         let outcome = promise_outcome(algorithm, &result.id, false);
         guarantee.violation = match (anomaly, mark, outcome) {
@@ -335,10 +329,10 @@ impl<'a> Marks<'a> {
         // without a mark must not hide the anomaly at which playback has paused.
         let merits = [
             result.grade == Grade::Broken,
-            is_loss && guarantee.why.is_some(),
+            is_loss && has_mark,
             result.grade == Grade::AssumptionBroken && !is_stall,
             anomaly.is_some(),
-            guarantee.why.is_some(),
+            has_mark,
         ];
         guarantee.rank = merits.into_iter().fold(0, |rank, has_merit| 2 * rank + u8::from(has_merit));
 

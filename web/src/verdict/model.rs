@@ -111,7 +111,7 @@ pub struct Guarantee {
     pub remark: String,
     /// The kind of fault that broke an assumption, as a variant of `summary-excused`. It is empty if that is unclear.
     pub cause: &'static str,
-    /// The message that explains the violation, if it has a mark on the timeline.
+    /// The message that explains the violation.
     pub why: Option<Msg>,
     /// Among violations, the status line names the one with the highest rank.
     pub rank: u8,

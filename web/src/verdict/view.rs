@@ -11,10 +11,10 @@ use crate::browser;
 use crate::msg::Msg;
 use crate::run::actions::RunMsg;
 use crate::run::model::Run;
-use crate::sheets::model::{Sheet, SheetMsg};
 use crate::shell::menu::menu_button;
 use crate::shell::model::{Menu, Ui};
 use crate::stage::counters::counters;
+use crate::why::model::explain_failure;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
@@ -47,18 +47,21 @@ pub fn single_run_line(
         dispatch,
         status_icon(status).child(el("span").child(el("b").child(&status.text)).child(brief)),
     );
-    let why = violation.filter(|_| ui.options.editable).and_then(|violation| match &violation.why {
-        Some(Msg::Sheets(SheetMsg::Open(_))) if matches!(ui.sheet, Some(Sheet::Witness(_))) => None,
-        Some(msg) => Some(el("button").emit_on_click(dispatch, msg.clone())),
-        // The menu has the checker's finding.
-        None => Some(menu_button(Menu::Guarantees, ui, dispatch)),
-    });
+    let why = violation.and_then(|violation| violation.why.clone()).filter(|_| ui.options.editable);
+    let why = why.map(|msg| el("button").emit_on_click(dispatch, msg));
     let result = result_part(status)
         .child(summary)
         .child((!status.detail.is_empty()).then(|| el("p").class("status-grade").child(&status.detail)))
         .child(why.map(|button| button.class("btn sm solid status-why").child(raw_message("verdict-why"))));
     let invites = requests.is_none() && violation.is_none();
-    let requests = requests.map(|it| el("p").class("status-requests").child(status_icon(&it)).child(it.text));
+    let requests = requests.map(|status| {
+        let line = el("p").class("status-requests").child(status_icon(&status));
+        if run.panels.operations.window_failed == 0 || !ui.options.editable {
+            return line.child(status.text);
+        }
+        let link = el("button").class("link").attr("title", raw_message("explain-failure"));
+        line.child(link.emit_on_click(dispatch, explain_failure(None)).child(status.text))
+    });
     line().child(result).child(faults_part(run, ui, requests, invites, dispatch))
 }
 

@@ -1,9 +1,14 @@
 //! The two halves of a job, which exchange strings. The [`Job`] hands out requests and collects the replies,
 //! and each worker has a [`Runner`] that executes one request at a time.
 
+use netsplit_lab::scenario::json;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
 use crate::code::entry::new_goal_runner;
 use crate::search::entry::new_search_runner;
 use crate::sweep::runner::new_sweep_runner;
+use crate::why::entry::new_explain_runner;
 
 /// The page's half of a job.
 pub trait Job {
@@ -28,6 +33,7 @@ pub trait Runner {
 /// The names of the kinds of runner.
 pub const SWEEP_RUNNER: &str = "sweep";
 pub const SEARCH_RUNNER: &str = "search";
+pub const EXPLAIN_RUNNER: &str = "explain";
 pub const GOAL_RUNNER: &str = "goals";
 
 /// Describes a runner: its kind, the WebAssembly parts that it needs, and the data that all requests share.
@@ -46,9 +52,20 @@ pub fn new_runner(setup: &str) -> Option<Box<dyn Runner>> {
     match (lines.next()?, lines.nth(1)?) {
         (SWEEP_RUNNER, data) => new_sweep_runner(data),
         (SEARCH_RUNNER, data) => new_search_runner(data),
+        (EXPLAIN_RUNNER, _) => Some(new_explain_runner()),
         (GOAL_RUNNER, _) => Some(new_goal_runner()),
         _ => None,
     }
+}
+
+/// Encodes a message as JSON.
+pub fn encode(message: &impl Serialize) -> String {
+    serde_json::to_value(message).map_or_else(|_| String::new(), |value| json::compact(&value))
+}
+
+/// Decodes a message. Returns `None` if it is malformed.
+pub fn decode<T: DeserializeOwned>(text: &str) -> Option<T> {
+    serde_json::from_value(json::parse(text).ok()?).ok()
 }
 
 /// Executes one request to its end, as a worker would.

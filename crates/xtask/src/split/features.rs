@@ -1,6 +1,6 @@
 //! Declares the parts that hold a feature instead of one system's crate, and how parts depend on each other.
 
-/// The name of the part with the search for violations. `web/src/search/entry.rs` has it too.
+/// The name of the part with the search for violations, and "Show why". `web/src/search/entry.rs` has it too.
 pub const SEARCH_PART: &str = "finder";
 /// The name of the part with the lookup, the course, the gallery and the glossary. `web/src/pages/entry.rs` has it too.
 pub const PAGES_PART: &str = "pages";
@@ -22,7 +22,13 @@ const FEATURES: [(&str, &[&str]); 12] = [
     ("design", &["::design::", "netsplit_system_design", "netsplit_wiring::", "netsplit_sim::composite::"]),
     (
         SEARCH_PART,
-        &["netsplit_web::search::", "netsplit_lab::batch::search::", "netsplit_lab::teach::counterexample::"],
+        &[
+            "netsplit_web::search::",
+            "netsplit_web::why::",
+            "netsplit_lab::teach::explanation::",
+            "netsplit_lab::batch::search::",
+            "netsplit_lab::teach::counterexample::",
+        ],
     ),
     ("code", &["netsplit_web::code::", "netsplit_lab::teach::exercise::"]),
     // As with monitoring, `netsplit_scenario::code` is left out.

@@ -19,6 +19,7 @@ use crate::build::page::Page;
 use crate::build::status::Status;
 use crate::build::verdict::part_summary;
 use crate::faults::tool::Hit;
+use crate::shell::model::Drawer;
 use crate::shell::model::{Menu, OpenMenu, Tab};
 use crate::util::format;
 use crate::widgets::dom::{El, el, fragment};
@@ -140,9 +141,18 @@ impl Card<'_> {
             (stats.nodes > 1 && category_of(part) == Category::Service, "stacked"),
             (self.status.bottleneck == Some(self.index), "bottleneck"),
             (stats.load.is_some_and(|load| load >= HIGH_LOAD), "saturated"),
+            (
+                stats.load.is_some_and(|load| load >= HIGH_LOAD)
+                    && stats.queued >= super::details::MIN_SHOWN_QUEUE,
+                "overloaded",
+            ),
             (self.is_selected(part), "selected"),
             (accepts_wire == Some(true) || stage.partition.is_some(), "target"),
-            (is_pointed_out || (ui.narrates(run) && subjects.iter().any(is_subject)), "subject"),
+            (
+                is_pointed_out
+                    || ((ui.narrates(run) || ui.drawer == Drawer::Why) && subjects.iter().any(is_subject)),
+                "subject",
+            ),
         ];
         classes.iter().filter(|(applies, _)| *applies).map(|(_, name)| *name).collect::<Vec<_>>().join(" ")
     }

@@ -16,7 +16,7 @@ use crate::widgets::icons::icon;
 /// The number of chips that fit on a card.
 const MAX_CHIPS: usize = 5;
 /// Shorter queues come and go too quickly to be read.
-const MIN_SHOWN_QUEUE: u32 = 5;
+pub(super) const MIN_SHOWN_QUEUE: u32 = 5;
 
 /// Renders a part's zones and nodes. A click on a node opens its own menu.
 pub(super) fn node_chips(page: &Page<'_>, nodes: &[NodeState], category: Category) -> El {

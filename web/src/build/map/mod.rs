@@ -1,5 +1,6 @@
 //! The architecture map, which takes the place of the stage: a headline, the cards and wires, and the next step.
 
+pub mod board;
 pub mod card;
 mod details;
 mod instances;
@@ -63,7 +64,7 @@ pub fn map_view(page: &Page<'_>, run: usize) -> Option<El> {
     let map = el("div")
         .class(if is_moving { "build-map playing" } else { "build-map" })
         .child((!is_empty && !ui.narrates(page.run)).then(|| header(page, status, run == 0)))
-        .child(viewport)
+        .child(el("div").class("build-stage").child(viewport).child(board::board(status)))
         .child((ui.narrates(page.run) && run == 0).then(|| spotlight::legend(status)))
         .child((!is_empty && !page.run.is_comparing()).then(|| guide(page)).flatten())
         .child((run == 0).then(|| el("svg").class("build-drag").attr("aria-hidden", true).child(el("path"))));

@@ -1,0 +1,175 @@
+//! Measures what goes on inside a part: its workers, its queue, its circuit breakers, its cache hits and its charges.
+
+use netsplit_lab::i18n::text::translate;
+use netsplit_lab::run::design::{Effect, Ending, Finding, PartStats, Resource, Run, Span, SpanKind};
+
+use super::status::Status;
+use super::trace::Subject;
+use crate::util::format;
+
+/// Some of the things that a [`Gauge`] counts.
+pub struct Share {
+    pub count: u64,
+    /// The count with its noun.
+    pub label: String,
+    /// The CSS class of its cells.
+    pub tone: &'static str,
+}
+
+/// One aspect of a part, which is drawn as a block of cells.
+pub struct Gauge {
+    pub title: String,
+    pub shares: Vec<Share>,
+}
+
+/// The circuit breakers with which a service's instances guard one step.
+pub struct Breaker {
+    pub is_open: bool,
+    pub label: String,
+}
+
+/// The inside of one part.
+pub struct Mechanism {
+    pub part: usize,
+    /// The most telling first.
+    pub gauges: Vec<Gauge>,
+    pub breakers: Vec<Breaker>,
+}
+
+fn share(id: &str, count: u64, tone: &'static str, target: &str) -> Share {
+    let args =
+        [("count", count.to_string()), ("number", format::count(count)), ("target", target.to_owned())];
+    Share { count, label: translate(&format!("mechanism-{id}"), &args), tone }
+}
+
+fn gauge(id: &str, mut shares: Vec<Share>) -> Option<Gauge> {
+    shares.retain(|share| share.count > 0);
+    (!shares.is_empty()).then(|| Gauge { title: translate(&format!("mechanism-{id}"), &[]), shares })
+}
+
+impl Mechanism {
+    pub fn measure(run: &Run<'_>, status: &Status, part: usize) -> Self {
+        let stats = &status.parts[part];
+        let is_recent = |span: &&Span| span.end + PartStats::WINDOW > run.now();
+        let is_call = |span: &&Span| {
+            usize::from(span.target) == part && matches!(span.kind, SpanKind::Attempt | SpanKind::Request)
+        };
+        let calls: Vec<&Span> = run.ended_spans().take_while(is_recent).filter(is_call).collect();
+        let has_own_subject =
+            stats.hit_rate.is_some() || run.design().effect_of(part) == Some(Effect::Charge);
+        let mut gauges = [
+            harm(run, status, part),
+            // The workers of a cache or a payment provider matter only once they run out.
+            capacity(run, stats, part).filter(|_| !has_own_subject || stats.queued > 0),
+            gauge("queue", vec![share("queued", stats.queued.into(), "queued", "")]),
+            outcomes(&calls),
+        ];
+        if status.findings.iter().all(|(index, ..)| *index != part) {
+            gauges.rotate_left(1);
+        }
+        let breaker = |index: usize| {
+            let step = &run.design().parts[part].steps[index];
+            let open = run.open_breakers(part, index);
+            let args = [
+                ("target", run.design().parts[step.to].title.clone()),
+                ("count", open.to_string()),
+                ("all", stats.nodes.to_string()),
+            ];
+            (step.config.breaker > 0)
+                .then(|| Breaker { is_open: open > 0, label: translate("mechanism-breaker", &args) })
+        };
+        let breakers = (0..run.design().parts[part].steps.len()).filter_map(breaker).collect();
+        Self { part, gauges: gauges.into_iter().flatten().collect(), breakers }
+    }
+}
+
+/// The workers and what they wait for or, in a database, the load of its busiest resource.
+fn capacity(run: &Run<'_>, stats: &PartStats, part: usize) -> Option<Gauge> {
+    let (workers, parts) = (run.workers(part), &run.design().parts);
+    let busy_tone = if stats.queued > 0 { "queued" } else { "working" };
+    if workers.total == 0 {
+        let percent = (stats.load?.min(1.0) * 100.0).round() as u64;
+        let shares =
+            vec![share("load-busy", percent, busy_tone, ""), share("load-idle", 100 - percent, "idle", "")];
+        return gauge(if stats.resource == Some(Resource::Disk) { "disk" } else { "processor" }, shares);
+    }
+    let waiting_for = |target: usize| -> u32 {
+        parts[part]
+            .steps
+            .iter()
+            .zip(&workers.in_step)
+            .filter(|(step, _)| step.to == target)
+            .map(|(_, count)| count)
+            .sum()
+    };
+    let mut targets: Vec<usize> = (0..parts.len()).collect();
+    netsplit_lab::small::sort_by_key(&mut targets, |target| u64::from(u32::MAX - waiting_for(*target)));
+    let tones = ["waiting"].into_iter().chain(std::iter::repeat("waiting other"));
+    let waiting =
+        |(target, tone): (usize, _)| share("waiting", waiting_for(target).into(), tone, &parts[target].title);
+    let mut shares: Vec<Share> = targets.into_iter().zip(tones).map(waiting).collect();
+    shares.push(share(
+        "working",
+        workers.busy.saturating_sub(workers.in_step.iter().sum()).into(),
+        "working",
+        "",
+    ));
+    shares.push(share("idle", workers.total.saturating_sub(workers.busy).into(), "idle", ""));
+    gauge("workers", shares)
+}
+
+/// How the calls of the last second ended.
+fn outcomes(calls: &[&Span]) -> Option<Gauge> {
+    let kind_of = |span: &Span| match span.ending {
+        Ending::Hit => "hits",
+        Ending::Miss => "misses",
+        Ending::BreakerOpen => "blocked",
+        ending if ending.is_failure() && span.attempt > 0 => "failed-retries",
+        Ending::Timeout => "timed-out",
+        Ending::Overload => "rejected",
+        ending if ending.is_failure() => "failed",
+        _ if span.attempt > 0 => "retries",
+        _ => "succeeded",
+    };
+    let has_lookups = calls.iter().any(|span| matches!(span.ending, Ending::Hit | Ending::Miss));
+    let kinds = [
+        ("hits", "good"),
+        ("misses", "queued"),
+        ("succeeded", "good"),
+        ("retries", "good other"),
+        ("timed-out", "bad"),
+        ("rejected", "queued"),
+        ("failed", "bad"),
+        ("failed-retries", "bad other"),
+        ("blocked", "idle"),
+    ];
+    let count =
+        |(id, tone)| share(id, calls.iter().filter(|span| kind_of(span) == id).count() as u64, tone, "");
+    // A cache's other successes are fills and deletions.
+    let shares =
+        kinds.into_iter().filter(|(id, _)| !(has_lookups && *id == "succeeded")).map(count).collect();
+    gauge(if has_lookups { "lookups" } else { "calls" }, shares)
+}
+
+/// A payment provider's charges, or else the data that has gone wrong at a part.
+fn harm(run: &Run<'_>, status: &Status, part: usize) -> Option<Gauge> {
+    if run.design().effect_of(part) == Some(Effect::Charge) {
+        let [twice, unshipped] =
+            [Finding::ChargedTwice, Finding::Unshipped].map(|it| run.findings(it).count() as u64);
+        let totals = &status.parts[part].totals;
+        let others = totals.effects.saturating_sub(twice + unshipped + totals.undone);
+        let shares = vec![
+            share("refunded", totals.undone, "idle", ""),
+            share("charged-twice", twice, "bad", ""),
+            share("unshipped", unshipped, "bad other", ""),
+            share(if others == totals.effects { "charged" } else { "charged-other" }, others, "working", ""),
+        ];
+        return gauge("charges", shares);
+    }
+    let finding = |(_, subject, count): &(usize, Subject, u64)| Share {
+        count: *count,
+        label: subject.headline(*count),
+        tone: "bad",
+    };
+    gauge("harm", status.findings.iter().filter(|(index, ..)| *index == part).map(finding).collect())
+}

@@ -1,0 +1,63 @@
+//! Chooses the events that the diagram shows until the user asks for all of them.
+//!
+//! With a selected event in view, those are its causes and effects. Otherwise they are all but the heartbeats, the
+//! gossip and the timers that do nothing else.
+
+use netsplit_lab::catalog::ids::EventKind;
+use netsplit_lab::i18n::labels::is_periodic;
+use netsplit_lab::present::causality::CausalStep;
+use netsplit_lab::present::spacetime::{MessageArrow, SpaceTime};
+use netsplit_lab::{Experiment, small};
+
+/// The part of a diagram that is drawn.
+pub struct Focus {
+    /// In ascending order.
+    events: Vec<u64>,
+    /// The legend indices of the kinds of message that are hidden even if a visible event sends them.
+    hidden_kinds: Vec<u8>,
+    /// Whether the events are the causes and effects of one event.
+    pub is_causal: bool,
+}
+
+impl Focus {
+    pub fn on_steps<'a>(steps: impl Iterator<Item = &'a CausalStep>) -> Self {
+        let mut events: Vec<u64> = steps.map(|step| step.event).collect();
+        small::sort_by_key(&mut events, |event| *event);
+        Self { events, hidden_kinds: Vec::new(), is_causal: true }
+    }
+
+    /// Returns `None` if nothing but background traffic happens.
+    pub fn without_background(data: &SpaceTime, experiment: &Experiment) -> Option<Self> {
+        let kinds = (0..=u8::MAX).zip(experiment.instance().algorithm().messages);
+        let hidden_kinds: Vec<u8> =
+            kinds.filter(|(_, kind)| is_periodic(kind)).map(|(index, _)| index).collect();
+        let is_background = |arrow: &&MessageArrow| hidden_kinds.contains(&arrow.kind);
+        let mut heartbeats: Vec<&MessageArrow> = data.arrows.iter().filter(is_background).collect();
+        small::sort_by_key(&mut heartbeats, |arrow| arrow.event);
+        let is_reply = |arrow: &MessageArrow| {
+            let request = heartbeats.binary_search_by_key(&arrow.cause, |heartbeat| heartbeat.event);
+            request.is_ok_and(|index| heartbeats[index].from == arrow.to)
+        };
+        let arrows = data.arrows.iter().filter(|arrow| !is_background(arrow) && !is_reply(arrow));
+        let mut events: Vec<u64> = arrows.flat_map(|arrow| [arrow.cause, arrow.event]).collect();
+        small::sort_by_key(&mut events, |event| *event);
+        (!events.is_empty()).then_some(Self { events, hidden_kinds, is_causal: false })
+    }
+
+    pub fn has_event(&self, event: u64) -> bool {
+        self.events.binary_search(&event).is_ok()
+    }
+
+    pub fn has_arrow(&self, arrow: &MessageArrow) -> bool {
+        let arrives = arrow.event > 0 && self.has_event(arrow.event);
+        (arrives || self.has_event(arrow.cause)) && !self.hidden_kinds.contains(&arrow.kind)
+    }
+}
+
+/// Returns the time (ns) at which the exchange that ends a causal chain began: that of the last timer before its end.
+pub fn exchange_start(chain: &[CausalStep]) -> Option<u64> {
+    let (last, earlier) = chain.split_last()?;
+    let timer =
+        earlier.iter().rfind(|step| step.event_kind() == Some(EventKind::Timer) && step.time < last.time);
+    Some(timer.or(earlier.first())?.time)
+}

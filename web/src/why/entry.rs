@@ -1,0 +1,48 @@
+//! The calls into the "Show why" drawer. They go through function pointers, so that `xtask::split` can move it into the
+//! part that has the search.
+
+use std::cell::RefCell;
+use std::hint::black_box;
+use std::rc::Rc;
+
+use super::job::{self, ExplainJob};
+use super::model::{Inquiry, WhyMsg};
+use super::{update, view};
+use crate::context::Context;
+use crate::shell::model::Drawer;
+use crate::widgets::dom::El;
+use crate::workers::job::Runner;
+use crate::workers::pool::WorkerPool;
+
+/// The drawer's state.
+#[derive(Default)]
+pub struct Why {
+    pub(super) open: Option<(Inquiry, Rc<RefCell<ExplainJob>>)>,
+    /// The index of the step that the user has chosen.
+    pub(super) step: Option<usize>,
+    pub(super) workers: WorkerPool,
+}
+
+impl Why {
+    pub fn update(&mut self, cx: &mut Context, msg: WhyMsg) {
+        black_box::<fn(&mut Self, &mut Context, WhyMsg)>(update::update)(self, cx, msg);
+    }
+
+    /// Advances the job, or stops it if the drawer has closed. Returns whether the page needs to render.
+    pub fn poll(&mut self, cx: &Context, budget_ms: f64) -> bool {
+        if cx.ui.drawer != Drawer::Why && self.open.take().is_some() {
+            self.workers.stop();
+        }
+        self.workers.poll(budget_ms)
+    }
+
+    /// Renders the drawer's content.
+    pub fn view(&self, cx: &Context) -> Option<El> {
+        black_box::<fn(&Self, &Context) -> Option<El>>(view::drawer)(self, cx)
+    }
+}
+
+/// Creates the runner that explains.
+pub fn new_explain_runner() -> Box<dyn Runner> {
+    black_box::<fn() -> Box<dyn Runner>>(job::new_runner)()
+}
