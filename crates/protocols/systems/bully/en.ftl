@@ -27,7 +27,7 @@ bully-sent-election = Election sent
 bully-sent-answer = Answer sent
 bully-sent-coordinator = Coordinator sent
 invariant-bully-highest = highest ID wins
-breach-bully-apart = { $node } still does not follow { $highest }, the highest running node, long after the last crash or restart
+breach-bully-apart = { $node } does not accept { $highest } as the coordinator, although { $highest } is the highest node that has not crashed
 breach-bully-highest = { $node } became the coordinator, although { $higher } has a higher ID and was running the whole time
 members-bully = The bully algorithm has a fixed membership, so no node can join later.
 

@@ -27,7 +27,7 @@ bully-sent-election = Election enviados
 bully-sent-answer = Answer enviados
 bully-sent-coordinator = Coordinator enviados
 invariant-bully-highest = gana el ID más alto
-breach-bully-apart = { $node } no sigue a { $highest }, el nodo más alto, mucho después de la última caída o arranque
+breach-bully-apart = { $node } no acepta a { $highest } como coordinador, aunque { $highest } es el nodo más alto que no se ha caído
 breach-bully-highest = { $node } coordina aunque { $higher } es más alto y estuvo activo todo el tiempo
 members-bully = Cada nodo conoce a todos los demás desde el principio, así que no entra ninguno después.
 

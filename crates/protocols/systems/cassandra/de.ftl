@@ -216,7 +216,7 @@ scene-cassandra-tombstones = Tombstones
 scene-cassandra-resurrected-copies = Zombie-Kopien
 scene-cassandra-up-to-date = Aktuelle Replikate
 scene-cassandra-hints-stored = Offene Hints
-scene-cassandra-writes-discarded = Verworfene Kopien
+scene-cassandra-writes-discarded = Verworfene Writes
 scene-cassandra-rows =
     { $count ->
         [one] 1 Zeile

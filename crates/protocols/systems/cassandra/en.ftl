@@ -200,7 +200,7 @@ scene-cassandra-tombstones = Tombstones
 scene-cassandra-resurrected-copies = Zombie copies
 scene-cassandra-up-to-date = Replicas up to date
 scene-cassandra-hints-stored = Hints stored
-scene-cassandra-writes-discarded = Copies discarded
+scene-cassandra-writes-discarded = Writes discarded
 scene-cassandra-rows =
     { $count ->
         [one] 1 row

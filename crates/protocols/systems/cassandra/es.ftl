@@ -216,7 +216,7 @@ scene-cassandra-tombstones = Tombstones
 scene-cassandra-resurrected-copies = Copias zombi
 scene-cassandra-up-to-date = Réplicas al día
 scene-cassandra-hints-stored = Hints guardados
-scene-cassandra-writes-discarded = Copias ignoradas
+scene-cassandra-writes-discarded = Escrituras ignoradas
 scene-cassandra-rows =
     { $count ->
         [one] 1 fila

@@ -146,6 +146,6 @@ scene-epidemics-stops-coin = ein Standort hört mit Wahrscheinlichkeit 1/{ $k } 
 scene-epidemics-stops-blind-coin = ein Standort hört nach jedem Kontakt mit Wahrscheinlichkeit 1/{ $k } auf
 scene-epidemics-lacking =
     { $count ->
-        [one] dem grauen fehlt das Update
-       *[other] den { $count } grauen fehlt das Update
+        [one] dem grauen fehlt diese Version
+       *[other] den { $count } grauen fehlt diese Version
     }

@@ -139,6 +139,6 @@ scene-epidemics-stops-coin = a site stops spreading it with probability 1/{ $k }
 scene-epidemics-stops-blind-coin = a site stops spreading it with probability 1/{ $k } after each contact
 scene-epidemics-lacking =
     { $count ->
-        [one] the gray one lacks the update
-       *[other] the { $count } gray ones lack the update
+        [one] the gray one lacks this version
+       *[other] the { $count } gray ones lack this version
     }

@@ -146,6 +146,6 @@ scene-epidemics-stops-coin = un sitio deja de difundirla con probabilidad 1/{ $k
 scene-epidemics-stops-blind-coin = un sitio deja de difundirla con probabilidad 1/{ $k } tras cada contacto
 scene-epidemics-lacking =
     { $count ->
-        [one] al gris le falta la actualización
-       *[other] a los { $count } grises les falta la actualización
+        [one] al gris le falta esta versión
+       *[other] a los { $count } grises les falta esta versión
     }

@@ -77,4 +77,4 @@ scene-raft-timeout = Timeout von { $duration }
 scene-raft-now = jetzt
 scene-raft-lease = Lease des Leaders
 scene-raft-legend-timer = Wartet auf einen Heartbeat
-scene-raft-newest-in-contact = Neuester Leader erreicht
+scene-raft-newest-in-contact = Neuer Leader hört von

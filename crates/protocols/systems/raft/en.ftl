@@ -77,4 +77,4 @@ scene-raft-timeout = timeout of { $duration }
 scene-raft-now = now
 scene-raft-lease = Leader lease
 scene-raft-legend-timer = Waiting for a heartbeat
-scene-raft-newest-in-contact = Newest leader reaches
+scene-raft-newest-in-contact = New leader hears from

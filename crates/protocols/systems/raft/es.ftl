@@ -77,4 +77,4 @@ scene-raft-timeout = timeout de { $duration }
 scene-raft-now = ahora
 scene-raft-lease = Lease del líder
 scene-raft-legend-timer = Espera un heartbeat
-scene-raft-newest-in-contact = El nuevo líder alcanza
+scene-raft-newest-in-contact = El nuevo líder oye a

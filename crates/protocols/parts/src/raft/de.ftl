@@ -69,7 +69,7 @@ raft-refuses-lease = ignoriert die Stimmanfrage von { $candidate } für Term { $
 
 scene-raft-leaders = Leader
 scene-raft-highest-term = Höchster Term
-scene-raft-in-contact = Leader erreicht
+scene-raft-in-contact = Leader hört von
 scene-raft-majority = Mehrheit: { $needed } von { $voters }
 scene-raft-no-majority = keine Mehrheit: { $up } aktiv, { $needed } nötig
 scene-raft-leader = Leader, Term { $term }

@@ -69,7 +69,7 @@ raft-refuses-lease = ignores { $candidate }'s vote request for term { $term } be
 
 scene-raft-leaders = Leaders
 scene-raft-highest-term = Highest term
-scene-raft-in-contact = Leader reaches
+scene-raft-in-contact = Leader hears from
 scene-raft-majority = a majority is { $needed } of { $voters }
 scene-raft-no-majority = no majority: { $up } up, { $needed } needed
 scene-raft-leader = leader, term { $term }

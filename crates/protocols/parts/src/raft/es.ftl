@@ -69,7 +69,7 @@ raft-refuses-lease = ignora la solicitud de voto de { $candidate } para el manda
 
 scene-raft-leaders = Líderes
 scene-raft-highest-term = Mandato más alto
-scene-raft-in-contact = El líder alcanza
+scene-raft-in-contact = El líder oye a
 scene-raft-majority = mayoría: { $needed } de { $voters }
 scene-raft-no-majority = sin mayoría: { $up } activos, se necesitan { $needed }
 scene-raft-leader = líder, mandato { $term }

@@ -76,14 +76,17 @@ impl Reality {
         }
     }
 
-    /// Returns the current slot's 99th percentile. As in the latency chart, a request that is still waiting at the end of
-    /// the slot counts with its age if it is overdue, or older than the percentile of the finished ones.
+    /// Returns the current slot's 99th percentile. A request that is still waiting at the end of the slot counts with its
+    /// age if it is older than all the finished ones, or if it is overdue and none has finished. Any other is like one that
+    /// has finished, and would count twice.
     fn p99_with_waiting(&self, core: &Core) -> Option<Nanos> {
         let end = (self.slots.len() as u64 + 1) * self.slot_width;
         let mut latencies = self.latencies.clone();
-        let finished = percentile(&mut latencies, 99).unwrap_or(Nanos::MAX);
+        let slowest = latencies.iter().copied().max();
         let last_overdue_start = core.tally.overdue_start_times(end).max();
-        let counts = |start: &&Nanos| Some(**start) <= last_overdue_start || end - **start > finished;
+        let counts = |start: &&Nanos| {
+            slowest.map_or(Some(**start) <= last_overdue_start, |slowest| end - **start > slowest)
+        };
         latencies.extend(self.start_times.values().filter(counts).map(|start| end - start));
         percentile(&mut latencies, 99)
     }

@@ -122,10 +122,16 @@ fn counters(servers: &[(usize, &Server)], context: &SceneContext<'_>) -> Vec<Cou
         1 => Tone::Good,
         _ => Tone::Bad,
     };
+    // A node forgets its count when it crashes.
+    let messages = if live().count() < servers.len() {
+        text!("scene-ring-live-messages")
+    } else {
+        text!("scene-ring-messages")
+    };
     let worst_case = servers.len() * (servers.len() + 1) / 2;
     vec![
         Counter::count(text!("scene-ring-coordinators"), coordinators).tone(tone),
-        Counter::count(text!("scene-ring-messages"), live().map(|server| server.sent_ids.0.messages).sum())
+        Counter::count(messages, live().map(|server| server.sent_ids.0.messages).sum())
             .unit(text!("scene-ring-worst-case", count = worst_case)),
     ]
 }

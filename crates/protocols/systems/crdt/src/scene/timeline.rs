@@ -158,13 +158,22 @@ fn describe_merge(before: Option<&Object>, after: &Object, replica: &Replica) ->
     let added: Vec<usize> = (0..new.len()).filter(|index| !old.contains(&new[*index])).collect();
     let removed: Vec<&Piece> = old.iter().filter(|piece| !new.contains(piece)).collect();
     match (&added[..], &removed[..]) {
-        ([0], _) if kind == Kind::Rga => text!("scene-crdt-insert-first", letter = new[0].label),
-        (&[index], _) if kind == Kind::Rga => {
-            text!("scene-crdt-insert-after", letter = new[index].label, previous = new[index - 1].label)
-        }
+        (&[index], _) if kind == Kind::Rga => match predecessor(after, index) {
+            Some(previous) => {
+                text!("scene-crdt-insert-after", letter = new[index].label, previous = previous)
+            }
+            None => text!("scene-crdt-insert-first", letter = new[index].label),
+        },
         (&[index], _) if kind.data() == Data::Set => text!("scene-crdt-add", value = new[index].label),
         (&[index], _) => new[index].label.clone(),
         ([], [piece]) => text!("scene-crdt-remove", value = piece.label),
         _ => String::new(),
     }
+}
+
+/// Returns the letter after which a visible letter was typed. A concurrent insert may since have come between them.
+fn predecessor(object: &Object, index: usize) -> Option<String> {
+    let Object::Text(text) = object else { return None };
+    let behind = text.letters().iter().filter(|letter| !letter.gone).nth(index)?.behind?;
+    text.letters().iter().find(|letter| letter.dot == behind).map(|letter| letter.letter.to_string())
 }

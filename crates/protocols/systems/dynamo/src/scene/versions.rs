@@ -117,7 +117,7 @@ fn overwritten(cart: &Cart<'_>, server: &Server) -> Option<Chip> {
 }
 
 fn merkle_root(cart: &Cart<'_>, server: &Server) -> Option<Chip> {
-    let tone = if cart.stored_on(server.me.0) == cart.latest { Tone::Normal } else { Tone::Warning };
+    let tone = if cart.stored_on(server.me.0) == cart.latest { Tone::Good } else { Tone::Warning };
     cart.homes.contains(&server.me.0).then(|| {
         let hash = server.merkle_root(cart.partition);
         Chip::new(format!("#{:04x}", hash >> 48)).id("merkle-root").fill(Fill::Tinted).tone(tone)

@@ -165,9 +165,9 @@ fn counters(snapshot: &Snapshot<'_>, partition: u32, lost: u64, single_copy: u64
         Acks::None => text!("scene-kafka-all-sent"),
         _ => text!("scene-kafka-acknowledged"),
     };
-    vec![
-        Counter::count(written, snapshot.acknowledged()),
-        Counter::part(text!("scene-kafka-in-sync"), in_sync as u64, metadata.replicas.len() as u64),
-        risk,
-    ]
+    let mut isr = Counter::part(text!("scene-kafka-in-sync"), in_sync as u64, metadata.replicas.len() as u64);
+    if metadata.isr.iter().any(|broker| !snapshot.context.is_up(*broker)) {
+        isr.tone = Tone::Warning;
+    }
+    vec![Counter::count(written, snapshot.acknowledged()), isr, risk]
 }
