@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { linkTo } from './links.mjs';
 import { fileChooser, ready, shot, suite, workersEnded } from './support.mjs';
-import { expandTimeline, menuItem, openDetails, openSettings, runMenu } from './workbench.mjs';
+import { expandTimeline, menuItem, openDetails, openSettings, runMenu, showEvidence } from './workbench.mjs';
 
 const site = suite();
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
@@ -74,6 +74,7 @@ test('a student fails the first exercise, solves it and hands it in', async () =
   assert.match(await page.locator('.code-status').innerText(), /shown below.*Hello!/s);
   await noViolations(page);
   await button(page, 'Show why').click();
+  await showEvidence(page);
   await button(page, 'Back to the run').click();
   await page.locator('.side').waitFor({ state: 'hidden' });
 

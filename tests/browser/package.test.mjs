@@ -64,6 +64,8 @@ test('find and shrink return the same results as the command', () => {
   const failing = { ...RAFT, faults: [{ at: '1200ms', kind: 'disk_lost', nodes: ['n1', 'n2', 'n3'] }] };
   const shrunk = withPackage((netsplit, scenario) => netsplit.shrink(scenario, { promise: 'durable' }), failing);
   assert.deepEqual(shrunk, commandResult('shrink', failing, '--promise durable'));
+  const explained = withPackage((netsplit, scenario) => netsplit.explain(scenario, { promise: 'durable' }), failing);
+  assert.deepEqual(explained, commandResult('explain', failing, '--promise durable'));
 });
 
 test('a search in slices reports its progress, and has a result at any time', () => {

@@ -9,7 +9,7 @@ import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { firstOrAll, slowTest } from './slow.mjs';
 import { CLI, clickNode, ready, shot, suite } from './support.mjs';
-import { expandTimeline, menuItem } from './workbench.mjs';
+import { expandTimeline, menuItem, showEvidence } from './workbench.mjs';
 
 const site = suite();
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
@@ -77,6 +77,7 @@ for (const by of firstOrAll(['pointer', 'keys'])) {
     await verdict(page).getByText('not guaranteed').first().waitFor();
     if (by === 'pointer') await verdict(page).getByRole('button', { name: 'Show why' }).click();
     else await page.locator('body').press('w');
+    await showEvidence(page);
     await page.locator('.chain li').first().waitFor();
     const steps = await page.locator('.chain li').allTextContents();
     assert.deepEqual(steps.slice(0, 3).map((step) => /x = \d/.exec(step)[0]), ['x = 7', 'x = 9', 'x = 7']);
@@ -106,6 +107,7 @@ for (const by of firstOrAll(['pointer', 'keys'])) {
     await verdict(other).getByText(/^Stale read at/).waitFor();
     assert.equal(await time(other), at);
     await verdict(other).getByRole('button', { name: 'Show why' }).click();
+    await showEvidence(other);
     await other.locator('.chain li').first().waitFor();
     assert.deepEqual(await other.locator('.chain li').allTextContents(), steps);
     errors.none();
@@ -149,6 +151,7 @@ test('the sheets fit a phone', async () => {
   await page.locator('.status-why').waitFor({ state: 'attached', timeout: 30_000 });
   await page.locator('.status-summary').tap();
   await page.getByRole('menuitem', { name: /Show why/ }).first().tap();
+  await showEvidence(page);
   const fits = () => page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
   await page.getByRole('heading', { name: 'Why is this a violation?' }).waitFor();
   assert.equal(await fits(), 0);
@@ -178,7 +181,8 @@ test('a broken invariant stops the run, is named and explained', async () => {
   assert.ok(at >= 6e9);
   await verdict(page).getByText(/acknowledged writes were lost/i).first().waitFor();
   await verdict(page).getByText('assumption not met').first().waitFor();
-  await verdict(page).getByRole('button', { name: 'Show why' }).click();
+  await expandTimeline(page);
+  await page.getByRole('button', { name: /^Invariant violation/i }).first().click();
   const panel = page.getByRole('tabpanel', { name: 'Inspector' });
   await panel.getByRole('heading', { name: /^Invariant violation/ }).waitFor();
   assert.ok(await panel.getByRole('button', { name: /^n\d$/ }).count() >= 1, 'its nodes are named');
@@ -199,7 +203,8 @@ test('a broken invariant stops the run, is named and explained', async () => {
 test('a breach without an excuse is marked as one, in the inspector as under the stage', async () => {
   const { page, errors } = await site.open('?scenario=broken-ring&speed=20');
   await stopped(page);
-  await verdict(page).getByRole('button', { name: 'Show why' }).click();
+  await expandTimeline(page);
+  await page.getByRole('button', { name: /^Invariant violation/i }).first().click();
   const panel = page.getByRole('tabpanel', { name: 'Inspector' });
   await panel.getByRole('heading', { name: /^Invariant violation/ }).waitFor();
   const marks = [panel.locator('.why .strong'), verdict(page)].map((place) => place.locator('svg use').first().getAttribute('href'));
@@ -215,6 +220,7 @@ test('transactions that contradict each other: an arrow for each reason, by its 
   await verdict(page).getByText(/^Isolation anomaly at/).waitFor();
   await verdict(page).getByRole('button', { name: 'Show why' }).waitFor();
   await page.keyboard.press('w');
+  await showEvidence(page);
   await page.locator('.chain li').first().waitFor();
   // The reasons have letters, each with a sentence that names what was read or written, or the order in real time.
   const reasons = await page.locator('.chain li:has(.l)').allTextContents();
@@ -233,15 +239,8 @@ slowTest('the cursor shows the verdict as of its moment, and the run stays fluen
   const { page, errors } = await site.open('?scenario=drift-apart&autoplay=0', { fluent: true });
   await until(page, 12);
   await expandTimeline(page);
-  // "Show why" opens the latest violation at the playhead, and its sheet has that violation's number.
-  const count = async () => {
-    const why = verdict(page).getByRole('button', { name: 'Show why' });
-    if (!await why.count()) return 0;
-    await page.locator('body').press('w');
-    const number = Number(/\d+/.exec(await page.locator('.vbar .jump').innerText())[0]);
-    await page.keyboard.press('Escape');
-    return number;
-  };
+  // The status line names the time of the latest violation at the playhead.
+  const count = async () => Number(/ at ([\d.]+)/.exec(await verdict(page).innerText())?.[1] ?? 0);
   await verdict(page).getByRole('button', { name: 'Show why' }).waitFor();
   const late = await count();
   // Backwards the number only falls, to none at the start.

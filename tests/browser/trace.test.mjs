@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { linkTo } from './links.mjs';
 import { shot, story, suite } from './support.mjs';
-import { expandTimeline } from './workbench.mjs';
+import { expandTimeline, showEvidence } from './workbench.mjs';
 
 const site = suite();
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
@@ -81,6 +81,7 @@ test('a request can be followed into the replication of its database, where a me
 test('a fix forks the run, and the fork can be kept and undone', async () => {
   const { page, errors } = await site.open(ORDERS, STILL);
   await button(page, 'Show why').click();
+  await showEvidence(page);
   const before = await total(page, 'Charged twice').textContent();
   await page.getByRole('radio', { name: /Send an idempotency key/ }).check();
   await button(page, 'Fork with this fix').click();

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { linkTo } from './links.mjs';
 import { gallery, shot, suite } from './support.mjs';
-import { expandTimeline, inspect } from './workbench.mjs';
+import { expandTimeline, inspect, showEvidence } from './workbench.mjs';
 
 const site = suite();
 const NO_VIOLATION = /^(Both guarantees hold|No violations so far)$/;
@@ -45,6 +45,7 @@ test('a stale read that nobody ruled out does not stop the run; it is explained,
   // Why, by keys alone.
   await verdict.getByRole('button', { name: 'Show why' }).focus();
   await page.keyboard.press('Enter');
+  await showEvidence(page);
   const why = page.getByRole('region', { name: 'Why is this a violation?' });
   await why.locator('.chain li').first().waitFor();
   const steps = await why.locator('.chain li').allInnerTexts();
@@ -120,6 +121,7 @@ test('on a phone the reason opens as a sheet', async () => {
   assert.ok(await page.locator('.strip .vmark').count() >= 1, 'the strip shows when it was');
   await page.locator('.status-summary').tap();
   await page.getByRole('menuitem', { name: /Show why$/ }).first().tap();
+  await showEvidence(page);
   await page.getByRole('heading', { name: 'Why is this a violation?' }).waitFor();
   const wide = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
   assert.equal(wide, 0);
@@ -196,6 +198,7 @@ test('the status line names a violation, its grade and the faults, and its menu 
   await menu.getByRole('menuitem', { name: /^The cluster eventually elects a leader.*Holds$/ }).waitFor();
   await audit(page);
   await menu.getByRole('menuitem', { name: /^Every read sees every write.*Show why$/ }).click();
+  await showEvidence(page);
   await page.getByRole('region', { name: 'Why is this a violation?' }).waitFor();
   errors.none();
 });

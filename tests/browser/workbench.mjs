@@ -62,3 +62,10 @@ export async function switchSystem(page, id) {
   await page.locator('.menu .mi[aria-haspopup]').last().click();
   await page.locator(`.menu [data-system="${id}"]`).click();
 }
+
+/** Goes from the open "Show why" drawer to the checker's own evidence. */
+export async function showEvidence(page) {
+  await page.locator('.explanation li').first().waitFor();
+  await page.locator('.explanation .evidence').click();
+  await page.locator('.explanation').waitFor({ state: 'detached' });
+}

@@ -264,44 +264,44 @@ build-found-missing = { $count ->
 mechanism-name = Das Innere der Komponenten
 mechanism-scale = 1 Quadrat = { $number }
 mechanism-workers = Worker
-mechanism-waiting = { $number } { $count ->
+mechanism-waiting = { $count } { $count ->
     [one] wartet
    *[other] warten
  } auf { $target }
-mechanism-working = { $number } beschäftigt
-mechanism-idle = { $number } frei
+mechanism-working = { $count } beschäftigt
+mechanism-idle = { $count } frei
 mechanism-processor = Prozessor, letzte Sekunde
 mechanism-disk = Festplatte, letzte Sekunde
-mechanism-load-busy = { $number } % belegt
-mechanism-load-idle = { $number } % frei
+mechanism-load-busy = { $count } % belegt
+mechanism-load-idle = { $count } % frei
 mechanism-queue = Warteschlange
-mechanism-queued = { $number } { $count ->
+mechanism-queued = { $count } { $count ->
     [one] wartet
    *[other] warten
  }
 mechanism-calls = Aufrufe, letzte Sekunde
 mechanism-lookups = Abfragen, letzte Sekunde
-mechanism-hits = { $number } Treffer
-mechanism-misses = { $number } ohne Treffer
-mechanism-succeeded = { $number } erfolgreich
-mechanism-retries = { $number } { $count ->
+mechanism-hits = { $count } Treffer
+mechanism-misses = { $count } ohne Treffer
+mechanism-succeeded = { $count } erfolgreich
+mechanism-retries = { $count } { $count ->
     [one] Wiederholung
    *[other] Wiederholungen
  } erfolgreich
-mechanism-timed-out = { $number } mit Timeout
-mechanism-rejected = { $number } abgewiesen
-mechanism-failed = { $number } gescheitert
-mechanism-failed-retries = { $number } { $count ->
+mechanism-timed-out = { $count } mit Timeout
+mechanism-rejected = { $count } abgewiesen
+mechanism-failed = { $count } gescheitert
+mechanism-failed-retries = { $count } { $count ->
     [one] Wiederholung
    *[other] Wiederholungen
  } gescheitert
-mechanism-blocked = { $number } vom Circuit Breaker gestoppt
+mechanism-blocked = { $count } vom Circuit Breaker gestoppt
 mechanism-charges = Abbuchungen bisher
-mechanism-charged = { $number } ausgeführt, keine doppelt
-mechanism-charged-other = { $number } weitere
-mechanism-refunded = { $number } erstattet
-mechanism-charged-twice = { $number } doppelt
-mechanism-unshipped = { $number } nie versandt
+mechanism-charged = { $count } ausgeführt, keine doppelt
+mechanism-charged-other = { $count } weitere
+mechanism-refunded = { $count } erstattet
+mechanism-charged-twice = { $count } doppelt
+mechanism-unshipped = { $count } nie versandt
 mechanism-harm = Bisher
 mechanism-breaker = { $count ->
     [0] Circuit Breaker zu { $target }: geschlossen, Aufrufe gehen durch

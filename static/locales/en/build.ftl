@@ -261,50 +261,50 @@ build-found-missing = { $count ->
 mechanism-name = Inside the parts
 mechanism-scale = 1 square = { $number }
 mechanism-workers = Workers
-mechanism-waiting = { $number } waiting for { $target }
-mechanism-working = { $number } working
-mechanism-idle = { $number } idle
+mechanism-waiting = { $count } waiting for { $target }
+mechanism-working = { $count } working
+mechanism-idle = { $count } idle
 mechanism-processor = Processor, last second
 mechanism-disk = Disk, last second
-mechanism-load-busy = { $number }% busy
-mechanism-load-idle = { $number }% idle
+mechanism-load-busy = { $count }% busy
+mechanism-load-idle = { $count }% idle
 mechanism-queue = Queue
-mechanism-queued = { $number } waiting
+mechanism-queued = { $count } waiting
 mechanism-calls = Calls, last second
 mechanism-lookups = Lookups, last second
-mechanism-hits = { $number } { $count ->
+mechanism-hits = { $count } { $count ->
     [one] hit
    *[other] hits
  }
-mechanism-misses = { $number } { $count ->
+mechanism-misses = { $count } { $count ->
     [one] miss
    *[other] misses
  }
-mechanism-succeeded = { $number } succeeded
-mechanism-retries = { $number } { $count ->
+mechanism-succeeded = { $count } succeeded
+mechanism-retries = { $count } { $count ->
     [one] retry
    *[other] retries
  } succeeded
-mechanism-timed-out = { $number } timed out
-mechanism-rejected = { $number } rejected
-mechanism-failed = { $number } failed
-mechanism-failed-retries = { $number } { $count ->
+mechanism-timed-out = { $count } timed out
+mechanism-rejected = { $count } rejected
+mechanism-failed = { $count } failed
+mechanism-failed-retries = { $count } { $count ->
     [one] retry
    *[other] retries
  } failed
-mechanism-blocked = { $number } stopped by a breaker
+mechanism-blocked = { $count } stopped by a breaker
 mechanism-charges = Charges so far
-mechanism-charged = { $number } made, none twice
-mechanism-charged-other = { $number } { $count ->
+mechanism-charged = { $count } made, none twice
+mechanism-charged-other = { $count } { $count ->
     [one] other
    *[other] others
  }
-mechanism-refunded = { $number } refunded
-mechanism-charged-twice = { $number } { $count ->
+mechanism-refunded = { $count } refunded
+mechanism-charged-twice = { $count } { $count ->
     [one] second charge
    *[other] second charges
  }
-mechanism-unshipped = { $number } never shipped
+mechanism-unshipped = { $count } never shipped
 mechanism-harm = So far
 mechanism-breaker = { $count ->
     [0] Breaker to { $target }: closed, so calls go through

@@ -10,13 +10,13 @@ explain-cause-action = The action at { $times } is the cause. In a replay withou
     [request] this client has no failure at that time.
    *[violation] the violation does not occur.
  }
-explain-cause-together = There is no single cause: it takes what happens at { $times } together. In a replay without any one of these, { $harm ->
+explain-cause-together = There is no single cause: the events at { $times } only do this in combination. In a replay that leaves out one of them, { $harm ->
     [request] this client has no failure at that time.
    *[violation] the violation does not occur.
  }
 explain-cause-others = { $count ->
-    [one] The other fault or action before it is not needed.
-   *[other] The other { $count } faults or actions before it are not needed.
+    [one] This still happens if the one other fault or action is left out.
+   *[other] This still happens if the { $count } other faults or actions are left out.
  }
 explain-cause-luck = What happens at { $times } matters only by chance: with another random seed, the same goes wrong without it.
 explain-cause-enough = There is no single cause. In a replay, what happens at { $times } is enough to cause this, but so is another combination of the faults.
@@ -34,10 +34,8 @@ explain-fix = With { $settings }, the violation does not occur in a replay.
 explain-fix-this-run = With { $settings }, the violation does not occur in a replay, although other runs may still have it.
 explain-fix-bug = This run has the planted bug “{ $bug }”. In a replay without the bug, the violation does not occur.
 explain-fix-price = The price is availability: the number of failed requests rises from { $before } to { $after }.
-explain-fix-none = { $count ->
-    [one] One other setting was tried, but it does not prevent this.
-   *[other] { $count } other settings were tried, but none of them prevents this.
- }
+explain-fix-none = No setting was found that prevents this. The replays tried other values for { $settings }.
+explain-fix-fewer = With { $settings }, the number of failed requests falls from { $before } to { $after } in a replay.
 explain-setting-on = “{ $setting }” turned on
 explain-setting-off = “{ $setting }” turned off
 explain-setting-option = “{ $setting }” set to “{ $value }”
@@ -83,6 +81,18 @@ explain-ends-client-crash = { $client } crashes while it is waiting for the repl
 explain-attempts = { $client } has made { $attempts } attempts.
 explain-in-doubt = { $client } cannot tell whether the request took effect.
 
+## The state of the cluster
+
+explain-state-no-majority = { $count ->
+    [0] No server is running.
+    [one] No two of the { $all } servers are running and connected, so there is no majority.
+   *[other] At most { $count } of the { $all } servers are running and connected, which is not a majority.
+ }
+explain-state-minority = { $node } is on a side with only { $count } of the { $all } servers, which is not a majority.
+explain-state-elections = No leader lasts: { $count } have been elected in the last 10 s.
+explain-state-no-leader = The cluster has no leader at this time.
+explain-exit = The process on { $node } exits.
+
 ## A message from $from to the $count nodes in $to. $what is one of the explain-content-… phrases.
 
 explain-content-request = the request
@@ -125,8 +135,9 @@ explain-span-retries = The call is retried.
 
 ## Questions without an answer
 
-explain-nothing = There is nothing to explain: this run has no violation and no failed request.
+explain-nothing = There is nothing to explain: this run violates no guarantee, and no request fails. Its report shows any other effects of the faults.
 explain-holds = There is nothing to explain: no violation of “{ $name }” was found in this run.
+explain-undecided = “{ $name }” could not be decided in this run. { $reason }
 explain-no-failure = No such request has failed so far.
 explain-no-request = { $count ->
     [0] No request fails in this run.

@@ -52,6 +52,10 @@ scene-stack-state = { $state } (×{ $count })
 # A story shows heartbeats and gossip, or acknowledgments, if a word of its caption begins with one of these.
 scene-words-periodic = heartbeat gossip ping pong keep-alive keepalive hear silen renew suspect
 scene-words-ack = ack confirm
+# The same for the latencies in a lesson.
+scene-words-latency = p99 latency
+scene-latency-median = Median latency
+scene-latency-p99 = p99 latency
 # The legend has these in place of names such as GossipDigestAck2.
 plain-heartbeat = Heartbeat
 plain-gossip = Gossip

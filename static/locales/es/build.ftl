@@ -276,56 +276,56 @@ build-found-missing = { $count ->
 mechanism-name = Dentro de los componentes
 mechanism-scale = 1 cuadro = { $number }
 mechanism-workers = Workers
-mechanism-waiting = { $number } esperando a { $target }
-mechanism-working = { $number } trabajando
-mechanism-idle = { $number } { $count ->
+mechanism-waiting = { $count } esperando a { $target }
+mechanism-working = { $count } trabajando
+mechanism-idle = { $count } { $count ->
     [one] libre
    *[other] libres
  }
 mechanism-processor = Procesador, último segundo
 mechanism-disk = Disco, último segundo
-mechanism-load-busy = { $number } % ocupado
-mechanism-load-idle = { $number } % libre
+mechanism-load-busy = { $count } % ocupado
+mechanism-load-idle = { $count } % libre
 mechanism-queue = Cola
-mechanism-queued = { $number } en espera
+mechanism-queued = { $count } en espera
 mechanism-calls = Llamadas, último segundo
 mechanism-lookups = Consultas, último segundo
-mechanism-hits = { $number } { $count ->
+mechanism-hits = { $count } { $count ->
     [one] acierto
    *[other] aciertos
  }
-mechanism-misses = { $number } sin acierto
-mechanism-succeeded = { $number } con éxito
-mechanism-retries = { $number } { $count ->
+mechanism-misses = { $count } sin acierto
+mechanism-succeeded = { $count } con éxito
+mechanism-retries = { $count } { $count ->
     [one] reintento
    *[other] reintentos
  } con éxito
-mechanism-timed-out = { $number } con timeout
-mechanism-rejected = { $number } { $count ->
+mechanism-timed-out = { $count } con timeout
+mechanism-rejected = { $count } { $count ->
     [one] rechazada
    *[other] rechazadas
  }
-mechanism-failed = { $number } { $count ->
+mechanism-failed = { $count } { $count ->
     [one] fallida
    *[other] fallidas
  }
-mechanism-failed-retries = { $number } { $count ->
+mechanism-failed-retries = { $count } { $count ->
     [one] reintento fallido
    *[other] reintentos fallidos
  }
-mechanism-blocked = { $number } sin enviar por el circuit breaker
+mechanism-blocked = { $count } sin enviar por el circuit breaker
 mechanism-charges = Cobros hasta ahora
-mechanism-charged = { $number } en total, ninguno duplicado
-mechanism-charged-other = { $number } más
-mechanism-refunded = { $number } { $count ->
+mechanism-charged = { $count } en total, ninguno duplicado
+mechanism-charged-other = { $count } más
+mechanism-refunded = { $count } { $count ->
     [one] reembolsado
    *[other] reembolsados
  }
-mechanism-charged-twice = { $number } { $count ->
+mechanism-charged-twice = { $count } { $count ->
     [one] duplicado
    *[other] duplicados
  }
-mechanism-unshipped = { $number } sin envío
+mechanism-unshipped = { $count } sin envío
 mechanism-harm = Hasta ahora
 mechanism-breaker = { $count ->
     [0] Circuit breaker hacia { $target }: cerrado, las llamadas pasan

@@ -285,16 +285,7 @@ impl App {
                 Selection::None => self.screens.translate_input(Input::Delete, &self.cx.ui)?,
                 _ => return None,
             },
-            "w" | "W" => {
-                // Explain the latest violation at or before the cursor.
-                let (now, violations) = (self.cx.run.panels.now, &self.cx.run.panels.violations);
-                match violations.partition_point(|mark| mark.time <= now).checked_sub(1) {
-                    Some(index) if self.cx.ui.sheet.is_none() => {
-                        SheetMsg::Open(Some(Sheet::Witness(index))).into()
-                    }
-                    _ => return None,
-                }
-            }
+            "w" | "W" => self.cx.run.guarantees[0].main_violation()?.why.clone()?,
             // Toggle the analysis of what the partitions cost in consistency and availability (CAP).
             "g" | "G" if self.cx.run.panels.consistency.is_some() => match self.cx.ui.sheet {
                 Some(Sheet::Cap(_)) => SheetMsg::Open(None).into(),

@@ -5,7 +5,6 @@ use netsplit_lab::run::design::{Effect, Ending, Finding, PartStats, Resource, Ru
 
 use super::status::Status;
 use super::trace::Subject;
-use crate::util::format;
 
 /// Some of the things that a [`Gauge`] counts.
 pub struct Share {
@@ -37,8 +36,7 @@ pub struct Mechanism {
 }
 
 fn share(id: &str, count: u64, tone: &'static str, target: &str) -> Share {
-    let args =
-        [("count", count.to_string()), ("number", format::count(count)), ("target", target.to_owned())];
+    let args = [("count", count.to_string()), ("target", target.to_owned())];
     Share { count, label: translate(&format!("mechanism-{id}"), &args), tone }
 }
 
@@ -64,8 +62,11 @@ impl Mechanism {
             gauge("queue", vec![share("queued", stats.queued.into(), "queued", "")]),
             outcomes(&calls),
         ];
+        // The charges come last unless something has gone wrong. Then the workers do.
         if status.findings.iter().all(|(index, ..)| *index != part) {
             gauges.rotate_left(1);
+        } else {
+            gauges[1..].rotate_left(1);
         }
         let breaker = |index: usize| {
             let step = &run.design().parts[part].steps[index];

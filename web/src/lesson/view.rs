@@ -109,7 +109,8 @@ pub fn jump_notice(run: &Run, active: &ActiveLesson) -> Option<El> {
         active.step_index > 0 && opening_step(&active.lesson, active.step_index) == active.step_index;
     let (id, time) = match active.goal_reached_at.and(active.step().evidence_time()) {
         Some(time) if time.0 == run.panels.now => ("lesson-rewound", time.0),
-        _ => ("lesson-new-run", opens_run.then_some(start)?),
+        Some(_) => return None,
+        None => ("lesson-new-run", opens_run.then_some(start)?),
     };
     let text = translate(id, &[("time", format::time(time))]);
     active.result.is_none().then(|| el("p").class("lesson-jump").child(icon("i-undo", "i16")).child(text))

@@ -7,6 +7,7 @@ use netsplit_lab::stage::{Snapshot, Spotlight};
 
 use super::model::StageState;
 use super::render::is_crowd;
+use crate::browser;
 use crate::context::Context;
 use crate::out_of_line;
 use crate::run::session::Session;
@@ -34,10 +35,14 @@ pub fn take_snapshot(stage: &mut StageState, cx: &Context, wall_ms: f64, lookup_
     }
     let (spotlight, board) = spotlight_and_board(stage, cx, session);
     let mut snapshot = experiment.stage_snapshot(frame, board.as_deref(), &spotlight.subjects);
-    if cx.ui.narrates(&cx.run) && stage.partition.is_none() && !is_crowd(frame) {
+    if cx.ui.narrates(&cx.run) && stage.partition.is_none() && !is_crowd(frame) && !cx.run.is_comparing() {
         out_of_line(|| {
             experiment.simplify_for_story(&mut snapshot, frame, &session.scenario, &stage.hidden_kinds)
         });
+    }
+    if let Some(step) = cx.ui.lesson.as_ref().map(|lesson| lesson.step()).filter(|_| !browser::is_phone()) {
+        let question = step.question.as_ref().map_or("", |question| &question.text);
+        snapshot.scene.counters.extend(experiment.latency_counters(&[question, &step.takeaway].join(" ")));
     }
     if let Some(position) = frame.sought {
         mark_key(&mut snapshot, position, lookup_key);

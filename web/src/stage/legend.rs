@@ -24,7 +24,15 @@ use crate::widgets::terms::link_first_term;
 pub fn legend(run: &Run, ui: &Ui, stage: &StageState) -> El {
     let Some(session) = run.session.as_ref() else { return fragment() };
     let is_crowd = stage.renderer.draws_crowd(&run.frame);
-    let groups = if is_crowd { crowd::group_by_state(&run.frame) } else { Vec::new() };
+    let mut groups = if is_crowd { crowd::group_by_state(&run.frame) } else { Vec::new() };
+    if groups.len() > MAX_LEGEND_ITEMS {
+        // There is no room for each color of a state.
+        groups.dedup_by(|next, first| {
+            let is_alike = (&next.state, next.dot_style) == (&first.state, first.dot_style);
+            first.count += if is_alike { next.count } else { 0 };
+            is_alike
+        });
+    }
     // A count is not informative if all nodes are in the same state.
     let groups = if groups.len() > 1 { groups.as_slice() } else { &[] };
     let mut samples = stage.legend_symbols();

@@ -205,8 +205,8 @@ impl<'a> Marks<'a> {
 
     /// Returns the message that explains a violation. If it `has_witness`, the explanation links to its operations.
     fn explain(&self, question: Question, has_witness: bool) -> Msg {
-        let witness =
-            (has_witness && self.run_index == 0).then(|| SheetMsg::Open(Some(Sheet::Witness(0))).into());
+        let witness = (has_witness && self.run_index == 0)
+            .then(|| SheetMsg::Open(Some(Sheet::Witness(self.anomalies.len().saturating_sub(1)))).into());
         Inquiry { question, run_index: self.run_index, evidence: witness.map(|msg| (msg, "witness-draw")) }
             .into()
     }

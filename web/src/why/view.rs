@@ -7,7 +7,9 @@ use netsplit_lab::teach::explanation::{Explanation, Step};
 use super::entry::Why;
 use super::model::{Inquiry, WhyMsg};
 use crate::context::Context;
+use crate::msg::Msg;
 use crate::search::entry::simplify_button;
+use crate::sheets::model::{Sheet, SheetMsg};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 use crate::workers::job::Job;
@@ -28,7 +30,13 @@ pub fn drawer(why: &Why, cx: &Context) -> Option<El> {
         }
         _ => fragment().child(explanation.map(Explanation::method).unwrap_or_default()),
     };
-    let evidence = inquiry.evidence.clone().map(|(msg, label_id)| {
+    let evidence = inquiry.evidence.clone().map(|(mut msg, label_id)| {
+        if let (Msg::Sheets(SheetMsg::Open(Some(Sheet::Witness(index)))), Some(harm)) =
+            (&mut msg, explanation.and_then(|it| it.steps.last()))
+        {
+            *index =
+                cx.run.panels.violations.iter().position(|mark| mark.time == harm.at_ns).unwrap_or(*index);
+        }
         el("button")
             .class("btn line sm evidence")
             .emit_on_click(&cx.dispatch, msg)

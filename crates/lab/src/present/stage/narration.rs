@@ -1,13 +1,13 @@
-//! Removes what a story's moment is not about from its picture: background traffic, and clients that are all alike.
+//! Fits a picture to the text beside it: hides background traffic, stacks alike clients, and adds latencies.
 
 use netsplit_scenario::Scenario;
 use netsplit_sim::declare::{MessageKind, Role, Shape};
-use netsplit_sim::scene::{Group, Note, Tone};
+use netsplit_sim::scene::{Counter, Group, Note, Tone};
 use netsplit_stage::{Actor, Snapshot, Status};
 
 use super::links;
 use crate::i18n::labels;
-use crate::i18n::text::{raw_message, translate};
+use crate::i18n::text::{raw_message, translate, translate_count};
 use crate::present::frame::Frame;
 use crate::run::experiment::Experiment;
 
@@ -19,10 +19,7 @@ impl Experiment {
     /// acknowledgments between servers, unless the caption mentions them.
     #[must_use]
     pub fn background_kinds(&self, caption: &str) -> Vec<u8> {
-        let caption = caption.to_lowercase();
-        let is_mentioned = |list_id| {
-            raw_message(list_id).split(' ').any(|stem| words(&caption).any(|word| word.starts_with(stem)))
-        };
+        let is_mentioned = |list_id| mentions(caption, list_id);
         let is_ack = |kind: &MessageKind| (kind.role, kind.shape) == (Role::Append, Shape::TickSquare);
         let kinds = self.instance().algorithm().messages;
         // If the servers send nothing else, or if the user has written them, every message matters.
@@ -37,6 +34,21 @@ impl Experiment {
         let hides_acks = !is_mentioned("scene-words-ack");
         let is_hidden = |kind: &MessageKind| labels::is_periodic(kind) || (hides_acks && is_ack(kind));
         (0..=u8::MAX).zip(kinds).filter(|(_, kind)| is_hidden(kind)).map(|(index, _)| index).collect()
+    }
+
+    /// Returns counters for the last second's median and p99 latency, if `text` is about latency.
+    #[must_use]
+    pub fn latency_counters(&self, text: &str) -> Vec<Counter> {
+        let Some(second) = mentions(text, "scene-words-latency").then(|| self.last_second()) else {
+            return Vec::new();
+        };
+        let counter = |(id, millis): (&str, Option<f64>)| {
+            Some(Counter::count(translate(id, &[]), millis?.round() as u64).unit("ms"))
+        };
+        [("scene-latency-median", second.p50), ("scene-latency-p99", second.p99)]
+            .into_iter()
+            .filter_map(counter)
+            .collect()
     }
 
     /// Simplifies the [`Self::stage_snapshot`] of `frame` for `story`. It loses the links that only messages of the
@@ -63,6 +75,12 @@ impl Experiment {
         stack_clients(snapshot, &mut columns, &texts);
         snapshot.scene.columns = columns;
     }
+}
+
+/// Returns whether a word of `text` begins with one of the stems in the message `list_id`.
+fn mentions(text: &str, list_id: &'static str) -> bool {
+    let text = text.to_lowercase();
+    raw_message(list_id).split(' ').any(|stem| words(&text).any(|word| word.starts_with(stem)))
 }
 
 fn words(text: &str) -> impl Iterator<Item = &str> {
@@ -95,16 +113,16 @@ fn stack_clients(snapshot: &mut Snapshot, groups: &mut [Group], texts: &str) {
     }
 }
 
-/// The card has the id of the first client, and counts those that are in trouble.
+/// The card has the id of the first client, and counts those that are in trouble or waiting.
 fn shared_card(clients: &[&Actor]) -> Actor {
     let mut card = Actor::clone(clients[0]);
-    card.name = format!("×{}", clients.len());
+    (card.kind, card.name) = (String::new(), translate_count("count-clients", clients.len() as u64));
     card.chips.clear();
-    let worst = [Tone::Bad, Tone::Warning]
+    let worst = [Tone::Bad, Tone::Warning, Tone::Waiting]
         .into_iter()
         .find_map(|tone| clients.iter().find(|it| it.state.tone == tone));
     if let Some(Actor { state, .. }) = worst {
-        let count = clients.iter().filter(|it| it.state == *state).count();
+        let count = clients.iter().filter(|it| it.state.tone == state.tone).count();
         let args = [("count", count.to_string()), ("state", state.text.clone())];
         card.state = Note::new(translate("scene-stack-state", &args), state.tone);
     }

@@ -181,6 +181,18 @@ fn describe_action(experiment: &Experiment, action: &Action) -> Draft {
 fn describe_fault(experiment: &Experiment, fault: &Fault, violation_time: u64) -> Draft {
     let (targets, sides) = match &fault.kind {
         FaultKind::Partition(groups) => partition_sides(experiment, groups),
+        // Clients keep nothing on their disks.
+        FaultKind::LoseDisk | FaultKind::StallDisk | FaultKind::FillDisk
+            if fault.from.contains(&Selector::All) =>
+        {
+            (
+                select(experiment, &fault.from)
+                    .into_iter()
+                    .filter(|node| !is_client(experiment, *node))
+                    .collect(),
+                Vec::new(),
+            )
+        }
         _ => (select(experiment, &fault.from), Vec::new()),
     };
 

@@ -21,9 +21,9 @@ const MAX_NOTES: usize = 3;
 const TAKEOVERS: [&str; 6] = ["-leads", "-takes-over", "-elected", "-coordinates", "-active", "-heads"];
 /// Parts of the ids of notes in which a node gives up data or a safeguard, or a lock changes hands.
 #[rustfmt::skip]
-const TURNING_POINTS: [&str; 14] = [
+const TURNING_POINTS: [&str; 15] = [
     "-lost-", "-truncates", "-rolled-back", "-discards", "-drops", "-vanished", "-purges", "-falls-back",
-    "-shrinks", "-elects-", "-alone", "-holds", "-expires", "-expels",
+    "-shrinks", "-elects-", "-alone", "-holds", "-expires", "-expels", "-fences",
 ];
 
 struct Candidate<'a> {
@@ -100,7 +100,7 @@ fn candidates<'a>(experiment: &'a Experiment, drafts: &[Draft], violation: &Draf
         let is_involved =
             steps().any(|draft| draft.topic != Topic::Disturbance && draft.subjects.contains(&node));
         let has_part = |parts: &[&str]| parts.iter().any(|part| text.id.contains(part));
-        let is_takeover = has_part(&TAKEOVERS);
+        let is_takeover = is_takeover(text);
         // An operation's own step already says that the client got the lock.
         let repeats_step = text.id.ends_with("-holds")
             && steps().any(|draft| draft.invoke.is_some() && draft.at == record.time);
@@ -117,6 +117,11 @@ fn candidates<'a>(experiment: &'a Experiment, drafts: &[Draft], violation: &Draf
     };
     let log = experiment.recorder.log.iter();
     log.filter(|record| (since..=violation.at).contains(&record.time)).filter_map(to_candidate).collect()
+}
+
+/// Whether the note says that its node becomes a leader.
+pub(crate) fn is_takeover(text: &Text) -> bool {
+    TAKEOVERS.iter().any(|part| text.id.contains(part))
 }
 
 /// Renders a node's note as a sentence.

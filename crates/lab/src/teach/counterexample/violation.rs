@@ -1,6 +1,6 @@
 //! Finds the first violation of a guarantee, and describes it from the checker's evidence.
 
-use netsplit_checker::Call;
+use netsplit_checker::{Call, Event};
 use netsplit_sim::declare::{Aspect, Condition};
 use netsplit_sim::view::Arg;
 
@@ -14,7 +14,7 @@ use crate::check::period::Period;
 use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET, check_one};
 use crate::i18n::labels;
 use crate::i18n::text::{self, lookup, translate};
-use crate::run::checker::{Finding, FindingKind};
+use crate::run::checker::{Finding, FindingKind, WitnessOperation};
 use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 use crate::run::monitors::lost_writes::ACKED_WRITES_SURVIVE;
@@ -82,12 +82,53 @@ pub(crate) fn grade(experiment: &Experiment, id: &str) -> Option<CheckResult> {
     })
 }
 
+/// The event number and time of each occurrence of a violation up to the cursor, if the online checker or an invariant
+/// reports them one by one.
+pub(crate) fn marks(experiment: &Experiment, result: &CheckResult) -> Vec<(u64, u64)> {
+    let records = || experiment.recorder.invariant_violations.iter();
+    let mut marks = match records().find(|record| Some((record.event, record.time)) == result.first) {
+        _ if experiment.is_judged_by_workload() || result.aspect() == Some(Aspect::Durability) => Vec::new(),
+        _ if result.id == LINEARIZABLE && !result.operations.is_empty() => experiment.checks().violations(),
+        Some(first) if result.operations.is_empty() && violated_invariant(experiment, result).is_some() => {
+            let alike = records().filter(|record| record.violation.invariant == first.violation.invariant);
+            alike.map(|record| (record.event, record.time)).collect()
+        }
+        _ => Vec::new(),
+    };
+    marks.retain(|(_, time)| *time <= experiment.now());
+    marks
+}
+
 impl Violation {
     /// Returns `None` if the run does not violate the guarantee or invariant `id` up to the cursor.
     pub(crate) fn find(experiment: &Experiment, id: &str) -> Option<Self> {
         let id = if id == ACKED_WRITES_SURVIVE { "durable" } else { id };
         let result =
             grade(experiment, id).filter(|result| !matches!(result.grade, Grade::Kept | Grade::Undecided))?;
+        Some(Self::describe(experiment, id, result))
+    }
+
+    /// Like [`Self::find`], but for the occurrence with this event number and time, which is one of the [`marks`].
+    pub(crate) fn find_at(experiment: &Experiment, id: &str, mark: (u64, u64)) -> Option<Self> {
+        let mut result = grade(experiment, id)?;
+        if !result.operations.is_empty() {
+            let checks = experiment.checks();
+            let finding = checks.finding(checks.violations().iter().position(|other| *other == mark)?)?;
+            let records = experiment.instance().history().records();
+            let invocation = |shown: &WitnessOperation| {
+                records.iter().position(|record| {
+                    record.time == shown.from
+                        && matches!(record.what, Event::Invoke(_))
+                        && experiment.process_name(record.process) == shown.client
+                })
+            };
+            result.operations = finding.shown.iter().map(invocation).collect::<Option<_>>()?;
+        }
+        result.first = Some(mark);
+        Some(Self::describe(experiment, id, result))
+    }
+
+    fn describe(experiment: &Experiment, id: &str, result: CheckResult) -> Self {
         let Account { kind, mut step, operations } = account(experiment, &result);
         step.topic = Topic::Violation;
 
@@ -131,7 +172,7 @@ impl Violation {
         if step.label.is_empty() {
             step.label = phrase(if is_invariant { "invariant.label" } else { "guarantee.label" }, &[]);
         }
-        Some(Self {
+        Self {
             effect: effect.unwrap_or_else(|| phrase("effect", &property)),
             outcome: outcome.unwrap_or_else(|| capitalize(&phrase("effect.outcome", &property))),
             excuse,
@@ -140,7 +181,7 @@ impl Violation {
             is_stall,
             step,
             operations,
-        })
+        }
     }
 }
 

@@ -7,7 +7,7 @@ use super::causes::Causes;
 use super::harm::{Case, Harm};
 use super::journey::{Fate, Hop, Journey};
 use super::request::{FailedRequest, hop_steps, list, span_step, unreachable_servers};
-use super::{Step, design};
+use super::{Step, design, situation};
 use crate::i18n::text::translate;
 use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
@@ -28,7 +28,7 @@ pub(super) fn steps(case: &mut Case, causes: &Causes) -> Vec<Step> {
     run.seek(*until);
     let (mut effects, run) = match harm {
         Harm::Request(request) => (request.steps(run, &causes.routine_notes), run),
-        Harm::Violation { id, violation, part } => {
+        Harm::Violation { id, violation, part, .. } => {
             let run = part.as_deref_mut().unwrap_or(run);
             let mut effects = evidence(run, id, violation, &causes.routine_notes);
             let mut last = violation.step.clone();
@@ -50,7 +50,7 @@ pub(super) fn steps(case: &mut Case, causes: &Causes) -> Vec<Step> {
         let before = Draft { at: at.saturating_sub(1), ..last.clone() };
         notes.extend(relevant_notes(run, &drafts, &before, 0, &causes.routine_notes).into_iter().take(1));
     }
-    for note in notes {
+    for note in situation::exits(run, time).into_iter().chain(notes) {
         if drafts.iter().all(|draft| draft.sentence != note.sentence) {
             drafts.push(note);
         }
@@ -79,7 +79,7 @@ pub(super) fn steps(case: &mut Case, causes: &Causes) -> Vec<Step> {
 pub(super) fn nodes_involved(case: &Case) -> Vec<String> {
     let drafts = match &case.harm {
         Harm::Request(request) => request.steps(&case.run, &[]),
-        Harm::Violation { id, violation, part } => {
+        Harm::Violation { id, violation, part, .. } => {
             [evidence(part.as_deref().unwrap_or(&case.run), id, violation, &[]), vec![violation.step.clone()]]
                 .concat()
         }

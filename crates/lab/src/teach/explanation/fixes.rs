@@ -1,13 +1,15 @@
 //! Looks for settings that prevent a violation.
 //!
 //! The candidates are, in this order: removing a planted bug, the fix of the run's story, the settings with which the
-//! system gives the guarantee or assumes less for it, and the other values of its key settings. One is offered only if
+//! system gives the guarantee or assumes less for it, the other values of its key settings, and its other switches.
+//! One is offered only if
 //! the violation is gone in a replay.
 
+use netsplit_checker::{Call, Event, Outcome};
 use netsplit_protocols::registry;
 use netsplit_scenario::catalogue::{ParamDecl, ParamKind};
 use netsplit_scenario::{Duration, ParamValue, Params, Scenario, to_value, validate};
-use netsplit_sim::declare::Promise;
+use netsplit_sim::declare::{Aspect, Promise};
 use netsplit_sim::small;
 use serde_json::Value;
 
@@ -22,7 +24,11 @@ use crate::run::experiment::Experiment;
 use crate::run::instance::Instance;
 use crate::teach::counterexample::draft::{join_list, join_sentences};
 
-const MAX_REPLAYS: usize = 16;
+const MAX_REPLAYS: usize = 20;
+/// With fewer failed requests than this, a setting could halve their number by luck.
+const MIN_FAILURES: u64 = 10;
+/// The most settings that a sentence names as tried.
+const MAX_NAMED: usize = 3;
 /// The id of the parameter that plants a bug.
 const PLANTED_BUG: &str = "broken";
 
@@ -41,18 +47,21 @@ pub(super) struct FixSearch {
     candidates: Vec<Params>,
     /// The candidates that are more than a guess. A guess has to work with other seeds too.
     reasoned: Vec<Params>,
-    tried: u64,
+    /// The labels of the settings that have been tried.
+    tried: Vec<String>,
 }
 
 impl FixSearch {
-    pub(super) fn new(case: &Case) -> Self {
+    pub(super) fn new(case: &mut Case) -> Self {
+        case.run.seek(case.until);
+        let has_many_failures = case.run.tally().failed >= MIN_FAILURES;
         let settings = current_settings(&case.run);
         // The settings of a user's program are those of its test.
         let [reasoned, guesses] = match &case.harm {
-            Harm::Violation { id, .. } if !case.run.is_judged_by_workload() => {
-                candidates(&case.run, &settings, id)
-            }
-            _ => Default::default(),
+            _ if case.run.is_judged_by_workload() => Default::default(),
+            Harm::Violation { id, .. } => candidates(&case.run, &settings, id),
+            Harm::Request(_) if has_many_failures => candidates(&case.run, &settings, ""),
+            Harm::Request(_) => Default::default(),
         };
         let mut candidates: Vec<Params> = Vec::new();
         for changes in reasoned.iter().chain(&guesses) {
@@ -62,7 +71,7 @@ impl FixSearch {
         }
         candidates.truncate(MAX_REPLAYS);
         candidates.reverse();
-        Self { settings, candidates, reasoned, tried: 0 }
+        Self { settings, candidates, reasoned, tried: Vec::new() }
     }
 
     /// Tries the next candidate. Once the result is known, returns it in words and as settings.
@@ -70,10 +79,19 @@ impl FixSearch {
         let mut fix = None;
         if let Some(changes) = self.candidates.pop() {
             let scenario = apply(&case.scenario(), &changes)?;
-            self.tried += 1;
+            for setting in self.settings.iter().filter(|setting| changes.contains_key(&setting.id)) {
+                let label = translate("counterexample-quoted", &[("text", setting.label.clone())]);
+                if !self.tried.contains(&label) {
+                    self.tried.push(label);
+                }
+            }
+            if matches!(case.harm, Harm::Request(_)) {
+                return self.reduce_failures(case, &scenario, changes);
+            }
             let Trial::Unharmed(run) = case.replay(&scenario) else { return None };
-            // A system that serves nobody violates no safety property.
-            let is_idle = run.tally().ok == 0 && case.run.tally().ok > 0;
+            // A system that serves nobody, or accepts no write, has nothing to get wrong.
+            let is_idle = (run.tally().ok == 0 && case.run.tally().ok > 0)
+                || (has_writes(&case.run) && !has_writes(&run));
             if is_idle || (!self.reasoned.contains(&changes) && case.harmful_seed(&scenario).is_some()) {
                 return None;
             }
@@ -83,8 +101,12 @@ impl FixSearch {
         let remedy = case.run.remedy().map(|remedy| remedy.sentence).unwrap_or_default();
         let Harm::Violation { id, violation, .. } = &case.harm else { return Some((remedy, None)) };
         let Some((changes, run)) = fix else {
+            if violation.is_stall && !remedy.is_empty() {
+                return Some((remedy, None));
+            }
+            let named = &self.tried[..self.tried.len().min(MAX_NAMED)];
             let result =
-                (self.tried > 0).then(|| translate("explain-fix-none", &[("count", self.tried.to_string())]));
+                (!named.is_empty()).then(|| translate("explain-fix-none", &[("settings", join_list(named))]));
             return Some((join_sentences(&[&violation.terms, &result.unwrap_or_default(), &remedy]), None));
         };
         let message_id = match Terms::of(&run, id).promised {
@@ -98,11 +120,28 @@ impl FixSearch {
         );
         case.run.seek(case.horizon);
         let (before, after) = (case.run.tally().failed, run.tally().failed);
-        let args =
-            [("count", after.to_string()), ("after", format_count(after)), ("before", format_count(before))];
+        let args = [("after", format_count(after)), ("before", format_count(before))];
         let price =
             if after > before + before / 10 { translate("explain-fix-price", &args) } else { String::new() };
         Some((join_sentences(&[&violation.terms, &result, &price]), Some(changes)))
+    }
+
+    /// No setting saves every request from a fault, so one counts as a fix if it at least halves the failures.
+    fn reduce_failures(
+        &self,
+        case: &mut Case,
+        scenario: &Scenario,
+        changes: Params,
+    ) -> Option<(String, Option<Params>)> {
+        let run = case.rerun(scenario)?;
+        let (before, after) = (case.run.tally(), run.tally());
+        let args = [
+            ("settings", self.label(&changes)),
+            ("before", format_count(before.failed)),
+            ("after", format_count(after.failed)),
+        ];
+        (after.failed * 2 <= before.failed && after.ok > before.ok)
+            .then(|| (translate("explain-fix-fewer", &args), Some(changes)))
     }
 
     /// The label of the option that the run has in place of the first change.
@@ -134,6 +173,14 @@ impl FixSearch {
             &[("setting", setting.label.clone()), ("value", value)],
         ))
     }
+}
+
+fn has_writes(run: &Experiment) -> bool {
+    let history = run.instance().history();
+    history.records().iter().any(|record| {
+        matches!(record.what, Event::Complete { outcome: Outcome::Ok(_), .. })
+            && matches!(history.call(record), Some(Call::Write { .. }))
+    })
 }
 
 /// An id without the name of its part.
@@ -210,7 +257,20 @@ fn candidates(run: &Experiment, settings: &[ParamDecl], id: &str) -> [Vec<Params
     list.extend(story_fix(run, settings));
     list.extend(improvements(singles.clone()).take(MAX_REPLAYS / 4));
     list.extend(improvements(combine(&key_changes, &singles)).take(MAX_REPLAYS / 4));
-    [list, key_changes.into_iter().filter(|it| !guarantee.weakens_another(it)).collect()]
+    // More replicas or regions would only give a fault other nodes to miss, unless they protect data.
+    let is_switch = |changes: &Params| {
+        settings.iter().any(|it| {
+            changes.contains_key(&it.id) && matches!(it.kind, ParamKind::Bool | ParamKind::Choice { .. })
+        })
+    };
+    let is_about_service = id.is_empty() || Terms::of(run, id).aspect == Some(Aspect::Liveness);
+    let others =
+        singles.into_iter().filter(|it| !is_about_service && is_switch(it) && !run.has_nested_instances());
+    let guesses = key_changes
+        .into_iter()
+        .filter(|it| !is_about_service || is_switch(it) || it.contains_key("retries"))
+        .chain(others);
+    [list, guesses.filter(|it| !guarantee.weakens_another(it)).collect()]
 }
 
 /// Each change from `first` together with each change of another setting from `second`.

@@ -16,7 +16,7 @@ use crate::run::experiment::Experiment;
 use crate::run::experiment::options::Options;
 use crate::run::recording::records::{LogEvent, LogRecord};
 use crate::teach::counterexample::violated_part;
-use crate::teach::counterexample::violation::{Violation, grade};
+use crate::teach::counterexample::violation::{Violation, grade, marks};
 
 /// A replay goes on for at least this long after the run, so that a change that only delays a violation is not taken
 /// for one that prevents it (ns).
@@ -33,6 +33,8 @@ pub(super) enum Harm {
         id: String,
         violation: Box<Violation>,
         part: Option<Box<Experiment>>,
+        /// Violations before this time (ns) are not the one in question.
+        since: u64,
     },
     Request(FailedRequest),
 }
@@ -106,7 +108,13 @@ impl Case {
             Harm::Violation { id, violation, .. } => (violation.outcome.clone(), Some(id.clone()), None),
             Harm::Request(request) => (request.headline(&self.run), None, Some(request.number)),
         };
-        Explanation { headline, promise, request, replayed_until_ns: self.horizon, ..Explanation::default() }
+        Explanation {
+            headline,
+            promise,
+            request,
+            replayed_until_ns: self.horizon.max(self.until),
+            ..Explanation::default()
+        }
     }
 
     /// The run's scenario, without the sections that could refer to a fault that a replay leaves out.
@@ -128,10 +136,8 @@ impl Case {
         let end = (self.horizon + slack).min(run.duration());
         // Lost data can come back, so a violation at the first time may be gone at the second.
         for time in (is_violation && self.until < end).then_some(self.until).into_iter().chain([end]) {
-            while !run.advance(time, self.event_limit).done {
-                if run.total_events(run.simulation.as_ref()) >= self.event_limit {
-                    return Trial::Undecided;
-                }
+            if !self.advance(&mut run, time) {
+                return Trial::Undecided;
             }
             while !run.run_checker(u64::MAX) {}
             match self.has_harm(&run) {
@@ -140,6 +146,23 @@ impl Case {
             }
         }
         if is_decided { Trial::Unharmed(Box::new(run)) } else { Trial::Undecided }
+    }
+
+    /// Runs a changed scenario as far as the question looks, without grading it.
+    pub(super) fn rerun(&mut self, scenario: &Scenario) -> Option<Experiment> {
+        let mut run = Experiment::open_lightweight(scenario).ok()?;
+        self.replays += 1;
+        self.advance(&mut run, self.until).then_some(run)
+    }
+
+    /// Returns false if the run takes too many events.
+    fn advance(&self, run: &mut Experiment, time: u64) -> bool {
+        while !run.advance(time, self.event_limit).done {
+            if run.total_events(run.simulation.as_ref()) >= self.event_limit {
+                return false;
+            }
+        }
+        true
     }
 
     /// Returns a seed other than the run's with which a changed scenario has the harm, if it finds one.
@@ -154,10 +177,15 @@ impl Case {
     fn has_harm(&self, run: &Experiment) -> Option<bool> {
         match &self.harm {
             // An invariant has a result only if it is violated.
-            Harm::Violation { id, .. } => match grade(run, id).map_or(Grade::Kept, |result| result.grade) {
-                Grade::Undecided => None,
-                grade => Some(grade != Grade::Kept),
-            },
+            Harm::Violation { id, since, .. } => {
+                grade(run, id).map_or(Some(false), |result| match result.grade {
+                    Grade::Undecided => None,
+                    Grade::Kept => Some(false),
+                    _ => {
+                        Some(*since == 0 || marks(run, &result).last().is_none_or(|(_, time)| time >= since))
+                    }
+                })
+            }
             // A client that waits for each reply sends other requests in a changed run, so any failure counts.
             Harm::Request(request) => {
                 let is_failure = |record: &LogRecord| {
@@ -185,7 +213,7 @@ fn find_harm(run: &Experiment, question: &Question) -> Result<Harm, SearchError>
                 let is_early = result.first.is_some_and(|(_, time)| time < since);
                 4 * u64::from(result.grade != Grade::Broken)
                     + 2 * u64::from(result.aspect != "durability")
-                    + u64::from(is_early)
+                    + u64::from(is_early || (result.aspect == "liveness" && !result.promised))
             });
             if let Some(worst) = results.first() {
                 return find_violation(run, &worst.id);
@@ -210,7 +238,24 @@ fn find_violation(run: &Experiment, id: &str) -> Result<Harm, SearchError> {
     let (part, own_id) = violated_part(run, id);
     let Some(violation) = Violation::find(part.as_ref().unwrap_or(run), own_id) else {
         check_known(run, id)?;
-        return Err(SearchError::new("explain-holds", &[("name", id.to_owned())]));
+        let reason =
+            grade(run, id).filter(|result| result.grade == Grade::Undecided).map(|result| result.sentence);
+        let message_id = if reason.is_some() { "explain-undecided" } else { "explain-holds" };
+        return Err(SearchError::new(
+            message_id,
+            &[("name", id.to_owned()), ("reason", reason.unwrap_or_default())],
+        ));
     };
-    Ok(Harm::Violation { id: id.to_owned(), violation: Box::new(violation), part: part.map(Box::new) })
+    let (since, violation) =
+        part.is_none().then(|| after_latest_fault(run, id)).flatten().unwrap_or((0, violation));
+    Ok(Harm::Violation { id: id.to_owned(), violation: Box::new(violation), part: part.map(Box::new), since })
+}
+
+/// A user asks about the latest thing that went wrong. So if a violation recurs after a further fault, this returns the
+/// time of that fault (ns) and the first occurrence after it.
+fn after_latest_fault(run: &Experiment, id: &str) -> Option<(u64, Violation)> {
+    let marks = marks(run, &grade(run, id)?);
+    let ((_, first), (_, last)) = (*marks.first()?, *marks.last()?);
+    let (since, _) = effective_origins(run).into_iter().rfind(|(at, _)| first < *at && *at <= last)?;
+    Some((since, Violation::find_at(run, id, marks.into_iter().find(|(_, time)| *time >= since)?)?))
 }

@@ -7,6 +7,7 @@
 //! 2. `causes` replays the run without each fault.
 //! 3. `chain` puts the needed faults, their effects and the harm into sentences. `journey` follows a request's
 //!    messages for it, and `request` describes them. In a design, `design` describes its spans instead.
+//!    `situation` adds what state the cluster is in.
 //! 4. `fixes` lists settings, of which the first that prevents the violation in a replay is offered.
 
 mod causes;
@@ -16,6 +17,7 @@ mod fixes;
 mod harm;
 mod journey;
 mod request;
+mod situation;
 
 use std::fmt;
 
@@ -35,9 +37,9 @@ use harm::Case;
 pub enum Question {
     /// The run's worst violation or, if it has none, a typical failed request.
     Worst,
-    /// The first violation of the guarantee or invariant with this id.
+    /// A violation of the guarantee or invariant with this id: the first after the latest fault that is followed by one.
     Promise(String),
-    /// The first anomaly that clients have seen, such as a stale read.
+    /// An anomaly that clients have seen, such as a stale read.
     Anomaly,
     /// The failed request with this number. They are counted from 1, in the order in which they fail.
     Request(u64),
@@ -67,7 +69,7 @@ pub struct Explanation {
     pub fix_label: String,
     /// The number of replays behind `cause` and `prevention`.
     pub replays: u64,
-    /// The time at which those replays ended (ns).
+    /// The time beyond which no replay has looked (ns).
     pub replayed_until_ns: u64,
 }
 

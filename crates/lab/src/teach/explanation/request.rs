@@ -9,6 +9,7 @@ use netsplit_sim::trace::Kind;
 
 use super::design::{self, SpanStep};
 use super::journey::{Fate, Hop, Journey, obstacle};
+use super::situation::quorum_trouble;
 use crate::i18n::labels;
 use crate::i18n::text::translate;
 use crate::run::design::on_demand;
@@ -117,7 +118,14 @@ impl FailedRequest {
             let failure = Draft { topic: Topic::Violation, ..self.failure_step(run, None) };
             return spans.into_iter().map(span_step).chain([failure]).collect();
         }
-        let journey = Journey::follow(run, self.client, self.events.0, self.events.1, self.ended);
+        let mut journey = Journey::follow(run, self.client, self.events.0, self.events.1, self.ended);
+        let is_background = |hop: &Hop| {
+            run.message_kinds().get(usize::from(hop.kind)).is_some_and(|it| labels::is_periodic(it.kind))
+        };
+        // A failure detector's requests are pings.
+        if journey.hops.iter().any(|hop| hop.from == self.client && !is_background(hop)) {
+            journey.hops.retain(|hop| !is_background(hop));
+        }
         let is_attempt = |hop: &Hop| hop.from == self.client;
         let is_forwarded = |hop: &Hop| !is_attempt(hop) && is_request(run, hop);
         let is_stopped = |hop: &Hop| {
@@ -141,14 +149,18 @@ impl FailedRequest {
             _ => None,
         });
         steps.extend(reason);
+        let server =
+            journey.hops.iter().rfind(|hop| is_attempt(hop) && hop.fate == Fate::Delivered).map(|hop| hop.to);
+        let trouble = quorum_trouble(run, &journey.replay, server);
         steps.extend(self.silence_step(run, &journey));
+        steps.extend(trouble.map(|sentence| step(run, self.ended, sentence, server.as_slice())));
         let begins = translate("explain-request-begins", &self.args(run));
         match steps.first_mut().filter(|first| first.at == self.sent) {
             Some(_) if self.is_plain() => {}
             Some(first) => first.sentence = join_sentences(&[&begins, &first.sentence]),
             None => steps.insert(0, step(run, self.sent, begins, &[self.client])),
         }
-        steps.push(self.failure_step(run, journey.end));
+        steps.push(Draft { topic: Topic::Violation, ..self.failure_step(run, journey.end) });
         steps
     }
 
@@ -193,7 +205,7 @@ impl FailedRequest {
             () if run.is_judged_by_workload() => "handler",
             () if state.stalled => "disk",
             () if state.queued > 0 => "queue",
-            () if !unreachable.is_empty() => "alone",
+            () if unreachable.iter().any(|peer| core.nodes[*peer as usize].up) => "alone",
             () => "waiting",
         };
         let mut args = self.args(run);
@@ -222,13 +234,9 @@ impl FailedRequest {
 
 /// Whether the message carries a client's request.
 fn is_request(run: &Experiment, hop: &Hop) -> bool {
-    let mut kinds = run.instances().iter().flat_map(|instance| {
-        (0..=u8::MAX)
-            .zip(instance.algorithm().messages)
-            .map(|(index, kind)| (instance.numbering.kind(index), kind))
-    });
-    kinds.any(|(index, kind)| {
-        index == hop.kind && kind.role == Role::Client && matches!(kind.shape, Shape::Circle | Shape::Square)
+    let listed = run.message_kinds().get(usize::from(hop.kind));
+    listed.is_some_and(|it| {
+        it.kind.role == Role::Client && matches!(it.kind.shape, Shape::Circle | Shape::Square)
     })
 }
 

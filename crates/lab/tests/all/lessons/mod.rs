@@ -4,6 +4,7 @@ mod batch_and_stream;
 mod claims;
 mod deployments;
 mod designs;
+mod increases;
 mod monitoring;
 mod proof_of_work;
 mod searching;

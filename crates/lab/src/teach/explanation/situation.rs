@@ -1,0 +1,84 @@
+//! Describes the state in which a fault has left the cluster, if that keeps it from serving requests.
+
+use netsplit_protocols::registry::Hues;
+use netsplit_sim::NodeId;
+use netsplit_sim::declare::Condition;
+
+use super::journey::obstacle;
+use crate::check::failures::requests_need_leader;
+use crate::i18n::text::translate;
+use crate::run::experiment::Experiment;
+use crate::run::recording::records::{LifecycleEvent, LogEvent, LogRecord};
+use crate::run::time_travel::replay::Replay;
+use crate::run::timeline::leader::leader_at;
+use crate::teach::counterexample::draft::{Draft, Topic};
+use crate::teach::counterexample::faults::is_client;
+use crate::teach::counterexample::notes::{is_takeover, note_sentence};
+
+/// This many elections within [`ELECTION_WINDOW`] (ns) are more than a failover.
+const MANY_ELECTIONS: usize = 3;
+const ELECTION_WINDOW: u64 = 10_000_000_000;
+const MAX_EXITS: usize = 2;
+
+/// Says that the cluster in `replay`, or the part of it around `server`, has no majority or no stable leader.
+pub(super) fn quorum_trouble(run: &Experiment, replay: &Replay, server: Option<u32>) -> Option<String> {
+    let (instance, core, now) = (run.instance(), replay.simulation.core(), replay.simulation.now());
+    let algorithm = instance.algorithm();
+    // Each shard has its own majority and its own leader.
+    if algorithm.hues == Hues::Shards {
+        return None;
+    }
+    let is_server = |node: &u32| !is_client(run, NodeId(*node)) && !core.nodes[*node as usize].absent;
+    let servers: Vec<u32> = instance.nodes().filter(is_server).collect();
+    let needs_majority = instance
+        .promises()
+        .iter()
+        .any(|it| it.assuming.contains(&Condition::MajorityConnected))
+        && servers.iter().all(|node| core.meta[*node as usize].role == core.meta[servers[0] as usize].role);
+    let reach = |node: u32| {
+        servers
+            .iter()
+            .filter(|peer| obstacle(core, node, **peer).or(obstacle(core, **peer, node)).is_none())
+            .count()
+    };
+    let is_minority = |count: usize| needs_majority && count * 2 <= servers.len();
+    let is_election = |record: &&LogRecord| {
+        matches!(&record.kind, LogEvent::Note(text, true) if is_takeover(text))
+            && (now.saturating_sub(ELECTION_WINDOW)..=now).contains(&record.time)
+    };
+    let largest = servers.iter().filter(|_| needs_majority).map(|node| reach(*node)).max().unwrap_or(0);
+    let (own, elections) = (server.map_or(0, reach), run.recorder.log.iter().filter(is_election).count());
+    let (id, count) = match () {
+        () if is_minority(largest) => ("no-majority", largest),
+        () if own > 0 && is_minority(own) => ("minority", own),
+        () if !requests_need_leader(algorithm) => return None,
+        () if elections >= MANY_ELECTIONS && needs_majority => ("elections", elections),
+        () if leader_at(now, replay.simulation.as_ref(), algorithm).is_none() => ("no-leader", 0),
+        () => return None,
+    };
+    let node = server.map(|node| run.node_name(node)).unwrap_or_default();
+    let args = [("count", count.to_string()), ("all", servers.len().to_string()), ("node", node)];
+    Some(translate(&format!("explain-state-{id}"), &args))
+}
+
+/// Returns steps for the first processes that stop by themselves, as one with a full disk may, up to `time` (ns).
+pub(super) fn exits(run: &Experiment, time: u64) -> Vec<Draft> {
+    let changes = || run.recorder.lifecycle.iter().filter(|change| change.time <= time);
+    let is_exit = |change: &&LifecycleEvent| {
+        change.crash_lost_writes.is_some()
+            && !is_client(run, NodeId(change.node))
+            && run.timeline.entries.iter().all(|entry| entry.at != change.time)
+    };
+    let describe = |change: &LifecycleEvent| {
+        let name = run.node_name(change.node);
+        let reason = run.recorder.log.iter().find_map(|record| match &record.kind {
+            LogEvent::Note(text, _) if (record.node, record.time) == (change.node, change.time) => {
+                Some(note_sentence(run, change.node, text))
+            }
+            _ => None,
+        });
+        let sentence = reason.unwrap_or_else(|| translate("explain-exit", &[("node", name.clone())]));
+        Draft::new(change.time, Topic::Note, sentence, String::new(), vec![name])
+    };
+    changes().filter(is_exit).take(MAX_EXITS).map(describe).collect()
+}

@@ -1,0 +1,79 @@
+//! A picture shows what a fault separates, and leaves out what a story is not about.
+
+use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::scenario::{Scenario, read};
+use netsplit_lab::stage::{LinkState, Point};
+use netsplit_lab::teach::story::{STAGE_SIZES, Still, representative_still};
+use netsplit_lab::{Experiment, gallery};
+use serde_json::{Value, json};
+
+fn after(algorithm: &str, fault: Value) -> Experiment {
+    let document = json!({"system": {"algorithm": algorithm}, "faults": [fault]});
+    let mut run = Experiment::open(&read(&document.to_string(), catalog()).expect("valid")).expect("valid");
+    run.seek(2_000_000_000);
+    run
+}
+
+fn story(id: &str) -> Scenario {
+    read(gallery::document(id).expect("a story"), catalog()).expect("valid")
+}
+
+#[test]
+fn one_straight_line_separates_the_sides_of_any_partition() {
+    for (algorithm, side) in
+        [("raft", ["n1", "n3", "c2"]), ("kafka", ["b2", "q2", "c1"]), ("cassandra", ["n1", "n3", "c3"])]
+    {
+        let still =
+            Still::new(&after(algorithm, json!({"at": "1s", "kind": "partition", "groups": [side]})), None);
+        for (size, width, height) in STAGE_SIZES {
+            let picture = still.picture(width, height);
+            let [(_, [a, b])] = picture.partition_lines[..] else {
+                panic!("{algorithm} on a {size} has no line")
+            };
+            let is_left = |at: Point| (b.x - a.x) * (at.y - a.y) > (b.y - a.y) * (at.x - a.x);
+            let mut agreements = still.snapshot.actors.iter().map(|actor| {
+                is_left(picture.node(actor.id).expect("a place").body.center())
+                    == side.contains(&actor.name.as_str())
+            });
+            let first = agreements.next();
+            assert!(agreements.all(|other| Some(other) == first), "{algorithm} on a {size}");
+        }
+    }
+}
+
+#[test]
+fn a_one_way_cut_keeps_its_direction() {
+    let still = Still::new(&after("raft", json!({"at": "1s", "kind": "one_way", "link": "n3>n1"})), None);
+    let link = still.snapshot.links.iter().find(|link| link.state == LinkState::OneWayCut).expect("a cut");
+    assert_eq!(
+        [link.ends.0, link.ends.1].map(|id| &still.snapshot.actor(id).expect("a node").name),
+        ["n3", "n1"]
+    );
+}
+
+#[test]
+fn gossip_is_hidden_unless_the_caption_is_about_it() {
+    let run = after("cassandra", json!({"at": "1s", "kind": "crash", "node": "n1"}));
+    let kind =
+        run.instance().legend().iter().position(|entry| entry.label == "GossipDigestAck2").expect("a kind");
+    assert!(run.background_kinds("n2 stores a hint.").contains(&(kind as u8)));
+    assert!(run.background_kinds("Gossip spreads the news.").is_empty());
+    assert_eq!(run.plain_legend()[kind].label, "Gossip");
+}
+
+#[test]
+fn alike_clients_share_a_card_that_their_messages_reach() {
+    let still = representative_still(&story("fifth-cache-server")).expect("valid");
+    let picture = still.picture(1366.0, 479.0);
+    let clients = || still.snapshot.actors.iter().filter(|actor| actor.is_client);
+    assert_eq!((clients().count(), clients().filter_map(|client| picture.node(client.id)).count()), (12, 1));
+    assert!(clients().all(|client| picture.route(client.id, 0).is_some()));
+}
+
+#[test]
+fn a_replay_does_not_keep_the_title_of_the_failure() {
+    assert_eq!(
+        story("kafka-three-copies").with_fix().expect("a replay").title,
+        "No acknowledged record was lost"
+    );
+}

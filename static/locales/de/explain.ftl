@@ -1,0 +1,135 @@
+# "Show why". The English file explains the arguments.
+
+explain-cause-fault = Die Störung bei { $times } ist die Ursache. In einer Wiederholung ohne sie { $harm ->
+    [request] scheitert zu dieser Zeit keine Anfrage dieses Clients.
+   *[violation] tritt die Verletzung nicht auf.
+ }
+explain-cause-action = Die Aktion bei { $times } ist die Ursache. In einer Wiederholung ohne sie { $harm ->
+    [request] scheitert zu dieser Zeit keine Anfrage dieses Clients.
+   *[violation] tritt die Verletzung nicht auf.
+ }
+explain-cause-together = Es gibt keine einzelne Ursache: Die Ereignisse bei { $times } bewirken das nur gemeinsam. In einer Wiederholung ohne eines davon { $harm ->
+    [request] scheitert zu dieser Zeit keine Anfrage dieses Clients.
+   *[violation] tritt die Verletzung nicht auf.
+ }
+explain-cause-others = { $count ->
+    [one] Ohne die andere Störung oder Aktion passiert es trotzdem.
+   *[other] Ohne die { $count } anderen Störungen oder Aktionen passiert es trotzdem.
+ }
+explain-cause-luck = Was bei { $times } geschieht, spielt nur zufällig eine Rolle: Mit einem anderen Seed geht auch ohne das dasselbe schief.
+explain-cause-enough = Es gibt keine einzelne Ursache. In einer Wiederholung genügt, was bei { $times } geschieht, aber auch eine andere Kombination der Störungen.
+explain-cause-anyway = Dafür ist keine Störung nötig: Auch in einer Wiederholung ohne Störungen { $harm ->
+    [request] scheitert zu dieser Zeit eine Anfrage dieses Clients.
+   *[violation] tritt eine solche Verletzung auf.
+ }
+explain-cause-no-faults = Keine Störung ist beteiligt, denn bis dahin wurde keine ausgelöst.
+explain-cause-unknown = Die Wiederholungen konnten keine Ursache bestimmen.
+explain-cause-recording = Die Ursache wurde nicht geprüft, weil sich eine Aufzeichnung nicht ohne ihre Störungen wiederholen lässt.
+explain-fix = Mit { $settings } tritt die Verletzung in einer Wiederholung nicht auf.
+explain-fix-this-run = Mit { $settings } tritt die Verletzung in einer Wiederholung nicht auf. In anderen Läufen kann sie weiterhin vorkommen.
+explain-fix-bug = Dieser Lauf enthält den eingebauten Fehler „{ $bug }“. In einer Wiederholung ohne ihn tritt die Verletzung nicht auf.
+explain-fix-price = Das kostet Verfügbarkeit: Die Zahl der gescheiterten Anfragen steigt von { $before } auf { $after }.
+explain-fix-none = Es wurde keine Einstellung gefunden, die das verhindert. Die Wiederholungen haben andere Werte für { $settings } ausprobiert.
+explain-fix-fewer = Mit { $settings } sinkt die Zahl der gescheiterten Anfragen in einer Wiederholung von { $before } auf { $after }.
+explain-setting-on = eingeschalteter Option „{ $setting }“
+explain-setting-off = ausgeschalteter Option „{ $setting }“
+explain-setting-option = „{ $setting }“ auf „{ $value }“
+explain-setting-number = „{ $setting }“ auf { $value }
+explain-allowed = Die aktuellen Einstellungen erlauben das.
+explain-assumes = Das System garantiert Fortschritt nur unter { $count ->
+    [one] der Bedingung
+   *[other] den Bedingungen
+ } { $assumptions }.
+explain-method = Geprüft mit { $count ->
+    [one] einer Wiederholung
+   *[other] { $count } Wiederholungen
+ } bis { $time }.
+explain-request = { $client } kann nicht { $what }
+explain-request-plain = Eine Anfrage von { $client } scheitert
+explain-request-begins = { $client } will { $what }.
+explain-silent-crashed = { $node } hat die Anfrage erhalten, ist aber vor der Antwort abgestürzt.
+explain-silent-paused = { $node } hat die Anfrage erhalten, wurde aber vor der Antwort pausiert.
+explain-silent-replies = { $node } hat die Anfrage erhalten, aber seine Antworten erreichen { $client } nicht rechtzeitig.
+explain-silent-handler = { $node } hat die Anfrage erhalten, aber sein Handler hat keine Antwort gesendet.
+explain-silent-disk = { $node } hat die Anfrage erhalten, aber nicht beantwortet. Seine Festplatte hängt.
+explain-silent-queue = { $node } hat die Anfrage erhalten, aber nicht beantwortet. In seiner Warteschlange { $count ->
+    [one] wartet ein Auftrag.
+   *[other] warten { $count } Aufträge.
+ }
+explain-silent-alone = { $node } hat die Anfrage erhalten, aber nicht beantwortet. Er erreicht { $peers } nicht.
+explain-silent-waiting = { $node } hat die Anfrage erhalten, aber nicht beantwortet.
+explain-ends-timeout = Nach { $time } läuft das Timeout von { $client } ab.
+    .reply = Nach { $time } meldet { $node } ein Timeout an { $client }.
+explain-ends-refused = Die Anfrage scheitert, weil die Verbindung abgelehnt oder zurückgesetzt wird.
+    .reply = { $node } meldet { $client }, dass eine Verbindung abgelehnt oder zurückgesetzt wurde.
+explain-ends-error = Die Anfrage endet mit einem Fehler.
+    .reply = { $node } meldet { $client } einen Fehler.
+explain-ends-unavailable = { $client } gibt auf, weil er keinen Server findet, der die Anfrage bearbeiten kann.
+    .reply = { $node } meldet { $client }, dass er die Anfrage nicht bearbeiten kann.
+explain-ends-overload = Die Anfrage wird wegen Überlast abgewiesen.
+    .reply = { $node } meldet { $client }, dass die Anfrage wegen Überlast abgewiesen wird.
+explain-ends-client-crash = { $client } stürzt ab, während er auf die Antwort wartet.
+explain-attempts = { $client } hat es { $attempts }-mal versucht.
+explain-in-doubt = { $client } weiß nicht, ob die Anfrage gewirkt hat.
+explain-state-no-majority = { $count ->
+    [0] Kein Server läuft.
+    [one] Keine zwei der { $all } Server laufen und sind verbunden, also gibt es keine Mehrheit.
+   *[other] Höchstens { $count } der { $all } Server laufen und sind verbunden. Das ist keine Mehrheit.
+ }
+explain-state-minority = Die Seite von { $node } hat nur { $count } der { $all } Server. Das ist keine Mehrheit.
+explain-state-elections = Kein Leader hält sich: In den letzten 10 s wurden { $count } gewählt.
+explain-state-no-leader = Der Cluster hat zu dieser Zeit keinen Leader.
+explain-exit = Der Prozess auf { $node } beendet sich.
+explain-content-request = die Anfrage
+explain-content-retry = die Anfrage erneut
+explain-content-reply = eine Antwort
+explain-content-message = die Nachricht „{ $kind }“
+explain-hop-delivered = { $from } sendet { $what } an { $to }.
+explain-hop-crashed = { $from } sendet { $what } an { $to }, { $count ->
+    [one] der abgestürzt ist.
+   *[other] die abgestürzt sind.
+ }
+explain-hop-paused = { $from } sendet { $what } an { $to }, { $count ->
+    [one] der pausiert ist.
+   *[other] die pausiert sind.
+ }
+explain-hop-blocked = { $from } sendet { $what } an { $to }, aber das Netz dazwischen ist unterbrochen.
+explain-hop-dropped = { $from } sendet { $what } an { $to }, aber sie geht unterwegs verloren.
+explain-hop-late = { $from } sendet { $what } an { $to }, aber sie kommt nicht rechtzeitig an.
+explain-unreachable = Zu dieser Zeit kann { $node } { $peers } nicht erreichen.
+explain-span-begins = Ein Nutzer sendet Anfrage { $number }.
+explain-span-queued = Die Anfrage wartet in der Warteschlange von { $part } noch auf einen freien Worker.
+explain-span-waiting = { $part } wartet noch auf eine Antwort von { $target }.
+explain-span-overload = { $part } weist die Anfrage ab, weil die Warteschlange voll ist.
+explain-span-crashed = { $node } stoppt mitten in der Anfrage, sodass ihre übrigen Schritte nie laufen.
+explain-span-effect = { $attempt ->
+    [1] { $part } führt den ursprünglichen Aufruf aus.
+   *[other] { $part } führt eine Wiederholung des Aufrufs aus (Versuch { $attempt }).
+ }
+explain-span-timeout = Der Aufruf von { $part } an { $target } läuft in ein Timeout.
+explain-span-refused = Die Verbindung von { $part } zu { $target } wird abgelehnt oder zurückgesetzt.
+explain-span-breaker-open = { $part } ruft { $target } nicht auf, weil der Circuit Breaker offen ist.
+explain-span-locked = Der Aufruf von { $part } an { $target } scheitert, weil eine andere Bestellung die Sperre hält.
+explain-span-error = Der Aufruf von { $part } an { $target } endet mit einem Fehler.
+explain-span-hit = { $part } erhält von { $target } einen Wert aus dem Cache.
+explain-span-stored = { $target } bestätigt die Daten von { $part }.
+explain-span-retries = Der Aufruf wird wiederholt.
+explain-nothing = Es gibt nichts zu erklären: Dieser Lauf verletzt keine Garantie, und keine Anfrage scheitert. Andere Folgen der Störungen stehen im Bericht.
+explain-holds = Es gibt nichts zu erklären: In diesem Lauf wurde keine Verletzung von „{ $name }“ gefunden.
+explain-undecided = „{ $name }“ ließ sich in diesem Lauf nicht entscheiden. { $reason }
+explain-no-failure = Bisher ist keine solche Anfrage gescheitert.
+explain-no-request = { $count ->
+    [0] In diesem Lauf scheitert keine Anfrage.
+    [one] In diesem Lauf scheitert nur eine Anfrage. Sie hat die Nummer 1.
+   *[other] Die gescheiterten Anfragen dieses Laufs haben die Nummern 1 bis { $count }.
+ }
+explain-title = Warum ist das passiert?
+explain-heading-cause = Ursache
+explain-heading-fix = Abhilfe
+explain-finding-cause = Der Lauf wird wiederholt, um die Ursache zu finden …
+explain-finding-fix = Andere Einstellungen werden ausprobiert …
+explain-aborted = Die Erklärung wurde unerwartet abgebrochen. Dein Lauf ist unverändert.
+explain-replay = Mit { $settings } wiederholen
+explain-trace = Betroffene Anfrage verfolgen
+explain-failure = Warum ist diese Anfrage gescheitert?
+explain-failure-at = Warum scheiterte die Anfrage bei { $time }?

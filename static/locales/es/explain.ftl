@@ -1,0 +1,135 @@
+# "Show why". The English file explains the arguments.
+
+explain-cause-fault = El fallo en { $times } es la causa. Al repetir la ejecución sin él, { $harm ->
+    [request] no falla ninguna petición de este cliente en ese momento.
+   *[violation] la violación no ocurre.
+ }
+explain-cause-action = La acción en { $times } es la causa. Al repetir la ejecución sin ella, { $harm ->
+    [request] no falla ninguna petición de este cliente en ese momento.
+   *[violation] la violación no ocurre.
+ }
+explain-cause-together = No hay una sola causa: los eventos en { $times } solo provocan esto juntos. Al repetir la ejecución sin uno de ellos, { $harm ->
+    [request] no falla ninguna petición de este cliente en ese momento.
+   *[violation] la violación no ocurre.
+ }
+explain-cause-others = { $count ->
+    [one] Sigue ocurriendo sin el otro fallo o acción.
+   *[other] Sigue ocurriendo sin los otros { $count } fallos o acciones.
+ }
+explain-cause-luck = Lo que ocurre en { $times } solo influye por azar: con otra semilla, pasa lo mismo sin ello.
+explain-cause-enough = No hay una sola causa. Al repetir la ejecución basta con lo que ocurre en { $times }, pero también con otra combinación de los fallos.
+explain-cause-anyway = No hace falta ningún fallo: al repetir la ejecución sin fallos, { $harm ->
+    [request] también falla una petición de este cliente en ese momento.
+   *[violation] también ocurre una violación de este tipo.
+ }
+explain-cause-no-faults = No interviene ningún fallo, porque no se había provocado ninguno.
+explain-cause-unknown = Las repeticiones no permitieron aislar una causa.
+explain-cause-recording = La causa no se comprobó, porque una grabación no se puede repetir sin sus fallos.
+explain-fix = Con { $settings }, la violación no ocurre al repetir la ejecución.
+explain-fix-this-run = Con { $settings }, la violación no ocurre al repetir la ejecución, aunque puede ocurrir en otras.
+explain-fix-bug = Esta ejecución tiene el error intencionado «{ $bug }». Al repetirla sin él, la violación no ocurre.
+explain-fix-price = El precio es la disponibilidad: las peticiones fallidas pasan de { $before } a { $after }.
+explain-fix-none = No se encontró ningún ajuste que lo evite. Las repeticiones probaron otros valores de { $settings }.
+explain-fix-fewer = Con { $settings }, las peticiones fallidas bajan de { $before } a { $after } al repetir la ejecución.
+explain-setting-on = la opción «{ $setting }» activada
+explain-setting-off = la opción «{ $setting }» desactivada
+explain-setting-option = «{ $setting }» en «{ $value }»
+explain-setting-number = «{ $setting }» en { $value }
+explain-allowed = Los ajustes actuales lo permiten.
+explain-assumes = El sistema solo garantiza el progreso con { $count ->
+    [one] la condición
+   *[other] las condiciones
+ } { $assumptions }.
+explain-method = Comprobado con { $count ->
+    [one] una repetición
+   *[other] { $count } repeticiones
+ } hasta { $time }.
+explain-request = { $client } no logra { $what }
+explain-request-plain = Falla una petición de { $client }
+explain-request-begins = { $client } intenta { $what }.
+explain-silent-crashed = { $node } ha recibido la petición, pero se cayó antes de responder.
+explain-silent-paused = { $node } ha recibido la petición, pero quedó en pausa antes de responder.
+explain-silent-replies = { $node } ha recibido la petición, pero sus respuestas no llegan a tiempo a { $client }.
+explain-silent-handler = { $node } ha recibido la petición, pero su manejador no ha enviado ninguna respuesta.
+explain-silent-disk = { $node } ha recibido la petición, pero no la ha respondido. Su disco está bloqueado.
+explain-silent-queue = { $node } ha recibido la petición, pero no la ha respondido. Tiene { $count ->
+    [one] una tarea
+   *[other] { $count } tareas
+ } en cola.
+explain-silent-alone = { $node } ha recibido la petición, pero no la ha respondido. No alcanza a { $peers }.
+explain-silent-waiting = { $node } ha recibido la petición, pero no la ha respondido.
+explain-ends-timeout = El timeout de { $client } vence tras { $time }.
+    .reply = Tras { $time }, { $node } comunica un timeout a { $client }.
+explain-ends-refused = La petición falla porque la conexión se rechaza o se restablece.
+    .reply = { $node } comunica a { $client } que una conexión se rechazó o se restableció.
+explain-ends-error = La petición termina con un error.
+    .reply = { $node } devuelve un error a { $client }.
+explain-ends-unavailable = { $client } desiste porque no encuentra un servidor que pueda atender la petición.
+    .reply = { $node } comunica a { $client } que no puede atender la petición.
+explain-ends-overload = La petición se rechaza por sobrecarga.
+    .reply = { $node } comunica a { $client } que la petición se rechaza por sobrecarga.
+explain-ends-client-crash = { $client } se cae mientras espera la respuesta.
+explain-attempts = { $client } ha hecho { $attempts } intentos.
+explain-in-doubt = { $client } no sabe si la petición tuvo efecto.
+explain-state-no-majority = { $count ->
+    [0] No hay ningún servidor en marcha.
+    [one] De los { $all } servidores, no hay dos en marcha y conectados, así que no hay mayoría.
+   *[other] Como mucho { $count } de los { $all } servidores están en marcha y conectados, lo que no es mayoría.
+ }
+explain-state-minority = El lado de { $node } solo tiene { $count } de los { $all } servidores, lo que no es mayoría.
+explain-state-elections = Ningún líder dura: se han elegido { $count } en los últimos 10 s.
+explain-state-no-leader = El clúster no tiene líder en este momento.
+explain-exit = El proceso de { $node } termina.
+explain-content-request = la petición
+explain-content-retry = de nuevo la petición
+explain-content-reply = una respuesta
+explain-content-message = el mensaje «{ $kind }»
+explain-hop-delivered = { $from } envía { $what } a { $to }.
+explain-hop-crashed = { $from } envía { $what } a { $to }, que se { $count ->
+    [one] ha
+   *[other] han
+ } caído.
+explain-hop-paused = { $from } envía { $what } a { $to }, que { $count ->
+    [one] está
+   *[other] están
+ } en pausa.
+explain-hop-blocked = { $from } envía { $what } a { $to }, pero la red entre ellos está cortada.
+explain-hop-dropped = { $from } envía { $what } a { $to }, pero se pierde por el camino.
+explain-hop-late = { $from } envía { $what } a { $to }, pero no llega a tiempo.
+explain-unreachable = En este momento, { $node } no alcanza a { $peers }.
+explain-span-begins = Un usuario envía la petición { $number }.
+explain-span-queued = La petición sigue en la cola de { $part }, esperando un worker libre.
+explain-span-waiting = { $part } sigue esperando una respuesta de { $target }.
+explain-span-overload = { $part } rechaza la petición porque su cola está llena.
+explain-span-crashed = { $node } se detiene a mitad de la petición, así que los pasos restantes nunca se ejecutan.
+explain-span-effect = { $attempt ->
+    [1] { $part } ejecuta la llamada original.
+   *[other] { $part } ejecuta un reintento de la llamada (intento { $attempt }).
+ }
+explain-span-timeout = La llamada de { $part } a { $target } agota su timeout.
+explain-span-refused = La conexión de { $part } a { $target } se rechaza o se restablece.
+explain-span-breaker-open = { $part } no llama a { $target } porque su circuit breaker está abierto.
+explain-span-locked = La llamada de { $part } a { $target } falla porque otro pedido tiene el bloqueo.
+explain-span-error = La llamada de { $part } a { $target } termina con un error.
+explain-span-hit = { $part } obtiene de { $target } un valor en caché.
+explain-span-stored = { $target } confirma los datos de { $part }.
+explain-span-retries = La llamada se reintenta.
+explain-nothing = No hay nada que explicar: esta ejecución no viola ninguna garantía y ninguna petición falla. El informe muestra los demás efectos de los fallos.
+explain-holds = No hay nada que explicar: no se encontró ninguna violación de «{ $name }» en esta ejecución.
+explain-undecided = No se pudo decidir «{ $name }» en esta ejecución. { $reason }
+explain-no-failure = Hasta ahora no ha fallado ninguna petición así.
+explain-no-request = { $count ->
+    [0] En esta ejecución no falla ninguna petición.
+    [one] En esta ejecución solo falla una petición, la número 1.
+   *[other] Las peticiones fallidas de esta ejecución van de la 1 a la { $count }.
+ }
+explain-title = ¿Por qué ocurrió?
+explain-heading-cause = Causa
+explain-heading-fix = Prevención
+explain-finding-cause = Repitiendo la ejecución para encontrar la causa…
+explain-finding-fix = Probando otros ajustes…
+explain-aborted = La explicación se detuvo de forma inesperada. Tu ejecución no ha cambiado.
+explain-replay = Repetir con { $settings }
+explain-trace = Trazar una petición afectada
+explain-failure = Ver por qué falló esta petición
+explain-failure-at = ¿Por qué falló su petición en { $time }?
