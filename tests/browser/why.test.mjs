@@ -22,7 +22,7 @@ test('"Show why" goes from the fault to the harm, and replays the run with the f
   await worker;
   const replay = page.getByRole('button', { name: 'Replay with “Replication” set to “Synchronous”' });
   await replay.waitFor();
-  await page.getByText('The fault at 3.000 s is the cause.').waitFor();
+  await page.getByText('The cause is the fault “Partition” at 3.000 s.').waitFor();
   await audit(page, 'explanation');
   await page.getByRole('button', { name: /n1 \(the leader\) and c1 are cut off/ }).click();
   await reaches(page, 3);

@@ -13,4 +13,4 @@ export async function loadInterpreter() {
   hasInterpreter = true;
 }
 
-export { Lab, Search, Shrinker, catalogue, find, gallery, guarantees, shrink } from './netsplit-wasm.js';
+export { Lab, Search, Shrinker, catalogue, explain, find, gallery, guarantees, shrink } from './netsplit-wasm.js';

@@ -8,4 +8,4 @@ installInterpreter(new WebAssembly.Module(await readFile(new URL('./interpreter.
 
 export const loadInterpreter = () => Promise.resolve();
 
-export { Lab, Search, Shrinker, catalogue, find, gallery, guarantees, shrink } from './netsplit-wasm.js';
+export { Lab, Search, Shrinker, catalogue, explain, find, gallery, guarantees, shrink } from './netsplit-wasm.js';

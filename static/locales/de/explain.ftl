@@ -1,6 +1,6 @@
 # "Show why". The English file explains the arguments.
 
-explain-cause-fault = Die Störung bei { $times } ist die Ursache. In einer Wiederholung ohne sie { $harm ->
+explain-cause-fault = Die Störung „{ $name }“ bei { $times } ist die Ursache. In einer Wiederholung ohne sie { $harm ->
     [request] scheitert zu dieser Zeit keine Anfrage dieses Clients.
    *[violation] tritt die Verletzung nicht auf.
  }
@@ -36,6 +36,7 @@ explain-setting-off = ausgeschalteter Option „{ $setting }“
 explain-setting-option = „{ $setting }“ auf „{ $value }“
 explain-setting-number = „{ $setting }“ auf { $value }
 explain-allowed = Die aktuellen Einstellungen erlauben das.
+explain-recurs = Der Lauf hat weitere solche Verletzungen.
 explain-assumes = Das System garantiert Fortschritt nur unter { $count ->
     [one] der Bedingung
    *[other] den Bedingungen
@@ -96,6 +97,7 @@ explain-hop-paused = { $from } sendet { $what } an { $to }, { $count ->
 explain-hop-blocked = { $from } sendet { $what } an { $to }, aber das Netz dazwischen ist unterbrochen.
 explain-hop-dropped = { $from } sendet { $what } an { $to }, aber sie geht unterwegs verloren.
 explain-hop-late = { $from } sendet { $what } an { $to }, aber sie kommt nicht rechtzeitig an.
+explain-hop-interrupted = { $from } sendet { $what } an { $to }, aber eine Störung hält sie unterwegs auf.
 explain-unreachable = Zu dieser Zeit kann { $node } { $peers } nicht erreichen.
 explain-span-begins = Ein Nutzer sendet Anfrage { $number }.
 explain-span-queued = Die Anfrage wartet in der Warteschlange von { $part } noch auf einen freien Worker.
@@ -130,6 +132,9 @@ explain-finding-cause = Der Lauf wird wiederholt, um die Ursache zu finden …
 explain-finding-fix = Andere Einstellungen werden ausprobiert …
 explain-aborted = Die Erklärung wurde unerwartet abgebrochen. Dein Lauf ist unverändert.
 explain-replay = Mit { $settings } wiederholen
+explain-replay-title = Wiederholung mit { $settings }
+explain-title-of = Warum ist das in Lauf { $run } passiert?
+explain-reopen = Zurück zur Erklärung
 explain-trace = Betroffene Anfrage verfolgen
 explain-failure = Warum ist diese Anfrage gescheitert?
 explain-failure-at = Warum scheiterte die Anfrage bei { $time }?

@@ -301,12 +301,12 @@ mechanism-charged-other = { $count } { $count ->
  }
 mechanism-refunded = { $count } refunded
 mechanism-charged-twice = { $count } { $count ->
-    [one] second charge
-   *[other] second charges
+    [one] duplicate
+   *[other] duplicates
  }
 mechanism-unshipped = { $count } never shipped
 mechanism-harm = So far
 mechanism-breaker = { $count ->
     [0] Breaker to { $target }: closed, so calls go through
-   *[other] Breaker to { $target }: open on { $count } of { $all }, so calls fail at once
+   *[other] Breaker to { $target }: open, so calls fail at once (instances: { $count } of { $all })
  }

@@ -2,16 +2,16 @@
 
 ## What the replays without faults have shown. $harm is "request" or "violation".
 
-explain-cause-fault = The fault at { $times } is the cause. In a replay without it, { $harm ->
-    [request] this client has no failure at that time.
+explain-cause-fault = The cause is the fault “{ $name }” at { $times }. In a replay without it, { $harm ->
+    [request] the client's requests do not fail at this point.
    *[violation] the violation does not occur.
  }
-explain-cause-action = The action at { $times } is the cause. In a replay without it, { $harm ->
-    [request] this client has no failure at that time.
+explain-cause-action = The cause is the action at { $times }. In a replay without it, { $harm ->
+    [request] the client's requests do not fail at this point.
    *[violation] the violation does not occur.
  }
-explain-cause-together = There is no single cause: the events at { $times } only do this in combination. In a replay that leaves out one of them, { $harm ->
-    [request] this client has no failure at that time.
+explain-cause-together = There is no single cause: this takes the combination of the events at { $times }. In a replay that leaves out one of them, { $harm ->
+    [request] the client's requests do not fail at this point.
    *[violation] the violation does not occur.
  }
 explain-cause-others = { $count ->
@@ -21,7 +21,7 @@ explain-cause-others = { $count ->
 explain-cause-luck = What happens at { $times } matters only by chance: with another random seed, the same goes wrong without it.
 explain-cause-enough = There is no single cause. In a replay, what happens at { $times } is enough to cause this, but so is another combination of the faults.
 explain-cause-anyway = No fault is needed for this: { $harm ->
-    [request] this client also has a failure at that time
+    [request] one of the client's requests also fails at this point
    *[violation] the same kind of violation also occurs
  } in a replay without faults.
 explain-cause-no-faults = No fault is involved: none was injected before this happened.
@@ -41,6 +41,7 @@ explain-setting-off = “{ $setting }” turned off
 explain-setting-option = “{ $setting }” set to “{ $value }”
 explain-setting-number = “{ $setting }” set to { $value }
 explain-allowed = The current settings allow this.
+explain-recurs = The run has more violations like this one.
 explain-assumes = The system guarantees progress only on the { $count ->
     [one] condition
    *[other] conditions
@@ -112,6 +113,7 @@ explain-hop-blocked = { $from } sends { $what } to { $to }, but the network betw
 explain-hop-dropped = { $from } sends { $what } to { $to }, but it is dropped on the way.
 explain-unreachable = At this time, { $node } cannot reach { $peers }.
 explain-hop-late = { $from } sends { $what } to { $to }, but it does not arrive in time.
+explain-hop-interrupted = { $from } sends { $what } to { $to }, but a fault stops it while it is on its way.
 
 ## A request in a design. $part and $target are the names of parts, and $node belongs to $part.
 
@@ -154,6 +156,9 @@ explain-finding-cause = Replaying the run to find the cause…
 explain-finding-fix = Trying other settings…
 explain-aborted = The explanation stopped unexpectedly. Your run is unchanged.
 explain-replay = Replay with { $settings }
+explain-replay-title = Replay with { $settings }
+explain-title-of = Why did this happen in run { $run }?
+explain-reopen = Back to the explanation
 explain-trace = Trace an affected request
 explain-failure = Show why this request failed
 explain-failure-at = Why did its request fail at { $time }?

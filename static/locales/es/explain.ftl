@@ -1,6 +1,6 @@
 # "Show why". The English file explains the arguments.
 
-explain-cause-fault = El fallo en { $times } es la causa. Al repetir la ejecución sin él, { $harm ->
+explain-cause-fault = El fallo «{ $name }» en { $times } es la causa. Al repetir la ejecución sin él, { $harm ->
     [request] no falla ninguna petición de este cliente en ese momento.
    *[violation] la violación no ocurre.
  }
@@ -36,6 +36,7 @@ explain-setting-off = la opción «{ $setting }» desactivada
 explain-setting-option = «{ $setting }» en «{ $value }»
 explain-setting-number = «{ $setting }» en { $value }
 explain-allowed = Los ajustes actuales lo permiten.
+explain-recurs = La ejecución tiene más violaciones como esta.
 explain-assumes = El sistema solo garantiza el progreso con { $count ->
     [one] la condición
    *[other] las condiciones
@@ -96,6 +97,7 @@ explain-hop-paused = { $from } envía { $what } a { $to }, que { $count ->
 explain-hop-blocked = { $from } envía { $what } a { $to }, pero la red entre ellos está cortada.
 explain-hop-dropped = { $from } envía { $what } a { $to }, pero se pierde por el camino.
 explain-hop-late = { $from } envía { $what } a { $to }, pero no llega a tiempo.
+explain-hop-interrupted = { $from } envía { $what } a { $to }, pero un fallo durante el trayecto impide que llegue.
 explain-unreachable = En este momento, { $node } no alcanza a { $peers }.
 explain-span-begins = Un usuario envía la petición { $number }.
 explain-span-queued = La petición sigue en la cola de { $part }, esperando un worker libre.
@@ -130,6 +132,9 @@ explain-finding-cause = Repitiendo la ejecución para encontrar la causa…
 explain-finding-fix = Probando otros ajustes…
 explain-aborted = La explicación se detuvo de forma inesperada. Tu ejecución no ha cambiado.
 explain-replay = Repetir con { $settings }
+explain-replay-title = Repetición con { $settings }
+explain-title-of = ¿Por qué ocurrió en la ejecución { $run }?
+explain-reopen = Volver a la explicación
 explain-trace = Trazar una petición afectada
 explain-failure = Ver por qué falló esta petición
 explain-failure-at = ¿Por qué falló su petición en { $time }?

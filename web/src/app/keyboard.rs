@@ -28,6 +28,7 @@ use crate::shell::mode::Mode;
 use crate::shell::model::{Anchor, Dialog, Drawer, Menu, OpenMenu, Selection, ShellMsg, Tab};
 use crate::stage::keyboard::{FocusMove, focus_move_for_key, move_node_focus};
 use crate::stage::model::{StageMsg, ZoomStep};
+use crate::verdict::view::why_offer;
 
 /// The distance that Shift with an arrow key seeks.
 const SEEK_STEP_NS: i64 = 100_000_000;
@@ -285,7 +286,7 @@ impl App {
                 Selection::None => self.screens.translate_input(Input::Delete, &self.cx.ui)?,
                 _ => return None,
             },
-            "w" | "W" => self.cx.run.guarantees[0].main_violation()?.why.clone()?,
+            "w" | "W" => why_offer(&self.cx.run, &self.cx.ui, self.cx.run.guarantees[0].main_violation())?.0,
             // Toggle the analysis of what the partitions cost in consistency and availability (CAP).
             "g" | "G" if self.cx.run.panels.consistency.is_some() => match self.cx.ui.sheet {
                 Some(Sheet::Cap(_)) => SheetMsg::Open(None).into(),

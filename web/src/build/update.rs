@@ -224,6 +224,7 @@ pub(super) fn refresh(editor: &mut Editor, stages: &Stages<'_>, cx: &mut Context
     let subjects = match &cx.ui.lesson {
         // An open card shows its own board.
         _ if session.second_run().is_some() || editor.interior.is_some() => None,
+        _ if cx.ui.drawer == Drawer::Why => Some(cx.ui.explained_nodes.clone()),
         Some(lesson) => Some(lesson.step().look_at.clone()),
         None => cx.ui.narrates(&cx.run).then(|| session.spotlight().unwrap_or_default().subjects),
     };

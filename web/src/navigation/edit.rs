@@ -59,6 +59,7 @@ pub fn on_run_changed(cx: &mut Context) -> bool {
         cx.ui.resume_after_dialog = false;
         set_dialog(cx, None);
     }
+    cx.ui.explained_until = None;
     if cx.ui.drawer == Drawer::Why {
         cx.ui.drawer = Drawer::Closed;
     }

@@ -298,6 +298,8 @@ pub struct Ui {
     pub selection: Selection,
     /// The names of the nodes that the chosen step of an explanation is about.
     pub explained_nodes: Vec<String>,
+    /// The time up to which the latest explanation looks (ns), unless the run has changed since.
+    pub explained_until: Option<u64>,
     pub dialog: Option<Dialog>,
     pub menu: Option<OpenMenu>,
     pub drawer: Drawer,
@@ -350,6 +352,7 @@ impl Ui {
             options,
             selection: Selection::None,
             explained_nodes: Vec::new(),
+            explained_until: None,
             dialog: None,
             menu: None,
             sheet: None,

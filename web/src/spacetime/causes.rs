@@ -67,6 +67,10 @@ pub fn causes_panel(run: &Run, diagram: &Diagram, dispatch: &Callback<Msg>) -> E
     el("div")
         .class("because")
         .child(el("h2").attr("aria-live", "polite").child(title.trim_end().to_owned()))
+        .child(
+            (!diagram.reason.is_empty())
+                .then(|| el("p").child(el("b").class("c-bad").child(&diagram.reason))),
+        )
         .child(diagram.shows_all.then(|| el("p").child(translate("why-past", &counts))))
         .child(has_older_causes.then(|| button("why-older", DiagramMsg::LoadOlderCauses)))
         .child(

@@ -13,6 +13,8 @@ use netsplit_lab::{Experiment, small};
 pub struct Focus {
     /// In ascending order.
     events: Vec<u64>,
+    /// The nodes and times of those events, by which the messages that are still in flight are matched.
+    sends: Vec<(u32, u64)>,
     /// The legend indices of the kinds of message that are hidden even if a visible event sends them.
     hidden_kinds: Vec<u8>,
     /// Whether the events are the causes and effects of one event.
@@ -21,9 +23,10 @@ pub struct Focus {
 
 impl Focus {
     pub fn on_steps<'a>(steps: impl Iterator<Item = &'a CausalStep>) -> Self {
-        let mut events: Vec<u64> = steps.map(|step| step.event).collect();
+        let (mut events, sends): (Vec<u64>, _) =
+            steps.map(|step| (step.event, (step.node, step.time))).unzip();
         small::sort_by_key(&mut events, |event| *event);
-        Self { events, hidden_kinds: Vec::new(), is_causal: true }
+        Self { events, sends, hidden_kinds: Vec::new(), is_causal: true }
     }
 
     /// Returns `None` if nothing but background traffic happens.
@@ -41,7 +44,7 @@ impl Focus {
         let arrows = data.arrows.iter().filter(|arrow| !is_background(arrow) && !is_reply(arrow));
         let mut events: Vec<u64> = arrows.flat_map(|arrow| [arrow.cause, arrow.event]).collect();
         small::sort_by_key(&mut events, |event| *event);
-        (!events.is_empty()).then_some(Self { events, hidden_kinds, is_causal: false })
+        (!events.is_empty()).then_some(Self { events, sends: Vec::new(), hidden_kinds, is_causal: false })
     }
 
     pub fn has_event(&self, event: u64) -> bool {
@@ -50,7 +53,8 @@ impl Focus {
 
     pub fn has_arrow(&self, arrow: &MessageArrow) -> bool {
         let arrives = arrow.event > 0 && self.has_event(arrow.event);
-        (arrives || self.has_event(arrow.cause)) && !self.hidden_kinds.contains(&arrow.kind)
+        (arrives || self.has_event(arrow.cause) || self.sends.contains(&(arrow.from, arrow.sent)))
+            && !self.hidden_kinds.contains(&arrow.kind)
     }
 }
 

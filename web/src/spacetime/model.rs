@@ -151,6 +151,8 @@ pub struct Diagram {
     pub causal_past: Option<CausalPast>,
     /// The first events in the window whose causes lead back to the selected one.
     pub effects: Vec<CausalStep>,
+    /// Why the diagram has opened on the selected event. May be empty.
+    pub reason: String,
     /// Whether the user has asked for all events.
     pub shows_all: bool,
     /// The part of `data` that is drawn, unless all of it is.
@@ -341,6 +343,7 @@ impl Diagram {
             self.window_start = step.time.saturating_sub(self.window_length / 2);
             self.build_now(experiment);
         }
+        self.reason.clear();
         // Search back to the start of the window, but not beyond the lookback limit.
         let lookback = causality::DEFAULT_LOOKBACK_EVENTS as usize;
         let first = self.dot_index(event).map(|index| self.data.events[index.saturating_sub(lookback)].event);

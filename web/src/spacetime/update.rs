@@ -100,11 +100,11 @@ pub fn reveal_in_diagram(diagram: &mut Diagram, cx: &mut Context) {
     let Some(session) = cx.run.session.as_mut().filter(|_| cx.ui.shows_diagram()) else { return };
     // In a lesson, finding that event may be the task.
     let key_event = || cx.ui.lesson.is_none().then(|| key_event(session.experiment())).flatten();
-    if let Some(event) =
-        cx.run.selected_event.or_else(key_event).filter(|it| diagram.selected_event() != Some(*it))
-    {
+    let chosen = cx.run.selected_event.map(|event| (event, String::new())).or_else(key_event);
+    if let Some((event, reason)) = chosen.filter(|(event, _)| diagram.selected_event() != Some(*event)) {
         session.playback.set_playing(false);
         diagram.open_on(session.experiment(), event);
+        diagram.reason = reason;
     }
 }
 

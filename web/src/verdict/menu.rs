@@ -9,7 +9,8 @@ use super::availability::availability;
 use super::comparison::RUN_LETTERS;
 use super::guarantees::DURABLE;
 use super::model::{Guarantee, OperationCounts, Status, Tone};
-use super::view::{active_faults, can_edit, can_heal};
+use super::view::{active_faults, can_edit, can_heal, why_offer};
+use crate::browser;
 use crate::compare::model::CompareMsg;
 use crate::msg::Msg;
 use crate::run::actions::RunMsg;
@@ -69,7 +70,12 @@ pub fn guarantees_menu(
             faults.attr("aria-disabled", true)
         }
     });
-    let items = run_items(screen_items, 0, &run.panels.operations)
+    // A phone's status line has no room for this button.
+    let why = why_offer(run, ui, run.guarantees[0].main_violation())
+        .filter(|_| browser::is_phone() && second_run.is_none());
+    let items = fragment()
+        .child(why.map(|(msg, label)| action("i-eye", label, msg)))
+        .child(run_items(screen_items, 0, &run.panels.operations))
         .child(second_run.map(|second| run_items(None, 1, &operation_counts(second, second.startup()))))
         .child(faults)
         .child(

@@ -12,9 +12,9 @@ use crate::msg::Msg;
 use crate::run::actions::RunMsg;
 use crate::run::model::Run;
 use crate::shell::menu::menu_button;
-use crate::shell::model::{Menu, Ui};
+use crate::shell::model::{Drawer, Menu, Ui};
 use crate::stage::counters::counters;
-use crate::why::model::explain_failure;
+use crate::why::model::{WhyMsg, explain_failure};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
@@ -47,12 +47,13 @@ pub fn single_run_line(
         dispatch,
         status_icon(status).child(el("span").child(el("b").child(&status.text)).child(brief)),
     );
-    let why = violation.and_then(|violation| violation.why.clone()).filter(|_| ui.options.editable);
-    let why = why.map(|msg| el("button").emit_on_click(dispatch, msg));
+    let why = why_offer(run, ui, violation).map(|(msg, label)| {
+        el("button").class("btn sm solid status-why").emit_on_click(dispatch, msg).child(label)
+    });
     let result = result_part(status)
         .child(summary)
         .child((!status.detail.is_empty()).then(|| el("p").class("status-grade").child(&status.detail)))
-        .child(why.map(|button| button.class("btn sm solid status-why").child(raw_message("verdict-why"))));
+        .child(why);
     let invites = requests.is_none() && violation.is_none();
     let requests = requests.map(|status| {
         let line = el("p").class("status-requests").child(status_icon(&status));
@@ -63,6 +64,15 @@ pub fn single_run_line(
         line.child(link.emit_on_click(dispatch, explain_failure(None)).child(status.text))
     });
     line().child(result).child(faults_part(run, ui, requests, invites, dispatch))
+}
+
+/// Returns the message and the label of "Show why". An explanation's steps lead to times before its violation, from
+/// where the button leads back to it.
+pub fn why_offer(run: &Run, ui: &Ui, violation: Option<&Guarantee>) -> Option<(Msg, &'static str)> {
+    let is_rewound = ui.drawer != Drawer::Why && ui.explained_until.is_some_and(|time| run.panels.now < time);
+    let why = violation.and_then(|violation| violation.why.clone()).filter(|_| ui.options.editable);
+    why.map(|msg| (msg, raw_message("verdict-why")))
+        .or_else(|| is_rewound.then(|| (WhyMsg::Reopen.into(), raw_message("explain-reopen"))))
 }
 
 /// Starts the root of a status line.

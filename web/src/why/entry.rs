@@ -9,7 +9,6 @@ use super::job::{self, ExplainJob};
 use super::model::{Inquiry, WhyMsg};
 use super::{update, view};
 use crate::context::Context;
-use crate::shell::model::Drawer;
 use crate::widgets::dom::El;
 use crate::workers::job::Runner;
 use crate::workers::pool::WorkerPool;
@@ -28,9 +27,9 @@ impl Why {
         black_box::<fn(&mut Self, &mut Context, WhyMsg)>(update::update)(self, cx, msg);
     }
 
-    /// Advances the job, or stops it if the drawer has closed. Returns whether the page needs to render.
+    /// Advances the job, or stops it if the run has changed. Returns whether the page needs to render.
     pub fn poll(&mut self, cx: &Context, budget_ms: f64) -> bool {
-        if cx.ui.drawer != Drawer::Why && self.open.take().is_some() {
+        if cx.ui.explained_until.is_none() && self.open.take().is_some() {
             self.workers.stop();
         }
         self.workers.poll(budget_ms)

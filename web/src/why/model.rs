@@ -9,6 +9,8 @@ use crate::msg::Msg;
 pub enum WhyMsg {
     /// Opens the drawer, and explains the run up to the playhead.
     Ask(Box<Inquiry>),
+    /// Opens the drawer with the latest explanation.
+    Reopen,
     /// Pauses at the step with this index, and spotlights its subjects.
     GoToStep(usize),
     /// Applies the settings that prevent the violation, and plays the run again.

@@ -3,7 +3,11 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use netsplit_lab::scenario::{Scenario, View};
+use netsplit_lab::capabilities_of;
+use netsplit_lab::i18n::text::translate;
+use netsplit_lab::present::causality::event_at;
+use netsplit_lab::scenario::limits::LINE_CHARS;
+use netsplit_lab::scenario::{Cursor, Duration, Scenario, View};
 use netsplit_lab::teach::explanation::Explanation;
 
 use super::entry::Why;
@@ -11,28 +15,40 @@ use super::job::ExplainJob;
 use super::model::{Inquiry, WhyMsg};
 use crate::context::{Command, Context};
 use crate::loading::systems;
-use crate::playback::model::PlaybackMsg;
+use crate::navigation::open::open_playing;
+use crate::run::session::Session;
 use crate::search::entry::SEARCH_PART;
-use crate::settings::params::Section;
-use crate::setup::model::SetupMsg;
-use crate::shell::model::{Drawer, Selection, Tab};
+use crate::search::model::bare_run;
+use crate::shell::model::{Drawer, Selection, Tab, Toast};
 use crate::workers::job::{EXPLAIN_RUNNER, runner_setup};
 
 /// A replay starts this long before the explanation's first step (ns).
 const LEAD_IN: u64 = 200_000_000;
+const NOTICE_MS: f64 = 8_000.0;
 
 pub fn update(why: &mut Why, cx: &mut Context, msg: WhyMsg) {
     let explanation =
         why.open.as_ref().and_then(|(_, job)| job.borrow().result.clone().ok()).unwrap_or_default();
     match msg {
         WhyMsg::Ask(inquiry) => ask(why, cx, *inquiry),
+        WhyMsg::Reopen => open_drawer(cx),
         WhyMsg::GoToStep(index) => {
             let Some(step) = explanation.steps.into_iter().nth(index) else { return };
             cx.run.pause_at(step.at_ns);
+            // The diagram and the event log open on this event. Finding it in slow code would block the page.
+            let is_open_run = why.open.as_ref().is_some_and(|(inquiry, _)| inquiry.run_index == 0);
+            let session = cx
+                .run
+                .session
+                .as_ref()
+                .filter(|it| is_open_run && !capabilities_of(&it.scenario).has_slow_events);
+            let node = step.subjects.first().and_then(|name| cx.run.node_id(name));
+            cx.run.selected_event =
+                session.zip(node).and_then(|(it, node)| event_at(it.experiment(), node, step.at_ns));
             (why.step, cx.ui.explained_nodes) = (Some(index), step.subjects);
             cx.request(Command::BringMapToFront);
         }
-        WhyMsg::ReplayWithFix => replay_with_fix(cx, explanation),
+        WhyMsg::ReplayWithFix => replay_with_fix(cx, &explanation),
     }
 }
 
@@ -50,24 +66,33 @@ fn ask(why: &mut Why, cx: &mut Context, inquiry: Inquiry) {
     let job = Rc::new(RefCell::new(ExplainJob::new(&(scenario, inquiry.question.clone(), until))));
     why.workers.start(job.clone(), runner_setup(EXPLAIN_RUNNER, &parts, ""), 1);
     (why.open, why.step) = (Some((inquiry, job)), None);
+    (cx.ui.explained_until, cx.ui.explained_nodes) = (Some(until), Vec::new());
+    open_drawer(cx);
+}
 
+fn open_drawer(cx: &mut Context) {
     let ui = &mut cx.ui;
     if ui.shows_diagram() {
         ui.tab = Tab::Events;
     }
     (ui.drawer, ui.selection, ui.sheet, ui.menu, ui.toast) = (Drawer::Why, Selection::None, None, None, None);
-    ui.explained_nodes.clear();
     cx.focus.pending_selector = Some(".explanation");
 }
 
-/// Changes the settings as the user would, so that Undo and Compare work afterward.
-fn replay_with_fix(cx: &mut Context, explanation: Explanation) {
+/// Plays the run with the fix. Its title and its story describe the failure, so they go. Undo brings them back.
+fn replay_with_fix(cx: &mut Context, explanation: &Explanation) {
+    let Some(run) = cx.run.session.as_ref().map(Session::document) else { return };
     let start = explanation.steps.first().map_or(0, |step| step.at_ns.saturating_sub(LEAD_IN));
-    cx.run.pause_at(start);
-    for (id, value) in explanation.fix.into_iter().flatten() {
-        cx.request(Command::Route(SetupMsg::SetParam { section: Section::System, id, value }.into()));
+    let title = translate("explain-replay-title", &[("settings", explanation.fix_label.clone())]);
+    let cursor = Some(Cursor { time: Duration(start), events: 0 });
+    let run = Scenario {
+        title: if run.title.is_empty() { String::new() } else { title.chars().take(LINE_CHARS).collect() },
+        view: View { cursor, branch: run.view.branch.clone(), ..View::default() },
+        branches: run.branches.clone(),
+        ..bare_run(run)
+    };
+    if explanation.fixed(&run).is_some_and(|fixed| open_playing(cx, fixed)) {
+        cx.show_toast(Toast { undoable: true, ..Toast::notice(title, NOTICE_MS) });
+        cx.focus.pending_selector = Some(".play");
     }
-    cx.request(Command::Route(PlaybackMsg::PauseAt(start).into()));
-    cx.request(Command::Route(PlaybackMsg::TogglePlay.into()));
-    cx.focus.pending_selector = Some(".play");
 }

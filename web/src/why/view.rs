@@ -58,7 +58,9 @@ pub fn drawer(why: &Why, cx: &Context) -> Option<El> {
                 .child(evidence)
                 .child(can_simplify.then(|| simplify_button(&cx.dispatch))),
         );
-    let title = el("div").class("tabs named").child(el("h2").child(raw_message("explain-title")));
+    let run = ("run", if inquiry.run_index == 0 { "A" } else { "B" }.to_owned());
+    let title = translate(if cx.run.is_comparing() { "explain-title-of" } else { "explain-title" }, &[run]);
+    let title = el("div").class("tabs named").child(el("h2").child(title));
     Some(fragment().child(title).child(panel).child(actions))
 }
 
@@ -87,7 +89,7 @@ fn account(why: &Why, explanation: &Explanation, cx: &Context) -> El {
 }
 
 fn replay_button(inquiry: &Inquiry, explanation: &Explanation, cx: &Context) -> Option<El> {
-    explanation.fix.as_ref().filter(|_| inquiry.run_index == 0)?;
+    explanation.fix.as_ref().filter(|_| inquiry.run_index == 0 && cx.ui.lesson.is_none())?;
     let button = el("button").class("btn solid").emit_on_click(&cx.dispatch, WhyMsg::ReplayWithFix);
     Some(
         el("div").class("foot").child(

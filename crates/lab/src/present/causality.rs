@@ -6,12 +6,16 @@
 //! following causes only. Causes cross instances: a service's call causes an operation in a database. The events of a
 //! nested instance have numbers from 10¹² on, so numbers give the order of events only within one instance.
 
+use netsplit_checker::Event;
 use netsplit_sim::small::{self, Set};
 use netsplit_sim::trace::Kind;
 use serde::Serialize;
 
 use crate::catalog::ids::EventKind;
 use crate::catalog::ids::StringId;
+use crate::check::grade::Grade;
+use crate::check::promises::check_one;
+use crate::i18n::text::translate;
 use crate::present::trace_window::TraceWindow;
 use crate::run::experiment::Experiment;
 use crate::run::recording::records::LogEvent;
@@ -24,6 +28,7 @@ pub const MAX_CHAIN_STEPS: usize = 12;
 pub const DEFAULT_LOOKBACK_EVENTS: u64 = 4_096;
 /// The interpreter's work after which a chain ends early (µs).
 const MAX_CHAIN_WORK: u64 = 500_000;
+const LOSS_CHECK_STEPS: u64 = 100_000;
 
 /// One event in a causal chain.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -154,18 +159,42 @@ pub fn describe_events(experiment: &Experiment, events: &[u64]) -> Vec<CausalSte
     events.iter().filter_map(|event| Some(to_step(experiment, &window, window.event(*event)?))).collect()
 }
 
-/// Finds the event up to the cursor that is most worth explaining: the latest violation or, without one, the latest
-/// important decision or failed request.
+/// Finds the event up to the cursor that is most worth explaining, with a sentence that says why. That is the
+/// acknowledgment of a lost write, or else the latest violation. Failing that, it is the latest important decision or
+/// failure, or else the latest response, and the sentence is empty.
 #[must_use]
-pub fn key_event(experiment: &Experiment) -> Option<u64> {
-    let checks = experiment.checks();
-    let violations = checks.violations().into_iter().chain(checks.invariant_violation_marks());
-    let violation = violations.map(|(event, _)| event).filter(|event| *event <= experiment.events()).max();
-    let past = experiment.recorder.log.iter().take_while(|record| record.event <= experiment.events());
-    let notable = past.filter(|it| {
-        matches!(it.kind, LogEvent::Note(_, true) | LogEvent::Failed(..) | LogEvent::Answered(..))
-    });
-    violation.or_else(|| Some(notable.last()?.source))
+pub fn key_event(experiment: &Experiment) -> Option<(u64, String)> {
+    let (checks, now) = (experiment.checks(), experiment.events());
+    let completions = || {
+        experiment.instance().history().records().iter().filter_map(|record| match record.what {
+            Event::Complete { invoke, .. } if record.event <= now => Some((invoke, record.event)),
+            _ => None,
+        })
+    };
+    let lost_write = || {
+        let loss = check_one(experiment, "durable", LOSS_CHECK_STEPS)
+            .filter(|result| result.grade != Grade::Undecided)?;
+        let (_, event) = completions().find(|(invoke, _)| loss.operations.first() == Some(invoke))?;
+        Some((event, translate("why-lost-write", &[])))
+    };
+    let latest = |marks: Vec<(u64, u64)>| marks.iter().rposition(|(event, _)| *event <= now);
+    let anomaly = || checks.finding(latest(checks.violations())?).map(|it| (it.event, it.sentence));
+    let invariant = || {
+        checks
+            .invariant_violation(latest(checks.invariant_violation_marks())?)
+            .map(|it| (it.event, it.sentence))
+    };
+    let notable = || {
+        let past = experiment.recorder.log.iter().take_while(|record| record.event <= now);
+        let notable = past.filter(|it| {
+            it.time > 0
+                && matches!(it.kind, LogEvent::Note(_, true) | LogEvent::Failed(..) | LogEvent::Answered(..))
+        });
+        let event =
+            notable.last().map(|record| record.source).or_else(|| Some(completions().next_back()?.1))?;
+        Some((event, String::new()))
+    };
+    lost_write().or_else(anomaly).or_else(invariant).or_else(notable)
 }
 
 /// Finds the last event that a node of any instance has at this time (ns).

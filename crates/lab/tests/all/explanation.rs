@@ -45,7 +45,13 @@ fn lost_writes_are_traced_to_the_partition_and_not_to_a_bystander() {
     let explanation = why(&scenario, "durable");
     assert_says(
         &explanation,
-        &["cut off", "n1 acknowledges", "takes over", "is lost", "The fault at 3.000 s is the cause"],
+        &[
+            "cut off",
+            "n1 acknowledges",
+            "takes over",
+            "is lost",
+            "The cause is the fault “Partition” at 3.000 s",
+        ],
     );
     assert!(!explanation.to_string().contains("times as long"), "{explanation}");
     assert_eq!(explanation.steps[0].subjects, ["n1", "c1"]);
@@ -63,7 +69,7 @@ fn lost_writes_are_traced_to_the_partition_and_not_to_a_bystander() {
 fn several_causes_are_not_reported_as_one() {
     let raft = json!({"algorithm": "raft", "nodes": 3});
     let both = why(&run(raft.clone(), crashes(&["n1", "n2"])), "live");
-    assert_says(&both, &["no majority", "3.000 s and 4.000 s only do this in combination"]);
+    assert_says(&both, &["no majority", "the combination of the events at 3.000 s and 4.000 s"]);
     assert_says(&why(&run(raft, crashes(&["n1", "n2", "n3"])), "live"), &["so is another combination"]);
 }
 
@@ -78,7 +84,7 @@ fn a_fault_is_not_blamed_for_what_happens_anyway() {
 fn a_failed_request_is_followed_to_what_stopped_it() {
     let scenario = run(json!({"algorithm": "consistent_hashing"}), crashes(&["n2"]));
     let explanation = explain(&scenario, &Question::Request(5)).expect("a failure");
-    assert_says(&explanation, &["n2 crashes", "sends the request to n2, which has crashed", "is the cause"]);
+    assert_says(&explanation, &["n2 crashes", "sends the request to n2, which has crashed", "The cause is"]);
     let error = explain(&scenario, &Question::Request(0)).expect_err("numbers start at 1");
     assert!(error.to_string().contains("numbered from 1 to"), "{error}");
 }

@@ -52,7 +52,7 @@ pub(super) fn draw_links(
             _ => Color::STRONG_LINE.stroke(1.0).faded(0.55),
         };
         if link.state == LinkState::OneWayCut {
-            draw_one_way_cut(painter, &route);
+            draw_one_way_cut(painter, &route, picture);
         } else {
             painter.line(route.points(), stroke);
         }
@@ -99,8 +99,12 @@ pub(super) fn draw(painter: &mut Painter<'_>, picture: &mut Picture, bright_node
     lines
 }
 
-/// Draws an arrow that ends at a cross halfway, and beside it one that gets through in the opposite direction.
-pub(super) fn draw_one_way_cut(painter: &mut Painter<'_>, route: &Route) {
+/// Draws an arrow that ends at a cross on the way, and beside it one that gets through in the opposite direction.
+pub(super) fn draw_one_way_cut(painter: &mut Painter<'_>, route: &Route, picture: &Picture) {
+    let is_clear = |fraction: &f64| {
+        picture.nodes.iter().all(|node| !node.cell.grow(6.0).contains(route.point_at(*fraction)))
+    };
+    let end = [0.6, 0.7, 0.8, 0.5, 0.4, 0.3].into_iter().find(is_clear).unwrap_or(0.6);
     let beside =
         |fraction: f64, across: f64| route.point_at(fraction).step(route.direction_at(fraction), 0.0, across);
     let lane = |from: f64, to: f64, across: f64| {
@@ -108,8 +112,8 @@ pub(super) fn draw_one_way_cut(painter: &mut Painter<'_>, route: &Route) {
     };
     let gap = (8.0 / route.point_at(0.0).distance(route.point_at(1.0))).min(0.2);
     painter.arrow(lane(1.0, 0.0, -5.0), 1.2, Color::STRONG_LINE);
-    painter.arrow(lane(0.0, 0.55 - gap, 5.0), 1.6, Color::BAD);
-    cross_out(painter, beside(0.55, 5.0));
+    painter.arrow(lane(0.0, end - gap, 5.0), 1.6, Color::BAD);
+    cross_out(painter, beside(end, 5.0));
 }
 
 fn cross_out(painter: &mut Painter<'_>, at: Point) {

@@ -139,7 +139,9 @@ fn intersect(a: Segment, b: Segment) -> bool {
 
 fn separates(line: Segment, nodes: &[(&NodePlace, bool)]) -> bool {
     let is_left = |node: &NodePlace| is_left_of(line, node.body.center());
-    nodes.windows(2).all(|pair| (is_left(pair[0].0) == is_left(pair[1].0)) == (pair[0].1 == pair[1].1))
+    let is_hit = |node: &NodePlace| node.body.grow(node.body.height * -0.15).is_crossed_by(line[0], line[1]);
+    !nodes.iter().any(|(node, _)| is_hit(node))
+        && nodes.windows(2).all(|pair| (is_left(pair[0].0) == is_left(pair[1].0)) == (pair[0].1 == pair[1].1))
 }
 
 /// Returns the line through the widest gap between the marked nodes and the rest, if it is at least `min_gap`.

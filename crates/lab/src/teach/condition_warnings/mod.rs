@@ -61,9 +61,7 @@ fn goal_warnings(document: &Scenario) -> Vec<String> {
             scenario.system = system.clone();
         }
         let Ok(experiment) = Experiment::open_lightweight(&scenario) else { continue };
-        for (index, condition) in
-            crate::teach::lesson::conditions::counted_from(&experiment, goal).iter().enumerate()
-        {
+        for (index, condition) in experiment.counted_from_cursor(&goal.when).iter().enumerate() {
             let path = format!("lesson.steps[{step_index}].goal.when[{index}]");
             warnings.extend(check_condition(&experiment, &path, condition));
         }

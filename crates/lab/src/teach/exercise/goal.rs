@@ -182,7 +182,9 @@ impl Goal {
     pub(super) fn grade(&self, results: &[Option<RunResult>], exercise: &super::Exercise) -> GoalResult {
         // The result names the simplest run that fails.
         let mut runs = self.runs.clone();
-        netsplit_sim::small::sort_by_key(&mut runs, |run| exercise.runs[*run].complexity());
+        netsplit_sim::small::sort_by_key(&mut runs, |run| {
+            exercise.runs.get(*run).map_or(u64::MAX, super::Run::complexity)
+        });
         let mut outcome = GoalResult { status: GoalStatus::Passed, value: None, run: None, failure: None };
         for run in runs {
             let Some(Some(result)) = results.get(run) else {

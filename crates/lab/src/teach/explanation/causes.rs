@@ -210,9 +210,14 @@ impl CauseSearch {
 
     /// Ends the search with the message `explain-cause-ID`.
     fn conclude(&self, case: &Case, id: &str) -> Causes {
+        let name = self.needed.first().and_then(|index| match self.suspects[*index].origins[0] {
+            Origin::Fault(fault) => Some(case.run.faults().get(fault)?.name()),
+            _ => None,
+        });
         let args = [
             ("harm", if matches!(case.harm, Harm::Request(_)) { "request" } else { "violation" }.to_owned()),
             ("times", self.times(&self.needed)),
+            ("name", name.unwrap_or_default()),
         ];
         let sentence = translate(&format!("explain-cause-{id}"), &args);
         Causes { sentence, irrelevant: Vec::new(), routine_notes: self.routine_notes.clone() }

@@ -16,7 +16,7 @@ use crate::teach::counterexample::deposed::mention_deposed_leader;
 use crate::teach::counterexample::draft::{Draft, Topic, join_sentences};
 use crate::teach::counterexample::faults::Disturbances;
 use crate::teach::counterexample::notes::relevant_notes;
-use crate::teach::counterexample::violation::Violation;
+use crate::teach::counterexample::violation::{Violation, grade, marks};
 
 /// Notes from the event log are added until there are this many steps.
 const PREFERRED_STEPS: usize = 5;
@@ -32,6 +32,10 @@ pub(super) fn steps(case: &mut Case, causes: &Causes) -> Vec<Step> {
             let run = part.as_deref_mut().unwrap_or(run);
             let mut effects = evidence(run, id, violation, &causes.routine_notes);
             let mut last = violation.step.clone();
+            let count = grade(run, id).map_or(0, |result| marks(run, &result).len());
+            if count > 1 {
+                last.detail = join_sentences(&[&last.detail, &translate("explain-recurs", &[])]);
+            }
             mention_deposed_leader(run, &mut last);
             effects.push(last);
             (effects, run)
@@ -90,7 +94,11 @@ pub(super) fn nodes_involved(case: &Case) -> Vec<String> {
 /// The operations that show a violation, with the messages that they caused and that did not arrive. If the violation
 /// is that requests fail, one of them stands for all.
 fn evidence(run: &Experiment, id: &str, violation: &Violation, routine_notes: &[&str]) -> Vec<Draft> {
-    if let Some(spans) = run.design().and_then(|_| on_demand!(design::violation(run, id, violation.step.at)))
+    if let Some(spans) = run
+        .capabilities
+        .traces_requests
+        .then(|| on_demand!(design::violation(run, id, violation.step.at)))
+        .flatten()
     {
         return spans.into_iter().map(span_step).collect();
     }

@@ -1,5 +1,8 @@
 //! Describes a request in a design from its spans, which know more than the messages do.
 
+use netsplit_scenario::catalogue::ParamDecl;
+
+use crate::catalog::design::designs;
 use crate::i18n::text::{render_text, translate};
 use crate::run::design::{Action, Ending, Finding, Run, Span, SpanKind};
 use crate::run::experiment::Experiment;
@@ -10,6 +13,11 @@ const MAX_STEPS: usize = 4;
 
 /// The time (ns), the sentence, and the names of the nodes and parts that it is about.
 pub(super) type SpanStep = (u64, String, Vec<String>);
+
+/// The settings of all parts and steps, each with its value as its default.
+pub(super) fn settings(experiment: &Experiment) -> Option<Vec<ParamDecl>> {
+    Some(experiment.document().design()?.params(designs()))
+}
 
 /// Describes the request of `client` that failed at `time` (ns), and the design's bottleneck at that time.
 pub(super) fn failure(experiment: &Experiment, client: u32, time: u64) -> Option<Vec<SpanStep>> {

@@ -13,6 +13,7 @@ use netsplit_sim::declare::{Aspect, Promise};
 use netsplit_sim::small;
 use serde_json::Value;
 
+use super::design;
 use super::harm::{Case, Harm, Trial};
 use crate::catalog::declarations::catalog;
 use crate::catalog::params::{resolve_settings, value_to_json};
@@ -20,6 +21,7 @@ use crate::check::promises::promise_implying;
 use crate::check::terms::Terms;
 use crate::i18n::numbers::{format_count, format_duration};
 use crate::i18n::text::translate;
+use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 use crate::run::instance::Instance;
 use crate::teach::counterexample::draft::{join_list, join_sentences};
@@ -33,7 +35,7 @@ const MAX_NAMED: usize = 3;
 const PLANTED_BUG: &str = "broken";
 
 /// Returns the scenario with other settings, or `None` if they are invalid.
-fn apply(scenario: &Scenario, changes: &Params) -> Option<Scenario> {
+pub(super) fn apply(scenario: &Scenario, changes: &Params) -> Option<Scenario> {
     let mut scenario = scenario.clone();
     scenario.system.params.extend(changes.clone());
     // This also moves the settings of a design into its parts.
@@ -190,8 +192,8 @@ fn own_id(id: &str) -> &str {
 
 fn current_settings(run: &Experiment) -> Vec<ParamDecl> {
     let system = &run.document().system;
-    if let Some((design, designs)) = run.document().design().and_then(|it| Some((it, catalog().designs()?))) {
-        return design.params(designs);
+    if run.capabilities.traces_requests {
+        return on_demand!(design::settings(run)).unwrap_or_default();
     }
     let declared =
         catalog().pattern(&system.pattern).and_then(|pattern| pattern.algorithm(&system.algorithm));

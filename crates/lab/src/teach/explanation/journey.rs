@@ -28,6 +28,8 @@ pub(super) enum Fate {
     Paused,
     /// A partition or a cut link is in the way.
     Blocked,
+    /// One of those three obstacles appeared while it was in flight.
+    Interrupted,
     /// It is lost for another reason.
     Dropped,
     /// It is still in flight.
@@ -132,8 +134,10 @@ impl Tracker {
         let belongs = match record.kind {
             Kind::Lost => {
                 let fate = obstacle(core, record.peer, record.node).filter(|fate| *fate != Fate::Paused);
+                let lost = hop(fate.unwrap_or(Fate::Dropped));
+                self.held.extend((is_caused && record.time == record.sent).then_some(lost));
                 // A loss on arrival is an event of its own, and may tell the sender that its connection was refused.
-                self.add(hop(fate.unwrap_or(Fate::Dropped)), is_caused) && record.cause != record.event
+                self.add(lost, is_caused) && record.cause != record.event
             }
             _ if record.event == self.first => true,
             Kind::Arrive => self.add(hop(Fate::Delivered), is_caused),
@@ -164,7 +168,11 @@ impl Tracker {
         if hop.fate != Fate::Delivered {
             let held =
                 self.held.iter().find(|held| (held.from, held.to, held.sent) == (hop.from, hop.to, hop.sent));
-            hop.fate = held.map_or(hop.fate, |held| held.fate);
+            hop.fate = match (held, hop.fate) {
+                (Some(held), _) => held.fate,
+                (None, Fate::Crashed | Fate::Paused | Fate::Blocked) => Fate::Interrupted,
+                (None, fate) => fate,
+            };
         }
         if hop.to == self.client || hop.from == self.client {
             self.client_traffic.push(hop);

@@ -86,6 +86,12 @@ pub struct Step {
 }
 
 impl Explanation {
+    /// Returns `scenario` with the settings of [`Self::fix`].
+    #[must_use]
+    pub fn fixed(&self, scenario: &Scenario) -> Option<Scenario> {
+        fixes::apply(scenario, self.fix.as_ref()?)
+    }
+
     /// Says how the claims were checked. Empty if there was nothing to check.
     #[must_use]
     pub fn method(&self) -> String {

@@ -113,7 +113,11 @@ impl FailedRequest {
 
     /// The steps from sending the request to its failure, which is the last one.
     pub(super) fn steps(&self, run: &Experiment, routine_notes: &[&str]) -> Vec<Draft> {
-        let spans = run.design().and_then(|_| on_demand!(design::failure(run, self.client, self.ended)));
+        let spans = run
+            .capabilities
+            .traces_requests
+            .then(|| on_demand!(design::failure(run, self.client, self.ended)))
+            .flatten();
         if let Some(spans) = spans {
             let failure = Draft { topic: Topic::Violation, ..self.failure_step(run, None) };
             return spans.into_iter().map(span_step).chain([failure]).collect();
@@ -273,6 +277,7 @@ pub(super) fn hop_steps(
             Fate::Crashed => "crashed",
             Fate::Paused => "paused",
             Fate::Blocked => "blocked",
+            Fate::Interrupted => "interrupted",
             Fate::Dropped => "dropped",
             Fate::Late => "late",
         };

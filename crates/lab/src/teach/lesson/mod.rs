@@ -14,7 +14,7 @@
 
 mod alternatives;
 mod attempt;
-pub(super) mod conditions;
+mod conditions;
 mod design;
 mod edits;
 mod grade;
@@ -28,9 +28,10 @@ use netsplit_scenario::document::{Cursor, View};
 use netsplit_scenario::{Scenario, from_value, lesson, to_value};
 use serde_json::{Map, Value};
 
+pub use crate::run::breakpoints::goal::increasing_metric;
 pub use alternatives::alternative_solutions;
 pub use attempt::{Attempt, StepRecord};
-pub use conditions::{absolute_conditions, increasing_metric};
+pub use conditions::absolute_conditions;
 pub use edits::{LearnerEdits, learner_edits};
 pub use grade::{StepGrade, grade};
 pub use identity::{built_in, built_in_id, content_hash, rules_hash, text_hash};

@@ -35,7 +35,7 @@ pub fn solve(
         experiment.seek(start);
     }
     // From here on, the run watches for the goal.
-    if experiment.set_goal(&super::conditions::counted_from(&experiment, goal)).is_none() {
+    if experiment.set_goal(&goal.when).is_none() {
         let accepted = "one of this system's metrics, node states or message types";
         return Err(Problems::one(Problem::new("unknown_name", "goal.when", "problem-not-there", accepted)));
     }

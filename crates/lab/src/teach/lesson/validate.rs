@@ -3,7 +3,7 @@
 use netsplit_scenario::lesson::{Lesson, Solution};
 use netsplit_scenario::{Problems, Scenario, json, to_value};
 
-use super::conditions::{counted_from, increasing_metric};
+use super::increasing_metric;
 use crate::i18n::numbers::format_time;
 use crate::i18n::text::translate;
 use crate::run::breakpoints::from_specs;
@@ -40,7 +40,7 @@ pub fn step_warnings(document: &Scenario, lesson: &Lesson, step_index: usize) ->
     let Some((goal, mut start)) = goal.zip(start) else { return Vec::new() };
     start.seek_to_opening();
     let mut warnings = Vec::new();
-    for (written, absolute) in goal.when.iter().zip(counted_from(&start, goal)) {
+    for (written, absolute) in goal.when.iter().zip(start.counted_from_cursor(&goal.when)) {
         // These are limits by their nature.
         let is_limit = increasing_metric(written).is_some()
             || written.is.as_deref() == Some("kept")

@@ -101,7 +101,7 @@ fn draw_faulty_links(painter: &mut Painter<'_>, graph: &StreamGraph, picture: &m
         }
         let Some(route) = picture.route(link.ends.0, link.ends.1) else { continue };
         if link.state == LinkState::OneWayCut {
-            super::lines::draw_one_way_cut(painter, &route);
+            super::lines::draw_one_way_cut(painter, &route, picture);
         } else if link.state == LinkState::Cut {
             painter.line(route.points(), Color::BAD.stroke(1.3).dotted());
             painter.cross(route.point_at(0.5), 4.5, Color::BAD);

@@ -402,7 +402,7 @@ fn a_duplicate_is_explained_by_its_failure_and_its_checkpoint() {
     let found = results::verdict(&experiment, "exactly_once_output").found.expect("a violation");
     assert!(found.contains("counter1 failed, the job went back to checkpoint 2"), "{found}");
     let actors = experiment.stage_snapshot(&experiment.frame(), None, &[]).actors;
-    assert_eq!(actors[0].state.text, "restarted (Counter 1 failed at 5 s)");
+    assert_eq!(actors[0].state.text, "restarted the job (Counter 1 failed at 5 s)");
 }
 
 #[test]
