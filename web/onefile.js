@@ -1,5 +1,5 @@
 // Saves a run as one HTML file that works without a server or a network. The file contains the app, all languages and the
-// run's systems, each gzipped and in base64. It leaves out the other systems, the gallery and its thumbnails.
+// run's systems, each gzipped and in base 85. It leaves out the other systems, the gallery and its thumbnails.
 // @ts-check
 
 /** Starts the saved page. Its source code is copied into the file, so it cannot refer to anything else in this script. */
@@ -8,6 +8,7 @@ const begin = async (
   /** @type {string} */ run,
   /** @type {Record<string, string>} */ languages,
   /** @type {string} */ nonce,
+  /** @type {string} */ digits,
 ) => {
   // The language menu stores its choice, or puts it in the URL if storage is blocked.
   let chosen = new URLSearchParams(location.search).get('lang');
@@ -19,14 +20,20 @@ const begin = async (
   if (chosen && Object.hasOwn(languages, chosen)) document.documentElement.lang = chosen;
   Object.assign(globalThis, { netsplitLanguages: languages });
 
+  const values = Uint8Array.from({ length: 128 }, (_, code) => digits.indexOf(String.fromCharCode(code)));
   /** @type {[string, string][]} */
   const made = [];
   // Styles come first, for the loading screen. Scripts come last, because they need the URLs of the other files.
   const rank = (/** @type {[string, [string, string]]} */ [, [type]]) => Number(type.includes('javascript')) - Number(type.includes('css'));
   for (const [address, [type, data]] of Object.entries(files).sort((a, b) => rank(a) - rank(b))) {
-    const binary = atob(data);
-    const bytes = new Uint8Array(binary.length);
-    for (let at = 0; at < binary.length; at += 1) bytes[at] = binary.charCodeAt(at);
+    // The reverse of `packed`.
+    const words = new DataView(new ArrayBuffer((data.length - 1) / 5 * 4));
+    for (let at = 0; at < words.byteLength / 4; at += 1) {
+      let word = 0;
+      for (let digit = 5; digit > 0; digit -= 1) word = word * 85 + values[data.charCodeAt(at * 5 + digit)];
+      words.setUint32(at * 4, word);
+    }
+    const bytes = words.buffer.slice(0, words.byteLength - Number(data[0]));
     /** @type {BlobPart} */
     let content = await new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'))).arrayBuffer();
     if (type.includes('css')) {
@@ -51,12 +58,20 @@ const begin = async (
   await import(/** @type {[string, string]} */ (boot)[1]);
 };
 
-/** Compresses a file with gzip, and encodes it in base64. */
+/** The digits of base 85, which is 6% shorter than base64. None needs escaping in JSON or in a script element. */
+const DIGITS = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz!#$%()*+,-.:;=?@[]^_{|}';
+
+/** Compresses a file with gzip. Returns the number of padding bytes, then five digits per four bytes, the lowest first. */
 const packed = async (/** @type {Blob} */ content) => {
   const bytes = new Uint8Array(await new Response(content.stream().pipeThrough(new CompressionStream('gzip'))).arrayBuffer());
-  let text = '';
-  for (let at = 0; at < bytes.length; at += 0x8000) text += String.fromCharCode(...bytes.subarray(at, at + 0x8000));
-  return btoa(text);
+  const padding = new Uint8Array(-bytes.length & 3);
+  const words = new DataView(await new Blob([bytes, padding]).arrayBuffer());
+  const text = new Uint8Array(words.byteLength / 4 * 5);
+  for (let at = 0; at < words.byteLength / 4; at += 1) {
+    let word = words.getUint32(at * 4);
+    for (let digit = 0; digit < 5; digit += 1, word = Math.floor(word / 85)) text[at * 5 + digit] = DIGITS.charCodeAt(word % 85);
+  }
+  return padding.length + new TextDecoder().decode(text);
 };
 
 /**
@@ -82,7 +97,7 @@ export async function make(run, systems, galleryId) {
   if (!/^#s=[\w.-]+(&story=1|&result=[\w.-]+)?$/.test(run)) throw new Error('the link to the run is not valid');
   const { lang } = document.documentElement;
   const languages = globalThis.netsplitLanguages;
-  const parts = ['bg', 'shared', 'finder', 'pages', ...systems.split(' ').flatMap((name) => globalThis.netsplitParts?.withNeeds(name) ?? name)];
+  const parts = ['bg', 'shared', 'finder', 'pages', 'sheets', ...systems.split(' ').flatMap((name) => globalThis.netsplitParts?.withNeeds(name) ?? name)];
   const wanted = (/** @type {string} */ address) => {
     if (/^(interpreter\.wasm|code-editor\.js|exercises\.json)/.test(address)) return parts.includes('interpreter');
     const part = /^netsplit-web_(\w+)\.wasm/.exec(address)?.[1];
@@ -112,7 +127,7 @@ export async function make(run, systems, galleryId) {
     if (address.startsWith('words-')) kept[address] = [type, await packed(new Blob([withOneScenario(await response.text(), galleryId)]))];
     else kept[address] = [type, await packed(await response.blob())];
   }
-  const script = `(${begin})(${JSON.stringify(kept)}, ${JSON.stringify(run)}, ${JSON.stringify(languages)}, '${nonce}');`;
+  const script = `(${begin})(${JSON.stringify(kept)}, ${JSON.stringify(run)}, ${JSON.stringify(languages)}, '${nonce}', '${DIGITS}');`;
   page.body.append(put('script', { type: 'module', nonce }, script));
   return new Blob(['<!doctype html>\n', page.documentElement.outerHTML], { type: 'text/html' });
 }
