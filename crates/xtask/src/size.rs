@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 use wasmparser::{Parser, Payload, TypeRef};
 
 use crate::shell::{capture_output, command};
-use crate::split::{self, PAGES_PART, SEARCH_PART, SHARED_PART};
+use crate::split::{self, PAGES_PART, SEARCH_PART, SHARED_PART, SHEETS_PART};
 use crate::wasm::{self, BuildMode, PAGE_PACKAGE};
 use crate::{Result, interpreter, page};
 
@@ -78,7 +78,7 @@ fn measure_modules() -> Result<Vec<ModuleRow>> {
     let system_count = parts
         .keys()
         .filter(|name| {
-            ![SHARED_PART, SEARCH_PART, PAGES_PART].contains(&name.as_str())
+            ![SHARED_PART, SEARCH_PART, PAGES_PART, SHEETS_PART].contains(&name.as_str())
                 && !name.starts_with(split::BOARD_PART_PREFIX)
         })
         .count() as u64;

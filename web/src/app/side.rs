@@ -10,7 +10,7 @@ use crate::event_log::view::event_log_panel;
 use crate::inspector::view::inspector_panel;
 use crate::run::title::client_count;
 use crate::screens::{Region, add_prometheus_button};
-use crate::sheets::view::sheet_side;
+use crate::sheets::entry::sheet_side;
 use crate::shell::details::{details_tabs, metrics_tab};
 use crate::shell::island::{IslandKind, IslandProps, island};
 use crate::shell::mode::Mode;

@@ -23,6 +23,7 @@ use crate::run::session::Session;
 use crate::search::entry::SEARCH_PART;
 use crate::settings::difference::{self, Difference};
 use crate::setup::model::SetupMsg;
+use crate::sheets::entry::SHEETS_PART;
 use crate::sheets::model::{Sheet, SheetMsg};
 use crate::shell::model::{Dialog, Menu, ShellMsg, Toast};
 use crate::sweep::model::SweepMsg;
@@ -52,9 +53,12 @@ fn required_systems(cx: &Context, msg: &Msg) -> Vec<&'static str> {
         Msg::Setup(SetupMsg::ChooseAlgorithm { pattern, algorithm }) => {
             systems::for_algorithm(pattern, algorithm)
         }
-        Msg::Sweep(SweepMsg::SweepGalleryScenario(id))
-        | Msg::OpenGalleryScenario(id)
-        | Msg::EditGalleryScenario(id) => systems_for_request(&request::from_gallery(id)),
+        Msg::Sweep(SweepMsg::SweepGalleryScenario(id)) => {
+            [systems_for_request(&request::from_gallery(id)), vec![SHEETS_PART]].concat()
+        }
+        Msg::OpenGalleryScenario(id) | Msg::EditGalleryScenario(id) => {
+            systems_for_request(&request::from_gallery(id))
+        }
         Msg::OpenSystem { pattern, algorithm } => systems::for_algorithm(pattern, algorithm),
         Msg::Shell(ShellMsg::SetDialog(Some(Dialog::Page(_) | Dialog::AboutModel))) => vec![PAGES_PART],
         Msg::Browser(BrowserMsg::UrlChanged) if requested_route(cx).is_some() => vec![PAGES_PART],
@@ -81,8 +85,9 @@ fn required_systems(cx: &Context, msg: &Msg) -> Vec<&'static str> {
                 });
             scenario.map_or_else(Vec::new, |scenario| systems::for_scenario(&scenario))
         }
-        Msg::Sheets(SheetMsg::Open(Some(Sheet::Cap(_)))) => {
-            cx.run.session.as_ref().map_or_else(Vec::new, cap_systems)
+        Msg::Sheets(SheetMsg::Open(Some(sheet))) => {
+            let compared = cx.run.session.as_ref().filter(|_| matches!(sheet, Sheet::Cap(_)));
+            [compared.map_or_else(Vec::new, cap_systems), vec![SHEETS_PART]].concat()
         }
         Msg::Story(msg) => {
             let scenario = cx.run.session.as_ref().and_then(|session| msg.scenario(session));

@@ -4,6 +4,7 @@
 //! sweep, is in `crate::sweep`.
 
 mod cap;
+pub mod entry;
 pub mod model;
 pub mod update;
 pub mod view;

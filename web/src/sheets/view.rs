@@ -16,8 +16,7 @@ use crate::sweep::view::{sweep_main, sweep_side};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
-/// Renders the part of `sheet` that replaces the stage and its toolbar.
-pub fn sheet_main(
+pub(super) fn main_view(
     run: &Run,
     sheets: &SheetData,
     sweep_sheet: Option<&SweepSheet>,
@@ -37,8 +36,7 @@ pub fn sheet_main(
     }
 }
 
-/// Renders the part of `sheet` that replaces the side panel.
-pub fn sheet_side(
+pub(super) fn side_view(
     run: &Run,
     sheets: &SheetData,
     sweep_sheet: Option<&SweepSheet>,

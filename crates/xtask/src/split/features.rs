@@ -4,11 +4,17 @@
 pub const SEARCH_PART: &str = "finder";
 /// The name of the part with the lookup, the course, the gallery and the glossary. `web/src/pages/entry.rs` has it too.
 pub const PAGES_PART: &str = "pages";
+/// The name of the part that renders witnesses, CAP analyses and sweeps. `web/src/sheets/entry.rs` has it too.
+pub const SHEETS_PART: &str = "sheets";
 
 /// Each feature's part, with the paths whose functions belong to it. The first match wins. The page loads the
 /// parts by these names.
-const FEATURES: [(&str, &[&str]); 12] = [
+const FEATURES: [(&str, &[&str]); 13] = [
     (PAGES_PART, &["netsplit_web::pages::"]),
+    (
+        SHEETS_PART,
+        &["netsplit_web::sheets::view::", "netsplit_web::sheets::cap::", "netsplit_web::sweep::view::"],
+    ),
     (
         "manifest",
         &["::manifest::", "catalog::import::", "run::import::", "open_file::import::", "saphyr_parser::"],

@@ -48,7 +48,7 @@ mod write;
 use std::cmp::Reverse;
 
 pub use boards::{BOARD_PART_PREFIX, BoardNeeds, board_needs};
-pub use features::{BASES, OPTIONAL_PARTS, PAGES_PART, SEARCH_PART};
+pub use features::{BASES, OPTIONAL_PARTS, PAGES_PART, SEARCH_PART, SHEETS_PART};
 use module::Module;
 pub use module::read_function_names;
 use plan::Plan;

@@ -1,0 +1,40 @@
+//! The calls that render a sheet. They go through function pointers, so that `xtask::split` can move the sheets into a
+//! part of their own. [`SHEETS_PART`] must have loaded before a sheet opens.
+
+use std::hint::black_box;
+
+use yew::Callback;
+
+use super::model::{Sheet, SheetData};
+use super::view;
+use crate::msg::Msg;
+use crate::run::model::Run;
+use crate::surfaces::Refs;
+use crate::sweep::model::SweepSheet;
+use crate::widgets::dom::El;
+
+/// The name of the part. `web/onefile.js` has it too.
+pub const SHEETS_PART: &str = "sheets";
+
+/// Renders the part of `sheet` that replaces the stage and its toolbar.
+pub fn sheet_main(
+    run: &Run,
+    sheets: &SheetData,
+    sweep: Option<&SweepSheet>,
+    refs: &Refs,
+    dispatch: &Callback<Msg>,
+    sheet: Sheet,
+) -> El {
+    black_box::<fn(_, _, _, _, _, _) -> El>(view::main_view)(run, sheets, sweep, refs, dispatch, sheet)
+}
+
+/// Renders the part of `sheet` that replaces the side panel.
+pub fn sheet_side(
+    run: &Run,
+    sheets: &SheetData,
+    sweep: Option<&SweepSheet>,
+    dispatch: &Callback<Msg>,
+    sheet: Sheet,
+) -> El {
+    black_box::<fn(_, _, _, _, _) -> El>(view::side_view)(run, sheets, sweep, dispatch, sheet)
+}
