@@ -64,6 +64,8 @@ test('a click selects, a drag moves time, buttons zoom', async () => {
   const { page, errors } = await open();
   await openDetails(page, 'Diagram');
   await shown(page).waitFor();
+  await page.getByRole('button', { name: 'Clear selection' }).click();
+  await page.getByRole('button', { name: 'Show all events' }).click();
   const box = await shown(page).boundingBox();
   // Along the lanes there is an event sooner or later.
   const lanes = 8;

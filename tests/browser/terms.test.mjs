@@ -51,12 +51,12 @@ test('under a pointer: it stays while the pointer is on it, and Escape takes it 
 });
 
 test('with the focus it is said as well, and Enter leads into the glossary', async () => {
-  const { page, errors, word } = await openWithTerm('append-entries');
+  const { page, errors, word } = await openWithTerm('heartbeat');
   await word.focus();
-  await said(page).getByText(definition('append-entries')).waitFor();
-  assert.equal(await page.locator('#explained').textContent(), definition('append-entries'));
+  await said(page).getByText(definition('heartbeat')).waitFor();
+  assert.equal(await page.locator('#explained').textContent(), definition('heartbeat'));
   await page.keyboard.press('Enter');
-  await page.waitForFunction(() => document.activeElement.id === 'glossary/append-entries');
+  await page.waitForFunction(() => document.activeElement.id === 'glossary/heartbeat');
   await gone(page);
   await page.keyboard.press('Escape');
   await page.getByRole('heading', { level: 1, name: 'Two leaders at once' }).waitFor();

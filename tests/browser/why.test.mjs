@@ -3,8 +3,9 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { axe } from './axe.mjs';
 import { linkTo } from './links.mjs';
-import { audit, suite } from './support.mjs';
+import { suite } from './support.mjs';
 import { choose, openDetails } from './workbench.mjs';
 
 const site = suite();
@@ -23,7 +24,7 @@ test('"Show why" goes from the fault to the harm, and replays the run with the f
   const replay = page.getByRole('button', { name: 'Replay with “Replication” set to “Synchronous”' });
   await replay.waitFor();
   await page.getByText('The cause is the fault “Partition” at 3.000 s.').waitFor();
-  await audit(page, 'explanation');
+  assert.deepEqual((await axe(page)).map((found) => found.id), []);
   await page.getByRole('button', { name: /n1 \(the leader\) and c1 are cut off/ }).click();
   await reaches(page, 3);
   await replay.click();

@@ -58,10 +58,15 @@ impl Focus {
     }
 }
 
-/// Returns the time (ns) at which the exchange that ends a causal chain began: that of the last timer before its end.
+/// Returns the time (ns) at which the exchange that ends a causal chain began. That is the previous timer at the same node
+/// or, without one, the last timer but one, because a node may have waited in the middle of the exchange.
 pub fn exchange_start(chain: &[CausalStep]) -> Option<u64> {
     let (last, earlier) = chain.split_last()?;
-    let timer =
-        earlier.iter().rfind(|step| step.event_kind() == Some(EventKind::Timer) && step.time < last.time);
-    Some(timer.or(earlier.first())?.time)
+    let timers = || {
+        earlier
+            .iter()
+            .rev()
+            .filter(|step| step.event_kind() == Some(EventKind::Timer) && step.time < last.time)
+    };
+    Some(timers().find(|step| step.node == last.node).or(timers().nth(1)).or(earlier.first())?.time)
 }

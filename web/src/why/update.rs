@@ -62,9 +62,11 @@ fn ask(why: &mut Why, cx: &mut Context, inquiry: Inquiry) {
     let scenario = Scenario { branches: Vec::new(), compare: None, view: View::default(), ..scenario };
     let mut parts = systems::for_worker(&scenario);
     parts.push(SEARCH_PART);
+    // Only this thread has loaded a recording, which takes no replays to explain.
+    let workers = usize::from(scenario.system.recording().is_none());
     let until = session.seek_target.unwrap_or(session.now());
     let job = Rc::new(RefCell::new(ExplainJob::new(&(scenario, inquiry.question.clone(), until))));
-    why.workers.start(job.clone(), runner_setup(EXPLAIN_RUNNER, &parts, ""), 1);
+    why.workers.start(job.clone(), runner_setup(EXPLAIN_RUNNER, &parts, ""), workers);
     (why.open, why.step) = (Some((inquiry, job)), None);
     (cx.ui.explained_until, cx.ui.explained_nodes) = (Some(until), Vec::new());
     open_drawer(cx);

@@ -115,7 +115,7 @@ impl WorkerPool {
         let mut shared = self.shared.borrow_mut();
         (shared.job, shared.ready_count) = (Some(job), 0);
         let cores = browser::window().navigator().hardware_concurrency() as usize;
-        let worker_count = cores.saturating_sub(1).clamp(1, max_workers);
+        let worker_count = cores.saturating_sub(1).max(1).min(max_workers);
         for index in 0..worker_count {
             let Some(worker) = spawn_worker(&setup, worker_count) else { break };
             let state = self.shared.clone();

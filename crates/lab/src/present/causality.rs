@@ -28,6 +28,8 @@ pub const MAX_CHAIN_STEPS: usize = 12;
 pub const DEFAULT_LOOKBACK_EVENTS: u64 = 4_096;
 /// The interpreter's work after which a chain ends early (µs).
 const MAX_CHAIN_WORK: u64 = 500_000;
+/// An older decision is not what the user is looking at (ns).
+const RECENT: u64 = 2_000_000_000;
 const LOSS_CHECK_STEPS: u64 = 100_000;
 
 /// One event in a causal chain.
@@ -160,7 +162,7 @@ pub fn describe_events(experiment: &Experiment, events: &[u64]) -> Vec<CausalSte
 }
 
 /// Finds the event up to the cursor that is most worth explaining, with a sentence that says why. That is the
-/// acknowledgment of a lost write, or else the latest violation. Failing that, it is the latest important decision or
+/// acknowledgment of a lost write, or else the latest violation. Failing that, it is a recent important decision or
 /// failure, or else the latest response, and the sentence is empty.
 #[must_use]
 pub fn key_event(experiment: &Experiment) -> Option<(u64, String)> {
@@ -187,7 +189,7 @@ pub fn key_event(experiment: &Experiment) -> Option<(u64, String)> {
     let notable = || {
         let past = experiment.recorder.log.iter().take_while(|record| record.event <= now);
         let notable = past.filter(|it| {
-            it.time > 0
+            it.time > experiment.now().saturating_sub(RECENT)
                 && matches!(it.kind, LogEvent::Note(_, true) | LogEvent::Failed(..) | LogEvent::Answered(..))
         });
         let event =
