@@ -211,7 +211,8 @@ test('leases, locks, waits and what clocks say stand on the lines, and in words 
   for (const words of ['leads group A', 'commit wait, 40 ms']) assert.ok(file.includes(`>${words}</text>`), words);
   // What a node had when something happened.
   await shown(page).focus();
-  await page.keyboard.press('ArrowLeft');
+  await page.keyboard.press('ArrowUp');
+  await page.keyboard.press('ArrowUp');
   assert.match(await page.locator('.clocks .had').innerText(), /leads group [ABC]/);
   errors.none();
 });

@@ -15,8 +15,8 @@ explain-cause-together = There is no single cause: this takes the combination of
    *[violation] the violation does not occur.
  }
 explain-cause-others = { $count ->
-    [one] This still happens if the one other fault or action is left out.
-   *[other] This still happens if the { $count } other faults or actions are left out.
+    [one] The one other fault or action is not needed for it to happen.
+   *[other] The { $count } other faults or actions are not needed for it to happen.
  }
 explain-cause-luck = What happens at { $times } matters only by chance: with another random seed, the same goes wrong without it.
 explain-cause-enough = There is no single cause. In a replay, what happens at { $times } is enough to cause this, but so is another combination of the faults.
@@ -34,7 +34,7 @@ explain-fix = With { $settings }, the violation does not occur in a replay.
 explain-fix-this-run = With { $settings }, the violation does not occur in a replay, although other runs may still have it.
 explain-fix-bug = This run has the planted bug “{ $bug }”. In a replay without the bug, the violation does not occur.
 explain-fix-price = The price is availability: the number of failed requests rises from { $before } to { $after }.
-explain-fix-none = No setting was found that prevents this. The replays tried other values for { $settings }.
+explain-fix-none = The replays tried some other values for { $settings }, but none of those reliably prevents this.
 explain-fix-fewer = With { $settings }, the number of failed requests falls from { $before } to { $after } in a replay.
 explain-setting-on = “{ $setting }” turned on
 explain-setting-off = “{ $setting }” turned off

@@ -438,17 +438,15 @@ impl Diagram {
     /// event up to the cursor.
     fn next_on_lane(&self, forward: bool) -> Option<u64> {
         let origin = self.navigation_origin()?;
-        if self.causal_past.is_none() {
-            return Some(origin.event);
-        }
+        let Some(past) = &self.causal_past else { return Some(origin.event) };
         let in_same_lane = |dot: &&EventDot| dot.node == origin.node;
         let index = self.dot_index(origin.event)?;
-        let next = if forward {
-            self.data.events.get(index + 1..)?.iter().find(in_same_lane)
-        } else {
-            self.data.events[..index].iter().rev().find(in_same_lane)
-        };
-        next.map(|dot| dot.event)
+        if forward {
+            return Some(self.data.events.get(index + 1..)?.iter().find(in_same_lane)?.event);
+        }
+        // Before the window, only the event's causes are known.
+        let cause = || Some(past.chain.iter().rev().skip(1).find(|step| step.node == origin.node)?.event);
+        self.data.events[..index].iter().rev().find(in_same_lane).map(|dot| dot.event).or_else(cause)
     }
 
     /// Going forward, returns the arrival of a message that the event sent, or else any event that it caused.

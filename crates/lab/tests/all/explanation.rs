@@ -74,6 +74,16 @@ fn several_causes_are_not_reported_as_one() {
 }
 
 #[test]
+fn a_fault_that_makes_a_loss_last_is_one_of_its_causes() {
+    let faults = json!([
+        {"at": "5s", "for": "10s", "kind": "pause", "nodes": ["k1", "k2"]},
+        {"at": "10s", "kind": "disk_lost", "node": "leader"},
+    ]);
+    let scenario = run(json!({"algorithm": "rabbitmq", "params": {"kind": "classic"}}), faults);
+    assert_says(&why(&scenario, "durable"), &["are paused", "no single cause"]);
+}
+
+#[test]
 fn a_fault_is_not_blamed_for_what_happens_anyway() {
     let explanation = why(&run(json!({"algorithm": "anti_entropy_lww"}), crashes(&["n3"])), "linearizable");
     assert_says(&explanation, &["No fault is needed"]);

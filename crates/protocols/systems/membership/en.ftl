@@ -68,7 +68,7 @@ membership-patience = timeout multiplier
 membership-opinions = membership view
 invariant-dead-are-known = failures are detected
 invariant-living-are-known = live members are recognized
-breach-membership-living = { $node } still considers { $other } dead, although it is running
+breach-membership-living = { $node } considers { $other } dead, although { $other } is running
 breach-membership-dead = { $node } still considers { $other } alive, although it is down
 members-membership = Every member starts with the full member list, so no member can join later.
 

@@ -21,9 +21,9 @@ const MAX_NOTES: usize = 3;
 const TAKEOVERS: [&str; 6] = ["-leads", "-takes-over", "-elected", "-coordinates", "-active", "-heads"];
 /// Parts of the ids of notes in which a node gives up data or a safeguard, or a lock changes hands.
 #[rustfmt::skip]
-const TURNING_POINTS: [&str; 15] = [
+const TURNING_POINTS: [&str; 16] = [
     "-lost-", "-truncates", "-rolled-back", "-discards", "-drops", "-vanished", "-purges", "-falls-back",
-    "-shrinks", "-elects-", "-alone", "-holds", "-expires", "-expels", "-fences",
+    "-shrinks", "-elects-", "-alone", "-holds", "-expires", "-expels", "-fences", "-no-quorum",
 ];
 
 struct Candidate<'a> {

@@ -128,7 +128,8 @@ impl FixSearch {
         Some((join_sentences(&[&violation.terms, &result, &price]), Some(changes)))
     }
 
-    /// No setting saves every request from a fault, so one counts as a fix if it at least halves the failures.
+    /// No setting saves every request from a fault, so one counts as a fix if it saves this one and at least halves the
+    /// failures.
     fn reduce_failures(
         &self,
         case: &mut Case,
@@ -142,8 +143,10 @@ impl FixSearch {
             ("before", format_count(before.failed)),
             ("after", format_count(after.failed)),
         ];
-        (after.failed * 2 <= before.failed && after.ok > before.ok)
-            .then(|| (translate("explain-fix-fewer", &args), Some(changes)))
+        (after.failed * 2 <= before.failed
+            && after.ok > before.ok
+            && matches!(case.replay(scenario), Trial::Unharmed(_)))
+        .then(|| (translate("explain-fix-fewer", &args), Some(changes)))
     }
 
     /// The label of the option that the run has in place of the first change.

@@ -1,6 +1,5 @@
 //! Finds the violation or the failed request that a question is about, and looks for it in changed runs.
 
-use crate::teach::counterexample::faults::effective_origins;
 use netsplit_scenario::{Scenario, Seed};
 use netsplit_sim::history::{Cause, Outcome};
 use netsplit_sim::small;
@@ -11,10 +10,11 @@ use super::{Explanation, Question};
 use crate::batch::search::{SearchError, check_known, violations};
 use crate::check::consistency::LINEARIZABLE;
 use crate::check::grade::Grade;
-use crate::check::promises::DEFAULT_STEP_BUDGET;
+use crate::check::promises::{DEFAULT_STEP_BUDGET, check_one};
 use crate::run::experiment::Experiment;
 use crate::run::experiment::options::Options;
 use crate::run::recording::records::{LogEvent, LogRecord};
+use crate::teach::counterexample::faults::effective_origins;
 use crate::teach::counterexample::violated_part;
 use crate::teach::counterexample::violation::{Violation, grade, marks};
 
@@ -26,6 +26,7 @@ const MAX_EVENT_RATIO: u64 = 10;
 const EXTRA_EVENTS: u64 = 2_000_000;
 /// The number of other seeds that tell an effect from luck.
 const OTHER_SEEDS: u64 = 3;
+const DURABLE: &str = "durable";
 
 pub(super) enum Harm {
     /// `part` is the part of a design that the guarantee `id` belongs to.
@@ -59,6 +60,8 @@ pub(super) struct Case {
     pub horizon: u64,
     pub replays: u64,
     event_limit: u64,
+    /// Whether the harm is that acknowledged writes are still missing at `until`.
+    is_lasting_loss: bool,
 }
 
 impl Case {
@@ -81,7 +84,17 @@ impl Case {
             Harm::Request(request) => request.ended + (request.ended - request.sent),
         };
         let event_limit = run.total_events(run.simulation.as_ref()) * MAX_EVENT_RATIO + EXTRA_EVENTS;
-        Ok(Self { horizon: horizon.min(run.duration()), run, harm, until, replays: 0, event_limit })
+        let is_lasting_loss =
+            matches!(&harm, Harm::Violation { id, .. } if id == DURABLE) && !is_durable(&run);
+        Ok(Self {
+            is_lasting_loss,
+            horizon: horizon.min(run.duration()),
+            run,
+            harm,
+            until,
+            replays: 0,
+            event_limit,
+        })
     }
 
     /// The time of the harm (ns).
@@ -176,6 +189,13 @@ impl Case {
     /// Returns `None` if that is undecided.
     fn has_harm(&self, run: &Experiment) -> Option<bool> {
         match &self.harm {
+            // Faults that lose a write only briefly do not explain a lasting loss. A fix has to prevent both.
+            _ if self.is_lasting_loss
+                && run.document().system == self.run.document().system
+                && is_durable(run) =>
+            {
+                Some(false)
+            }
             // An invariant has a result only if it is violated.
             Harm::Violation { id, since, .. } => {
                 grade(run, id).map_or(Some(false), |result| match result.grade {
@@ -197,6 +217,10 @@ impl Case {
             }
         }
     }
+}
+
+fn is_durable(run: &Experiment) -> bool {
+    check_one(run, DURABLE, DEFAULT_STEP_BUDGET).is_some_and(|result| result.grade == Grade::Kept)
 }
 
 fn find_harm(run: &Experiment, question: &Question) -> Result<Harm, SearchError> {
