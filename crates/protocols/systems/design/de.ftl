@@ -300,7 +300,7 @@ design-shut-down = { $part } ist die Ursache: { $count } seiner Knoten { $count 
             [one] hatte
            *[other] hatten
         } sich wegen einer vollen Festplatte beendet.
-design-two-outages = { $part } ist die Ursache und zugleich von { $kind ->
+design-two-outages = { $part } ist die Ursache und war zuletzt von { $kind ->
             [crash] einem Absturz
             [pause] einer Pause
             [partition] einer Netzwerkpartition
@@ -352,10 +352,10 @@ design-breaker-after-start = Ein offener Circuit Breaker weist Aufrufe von { $ta
     .past = Ein offener Circuit Breaker wies Aufrufe von { $target } ab. Er hatte sich geöffnet, weil { $part } zu Beginn des Laufs noch nicht bereit war.
 design-breaker-unclear = Ein offener Circuit Breaker weist Aufrufe von { $target } ab. Es ist unklar, warum die Aufrufe fehlschlugen, die ihn geöffnet haben.
     .past = Ein offener Circuit Breaker wies Aufrufe von { $target } ab. Es ist unklar, warum die Aufrufe fehlschlugen, die ihn geöffnet hatten.
-design-timeouts = Aufrufe von { $part } laufen in einen Timeout, obwohl keine Überlast herrscht. Sie dauern im Mittel { $time }, also ist der Timeout vielleicht zu kurz.
-    .past = Aufrufe von { $part } liefen in einen Timeout, obwohl keine Überlast herrschte. Sie dauerten im Mittel { $time }, also ist der Timeout vielleicht zu kurz.
-design-caller-timeout = Aufrufe von { $part } laufen in { $caller } nach { $timeout } in einen Timeout, obwohl keine Überlast herrscht. Sie dauern im Mittel { $time }, also ist der Timeout vielleicht zu kurz.
-    .past = Aufrufe von { $part } liefen in { $caller } nach { $timeout } in einen Timeout, obwohl keine Überlast herrschte. Sie dauerten im Mittel { $time }, also ist der Timeout vielleicht zu kurz.
+design-timeouts = Aufrufe von { $part } laufen in einen Timeout, obwohl keine Überlast herrscht. Sie dauern im Mittel { $time }: Das ist zu langsam, oder der Timeout ist zu kurz.
+    .past = Aufrufe von { $part } liefen in einen Timeout, obwohl keine Überlast herrschte. Sie dauerten im Mittel { $time }: Das ist zu langsam, oder der Timeout ist zu kurz.
+design-caller-timeout = Aufrufe von { $part } laufen in { $caller } nach { $timeout } in einen Timeout, obwohl keine Überlast herrscht. Sie dauern im Mittel { $time }: Das ist zu langsam, oder der Timeout ist zu kurz.
+    .past = Aufrufe von { $part } liefen in { $caller } nach { $timeout } in einen Timeout, obwohl keine Überlast herrschte. Sie dauerten im Mittel { $time }: Das ist zu langsam, oder der Timeout ist zu kurz.
 design-caller-timeout-tail = Aufrufe von { $part } laufen in { $caller } nach { $timeout } in einen Timeout, obwohl keine Überlast herrscht. Sie dauern im Mittel { $time }, manche aber länger, also ist der Timeout vielleicht zu kurz.
     .past = Aufrufe von { $part } liefen in { $caller } nach { $timeout } in einen Timeout, obwohl keine Überlast herrschte. Sie dauerten im Mittel { $time }, manche aber länger, also ist der Timeout vielleicht zu kurz.
 design-unanswered = Aufrufe von { $part } bleiben bis zum Timeout von { $timeout } in { $caller } ohne Antwort, obwohl { $part } weder ausgefallen noch überlastet ist.

@@ -304,7 +304,7 @@ design-shut-down = { $part } is the root cause: { $count ->
             [one] { $count } of its nodes shut down because its disk filled up.
            *[other] { $count } of its nodes shut down because their disks filled up.
         }
-design-two-outages = { $part } is the root cause: it is affected by both { $kind ->
+design-two-outages = { $part } is the root cause: it has been hit by both { $kind ->
             [crash] a crash
             [pause] a pause
             [partition] a network partition
@@ -362,10 +362,10 @@ design-breaker-after-start = An open circuit breaker rejects calls to { $target 
     .past = An open circuit breaker rejected calls to { $target }. It had opened because { $part } was not ready yet when the run began.
 design-breaker-unclear = An open circuit breaker rejects calls to { $target }. It is unclear why the calls that opened it failed.
     .past = An open circuit breaker rejected calls to { $target }. It is unclear why the calls that opened it had failed.
-design-timeouts = Calls to { $part } are timing out, although it is not overloaded. It takes { $time } on average, so the timeout may be too short.
-    .past = Calls to { $part } timed out, although it was not overloaded. It took { $time } on average, so the timeout may be too short.
-design-caller-timeout = Calls to { $part } are timing out after { $timeout } in { $caller }, although { $part } is not overloaded. It takes { $time } on average, so the timeout may be too short.
-    .past = Calls to { $part } timed out after { $timeout } in { $caller }, although { $part } was not overloaded. It took { $time } on average, so the timeout may be too short.
+design-timeouts = Calls to { $part } are timing out, although it is not overloaded. It takes { $time } on average: either that is too slow, or the timeout is too short.
+    .past = Calls to { $part } timed out, although it was not overloaded. It took { $time } on average: either that is too slow, or the timeout is too short.
+design-caller-timeout = Calls to { $part } are timing out after { $timeout } in { $caller }, although { $part } is not overloaded. It takes { $time } on average: either that is too slow, or the timeout is too short.
+    .past = Calls to { $part } timed out after { $timeout } in { $caller }, although { $part } was not overloaded. It took { $time } on average: either that is too slow, or the timeout is too short.
 design-caller-timeout-tail = Calls to { $part } are timing out after { $timeout } in { $caller }, although { $part } is not overloaded. It takes { $time } on average, but some replies take longer, so the timeout may be too short.
     .past = Calls to { $part } timed out after { $timeout } in { $caller }, although { $part } was not overloaded. It took { $time } on average, but some replies took longer, so the timeout may be too short.
 design-unanswered = Calls to { $part } get no answer within the timeout of { $timeout } in { $caller }, although { $part } is neither down nor overloaded.

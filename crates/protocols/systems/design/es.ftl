@@ -297,7 +297,7 @@ design-shut-down = { $part } es la causa: { $count } de sus nodos se { $count ->
             [one] detuvo
            *[other] detuvieron
         } por tener el disco lleno.
-design-two-outages = { $part } es la causa: sufre a la vez { $kind ->
+design-two-outages = { $part } es la causa: ha sufrido { $kind ->
             [crash] una caída
             [pause] una pausa
             [partition] una partición de red
@@ -349,10 +349,10 @@ design-breaker-after-start = Un circuit breaker abierto rechaza las llamadas a {
     .past = Un circuit breaker abierto rechazaba las llamadas a { $target }. Se había abierto porque { $part } aún no estaba listo al empezar la ejecución.
 design-breaker-unclear = Un circuit breaker abierto rechaza las llamadas a { $target }. No está claro por qué fallaron las llamadas que lo abrieron.
     .past = Un circuit breaker abierto rechazaba las llamadas a { $target }. No está claro por qué habían fallado las llamadas que lo abrieron.
-design-timeouts = Las llamadas a { $part } agotan su timeout, aunque no está sobrecargado. Tarda { $time } de media, así que el timeout puede ser demasiado corto.
-    .past = Las llamadas a { $part } agotaron su timeout, aunque no estaba sobrecargado. Tardaba { $time } de media, así que el timeout puede ser demasiado corto.
-design-caller-timeout = Las llamadas a { $part } agotan el timeout de { $timeout } de { $caller }, aunque { $part } no está sobrecargado. Tarda { $time } de media, así que el timeout puede ser demasiado corto.
-    .past = Las llamadas a { $part } agotaron el timeout de { $timeout } de { $caller }, aunque { $part } no estaba sobrecargado. Tardaba { $time } de media, así que el timeout puede ser demasiado corto.
+design-timeouts = Las llamadas a { $part } agotan su timeout, aunque no está sobrecargado. Tarda { $time } de media: o es muy lento, o el timeout es muy corto.
+    .past = Las llamadas a { $part } agotaron su timeout, aunque no estaba sobrecargado. Tardaba { $time } de media: o es muy lento, o el timeout es muy corto.
+design-caller-timeout = Las llamadas a { $part } agotan el timeout de { $timeout } de { $caller }, aunque { $part } no está sobrecargado. Tarda { $time } de media: o es muy lento, o el timeout es muy corto.
+    .past = Las llamadas a { $part } agotaron el timeout de { $timeout } de { $caller }, aunque { $part } no estaba sobrecargado. Tardaba { $time } de media: o es muy lento, o el timeout es muy corto.
 design-caller-timeout-tail = Las llamadas a { $part } agotan el timeout de { $timeout } de { $caller }, aunque { $part } no está sobrecargado. Tarda { $time } de media, pero algunas respuestas tardan más, así que el timeout puede ser demasiado corto.
     .past = Las llamadas a { $part } agotaron el timeout de { $timeout } de { $caller }, aunque { $part } no estaba sobrecargado. Tardaba { $time } de media, pero algunas respuestas tardaban más, así que el timeout puede ser demasiado corto.
 design-unanswered = Las llamadas a { $part } no reciben respuesta dentro del timeout de { $timeout } de { $caller }, aunque { $part } no está caído ni sobrecargado.

@@ -228,6 +228,7 @@ scene-sl-behind =
        *[other] { $count } Writes fehlen
     }
 scene-sl-diverged = { $count } nicht auf { $leader }
+scene-sl-never-acknowledged = nie bestätigt
 scene-sl-discarded-by = Von { $node } verworfen
 scene-sl-only-on = { $count } committet, nur auf { $node }
 scene-sl-unconfirmed =

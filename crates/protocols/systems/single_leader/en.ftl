@@ -223,6 +223,7 @@ scene-sl-behind =
        *[other] { $count } writes behind
     }
 scene-sl-diverged = { $count } not on { $leader }
+scene-sl-never-acknowledged = never acknowledged
 scene-sl-discarded-by = Dropped by { $node }
 scene-sl-only-on = { $count } committed, only on { $node }
 scene-sl-unconfirmed = { $count } waiting for followers

@@ -228,6 +228,7 @@ scene-sl-behind =
        *[other] faltan { $count } escrituras
     }
 scene-sl-diverged = { $count } sin copia en { $leader }
+scene-sl-never-acknowledged = sin confirmar
 scene-sl-discarded-by = Descartes de { $node }
 scene-sl-only-on =
     { $count ->

@@ -262,9 +262,13 @@ impl<'a> RaftScene<'a> {
 
     fn conflict_bracket(&self, rows: &[LogRow<'_>]) -> Option<Bracket> {
         let mut live = rows.iter().filter(|row| self.context.is_up(row.replica.me.0));
-        let (agreed, last) = live.find_map(|row| Some((row.conflict?, row.replica.log.last_index())))?;
-        let text = text!("scene-raft-conflict", node = self.context.name(self.leader?.me.0));
-        Some(Bracket::new("conflict", agreed, last, Note::new(text, Tone::Warning)))
+        let (agreed, replica) = live.find_map(|row| Some((row.conflict?, row.replica)))?;
+        let text = text!(
+            "scene-raft-conflict",
+            holder = self.context.name(replica.me.0),
+            node = self.context.name(self.leader?.me.0)
+        );
+        Some(Bracket::new("conflict", agreed, replica.log.last_index(), Note::new(text, Tone::Warning)))
     }
 
     /// Points out the entries that a leader without a quorum cannot commit.

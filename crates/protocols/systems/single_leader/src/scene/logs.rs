@@ -129,6 +129,8 @@ fn discarded_row(
     } else if discarded.acknowledged > 1 {
         let (node, leader) = (snapshot.name(server), snapshot.name(snapshot.newest));
         text!("scene-sl-never-copied", node = node, leader = leader)
+    } else if discarded.acknowledged == 0 && snapshot.context.lost_writes == 0 {
+        text!("scene-sl-never-acknowledged")
     } else {
         text!("scene-sl-writes", count = end - start)
     };
