@@ -37,12 +37,15 @@ test('"Show why" goes from the fault to the harm, and replays the run with the f
 test("a client's failure is explained from its menu, and the diagram opens on one exchange", async () => {
   const { page, errors } = await site.open(runAt('5s', 'consistent_hashing', [{ at: '1s', kind: 'crash', node: 'n2' }]));
   await reaches(page, 5);
-  await choose(page, 'c1', 'Why did its request fail');
+  await choose(page, 'c2', 'Why did its request fail');
   await page.locator('.explanation').getByText(/sends the request to n2, which has crashed/).waitFor();
   await openDetails(page, 'Diagram');
   await page.locator('.spacetime[data-event]').waitFor();
+  await page.getByText(/^Selected event: c2 /).waitFor();
   await page.getByRole('button', { name: 'Show all events', pressed: false }).click();
   await page.getByText(/causal past includes/).waitFor();
+  await page.getByRole('button', { name: 'Back to the explanation' }).click();
+  await page.locator('.explanation').waitFor();
   errors.none();
 });
 

@@ -104,6 +104,7 @@ counterexample-link-all = zwischen allen Knoten
 counterexample-link-from = von { $from }
 counterexample-link-of = von und zu { $from }
 counterexample-link-from-to = von { $from } an { $to }
+counterexample-link-among = zwischen { $from }
 counterexample-link-between = zwischen { $from } und { $to }
 counterexample-link-between-each = zwischen { $from } einerseits und { $to } andererseits
 counterexample-message = eine Nachricht von { $from } an { $to }

@@ -4,6 +4,10 @@ explain-cause-fault = Die Störung „{ $name }“ bei { $times } ist die Ursach
     [request] scheitert zu dieser Zeit keine Anfrage dieses Clients.
    *[violation] tritt die Verletzung nicht auf.
  }
+explain-cause-simultaneous = Die gleichzeitigen Störungen „{ $name }“ bei { $times } sind die Ursache. In einer Wiederholung ohne sie alle { $harm ->
+    [request] scheitert zu dieser Zeit keine Anfrage dieses Clients.
+   *[violation] tritt die Verletzung nicht auf.
+ }
 explain-cause-action = Die Aktion bei { $times } ist die Ursache. In einer Wiederholung ohne sie { $harm ->
     [request] scheitert zu dieser Zeit keine Anfrage dieses Clients.
    *[violation] tritt die Verletzung nicht auf.

@@ -120,6 +120,7 @@ counterexample-link-all = between all nodes
 counterexample-link-from = from { $from }
 counterexample-link-of = to and from { $from }
 counterexample-link-from-to = from { $from } to { $to }
+counterexample-link-among = among { $from }
 counterexample-link-between = between { $from } and { $to }
 counterexample-link-between-each = between { $from } and each of { $to }
 # The $what of a fault on one message.

@@ -6,6 +6,10 @@ explain-cause-fault = The cause is the fault “{ $name }” at { $times }. In a
     [request] the client's requests do not fail at this point.
    *[violation] the violation does not occur.
  }
+explain-cause-simultaneous = The cause is the group of “{ $name }” faults at { $times }. In a replay that leaves them all out, { $harm ->
+    [request] the client's requests do not fail at this point.
+   *[violation] the violation does not occur.
+ }
 explain-cause-action = The cause is the action at { $times }. In a replay without it, { $harm ->
     [request] the client's requests do not fail at this point.
    *[violation] the violation does not occur.

@@ -104,6 +104,7 @@ counterexample-link-all = entre todos los nodos
 counterexample-link-from = de { $from }
 counterexample-link-of = desde y hacia { $from }
 counterexample-link-from-to = de { $from } a { $to }
+counterexample-link-among = entre { $from }
 counterexample-link-between = entre { $from } y { $to }
 counterexample-link-between-each = entre { $from } y cada uno de los nodos { $to }
 counterexample-message = un mensaje de { $from } a { $to }

@@ -4,6 +4,10 @@ explain-cause-fault = El fallo «{ $name }» en { $times } es la causa. Al repet
     [request] no falla ninguna petición de este cliente en ese momento.
    *[violation] la violación no ocurre.
  }
+explain-cause-simultaneous = Los fallos simultáneos «{ $name }» en { $times } son la causa. Al repetir la ejecución sin ninguno de ellos, { $harm ->
+    [request] no falla ninguna petición de este cliente en ese momento.
+   *[violation] la violación no ocurre.
+ }
 explain-cause-action = La acción en { $times } es la causa. Al repetir la ejecución sin ella, { $harm ->
     [request] no falla ninguna petición de este cliente en ese momento.
    *[violation] la violación no ocurre.

@@ -69,10 +69,14 @@ pub fn single_run_line(
 /// Returns the message and the label of "Show why". An explanation's steps lead to times before its violation, from
 /// where the button leads back to it.
 pub fn why_offer(run: &Run, ui: &Ui, violation: Option<&Guarantee>) -> Option<(Msg, &'static str)> {
-    let is_rewound = ui.drawer != Drawer::Why && ui.explained_until.is_some_and(|time| run.panels.now < time);
-    let why = violation.and_then(|violation| violation.why.clone()).filter(|_| ui.options.editable);
+    let can_return =
+        ui.drawer != Drawer::Why && ui.explained_until.is_some_and(|time| run.panels.now <= time);
+    let follows_steps = can_return && !ui.explained_nodes.is_empty();
+    let why = violation
+        .and_then(|violation| violation.why.clone())
+        .filter(|_| ui.options.editable && !follows_steps);
     why.map(|msg| (msg, raw_message("verdict-why")))
-        .or_else(|| is_rewound.then(|| (WhyMsg::Reopen.into(), raw_message("explain-reopen"))))
+        .or_else(|| can_return.then(|| (WhyMsg::Reopen.into(), raw_message("explain-reopen"))))
 }
 
 /// Starts the root of a status line.

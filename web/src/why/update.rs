@@ -8,7 +8,7 @@ use netsplit_lab::i18n::text::translate;
 use netsplit_lab::present::causality::event_at;
 use netsplit_lab::scenario::limits::LINE_CHARS;
 use netsplit_lab::scenario::{Cursor, Duration, Scenario, View};
-use netsplit_lab::teach::explanation::Explanation;
+use netsplit_lab::teach::explanation::{Explanation, Question};
 
 use super::entry::Why;
 use super::job::ExplainJob;
@@ -35,16 +35,9 @@ pub fn update(why: &mut Why, cx: &mut Context, msg: WhyMsg) {
         WhyMsg::GoToStep(index) => {
             let Some(step) = explanation.steps.into_iter().nth(index) else { return };
             cx.run.pause_at(step.at_ns);
-            // The diagram and the event log open on this event. Finding it in slow code would block the page.
             let is_open_run = why.open.as_ref().is_some_and(|(inquiry, _)| inquiry.run_index == 0);
-            let session = cx
-                .run
-                .session
-                .as_ref()
-                .filter(|it| is_open_run && !capabilities_of(&it.scenario).has_slow_events);
-            let node = step.subjects.first().and_then(|name| cx.run.node_id(name));
-            cx.run.selected_event =
-                session.zip(node).and_then(|(it, node)| event_at(it.experiment(), node, step.at_ns));
+            let node = step.subjects.first().filter(|_| is_open_run);
+            cx.run.selected_event = node.and_then(|node| find_event(cx, node, Some(step.at_ns)));
             (why.step, cx.ui.explained_nodes) = (Some(index), step.subjects);
             cx.request(Command::BringMapToFront);
         }
@@ -52,7 +45,18 @@ pub fn update(why: &mut Why, cx: &mut Context, msg: WhyMsg) {
     }
 }
 
+/// Finds the event on which the diagram and the event log open: a node's event at `time`, or else its last failure.
+fn find_event(cx: &Context, node: &str, time: Option<u64>) -> Option<u64> {
+    // Finding it in slow code would block the page.
+    let session = cx.run.session.as_ref().filter(|it| !capabilities_of(&it.scenario).has_slow_events)?;
+    let (experiment, node) = (session.experiment(), cx.run.node_id(node)?);
+    event_at(experiment, node, time.or_else(|| experiment.last_failure_of(node))?)
+}
+
 fn ask(why: &mut Why, cx: &mut Context, inquiry: Inquiry) {
+    if let Question::LastFailure(Some(client)) = &inquiry.question {
+        cx.run.selected_event = find_event(cx, client, None);
+    }
     let Some(session) = cx.run.session.as_mut() else { return };
     session.playback.set_playing(false);
     let scenario = match session.second_run().filter(|_| inquiry.run_index > 0) {

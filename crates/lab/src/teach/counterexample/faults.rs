@@ -376,6 +376,7 @@ fn describe_link(experiment: &Experiment, fault: &Fault, list: &dyn Fn(&[NodeId]
     let is_directed = fault.directed || fault.kind == FaultKind::OneWay;
     let id = match (to.len(), is_directed) {
         _ if fault.from.contains(&Selector::All) => "link-all",
+        (2.., _) if from == to => "link-among",
         (0, true) => "link-from",
         (0, false) => "link-of",
         (_, true) => "link-from-to",

@@ -95,6 +95,7 @@ impl CauseSearch {
         let lucky = self.remove_lucky(case);
         let id = match self.needed[..] {
             [only] if matches!(self.suspects[only].origins[0], Origin::Action(_)) => "action",
+            [only] if self.suspects[only].origins.len() > 1 => "simultaneous",
             [_] => "fault",
             _ => "together",
         };
