@@ -139,6 +139,7 @@ explain-replay = Mit { $settings } wiederholen
 explain-replay-title = Wiederholung mit { $settings }
 explain-title-of = Warum ist das in Lauf { $run } passiert?
 explain-reopen = Zurück zur Erklärung
+why-lost-write = Diese Antwort bestätigt einen Schreibvorgang, der später verloren geht.
 explain-trace = Betroffene Anfrage verfolgen
 explain-failure = Warum ist diese Anfrage gescheitert?
 explain-failure-at = Warum scheiterte die Anfrage bei { $time }?

@@ -698,7 +698,6 @@ why-own = Lokale Uhrzeit
 # $who is a node, and $what is a step-… message.
 why-event = Gewähltes Ereignis: { $who } { $what }
 why-older = Frühere Ursachen anzeigen
-why-lost-write = Diese Antwort bestätigt einen Schreibvorgang, der später verloren geht.
 why-causes = Ursachen, älteste zuerst
 why-effects = Wozu es führte
 why-message = Diese Nachricht untersuchen

@@ -163,6 +163,7 @@ explain-replay = Replay with { $settings }
 explain-replay-title = Replay with { $settings }
 explain-title-of = Why did this happen in run { $run }?
 explain-reopen = Back to the explanation
+why-lost-write = This response acknowledges a write that is later lost.
 explain-trace = Trace an affected request
 explain-failure = Show why this request failed
 explain-failure-at = Why did its request fail at { $time }?

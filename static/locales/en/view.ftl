@@ -701,7 +701,6 @@ why-own = Local wall clock
 # $who is a node, and $what is a step-… message.
 why-event = Selected event: { $who } { $what }
 why-older = Show earlier causes
-why-lost-write = This response acknowledges a write that is later lost.
 why-causes = Causes, oldest first
 why-effects = What it led to
 why-message = Inspect this message

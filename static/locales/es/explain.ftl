@@ -139,6 +139,7 @@ explain-replay = Repetir con { $settings }
 explain-replay-title = Repetición con { $settings }
 explain-title-of = ¿Por qué ocurrió en la ejecución { $run }?
 explain-reopen = Volver a la explicación
+why-lost-write = Esta respuesta confirma una escritura que después se pierde.
 explain-trace = Trazar una petición afectada
 explain-failure = Ver por qué falló esta petición
 explain-failure-at = ¿Por qué falló su petición en { $time }?

@@ -701,7 +701,6 @@ why-own = Hora local
 # $who is a node, and $what is a step-… message.
 why-event = Evento seleccionado: { $who } { $what }
 why-older = Mostrar causas anteriores
-why-lost-write = Esta respuesta confirma una escritura que después se pierde.
 why-causes = Causas, las más antiguas primero
 why-effects = Lo que provocó
 why-message = Inspeccionar este mensaje
