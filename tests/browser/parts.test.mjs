@@ -72,7 +72,7 @@ test('another system, a sheet and a link fetch their systems, each once', async 
   }
   await page.locator('body').press('g');
   await page.getByRole('region', { name: 'Consistency vs. availability' }).waitFor();
-  assert.deepEqual(took(pieces), ['multi_leader']);
+  assert.deepEqual(took(pieces), ['multi_leader', 'sheets']);
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Share' }).click();
   await page.locator('#share-link').waitFor();
