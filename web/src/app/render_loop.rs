@@ -240,7 +240,9 @@ impl App {
     /// Takes a new snapshot of the run, and updates every model that depends on it.
     pub(super) fn refresh_panels(&mut self) {
         self.run_commands();
-        self.stage.hidden_kinds = background_kinds(&self.cx);
+        let hidden_kinds = background_kinds(&self.cx);
+        self.cx.ui.needs_redraw |= hidden_kinds != self.stage.hidden_kinds;
+        self.stage.hidden_kinds = hidden_kinds;
         let Some(session) = self.cx.run.session.as_mut() else { return };
         self.panels_updated_ms = browser::now_ms();
         session.sync_auto_speed();
