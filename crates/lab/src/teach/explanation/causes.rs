@@ -25,7 +25,7 @@ struct Suspect {
     origins: Vec<Origin>,
 }
 
-/// What the replays have shown.
+/// The result of the replays.
 pub(super) struct Causes {
     pub sentence: String,
     /// The faults and actions that the harm does not need.

@@ -298,7 +298,7 @@ fn story_fix(run: &Experiment, settings: &[ParamDecl]) -> Option<Params> {
     (!fixed.is_empty()).then(|| fixed.into_iter().map(|setting| (setting.id, setting.default)).collect())
 }
 
-/// What a system declares about the violated guarantee, for any settings.
+/// A system's declaration of the violated guarantee, for any settings.
 struct Guarantee<'a> {
     instance: &'a Instance,
     id: &'a str,

@@ -18,7 +18,7 @@ use crate::run::trace::{NO_NODE, TraceRecord};
 /// A broadcast in a large cluster is not followed beyond this many messages.
 const MAX_HOPS: usize = 500;
 
-/// What has become of a message by the end of the journey.
+/// The state of a message at the end of the journey.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Fate {
     Delivered,
@@ -188,7 +188,7 @@ impl Tracker {
     }
 }
 
-/// What keeps a message between two nodes from arriving at the moment.
+/// Returns the obstacle that keeps a message between two nodes from arriving at the moment.
 pub(super) fn obstacle(core: &Core, from: u32, to: u32) -> Option<Fate> {
     let (_, receiver) = core.nodes.get(from as usize).zip(core.nodes.get(to as usize))?;
     match () {

@@ -51,15 +51,15 @@ pub enum Question {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Explanation {
-    /// What went wrong, such as "Acknowledged writes are lost".
+    /// A summary of the harm, such as "Acknowledged writes are lost".
     pub headline: String,
     /// The id of the violated guarantee or invariant, unless this is about a request.
     pub promise: Option<String>,
     /// The number of the failed request, unless this is about a violation.
     pub request: Option<u64>,
-    /// What happened, in chronological order. The last step is the harm.
+    /// The events, in chronological order. The last step is the harm.
     pub steps: Vec<Step>,
-    /// What the replays without the faults have shown.
+    /// The result of the replays without the faults.
     pub cause: String,
     /// Whether the system allows the violation, and what prevents it. May be empty.
     pub prevention: String,
