@@ -4,6 +4,8 @@
 //! Only GET and HEAD are supported. Responses allow any origin (CORS), because a page embedded in a sandboxed
 //! iframe has an opaque origin.
 
+mod compression;
+
 use std::borrow::Cow;
 use std::fs;
 use std::io::{self, BufRead, BufReader, Read, Write};
@@ -11,6 +13,8 @@ use std::net::{IpAddr, TcpListener, TcpStream};
 use std::path::{Component, Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
+
+use compression::GzipCache;
 
 /// The first port to try if none is specified.
 const FIRST_PORT: u16 = 8080;
@@ -23,6 +27,11 @@ pub trait Files: Send + Sync + 'static {
     /// Returns the content of a file, if it exists. `path` is relative, like `static/css/tokens.css`, and
     /// contains no `..`.
     fn content(&self, path: &str) -> Option<Cow<'_, [u8]>>;
+
+    /// Returns whether the files never change. The server then compresses each one once, and keeps the result.
+    fn is_immutable(&self) -> bool {
+        false
+    }
 }
 
 /// The files in a directory. Symbolic links that point outside it are not followed.
@@ -46,6 +55,10 @@ impl Files for Packed {
     fn content(&self, path: &str) -> Option<Cow<'_, [u8]>> {
         self.0.iter().find(|(name, _)| *name == path).map(|(_, content)| Cow::Borrowed(*content))
     }
+
+    fn is_immutable(&self) -> bool {
+        true
+    }
 }
 
 /// Binds to `port`, or to the first free port from 8080 to 8179 if none is given.
@@ -64,39 +77,46 @@ pub fn listen(address: IpAddr, port: Option<u16>) -> Result<TcpListener, String>
 
 /// Serves `files` until the process exits, with one thread per connection.
 pub fn serve(listener: &TcpListener, files: impl Files) {
-    let files = Arc::new(files);
+    let (files, cache) = (Arc::new(files), Arc::new(GzipCache::default()));
     for stream in listener.incoming().flatten() {
-        let files = files.clone();
+        let (files, cache) = (files.clone(), cache.clone());
         std::thread::spawn(move || {
             // Browsers often disconnect in the middle of a response, so I/O errors are not worth reporting.
-            let _ = handle_connection(stream, &*files);
+            let _ = handle_connection(stream, &*files, &cache);
         });
     }
 }
 
 /// Responds to requests until the client closes the connection or is idle for 30 seconds.
-fn handle_connection(stream: TcpStream, files: &impl Files) -> io::Result<()> {
+fn handle_connection(stream: TcpStream, files: &impl Files, cache: &GzipCache) -> io::Result<()> {
     stream.set_read_timeout(Some(Duration::from_secs(30)))?;
     stream.set_nodelay(true)?;
     let mut reader = BufReader::new(stream.try_clone()?);
     let mut writer = stream;
     while let Some(request_line) = read_line(&mut reader)? {
-        // Skip the headers.
-        while read_line(&mut reader)?.is_some_and(|header| !header.is_empty()) {}
+        let mut accepts_gzip = false;
+        while let Some(header) = read_line(&mut reader)?.filter(|header| !header.is_empty()) {
+            accepts_gzip |= compression::accepts_gzip(&header);
+        }
         let mut parts = request_line.split(' ');
         let method = parts.next().unwrap_or_default();
         let target = parts.next().unwrap_or_default();
-        let Response { status, content_type, redirect, body } = respond(files, method, target);
+        let Response { status, path, redirect, body } = respond(files, method, target);
+        let content_type = path.as_deref().map_or(PLAIN_TEXT, content_type);
+        let compressed =
+            path.filter(|_| accepts_gzip && files.is_immutable()).and_then(|path| cache.get(&path, &body));
+        let encoding = if compressed.is_some() { "Content-Encoding: gzip\r\n" } else { "" };
+        let body = compressed.as_deref().unwrap_or(&body);
         let location = redirect.map(|url| format!("Location: {url}\r\n")).unwrap_or_default();
         write!(
             writer,
             "HTTP/1.1 {status}\r\nContent-Type: {content_type}\r\nContent-Length: {}\r\n\
-             Cache-Control: no-cache\r\n{location}\
+             Cache-Control: no-cache\r\nVary: Accept-Encoding\r\n{encoding}{location}\
              Access-Control-Allow-Origin: *\r\nX-Content-Type-Options: nosniff\r\n\r\n",
             body.len()
         )?;
         if method != "HEAD" {
-            writer.write_all(&body)?;
+            writer.write_all(body)?;
         }
         writer.flush()?;
     }
@@ -105,14 +125,15 @@ fn handle_connection(stream: TcpStream, files: &impl Files) -> io::Result<()> {
 
 struct Response<'f> {
     status: &'static str,
-    content_type: &'static str,
+    /// The file in the body, or `None` for a message from the server.
+    path: Option<String>,
     redirect: Option<String>,
     body: Cow<'f, [u8]>,
 }
 
 impl Response<'_> {
     fn plain_text(status: &'static str, text: &'static str) -> Self {
-        Self { status, content_type: PLAIN_TEXT, redirect: None, body: Cow::Borrowed(text.as_bytes()) }
+        Self { status, path: None, redirect: None, body: Cow::Borrowed(text.as_bytes()) }
     }
 }
 
@@ -129,7 +150,7 @@ fn respond<'f>(files: &'f impl Files, method: &str, target: &str) -> Response<'f
         let redirect = Some(format!("{directory}/{query}"));
         return Response { redirect, ..Response::plain_text("301 Moved Permanently", "") };
     }
-    Response { status: "200 OK", content_type: content_type(&path), redirect: None, body }
+    Response { status: "200 OK", path: Some(path), redirect: None, body }
 }
 
 fn read_line(reader: &mut impl BufRead) -> io::Result<Option<String>> {
@@ -219,6 +240,33 @@ mod tests {
         assert_eq!(found("/a/?embed=1"), Some(("text/html; charset=utf-8", b"a".to_vec())));
         assert_eq!(found("/a/b.wasm"), Some(("application/wasm", b"b".to_vec())));
         assert_eq!(found("/a/c"), None);
+    }
+
+    #[test]
+    fn packed_files_are_compressed_for_clients_that_accept_gzip() {
+        const MODULE: &[u8] = &[7; 5000];
+        let listener = listen(IpAddr::from([127, 0, 0, 1]), Some(0)).unwrap();
+        let address = listener.local_addr().unwrap();
+        std::thread::spawn(move || serve(&listener, Packed(&[("a.wasm", MODULE)])));
+        for (accepted, is_compressed) in
+            [("br, GZIP", true), ("gzip; q=0.5", true), ("gzip;q=0", false), ("br", false)]
+        {
+            let mut stream = TcpStream::connect(address).unwrap();
+            write!(stream, "GET /a.wasm HTTP/1.1\r\nAccept-Encoding: {accepted}\r\n\r\n").unwrap();
+            stream.shutdown(std::net::Shutdown::Write).unwrap();
+            let mut reader = BufReader::new(stream);
+            let headers: Vec<String> =
+                std::iter::from_fn(|| read_line(&mut reader).unwrap().filter(|line| !line.is_empty()))
+                    .collect();
+            let mut body = Vec::new();
+            reader.read_to_end(&mut body).unwrap();
+            assert!(headers.contains(&format!("Content-Length: {}", body.len())), "{headers:?}");
+            assert_eq!(headers.contains(&"Content-Encoding: gzip".to_owned()), is_compressed, "{accepted}");
+            if is_compressed {
+                flate2::read::GzDecoder::new(&std::mem::take(&mut body)[..]).read_to_end(&mut body).unwrap();
+            }
+            assert_eq!(body, MODULE);
+        }
     }
 
     #[test]
