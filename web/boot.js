@@ -14,9 +14,26 @@ const worker = new URL('./worker.js?v=__VERSION__', import.meta.url);
 const { lang } = document.documentElement;
 const words = new URL(`./words-${lang}.txt?v=__VERSION__`, import.meta.url);
 
+// A split build also has excerpts of those words. Each line of `index` is an excerpt's name and the ids of its scenarios,
+// and `home` is the home page's scenario. A saved file and the offline cache have only the whole bundle.
+const isOneFile = 'onefile' in document.documentElement.dataset;
+const canCache = isSecureContext && origin !== 'null' && !isOneFile;
+const excerpts = isOneFile || (canCache && navigator.serviceWorker?.controller) ? null : __EXCERPTS__;
+const rows = excerpts?.index.split('\n').map((line) => line.split(' ')) ?? [];
+const excerptUrl = (name) => rows.some(([other]) => other === name) && new URL(`words/${lang}/${name}.txt${words.search}`, words);
+globalThis.netsplitExcerpts = excerpts && { index: excerpts.index, url: excerptUrl, bundle: words };
+
 // They are read while the program is on its way.
-const none = () => new ArrayBuffer(0);
-globalThis.netsplitWordBytes = fetch(words).then((answer) => (answer.ok ? answer.arrayBuffer() : none())).catch(none);
+globalThis.netsplitWordBytes = fetch(excerptUrl('main') || words).then((answer) => {
+  if (!answer.ok) throw new Error(`${answer.status} for ${answer.url}`);
+  return answer.arrayBuffer();
+});
+globalThis.netsplitWordBytes.catch(() => {});
+
+// The parts that this address will probably need. They download beside the main module, instead of after it.
+const isHome = 'first' in document.documentElement.dataset;
+const scenario = isHome ? excerpts?.home : /[?#&]scenario=([\w-]+)/.exec(location.href)?.[1];
+const likelyParts = [rows.find((row) => row.includes(scenario, 1))?.[0], !isHome && 'viewer'].filter(Boolean);
 
 // What only the pages of their own need: the small pictures of the gallery, and the glossary.
 const cards = new URL('./cards.svg?v=__VERSION__', import.meta.url);
@@ -68,14 +85,19 @@ const fail = (error) => {
   const reason = error instanceof Error ? error.message : String(error);
   note.lang = lang;
   note.textContent = typeof WebAssembly === 'object' ? say('failed', { reason }) : say('needs');
-  (document.querySelector('.boot-stage') ?? document.getElementById('app') ?? document.body).replaceChildren(note);
+  const retry = Object.assign(document.createElement('button'), { className: 'btn line', textContent: say('retry') });
+  retry.addEventListener('click', () => location.reload());
+  (document.querySelector('.boot-stage') ?? document.getElementById('app') ?? document.body).replaceChildren(note, retry);
 };
+globalThis.netsplitFail = fail;
 
 try {
   const { default: start } = await import(script.href);
-  await start({ module_or_path: wasm });
-  // From now on it works without a network, where it is a page of its own.
-  if (isSecureContext && origin !== 'null' && parent === window && !('onefile' in document.documentElement.dataset)) {
+  for (const name of likelyParts) globalThis.netsplitParts?.load(name);
+  await Promise.all([start({ module_or_path: wasm }), globalThis.netsplitWordBytes]);
+  // A page of its own caches the whole site for offline use, after the parts that the visitor may need sooner.
+  if (canCache && parent === window) {
+    await new Promise((done) => { addEventListener('netsplit-prefetched', done); });
     navigator.serviceWorker?.register(new URL('./sw.js', import.meta.url)).catch(() => {});
     navigator.serviceWorker?.ready.then((registration) => {
       const report = (list) => list.getEntries().forEach(({ name }) => registration.active?.postMessage(name));

@@ -1,5 +1,5 @@
 // What has to be known before the first paint: the language, and whether this is the home page.
-// `cargo xtask` puts the languages and the version in.
+// `cargo xtask` puts the languages in.
 // @ts-check
 (() => {
   const kept = (/** @type {string} */ name) => {
@@ -19,9 +19,6 @@
     .map((wanted) => Object.keys(languages).find((code) => `${wanted}-`.startsWith(`${code}-`)))
     .find(Boolean) ?? 'en';
   Object.assign(globalThis, { netsplitLanguages: languages });
-  // Its words come beside the program.
-  const words = { rel: 'preload', as: 'fetch', crossOrigin: '', href: `words-${root.lang}.txt?v=__VERSION__` };
-  document.head.append(Object.assign(document.createElement('link'), words));
 
   // The bar of a page that loads is for a long wait only: without a graphics processor, drawing it delays the start.
   setTimeout(() => document.querySelectorAll('.boot').forEach((frame) => frame.classList.add('boot-long')), 2000);

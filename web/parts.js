@@ -1,58 +1,94 @@
-// The systems, each a part of the program: `cargo xtask build` puts this behind the page's bindings, and their addresses in.
-// It works in a worker as in a page.
+// Loads the parts of the program and their texts, in the page or in a worker (see crates/xtask/src/split/mod.rs).
+// `cargo xtask build` appends this to the page's bindings, and fills in the placeholders.
 const pieces = (() => {
   const files = __PARTS__;
-  const names = Object.keys(files);
-  // What several of them need comes with any of them.
-  const shared = '__SHARED__';
-  // The other parts that each part needs: its boards and its base.
-  const needs = __NEEDS__;
-  const there = new Set();
+  const bases = __BASES__;
+  const version = '__VERSION__';
+  // The text of this part is the whole language bundle, which replaces all excerpts.
+  const library = 'library';
+  // boot.js sets this, unless the program starts with all the text that it needs.
+  const excerpts = globalThis.netsplitExcerpts;
+  const loaded = new Set();
   const coming = new Map();
+  const exports = {};
   let begin;
-  let exports;
+  let isOutdated = false;
   const first = new Promise((done) => { begin = done; });
-  const address = (name) => new URL(files[name], import.meta.url);
-  const put = (name, module) => {
-    if (there.has(name)) return;
-    new WebAssembly.Instance(module, { netsplit: exports });
-    there.add(name);
+
+  const withBases = (name) => [...(bases[name] ?? []).flatMap(withBases), name];
+  const codeUrl = (name) => name in files && new URL(files[name], import.meta.url);
+  const textUrl = (name) => !loaded.has(library) && (name === library ? excerpts?.bundle : excerpts?.url(name));
+  const ready = (name) => loaded.has(name) || !(name in bases || textUrl(name));
+  const put = (name, module, text) => {
+    if (loaded.has(name)) return;
+    if (module) {
+      // A static host ignores the version in a URL, so it sends the newest deployment's part.
+      if (WebAssembly.Module.imports(module)[0].module !== version) {
+        isOutdated = true;
+        throw new Error(`part ${name} belongs to another version`);
+      }
+      Object.assign(exports, new WebAssembly.Instance(module, { [version]: exports }).exports);
+    }
+    if (text) add_words(text, name === library);
+    loaded.add(name);
   };
-  const compiled = async (name) => {
-    const response = await fetch(address(name));
+
+  const get = async (url, priority) => {
+    const response = await fetch(url, { priority });
     if (!response.ok) throw new Error(`${response.status} for ${response.url}`);
-    return response.headers.get('Content-Type') === 'application/wasm' && WebAssembly.compileStreaming
-      ? WebAssembly.compileStreaming(response)
-      : WebAssembly.compile(await response.arrayBuffer());
+    return response;
   };
-  const ready = (name) => !(name in files) || there.has(name);
-  const load = (name) => {
+  const compile = async (response) => (response.headers.get('Content-Type') === 'application/wasm'
+    ? WebAssembly.compileStreaming(response)
+    : WebAssembly.compile(await response.arrayBuffer()));
+  const read = async (response) => new Uint8Array(await response.arrayBuffer());
+  const loadStyles = () => new Promise((done, fail) => {
+    const initial = globalThis.document?.querySelector('link[data-full]');
+    if (!initial) return done();
+    const link = Object.assign(document.createElement('link'), { rel: 'stylesheet', href: new URL(initial.dataset.full, initial.href) });
+    link.onload = () => { initial.remove(); done(); };
+    link.onerror = () => { link.remove(); fail(new Error(`could not load ${link.href}`)); };
+    initial.after(link);
+  });
+  const load = (name, priority) => {
     if (ready(name)) return Promise.resolve(true);
     if (!coming.has(name)) {
-      const other = name === shared || Promise.all([shared, ...(needs[name] ?? [])].map(load));
-      const part = Promise.all([compiled(name), first, other]).then(([module]) => { put(name, module); return true; });
+      const [code, text] = [codeUrl(name), textUrl(name)];
+      const part = Promise.all([
+        code && get(code, priority).then(compile),
+        text && get(text, priority).then(read),
+        name === 'styles' && loadStyles(),
+        first,
+        ...(bases[name] ?? []).map((base) => load(base, priority)),
+      ]).then(([module, bytes]) => { put(name, module, bytes); return true; });
       part.catch(() => coming.delete(name));
       coming.set(name, part);
     }
     return coming.get(name);
   };
-  // The last resort: somebody called what nobody had brought.
-  const need = (at) => {
-    const name = names[at];
-    if (there.has(name)) return;
-    console.warn(`netsplit: part ${name} was not preloaded, so it is being fetched synchronously`);
+
+  const getNow = (url) => {
     const request = new XMLHttpRequest();
-    request.open('GET', address(name), false);
+    request.open('GET', url, false);
     request.overrideMimeType('text/plain; charset=x-user-defined');
     request.send();
-    if (request.status !== 200) throw new Error(`${request.status} for ${address(name)}`);
-    const bytes = Uint8Array.from(request.responseText, (letter) => letter.charCodeAt(0) & 0xff);
-    put(name, new WebAssembly.Module(bytes));
+    if (request.status !== 200) throw new Error(`${request.status} for ${url}`);
+    return Uint8Array.from(request.responseText, (letter) => letter.charCodeAt(0) & 0xff);
   };
-  const withNeeds = (name) => [name, ...(needs[name] ?? []).flatMap(withNeeds)];
-  globalThis.netsplitParts = { has: (name) => name in files, ready, load, withNeeds };
+  // The last resort, for a call into a part that has not loaded.
+  const need = (at) => {
+    const part = Object.keys(files)[at];
+    console.warn(`netsplit: part ${part} was not preloaded, so it is being fetched synchronously`);
+    for (const name of withBases(part)) {
+      const [code, text] = [codeUrl(name), textUrl(name)];
+      if (name === 'styles') load(name);
+      else if (!ready(name)) put(name, code && new WebAssembly.Module(getNow(code)), text && getNow(text));
+    }
+  };
+
+  globalThis.netsplitParts = { ready, load, withBases, isOutdated: () => isOutdated };
   return {
     imports: (known) => ({ ...known, netsplit: { need } }),
-    begin: (instance) => { exports = instance.exports; begin(); },
+    begin: (instance) => { Object.assign(exports, instance.exports); begin(); },
   };
 })();

@@ -110,7 +110,8 @@ test('the interpreter is downloaded only for code, and then works offline', asyn
   await page.locator('.cm-editor').waitFor();
   await page.evaluate(async () => {
     for (const { name } of performance.getEntriesByType('resource')) {
-      while (name.includes('?v=') && !await caches.match(name)) await new Promise((next) => { setTimeout(next, 50); });
+      // The cache has the whole language bundle instead of its excerpts.
+      while (name.includes('?v=') && !name.includes('/words/') && !await caches.match(name)) await new Promise((next) => { setTimeout(next, 50); });
     }
   });
   assert.equal(await isCached(), true);

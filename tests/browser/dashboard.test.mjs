@@ -21,7 +21,7 @@ test('Prometheus loads on demand, and its query and rules survive mistakes and a
   const button = (name) => page.getByRole('button', { name });
   const query = page.getByRole('textbox', { name: 'PromQL query' });
   const twoTargets = page.getByRole('img', { name: /What your dashboard shows: 2(\. |$)/ });
-  assert.equal(await page.evaluate(() => globalThis.netsplitParts.ready('monitoring')), false);
+  assert.equal(await page.evaluate(() => globalThis.netsplitParts.ready('prometheus')), false);
   await openDetails(page, 'Dashboard');
   await button('What would your dashboard have shown?').click();
   await page.locator('.alert-lane .alert-notified').first().waitFor();

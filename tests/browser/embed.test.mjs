@@ -184,11 +184,11 @@ test('in the smallest frame, the map has room, a node\'s menu fits, and the page
   errors.none();
 });
 
-test('after loading it asks the network for nothing', async () => {
+test('while the reader only watches, it asks the network for nothing', async () => {
   const { page, frame } = await open('/plays');
   const requests = [];
   page.on('request', (request) => requests.push(request.url()));
-  await frame.getByRole('button', { name: 'Faults', exact: true }).click();
+  await frame.locator('.play').click();
   await waits(page);
   assert.deepEqual(requests, []);
 });

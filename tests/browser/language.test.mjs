@@ -26,7 +26,7 @@ const choose = (page, name) => Promise.all([page.waitForEvent('load'), siteMenu(
 const listen = (page) => {
   const fetched = [];
   page.on('request', (request) => {
-    const name = /words-([\w-]+)\.txt/.exec(request.url())?.[1];
+    const name = /words[-/]([\w-]+)/.exec(request.url())?.[1];
     if (name && !fetched.includes(name)) fetched.push(name);
   });
   return fetched;

@@ -29,8 +29,8 @@ async function publish(version) {
     assert.match(text, from);
     await writeFile(join(folder, file), text.replace(from, to));
   };
-  await change('page.css', /$/, `\n:root{--published:${version}}\n`);
-  await change('index.html', /page\.css\?v=\w{11}/, `page.css?v=${String(version).padStart(11, '0')}`);
+  await change('screens.css', /$/, `\n:root{--published:${version}}\n`);
+  await change('index.html', /screens\.css\?v=\w{11}/, `screens.css?v=${String(version).padStart(11, '0')}`);
   await change('sw.js', /const VERSION = '.*'/, `const VERSION = '${version}'`);
 }
 
@@ -74,7 +74,7 @@ test('Kubernetes, Docker and Prometheus are cached only after they have been ope
   const cached = await page.evaluate(async () => {
     const has = (part) => caches.match(`netsplit-web_${part}.wasm`, { ignoreSearch: true }).then(Boolean);
     while (!await has('docker')) await new Promise((next) => { setTimeout(next, 50); });
-    return Promise.all(['raft', 'kubernetes', 'manifest', 'prometheus', 'monitoring'].map(has));
+    return Promise.all(['raft', 'kubernetes', 'manifest', 'prometheus', 'dashboard'].map(has));
   });
   assert.deepEqual(cached, [true, false, false, false, false]);
   await context.setOffline(true);

@@ -185,7 +185,7 @@ test('a file that is dropped while the app is loading opens once it has started'
   const { page, errors } = await site.page({ fluent: true });
   let release;
   const released = new Promise((resolve) => { release = resolve; });
-  await page.route('**/words-*', (route) => released.then(() => route.continue()));
+  await page.route('**/words/**', (route) => released.then(() => route.continue()));
   await page.goto(site.server.url, { waitUntil: 'commit' });
   await page.waitForFunction(() => globalThis.netsplitProgram);
   assert.ok(await drag(page, 'drop', { 'early.json': json('Early') }));

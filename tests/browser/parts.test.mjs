@@ -2,10 +2,12 @@
 // which no test of any file lets pass.
 
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 
 import { slowTest } from './slow.mjs';
-import { BASE, gallery, ready, startServer, suite } from './support.mjs';
+import { BASE, DIST, drawn, gallery, ready, startServer, suite } from './support.mjs';
 import { switchSystem } from './workbench.mjs';
 
 const site = suite();
@@ -49,23 +51,28 @@ const took = (pieces) => once(pieces.splice(0));
 const moves = (page, events = 100) => page.waitForFunction(
   (least) => Number(document.querySelector('[data-events]')?.dataset.events) > least, events);
 
-test('a first visit fetches the page and its directory but no system, whatever it does there', async () => {
-  const { page, pieces, errors } = await open('', { first: true });
+test('the home page plays with its own system alone, and then prefetches the next steps', async () => {
+  const { page, errors } = await site.page({ first: true, fluent: true });
+  const pieces = hear(page);
+  const held = [];
+  await page.route(/_(viewer|compare|workbench)\.wasm|screens\.css/, (route) => { held.push(route); }, { times: 4 });
+  await page.goto(site.server.url);
   await moves(page);
+  await assertStyled(page);
   await page.getByRole('button', { name: 'Slow b4 down' }).click();
+  await page.getByText('Loading…').waitFor();
+  assert.deepEqual(took(pieces), ['bg', 'board_queue', 'board_table', 'board_tracks', 'compare', 'load_balancing', 'viewer', 'workbench']);
+  await Promise.all(held.map((route) => route.continue()));
   await page.getByRole('button', { name: 'Undo', exact: true }).waitFor();
-  await page.getByRole('button', { name: 'Open the workbench' }).click();
-  await page.locator('.tool-row').waitFor();
-  assert.deepEqual([...pieces].sort(), ['bg', 'pages', 'shared']);
+  await page.waitForFunction(() => ['library', 'pages', 'raft'].every(globalThis.netsplitParts.ready));
   errors.none();
 });
 
-test('another system, a sheet and a link fetch their systems, each once', async () => {
+test('another system and a sheet fetch their parts, each once', async () => {
   const { page, pieces, errors } = await open('');
   await moves(page);
-  assert.deepEqual(took(pieces), ['bg', 'raft', 'shared']);
-  for (const [system, ...parts] of [['ring', 'ring'], ['ping', 'ping'], ['single_leader', 'single_leader'],
-    ['round_robin'], ['ring'], ['raft']]) {
+  assert.deepEqual(took(pieces), ['bg', 'board_tracks', 'compare', 'raft', 'viewer', 'workbench']);
+  for (const [system, ...parts] of [['ring', 'board_table', 'catalog', 'ring'], ['single_leader', 'single_leader'], ['ring'], ['raft']]) {
     await switchTo(page, system);
     await moves(page);
     assert.deepEqual(took(pieces), parts, system);
@@ -73,23 +80,73 @@ test('another system, a sheet and a link fetch their systems, each once', async 
   await page.locator('body').press('g');
   await page.getByRole('region', { name: 'Consistency vs. availability' }).waitFor();
   assert.deepEqual(took(pieces), ['multi_leader', 'sheets']);
-  await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'Share' }).click();
-  await page.locator('#share-link').waitFor();
-  assert.deepEqual(took(pieces), []);
-  const link = await page.locator('#share-link').inputValue();
-  const again = await open(link.slice(link.indexOf('#')));
-  await moves(again.page);
-  assert.deepEqual(took(again.pieces), ['bg', 'raft', 'shared']);
   errors.none();
-  again.errors.none();
 });
 
-test('a board that the first system does not use is fetched with the system that does', async () => {
-  const { page, pieces, errors } = await open('?scenario=search-failover');
-  await moves(page, 0);
-  assert.deepEqual(took(pieces), ['bg', 'board_dataflow', 'search', 'shared']);
+/** Fails if the page lacks a rule of the full style sheet that would apply to it. */
+async function assertStyled(page) {
+  const missing = await page.evaluate((css) => {
+    const selectors = (parent) => [...parent.cssRules ?? []].flatMap((rule) => rule.selectorText ?? selectors(rule));
+    const full = new CSSStyleSheet();
+    full.replaceSync(css);
+    const loaded = new Set([...document.styleSheets].flatMap(selectors));
+    return selectors(full).filter((selector) => !loaded.has(selector) && document.querySelector(selector));
+  }, readFileSync(join(DIST, 'screens.css'), 'utf8'));
+  assert.deepEqual(missing, []);
+}
+
+async function skipToEnd(page) {
+  for (let moment = 0; moment < 12; moment += 1) {
+    await page.locator('.play').press('PageDown');
+    await drawn(page);
+  }
+  await page.locator('.endcard').waitFor();
+}
+
+/** Watches an embedded story to its end. */
+async function watch(page, id, lang = 'en') {
+  await page.goto(`${site.server.url}?embed=1&lang=${lang}&scenario=${id}`);
+  await ready(page);
+  await assertStyled(page);
+  await skipToEnd(page);
+  await assertStyled(page);
+}
+
+test('an embedded story fetches only its own code and texts, until the reader does more than watch', async () => {
+  const { page, errors } = await site.page({ fluent: true });
+  const [pieces, texts] = [hear(page), []];
+  page.on('request', (request) => texts.push(.../words.*(?=\.txt)/.exec(request.url()) ?? []));
+  await watch(page, 'search-failover', 'de');
+  await page.waitForTimeout(500);
+  assert.deepEqual(took(pieces), ['bg', 'board_dataflow', 'search', 'viewer']);
+  assert.deepEqual(took(texts), ['words/de/main', 'words/de/search', 'words/de/viewer']);
+  await page.locator('.top [aria-expanded]').last().click();
+  await page.locator('.tool-row').waitFor();
+  assert.deepEqual(took(pieces), ['catalog', 'compare', 'workbench']);
   errors.none();
+});
+
+slowTest('a story of every algorithm has the code, texts and styles that it needs', async () => {
+  const { page, errors } = await site.page();
+  const stories = gallery().filter(({ ending, id }) => ending && !id.startsWith('try-'));
+  for (const id of new Map(stories.map((story) => [story.system?.algorithm, story.id])).values()) await watch(page, id, 'de');
+  errors.none();
+});
+
+test('an embed that outlives its deployment reloads with its run', async () => {
+  const { page } = await open('?embed=1&scenario=minority-leader');
+  await skipToEnd(page);
+  const hash = await page.locator('[data-hash]').getAttribute('data-hash');
+  await page.route(/_workbench\.wasm/, (route) => {
+    const version = new URL(route.request().url()).searchParams.get('v');
+    const bytes = readFileSync(join(DIST, 'netsplit-web_workbench.wasm'), 'latin1').replaceAll(version, '0'.repeat(11));
+    return route.fulfill({ body: Buffer.from(bytes, 'latin1') });
+  }, { times: 1 });
+  const faults = page.getByRole('button', { name: 'Faults' });
+  await Promise.all([page.waitForEvent('load'), faults.click()]);
+  await page.locator(`[data-hash="${hash}"]`).waitFor();
+  await faults.click();
+  await page.locator('.tool-row').waitFor();
 });
 
 test('the checkers of transactions are fetched with a system that has transactions', async () => {
@@ -133,41 +190,41 @@ test('a sandboxed embed on another origin fetches what its scenario needs', asyn
   await page.goto(host.origin + '/lesson');
   const frame = page.frames().find((candidate) => candidate.url().includes(BASE));
   await ready(frame);
-  assert.deepEqual(took(pieces), ['bg', 'consistent_hashing', 'shared']);
+  assert.deepEqual(took(pieces), ['bg', 'board_tracks', 'consistent_hashing', 'viewer']);
   errors.none(/iframe which has both|sandbox/);
 });
 
-test('a part that cannot be fetched is a sentence, and is fetched the next time', async () => {
+test('a part that cannot be fetched says so, and can be tried again', async () => {
   const { page } = await open('');
   await page.route(/_ring\.wasm/, (route) => route.abort());
   await switchSystem(page, 'ring');
   await page.getByText('Part of netsplit failed to load.').waitFor();
   assert.equal(await page.locator('.run-bar .sub').innerText(), 'Raft');
-  await page.keyboard.press('Escape');
   await page.unroute(/_ring\.wasm/);
-  await switchTo(page, 'ring');
+  await page.getByRole('button', { name: 'Try again' }).click();
+  await page.locator('.run-bar .sub', { hasText: /ring/i }).waitFor();
 });
 
-test('a page whose system cannot be fetched says so', async () => {
-  const { page } = await site.page();
-  await page.route(/_raft\.wasm/, (route) => route.abort());
-  await page.goto(site.server.url);
-  await page.getByText('could not start: the code for this system could not be downloaded').waitFor();
+test('a home page whose system or texts cannot be fetched says so, and can be tried again', async () => {
+  const { page } = await site.page({ first: true });
+  for (const file of [/_load_balancing\.wasm/, /main\.txt/]) {
+    await page.route(file, (route) => route.abort());
+    await page.goto(site.server.url);
+    await page.getByText('netsplit could not start').waitFor();
+    await page.unroute(file);
+    await page.getByRole('button', { name: 'Try again' }).click();
+    await moves(page);
+  }
 });
 
 test('what nobody has brought is fetched at the last moment', async () => {
-  const { page, errors } = await site.page();
-  await page.addInitScript(() => {
-    Object.defineProperty(globalThis, 'netsplitParts', {
-      set: () => {},
-      get: () => ({ ready: () => true, load: () => Promise.resolve(true) }),
-    });
+  const { page, errors } = await open('');
+  await page.evaluate(() => {
+    const { ready: isReady } = globalThis.netsplitParts;
+    globalThis.netsplitParts.ready = (name) => name === 'ring' || isReady(name);
   });
-  await page.goto(site.server.url);
-  await ready(page);
-  await moves(page);
   await switchTo(page, 'ring');
   await moves(page);
   const late = errors.heard.map((line) => /part (\w+) was not preloaded/.exec(line)?.[1]);
-  assert.deepEqual(once(late), ['raft', 'ring', 'shared']);
+  assert.deepEqual(once(late), ['ring']);
 });

@@ -133,10 +133,34 @@ export async function startBrowser({ traps = false } = {}) {
   });
 }
 
+let messageIds;
+/** Returns whether the English bundle has this message. */
+function isMessage(id) {
+  messageIds ??= new Set(readFileSync(join(DIST, 'words-en.txt'), 'utf8').match(/^[\w.-]+(?=\0)/gm));
+  return messageIds.has(id);
+}
+
+/** In the page: stalls prefetching, which would hide a part that is used too early, and logs failed lookups of messages. */
+function loadOnlyOnDemand() {
+  const seen = new Set();
+  globalThis.netsplitMissingMessage = (id) => {
+    if (!seen.has(id)) console.debug(`missing message ${id}`);
+    seen.add(id);
+  };
+  let parts;
+  Object.defineProperty(globalThis, 'netsplitParts', {
+    configurable: true,
+    get: () => parts,
+    set: (real) => { parts = { ...real, load: (name, priority) => (priority === 'low' ? new Promise(() => {}) : real.load(name)) }; },
+  });
+}
+
 /** Collects everything that a page complains about, frames and workers included. */
 export function listen(page) {
   const heard = [];
   page.on('console', (message) => {
+    const missing = /^missing message (.*)/.exec(message.text())?.[1];
+    if (missing && isMessage(missing)) heard.push(`the message ${missing} was needed before its excerpt had loaded`);
     if (message.type() === 'error' || message.type() === 'warning') {
       heard.push(`${message.type()}: ${message.text()} (${message.location().url})`);
     }
@@ -234,6 +258,7 @@ export function suite(extra = {}, { serviceWorker: offline = false, traps = fals
       page = await rig.kept.page(options);
     }
     const context = page.context();
+    if (!fluent && !serviceWorker) await page.addInitScript(loadOnlyOnDemand);
     if (!fluent && REST > 0) {
       await page.addInitScript(seldom, REST);
       await page.addInitScript(veil);

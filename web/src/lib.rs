@@ -20,7 +20,7 @@
 //! | `app` | The root component, the message router and the render loop. Start here. |
 //! | `msg`, `context`, `surfaces` | What the features share: messages, the run with the interface's state, and canvases |
 //! | `shell` | Modes, tabs, dialogs, toasts and the top bar |
-//! | `navigation`, `loading` | Opening and editing runs, browser history, and fetching systems on demand |
+//! | `navigation`, `loading` | Opening and editing runs, browser history, and fetching parts on demand |
 //! | `open_file` | Opening a scenario or lesson file from disk |
 //! | `run` | The open run: the simulation session, edits and undo |
 //! | `playback`, `timeline` | Playing, seeking, and the lanes under the stage |
@@ -45,7 +45,7 @@
 //!
 //! 1. A view emits a feature's message through the `dispatch` callback, for example
 //!    `el("button").emit_on_click(dispatch, PlaybackMsg::TogglePlay)`. `From` wraps it in `msg::Msg`.
-//! 2. `app::update` defers the message if it needs a system that is not loaded yet, and rejects it if the
+//! 2. `app::update` defers the message if it needs a part that is not loaded yet, and rejects it if the
 //!    current lesson step forbids it. Otherwise it routes the message to its feature.
 //! 3. The feature updates its model and the run. For anything else, it queues a `context::Command`, which
 //!    `app::commands` carries out. For example, an edit to the run makes the other features discard their caches.
@@ -102,14 +102,11 @@ use netsplit_lab::i18n::text;
 use netsplit_lab::scenario::url_params::{self, UrlTarget};
 
 use crate::app::App;
-use crate::loading::systems;
-use crate::navigation::route::Route;
+use crate::loading::{parts, words};
 use crate::navigation::{remote, startup};
-use crate::pages::entry::PAGES_PART;
-use crate::shell::mode::Mode;
 use crate::workers::thread;
 
-/// Starts the app. Fetches the locale, any remote scenario and the systems that it needs, and then mounts the
+/// Starts the app. Fetches the locale, any remote scenario and the parts that it needs, and then mounts the
 /// root component. In a web worker, it serves a sweep or a search instead.
 pub fn run() {
     if thread::is_worker_thread() {
@@ -118,44 +115,33 @@ pub fn run() {
     browser::install_panic_hook();
     browser::discard_saved_run_on_navigation();
     browser::fetch_locale(|bundle| {
-        language::install_locale(bundle);
+        // `web/boot.js` reports a failed download.
+        if bundle.is_empty() {
+            return;
+        }
+        words::add_words(bundle.into_bytes(), !words::uses_excerpts());
+        language::apply_locale();
         language::record_explicit_choice();
         browser::set_document_language(&text::language());
         match url_params::target(&browser::requested_run()) {
-            UrlTarget::Source(url) => remote::fetch(url, load_systems_then_mount),
-            _ => load_systems_then_mount(),
+            UrlTarget::Source(url) => remote::fetch(url, load_parts_then_mount),
+            _ => load_parts_then_mount(),
         }
     });
 }
 
-/// Calls `work` without letting the optimizer inline it into the caller.
-///
-/// Browsers compile a whole WebAssembly function on its first call, and the optimizer inlines any function
-/// that has only one caller. Wrapping code that the home page does not need keeps it from slowing down
-/// startup.
-#[inline(never)]
-fn out_of_line<T>(work: impl FnOnce() -> T) -> T {
-    work()
-}
-
-fn load_systems_then_mount() {
+/// Loads parts in rounds, because a document must have arrived before it can name the rest.
+fn load_parts_then_mount() {
     let (request, mode) = startup::initial_request();
-    // A design or an exercise can be read only once its parts have loaded. Then a second round loads its systems.
-    let awaited = request.awaited_parts();
-    let is_waiting = awaited.is_some();
-    let mut required =
-        awaited.unwrap_or_else(|| systems::for_scenario(&startup::initial_scenario(&request, mode)));
-    if mode != Mode::Embed && Route::parse(&browser::url_fragment()).is_some() {
-        required.push(PAGES_PART);
+    let missing = parts::missing(&startup::initial_parts(&request, mode));
+    if missing.is_empty() {
+        return mount();
     }
-    systems::load_all(&required, move |success| {
-        if success && is_waiting {
-            load_systems_then_mount();
-        } else if success {
-            mount();
+    parts::load_all(&missing, |success| {
+        if success {
+            load_parts_then_mount();
         } else {
-            let system_not_fetched = text::translate("boot-part", &[]);
-            browser::show_startup_error(&system_not_fetched);
+            browser::show_startup_error(&text::translate("boot-part", &[]));
         }
     });
 }

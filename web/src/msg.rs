@@ -35,11 +35,13 @@ pub enum Msg {
     AnimationFrame(f64),
     /// A timer has expired.
     TimerFired(Timer),
-    /// Loading systems has finished. `deferred` is the message that was waiting for them.
-    SystemsLoaded {
+    /// Loading parts has finished. `deferred` is the message that was waiting for them.
+    PartsLoaded {
         success: bool,
         deferred: Option<Box<Msg>>,
     },
+    /// Loads the parts that a view is waiting for.
+    LoadParts(Vec<&'static str>),
     /// An event from the browser or the host page.
     Browser(BrowserMsg),
     /// Playing, seeking or a speed change.

@@ -27,3 +27,12 @@ promise-live = Der Cluster wählt schließlich einen Leader und beantwortet Anfr
 promise-live-synchronous = Stürzt der Koordinator ab, übernimmt bald ein anderer Knoten.
 warning-election-heartbeat = Das Heartbeat-Intervall ({ $other }) liegt nicht unter dem minimalen Election-Timeout ({ $min }). Follower beginnen deshalb Wahlen gegen einen gesunden Leader.
 warning-election-range = Der maximale Election-Timeout ({ $other }) liegt unter dem minimalen ({ $min }). Jeder Server wartet deshalb genau das Minimum ab.
+
+invariant-no-write-dropped = keine verlorenen nebenläufigen Schreibzugriffe
+breach-no-write-dropped = { $node } verwirft einen bestätigten Schreibzugriff zugunsten eines anderen, der ihn nicht kannte
+invariant-backs-off = Backoff bei Neustarts
+outcome-backs-off = Wiederholte Neustarts werden seltener
+    .not = Ein Container startet zu schnell neu
+invariant-one-owner = Ein Shard pro Schlüssel
+invariant-exactly-once = Ein Ergebnis pro Record
+invariant-read-committed = Nur committete Ergebnisse werden gelesen

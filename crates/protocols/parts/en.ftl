@@ -27,3 +27,12 @@ promise-live = The cluster eventually elects a leader and answers requests.
 promise-live-synchronous = If the coordinator crashes, another node soon takes over.
 warning-election-heartbeat = The heartbeat interval ({ $other }) is not shorter than the minimum election timeout ({ $min }), so followers start elections even when the leader is healthy.
 warning-election-range = The maximum election timeout ({ $other }) is below the minimum ({ $min }), so every server waits exactly the minimum.
+
+invariant-no-write-dropped = no lost concurrent writes
+breach-no-write-dropped = { $node } drops an acknowledged write in favor of a concurrent one
+invariant-backs-off = restart backoff
+outcome-backs-off = Repeated restarts slow down
+    .not = A container restarts too quickly
+invariant-one-owner = one owner per key
+invariant-exactly-once = one result for each record
+invariant-read-committed = only committed results are read

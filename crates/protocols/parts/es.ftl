@@ -27,3 +27,12 @@ promise-live = El clúster acaba eligiendo un líder y respondiendo a las petici
 promise-live-synchronous = Si el coordinador se cae, otro nodo lo releva pronto.
 warning-election-heartbeat = El intervalo de heartbeats ({ $other }) no es menor que el timeout mínimo de elección ({ $min }), así que los seguidores inician elecciones contra un líder sano.
 warning-election-range = El timeout máximo de elección ({ $other }) es menor que el mínimo ({ $min }), así que cada servidor espera exactamente el mínimo.
+
+invariant-no-write-dropped = ninguna escritura concurrente perdida
+breach-no-write-dropped = { $node } descarta una escritura confirmada en favor de otra que no la había visto
+invariant-backs-off = backoff de reinicio
+outcome-backs-off = Los reinicios repetidos se espacian
+    .not = Un contenedor se reinicia demasiado pronto
+invariant-one-owner = un shard por clave
+invariant-exactly-once = un resultado por registro
+invariant-read-committed = solo se leen resultados confirmados

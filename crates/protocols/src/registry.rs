@@ -5,7 +5,43 @@ use netsplit_parts::fault_model::FaultModel;
 pub use netsplit_parts::record::*;
 use netsplit_sim::declare::{Promise, Settings};
 
-use crate::systems::{CAPABILITIES, FAULT_MODELS, FOLDERS, SYSTEMS, VOCABULARIES, design, maelstrom};
+use crate::systems::{DECLARATIONS, Declarations, FOLDERS, SYSTEMS, design, maelstrom};
+
+/// An algorithm's entry in the [`index`].
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct IndexEntry {
+    /// The id of the algorithm's primary pattern.
+    pub pattern: &'static str,
+    /// The algorithm's id.
+    pub id: &'static str,
+    /// The algorithm's two indices in [`SYSTEMS`].
+    system: usize,
+    record: usize,
+}
+
+impl IndexEntry {
+    /// The algorithm's record.
+    #[must_use]
+    pub fn record(&self) -> &'static Algorithm {
+        self.declarations().records[self.record]
+    }
+
+    /// The folder name of the algorithm's system.
+    #[must_use]
+    pub fn folder(&self) -> &'static str {
+        FOLDERS[self.system]
+    }
+
+    fn declarations(&self) -> Declarations {
+        DECLARATIONS[self.system]()
+    }
+}
+
+/// The ids of all [`records`]. The page has these before it has downloaded any system.
+pub fn index() -> impl Iterator<Item = &'static IndexEntry> + Clone {
+    INDEX.iter()
+}
 
 /// Every algorithm that can run on its own, in the order of the table.
 pub fn algorithms() -> impl Iterator<Item = &'static Algorithm> + Clone {
@@ -14,7 +50,7 @@ pub fn algorithms() -> impl Iterator<Item = &'static Algorithm> + Clone {
 
 /// The [`algorithms`], the record that all designs share, and the workloads for the user's own programs.
 pub fn records() -> impl Iterator<Item = &'static Algorithm> + Clone {
-    SYSTEMS.iter().flat_map(|records| records.iter().copied())
+    index().map(IndexEntry::record)
 }
 
 /// The algorithms whose primary pattern is `pattern`, starting with its default.
@@ -26,38 +62,37 @@ pub fn algorithms_of(pattern: &Pattern) -> impl Iterator<Item = &'static Algorit
 /// Finds an algorithm by the ids that a scenario document uses.
 #[must_use]
 pub fn find(pattern: &str, algorithm: &str) -> Option<&'static Algorithm> {
-    records().find(|record| record.pattern.id == pattern && record.id == algorithm)
+    entry(pattern, algorithm).map(IndexEntry::record)
 }
 
 /// The folder name of the system that implements an algorithm.
 #[must_use]
 pub fn folder(pattern: &str, algorithm: &str) -> Option<&'static str> {
-    system_index(pattern, algorithm).map(|index| FOLDERS[index])
+    entry(pattern, algorithm).map(IndexEntry::folder)
 }
 
 /// The fault model of the system that implements an algorithm, or the default one if the table lacks it.
 #[must_use]
 pub fn fault_model(algorithm: &Algorithm) -> &'static FaultModel {
-    system_index(algorithm.pattern.id, algorithm.id).map_or(&FaultModel::DEFAULT, |index| FAULT_MODELS[index])
+    entry(algorithm.pattern.id, algorithm.id)
+        .map_or(&FaultModel::DEFAULT, |entry| entry.declarations().fault_model)
 }
 
 /// The capabilities of the system that implements an algorithm, or the default ones if the table lacks it.
 #[must_use]
 pub fn capabilities(pattern: &str, algorithm: &str) -> &'static Capabilities {
-    system_index(pattern, algorithm).map_or(&Capabilities::DEFAULT, |index| CAPABILITIES[index])
+    entry(pattern, algorithm).map_or(&Capabilities::DEFAULT, |entry| entry.declarations().capabilities)
 }
 
 /// The vocabulary of the system that implements an algorithm, or an empty one if the table lacks it.
 #[must_use]
 pub fn vocabulary(algorithm: &Algorithm) -> &'static Vocabulary {
-    system_index(algorithm.pattern.id, algorithm.id).map_or(&Vocabulary::EMPTY, |index| VOCABULARIES[index])
+    entry(algorithm.pattern.id, algorithm.id)
+        .map_or(&Vocabulary::EMPTY, |entry| entry.declarations().vocabulary)
 }
 
-fn system_index(pattern: &str, algorithm: &str) -> Option<usize> {
-    let implements = |records: &&[&Algorithm]| {
-        records.iter().any(|record| record.pattern.id == pattern && record.id == algorithm)
-    };
-    SYSTEMS.iter().position(implements)
+fn entry(pattern: &str, algorithm: &str) -> Option<&'static IndexEntry> {
+    index().find(|entry| entry.id == algorithm && entry.pattern == pattern)
 }
 
 const ALGORITHM_COUNT: usize = {
@@ -69,23 +104,31 @@ const ALGORITHM_COUNT: usize = {
     count
 };
 
-/// The type of [`Algorithm::promises`].
-type PromisesFn = fn(&Settings) -> Vec<Promise>;
-
-/// The [`Algorithm::promises`] function of every algorithm, terminated by `None`.
-///
-/// The page downloads systems on demand but lists the promises of all of them. The tool that splits the WebAssembly module
-/// reads this table to keep these functions in the main module.
-pub static PROMISE_FUNCTIONS: [Option<PromisesFn>; ALGORITHM_COUNT + 1] = {
-    let mut functions: [Option<PromisesFn>; ALGORITHM_COUNT + 1] = [None; ALGORITHM_COUNT + 1];
+static INDEX: [IndexEntry; ALGORITHM_COUNT] = {
+    let mut entries = [IndexEntry { pattern: "", id: "", system: 0, record: 0 }; ALGORITHM_COUNT];
     let (mut system, mut filled) = (0, 0);
     while system < SYSTEMS.len() {
         let mut record = 0;
         while record < SYSTEMS[system].len() {
-            functions[filled] = Some(SYSTEMS[system][record].promises);
+            let algorithm = SYSTEMS[system][record];
+            entries[filled] = IndexEntry { pattern: algorithm.pattern.id, id: algorithm.id, system, record };
             (record, filled) = (record + 1, filled + 1);
         }
         system += 1;
+    }
+    entries
+};
+
+/// The type of [`Algorithm::promises`].
+type PromisesFn = fn(&Settings) -> Vec<Promise>;
+
+/// The [`Algorithm::promises`] function of every algorithm, terminated by `None`.
+pub static PROMISE_FUNCTIONS: [Option<PromisesFn>; ALGORITHM_COUNT + 1] = {
+    let mut functions: [Option<PromisesFn>; ALGORITHM_COUNT + 1] = [None; ALGORITHM_COUNT + 1];
+    let mut index = 0;
+    while index < ALGORITHM_COUNT {
+        functions[index] = Some(SYSTEMS[INDEX[index].system][INDEX[index].record].promises);
+        index += 1;
     }
     functions
 };

@@ -5,21 +5,34 @@
 //! table and this crate's `Cargo.toml` name it. Systems never depend on each other; shared code belongs in
 //! [`crate::parts`].
 
+use netsplit_on_demand::on_demand;
 use netsplit_parts::capabilities::{Capabilities, Vocabulary};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::record::Algorithm;
+
+/// Everything that one system declares.
+pub(crate) struct Declarations {
+    pub records: &'static [&'static Algorithm],
+    pub fault_model: &'static FaultModel,
+    pub capabilities: &'static Capabilities,
+    pub vocabulary: &'static Vocabulary,
+}
 
 macro_rules! systems {
     ($($folder:ident: $krate:ident,)*) => {
         $(pub use $krate as $folder;)*
         /// The records of every system. The first algorithm of a pattern is that pattern's default.
         pub static SYSTEMS: &[&[&Algorithm]] = &[$($folder::RECORDS),*];
-        /// The fault model of every system, in the same order as [`SYSTEMS`].
-        pub(crate) static FAULT_MODELS: &[&FaultModel] = &[$(&$folder::FAULT_MODEL),*];
-        /// The capabilities of every system, in the same order as [`SYSTEMS`].
-        pub(crate) static CAPABILITIES: &[&Capabilities] = &[$(&$folder::CAPABILITIES),*];
-        /// The vocabulary of every system, in the same order as [`SYSTEMS`].
-        pub(crate) static VOCABULARIES: &[&Vocabulary] = &[$(&$folder::VOCABULARY),*];
+        /// The declarations of every system, in the same order as [`SYSTEMS`]. The page reads them only through these
+        /// functions, so that it downloads them with their system, or all together as the catalog.
+        pub(crate) static DECLARATIONS: &[fn() -> Declarations] = &[$(|| {
+            on_demand!(concat!(stringify!($folder), " catalog"), Declarations {
+                records: $folder::RECORDS,
+                fault_model: &$folder::FAULT_MODEL,
+                capabilities: &$folder::CAPABILITIES,
+                vocabulary: &$folder::VOCABULARY,
+            })
+        }),*];
         /// The folder name of every system, in the same order as [`SYSTEMS`].
         pub static FOLDERS: &[&str] = &[$(stringify!($folder)),*];
     };

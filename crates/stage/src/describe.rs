@@ -1,5 +1,6 @@
 //! Puts a board into words, for screen readers.
 
+use netsplit_on_demand::on_demand;
 use netsplit_sim::scene::{
     Block, Board, Chain, Chip, Fill, Header, Inventory, Machine, Phase, Process, Span, SpanForm, Table, Tone,
     Tracks, Tray, count, decimal, time,
@@ -20,7 +21,7 @@ pub fn describe_board(snapshot: &Snapshot) -> Vec<String> {
     let words = Words { snapshot };
     let mut lines = snapshot.scene.board.as_ref().map_or(Vec::new(), |board| board_lines(&words, board));
     if snapshot.scene.topology.is_some() {
-        words.append(crate::map::topology::describe, &mut lines);
+        on_demand!("board_topology", crate::map::topology::describe(&words, &mut lines));
     }
     lines
 }
@@ -49,7 +50,7 @@ fn board_lines(words: &Words<'_>, board: &Board) -> Vec<String> {
         _ => Vec::new(),
     });
     if matches!(board, Board::Panels(_)) {
-        words.append(crate::boards::panels::describe, &mut lines);
+        on_demand!("board_panels", crate::boards::panels::describe(words, &mut lines));
     }
     // A placeholder row has neither a name nor contents.
     lines.retain(|line| line != ": ");
@@ -58,7 +59,7 @@ fn board_lines(words: &Words<'_>, board: &Board) -> Vec<String> {
     }
     lines.extend(snapshot.scene.machines.iter().filter_map(|machine| words.machine(machine)));
     if snapshot.scene.stream.is_some() {
-        words.append(crate::map::stream::describe, &mut lines);
+        on_demand!("board_stream", crate::map::stream::describe(words, &mut lines));
     }
     lines
 }
@@ -68,11 +69,6 @@ pub(crate) struct Words<'a> {
 }
 
 impl Words<'_> {
-    /// Calls a module that the page downloads on demand, which takes an indirect call.
-    fn append(&self, describe: fn(&Words<'_>, &mut Vec<String>), lines: &mut Vec<String>) {
-        std::hint::black_box(describe)(self, lines);
-    }
-
     /// Translates the parts that are not empty, and separates them with commas.
     pub fn join(&self, parts: &[&str]) -> String {
         let parts = parts.iter().filter(|part| !part.is_empty()).map(|part| self.snapshot.text(part));

@@ -64,6 +64,14 @@ pub(crate) fn load(files: &[PathBuf], code: &str, language: &mut Language) -> Re
     Ok(documents.iter().map(|(name, document)| format!("{name}\t{document}\n")).collect())
 }
 
+/// Returns the file of every scenario and lesson. `root` is the repository root.
+///
+/// # Errors
+/// A directory cannot be read.
+pub fn files(root: &Path) -> Result<Vec<PathBuf>, String> {
+    Ok(crate::data_files(root)?.into_iter().filter(|path| is_document(path)).collect())
+}
+
 /// Returns whether a file is a scenario of the gallery or a lesson.
 pub(crate) fn is_document(path: &Path) -> bool {
     path.parent().is_some_and(|folder| folder.ends_with("stories") || folder.ends_with("lessons"))

@@ -73,6 +73,19 @@ pub(crate) fn load(files: &[PathBuf], code: &str, language: &mut Language) -> Re
     Ok(compile(&messages))
 }
 
+/// Returns the Fluent files of all languages, each with the ids of its messages. `root` is the repository root.
+///
+/// # Errors
+/// A file is unreadable or malformed.
+pub fn ids_by_file(root: &Path) -> Result<Vec<(PathBuf, BTreeSet<String>)>, String> {
+    let files = crate::data_files(root)?.into_iter().filter(|path| path.extension() == Some("ftl".as_ref()));
+    let with_ids = |path: PathBuf| {
+        let table = read_table(std::iter::once(&path))?;
+        Ok((path, table.keys().filter_map(|id| id.split('.').next()).map(str::to_owned).collect()))
+    };
+    files.map(with_ids).collect()
+}
+
 /// Guesses whether a message is a label that a node displays, such as "Leader": short, plain text whose id
 /// does not mark it as something else.
 fn may_be_node_label(id: &str, english: &str) -> bool {

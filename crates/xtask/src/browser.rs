@@ -46,15 +46,21 @@ pub fn run_script(script: &str, args: &[String]) -> Result {
     run(command("node").current_dir(root().join(TESTS_FOLDER)).arg(script).args(args).envs(env_vars))
 }
 
+/// Like [`run_script`], for a script that does not need the CLI.
+pub fn run_page_script(script: &str, args: &[String]) -> Result {
+    let env_vars = page_environment(setup::ensure_chrome()?)?;
+    run(command("node").current_dir(root().join(TESTS_FOLDER)).arg(script).args(args).envs(env_vars))
+}
+
+fn page_environment(chrome: PathBuf) -> Result<EnvVars> {
+    setup::ensure_npm_packages(TESTS_FOLDER, "the browser driver")?;
+    Ok(vec![("CHROME", chrome.into()), ("NETSPLIT_DIST", page::dist().into())])
+}
+
 /// Installs the browser driver and builds the CLI, whose results the tests compare with the page's. Returns
 /// the variables that tell the scripts where the browser, the page and the CLI are.
 fn prepare_environment(chrome: PathBuf) -> Result<EnvVars> {
-    setup::ensure_npm_packages(TESTS_FOLDER, "the browser driver")?;
-    Ok(vec![
-        ("CHROME", chrome.into()),
-        ("NETSPLIT_DIST", page::dist().into()),
-        ("NETSPLIT_CLI", build_cli()?.into()),
-    ])
+    Ok([page_environment(chrome)?, vec![("NETSPLIT_CLI", build_cli()?.into())]].concat())
 }
 
 /// Runs the tests in `folder`, then retries each failure alone. Stops at the first test that fails twice.

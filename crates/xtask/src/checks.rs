@@ -13,7 +13,7 @@ use crate::browser::EnvVars;
 use crate::shell::{command, run};
 use crate::steps::{Status, Steps, passed, passed_or_flaky};
 use crate::workspace::{ALL_CHECKS_VAR, CHECK_PROFILE, JIT_INTERPRETER, root, target_dir};
-use crate::{Result, browser, javascript, lints, native_tests, renew, setup, size, wasm};
+use crate::{Result, browser, javascript, lints, native_tests, renew, setup, wasm};
 
 /// How much `cargo xtask test` checks. Each level includes the groups of the one before.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -151,7 +151,11 @@ fn run_browser_checks(steps: &mut Steps, setup: BrowserSetup, test_env: &[(&'sta
     if let Some((firefox, webkit)) = other_browsers {
         // Each of these two sequences keeps only one core busy.
         steps.run_in_parallel(
-            |steps| steps.run("size", "download size limits", || size::check().map(passed)),
+            |steps| {
+                steps.run("size", "download size limits", || {
+                    browser::run_page_script("size.mjs", &[]).map(passed)
+                })
+            },
             |steps| {
                 steps.run("firefox", "smoke test in Firefox", || smoke_test("firefox", firefox));
                 steps.run("webkit", "smoke test in WebKit, Safari's engine", || smoke_test("webkit", webkit));

@@ -7,6 +7,7 @@
 use std::fs;
 use std::path::Path;
 
+use crate::excerpts::Excerpts;
 use crate::html::{self, TrunkLink};
 use crate::languages::{Languages, SELECTOR_SCRIPT};
 use crate::page::content_hash;
@@ -15,8 +16,13 @@ use crate::wasm::PAGE_PACKAGE;
 use crate::workspace::{read_web_file, root};
 use crate::{Result, cards};
 
-/// The file that combines all style sheets, so that the first paint waits for only one request.
+/// The file that combines the style sheets, so that the first paint waits for only one request.
 const STYLE_SHEET: &str = "page.css";
+/// The file that replaces it when the part `styles` loads. It repeats every rule, so that their order stays the same.
+const FULL_STYLE_SHEET: &str = "screens.css";
+/// The style sheets that the home page and a story do not use. A split build has them only in [`FULL_STYLE_SHEET`].
+const LATER_STYLES: [&str; 8] =
+    ["build", "code", "dashboard", "kubernetes", "lesson", "lookup", "result", "trace"];
 /// The script that opens files from disk. Trunk loads it with its own tag, but here it becomes part of `boot.js`.
 const OPEN_FILE_SCRIPT: &str = "openfile.js";
 
@@ -29,6 +35,7 @@ pub fn build(
     site_url: Option<&str>,
     languages: &Languages,
     language_bytes: &[u8],
+    excerpts: Option<&Excerpts>,
 ) -> Result<String> {
     let source = read_web_file("index.html")?;
     let bindings = fs::read(out_dir.join(format!("{PAGE_PACKAGE}.js"))).map_err(|error| error.to_string())?;
@@ -48,6 +55,7 @@ pub fn build(
         &read(crate::editor::FILE_NAME)?,
         &read(crate::page::EXERCISES_FILE)?,
         language_bytes,
+        excerpts.map_or(&[], |excerpts| excerpts.hash.as_bytes()),
         &thumbnails,
         worker.as_bytes(),
         onefile.as_bytes(),
@@ -61,16 +69,16 @@ pub fn build(
     let preview = Preview { title: "netsplit", description: &description, path: "", image: DEFAULT_IMAGE };
     let source = source.replace("</title>", &format!("</title>\n    {}", preview.head_tags(site_url)));
 
-    let selector_script = languages.write_selector_script(out_dir, Some(&version))?;
+    let selector_script = languages.write_selector_script(out_dir)?;
     let selector_url = format!("{SELECTOR_SCRIPT}?v={}", content_hash(&[selector_script.as_bytes()]));
     let source = source.replace(&format!("src=\"{SELECTOR_SCRIPT}\""), &format!("src=\"{selector_url}\""));
 
     let source = source.replace(&format!("<script type=\"module\" src=\"{OPEN_FILE_SCRIPT}\"></script>"), "");
 
-    let mut styles = String::new();
+    let (mut styles, mut full_styles) = (String::new(), String::new());
     let page = html::replace_trunk_links(&source, |link| match link {
         TrunkLink::Rust => {
-            let boot_version = write_boot_script(out_dir, languages, &version, &megabytes)?;
+            let boot_version = write_boot_script(out_dir, languages, excerpts, &version, &megabytes)?;
             Ok(format!(
                 "<link rel=\"modulepreload\" href=\"{PAGE_PACKAGE}.js?v={version}\" />\n    \
                  <link rel=\"preload\" href=\"{PAGE_PACKAGE}_bg.wasm?v={version}\" as=\"fetch\" \
@@ -81,8 +89,15 @@ pub fn build(
         TrunkLink::Css(path) => {
             // The first tag becomes the link to the combined file, whose version is filled in below.
             let is_first = styles.is_empty();
-            styles += &without_comments(&read_web_file(&path)?);
-            let tag = format!("<link rel=\"stylesheet\" href=\"{STYLE_SHEET}?v=__STYLES__\" />");
+            let rules = without_comments(&read_web_file(&path)?);
+            if excerpts.is_none() || !LATER_STYLES.iter().any(|name| path.ends_with(&format!("/{name}.css")))
+            {
+                styles += &rules;
+            }
+            full_styles += &rules;
+            let tag = format!(
+                "<link rel=\"stylesheet\" href=\"{STYLE_SHEET}?v=__STYLES__\" data-full=\"{FULL_STYLE_SHEET}?v=__STYLES__\" />"
+            );
             Ok(if is_first { tag } else { String::new() })
         }
         TrunkLink::Icon(path) => {
@@ -93,8 +108,10 @@ pub fn build(
         TrunkLink::CopyFile(path) => copy_asset(&path, out_dir).map(|_| String::new()),
         TrunkLink::Inline(path) => read_web_file(&path),
     })?;
-    fs::write(out_dir.join(STYLE_SHEET), &styles).map_err(|error| format!("{STYLE_SHEET}: {error}"))?;
-    Ok(page.replace("__STYLES__", &content_hash(&[styles.as_bytes()])))
+    for (name, rules) in [(STYLE_SHEET, &styles), (FULL_STYLE_SHEET, &full_styles)] {
+        fs::write(out_dir.join(name), rules).map_err(|error| format!("{name}: {error}"))?;
+    }
+    Ok(page.replace("__STYLES__", &content_hash(&[styles.as_bytes(), full_styles.as_bytes()])))
 }
 
 /// Removes a style sheet's indentation, and the comments that have lines of their own.
@@ -116,7 +133,7 @@ fn without_comments(css: &str) -> String {
 /// the other files, so browsers install a new service worker when one of them changes.
 pub fn service_worker(index_html: &str, languages: &Languages) -> Result<String> {
     let script = read_script_with_file_list("sw.js")?.replace("__LANGUAGES__", &languages.codes_json());
-    let script = script.replace("__OPTIONAL_PARTS__", &crate::split::OPTIONAL_PARTS.join("|"));
+    let script = script.replace("__OPTIONAL_PARTS__", &crate::split::parts::OPTIONAL_PARTS.join("|"));
     Ok(script.replace("__VERSION__", &content_hash(&[index_html.as_bytes()])))
 }
 
@@ -124,11 +141,13 @@ pub fn service_worker(index_html: &str, languages: &Languages) -> Result<String>
 fn write_boot_script(
     out_dir: &Path,
     languages: &Languages,
+    excerpts: Option<&Excerpts>,
     version: &str,
     megabytes: &str,
 ) -> Result<String> {
     let script = read_web_file("boot.js")?
         .replace("__VERSION__", version)
+        .replace("__EXCERPTS__", excerpts.map_or("null", |excerpts| &excerpts.json))
         .replace("__SIZE__", megabytes)
         .replace("__TEXTS__", &languages.boot_messages_json()?);
     // The braces keep the two scripts' variables apart.

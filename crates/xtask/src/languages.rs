@@ -18,7 +18,7 @@ use crate::{Result, gallery};
 /// The script that selects the visitor's language before the first paint.
 pub const SELECTOR_SCRIPT: &str = "first.js";
 /// The ids of the messages that `boot.js` shows, without their `boot-` prefix.
-const BOOT_MESSAGE_IDS: [&str; 3] = ["loading", "failed", "needs"];
+const BOOT_MESSAGE_IDS: [&str; 4] = ["loading", "retry", "failed", "needs"];
 
 /// A map from English text to its translation.
 type Dictionary = BTreeMap<String, String>;
@@ -34,6 +34,10 @@ impl Languages {
             languages.push((code, language));
         }
         Ok(Self(languages))
+    }
+
+    pub fn iter(&self) -> impl Iterator<Item = &(String, Language)> {
+        self.0.iter()
     }
 
     /// Returns the language codes as a JSON array.
@@ -66,16 +70,13 @@ impl Languages {
     }
 
     /// Fills in the placeholders of [`SELECTOR_SCRIPT`], writes it into `out_dir`, and returns its content.
-    /// The script preloads a bundle, with `version` in the URL if one is given.
-    pub fn write_selector_script(&self, out_dir: &Path, version: Option<&str>) -> Result<String> {
+    pub fn write_selector_script(&self, out_dir: &Path) -> Result<String> {
         let mut names_by_code = Map::new();
         for (code, language) in &self.0 {
             names_by_code.insert(code.clone(), language.message("language-name").into());
         }
-        let query = version.map_or_else(String::new, |version| format!("?v={version}"));
-        let script = read_web_file(SELECTOR_SCRIPT)?
-            .replace("__LANGUAGES__", &Value::from(names_by_code).to_string())
-            .replace("?v=__VERSION__", &query);
+        let script =
+            read_web_file(SELECTOR_SCRIPT)?.replace("__LANGUAGES__", &Value::from(names_by_code).to_string());
         fs::write(out_dir.join(SELECTOR_SCRIPT), &script)
             .map_err(|error| format!("{SELECTOR_SCRIPT}: {error}"))?;
         Ok(script)
@@ -255,10 +256,9 @@ mod tests {
             assert!(out_dir.join(format!("glossary.{code}.json")).is_file(), "{code}");
         }
 
-        let script = languages.write_selector_script(&out_dir, Some("0123")).unwrap();
+        let script = languages.write_selector_script(&out_dir).unwrap();
         assert!(script.contains(r#""de":"Deutsch""#) && script.contains(r#""en":"English""#), "{script}");
-        assert!(script.contains("?v=0123`") && !script.contains("__"), "{script}");
-        assert!(languages.write_selector_script(&out_dir, None).unwrap().contains(".txt`"));
+        assert!(!script.contains("__"), "{script}");
         fs::remove_dir_all(out_dir).unwrap();
 
         let boot_messages: Value = serde_json::from_str(&languages.boot_messages_json().unwrap()).unwrap();

@@ -14,7 +14,7 @@
 //! Testing and maintenance:
 //!
 //! - [`checks`] implements `cargo xtask test`, as [`steps`] that use [`lints`], [`javascript`],
-//!   [`native_tests`], [`browser`] and [`size`].
+//!   [`native_tests`] and [`browser`].
 //! - [`soak`] implements the long test runs.
 //! - [`renew`] formats the code and updates the generated files.
 //!
@@ -25,6 +25,7 @@ mod cards;
 mod checks;
 mod editor;
 mod entry_page;
+mod excerpts;
 mod gallery;
 mod html;
 mod interpreter;
@@ -38,7 +39,6 @@ mod renew;
 mod scenario_pages;
 mod setup;
 mod shell;
-mod size;
 mod soak;
 mod split;
 mod steps;
@@ -98,7 +98,7 @@ Measure:
   start [DIST…]                 Measure a first visit's time to first paint, animation and response, on slow
                                 networks and a slow CPU. With DIST folders, compare those builds in alternation
   seek                          Measure seeking in a run of a million events, natively and in the browser
-  size [--no-fail]              Report the download size, in total and per system
+  size [--no-fail]              Report the download size of first visits, and of each part
                                 --no-fail: succeed even if a size limit is exceeded
 ";
 
@@ -162,7 +162,10 @@ fn dispatch(command: &str, args: &[String]) -> Result {
             let enforce_limits = !flags.take("--no-fail");
             flags.finish()?;
             page::build(BuildMode::Release, None)?;
-            if enforce_limits { size::check() } else { size::report().map(drop) }
+            browser::run_page_script(
+                "size.mjs",
+                &Vec::from_iter((!enforce_limits).then(|| "--no-fail".to_owned())),
+            )
         }
         "bench" => bench(args),
         "frames" => {
@@ -255,7 +258,7 @@ fn measure_startup(dist_folders: &[String]) -> Result {
     let current_dir = std::env::current_dir().map_err(|error| error.to_string())?;
     let absolute_paths: Vec<String> =
         dist_folders.iter().map(|folder| current_dir.join(folder).display().to_string()).collect();
-    browser::run_script("start.mjs", &absolute_paths)
+    browser::run_page_script("start.mjs", &absolute_paths)
 }
 
 fn measure_seeking() -> Result {

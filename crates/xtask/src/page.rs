@@ -10,7 +10,7 @@ use crate::languages::Languages;
 use crate::shell::log;
 use crate::wasm::{self, API_PACKAGE, BuildMode, PAGE_PACKAGE};
 use crate::workspace::{root, target_dir};
-use crate::{Result, cards, editor, entry_page, gallery, interpreter, scenario_pages};
+use crate::{Result, cards, editor, entry_page, excerpts, gallery, interpreter, scenario_pages};
 
 /// The file with the programming exercises.
 pub const EXERCISES_FILE: &str = "exercises.json";
@@ -43,6 +43,8 @@ pub fn build_into(out_dir: &Path, mode: BuildMode, site_url: Option<&str>) -> Re
 
     let languages = Languages::load()?;
     let language_bytes = languages.write_files(&staging)?;
+    let excerpts =
+        program.mentioned_ids()?.map(|ids| excerpts::write(&staging, &languages, &ids)).transpose()?;
     editor::write(&staging)?;
     write_exercises(&staging)?;
     let scenarios = gallery::load()?;
@@ -51,7 +53,7 @@ pub fn build_into(out_dir: &Path, mode: BuildMode, site_url: Option<&str>) -> Re
     let cache = if mode == BuildMode::Fast { Cache::Reuse } else { Cache::Refresh };
     cards::write(&staging, &program.unprocessed, &scenarios, cache)?;
 
-    let index_html = entry_page::build(&staging, site_url, &languages, &language_bytes)?;
+    let index_html = entry_page::build(&staging, site_url, &languages, &language_bytes, excerpts.as_ref())?;
     fs::write(staging.join("sw.js"), entry_page::service_worker(&index_html, &languages)?)
         .map_err(io_error)?;
     fs::write(staging.join("index.html"), index_html).map_err(io_error)?;
@@ -101,7 +103,7 @@ pub fn write_assets_for_trunk(out_dir: &Path) -> Result {
     let languages = Languages::load()?;
     languages.write_files(out_dir)?;
     editor::write(out_dir)?;
-    languages.write_selector_script(out_dir, None)?;
+    languages.write_selector_script(out_dir)?;
     write_exercises(out_dir)?;
     let scenarios = gallery::load()?;
     scenario_pages::write(out_dir, None, &scenarios)?;

@@ -3,7 +3,7 @@
 //! 1. Cargo compiles the crate.
 //! 2. wasm-bindgen, which xtask links as a library, generates the bindings.
 //! 3. In a release build, wasm-opt optimizes the module.
-//! 4. Unless the build is for `cargo xtask serve`, [`split`] moves the page's systems into separate modules,
+//! 4. Unless the build is for `cargo xtask serve`, [`split`] moves most of the page into separate modules,
 //!    called parts.
 
 use std::path::{Path, PathBuf};
@@ -13,10 +13,12 @@ use std::{fs, io};
 
 use wasm_bindgen_cli_support::Bindgen;
 
-use crate::page::{content_hash, copy_dir};
+use crate::page::copy_dir;
 use crate::shell::{cargo, command, log, run};
+use crate::split::MentionedIds;
+use crate::split::parts::Parts;
 use crate::workspace::{read_web_file, root, target_dir};
-use crate::{Result, gallery, setup, split};
+use crate::{Result, setup, split};
 
 /// The package of the web page. The output files are named after it, as in a Trunk build, so that a web
 /// worker finds them under the same names in both builds.
@@ -29,6 +31,7 @@ pub const TARGET: &str = "wasm32-unknown-unknown";
 
 /// The script in `web/` that loads parts at run time.
 const PART_LOADER: &str = "parts.js";
+const MENTIONED_IDS_EXTENSION: &str = "ids.json";
 /// Unlike `RUSTFLAGS`, this variable only affects the WebAssembly target, so it causes no native rebuild.
 const WASM_RUSTFLAGS_VAR: &str = "CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS";
 
@@ -60,6 +63,18 @@ pub struct Program {
     pub finished: PathBuf,
 }
 
+impl Program {
+    /// Returns the message ids in each of the page's modules, or `None` if the page is not split.
+    pub fn mentioned_ids(&self) -> Result<Option<MentionedIds>> {
+        if self.finished == self.unprocessed {
+            return Ok(None);
+        }
+        let path = self.finished.with_extension(MENTIONED_IDS_EXTENSION);
+        let json = fs::read(&path).map_err(|error| format!("{}: {error}", path.display()))?;
+        serde_json::from_slice(&json).map_err(|error| format!("{}: {error}", path.display()))
+    }
+}
+
 /// Builds [`PAGE_PACKAGE`] or [`API_PACKAGE`].
 pub fn build(mode: BuildMode, package: &str) -> Result<Program> {
     if mode == BuildMode::Release {
@@ -81,7 +96,7 @@ pub fn build(mode: BuildMode, package: &str) -> Result<Program> {
         if mode == BuildMode::Release {
             optimize(package, &finished)?;
         }
-        if is_split { split_page(&finished) } else { Ok(()) }
+        if is_split { split_page(&input, &finished) } else { Ok(()) }
     })?;
     Ok(Program { unprocessed, finished })
 }
@@ -109,7 +124,7 @@ fn regenerate(out_dir: &Path, inputs: &[&Path], generate: impl FnOnce() -> Resul
 }
 
 /// Returns the path of the module that Cargo produces, which still has its function names.
-pub fn cargo_output(mode: BuildMode, package: &str) -> PathBuf {
+fn cargo_output(mode: BuildMode, package: &str) -> PathBuf {
     // The page is a binary, which is named after its package. A library is named after its crate.
     let file_stem = if package == PAGE_PACKAGE { package.to_owned() } else { package.replace('-', "_") };
     target_dir().join(TARGET).join(mode.cargo_profile()).join(file_stem + ".wasm")
@@ -132,10 +147,20 @@ fn compile(mode: BuildMode, package: &str) -> Result {
     }
     let mut cargo = cargo();
     set_rustflags(&mut cargo);
-    cargo.args(["build", "--target", TARGET, "--profile", mode.cargo_profile()]);
+    let is_page = package == PAGE_PACKAGE;
+    cargo.args([
+        if is_page { "rustc" } else { "build" },
+        "--target",
+        TARGET,
+        "--profile",
+        mode.cargo_profile(),
+    ]);
     // Always selecting the page keeps the dependencies' features the same, so the API reuses their build.
     cargo.args(["-p", PAGE_PACKAGE]);
-    if package != PAGE_PACKAGE {
+    if is_page {
+        // `split` needs the relocations.
+        cargo.args(["--bin", PAGE_PACKAGE, "--", "-Clink-arg=--emit-relocs"]);
+    } else {
         cargo.args(["-p", package, "--lib"]);
     }
     run(&mut cargo)
@@ -143,8 +168,8 @@ fn compile(mode: BuildMode, package: &str) -> Result {
 
 /// Makes `command` compile WebAssembly with the page's flags. With any others, Cargo would recompile every crate.
 pub fn set_rustflags(command: &mut Command) -> &mut Command {
-    // With v0 mangling, a symbol includes its generic arguments. That lets `split` and `size` attribute an
-    // instance of a generic function to a system. The symbols are not shipped.
+    // With v0 mangling, a symbol includes its generic arguments. That shows which instance of a generic
+    // function is in a part or a profile. The symbols are not shipped.
     let mut flags = String::from("-Csymbol-mangling-version=v0");
 
     // Remove the local registry path from panic locations, for privacy and for size. Cargo splits the flags
@@ -161,8 +186,9 @@ pub fn set_rustflags(command: &mut Command) -> &mut Command {
 
 fn generate_bindings(package: &str, input: &Path, out_dir: &Path) -> Result {
     log(&format!("{package}: generating the JavaScript bindings (wasm-bindgen)"));
+    let linked = fs::read(input).map_err(|error| format!("{}: {error}", input.display()))?;
     Bindgen::new()
-        .input_path(input)
+        .input_bytes(package, split::without_relocations(&linked)?)
         .typescript(package == API_PACKAGE)
         // wasm-opt and `split` both need the function names. They are removed afterwards.
         .remove_name_section(false)
@@ -186,7 +212,8 @@ fn optimize(package: &str, out_dir: &Path) -> Result {
     let options = [
         // Only the build calls this function, and it uses the unprocessed module.
         "--remove-exports=draw_thumbnail",
-        // Higher levels take three times as long, and save only 1.5% of the compressed size.
+        // `split` looks up a function's pointers by its name, so code must stay in its function. Higher levels inline
+        // and merge functions, which saves only 1.5% of the compressed size.
         "-O1",
         // The first KiB of memory is unused. Saves 0.6%.
         "--low-memory-unused",
@@ -201,13 +228,18 @@ fn optimize(package: &str, out_dir: &Path) -> Result {
 }
 
 /// Replaces the page's module in `out_dir` with a main module and its parts.
-fn split_page(out_dir: &Path) -> Result {
+fn split_page(linked_path: &Path, out_dir: &Path) -> Result {
     log(&format!("{PAGE_PACKAGE}: splitting the WebAssembly"));
     let io_error = |error: io::Error| format!("{}: {error}", out_dir.display());
     let module_path = out_dir.join(format!("{PAGE_PACKAGE}_bg.wasm"));
-    let board_needs = split::board_needs(&root().join("crates/protocols/systems"))?;
-    let output =
-        split::split(&fs::read(&module_path).map_err(io_error)?, &gallery::default_system()?, &board_needs)?;
+    let parts = Parts::load()?;
+    let output = split::split(
+        &fs::read(&module_path).map_err(io_error)?,
+        &fs::read(linked_path).map_err(io_error)?,
+        &parts,
+    )?;
+    let mentioned_ids = serde_json::json!(output.mentioned_ids).to_string();
+    fs::write(out_dir.with_extension(MENTIONED_IDS_EXTENSION), mentioned_ids).map_err(io_error)?;
 
     // Keep the unsplit module and the placement of its functions next to `out_dir`, for profiling and
     // debugging.
@@ -215,12 +247,9 @@ fn split_page(out_dir: &Path) -> Result {
     fs::write(out_dir.with_extension("pieces.txt"), &output.listing).map_err(io_error)?;
     fs::write(&module_path, &output.main_module).map_err(io_error)?;
 
-    // Modules from different builds are incompatible, so each part's URL has a hash of all the modules.
-    let mut modules: Vec<&[u8]> = output.parts.iter().map(|part| &part.bytes[..]).collect();
-    modules.push(&output.main_module);
-    let version = content_hash(&modules);
+    let version = &output.version;
     let mut url_properties = Vec::new();
-    for split::Part { name, bytes } in &output.parts {
+    for (name, bytes) in &output.parts {
         let file = format!("{PAGE_PACKAGE}_{name}.wasm");
         fs::write(out_dir.join(&file), bytes).map_err(io_error)?;
         url_properties.push(format!("{name}: './{file}?v={version}'"));
@@ -228,14 +257,15 @@ fn split_page(out_dir: &Path) -> Result {
 
     let bindings_path = out_dir.join(format!("{PAGE_PACKAGE}.js"));
     let bindings = fs::read_to_string(&bindings_path).map_err(io_error)?;
-    let part_urls = format!("{{ {} }}", url_properties.join(", "));
-    fs::write(&bindings_path, add_part_loader(bindings, &part_urls, &board_needs)?).map_err(io_error)
+    let loader = read_web_file(PART_LOADER)?
+        .replace("__PARTS__", &format!("{{ {} }}", url_properties.join(", ")))
+        .replace("__BASES__", &serde_json::json!(parts.bases).to_string())
+        .replace("__VERSION__", version);
+    fs::write(&bindings_path, connect_to_loader(bindings)? + &loader).map_err(io_error)
 }
 
-/// Appends the part loader to wasm-bindgen's `bindings`, and patches them to call it.
-///
-/// `part_urls` is a JavaScript object literal that maps part names to URLs, in the order of the part indices.
-fn add_part_loader(mut bindings: String, part_urls: &str, board_needs: &split::BoardNeeds) -> Result<String> {
+/// Patches wasm-bindgen's `bindings` to call the part loader.
+fn connect_to_loader(mut bindings: String) -> Result<String> {
     // The loader defines the object `pieces`, which manages the parts. It adds an import to the main module,
     // and needs the module's exports.
     for (original, patched, expected_count) in [
@@ -249,10 +279,5 @@ fn add_part_loader(mut bindings: String, part_urls: &str, board_needs: &split::B
         }
         bindings = bindings.replace(original, patched);
     }
-    let mut needs = board_needs.clone();
-    for (part, base) in split::BASES {
-        needs.entry(part.to_owned()).or_default().push(base.to_owned());
-    }
-    let loader = read_web_file(PART_LOADER)?.replace("__NEEDS__", &serde_json::json!(needs).to_string());
-    Ok(bindings + &loader.replace("__SHARED__", split::SHARED_PART).replace("__PARTS__", part_urls))
+    Ok(bindings)
 }

@@ -2,6 +2,7 @@
 
 ## Patterns
 
+pattern-code = Eigene Knoten
 pattern-load-balancing = Last­verteilung
 pattern-sharding = Sharding
 pattern-replication = Replikation

@@ -1,16 +1,5 @@
 # The kubectl menu, the console and the YAML import.
 
-kubernetes-action-scale = Skalieren
-kubernetes-action-set-image = Ausrollen
-kubernetes-action-rollout-restart = Pods neu starten
-kubernetes-action-rollout-undo = Zurückrollen
-kubernetes-action-delete-pod = Pod löschen
-kubernetes-action-apply = Manifest anwenden
-kubernetes-action-drain-node = Räumen
-kubernetes-action-cordon = Sperren
-kubernetes-action-uncordon = Entsperren
-kubernetes-action-delete-node = Knoten löschen
-kubernetes-action-out-of-service = Als außer Betrieb markieren
 kubectl-param-workload = Deployment oder StatefulSet
 kubectl-param-replicas = Replikate
 kubectl-param-image = Container-Image

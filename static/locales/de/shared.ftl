@@ -780,7 +780,8 @@ condition-owner-reachable = der Besitzer des Schlüssels läuft und ist erreichb
 
 boot-loading = Der Simulator wird geladen ({ $size } MB)
 boot-failed = netsplit konnte nicht starten: { $reason }. Versuche, die Seite neu zu laden.
-boot-part = Der Code für dieses System konnte nicht heruntergeladen werden
+boot-part = Ein Teil konnte nicht heruntergeladen werden
+boot-retry = Erneut versuchen
 boot-needs = netsplit braucht WebAssembly. Dieser Browser unterstützt es nicht oder hat es deaktiviert.
 stopped-title = netsplit ist bei { $time } abgestürzt
 stopped-about = Das ist ein Bug in netsplit, nicht im simulierten System. Der Link unten reproduziert den Lauf. Bitte füge ihn einem Fehlerbericht bei.

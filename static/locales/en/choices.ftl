@@ -2,6 +2,7 @@
 
 ## Patterns
 
+pattern-code = Your own nodes
 pattern-load-balancing = Load balancing
 pattern-sharding = Sharding
 pattern-replication = Replication

@@ -1,16 +1,5 @@
 # The kubectl menu, the console and the YAML import.
 
-kubernetes-action-scale = Scale
-kubernetes-action-set-image = Roll out
-kubernetes-action-rollout-restart = Restart the pods
-kubernetes-action-rollout-undo = Roll back
-kubernetes-action-delete-pod = Delete pod
-kubernetes-action-apply = Apply a manifest
-kubernetes-action-drain-node = Drain
-kubernetes-action-cordon = Cordon
-kubernetes-action-uncordon = Uncordon
-kubernetes-action-delete-node = Delete node
-kubernetes-action-out-of-service = Mark as out of service
 kubectl-param-workload = Deployment or StatefulSet
 kubectl-param-replicas = Replicas
 kubectl-param-image = Container image

@@ -795,7 +795,8 @@ condition-owner-reachable = the key's owner is up and reachable
 
 boot-loading = Loading the simulator ({ $size } MB)
 boot-failed = netsplit could not start: { $reason }. Try reloading the page.
-boot-part = the code for this system could not be downloaded
+boot-part = part of it could not be downloaded
+boot-retry = Try again
 boot-needs = netsplit needs WebAssembly, which this browser does not support or has disabled.
 stopped-title = netsplit crashed at { $time }
 stopped-about = This is a bug in netsplit, not in the simulated system. The link below reproduces the run, so please include it in a bug report.

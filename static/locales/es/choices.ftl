@@ -2,6 +2,7 @@
 
 ## Patterns
 
+pattern-code = Nodos propios
 pattern-load-balancing = Balanceo de carga
 pattern-sharding = Sharding
 pattern-replication = Replicación

@@ -1,16 +1,5 @@
 # The kubectl menu, the console and the YAML import.
 
-kubernetes-action-scale = Escalar
-kubernetes-action-set-image = Desplegar
-kubernetes-action-rollout-restart = Reiniciar los pods
-kubernetes-action-rollout-undo = Revertir
-kubernetes-action-delete-pod = Eliminar pod
-kubernetes-action-apply = Aplicar un manifiesto
-kubernetes-action-drain-node = Drenar
-kubernetes-action-cordon = Acordonar
-kubernetes-action-uncordon = Desacordonar
-kubernetes-action-delete-node = Eliminar nodo
-kubernetes-action-out-of-service = Marcar como fuera de servicio
 kubectl-param-workload = Deployment o StatefulSet
 kubectl-param-replicas = Réplicas
 kubectl-param-image = Imagen del contenedor

@@ -785,7 +785,8 @@ condition-owner-reachable = el propietario de la clave está activo y accesible
 
 boot-loading = Cargando el simulador ({ $size } MB)
 boot-failed = netsplit no pudo iniciarse: { $reason }. Prueba a recargar la página.
-boot-part = no se pudo descargar el código de este sistema
+boot-part = no se pudo descargar una de sus partes
+boot-retry = Reintentar
 boot-needs = netsplit necesita WebAssembly, y este navegador no lo admite o lo tiene desactivado.
 stopped-title = netsplit falló a los { $time }
 stopped-about = Es un bug de netsplit, no del sistema simulado. El enlace de abajo reproduce la ejecución; inclúyelo en tu informe del error.

@@ -4,6 +4,7 @@ use super::App;
 use crate::browser;
 use crate::context::Command;
 use crate::event_log::update::reveal_in_event_log;
+use crate::loading::parts::if_loaded;
 use crate::spacetime::update::reveal_in_diagram;
 use crate::stage::theme::Theme;
 
@@ -55,10 +56,10 @@ impl App {
                 self.comparison.reset(self.stage.renderer.theme());
                 self.stage.overlay.dragged_line = None;
             }
-            Command::TabSelected => {
+            Command::TabSelected => if_loaded!("workbench", {
                 reveal_in_diagram(&mut self.diagram, &mut self.cx);
                 reveal_in_event_log(&mut self.event_log, &self.cx);
-            }
+            }),
             Command::ThemeChanged => {
                 self.stage.renderer.set_theme(Theme::from_css(browser::resolve_color));
                 self.comparison.renderer.set_theme(self.stage.renderer.theme().clone());

@@ -15,9 +15,12 @@ impl App {
         let focus = &mut self.cx.focus;
         focus.scroll_to_id.take().into_iter().for_each(browser::scroll_into_view);
         focus.scroll_to_all.take().into_iter().for_each(browser::scroll_all_into_view);
-        if focus.pending_selector.take().is_some_and(browser::focus) {
+        if focus.pending_selector.is_some_and(browser::focus) {
             // The focus was placed on purpose, so the play button must not take it below.
-            focus.previous = None;
+            (focus.pending_selector, focus.previous) = (None, None);
+        } else if self.cx.ui.awaited_parts.is_empty() {
+            // Otherwise the element may still arrive with its part.
+            focus.pending_selector = None;
         }
         let overlays_closed = self.cx.ui.dialog.is_none() && self.cx.ui.menu.is_none();
         if overlays_closed && let Some(opener) = focus.opener.take().filter(|opener| opener.is_connected()) {

@@ -4,6 +4,7 @@
 //! prevent the browser's default action. `on_key_down` runs when Yew delivers the message, and acts on the
 //! state at that time.
 
+use netsplit_on_demand::on_demand;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlElement, KeyboardEvent};
 
@@ -212,7 +213,8 @@ impl App {
         if shortcut.kind == "partition" {
             return self.shortcut_action(StageMsg::TogglePartition.into());
         }
-        shortcut_choice(&self.cx.run, &self.cx.ui, target, shortcut.kind).map(KeyAction::Send)
+        on_demand!("workbench", shortcut_choice(&self.cx.run, &self.cx.ui, target, shortcut.kind))
+            .map(KeyAction::Send)
     }
 
     /// Returns the action that opens the lookup. Embeds have none.

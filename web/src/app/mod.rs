@@ -10,9 +10,6 @@
 //!
 //! The *stage* is the drawing of the cluster, and the *cursor* is the simulated time on display. The plain address
 //! opens the home page ([`Mode::Welcome`]), which has to appear quickly.
-//!
-//! `out_of_line(|| …)` just runs its closure. It keeps code that the home page does not need in a
-//! separate WebAssembly function, which the browser then does not have to compile at startup.
 
 mod commands;
 mod focus;
@@ -42,7 +39,7 @@ use crate::embed::update::{HostConnection, connect_to_host};
 use crate::event_log::model::EventLog;
 use crate::event_log::update::{LogScroller, sync_event_log_scroll};
 use crate::lesson::entry::enter_lesson;
-use crate::loading::update::on_systems_loaded;
+use crate::loading::parts::{self, if_loaded};
 use crate::msg::{BrowserMsg, Msg};
 use crate::navigation::bookmarks;
 use crate::navigation::history::{restore_cursor, save_run_to_history};
@@ -50,7 +47,6 @@ use crate::navigation::open::{open_paused, open_scenario, show_notes};
 use crate::navigation::request::OpenRequest;
 use crate::navigation::routing::open_initial_route;
 use crate::navigation::startup::{initial_request, initial_scenario};
-use crate::out_of_line;
 use crate::playback::indicators::TimeIndicators;
 use crate::playback::model::PlayState;
 use crate::run::model::Run;
@@ -66,7 +62,6 @@ use crate::stage::model::{PointerPhase, StageMsg, StageState};
 use crate::stage::wheel::captures_wheel;
 use crate::surfaces::Surfaces;
 use crate::sweep::model::SweepSheet;
-use crate::welcome::directory::load_directory;
 use crate::why::entry::Why;
 use crate::workers::pool::WorkerPool;
 
@@ -112,6 +107,8 @@ pub struct App {
     has_unfinished_render: Cell<bool>,
     /// Whether the app's iframe or the home page's cluster is scrolled out of view, which suspends playback.
     offscreen: bool,
+    /// The number of animation frames since the stage got its current element.
+    frame_count: u64,
     /// Never read, but dropping it would stop the animation frames.
     _animation_loop: AnimationLoop,
     /// The listeners registered outside of Yew. Dropping one removes it.
@@ -167,6 +164,7 @@ impl Component for App {
 
             has_unfinished_render: Cell::new(false),
             offscreen: false,
+            frame_count: 0,
 
             _animation_loop: animation_loop,
         };
@@ -186,11 +184,9 @@ impl Component for App {
         self.finish_render(ctx);
         let needs_render = match msg {
             Msg::AnimationFrame(time) => self.on_animation_frame(time),
-            Msg::TimerFired(timer) => out_of_line(|| self.on_timer(timer)),
-            Msg::SystemsLoaded { success, deferred } => {
-                // Lets `restore_focus` notice if the next render removes the focused element.
-                self.cx.focus.previous = browser::document().active_element();
-                out_of_line(|| on_systems_loaded(&mut self.cx, success, deferred.map(|msg| *msg)));
+            Msg::TimerFired(timer) => self.on_timer(timer),
+            Msg::PartsLoaded { success, deferred } => {
+                self.on_parts_loaded(success, deferred.map(|msg| *msg));
                 true
             }
             // A pointer move matters only during a drag. On the home page, a finger scrolls instead.
@@ -201,7 +197,7 @@ impl Component for App {
             {
                 false
             }
-            msg => out_of_line(|| self.update_guarded(msg)),
+            msg => self.update_guarded(msg),
         };
         self.run_commands();
         needs_render
@@ -232,6 +228,16 @@ impl App {
             // Views put inline styles in `data-css`, because the content security policy forbids `style`.
             browser::apply_data_css(&root);
         }
+        if_loaded!("workbench", self.connect_panels(ctx));
+        let requested = parts::take_requests();
+        if !requested.is_empty() {
+            self.cx.ui.awaited_parts.extend(parts::missing(&requested));
+            self.cx.dispatch.emit(Msg::LoadParts(requested));
+        }
+        self.restore_focus();
+    }
+
+    fn connect_panels(&mut self, ctx: &yew::Context<Self>) {
         sync_event_log_scroll(&mut self.event_log, &mut self.log_scroller, &self.surfaces, &self.cx);
         attach_diagram_wheel(&mut self.diagram_canvas, &self.surfaces, |element| {
             let captures = |app: &Self, event: &Event| captures_wheel(&app.cx, event);
@@ -241,7 +247,6 @@ impl App {
                 cancelable_handler(ctx.link(), captures, BrowserMsg::DiagramWheel),
             )
         });
-        self.restore_focus();
     }
 
     /// Moves the stage's listeners to its current element. The home page and the workbench each have their own.
@@ -255,11 +260,9 @@ impl App {
         self.surfaces.watch(&stage);
         self.stage_listeners = Some((stage.clone(), stage_listeners(ctx.link(), &stage)));
         self.cx.ui.needs_redraw = true;
+        self.frame_count = 0;
         // An embed keeps its stage, and only its host scrolls it.
         self.offscreen &= self.cx.ui.mode == Mode::Embed;
-        if self.cx.ui.mode == Mode::Welcome {
-            load_directory(self.cx.dispatch.clone());
-        }
     }
 
     /// Opens the run that the URL or the history entry asks for, at its saved cursor position.
@@ -289,10 +292,7 @@ impl App {
                     show_notes(&mut self.cx);
                 }
             }
-            OpenRequest::Empty
-            | OpenRequest::Remote(_)
-            | OpenRequest::AwaitsDesigns
-            | OpenRequest::AwaitsExercises => {
+            OpenRequest::Empty | OpenRequest::Remote(_) | OpenRequest::Awaits(_) => {
                 open_scenario(&mut self.cx, initial, PlayState::playing_if(autoplay));
             }
             OpenRequest::Invalid(bad_link) => {

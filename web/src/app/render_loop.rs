@@ -2,15 +2,14 @@
 //!
 //! The stage and the clock are drawn on canvases in every frame. The panels go through Yew's virtual DOM,
 //! which is much slower, so they refresh only a few times per second. All durations here are wall-clock time.
-//!
-//! `out_of_line(|| …)` just runs its closure. It keeps code that the home page does not need in a
-//! separate WebAssembly function, which the browser then does not have to compile at startup.
 
 use netsplit_lab::present::event_log::{LogKind, SentenceParts};
 use netsplit_lab::present::frame::FrameUpdate;
+use netsplit_on_demand::on_demand;
 
 use super::App;
 use crate::breakpoints::update::report_breakpoint_hit;
+use crate::browser;
 use crate::compare::update::{
     draw_second_stage, refresh_comparison, take_second_snapshot, update_second_frame,
 };
@@ -18,6 +17,8 @@ use crate::context::Timer;
 use crate::embed::update::notify_host;
 use crate::event_log::update::{poll_event_log, refresh_event_log};
 use crate::lesson::update::{check_lesson_goal, draw_goal_preview};
+use crate::loading::parts::if_loaded;
+use crate::loading::prefetch::start_prefetch;
 use crate::navigation::open::report_hash_mismatch;
 use crate::playback::indicators::draw_time_indicators;
 use crate::run::session::panels::PanelOptions;
@@ -38,8 +39,8 @@ use crate::surfaces::size_of_element;
 use crate::sweep::update::{poll_sweep, refresh_sweep};
 use crate::util::scale;
 use crate::verdict::guarantees::refresh_guarantees;
+use crate::welcome::directory::load_directory;
 use crate::welcome::update::position_welcome_pointer;
-use crate::{browser, out_of_line};
 
 /// The time that the simulation may use per frame.
 const BUDGET_MS: f64 = 6.0;
@@ -71,6 +72,14 @@ impl App {
         self.surfaces.pixel_ratio = browser::pixel_ratio();
         // The prerendered home page, if it is still there, is no longer needed.
         self.surfaces.remove_placeholder();
+        self.frame_count += 1;
+        // The second frame is the first in which anything moves.
+        if self.frame_count == 2 {
+            if self.cx.ui.mode == Mode::Welcome {
+                load_directory(self.cx.dispatch.clone());
+            }
+            start_prefetch(self.cx.ui.mode, self.cx.dispatch.clone());
+        }
         if self.offscreen {
             return false;
         }
@@ -99,8 +108,8 @@ impl App {
         if std::mem::take(&mut session.hash_mismatch) {
             report_hash_mismatch(&mut self.cx);
         }
-        report_breakpoint_hit(&mut self.cx);
-        let turn_offered = narrates && out_of_line(|| offer_turn(&mut self.cx));
+        if_loaded!("viewer", report_breakpoint_hit(&mut self.cx));
+        let turn_offered = narrates && on_demand!("viewer", offer_turn(&mut self.cx));
         // Borrow the session again, because the calls above needed the whole context.
         let Some(session) = self.cx.run.session.as_mut() else { return false };
         let playing = session.playback.playing;
@@ -145,10 +154,13 @@ impl App {
                 self.position_controls();
             }
             if (self.cx.ui.needs_redraw || resized) && self.cx.ui.lesson.is_some() {
-                out_of_line(|| draw_goal_preview(&self.stage, &mut self.surfaces, &self.cx, wall_ms));
+                on_demand!(
+                    "workbench",
+                    draw_goal_preview(&self.stage, &mut self.surfaces, &self.cx, wall_ms)
+                );
             }
             if self.cx.run.is_comparing() {
-                out_of_line(|| {
+                on_demand!("compare", {
                     draw_second_stage(
                         &mut self.comparison,
                         &self.stage,
@@ -161,12 +173,12 @@ impl App {
         }
         // The workbench's stage counts as resized when it is first measured.
         if resized && self.cx.ui.mode == Mode::Workbench {
-            out_of_line(|| open_for_clicked_node(&mut self.cx));
+            if_loaded!("workbench", open_for_clicked_node(&mut self.cx));
         }
         self.cx.ui.needs_redraw = false;
         self.diagram.needs_redraw |= resized;
         let background_changed = self.cx.ui.mode != Mode::Welcome
-            && out_of_line(|| self.run_background_work(wall_ms, budget_ms, budget_scale));
+            && on_demand!("viewer", self.run_background_work(wall_ms, budget_ms, budget_scale));
         // The lookahead may have found the moment that the story is at.
         self.stage.snapshot_stale |= background_changed && narrates;
         let panels_are_stale =
@@ -176,7 +188,7 @@ impl App {
             self.refresh_panels();
         }
         let log_scrolled = self.cx.ui.shows_tab(Tab::Events)
-            && out_of_line(|| {
+            && if_loaded!("workbench", {
                 poll_event_log(&mut self.event_log, &mut self.log_scroller, &self.surfaces, &self.cx)
             });
         self.work_finished_ms = browser::now_ms();
@@ -186,6 +198,13 @@ impl App {
     /// Advances the diagram, the sheets, the screens and the lookahead, none of which the home page needs.
     /// Returns whether any of them has something new to show.
     fn run_background_work(&mut self, wall_ms: f64, budget_ms: f64, budget_scale: f64) -> bool {
+        // `|` does not short-circuit, so every task gets its turn.
+        if_loaded!("workbench", self.poll_tools(wall_ms, budget_ms))
+            | self.poll_screens(wall_ms, budget_ms)
+            | advance_lookahead(&mut self.cx, budget_scale)
+    }
+
+    fn poll_tools(&mut self, wall_ms: f64, budget_ms: f64) -> bool {
         let diagram_moved = poll_diagram(&mut self.diagram, &mut self.diagram_canvas, &self.cx, wall_ms);
         draw_diagram_if_open(
             &mut self.diagram,
@@ -194,14 +213,11 @@ impl App {
             &self.surfaces,
             &self.cx,
         );
-        // `|` does not short-circuit, so every task gets its turn.
         diagram_moved
             | advance_cap_analysis(&mut self.sheets, &self.cx, budget_ms)
             | poll_sweep(&mut self.sweep, &mut self.sweep_workers, &self.cx, budget_ms)
             | self.why.poll(&self.cx, budget_ms)
             | poll_search(&mut self.search, &mut self.cx, budget_ms)
-            | self.poll_screens(wall_ms, budget_ms)
-            | advance_lookahead(&mut self.cx, budget_scale)
     }
 
     fn poll_screens(&mut self, wall_ms: f64, budget_ms: f64) -> bool {
@@ -247,7 +263,7 @@ impl App {
         self.panels_updated_ms = browser::now_ms();
         session.sync_auto_speed();
         if self.cx.ui.lesson.is_some() {
-            out_of_line(|| check_lesson_goal(&mut self.cx));
+            on_demand!("workbench", check_lesson_goal(&mut self.cx));
             self.run_commands();
         }
         let Some(session) = self.cx.run.session.as_mut() else { return };
@@ -269,11 +285,12 @@ impl App {
         // A term in the legend has `aria-describedby` while its tooltip is open.
         let legend_in_use = browser::element_exists(".legend:hover, .legend [aria-describedby]");
         self.stage.update_legend(&self.cx.run.frame, playing, self.panels_updated_ms, legend_in_use);
-        self.cx.run.preview_fault_drag(&mut panels);
-        self.cx.run.refresh_last_change(match self.cx.ui.selection {
+        if_loaded!("workbench", self.cx.run.preview_fault_drag(&mut panels));
+        let inspected = match self.cx.ui.selection {
             Selection::Node(node) if self.cx.ui.shows_tab(Tab::Inspector) => Some(node),
             _ => None,
-        });
+        };
+        if_loaded!("workbench", self.cx.run.refresh_last_change(inspected));
         self.cx.run.panels = panels.into();
         let nodes_are_current = true;
         update_second_frame(&mut self.comparison, &self.cx, nodes_are_current);
@@ -283,30 +300,34 @@ impl App {
         }
         let has_panels = self.cx.ui.mode != Mode::Welcome;
         if has_panels {
-            out_of_line(|| {
-                refresh_comparison(&mut self.comparison, &self.cx);
-                refresh_sheet(&mut self.sheets, &mut self.cx);
-                if self.cx.ui.sheet == Some(Sheet::Sweep) {
-                    refresh_sweep(&mut self.sweep, &mut self.sweep_workers, &self.cx);
-                }
-            });
+            refresh_comparison(&mut self.comparison, &self.cx);
+            if_loaded!("workbench", self.refresh_sheets());
         }
         let stages = Stages { stage: &self.stage, comparison: &self.comparison, surfaces: &self.surfaces };
         self.screens.refresh(&stages, &mut self.cx);
         if self.host.is_some() {
-            out_of_line(|| notify_host(&mut self.host, &self.cx));
+            if_loaded!("viewer", notify_host(&mut self.host, &self.cx));
         }
         if has_panels {
-            out_of_line(|| {
-                build_diagram_slice(&mut self.diagram, &mut self.diagram_canvas, &self.cx);
-                self.diagram_canvas.has_new_data = false;
-                refresh_event_log(&mut self.event_log, &self.cx);
-                refresh_guarantees(&mut self.cx.run, &self.cx.ui);
-            });
+            if_loaded!("workbench", self.refresh_details());
+            on_demand!("viewer", refresh_guarantees(&mut self.cx.run, &self.cx.ui));
         }
         self.announce_latest_event();
         self.update_timeline_end();
         self.run_commands();
+    }
+
+    fn refresh_sheets(&mut self) {
+        refresh_sheet(&mut self.sheets, &mut self.cx);
+        if self.cx.ui.sheet == Some(Sheet::Sweep) {
+            refresh_sweep(&mut self.sweep, &mut self.sweep_workers, &self.cx);
+        }
+    }
+
+    fn refresh_details(&mut self) {
+        build_diagram_slice(&mut self.diagram, &mut self.diagram_canvas, &self.cx);
+        self.diagram_canvas.has_new_data = false;
+        refresh_event_log(&mut self.event_log, &self.cx);
     }
 
     /// Queues the latest notable event or fault for screen readers.

@@ -8,6 +8,7 @@ use crate::compare::view::shows_results_in_panel;
 use crate::context::Context;
 use crate::event_log::view::event_log_panel;
 use crate::inspector::view::inspector_panel;
+use crate::loading::parts::once_loaded;
 use crate::run::title::client_count;
 use crate::screens::{Region, add_prometheus_button};
 use crate::sheets::entry::sheet_side;
@@ -30,8 +31,10 @@ impl App {
         let (label_id, content) = match ui.drawer {
             _ if ui.mode == Mode::Story => return None,
             Drawer::Why => ("label-analysis", self.why.view(&self.cx)?),
-            Drawer::Settings => ("label-setup", self.view_settings()),
-            Drawer::Details if ui.offers_details() => ("tools-details", self.view_details()),
+            Drawer::Settings => ("label-setup", once_loaded!("workbench", self.view_settings())?),
+            Drawer::Details if ui.offers_details() => {
+                ("tools-details", once_loaded!("workbench", self.view_details())?)
+            }
             _ => return None,
         };
         let close = el("button")

@@ -31,7 +31,7 @@ impl App {
             Timer::HideToast => self.cx.ui.toast.take().is_some(),
             Timer::UnlockMenu => std::mem::take(&mut self.stage.menu_locked),
             Timer::Announce => self.cx.ui.announcer.flush(browser::now_ms()),
-            Timer::LoadingNotice if self.cx.ui.loading => {
+            Timer::LoadingNotice if !self.cx.ui.awaited_parts.is_empty() => {
                 self.cx.show_toast(Toast::notice(translate("fetch-waits", &[]), 4000.0));
                 true
             }

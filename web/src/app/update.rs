@@ -1,5 +1,7 @@
 //! Routes each message to the feature that handles it.
 
+use netsplit_on_demand::on_demand;
+
 use super::App;
 use crate::branches::update::update_branches;
 use crate::breakpoints::update::update_breakpoints;
@@ -7,19 +9,21 @@ use crate::browser;
 use crate::charts::model::ChartMsg;
 use crate::compare::update::update_comparison;
 use crate::context::{Command, SAVE_DEBOUNCE_MS, Timer};
-use crate::embed::update::{on_host_message, refresh_external_link};
+use crate::embed::update::{on_host_message, refresh_external_link, reject_host_message};
 use crate::event_log::update::update_event_log;
 use crate::language::update::switch_language;
-use crate::lesson::entry::lesson_refusal;
+use crate::lesson::entry::{lesson_refusal, suggest_next_lessons};
 use crate::lesson::update::update_lesson;
+use crate::loading::defer::{self, retry_download};
+use crate::loading::parts::if_loaded;
 use crate::loading::update::defer_until_loaded;
 use crate::msg::{BrowserMsg, Msg};
 use crate::navigation::edit::edit_run;
 use crate::navigation::open::{open_request, open_system};
-use crate::navigation::request;
 use crate::navigation::routing::on_url_changed;
 use crate::navigation::story_link::story_url;
 use crate::navigation::undo::undo_or_redo;
+use crate::navigation::{bookmarks, request};
 use crate::open_file::recording::recording_refusal;
 use crate::open_file::update::open_file;
 use crate::playback::model::PlaybackMsg;
@@ -45,7 +49,7 @@ use crate::welcome::update::{
 };
 
 impl App {
-    /// Handles a message, unless it must wait for a system to load or the lesson forbids it. Returns whether
+    /// Handles a message, unless it must wait for a part to load or the lesson forbids it. Returns whether
     /// the page needs to render.
     pub(super) fn update_guarded(&mut self, msg: Msg) -> bool {
         if let Some(reason) = recording_refusal(&self.cx, &msg) {
@@ -62,7 +66,7 @@ impl App {
         }
         let needs_render = self.update_and_refresh(msg);
         if needs_render {
-            self.cx.run.refresh_undo_labels();
+            if_loaded!("workbench", self.cx.run.refresh_undo_labels());
         }
         needs_render
     }
@@ -72,15 +76,6 @@ impl App {
     fn update_and_refresh(&mut self, msg: Msg) -> bool {
         match msg {
             Msg::Browser(BrowserMsg::KeyDown(event)) => self.on_key_down(&event),
-            // Hovering over a chart does not affect the run.
-            Msg::Charts(msg @ ChartMsg::SetReadout(_)) => {
-                self.charts.update(msg, &mut self.cx.run.chart_window_secs)
-            }
-            // Neither does typing code.
-            _ if screens::is_typing(&msg) => {
-                self.update_screen(msg);
-                true
-            }
             Msg::Browser(BrowserMsg::StageWheel(event)) => {
                 on_stage_wheel(&mut self.stage, &self.surfaces, &self.cx, &event);
                 false
@@ -92,7 +87,25 @@ impl App {
                 }
                 changed
             }
-            Msg::Diagram(msg) if msg.is_continuous() => {
+            // Only leaving fullscreen needs handling, because the browser can do that without the app.
+            Msg::Browser(BrowserMsg::FullscreenChanged) if browser::is_fullscreen() => false,
+            msg if is_frequent_input(&msg) => on_demand!("workbench", self.update_frequent_input(msg)),
+            other => {
+                self.cx.focus.previous = browser::document().active_element();
+                leave_welcome_if_needed(&mut self.cx, &other);
+                self.route(other);
+                self.cx.ui.needs_redraw = true;
+                self.refresh_panels();
+                true
+            }
+        }
+    }
+
+    /// Handles a message that [`is_frequent_input`]. Returns whether the page needs to render.
+    fn update_frequent_input(&mut self, msg: Msg) -> bool {
+        match msg {
+            Msg::Charts(msg) => self.charts.update(msg, &mut self.cx.run.chart_window_secs),
+            Msg::Diagram(msg) => {
                 update_diagram(&mut self.diagram, &mut self.diagram_canvas, &mut self.cx, &msg);
                 false
             }
@@ -111,26 +124,40 @@ impl App {
                 self.cx.ui.needs_redraw = true;
                 true
             }
-            // Only leaving fullscreen needs handling, because the browser can do that without the app.
-            Msg::Browser(BrowserMsg::FullscreenChanged) if browser::is_fullscreen() => false,
-            other => {
-                self.cx.focus.previous = browser::document().active_element();
-                leave_welcome_if_needed(&mut self.cx, &other);
-                self.route(other);
-                self.cx.ui.needs_redraw = true;
-                self.refresh_panels();
+            _ => {
+                self.update_screen(msg);
                 true
             }
         }
     }
 
+    /// Brings the page up to date with the parts that have arrived, and resumes the message that waited for them.
+    pub(super) fn on_parts_loaded(&mut self, success: bool, deferred: Option<Msg>) {
+        // Lets `restore_focus` notice if the next render removes the focused element.
+        self.cx.focus.previous = browser::document().active_element();
+        if let (false, Some(host), Some(Msg::Browser(BrowserMsg::HostMessage(text)))) =
+            (success, &self.host, &deferred)
+        {
+            if_loaded!("viewer", reject_host_message(host, text));
+        }
+        // The titles of bookmarks and of other lessons come from the gallery.
+        if !self.cx.ui.bookmarks.is_empty() {
+            self.cx.ui.bookmarks = bookmarks::load();
+        }
+        if let Some(lesson) = self.cx.ui.lesson.as_deref_mut() {
+            on_demand!("workbench", suggest_next_lessons(lesson, self.cx.ui.mode));
+        }
+        defer::on_parts_loaded(&mut self.cx, success, deferred);
+    }
+
+    /// Routes the messages that it takes to watch a run, and passes the rest to the workbench's part.
     pub(super) fn route(&mut self, msg: Msg) {
         if self.cx.ui.menu.as_ref().is_some_and(|open| closes_menu(&msg, &open.menu)) {
             (self.cx.ui.menu, self.cx.ui.lookup_typeahead) = (None, None);
         }
         match msg {
-            // `Component::update` has already handled these.
-            Msg::AnimationFrame(_) | Msg::TimerFired(_) | Msg::SystemsLoaded { .. } => {}
+            // These have already been handled.
+            Msg::AnimationFrame(_) | Msg::TimerFired(_) | Msg::PartsLoaded { .. } | Msg::LoadParts(_) => {}
             Msg::Browser(msg) => self.update_browser(&msg),
             Msg::Playback(msg) => {
                 // The speed is part of the saved run.
@@ -144,6 +171,17 @@ impl App {
                     self.cx.show_toast(toast);
                 }
             }
+            Msg::Story(msg) => on_demand!("viewer", update_story(&mut self.cx, msg)),
+            Msg::Shell(ShellMsg::DismissToast) => self.cx.ui.toast = None,
+            Msg::Shell(ShellMsg::RetryDownload) => retry_download(&mut self.cx),
+            Msg::Shell(ShellMsg::SetFullscreen(fullscreen)) => set_fullscreen(&mut self.cx, fullscreen),
+            Msg::Shell(ShellMsg::RefreshExternalLink) => refresh_external_link(&self.cx),
+            _ => on_demand!("workbench", self.route_in_workbench(msg)),
+        }
+    }
+
+    fn route_in_workbench(&mut self, msg: Msg) {
+        match msg {
             Msg::Run(msg) => _ = edit_run(&mut self.cx, msg),
             Msg::Setup(msg) => update_setup(&mut self.cx, msg),
             Msg::Branch(msg) => update_branches(&mut self.cx, &msg),
@@ -161,7 +199,6 @@ impl App {
             Msg::Why(msg) => self.why.update(&mut self.cx, msg),
             Msg::Search(msg) => update_search(&mut self.search, &mut self.cx, msg),
             Msg::Lesson(msg) => update_lesson(&mut self.cx, &msg),
-            Msg::Story(msg) => update_story(&mut self.cx, msg),
             Msg::OpenGalleryScenario(id) => {
                 // If the gallery page is open, closing it adds the history entry.
                 if self.cx.ui.dialog.is_none() {
@@ -195,7 +232,6 @@ impl App {
             ShellMsg::RunWelcomeAction => run_welcome_action(&mut self.cx),
             ShellMsg::ApplyWelcomeFix => apply_welcome_fix(&mut self.cx),
             ShellMsg::OpenWelcomePattern(pattern) => open_welcome_pattern(&mut self.cx, &pattern),
-            ShellMsg::RefreshExternalLink => refresh_external_link(&self.cx),
             _ => update_shell(&mut self.cx, msg),
         }
     }
@@ -214,7 +250,7 @@ impl App {
 
     fn update_browser(&mut self, msg: &BrowserMsg) {
         match msg {
-            BrowserMsg::UrlChanged => on_url_changed(&mut self.cx),
+            BrowserMsg::UrlChanged => on_demand!("workbench", on_url_changed(&mut self.cx)),
             BrowserMsg::ThemeChanged => self.cx.request(Command::ThemeChanged),
             // This arrives only after the page has left fullscreen.
             BrowserMsg::FullscreenChanged => {
@@ -224,8 +260,10 @@ impl App {
                 }
             }
             BrowserMsg::VisibilityChanged(visible) => self.offscreen = !visible,
-            BrowserMsg::HostMessage(text) => on_host_message(&self.host, &mut self.cx, text),
-            BrowserMsg::FileChosen(file) => open_file(&mut self.cx, file),
+            BrowserMsg::HostMessage(text) => {
+                on_demand!("viewer", on_host_message(&self.host, &mut self.cx, text))
+            }
+            BrowserMsg::FileChosen(file) => on_demand!("workbench", open_file(&mut self.cx, file)),
             // `update_and_refresh` has already handled these.
             BrowserMsg::KeyDown(_)
             | BrowserMsg::StageWheel(_)
@@ -235,11 +273,21 @@ impl App {
     }
 }
 
+/// Returns whether a message is input to the workbench that leaves the run alone, so that the panels need no refresh.
+fn is_frequent_input(msg: &Msg) -> bool {
+    match msg {
+        Msg::Charts(ChartMsg::SetReadout(_))
+        | Msg::Browser(BrowserMsg::DiagramWheel(_) | BrowserMsg::ContextMenu(_)) => true,
+        Msg::Diagram(msg) => msg.is_continuous(),
+        _ => screens::is_typing(msg),
+    }
+}
+
 /// Returns whether a message closes the open menu. Those from its own fields do not. The lookup also stays
 /// open when the run behind it sends a message, as the code editor does after a pause.
 fn closes_menu(msg: &Msg, menu: &Menu) -> bool {
     match (msg, menu) {
-        (Msg::Shell(ShellMsg::SwitchMenu(_) | ShellMsg::OpenFlyout(..)), _) => false,
+        (Msg::LoadParts(_) | Msg::Shell(ShellMsg::SwitchMenu(_) | ShellMsg::OpenFlyout(..)), _) => false,
         (Msg::Setup(_), Menu::Setting(_)) | (Msg::Playback(_), Menu::Speed) => false,
         (Msg::Shell(_) | Msg::Browser(_) | Msg::OpenGalleryScenario(_) | Msg::OpenSystem { .. }, _) => true,
         _ => *menu != Menu::Lookup,

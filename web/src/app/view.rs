@@ -3,20 +3,21 @@
 //! From top to bottom, the page has the top bar, the run's bar, the tool row, the *stage* (the drawing of the cluster),
 //! the status line and the player. A drawer can open to the right of the stage. A lesson, Build and Code also have a
 //! column to its left, the *rail*.
-//!
-//! `out_of_line(|| …)` just runs its closure. It keeps code that the home page does not need in a
-//! separate WebAssembly function, which the browser then does not have to compile at startup.
 
 use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_on_demand::on_demand;
 use yew::prelude::*;
 
 use super::App;
+use crate::browser;
 use crate::compare::results::{self, ResultsLocation, comparison_results};
 use crate::compare::view::{RESULTS_BELOW_STAGES_QUERY, first_run_header, second_run_pane, shows_two_runs};
 use crate::context::Context;
 use crate::embed::view::embed_header;
+use crate::lesson::model::ActiveLesson;
 use crate::lesson::tracker::goal_tracker;
 use crate::lesson::view::{jump_notice, lesson_panel};
+use crate::loading::parts::once_loaded;
 use crate::navigation::Destination;
 use crate::open_file::view::drop_hint;
 use crate::playback::view::player;
@@ -45,7 +46,6 @@ use crate::verdict::view::status_line;
 use crate::welcome::view::home_page;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::terms;
-use crate::{browser, out_of_line};
 
 /// How the main area arranges the stages.
 #[derive(Clone, Copy)]
@@ -63,7 +63,7 @@ impl App {
         let body = if ui.mode == Mode::Welcome {
             home_page(run, ui, stage_view(run, ui, &self.stage, &self.surfaces.refs, dispatch), dispatch)
         } else {
-            out_of_line(|| self.view_run())
+            on_demand!("viewer", self.view_run())
         };
         el("div")
             .node_ref(&self.surfaces.refs.root)
@@ -80,12 +80,12 @@ impl App {
                     .child(raw_message("page-to-stage")),
             )
             .child(
-                body.optional_attr("aria-busy", ui.loading.then_some(true))
+                body.optional_attr("aria-busy", (!ui.awaited_parts.is_empty()).then_some(true))
                     .bool_attr("inert", ui.dialog.is_some()),
             )
-            .child(ui.dialog.is_some().then(|| out_of_line(|| page_frame(run, ui, dispatch))))
+            .child(ui.dialog.is_some().then(|| on_demand!("workbench", page_frame(run, ui, dispatch))))
             .child(ui.dialog.is_some().then(|| {
-                out_of_line(|| {
+                on_demand!("workbench", {
                     dialogs::dialog_view(
                         run,
                         ui,
@@ -96,7 +96,7 @@ impl App {
                     )
                 })
             }))
-            .child(ui.menu.as_ref().map(|open| out_of_line(|| self.view_menu(open))))
+            .child(ui.menu.as_ref().map(|open| on_demand!("workbench", self.view_menu(open))))
             .child(fragment().child(terms::tooltip_host()))
             // The class "sr" hides an element from everything but screen readers.
             .child(el("div").class("sr").attr("aria-live", "polite").child(&ui.announcer.text))
@@ -117,7 +117,7 @@ impl App {
         let timeline = if ui.has_story_timeline(run) {
             story_timeline(run, ui, region, refs, dispatch)
         } else if ui.has_full_timeline() {
-            timeline_view(run, ui, &self.comparison, region, refs, dispatch)
+            on_demand!("workbench", timeline_view(run, ui, &self.comparison, region, refs, dispatch))
         } else {
             compact_timeline(run, ui, region, refs, dispatch)
         };
@@ -141,7 +141,7 @@ impl App {
             .class(self.root_classes(layout))
             .child(header)
             .child(self.view_rail())
-            .child(has_tools.then(tools))
+            .child(has_tools.then(|| once_loaded!("workbench", tools())).flatten())
             .child(self.view_main(layout))
             .child(self.view_side())
             .child(ui.has_status_line().then(|| self.view_status(two_runs)))
@@ -176,7 +176,7 @@ impl App {
 
     /// Builds the left column, if a lesson or a screen has one.
     fn view_rail(&self) -> Option<El> {
-        let (Context { run, ui, dispatch, .. }, refs) = (&self.cx, &self.surfaces.refs);
+        let Context { run, ui, .. } = &self.cx;
         let Some(active_lesson) = &ui.lesson else {
             let label_id = run.screen_layout.rail_label.filter(|_| ui.mode != Mode::Story)?;
             let rail = el("aside").class(if ui.is_drawer_open(Drawer::Rail) { "rail open" } else { "rail" });
@@ -184,6 +184,11 @@ impl App {
                 rail.attr("aria-label", raw_message(label_id)).child(self.view_region(Region::Rail)?),
             );
         };
+        Some(on_demand!("workbench", self.view_lesson(active_lesson)))
+    }
+
+    fn view_lesson(&self, active_lesson: &ActiveLesson) -> El {
+        let (Context { run, ui, dispatch, .. }, refs) = (&self.cx, &self.surfaces.refs);
         let required = active_lesson.required_settings();
         let settings = (!required.is_empty()).then(|| {
             el("section")
@@ -192,7 +197,7 @@ impl App {
                 .child(island(IslandProps::new(IslandKind::Settings(required), run, dispatch)))
         });
         let panel = lesson_panel(run, ui, active_lesson, settings, refs, dispatch);
-        Some(el("aside").class("rail").attr("aria-label", translate("lesson-name", &[])).child(panel))
+        el("aside").class("rail").attr("aria-label", translate("lesson-name", &[])).child(panel)
     }
 
     /// Builds the center: the stages, and everything above and below them.
@@ -213,13 +218,13 @@ impl App {
             two_runs || ui.lesson.is_some() || (ui.mode == Mode::Workbench && browser::is_phone());
         let first_pane = el("div")
             .class("half")
-            .child(two_runs.then(|| first_run_header(run, ui, dispatch)).flatten())
+            .child(two_runs.then(|| on_demand!("compare", first_run_header(run, ui, dispatch))).flatten())
             .child(stage_view(run, ui, stage, refs, dispatch).child(self.view_region(Region::InStage)))
             .child(self.view_region(Region::Map(0)))
             .child((has_footnotes && has_counters).then(|| counter_bar(snapshot)).flatten())
             .child(has_footnotes.then(|| latest_decision(run, &run.frame)).flatten());
         let second_pane = two_runs
-            .then(|| second_run_pane(run, ui, stage, comparison, refs, dispatch))
+            .then(|| on_demand!("compare", second_run_pane(run, ui, stage, comparison, refs, dispatch)))
             .flatten()
             .map(|pane| pane.child(self.view_region(Region::Map(1))));
         let sheet = |open| sheet_main(run, &self.sheets, self.sweep.as_ref(), refs, dispatch, open);
@@ -234,7 +239,12 @@ impl App {
             .child(ui.presenting.then(|| el("h1").class("sr").child(&run.scenario.title)))
             .child(scenario_notes(run, ui, dispatch))
             .child(has_notices.then(|| operator_notices(run, ui, dispatch)))
-            .child(ui.lesson.as_deref().filter(|_| has_notices).and_then(|lesson| jump_notice(run, lesson)))
+            .child(
+                ui.lesson
+                    .as_deref()
+                    .filter(|_| has_notices)
+                    .and_then(|lesson| on_demand!("workbench", jump_notice(run, lesson))),
+            )
             .child(narrates.then(|| narration(run, snapshot, dispatch)))
             .child((!story_mode).then(|| self.view_region(Region::AboveStage)).flatten())
             .child(stages)
@@ -242,20 +252,30 @@ impl App {
             .child((!has_own_map).then(|| legend_bar(run, ui, stage, dispatch)))
             .child(
                 results_below
-                    .then(|| comparison_results(run, comparison, ResultsLocation::BelowStages))
+                    .then(|| {
+                        on_demand!(
+                            "compare",
+                            comparison_results(run, comparison, ResultsLocation::BelowStages)
+                        )
+                    })
                     .flatten(),
             )
             .child(ui.sheet.map(sheet))
-            .child(ui.shows_diagram().then(|| diagram_view(&self.diagram, refs, dispatch)))
+            .child(
+                ui.shows_diagram()
+                    .then(|| once_loaded!("workbench", diagram_view(&self.diagram, refs, dispatch)))
+                    .flatten(),
+            )
             .child(self.view_region(Region::AboveVerdict))
     }
 
     /// Builds the status line, or a lesson's goal tracker.
     fn view_status(&self, two_runs: bool) -> El {
         let Context { run, ui, dispatch, .. } = &self.cx;
-        let comparison_verdict = || results::comparison_verdict(run, ui, &self.comparison, dispatch);
+        let comparison_verdict =
+            || on_demand!("compare", results::comparison_verdict(run, ui, &self.comparison, dispatch));
         let line = match &ui.lesson {
-            Some(active_lesson) => goal_tracker(run, ui, active_lesson, dispatch),
+            Some(active_lesson) => on_demand!("workbench", goal_tracker(run, ui, active_lesson, dispatch)),
             None => self
                 .view_region(Region::Verdict)
                 .or_else(|| two_runs.then(comparison_verdict).flatten())

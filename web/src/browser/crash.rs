@@ -13,7 +13,11 @@ use crate::util::format;
 
 /// Replaces the "Loading" text with the reason why the app could not start.
 pub fn show_startup_error(reason: &str) {
-    if let Ok(Some(note)) = document().query_selector(".boot-note") {
+    // `web/boot.js` adds a button to try again. A Trunk build does not have that script.
+    let fail = js_sys::Reflect::get(&js_sys::global(), &"netsplitFail".into()).unwrap_or_default();
+    if fail.is_function() {
+        let _ = js_sys::Function::from(fail).call1(&js_sys::global(), &reason.into());
+    } else if let Ok(Some(note)) = document().query_selector(".boot-note") {
         note.set_text_content(Some(&translate("boot-failed", &[("reason", reason.to_owned())])));
     }
 }

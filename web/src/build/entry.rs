@@ -1,13 +1,9 @@
 //! The link to the Build page, and its connection to the rest of the app.
-//!
-//! Calls from outside go through function pointers, and happen only for designs. That lets `xtask::split` move the
-//! editor into a part that is downloaded with the first design.
-
-use std::hint::black_box;
 
 use netsplit_lab::catalog::design::designs;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::catalogue::ParamDecl;
+use netsplit_on_demand::on_demand;
 
 use super::model::{BuildMsg, Editor, can_edit};
 use super::page::Page;
@@ -142,7 +138,7 @@ pub fn member_systems(scenario: &Scenario) -> Vec<&'static str> {
             .flat_map(|(pattern, id)| systems::for_algorithm(pattern, id))
             .collect()
     };
-    black_box::<fn(&Scenario) -> Vec<&'static str>>(find)(scenario)
+    on_demand!("build", find(scenario))
 }
 
 /// Returns the ids of the pattern and the algorithm of the existing system with this name or product name.
@@ -154,5 +150,5 @@ fn algorithm_of(system: &str) -> Option<(&'static str, &'static str)> {
 /// Declares a design's settings under their dotted names, such as `checkout.workers`.
 pub fn design_params(scenario: &Scenario) -> Vec<ParamDecl> {
     let declare = |scenario: &Scenario| scenario.design().unwrap_or_default().params(designs());
-    black_box::<fn(&Scenario) -> Vec<ParamDecl>>(declare)(scenario)
+    on_demand!("build", declare(scenario))
 }

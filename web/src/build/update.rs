@@ -18,7 +18,7 @@ use super::verdict::grade_part;
 use crate::browser;
 use crate::context::{Command, Context};
 use crate::faults::tool::Hit;
-use crate::loading::defer::defer_until_systems_loaded;
+use crate::loading::defer::defer_until_parts_loaded;
 use crate::navigation::open::{install_session, open_playing};
 use crate::navigation::request::{self, OpenRequest};
 use crate::playback::model::PlayState;
@@ -112,7 +112,7 @@ fn apply_edit(editor: &mut Editor, cx: &mut Context, edit: &Edit, msg: &BuildMsg
     if let Err(reason) = edit.apply(&mut edited) {
         return cx.show_toast(refusal(&reason));
     }
-    if defer_until_systems_loaded(cx, &member_systems(&edited), &msg.clone().into()) {
+    if defer_until_parts_loaded(cx, &member_systems(&edited), &msg.clone().into()) {
         return;
     }
     let Some(session) = cx.run.session.as_ref() else { return };

@@ -1,21 +1,18 @@
 //! The links to the code screen, and its connection to the rest of the app.
-//!
-//! Calls from outside go through function pointers, and happen only for runs of the user's code. That lets
-//! `xtask::split` move the screen into a part that is downloaded on demand.
-
-use std::hint::black_box;
 
 use netsplit_lab::Experiment;
 use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::run::code::Workload;
 use netsplit_lab::scenario::json;
 use netsplit_lab::scenario::url_params::{UrlTarget, parameter, target};
+use netsplit_on_demand::on_demand;
 
 use super::model::{CodeMsg, CodeScreen};
 use super::page::Page;
 use super::{check, console, editor, goals, header, refresh, task, update};
 use crate::context::Context;
 use crate::loading::exercises::{self, EXERCISES_PART};
+use crate::loading::parts;
 use crate::loading::systems;
 use crate::msg::Msg;
 use crate::navigation::Destination;
@@ -107,9 +104,9 @@ pub fn exercise_parts() -> Vec<&'static str> {
     [workload_parts(), vec![EXERCISES_PART]].concat()
 }
 
-fn open_when_loaded(open: fn(&str) -> OpenRequest, text: &str) -> OpenRequest {
-    let is_loaded = exercises::text().is_some() && exercise_parts().into_iter().all(systems::is_loaded);
-    if is_loaded { black_box(open)(text) } else { OpenRequest::AwaitsExercises }
+fn open_when_loaded(open: impl FnOnce(&str) -> OpenRequest, text: &str) -> OpenRequest {
+    let is_loaded = exercises::text().is_some() && exercise_parts().into_iter().all(parts::is_loaded);
+    if is_loaded { on_demand!("code", open(text)) } else { OpenRequest::Awaits(exercise_parts()) }
 }
 
 /// Returns whether a URL asks for an exercise or for free play.
@@ -144,7 +141,7 @@ pub fn opens_file(file: &ChosenFile) -> bool {
 
 /// Creates a runner that evaluates an exercise's runs.
 pub fn new_goal_runner() -> Box<dyn Runner> {
-    black_box::<fn() -> Box<dyn Runner>>(check::new_runner)()
+    on_demand!("code", check::new_runner())
 }
 
 /// A crash of the user's code at which playback pauses.
@@ -157,6 +154,10 @@ pub struct CrashStop {
 
 /// Returns the first crash after this event and up to the cursor, skipping repetitions of an earlier error.
 pub fn crash_since(experiment: &Experiment, event: u64) -> Option<CrashStop> {
-    let find = black_box::<fn(&Experiment, u64) -> Option<CrashStop>>(console::crash_since);
-    experiment.document().system.runs_code().then(|| find(experiment, event)).flatten()
+    experiment
+        .document()
+        .system
+        .runs_code()
+        .then(|| on_demand!("code", console::crash_since(experiment, event)))
+        .flatten()
 }

@@ -14,6 +14,7 @@ use yew::prelude::*;
 use super::model::{CompareMsg, Comparison};
 use crate::branches::model::branch_title;
 use crate::browser;
+use crate::loading::parts::{self, CATALOG_PART};
 use crate::msg::Msg;
 use crate::run::model::Run;
 use crate::settings::difference::{self, Difference};
@@ -219,7 +220,8 @@ fn param_input(decl: &ParamDecl, value: &Value, dispatch: &Callback<Msg>) -> El 
 /// Builds the `<select>` for the run called `letter`. It lists the algorithms of the scenario's pattern,
 /// which is a family of systems such as leader election.
 fn algorithm_select(run: &Run, letter: &str, current: &str) -> Option<El> {
-    let pattern = run.catalog.pattern(&run.scenario.system.pattern)?;
+    let pattern =
+        run.catalog.pattern(&run.scenario.system.pattern).filter(|_| parts::request(CATALOG_PART))?;
     let current = pattern.offered_id(current);
     let to_option = |algorithm: &AlgorithmDecl| {
         option(algorithm.id.clone(), algorithm.label.clone(), algorithm.id == current)

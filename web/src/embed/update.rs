@@ -5,6 +5,7 @@
 
 use netsplit_lab::scenario::Problems;
 use netsplit_lab::scenario::json::parse;
+use netsplit_on_demand::on_demand;
 use serde_json::{Value, json};
 use web_sys::Element;
 
@@ -75,6 +76,12 @@ pub fn on_host_message(host: &Option<HostConnection>, cx: &mut Context, text: &s
     }
 }
 
+/// Tells the host that a message has failed, because the parts that it needs did not load.
+pub fn reject_host_message(host: &HostConnection, text: &str) {
+    let reason = "part of netsplit could not be downloaded".to_owned();
+    host.send(&protocol::encode_reply(protocol::parse_request(text).id, Err(reason)));
+}
+
 fn run_host_command(cx: &mut Context, command: HostCommand) -> Result<Value, String> {
     let to_error = |problems: Problems| problems.to_string();
     // The host has the same permissions as the user.
@@ -82,7 +89,7 @@ fn run_host_command(cx: &mut Context, command: HostCommand) -> Result<Value, Str
         return Err("nothing can be changed here (`editable=0`)".to_owned());
     }
     if let HostCommand::Open(request) = command {
-        return open_for_host(cx, request);
+        return on_demand!("workbench", open_for_host(cx, request));
     }
     let session = cx.run.session.as_mut().ok_or("there is no run")?;
     match command {
@@ -97,11 +104,11 @@ fn run_host_command(cx: &mut Context, command: HostCommand) -> Result<Value, Str
         HostCommand::SetSpeed(Some(factor)) => session.playback.set_speed(factor),
         HostCommand::SetSpeed(None) => session.playback.auto_speed = true,
         HostCommand::Inject(fault) => {
-            session.inject(fault).map_err(to_error)?;
+            on_demand!("workbench", session.inject(fault).map_err(to_error))?;
             on_run_changed(cx);
         }
         HostCommand::Act(action) => {
-            session.perform_action(action).map_err(to_error)?;
+            on_demand!("workbench", session.perform_action(action).map_err(to_error))?;
             on_run_changed(cx);
         }
         HostCommand::Get(Resource::Scenario) => {
@@ -111,7 +118,10 @@ fn run_host_command(cx: &mut Context, command: HostCommand) -> Result<Value, Str
             return Ok((browser::base_url() + &share_link(cx, LinkTarget::Cursor)).into());
         }
         HostCommand::Get(Resource::Report) => {
-            return serde_json::to_value(session.experiment().report()).map_err(|error| error.to_string());
+            return on_demand!(
+                "workbench",
+                serde_json::to_value(session.experiment().report()).map_err(|error| error.to_string())
+            );
         }
     }
     Ok(Value::Null)
@@ -133,10 +143,9 @@ fn open_for_host(cx: &mut Context, request: OpenRequest) -> Result<Value, String
                 bad_link.problems.iter().map(|LinkProblem { path, message }| format!("\n{path}: {message}"));
             Err(lines.fold(summary, |error, line| error + &line))
         }
-        OpenRequest::Empty
-        | OpenRequest::Remote(_)
-        | OpenRequest::AwaitsDesigns
-        | OpenRequest::AwaitsExercises => Err("there is no scenario in this link".to_owned()),
+        OpenRequest::Empty | OpenRequest::Remote(_) | OpenRequest::Awaits(_) => {
+            Err("there is no scenario in this link".to_owned())
+        }
     }
 }
 

@@ -5,6 +5,7 @@ use netsplit_lab::i18n::text::raw_message;
 use yew::prelude::*;
 
 use super::view::section_title;
+use crate::loading::words::part_of_document;
 use crate::msg::Msg;
 use crate::navigation::request::has_guided_steps;
 use crate::run::model::Run;
@@ -37,7 +38,7 @@ pub fn view(run: &Run) -> Option<El> {
 /// Renders a link to the tutorial for the current pattern, unless there is none or a tutorial is already open.
 pub fn tutorial_link(run: &Run, dispatch: &Callback<Msg>) -> Option<El> {
     let (_, id) = TUTORIALS.iter().find(|(pattern, _)| *pattern == run.scenario.system.pattern)?;
-    if has_guided_steps(&run.scenario) || gallery::document(id).is_none() {
+    if has_guided_steps(&run.scenario) || part_of_document(id).or_else(|| gallery::document(id)).is_none() {
         return None;
     }
     let link = el("button").class("link").emit_on_click(dispatch, Msg::OpenGalleryScenario((*id).to_owned()));

@@ -1,8 +1,7 @@
 //! Connects the Kubernetes controls to the rest of the app.
 
-use std::hint::black_box;
-
 use netsplit_lab::catalog::action_params::KUBERNETES;
+use netsplit_on_demand::on_demand;
 
 use super::model::{KubectlMsg, KubectlState, ManifestMsg, Panel};
 use super::view::{self, Page};
@@ -32,13 +31,12 @@ pub fn new_screen() -> Box<dyn Screen> {
     Box::<KubectlState>::default()
 }
 
-// The calls into `manifest` go through function pointers, because it is a separate download.
 impl Screen for KubectlState {
     fn update(&mut self, msg: Msg, _stages: &Stages<'_>, cx: &mut Context) {
         match msg {
             Msg::Kubectl(msg) => update::update(self, cx, msg),
             Msg::Manifest(msg) => {
-                black_box::<fn(&mut Self, &mut Context, ManifestMsg)>(manifest::update)(self, cx, msg)
+                on_demand!("manifest", manifest::update(self, cx, msg))
             }
             _ => {}
         }
@@ -61,7 +59,7 @@ impl Screen for KubectlState {
             Region::Menu(menu::KUBECTL_MENU) => menu::items(page),
             Region::AboveStage if has_cluster(run) => view::section(page),
             Region::Dialog if ui.dialog == Some(MANIFEST_DIALOG) => {
-                Some(black_box::<fn(&Page<'_>) -> El>(manifest::sheet)(page))
+                Some(on_demand!("manifest", manifest::sheet(page)))
             }
             _ => None,
         }

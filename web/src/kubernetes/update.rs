@@ -9,7 +9,7 @@ use super::model::{Exchange, KubectlMsg, KubectlState, ManifestMsg, Panel};
 use crate::browser;
 use crate::context::Context;
 use crate::lesson::entry::lesson_refusal;
-use crate::loading::defer::defer_until_systems_loaded;
+use crate::loading::defer::defer_until_parts_loaded;
 use crate::navigation::edit::apply_effects;
 use crate::run::actions::{Effects, RunMsg};
 use crate::setup::model::SetupMsg;
@@ -99,7 +99,7 @@ fn run_line(state: &mut KubectlState, cx: &mut Context) -> Result<(), String> {
         }
         Response::Actions(actions) => {
             if actions[0].kind == "apply"
-                && defer_until_systems_loaded(cx, &[MANIFEST_PART], &KubectlMsg::Run.into())
+                && defer_until_parts_loaded(cx, &[MANIFEST_PART], &KubectlMsg::Run.into())
             {
                 return Ok(());
             }

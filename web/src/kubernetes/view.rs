@@ -1,10 +1,9 @@
 //! Renders the panel of a `kubectl` command, and the console.
 
-use std::hint::black_box;
-
 use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::present::kubernetes::spec::MAX_REPLICAS;
 use netsplit_lab::present::kubernetes::{Kubectl, Response};
+use netsplit_on_demand::on_demand;
 use yew::prelude::*;
 
 use super::manifest;
@@ -32,7 +31,7 @@ pub(super) fn section(page: &Page<'_>) -> Option<El> {
         Some(open) => panel(page, &cluster, open),
         // The code for manifests is loaded only if the run has one.
         None if page.run.scenario.has_manifest() && page.ui.allows("apply") => {
-            black_box::<fn(&Page<'_>) -> Option<El>>(manifest::notice)(page)?
+            on_demand!("manifest", manifest::notice(page))?
         }
         None => return None,
     };

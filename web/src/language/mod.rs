@@ -9,7 +9,7 @@ use std::sync::OnceLock;
 
 use js_sys::{Array, Intl, Object, Reflect};
 use netsplit_lab::i18n::numbers::{self, NumberFormat};
-use netsplit_lab::i18n::{bundle, text};
+use netsplit_lab::i18n::text;
 use netsplit_lab::scenario::url_params::parameter;
 use wasm_bindgen::{JsCast, JsValue};
 
@@ -41,9 +41,8 @@ pub fn record_explicit_choice() {
     }
 }
 
-/// Installs a message bundle and its number format, in the page or in a worker.
-pub fn install_locale(messages: String) {
-    bundle::install(Box::leak(messages.into_boxed_str()));
+/// Installs the number format of the loaded messages, in the page or in a worker.
+pub fn apply_locale() {
     let code = text::language();
     if code != "en" {
         numbers::install(number_format(&code));

@@ -5,6 +5,7 @@
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::teach::lesson;
+use netsplit_on_demand::on_demand;
 
 use super::model::ActiveLesson;
 pub use super::position::position_label;
@@ -12,6 +13,7 @@ use super::store;
 pub use super::store::is_hosted;
 use crate::browser::iframe;
 use crate::context::{Command, Context};
+use crate::loading::parts::once_loaded;
 use crate::msg::Msg;
 use crate::pages::course::suggestions_after;
 use crate::playback::model::PlaybackMsg;
@@ -19,6 +21,20 @@ use crate::run::actions::RunMsg;
 use crate::search::model::SearchMsg;
 use crate::shell::mode::Mode;
 use crate::stage::model::StageMsg;
+
+/// Returns whether a document may have an interactive lesson, whose code is in the workbench's part.
+pub fn has_lesson(document: &Scenario) -> bool {
+    document
+        .lesson
+        .as_ref()
+        .is_some_and(|lesson| lesson["steps"].get(0).is_some_and(|step| !step.is_string()))
+}
+
+/// Returns the scenario that a document opens with. For a lesson, that is the scenario of its current step.
+pub fn first_scenario(document: &Scenario) -> Scenario {
+    let of_lesson = || on_demand!("workbench", Some(resume_lesson(document)?.first_scenario()));
+    has_lesson(document).then(of_lesson).flatten().unwrap_or_else(|| document.clone())
+}
 
 /// Starts the lesson in `document`, if it has one, where the learner left off.
 pub fn resume_lesson(document: &Scenario) -> Option<ActiveLesson> {
@@ -31,12 +47,12 @@ pub fn resume_lesson(document: &Scenario) -> Option<ActiveLesson> {
 }
 
 /// Adds the next lessons to the learner's own result card. An embed offers none.
-pub(super) fn suggest_next_lessons(active: &mut ActiveLesson, mode: Mode) {
+pub fn suggest_next_lessons(active: &mut ActiveLesson, mode: Mode) {
     let card = active.result.as_mut().filter(|card| card.shared.is_none() && mode != Mode::Embed);
     if let Some(card) = card
         && let Some(id) = lesson::built_in_id(&active.document, &active.lesson)
     {
-        card.suggestions = suggestions_after(id);
+        card.suggestions = once_loaded!("pages", suggestions_after(id)).unwrap_or_default();
     }
 }
 
@@ -44,6 +60,11 @@ pub(super) fn suggest_next_lessons(active: &mut ActiveLesson, mode: Mode) {
 pub fn enter_lesson(cx: &mut Context, scenario: Scenario) -> Scenario {
     // The user has moved on to another scenario.
     cx.run.suspended.clear();
+    cx.ui.lesson = None;
+    if has_lesson(&scenario) { on_demand!("workbench", start_lesson(cx, scenario)) } else { scenario }
+}
+
+fn start_lesson(cx: &mut Context, scenario: Scenario) -> Scenario {
     cx.ui.lesson = resume_lesson(&scenario).map(Box::new);
     let Some(active) = cx.ui.lesson.as_deref_mut() else { return scenario };
     suggest_next_lessons(active, cx.ui.mode);

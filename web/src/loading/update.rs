@@ -1,38 +1,43 @@
-//! Works out which systems a message needs, and dispatches it again once they have loaded.
+//! Works out which parts a message needs.
 
-use netsplit_lab::i18n::text::translate;
 use netsplit_lab::teach::lesson::opening_scenario;
+use netsplit_on_demand::on_demand;
 
-use super::defer::defer_until_systems_loaded;
-use super::systems::{self, cap_systems};
-use crate::build::entry::BUILD_PART;
+use super::defer::defer_until_parts_loaded;
+use super::parts::{self, CATALOG_PART, VIEWER_PART, WORKBENCH_PART};
+use super::systems::{self, cap_systems, for_request};
 use crate::code::entry::workload_parts;
 use crate::compare::model::CompareMsg;
 use crate::context::Context;
 use crate::embed::protocol::{self, HostCommand};
 use crate::kubernetes::entry::MANIFEST_PART;
-use crate::lesson::entry::resume_lesson;
 use crate::lesson::model::{ActiveLesson, LessonMsg};
 use crate::msg::{BrowserMsg, Msg};
 use crate::navigation::dialog::requested_route;
 use crate::navigation::request::{self, OpenRequest};
 use crate::navigation::route::Route;
+use crate::navigation::routing::is_home_entry;
 use crate::navigation::welcome_scenarios;
-use crate::pages::entry::PAGES_PART;
+use crate::pages::entry::{GLOSSARY_PART, PAGES_PART};
+use crate::playback::model::PlaybackMsg;
 use crate::run::session::Session;
 use crate::search::entry::SEARCH_PART;
 use crate::settings::difference::{self, Difference};
 use crate::setup::model::SetupMsg;
 use crate::sheets::entry::SHEETS_PART;
 use crate::sheets::model::{Sheet, SheetMsg};
-use crate::shell::model::{Dialog, Menu, ShellMsg, Toast};
+use crate::shell::model::{Dialog, Menu, ShellMsg};
+use crate::stage::model::{PointerPhase, StageMsg};
 use crate::sweep::model::SweepMsg;
 use crate::{browser, screens};
 
-/// Starts loading any missing systems that `msg` needs. Returns whether it deferred the message, which is
+/// The parts that any change to a run needs. Menus and settings offer other systems, which takes the catalog.
+const EDITING_PARTS: [&str; 2] = [WORKBENCH_PART, CATALOG_PART];
+
+/// Starts loading any missing parts that `msg` needs. Returns whether it deferred the message, which is
 /// then dispatched again after loading.
 pub fn defer_until_loaded(cx: &mut Context, msg: &Msg) -> bool {
-    let is_deferred = defer_until_systems_loaded(cx, &required_systems(cx, msg), msg);
+    let is_deferred = defer_until_parts_loaded(cx, &required_parts(cx, msg), msg);
     if is_deferred && opens_lookup(msg) {
         cx.ui.lookup_typeahead.get_or_insert_default();
     }
@@ -43,40 +48,94 @@ pub fn opens_lookup(msg: &Msg) -> bool {
     matches!(msg, Msg::Shell(ShellMsg::OpenMenu(open)) if open.menu == Menu::Lookup)
 }
 
-/// Returns the systems that handling `msg` would run.
-fn required_systems(cx: &Context, msg: &Msg) -> Vec<&'static str> {
+/// Returns the parts that handling `msg` needs. Once they have loaded, the answer may name more.
+///
+/// Watching a run takes only the messages that are listed here, and `app::update` handles those without the workbench.
+fn required_parts(cx: &Context, msg: &Msg) -> Vec<&'static str> {
+    match msg {
+        Msg::LoadParts(parts) => parts.clone(),
+        Msg::Playback(PlaybackMsg::JumpToMoment(_)) => vec![VIEWER_PART],
+        Msg::Playback(_)
+        | Msg::Shell(
+            ShellMsg::DismissToast
+            | ShellMsg::RetryDownload
+            | ShellMsg::SetFullscreen(_)
+            | ShellMsg::RefreshExternalLink,
+        )
+        | Msg::Browser(
+            BrowserMsg::KeyDown(_)
+            | BrowserMsg::StageWheel(_)
+            | BrowserMsg::ThemeChanged
+            | BrowserMsg::FullscreenChanged
+            | BrowserMsg::VisibilityChanged(_),
+        ) => Vec::new(),
+        Msg::Stage(StageMsg::Pointer(pointer)) if pointer.phase != PointerPhase::Up => Vec::new(),
+        Msg::Story(msg) => on_demand!("viewer", {
+            let scenario = cx.run.session.as_ref().and_then(|session| msg.scenario(session));
+            scenario.map_or_else(|| EDITING_PARTS.to_vec(), |scenario| systems::for_scenario(&scenario))
+        }),
+        // The host's commands must not overtake each other.
+        Msg::Browser(BrowserMsg::HostMessage(text)) => {
+            [cx.ui.awaited_parts.clone(), parts_for_host(text)].concat()
+        }
+        Msg::Shell(ShellMsg::RunWelcomeAction) => vec![WORKBENCH_PART],
+        _ if !EDITING_PARTS.into_iter().all(parts::is_loaded) => EDITING_PARTS.to_vec(),
+        _ => on_demand!("workbench", parts_in_workbench(cx, msg)),
+    }
+}
+
+fn parts_for_host(text: &str) -> Vec<&'static str> {
+    if !parts::is_loaded(VIEWER_PART) {
+        return vec![VIEWER_PART];
+    }
+    on_demand!(
+        "viewer",
+        match protocol::parse_request(text).command {
+            Ok(HostCommand::Open(request)) => [for_request(&request), EDITING_PARTS.to_vec()].concat(),
+            Ok(HostCommand::SetPlaying(_) | HostCommand::Seek(_) | HostCommand::SetSpeed(_)) | Err(_) =>
+                Vec::new(),
+            Ok(_) => EDITING_PARTS.to_vec(),
+        }
+    )
+}
+
+/// Returns the parts that `msg` needs besides the [`EDITING_PARTS`].
+fn parts_in_workbench(cx: &Context, msg: &Msg) -> Vec<&'static str> {
     match msg {
         // The home page has one fixed scenario per pattern, a family such as leader election.
         Msg::Shell(ShellMsg::OpenWelcomePattern(pattern)) => {
-            systems_for_request(&request::from_gallery(welcome_scenarios::for_pattern(pattern)))
+            for_request(&request::from_gallery(welcome_scenarios::for_pattern(pattern)))
         }
         Msg::Setup(SetupMsg::ChooseAlgorithm { pattern, algorithm }) => {
             systems::for_algorithm(pattern, algorithm)
         }
         Msg::Sweep(SweepMsg::SweepGalleryScenario(id)) => {
-            [systems_for_request(&request::from_gallery(id)), vec![SHEETS_PART]].concat()
+            [for_request(&request::from_gallery(id)), vec![SHEETS_PART]].concat()
         }
         Msg::OpenGalleryScenario(id) | Msg::EditGalleryScenario(id) => {
-            systems_for_request(&request::from_gallery(id))
+            for_request(&request::from_gallery(id))
         }
         Msg::OpenSystem { pattern, algorithm } => systems::for_algorithm(pattern, algorithm),
-        Msg::Shell(ShellMsg::SetDialog(Some(Dialog::Page(_) | Dialog::AboutModel))) => vec![PAGES_PART],
+        Msg::Shell(ShellMsg::SetDialog(Some(Dialog::Page(_)))) => vec![PAGES_PART],
+        Msg::Shell(ShellMsg::SetDialog(Some(Dialog::AboutModel))) => vec![GLOSSARY_PART],
+        Msg::Shell(ShellMsg::GoHome) => for_request(&welcome_scenarios::first_request()),
+        Msg::Browser(BrowserMsg::UrlChanged) if is_home_entry(&browser::url_suffix()) => {
+            for_request(&welcome_scenarios::first_request())
+        }
         Msg::Browser(BrowserMsg::UrlChanged) if requested_route(cx).is_some() => vec![PAGES_PART],
         _ if opens_lookup(msg) => vec![PAGES_PART],
-        Msg::Shell(ShellMsg::OpenPastedLink(text)) => systems_for_request(&request::from_link(text)),
-        Msg::Browser(BrowserMsg::HostMessage(text)) => match protocol::parse_request(text).command {
-            Ok(HostCommand::Open(request)) => systems_for_request(&request),
-            _ => Vec::new(),
-        },
+        Msg::Shell(ShellMsg::OpenPastedLink(text)) => for_request(&request::from_link(text)),
 
         Msg::Browser(BrowserMsg::FileChosen(file)) if file.is_recording() => workload_parts(),
         Msg::Browser(BrowserMsg::FileChosen(file)) if file.needs_import() => vec![MANIFEST_PART],
-        Msg::Browser(BrowserMsg::FileChosen(file)) if file.awaits_designs() => vec![BUILD_PART],
+        Msg::Browser(BrowserMsg::FileChosen(file)) if !file.awaited_parts().is_empty() => {
+            file.awaited_parts()
+        }
         Msg::Browser(BrowserMsg::FileChosen(file)) => file
             .scenario()
-            .map_or_else(|_| Vec::new(), |scenario| systems_for_request(&OpenRequest::Scenario(scenario))),
+            .map_or_else(|_| Vec::new(), |scenario| for_request(&OpenRequest::Scenario(scenario))),
         Msg::Browser(BrowserMsg::UrlChanged) if Route::parse(&browser::url_fragment()).is_none() => {
-            systems_for_request(&request::from_url(&browser::requested_run()))
+            for_request(&request::from_url(&browser::requested_run()))
         }
         Msg::Lesson(LessonMsg::GoToStep(step)) => {
             let scenario =
@@ -88,10 +147,6 @@ fn required_systems(cx: &Context, msg: &Msg) -> Vec<&'static str> {
         Msg::Sheets(SheetMsg::Open(Some(sheet))) => {
             let compared = cx.run.session.as_ref().filter(|_| matches!(sheet, Sheet::Cap(_)));
             [compared.map_or_else(Vec::new, cap_systems), vec![SHEETS_PART]].concat()
-        }
-        Msg::Story(msg) => {
-            let scenario = cx.run.session.as_ref().and_then(|session| msg.scenario(session));
-            scenario.map_or_else(Vec::new, |scenario| systems::for_scenario(&scenario))
         }
 
         Msg::Search(_) | Msg::Why(_) => vec![SEARCH_PART],
@@ -127,25 +182,4 @@ fn systems_for_comparison(cx: &Context, msg: &CompareMsg) -> Vec<&'static str> {
         CompareMsg::SetDifference(_) => None,
     };
     algorithm.map_or_else(Vec::new, |algorithm| systems::for_algorithm(&system.pattern, &algorithm))
-}
-
-/// Dispatches the deferred message, or shows an error if loading failed.
-pub fn on_systems_loaded(cx: &mut Context, success: bool, deferred: Option<Msg>) {
-    cx.ui.loading = false;
-    if !success {
-        cx.ui.lookup_typeahead = None;
-        let text =
-            translate(if browser::is_one_file() { "file-system-not-saved" } else { "fetch-failed" }, &[]);
-        cx.show_toast(Toast::notice(text, 8000.0));
-    } else if let Some(msg) = deferred {
-        cx.dispatch.emit(msg);
-    }
-}
-
-fn systems_for_request(request: &OpenRequest) -> Vec<&'static str> {
-    let OpenRequest::Scenario(scenario) = request else { return request.awaited_parts().unwrap_or_default() };
-    match resume_lesson(scenario) {
-        Some(active_lesson) => systems::for_scenario(&active_lesson.first_scenario()),
-        None => systems::for_scenario(scenario),
-    }
 }

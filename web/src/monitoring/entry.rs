@@ -1,9 +1,8 @@
 //! The dashboard's messages, and its connection to the rest of the app.
 
-use std::hint::black_box;
-
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::monitoring::{self, Panel};
+use netsplit_on_demand::on_demand;
 
 use super::model::{DashboardScreen, DashboardState};
 use super::view::{self, Page};
@@ -18,7 +17,7 @@ use crate::widgets::dom::El;
 /// The name of the part that draws the dashboard.
 pub const DASHBOARD_PART: &str = "dashboard";
 /// The parts that a monitored run needs: PromQL, the Prometheus server and the dashboard.
-pub const MONITORING_PARTS: [&str; 3] = ["monitoring", monitoring::SYSTEM, DASHBOARD_PART];
+pub const MONITORING_PARTS: [&str; 2] = [monitoring::SYSTEM, DASHBOARD_PART];
 /// The larger panel, with the settings of Prometheus.
 pub(super) const DASHBOARD_DIALOG: Dialog =
     Dialog::Screen { class: "dlg wide dashboard-dialog", title_id: "dashboard-title", places_focus: false };
@@ -126,5 +125,5 @@ impl Screen for DashboardScreen {
 
 /// Replaces the panel of a monitored scenario.
 pub fn store_panel(scenario: &mut Scenario, panel: &Panel) {
-    black_box::<fn(&mut Scenario, &Panel)>(update::store_panel)(scenario, panel);
+    on_demand!("dashboard", update::store_panel(scenario, panel));
 }

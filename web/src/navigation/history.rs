@@ -1,10 +1,13 @@
 //! Saves the run with its browser history entry, so that reload, Back and Forward restore it.
 
+use netsplit_on_demand::on_demand;
+
 use super::bookmarks;
 use super::route::Route;
 use super::story_link::STORY_SUFFIX;
 use crate::browser;
 use crate::context::Context;
+use crate::loading::parts::if_loaded;
 use crate::run::session::document::LinkTarget;
 use crate::shell::mode::Mode;
 
@@ -19,7 +22,7 @@ pub const SEEK_BUDGET_MS: f64 = 40.0;
 /// Does nothing in an embed, which its host controls, on the home page, which has no edits to lose,
 /// or under a page such as the gallery, which has its own entry.
 pub fn save_link_to_history(cx: &Context, link: &str) {
-    bookmarks::save(cx, link);
+    if_loaded!("viewer", bookmarks::save(cx, link));
     if matches!(cx.ui.mode, Mode::Workbench | Mode::Story) && Route::parse(&browser::url_fragment()).is_none()
     {
         browser::save_run(&cx.ui.history_id, link);
@@ -37,7 +40,7 @@ pub fn save_run_to_history(cx: &Context) {
 pub fn save_position(cx: &Context) {
     browser::save_cursor();
     if cx.ui.mode != Mode::Welcome {
-        bookmarks::save(cx, &share_link(cx, LinkTarget::Cursor));
+        on_demand!("viewer", bookmarks::save(cx, &share_link(cx, LinkTarget::Cursor)));
     }
 }
 
@@ -61,9 +64,12 @@ pub fn clear_run_url() {
 
 /// Returns the URL fragment to share. During a lesson, it leads to the current step instead of the run.
 pub fn share_link(cx: &Context, target: LinkTarget) -> String {
-    cx.ui.lesson.as_ref().map_or_else(
-        || run_link(cx, target) + if cx.ui.mode == Mode::Story { STORY_SUFFIX } else { "" },
-        |active_lesson| active_lesson.link(),
+    on_demand!(
+        "viewer",
+        cx.ui.lesson.as_ref().map_or_else(
+            || run_link(cx, target) + if cx.ui.mode == Mode::Story { STORY_SUFFIX } else { "" },
+            |active_lesson| on_demand!("workbench", active_lesson.link()),
+        )
     )
 }
 

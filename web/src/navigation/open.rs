@@ -6,6 +6,7 @@ use netsplit_lab::i18n::text::translate;
 use netsplit_lab::run::recording::bucket_width;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::{gallery, workbench_scenario};
+use netsplit_on_demand::on_demand;
 
 use super::dialog::{set_dialog, show_run_title};
 use super::edit::{on_run_changed, reset_comparison, reset_for_new_branch};
@@ -17,6 +18,7 @@ use crate::browser;
 use crate::charts::model::window_for_bucket;
 use crate::context::{Command, Context};
 use crate::lesson::entry::{begin_lesson_step, enter_lesson};
+use crate::loading::parts::if_loaded;
 use crate::playback::model::PlayState;
 use crate::run::model::error_toast;
 use crate::run::session::Session;
@@ -107,7 +109,7 @@ pub fn install_session(cx: &mut Context, mut session: Session, play_state: PlayS
     if selection != Selection::None {
         cx.ui.inspect(selection);
     }
-    begin_lesson_step(cx);
+    if_loaded!("workbench", begin_lesson_step(cx));
     on_run_changed(cx);
 }
 
@@ -115,8 +117,8 @@ pub fn install_session(cx: &mut Context, mut session: Session, play_state: PlayS
 /// parameters of `link` choose between story mode and the workbench.
 pub fn open_request(cx: &mut Context, request: OpenRequest, link: &str) {
     match request {
-        // `defer_until_loaded` holds back a message until its design can be read.
-        OpenRequest::Empty | OpenRequest::AwaitsDesigns | OpenRequest::AwaitsExercises => {}
+        // `defer_until_loaded` holds back a message until its document can be read.
+        OpenRequest::Empty | OpenRequest::Awaits(_) => {}
         // Remote scenarios are fetched only at startup.
         OpenRequest::Remote(_) => browser::reload(),
         OpenRequest::Scenario(scenario) => {
@@ -175,7 +177,7 @@ fn original_in_gallery(scenario: &Scenario) -> Option<Box<Scenario>> {
 fn prepare_story(cx: &mut Context, session: &mut Session) {
     let has_moments = !session.scenario.moments.is_empty();
     if has_moments && session.scenario.view.cursor.is_none() {
-        session.seek_to_story_start(FIND_START_BUDGET_MS, browser::now_ms);
+        on_demand!("viewer", session.seek_to_story_start(FIND_START_BUDGET_MS, browser::now_ms));
     }
     session.original_story = original_in_gallery(&session.scenario);
     session.detect_changed_story();

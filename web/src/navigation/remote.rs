@@ -2,13 +2,13 @@
 //! cookies.
 
 use std::cell::RefCell;
-use std::hint::black_box;
 
 use js_sys::JsString;
 use netsplit_lab::catalog::files;
-use netsplit_lab::catalog::import::{self, ImportError};
+use netsplit_lab::catalog::import::{self};
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::limits;
+use netsplit_on_demand::on_demand;
 use wasm_bindgen::JsCast;
 use web_sys::{Blob, RequestCredentials, RequestInit, Response};
 
@@ -16,7 +16,7 @@ use super::request::{self, BadLink, OpenRequest};
 use crate::browser;
 use crate::browser::on_settled;
 use crate::kubernetes::entry::MANIFEST_PART;
-use crate::loading::systems;
+use crate::loading::parts;
 
 /// The outcome of fetching a remote scenario.
 struct Fetched {
@@ -75,15 +75,17 @@ pub fn fetch(source: String, done: impl FnOnce() + 'static) {
 /// Converts YAML, a manifest or a rule file. The converter is downloaded only if the text needs it.
 fn convert_to_json(text: String, url: String, done: impl FnOnce(Result<String, String>) + 'static) {
     if !files::needs_import(&text) {
-        return done(Ok(text));
+        // A handwritten file may name its system in any way.
+        return parts::load_all(&[parts::CATALOG_PART], |is_loaded| {
+            done(if is_loaded { Ok(text) } else { Err(translate("fetch-failed", &[])) });
+        });
     }
-    systems::load_all(&[MANIFEST_PART], move |is_loaded| {
+    parts::load_all(&[MANIFEST_PART], move |is_loaded| {
         if !is_loaded {
             return done(Err(translate("fetch-failed", &[])));
         }
         let name = url.split(['?', '#']).next().and_then(|path| path.rsplit('/').next()).unwrap_or_default();
-        let to_json = black_box::<fn(&str, &str) -> Result<String, ImportError>>(import::to_json);
-        done(to_json(&text, name).map_err(|error| error.to_string()));
+        done(on_demand!("manifest", import::to_json(&text, name).map_err(|error| error.to_string())));
     });
 }
 

@@ -8,13 +8,18 @@ use netsplit_lab::scenario::{
     BrokenLink, BrokenLinkKind, Decoded, Problem, Problems, Scenario, decode, read,
 };
 use netsplit_lab::{gallery, workbench_scenario};
+use netsplit_on_demand::on_demand;
 
 use crate::build::entry::{BUILD_FRAGMENT, BUILD_PART, EMPTY_DESIGN};
 use crate::code::entry as code_entry;
 use crate::lesson::result::link::attach_result;
-use crate::loading::systems::awaits_designs;
+use crate::loading::parts::{self, LIBRARY_PART, VIEWER_PART};
+use crate::loading::systems::awaited_by_document;
+use crate::loading::words::{part_of_document, uses_excerpts};
 use crate::navigation::route::has_fragment;
 
+/// The pattern and the algorithm of [`fallback_scenario`].
+pub const FALLBACK_SYSTEM: (&str, &str) = ("leader_election", "raft");
 /// The most validation problems to list for a broken link.
 const MAX_LISTED_PROBLEMS: usize = 12;
 
@@ -26,22 +31,14 @@ pub enum OpenRequest {
     Scenario(Box<Scenario>),
     /// The URL of a scenario that `navigation::remote` has yet to fetch.
     Remote(String),
-    /// A design, which cannot be read until the code for designs has loaded.
-    AwaitsDesigns,
-    /// An exercise, which cannot be opened until the exercises and the code screen have loaded.
-    AwaitsExercises,
+    /// A document that cannot be read until these parts have loaded.
+    Awaits(Vec<&'static str>),
     Invalid(BadLink),
 }
 
-impl OpenRequest {
-    /// Returns the parts that must load before the request can be read, if it is waiting for any.
-    pub fn awaited_parts(&self) -> Option<Vec<&'static str>> {
-        match self {
-            Self::AwaitsDesigns => Some(vec![BUILD_PART]),
-            Self::AwaitsExercises => Some(code_entry::exercise_parts()),
-            _ => None,
-        }
-    }
+/// Returns the request that waits for `missing`, unless that is empty.
+fn awaiting(missing: Vec<&'static str>) -> Option<OpenRequest> {
+    (!missing.is_empty()).then_some(OpenRequest::Awaits(missing))
 }
 
 /// A translated explanation of why a link cannot be opened.
@@ -67,7 +64,7 @@ pub struct LinkProblem {
 
 /// Returns the scenario to open when no other is available.
 pub fn fallback_scenario() -> Scenario {
-    workbench_scenario("leader_election", "raft")
+    workbench_scenario(FALLBACK_SYSTEM.0, FALLBACK_SYSTEM.1)
 }
 
 /// Returns whether the scenario has guided steps, which are plain lines of text. Interactive lessons have
@@ -80,7 +77,9 @@ pub fn has_guided_steps(scenario: &Scenario) -> bool {
 /// Interprets a URL suffix, which starts at the `?` or `#`.
 pub fn from_url(suffix: &str) -> OpenRequest {
     if has_fragment(suffix, BUILD_FRAGMENT) {
-        return from_json(EMPTY_DESIGN, BUILD_FRAGMENT);
+        // The empty canvas lists the blueprints.
+        return awaiting(parts::missing(&[BUILD_PART, LIBRARY_PART]))
+            .unwrap_or_else(|| from_json(EMPTY_DESIGN, BUILD_FRAGMENT));
     }
     if let Some(request) = code_entry::request_from_url(suffix) {
         return request;
@@ -95,8 +94,13 @@ pub fn from_url(suffix: &str) -> OpenRequest {
 
 /// Decodes a fragment or a complete pasted link.
 pub fn from_link(text: &str) -> OpenRequest {
-    if extract_json(text.trim()).is_ok_and(|json| json.as_deref().is_some_and(awaits_designs)) {
-        return OpenRequest::AwaitsDesigns;
+    awaiting(parts::missing(&[VIEWER_PART])).unwrap_or_else(|| on_demand!("viewer", decode_link(text)))
+}
+
+fn decode_link(text: &str) -> OpenRequest {
+    let json = extract_json(text.trim()).ok().flatten();
+    if let Some(request) = json.and_then(|json| awaiting(awaited_by_document(&json))) {
+        return request;
     }
     match decode(text.trim(), catalog()) {
         // The result link of a built-in lesson names the lesson instead of containing it.
@@ -115,9 +119,12 @@ pub fn from_link(text: &str) -> OpenRequest {
 /// Looks up a gallery scenario by id.
 pub fn from_gallery(id: &str) -> OpenRequest {
     let Some(document) = gallery::document(id) else {
+        if let Some(request) = awaiting(parts::missing(part_of_document(id).as_slice())) {
+            return request;
+        }
         return OpenRequest::Invalid(BadLink {
             title: translate("link-unknown", &[]),
-            reason: if gallery().is_empty() {
+            reason: if !uses_excerpts() && gallery().is_empty() {
                 translate("link-no-gallery", &[])
             } else {
                 translate("link-unknown-why", &[("name", id.to_owned())])
@@ -139,8 +146,8 @@ pub fn from_json(text: &str, name: &str) -> OpenRequest {
     if let Some(request) = code_entry::request_from_json(text) {
         return request;
     }
-    if awaits_designs(text) {
-        return OpenRequest::AwaitsDesigns;
+    if let Some(request) = awaiting(awaited_by_document(text)) {
+        return request;
     }
     match read(text, catalog()) {
         Ok(scenario) => OpenRequest::Scenario(Box::new(scenario)),

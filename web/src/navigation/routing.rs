@@ -65,7 +65,7 @@ pub fn on_url_changed(cx: &mut Context) {
 }
 
 /// Returns whether the current history entry, whose URL ends in `suffix`, is the home page's.
-fn is_home_entry(suffix: &str) -> bool {
+pub fn is_home_entry(suffix: &str) -> bool {
     match browser::saved_run() {
         Some(saved) => saved.history_id.starts_with(WELCOME_HISTORY_PREFIX),
         None => {

@@ -3,12 +3,16 @@
 use netsplit_lab::scenario::Scenario;
 
 use super::history::WELCOME_HISTORY_PREFIX;
-use super::request::{self, OpenRequest};
+use super::request::{self, FALLBACK_SYSTEM, OpenRequest};
+use super::route::Route;
 use super::story_link::opens_as_story;
 use super::{remote, welcome_scenarios};
 use crate::browser::{self, iframe};
-use crate::lesson::entry::resume_lesson;
+use crate::lesson::entry::first_scenario;
+use crate::loading::parts::{VIEWER_PART, WORKBENCH_PART};
+use crate::loading::systems;
 use crate::open_file::recording;
+use crate::pages::entry::PAGES_PART;
 use crate::shell::mode::{Mode, UrlOptions};
 
 /// Returns the scenario request from the URL or the history entry, and the mode to show it in.
@@ -29,18 +33,38 @@ pub fn initial_request() -> (OpenRequest, Mode) {
     (request, if story_mode { Mode::Story } else { mode })
 }
 
+/// Returns the parts that the first screen needs. Once they have loaded, the answer may name more.
+pub fn initial_parts(request: &OpenRequest, mode: Mode) -> Vec<&'static str> {
+    let mut required = match request {
+        OpenRequest::Empty if mode == Mode::Welcome => {
+            systems::for_request(&welcome_scenarios::first_request())
+        }
+        OpenRequest::Scenario(_) | OpenRequest::Awaits(_) => {
+            [systems::for_request(request), vec![VIEWER_PART]].concat()
+        }
+        _ => [systems::for_algorithm(FALLBACK_SYSTEM.0, FALLBACK_SYSTEM.1), vec![VIEWER_PART]].concat(),
+    };
+    let has_workbench = match request {
+        // The mode is not known until the document has been read.
+        OpenRequest::Awaits(_) => false,
+        OpenRequest::Invalid(_) => true,
+        _ => mode == Mode::Workbench,
+    };
+    required.extend(has_workbench.then_some(WORKBENCH_PART));
+    if mode != Mode::Embed && Route::parse(&browser::url_fragment()).is_some() {
+        required.push(PAGES_PART);
+    }
+    required
+}
+
 /// Returns the scenario to run first. For a lesson, that is the scenario of its current step.
 pub fn initial_scenario(request: &OpenRequest, mode: Mode) -> Scenario {
     match request {
-        OpenRequest::Scenario(scenario) => resume_lesson(scenario)
-            .map_or_else(|| Scenario::clone(scenario), |active_lesson| active_lesson.first_scenario()),
-        OpenRequest::Empty if mode == Mode::Welcome => {
-            let (_, gallery_id) = welcome_scenarios::first_visit();
-            match request::from_gallery(gallery_id) {
-                OpenRequest::Scenario(welcome) => *welcome,
-                _ => request::fallback_scenario(),
-            }
-        }
+        OpenRequest::Scenario(scenario) => first_scenario(scenario),
+        OpenRequest::Empty if mode == Mode::Welcome => match welcome_scenarios::first_request() {
+            OpenRequest::Scenario(welcome) => *welcome,
+            _ => request::fallback_scenario(),
+        },
         _ => request::fallback_scenario(),
     }
 }

@@ -8,7 +8,7 @@ use super::model::{ChosenFile, FileError};
 use crate::context::Context;
 use crate::kubernetes::entry::has_cluster;
 use crate::kubernetes::model::ManifestMsg;
-use crate::loading::defer::defer_until_systems_loaded;
+use crate::loading::defer::defer_until_parts_loaded;
 use crate::monitoring::entry::MONITORING_PARTS;
 use crate::msg::BrowserMsg;
 use crate::navigation::dialog::set_dialog;
@@ -28,7 +28,7 @@ pub(super) fn open(cx: &mut Context, file: &ChosenFile) {
             let imported = ChosenFile { name: file.name.clone(), text: Ok(json), source: Some(text.clone()) };
             // A new message loads the systems that the converted file needs.
             let msg = BrowserMsg::FileChosen(Rc::new(imported)).into();
-            if !defer_until_systems_loaded(cx, parts, &msg) {
+            if !defer_until_parts_loaded(cx, parts, &msg) {
                 cx.dispatch.emit(msg);
             }
         }

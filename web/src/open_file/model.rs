@@ -1,15 +1,14 @@
 //! Turns the text of a file into a scenario, or into an error that names the file.
 
-use std::hint::black_box;
-
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::catalog::{files, import};
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::run::import::explain;
 use netsplit_lab::scenario::{Problems, Scenario, limits, read};
+use netsplit_on_demand::on_demand;
 
 use crate::code::entry::is_script;
-use crate::loading::systems::awaits_designs;
+use crate::loading::systems::awaited_by_document;
 use crate::navigation::request::{self, LinkProblem, OpenRequest};
 
 /// A file that the user has picked or dropped.
@@ -44,10 +43,8 @@ impl ChosenFile {
             return Err(self.error("file-too-large"));
         }
         let Some(link) = self.link() else {
-            // Calling through a pointer keeps the YAML parser out of the first download.
-            let read_converted = black_box::<fn(&str, &str) -> Result<Scenario, Problems>>(import::read);
             let scenario = match &self.source {
-                Some(source) => read_converted(source, text),
+                Some(source) => on_demand!("manifest", import::read(source, text)),
                 None => read(text, catalog()),
             };
             return scenario.map(Box::new).map_err(|problems| self.invalid(&problems));
@@ -60,17 +57,16 @@ impl ChosenFile {
                 ..self.error("file-invalid")
             }),
             OpenRequest::Remote(_) => Err(self.error("file-remote-link")),
-            OpenRequest::Empty | OpenRequest::AwaitsDesigns | OpenRequest::AwaitsExercises => {
-                Err(self.error("file-no-scenario"))
-            }
+            OpenRequest::Empty | OpenRequest::Awaits(_) => Err(self.error("file-no-scenario")),
         }
     }
 
-    /// Returns whether the file has a design that cannot be read until the code for designs has loaded.
-    pub fn awaits_designs(&self) -> bool {
-        match self.link() {
-            Some(link) => request::from_url(link) == OpenRequest::AwaitsDesigns,
-            None => self.text.as_deref().is_ok_and(awaits_designs),
+    /// Returns the parts that must load before the file can be read.
+    pub fn awaited_parts(&self) -> Vec<&'static str> {
+        match self.link().map(request::from_url) {
+            Some(OpenRequest::Awaits(parts)) => parts,
+            Some(_) => Vec::new(),
+            None => self.text.as_deref().map(awaited_by_document).unwrap_or_default(),
         }
     }
 
@@ -92,7 +88,7 @@ impl ChosenFile {
         let reason_id = if self.is_recording() { "file-recording-invalid" } else { "file-invalid" };
         let mut problems = problems.clone();
         if let (Some(source), Ok(text)) = (&self.source, &self.text) {
-            problems = black_box::<fn(&str, &str, Problems) -> Problems>(explain)(source, text, problems);
+            problems = on_demand!("manifest", explain(source, text, problems));
         }
         FileError { problems: request::list_problems(&problems), ..self.error(reason_id) }
     }

@@ -3,6 +3,7 @@
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::run::code::recording::{Recording, SIGNATURE};
 use netsplit_lab::scenario::{Problems, Scenario};
+use netsplit_on_demand::on_demand;
 
 use super::model::ChosenFile;
 use crate::context::Context;
@@ -21,11 +22,8 @@ impl ChosenFile {
     }
 }
 
-/// Calls through pointers, which keeps the parser out of the first download.
 pub(super) fn load(text: &str) -> Result<Scenario, Problems> {
-    let parse: fn(&str) -> Result<Recording, Problems> = std::hint::black_box(Recording::parse);
-    let load: fn(Recording) -> Scenario = std::hint::black_box(Recording::load);
-    parse(text).map(load)
+    on_demand!("maelstrom", Recording::parse(text).map(Recording::load))
 }
 
 /// Explains why a page that has just loaded cannot show the recording that its URL or history entry refers to.

@@ -1,10 +1,10 @@
 //! Receives a file from `web/openfile.js` and opens it. A file that cannot be opened leaves the run unchanged.
 
-use std::hint::black_box;
 use std::rc::Rc;
 
 use js_sys::{Array, Reflect};
 use netsplit_lab::scenario::Scenario;
+use netsplit_on_demand::on_demand;
 use wasm_bindgen::JsCast;
 use web_sys::Event;
 use yew::Callback;
@@ -44,8 +44,7 @@ pub fn open_file(cx: &mut Context, file: &ChosenFile) {
         set_dialog(cx, None);
     }
     if file.needs_import() {
-        // Calling through a pointer keeps the YAML parser out of the first download.
-        return black_box::<fn(&mut Context, &ChosenFile)>(import::open)(cx, file);
+        return on_demand!("manifest", import::open(cx, file));
     }
     if !file.is_recording() && code_entry::opens_file(file) {
         return cx.dispatch.emit(CodeMsg::OpenFile(Rc::new(file.clone())).into());

@@ -15,7 +15,6 @@ use super::undo::{HistoryStep, UndoHistory};
 use crate::breakpoints::model::Breakpoints;
 use crate::faults::tool;
 use crate::lesson::model::ActiveLesson;
-use crate::navigation::request;
 use crate::screens::model::ScreenLayout;
 use crate::settings::params;
 use crate::shell::mode::Mode;
@@ -82,7 +81,7 @@ impl Default for Run {
         Self {
             catalog: catalog().into(),
             session: None,
-            scenario: request::fallback_scenario().into(),
+            scenario: Scenario::new("", "").into(),
             open_error: None,
             screen_layout: ScreenLayout::default(),
             chart_window_secs: 10,

@@ -2,11 +2,10 @@
 //!
 //! Everything here runs before a screen's part has loaded.
 
-use std::hint::black_box;
-
 use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::catalogue::ParamDecl;
+use netsplit_on_demand::on_demand;
 use yew::Callback;
 
 use super::Screen;
@@ -71,13 +70,12 @@ impl Kind {
     }
 
     pub(super) fn create(self) -> Box<dyn Screen> {
-        // A direct call would pull the screen into the main module.
-        black_box::<fn() -> Box<dyn Screen>>(match self {
-            Self::Kubernetes => crate::kubernetes::entry::new_screen,
-            Self::Build => crate::build::entry::new_screen,
-            Self::Code => crate::code::entry::new_screen,
-            Self::Dashboard => crate::monitoring::entry::new_screen,
-        })()
+        match self {
+            Self::Kubernetes => on_demand!("kubernetes", crate::kubernetes::entry::new_screen()),
+            Self::Build => on_demand!("build", crate::build::entry::new_screen()),
+            Self::Code => on_demand!("code", crate::code::entry::new_screen()),
+            Self::Dashboard => on_demand!("dashboard", crate::monitoring::entry::new_screen()),
+        }
     }
 }
 

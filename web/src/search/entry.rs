@@ -1,11 +1,9 @@
 //! The buttons that open the search sheet, and the calls into it.
 //!
-//! The calls go through function pointers. That lets `xtask::split` move the sheet, the search and the shrinker
-//! into a part that is downloaded when the sheet first opens.
-
-use std::hint::black_box;
+//! The sheet, the search and the shrinker are in [`SEARCH_PART`].
 
 use netsplit_lab::i18n::text::raw_message;
+use netsplit_on_demand::on_demand;
 use yew::prelude::*;
 
 use super::model::{SearchMsg, SearchSheet};
@@ -30,23 +28,22 @@ pub struct Search {
 
 /// Handles a search message.
 pub fn update_search(search: &mut Search, cx: &mut Context, msg: SearchMsg) {
-    black_box::<fn(&mut Search, &mut Context, SearchMsg)>(update::update)(search, cx, msg);
+    on_demand!("finder", update::update(search, cx, msg));
 }
 
 /// Advances the search, or stops it if its sheet has closed. Returns whether the page needs to render.
 pub fn poll_search(search: &mut Search, cx: &mut Context, budget_ms: f64) -> bool {
-    search.sheet.is_some()
-        && black_box::<fn(&mut Search, &mut Context, f64) -> bool>(update::poll)(search, cx, budget_ms)
+    search.sheet.is_some() && on_demand!("finder", update::poll(search, cx, budget_ms))
 }
 
 /// Renders the body of the sheet.
 pub fn search_body(sheet: &SearchSheet, dispatch: &Callback<Msg>) -> El {
-    black_box::<fn(&SearchSheet, &Callback<Msg>) -> El>(view::sheet_body)(sheet, dispatch)
+    on_demand!("finder", view::sheet_body(sheet, dispatch))
 }
 
 /// Creates a runner for the search that `setup` describes.
 pub fn new_search_runner(setup: &str) -> Option<Box<dyn Runner>> {
-    black_box::<fn(&str) -> Option<Box<dyn Runner>>>(runner::new_runner)(setup)
+    on_demand!("finder", runner::new_runner(setup))
 }
 
 /// Renders the "Try to break it" button of a header.

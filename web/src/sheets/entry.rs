@@ -1,8 +1,6 @@
-//! The calls that render a sheet. They go through function pointers, so that `xtask::split` can move the sheets into a
-//! part of their own. [`SHEETS_PART`] must have loaded before a sheet opens.
+//! The calls that render a sheet. [`SHEETS_PART`] must have loaded before a sheet opens.
 
-use std::hint::black_box;
-
+use netsplit_on_demand::on_demand;
 use yew::Callback;
 
 use super::model::{Sheet, SheetData};
@@ -25,7 +23,7 @@ pub fn sheet_main(
     dispatch: &Callback<Msg>,
     sheet: Sheet,
 ) -> El {
-    black_box::<fn(_, _, _, _, _, _) -> El>(view::main_view)(run, sheets, sweep, refs, dispatch, sheet)
+    on_demand!("sheets", view::main_view(run, sheets, sweep, refs, dispatch, sheet))
 }
 
 /// Renders the part of `sheet` that replaces the side panel.
@@ -36,5 +34,5 @@ pub fn sheet_side(
     dispatch: &Callback<Msg>,
     sheet: Sheet,
 ) -> El {
-    black_box::<fn(_, _, _, _, _) -> El>(view::side_view)(run, sheets, sweep, dispatch, sheet)
+    on_demand!("sheets", view::side_view(run, sheets, sweep, dispatch, sheet))
 }

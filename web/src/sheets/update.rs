@@ -6,8 +6,9 @@ use netsplit_lab::i18n::text::translate;
 use super::model::{Sheet, SheetData, SheetMsg};
 use crate::browser;
 use crate::context::Context;
-use crate::loading::defer::defer_until_systems_loaded;
-use crate::loading::systems::{self, cap_systems};
+use crate::loading::defer::defer_until_parts_loaded;
+use crate::loading::parts;
+use crate::loading::systems::cap_systems;
 use crate::shell::model::{Drawer, Selection, Toast};
 
 /// Opens a sheet and pauses playback. `None` returns to the stage.
@@ -40,10 +41,10 @@ fn open_sheet(sheets: &mut SheetData, cx: &mut Context, sheet: Option<Sheet>) {
 pub fn refresh_sheet(sheets: &mut SheetData, cx: &mut Context) {
     let (Some(session), Some(sheet)) = (cx.run.session.as_ref(), cx.ui.sheet) else { return };
     let required_systems = if sheets.starts_cap_analysis(sheet) { cap_systems(session) } else { Vec::new() };
-    if required_systems.iter().any(|system| !systems::is_loaded(system)) {
+    if required_systems.iter().any(|system| !parts::is_loaded(system)) {
         // Close the sheet for now, and reopen it when the missing systems have loaded.
         cx.ui.sheet = None;
-        defer_until_systems_loaded(cx, &required_systems, &SheetMsg::Open(Some(sheet)).into());
+        defer_until_parts_loaded(cx, &required_systems, &SheetMsg::Open(Some(sheet)).into());
     } else if sheet != Sheet::Sweep {
         let can_be_shown = sheets.refresh(sheet, session, &cx.run.panels.violations);
         if !can_be_shown {

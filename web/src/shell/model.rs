@@ -8,6 +8,7 @@ use super::announcer::Announcer;
 use super::mode::{Mode, UrlOptions};
 use crate::faults::tool::{FaultPage, Hit};
 use crate::lesson::model::ActiveLesson;
+use crate::msg::Msg;
 use crate::navigation::bookmarks::Bookmark;
 use crate::navigation::request::BadLink;
 use crate::navigation::route::Route;
@@ -206,6 +207,8 @@ pub struct Toast {
     pub text: String,
     /// Whether the toast has an Undo button.
     pub undoable: bool,
+    /// Whether the toast has a button that repeats a failed download.
+    pub can_retry: bool,
     /// How long the toast stays visible (wall-clock ms).
     pub duration_ms: f64,
 }
@@ -213,12 +216,12 @@ pub struct Toast {
 impl Toast {
     /// A toast with a close button.
     pub fn notice(text: impl Into<String>, duration_ms: f64) -> Self {
-        Self { text: text.into(), undoable: false, duration_ms }
+        Self { text: text.into(), undoable: false, can_retry: false, duration_ms }
     }
 
     /// A toast with an Undo button.
     pub fn undoable(text: impl Into<String>, duration_ms: f64) -> Self {
-        Self { text: text.into(), undoable: true, duration_ms }
+        Self { undoable: true, ..Self::notice(text, duration_ms) }
     }
 }
 
@@ -270,6 +273,8 @@ pub enum ShellMsg {
     ShowNotes(bool),
     /// Hides the toast.
     DismissToast,
+    /// Repeats [`Ui::failed_msg`].
+    RetryDownload,
     /// Runs the home page's suggested action.
     RunWelcomeAction,
     /// Applies the fix that the home page offers after its action.
@@ -320,8 +325,10 @@ pub struct Ui {
     pub timeline_expanded: bool,
     /// The width and height of the timeline (px).
     pub timeline_size: (f64, f64),
-    /// Whether a message is waiting for a system to download.
-    pub loading: bool,
+    /// The parts that deferred messages are waiting for.
+    pub awaited_parts: Vec<&'static str>,
+    /// The latest message whose parts failed to load.
+    pub failed_msg: Option<Msg>,
     /// The text that was typed while the lookup was downloading. `None` unless the lookup had to wait.
     pub lookup_typeahead: Option<String>,
     /// An urgent message, which screen readers announce immediately.
@@ -364,7 +371,8 @@ impl Ui {
             light_theme: None,
             timeline_expanded: false,
             timeline_size: (0.0, 0.0),
-            loading: false,
+            awaited_parts: Vec::new(),
+            failed_msg: None,
             lookup_typeahead: None,
             alert: String::new(),
             announcer: Announcer::default(),

@@ -60,7 +60,6 @@ pub fn update_shell(cx: &mut Context, msg: ShellMsg) {
         // `app` closes the menu before it routes a message.
         ShellMsg::CloseMenu => {}
         ShellMsg::ToggleDrawer(drawer) => toggle_drawer(cx, drawer),
-        ShellMsg::SetFullscreen(fullscreen) => set_fullscreen(cx, fullscreen),
         ShellMsg::SetPresenting(presenting) => set_presenting(cx, presenting),
         ShellMsg::ToggleTheme => {
             let was_light =
@@ -83,7 +82,6 @@ pub fn update_shell(cx: &mut Context, msg: ShellMsg) {
             cx.show_toast(Toast::notice(text, duration_ms));
         }
         ShellMsg::ShowNotes(is_visible) => cx.ui.show_notes = is_visible,
-        ShellMsg::DismissToast => cx.ui.toast = None,
         // On the home page, `leave_welcome_if_needed` does the switch.
         ShellMsg::OpenWorkbench => set_story_mode(cx, false),
         ShellMsg::EnterStoryMode => set_story_mode(cx, true),
@@ -99,6 +97,9 @@ pub fn update_shell(cx: &mut Context, msg: ShellMsg) {
         }
         // `app` routes these to the features that they belong to.
         ShellMsg::SetLanguage(_)
+        | ShellMsg::DismissToast
+        | ShellMsg::RetryDownload
+        | ShellMsg::SetFullscreen(_)
         | ShellMsg::Undo
         | ShellMsg::Redo
         | ShellMsg::OpenShareDialog

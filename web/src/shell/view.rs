@@ -40,5 +40,16 @@ pub fn toast_view(ui: &Ui, dispatch: &Callback<Msg>) -> El {
             .emit_on_click(dispatch, ShellMsg::DismissToast)
             .child(icon("i-x", "i16"))
     };
-    el("div").class("toast").attr("role", "status").child(el("span").child(&toast.text)).child(button)
+    let retry = || {
+        el("button")
+            .class("btn sm")
+            .emit_on_click(dispatch, ShellMsg::RetryDownload)
+            .child(raw_message("boot-retry"))
+    };
+    el("div")
+        .class("toast")
+        .attr("role", "status")
+        .child(el("span").child(&toast.text))
+        .child(toast.can_retry.then(retry))
+        .child(button)
 }

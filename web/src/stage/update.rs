@@ -14,6 +14,7 @@ use crate::browser;
 use crate::context::{Command, Context, Timer};
 use crate::faults::menu::shortcut_choice;
 use crate::faults::tool::{Hit, isolate};
+use crate::loading::parts::if_loaded;
 use crate::msg::Msg;
 use crate::navigation::edit::{apply_effects, edit_run};
 use crate::run::actions::RunMsg;
@@ -41,22 +42,31 @@ pub fn on_stage_pointer(
         return false;
     }
     cx.ui.needs_redraw = true;
-    match stage.on_pointer_up(pointer) {
-        Some(GestureResult::Click { x, y }) => {
+    let Some(result) = stage.on_pointer_up(pointer) else { return false };
+    // Only a canceled gesture gets here without the workbench.
+    if_loaded!("workbench", finish_gesture(stage, surfaces, cx, result, pointer.is_touch));
+    true
+}
+
+fn finish_gesture(
+    stage: &mut StageState,
+    surfaces: &Surfaces,
+    cx: &mut Context,
+    result: GestureResult,
+    is_touch: bool,
+) {
+    match result {
+        GestureResult::Click { x, y } => {
             click_stage_at(stage, surfaces, cx, x, y);
-            if pointer.is_touch {
+            if is_touch {
                 stage.menu_locked = true;
                 cx.start_timer(Timer::UnlockMenu, MENU_UNLOCK_DELAY_MS);
             }
         }
-        Some(GestureResult::LineDrawn(line)) => inject_partition(stage, cx, line),
-        Some(GestureResult::LineMoved { fault_index, line }) => {
-            move_partition_line(stage, cx, fault_index, line)
-        }
-        Some(GestureResult::DividerMoved) => {}
-        None => return false,
+        GestureResult::LineDrawn(line) => inject_partition(stage, cx, line),
+        GestureResult::LineMoved { fault_index, line } => move_partition_line(stage, cx, fault_index, line),
+        GestureResult::DividerMoved => {}
     }
-    true
 }
 
 /// Opens the menu of the object at a point, or picks it for a partition.

@@ -19,6 +19,7 @@ use super::legend::legend;
 use super::model::{PointerInput, PointerPhase, StageMsg, StageState, ZoomStep};
 use super::neighbors::with_neighbors;
 use super::render::{Renderer, is_crowd};
+use crate::browser;
 use crate::faults::tool::Hit;
 use crate::msg::Msg;
 use crate::run::model::{Run, error_toast};
@@ -29,7 +30,6 @@ use crate::util::format;
 use crate::widgets::controls::roving_tabindex;
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
-use crate::{browser, out_of_line};
 
 /// The number of nodes that always have a button. Beyond that, only the focused node and its neighbors do.
 const MAX_BUTTONS: usize = 256;
@@ -54,7 +54,7 @@ pub fn stage_view(run: &Run, ui: &Ui, stage: &StageState, refs: &Refs, dispatch:
     let spotlight = &stage.overlay.framing.spotlight;
     let is_still = session.is_some_and(|session| !session.playback.playing && session.seek_target.is_none());
     let element = if is_still && renderer.is_up_to_date(spotlight) {
-        out_of_line(|| with_layout_report(el("div"), renderer, spotlight))
+        with_layout_report(el("div"), renderer, spotlight)
     } else {
         el("div")
     };
@@ -66,7 +66,7 @@ pub fn stage_view(run: &Run, ui: &Ui, stage: &StageState, refs: &Refs, dispatch:
         .child(el("canvas").node_ref(&refs.stage_lower).attr("aria-hidden", true))
         .child(el("canvas").class("above").node_ref(&refs.stage_upper).attr("aria-hidden", true))
         .child(node_buttons(run, ui, stage, (&run.frame, &stage.renderer), dispatch))
-        .child(can_edit.then(|| out_of_line(|| box_buttons(renderer, dispatch))))
+        .child(can_edit.then(|| box_buttons(renderer, dispatch)))
         .child(divider(&stage.board, renderer.picture(), dispatch))
         .child(board_controls(&stage.board, renderer, dispatch).filter(|_| !browser::is_phone()))
         .child(stage.board.is_adjustable.then(|| view_buttons(ui, renderer, dispatch)))

@@ -12,6 +12,7 @@ use yew::prelude::*;
 use super::impact::impact_summary;
 use super::model::StoryMsg;
 use super::view::session_and_lookahead;
+use crate::loading::parts::{self, LIBRARY_PART};
 use crate::msg::Msg;
 use crate::playback::model::PlaybackMsg;
 use crate::run::model::Run;
@@ -91,7 +92,7 @@ fn conclusion(ending: &Ending, is_counterexample: bool, sources: Option<&String>
 
 /// Renders a button that opens the next story in the gallery, wrapping around at the end.
 fn next_story_button(run: &Run, dispatch: &Callback<Msg>) -> Option<El> {
-    let entries = gallery();
+    let entries = parts::request(LIBRARY_PART).then(gallery)?;
     let current = entries.iter().position(|entry| entry.title == run.scenario.title)?;
     let mut following = entries.iter().skip(current + 1).chain(&entries[..current]);
     // Only stories have moments. Searching the text avoids parsing every scenario.

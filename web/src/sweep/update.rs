@@ -11,6 +11,7 @@ use crate::loading::systems;
 use crate::navigation::history::clear_run_url;
 use crate::navigation::open::{open_paused, open_request};
 use crate::navigation::request;
+use crate::sheets::entry::SHEETS_PART;
 use crate::sheets::model::{Sheet, SheetMsg};
 use crate::shell::model::Toast;
 use crate::workers::job::{SWEEP_RUNNER, runner_setup};
@@ -44,7 +45,11 @@ pub fn update_sweep(
         SweepMsg::Start => {
             let setup = sweep_sheet.with_sweep(|sweep| {
                 let link = format!("#s={}", encode(&sweep.scenario));
-                runner_setup(SWEEP_RUNNER, &systems::for_worker(&sweep.scenario), &link)
+                runner_setup(
+                    SWEEP_RUNNER,
+                    &[systems::for_worker(&sweep.scenario), vec![SHEETS_PART]].concat(),
+                    &link,
+                )
             });
             sweep_workers.start(sweep_sheet.sweep.clone(), setup, MAX_WORKERS);
             cx.focus.pending_selector = Some(START_BUTTON_SELECTOR);

@@ -27,7 +27,7 @@ use crate::surfaces::Surfaces;
 /// controls, such as playback, the suggested action or the pattern tabs.
 pub fn leave_welcome_if_needed(cx: &mut Context, msg: &Msg) {
     let stays_on_welcome = match msg {
-        Msg::Browser(_) | Msg::Playback(_) | Msg::Stage(StageMsg::Zoom(_)) => true,
+        Msg::Browser(_) | Msg::LoadParts(_) | Msg::Playback(_) | Msg::Stage(StageMsg::Zoom(_)) => true,
         // Opening another run leaves the home page by itself.
         Msg::OpenGalleryScenario(_) => true,
         // A click that hits something sends `OpenWorkbench`.

@@ -1,9 +1,9 @@
-//! The calls into the "Show why" drawer. They go through function pointers, so that `xtask::split` can move it into the
-//! part that has the search.
+//! The calls into the "Show why" drawer, which is in the search's part.
 
 use std::cell::RefCell;
-use std::hint::black_box;
 use std::rc::Rc;
+
+use netsplit_on_demand::on_demand;
 
 use super::job::{self, ExplainJob};
 use super::model::{Inquiry, WhyMsg};
@@ -24,7 +24,7 @@ pub struct Why {
 
 impl Why {
     pub fn update(&mut self, cx: &mut Context, msg: WhyMsg) {
-        black_box::<fn(&mut Self, &mut Context, WhyMsg)>(update::update)(self, cx, msg);
+        on_demand!("finder", update::update(self, cx, msg));
     }
 
     /// Advances the job, or stops it if the run has changed. Returns whether the page needs to render.
@@ -37,11 +37,11 @@ impl Why {
 
     /// Renders the drawer's content.
     pub fn view(&self, cx: &Context) -> Option<El> {
-        black_box::<fn(&Self, &Context) -> Option<El>>(view::drawer)(self, cx)
+        on_demand!("finder", view::drawer(self, cx))
     }
 }
 
 /// Creates the runner that explains.
 pub fn new_explain_runner() -> Box<dyn Runner> {
-    black_box::<fn() -> Box<dyn Runner>>(job::new_runner)()
+    on_demand!("finder", job::new_runner())
 }

@@ -13,7 +13,7 @@ use yew::prelude::*;
 
 use super::dom::{Content, El, el, fragment};
 use crate::browser::{self, Listener};
-use crate::pages::entry::{load_pages, term_tooltip};
+use crate::pages::entry::{load_glossary, term_tooltip};
 
 /// The hover time before the tooltip opens, so that a passing pointer does not trigger it.
 const SHOW_DELAY_MS: u32 = 180;
@@ -198,7 +198,7 @@ impl TooltipState {
                 return state.set_visible_link.set(None);
             }
             // The pointer may move on during the download, so read the link again afterward.
-            load_pages(Box::new(move |is_loaded| {
+            load_glossary(Box::new(move |is_loaded| {
                 let link = state.link.borrow().clone();
                 state.set_visible_link.set(link.filter(|_| is_loaded));
             }));

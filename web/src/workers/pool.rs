@@ -206,7 +206,7 @@ fn spawn_worker(setup: &str, worker_count: usize) -> Option<Worker> {
         && set_field("workerCount", &worker_count.into())
         && set_field("runner", &setup.into())
         // The locale's messages.
-        && set_field("words", &netsplit_lab::i18n::bundle::contents().into());
+        && set_field("words", &super::thread::loaded_words().into());
     if !is_complete || worker.post_message(&message).is_err() {
         worker.terminate();
         return None;

@@ -8,18 +8,30 @@
 //!
 //! Steps 2 and 3 repeat until the page terminates the worker. An error starts with [`FAILED`].
 
+use netsplit_lab::i18n::bundle;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
 use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
 
 use super::job::{new_runner, required_parts};
 use crate::language;
-use crate::loading::{interpreter, systems};
+use crate::loading::words::add_words;
+use crate::loading::{interpreter, parts};
 
 /// The message with which a worker asks for a request.
 pub(super) const IDLE: &str = "idle";
 /// The start of an error message. `worker.js` uses it too.
 pub(super) const FAILED: &str = "trouble";
+/// Ends each excerpt in the texts that the page sends, if it lacks the whole bundle.
+const EXCERPT_SEPARATOR: &str = "\u{1c}";
+
+/// Returns the page's texts, for a new worker.
+pub(super) fn loaded_words() -> String {
+    match bundle::contents() {
+        "" => bundle::excerpts().flat_map(|text| [text, EXCERPT_SEPARATOR]).collect(),
+        complete => complete.to_owned(),
+    }
+}
 
 /// Returns whether this code is running in a worker, which has no `window`.
 pub fn is_worker_thread() -> bool {
@@ -32,12 +44,14 @@ pub fn serve() {
     let global = |name: &str| js_sys::Reflect::get(&js_sys::global(), &name.into()).ok()?.as_string();
     // Results include translated text, so the worker needs the page's locale.
     if let Some(locale) = global("netsplitWords") {
-        language::install_locale(locale);
+        let is_complete = !locale.contains(EXCERPT_SEPARATOR);
+        locale.split(EXCERPT_SEPARATOR).for_each(|text| add_words(text.into(), is_complete));
+        language::apply_locale();
     }
     interpreter::install_in_worker();
     // The build starts the program without a runner, to draw the gallery's thumbnails.
     let Some(setup) = global("netsplitRunner") else { return };
-    systems::load_all(&required_parts(&setup.clone()), move |is_loaded| {
+    parts::load_all(&required_parts(&setup.clone()), move |is_loaded| {
         let Some(mut runner) = is_loaded.then(|| new_runner(&setup)).flatten() else { return send(FAILED) };
         let on_message: Closure<dyn FnMut(MessageEvent)> = Closure::new(move |event: MessageEvent| {
             if !runner.begin(&event.data().as_string().unwrap_or_default()) {

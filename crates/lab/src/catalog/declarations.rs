@@ -7,10 +7,11 @@
 
 use std::sync::OnceLock;
 
+use netsplit_on_demand::on_demand;
 use netsplit_protocols::aliases::Alias;
 use netsplit_protocols::operations::Object;
 use netsplit_protocols::parts::capabilities::Capabilities;
-use netsplit_protocols::registry::{self, Algorithm, Preset, PresetValue};
+use netsplit_protocols::registry::{self, Algorithm, IndexEntry, Preset, PresetValue};
 use netsplit_protocols::systems::maelstrom;
 use netsplit_scenario::catalogue::{
     ActionDecl, AlgorithmDecl, Catalogue, FaultDecl, NodeCount, NodeUse, OPERATIONS, ParamDecl, ParamKind,
@@ -29,9 +30,8 @@ use crate::catalog::params::{declare_param, value_to_json};
 use crate::catalog::promises::promise_ids;
 use crate::i18n::{labels, text};
 
-// Re-exported for frontends, which do not depend on the registry. `PROMISE_FUNCTIONS` lists each algorithm's
-// `promises` function, and `folder` names the folder of an algorithm's system.
-pub use netsplit_protocols::registry::{PROMISE_FUNCTIONS, folder};
+// Re-exported for frontends, which do not depend on the registry.
+pub use netsplit_protocols::registry::{PROMISE_FUNCTIONS, folder, index as algorithm_index};
 
 /// The version of the simulator's behavior. Increment it whenever the trace of an unchanged scenario changes.
 pub const ENGINE_SEMANTICS: u32 = 6;
@@ -65,30 +65,24 @@ pub fn catalog() -> &'static Catalogue {
     CATALOG.get_or_init(|| {
         Catalogue {
             engine: ENGINE_SEMANTICS,
-            patterns: registry::ALL_PATTERNS
-                .iter()
-                .map(|pattern| PatternDecl {
-                    id: pattern.id.to_owned(),
-                    label: labels::pattern(pattern.id),
-                    algorithms: registry::algorithms_of(pattern).map(lazy_algorithm).collect(),
-                })
-                .collect(),
+            patterns: registry::ALL_PATTERNS.iter().map(|pattern| declare_pattern(pattern.id)).collect(),
             network: localize_common_params("network", declarations::network()),
             workload: localize_common_params("workload", declarations::workload()),
             faults: declare_faults(),
         }
-        .with_designs(designs)
+        .with_designs(|| on_demand!("design", designs()))
         .with_code(code_pattern)
     })
 }
 
 fn code_pattern() -> &'static PatternDecl {
     static PATTERN: OnceLock<PatternDecl> = OnceLock::new();
-    PATTERN.get_or_init(|| PatternDecl {
-        id: maelstrom::CODE.id.to_owned(),
-        label: labels::pattern(maelstrom::CODE.id),
-        algorithms: maelstrom::RECORDS.iter().copied().map(lazy_algorithm).collect(),
-    })
+    PATTERN.get_or_init(|| declare_pattern(maelstrom::CODE.id))
+}
+
+pub(super) fn declare_pattern(id: &str) -> PatternDecl {
+    let algorithms = registry::index().filter(|entry| entry.pattern == id).map(lazy_algorithm).collect();
+    PatternDecl { id: id.to_owned(), label: labels::pattern(id), algorithms }
 }
 
 fn declare_faults() -> Vec<FaultDecl> {
@@ -114,10 +108,10 @@ fn declare_faults() -> Vec<FaultDecl> {
         .collect()
 }
 
-pub(super) fn lazy_algorithm(algorithm: &'static Algorithm) -> LazyAlgorithm {
-    LazyAlgorithm::new(algorithm.id, || declare_algorithm(algorithm))
-        .with_names(|| product_names(algorithm))
-        .with_limits(|| run_limits(algorithm))
+fn lazy_algorithm(entry: &'static IndexEntry) -> LazyAlgorithm {
+    LazyAlgorithm::new(entry.id, || declare_algorithm(entry.record()))
+        .with_names(|| product_names(entry.record()))
+        .with_limits(|| run_limits(entry.record()))
 }
 
 fn run_limits(algorithm: &Algorithm) -> RunLimits {

@@ -7,12 +7,12 @@ use netsplit_protocols::systems::design::params::StepConfig;
 use netsplit_protocols::systems::design::{DESIGN, PART_KINDS, PURGE, PartKind};
 use netsplit_scenario::LazyAlgorithm;
 use netsplit_scenario::catalogue::{
-    ActionDecl, AlgorithmDecl, NodeCount, NodeUse, ParamDecl, PatternDecl, RoleCount, RoleDecl,
+    ActionDecl, AlgorithmDecl, NodeCount, NodeUse, ParamDecl, RoleCount, RoleDecl,
 };
 use netsplit_scenario::design::{Category, DesignCatalog, PATTERN, PartDecl};
 use netsplit_sim::declare::Param;
 
-use crate::catalog::declarations::{declare_algorithm, lazy_algorithm, product_names};
+use crate::catalog::declarations::{declare_algorithm, declare_pattern, product_names};
 use crate::catalog::params::declare_param;
 use crate::i18n::{labels, text};
 
@@ -21,11 +21,7 @@ use crate::i18n::{labels, text};
 pub fn designs() -> &'static DesignCatalog {
     static DESIGNS: OnceLock<DesignCatalog> = OnceLock::new();
     DESIGNS.get_or_init(|| {
-        let pattern = PatternDecl {
-            id: PATTERN.to_owned(),
-            label: labels::pattern(PATTERN),
-            algorithms: vec![lazy_algorithm(&DESIGN)],
-        };
+        let pattern = declare_pattern(PATTERN);
         let kinds = PART_KINDS.iter().map(declare_kind);
         let parts = kinds.chain(registry::algorithms().filter_map(declare_member)).collect();
         let step_params = declare_params("step", StepConfig::TABLE);

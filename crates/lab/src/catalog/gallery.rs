@@ -1,7 +1,7 @@
 //! The scenarios, lessons and challenges that ship with netsplit.
 //!
 //! They are read from the language [`bundle`], which has one line for each: the id, a tab, and the JSON
-//! document. All lists are empty until a bundle is available.
+//! document. All lists are empty until a complete bundle is available, but [`document`] also reads excerpts.
 
 use std::sync::OnceLock;
 
@@ -60,8 +60,7 @@ const STORY_ORDER: [&str; 17] = [
 
 /// The gallery section of the language bundle.
 fn gallery_text() -> &'static str {
-    let (_messages, gallery) = bundle::sections();
-    gallery
+    bundle::complete().map_or("", |bundle| bundle.gallery)
 }
 
 fn parse_entry(line: &'static str) -> Option<GalleryEntry> {
@@ -123,11 +122,21 @@ pub fn lessons() -> &'static [GalleryEntry] {
 /// The JSON document with this id. Unlike [`find`], this parses no entries.
 #[must_use]
 pub fn document(id: &str) -> Option<&'static str> {
-    gallery_text()
-        .lines()
-        .filter_map(|line| line.split_once('\t'))
-        .find(|(line_id, _)| *line_id == id)
-        .map(|(_, json)| json)
+    documents().find(|(line_id, _)| *line_id == id).map(|(_, json)| json)
+}
+
+/// The JSON document of the scenario with this title. Like [`document`], this also reads excerpts.
+#[must_use]
+pub fn document_with_title(title: &str) -> Option<&'static str> {
+    let field = format!("\"title\":{}", json::compact(&title.into()));
+    let candidates = documents().filter(|(id, text)| !is_lesson(id) && text.contains(&field));
+    candidates
+        .map(|(_, text)| text)
+        .find(|text| json::parse(text).is_ok_and(|document| document["title"] == title))
+}
+
+fn documents() -> impl Iterator<Item = (&'static str, &'static str)> {
+    bundle::available().flat_map(|bundle| bundle.gallery.lines()).filter_map(|line| line.split_once('\t'))
 }
 
 /// Translates the texts of a scenario that came from the gallery, because a link has them in its author's

@@ -2,6 +2,7 @@
 //!
 //! The page downloads the code for the last two on demand, so their implementations only forward to it.
 
+use netsplit_on_demand::on_demand;
 use netsplit_sim::declare::Promise;
 
 use crate::check::consistency::{self, Consistency};
@@ -11,7 +12,6 @@ use crate::check::remedy::{self, Remedy};
 use crate::check::{code, design, explain, liveness, warnings};
 use crate::run::checker::ViolationMark;
 use crate::run::checker::finding::Finding;
-use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 use crate::run::runner::Definition;
 
@@ -80,11 +80,14 @@ pub(crate) trait Grader {
 
 impl Experiment {
     pub(crate) fn grader(&self) -> &'static dyn Grader {
-        match self.definition {
-            Definition::BuiltIn => &BuiltInGrader,
-            Definition::Design => &DesignGrader,
-            Definition::UserCode => &CodeGrader,
-        }
+        on_demand!(
+            "viewer",
+            match self.definition {
+                Definition::BuiltIn => &BuiltInGrader as &dyn Grader,
+                Definition::Design => &DesignGrader,
+                Definition::UserCode => &CodeGrader,
+            }
+        )
     }
 }
 
@@ -96,23 +99,23 @@ struct DesignGrader;
 
 impl Grader for DesignGrader {
     fn nested_results(&self, run: &Experiment, request: CheckRequest<'_>) -> Vec<CheckResult> {
-        on_demand!(design::part_results(run, request))
+        on_demand!("design", design::part_results(run, request))
     }
 
     fn evidence(&self, run: &Experiment, promise: &Promise, _: u64) -> Option<Evidence> {
-        on_demand!(design::end_to_end_evidence(run, promise.id))
+        on_demand!("design", design::end_to_end_evidence(run, promise.id))
     }
 
     fn remedy(&self, run: &Experiment) -> Option<Remedy> {
-        on_demand!(design::part_remedy(run))
+        on_demand!("design", design::part_remedy(run))
     }
 
     fn setting_warnings(&self, run: &Experiment) -> Vec<String> {
-        on_demand!(design::part_warnings(run))
+        on_demand!("design", design::part_warnings(run))
     }
 
     fn ignored_entries(&self, run: &Experiment) -> Vec<String> {
-        let unconnected = on_demand!(design::ignored::unconnected_parts(&run.scenario));
+        let unconnected = on_demand!("design", design::ignored::unconnected_parts(&run.scenario));
         [unconnected, warnings::ignored_settings(&run.scenario)].concat()
     }
 }
@@ -121,15 +124,15 @@ struct CodeGrader;
 
 impl Grader for CodeGrader {
     fn results(&self, run: &Experiment, _: CheckRequest<'_>) -> Vec<CheckResult> {
-        on_demand!(code::verdicts::check_results(run))
+        on_demand!("maelstrom", code::verdicts::check_results(run))
     }
 
     fn consistency(&self, run: &Experiment) -> Option<Consistency> {
-        on_demand!(code::verdicts::consistency(run))
+        on_demand!("maelstrom", code::verdicts::consistency(run))
     }
 
     fn violation_grades(&self, run: &Experiment) -> Vec<Grade> {
-        on_demand!(code::verdicts::violation_grades(run))
+        on_demand!("maelstrom", code::verdicts::violation_grades(run))
     }
 
     /// A program's availability is judged over the whole run.
@@ -138,15 +141,15 @@ impl Grader for CodeGrader {
     }
 
     fn finding(&self, run: &Experiment, mark: &ViolationMark) -> Finding {
-        on_demand!(code::explain::finding(run, mark)).unwrap_or_default()
+        on_demand!("maelstrom", code::explain::finding(run, mark)).unwrap_or_default()
     }
 
     fn describe_operation(&self, run: &Experiment, invoke: usize) -> String {
-        let operation = on_demand!(code::explain::describe_operation(run, invoke));
+        let operation = on_demand!("maelstrom", code::explain::describe_operation(run, invoke));
         operation.map_or_else(String::new, |operation| operation.sentence)
     }
 
     fn metrics(&self, run: &Experiment) -> Vec<(&'static str, f64)> {
-        on_demand!(code::statistics::metrics(run))
+        on_demand!("maelstrom", code::statistics::metrics(run))
     }
 }

@@ -1,5 +1,6 @@
 //! Warnings about a document that is valid but probably does not do what its author meant.
 
+use netsplit_on_demand::on_demand;
 use netsplit_protocols::registry::Leader;
 use netsplit_scenario::{Action, Duration, Fault, Operation, Scenario};
 
@@ -8,7 +9,6 @@ use crate::catalog::declarations::{capabilities_of, runs_as_current_engine};
 use crate::catalog::defaults::step_interval;
 use crate::check::design::ignored;
 use crate::i18n::text;
-use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 use crate::run::setup::system_setup;
 use crate::run::{kubernetes, monitoring};
@@ -38,10 +38,11 @@ impl Diagnostics<'_> {
         warnings.extend(action_warnings(self.experiment));
         warnings.extend(self.experiment.grader().ignored_entries(self.experiment));
         if self.experiment.scenario.has_manifest() {
-            warnings.extend(on_demand!(kubernetes::manifest_warnings(&self.experiment.scenario)));
+            warnings
+                .extend(on_demand!("kubernetes", kubernetes::manifest_warnings(&self.experiment.scenario)));
         }
         if self.experiment.scenario.has_monitoring() {
-            warnings.extend(on_demand!(monitoring::query_warnings(self.experiment)));
+            warnings.extend(on_demand!("prometheus", monitoring::query_warnings(self.experiment)));
         }
         warnings
     }
@@ -79,7 +80,7 @@ fn semantics_warning(experiment: &Experiment) -> Option<String> {
 /// [`Diagnostics::setting_warnings`], these cannot explain a violation.
 #[must_use]
 pub fn ignored_settings(scenario: &Scenario) -> Vec<String> {
-    if scenario.is_design() { on_demand!(ignored::warnings(scenario)) } else { Vec::new() }
+    if scenario.is_design() { on_demand!("design", ignored::warnings(scenario)) } else { Vec::new() }
 }
 
 /// The faults, actions and operations of the main timeline or of a branch.

@@ -198,7 +198,7 @@ pub fn action(algorithm: &Algorithm, action: &ActionKind) -> String {
 /// `.short` attribute, which most actions do not have.
 #[must_use]
 pub fn short_action(algorithm_id: &str, action_id: &str) -> Option<String> {
-    let algorithm = registry::records().find(|algorithm| algorithm.id == algorithm_id)?;
+    let algorithm = registry::index().find(|entry| entry.id == algorithm_id)?.record();
     find(algorithm, &format!("action-{}.short", slug(action_id)))
 }
 

@@ -6,14 +6,12 @@
 //! Documents refer to node states, facts and captions in English, whatever the active language is. For that
 //! purpose, a translated bundle keeps the English text of those messages under `ID.en`.
 
-use std::sync::OnceLock;
-
 use netsplit_scenario::ProblemMessage;
 use netsplit_scenario::validate::NOUN_ARG;
 use netsplit_sim::declare::Condition;
 use netsplit_sim::view::{Arg, Localized, Text};
 
-use crate::i18n::bundle;
+use crate::i18n::bundle::{self, find};
 use crate::i18n::numbers::{self, NumberFormat, active_format, format_duration};
 
 // The control characters in a compiled message:
@@ -29,30 +27,6 @@ const SELECT_END: char = '\u{6}';
 
 /// The id prefix of the messages that views refer to through [`Localized`].
 pub(crate) const PHRASE_PREFIX: &str = "phrase-";
-
-/// The messages and the offset of each line, followed by the total length. The page looks up thousands of
-/// messages while it loads, so this index is built once.
-static LINE_INDEX: OnceLock<(&str, Vec<u32>)> = OnceLock::new();
-
-/// Returns the compiled text of a message, by binary search over the lines, which are sorted by id.
-fn find(id: &str) -> Option<&'static str> {
-    let (messages, offsets) = match LINE_INDEX.get() {
-        Some(index) => index,
-        // Do not cache an empty index: a bundle may still be installed.
-        None if bundle::contents().is_empty() => return None,
-        None => LINE_INDEX.get_or_init(|| {
-            let (messages, _gallery) = bundle::sections();
-            let line_ends = messages.match_indices('\n').map(|(newline, _)| newline as u32 + 1);
-            (messages, std::iter::once(0).chain(line_ends).collect())
-        }),
-    };
-    let (end, starts) = offsets.split_last()?;
-    // Find the first line that does not sort before `id`. It is a match if it begins with `id` and a NUL.
-    let index = starts.partition_point(|start| messages.as_bytes()[*start as usize..] < *id.as_bytes());
-    let next_start = *starts.get(index + 1).unwrap_or(end);
-    let line = &messages[*starts.get(index)? as usize..next_start as usize - 1];
-    line.strip_prefix(id)?.strip_prefix('\0')
-}
 
 /// Renders a message that has no arguments. Returns `None` if the id is unknown.
 #[must_use]
@@ -169,33 +143,29 @@ pub(crate) fn english_template(id: &'static str) -> &'static str {
 }
 
 /// Returns the labels of node states and facts as `(english, translated)`. Empty if the language is English.
-fn label_translations() -> &'static [(&'static str, String)] {
-    static TRANSLATIONS: OnceLock<Vec<(&str, String)>> = OnceLock::new();
+fn label_translations() -> impl Iterator<Item = &'static (&'static str, String)> {
     let parse_line = |line: &'static str| {
         let (id, english) = line.split_once('\0').filter(|(id, _)| !id.starts_with(PHRASE_PREFIX))?;
         Some((english, lookup(id.strip_suffix(".en")?)?))
     };
-    // Do not cache an empty list: a bundle may still be installed.
-    if bundle::contents().is_empty() {
-        return &[];
-    }
-    TRANSLATIONS.get_or_init(|| {
-        let (messages, _gallery) = bundle::sections();
-        messages.lines().filter_map(parse_line).collect()
+    bundle::available().flat_map(move |bundle| {
+        bundle
+            .label_translations
+            .get_or_init(|| bundle.messages.iter().copied().filter_map(parse_line).collect())
     })
 }
 
 /// Translates the English label of a state or fact, such as "Leader". Other text is returned unchanged.
 #[must_use]
 pub fn from_english(label: &str) -> String {
-    let entry = label_translations().iter().find(|(english, _)| *english == label);
+    let entry = label_translations().find(|(english, _)| *english == label);
     entry.map_or(label, |(_, translated)| translated).to_owned()
 }
 
 /// The inverse of [`from_english`].
 #[must_use]
 pub fn to_english(label: &str) -> String {
-    let entry = label_translations().iter().find(|(_, translated)| translated == label);
+    let entry = label_translations().find(|(_, translated)| translated == label);
     entry.map_or(label, |(english, _)| english).to_owned()
 }
 
@@ -363,7 +333,7 @@ mod tests {
     #[test]
     fn every_message_is_found_by_its_id_and_no_other() {
         let mut count = 0;
-        for line in bundle::sections().0.lines() {
+        for line in &bundle::complete().expect("the embedded bundle").messages {
             let (id, text) = line.split_once('\0').expect("an id and a text");
             assert_eq!(find(id), Some(text), "{id}");
             assert!(!has_message(&format!("{id}-")) && !has_message(&format!("-{id}")), "{id}");

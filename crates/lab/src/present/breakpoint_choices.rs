@@ -2,6 +2,7 @@
 //!
 //! A *fact* is a labeled value in a node's state, such as its current term.
 
+use netsplit_on_demand::on_demand;
 use netsplit_sim::NodeId;
 use netsplit_sim::view::{Detail, Item};
 
@@ -11,7 +12,6 @@ use crate::i18n::{labels, text};
 use crate::present::presenter::presenter;
 use crate::run::breakpoints::COMMON_METRICS;
 use crate::run::breakpoints::evaluate::fact_value;
-use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 use crate::run::instance::Instance;
 use crate::run::monitors::lost_writes::{DROPPED_WRITES_SERIES, LOST_WRITES_SERIES};
@@ -70,7 +70,7 @@ pub fn message_choices(experiment: &Experiment) -> Vec<(usize, String)> {
 pub fn promise_outcome_label(experiment: &Experiment, promise: &str, grade: &str) -> String {
     if let Some((part, own_id)) = experiment.part_of_check(promise, 0) {
         let label = promise_outcome_label(&part, own_id, grade);
-        return on_demand!(with_part_title(experiment, part_name(promise), label));
+        return on_demand!("design", with_part_title(experiment, part_name(promise), label));
     }
     let outcome =
         labels::promise_outcome(experiment.instance().algorithm(), promise, grade == Grade::Kept.id());

@@ -2,6 +2,7 @@
 //!
 //! All text comes from the program. It has no control characters except line breaks and tabs, but is not escaped.
 
+use netsplit_on_demand::on_demand;
 use netsplit_protocols::systems::maelstrom::text::displayable;
 use netsplit_protocols::systems::maelstrom::{Journal, LogLine, NodeCrash, Testbed, Transfer};
 use netsplit_scenario::MessageName;
@@ -10,7 +11,6 @@ use netsplit_sim::Simulation;
 pub use netsplit_protocols::systems::maelstrom::interpreter::{CrashKind, Level, Location};
 
 use crate::present::frame::MessageFrame;
-use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 
 const MAX_MESSAGE_CHARS: usize = 4_096;
@@ -135,7 +135,9 @@ pub fn is_immune(experiment: &Experiment, node: u32) -> bool {
 /// flight in a run of the user's code.
 #[must_use]
 pub fn message_body(experiment: &Experiment, message: &MessageFrame) -> Vec<(String, String)> {
-    experiment.testbed().map_or_else(Vec::new, |testbed| on_demand!(body_fields(testbed, message)))
+    experiment
+        .testbed()
+        .map_or_else(Vec::new, |testbed| on_demand!("maelstrom", body_fields(testbed, message)))
 }
 
 fn body_fields(testbed: &Testbed, message: &MessageFrame) -> Vec<(String, String)> {

@@ -3,10 +3,10 @@
 //! The page downloads the code for those on demand, so their implementations only forward to it.
 
 use netsplit_checker::Record;
+use netsplit_on_demand::on_demand;
 use netsplit_sim::scene::Scene;
 
 use crate::present::{design, export};
-use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 use crate::run::runner::Definition;
 
@@ -49,11 +49,12 @@ struct DesignPresenter;
 
 impl Presenter for DesignPresenter {
     fn scene(&self, run: &Experiment) -> Option<Scene> {
-        on_demand!(design::stats::scene(run))
+        on_demand!("design", design::stats::scene(run))
     }
 
     fn current_value(&self, run: &Experiment, series: &str) -> Option<f64> {
-        (series == design::stats::CALLS_SERIES).then(|| on_demand!(design::stats::calls_per_second(run)))?
+        (series == design::stats::CALLS_SERIES)
+            .then(|| on_demand!("design", design::stats::calls_per_second(run)))?
     }
 }
 
@@ -61,7 +62,7 @@ struct CodePresenter;
 
 impl Presenter for CodePresenter {
     fn keyless_history_line(&self, run: &Experiment, record: &Record, kind: &str) -> Option<String> {
-        Some(on_demand!(export::code::history_line(run, record, kind)).unwrap_or_default())
+        Some(on_demand!("maelstrom", export::code::history_line(run, record, kind)).unwrap_or_default())
     }
 
     fn message_counts<'a>(&self, run: &'a Experiment) -> Option<&'a [u64]> {

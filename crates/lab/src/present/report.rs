@@ -5,6 +5,7 @@
 
 use std::collections::BTreeMap;
 
+use netsplit_on_demand::on_demand;
 use serde::Serialize;
 
 use crate::catalog::declarations::ENGINE_SEMANTICS;
@@ -16,7 +17,6 @@ use crate::check::remedy::Remedy;
 use crate::i18n::labels;
 use crate::present::design::part_verdicts;
 use crate::present::event_log::sentences::timeline_entry_label;
-use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 use crate::run::monitors::lost_writes::series_values;
 use crate::run::recording::latency::Latency;
@@ -268,7 +268,7 @@ pub(super) fn verdicts(experiment: &Experiment, steps: u64, scope: Scope) -> Vec
     let mut verdicts: Vec<Verdict> =
         results.into_iter().map(|result| to_verdict(experiment, result)).collect();
     for name in experiment.graded_members() {
-        verdicts.extend(on_demand!(part_verdicts(experiment, name, steps, scope)));
+        verdicts.extend(on_demand!("design", part_verdicts(experiment, name, steps, scope)));
     }
     verdicts
 }

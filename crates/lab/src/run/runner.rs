@@ -6,12 +6,13 @@
 //! The page downloads the code for designs and for the user's programs on demand, so their implementations only forward
 //! to it.
 
+use netsplit_on_demand::on_demand;
 use netsplit_protocols::registry::Algorithm;
 use netsplit_scenario::design::DesignNodes;
 use netsplit_scenario::{Problems, Scenario};
 use netsplit_sim::Simulation;
 
-use crate::run::design::{self, on_demand};
+use crate::run::design;
 use crate::run::experiment::Experiment;
 use crate::run::instance::Instance;
 use crate::run::setup::{self, BuiltSystem};
@@ -114,11 +115,11 @@ struct DesignRunner;
 
 impl Runner for DesignRunner {
     fn build(&self, scenario: &Scenario, _: &'static Algorithm) -> Assembly {
-        on_demand!(design::build(scenario))
+        on_demand!("design", design::build(scenario))
     }
 
     fn run_checkers(&self, experiment: &mut Experiment, steps: u64) -> bool {
-        on_demand!(design::run_checkers(&*experiment, steps))
+        on_demand!("design", design::run_checkers(&*experiment, steps))
     }
 }
 
@@ -126,15 +127,15 @@ struct CodeRunner;
 
 impl Runner for CodeRunner {
     fn build(&self, scenario: &Scenario, algorithm: &'static Algorithm) -> Assembly {
-        on_demand!(code::build(scenario, algorithm))
+        on_demand!("maelstrom", code::build(scenario, algorithm))
     }
 
     fn complete(&self, scenario: &mut Scenario) -> Result<(), Problems> {
-        on_demand!(code::complete(scenario))
+        on_demand!("maelstrom", code::complete(scenario))
     }
 
     fn adapt_entries(&self, simulation: &dyn Simulation, entries: Vec<Entry>) -> Vec<Entry> {
-        on_demand!(code::confine_faults(simulation, entries))
+        on_demand!("maelstrom", code::confine_faults(simulation, entries))
     }
 
     fn limit(&self) -> Option<&'static str> {
@@ -146,7 +147,7 @@ impl Runner for CodeRunner {
     }
 
     fn run_checkers(&self, experiment: &mut Experiment, _: u64) -> bool {
-        let (marks, has_caught_up) = on_demand!(checker::code::marks(&*experiment));
+        let (marks, has_caught_up) = on_demand!("maelstrom", checker::code::marks(&*experiment));
         let now = experiment.now();
         experiment.instances[0].checker.set_code_marks(marks, now);
         has_caught_up

@@ -3,6 +3,7 @@
 //! A [`Profile`] holds the properties of a link, such as latency and loss. Its `own` field lists the message
 //! kinds that have their own latency.
 
+use netsplit_on_demand::on_demand;
 use netsplit_protocols::parts::workload::{Arrivals, Workload};
 use netsplit_protocols::registry::{self, Algorithm, Setup};
 use netsplit_scenario::document::MessageLatencies;
@@ -14,7 +15,6 @@ use netsplit_sim::{NodeId, Simulation};
 
 use crate::catalog::defaults::default_transport;
 use crate::catalog::params::{resolve_settings, to_sim_distribution};
-use crate::run::design::on_demand;
 use crate::run::kubernetes;
 
 /// A simulation at time 0, and the resolved parameters of its algorithm.
@@ -67,7 +67,7 @@ pub(crate) fn system_setup(scenario: &Scenario, algorithm: &'static Algorithm) -
 pub(crate) fn build(scenario: &Scenario, algorithm: &'static Algorithm) -> BuiltSystem {
     let mut setup = system_setup(scenario, algorithm);
     if scenario.system.manifest().is_some() {
-        on_demand!(kubernetes::attach_manifest(&mut setup.settings, &scenario.system));
+        on_demand!("kubernetes", kubernetes::attach_manifest(&mut setup.settings, &scenario.system));
     }
     build_from(scenario, algorithm, setup)
 }

@@ -264,3 +264,5 @@ pub mod truetime;
 pub mod workload;
 
 pub use compat::root::*;
+#[doc(hidden)]
+pub use netsplit_on_demand::on_demand;

@@ -102,6 +102,19 @@ pub struct Algorithm {
     pub build: fn(&Setup) -> Box<dyn Simulation>,
 }
 
+/// Wraps an [`Algorithm::build`] function, so that the page can list the system's settings without downloading its code.
+#[macro_export]
+macro_rules! build_on_demand {
+    ($build:expr) => {
+        |setup| {
+            $crate::on_demand!(env!("CARGO_CRATE_NAME"), {
+                let build: fn(&$crate::record::Setup) -> Box<dyn ::netsplit_sim::Simulation> = $build;
+                build(setup)
+            })
+        }
+    };
+}
+
 /// A plot of one series against another, next to the curve that theory predicts.
 pub struct Plot {
     /// The suffix of its Fluent id, `plot-…`, which has the attributes `.along` and `.theory`.

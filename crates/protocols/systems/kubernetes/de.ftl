@@ -356,3 +356,15 @@ scene-kubernetes-write = Angenommener Write
 scene-kubernetes-stale = Veraltet
 scene-kubernetes-token = Token { $token }
 scene-kubernetes-rejected = Altes Token ({ $token })
+
+kubernetes-action-scale = Skalieren
+kubernetes-action-set-image = Ausrollen
+kubernetes-action-rollout-restart = Pods neu starten
+kubernetes-action-rollout-undo = Zurückrollen
+kubernetes-action-delete-pod = Pod löschen
+kubernetes-action-apply = Manifest anwenden
+kubernetes-action-drain-node = Räumen
+kubernetes-action-cordon = Sperren
+kubernetes-action-uncordon = Entsperren
+kubernetes-action-delete-node = Knoten löschen
+kubernetes-action-out-of-service = Als außer Betrieb markieren

@@ -343,3 +343,15 @@ scene-kubernetes-write = Accepted write
 scene-kubernetes-stale = Stale writer
 scene-kubernetes-token = Token { $token }
 scene-kubernetes-rejected = Old token ({ $token })
+
+kubernetes-action-scale = Scale
+kubernetes-action-set-image = Roll out
+kubernetes-action-rollout-restart = Restart the pods
+kubernetes-action-rollout-undo = Roll back
+kubernetes-action-delete-pod = Delete pod
+kubernetes-action-apply = Apply a manifest
+kubernetes-action-drain-node = Drain
+kubernetes-action-cordon = Cordon
+kubernetes-action-uncordon = Uncordon
+kubernetes-action-delete-node = Delete node
+kubernetes-action-out-of-service = Mark as out of service

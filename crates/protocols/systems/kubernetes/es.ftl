@@ -356,3 +356,15 @@ scene-kubernetes-write = Escritura aceptada
 scene-kubernetes-stale = Obsoleto
 scene-kubernetes-token = Token { $token }
 scene-kubernetes-rejected = Token viejo ({ $token })
+
+kubernetes-action-scale = Escalar
+kubernetes-action-set-image = Desplegar
+kubernetes-action-rollout-restart = Reiniciar los pods
+kubernetes-action-rollout-undo = Revertir
+kubernetes-action-delete-pod = Eliminar pod
+kubernetes-action-apply = Aplicar un manifiesto
+kubernetes-action-drain-node = Drenar
+kubernetes-action-cordon = Acordonar
+kubernetes-action-uncordon = Desacordonar
+kubernetes-action-delete-node = Eliminar nodo
+kubernetes-action-out-of-service = Marcar como fuera de servicio

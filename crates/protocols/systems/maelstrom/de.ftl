@@ -1,4 +1,3 @@
-pattern-code = Eigene Knoten
 code-echo = Echo
     .summary = Der Knoten schickt den Inhalt jeder Anfrage an den Client zurück.
 code-unique-ids = Eindeutige IDs

@@ -1,4 +1,3 @@
-pattern-code = Your own nodes
 code-echo = Echo
     .summary = Your node sends each request's payload back to the client.
 code-unique-ids = Unique IDs

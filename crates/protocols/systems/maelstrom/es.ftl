@@ -1,4 +1,3 @@
-pattern-code = Nodos propios
 code-echo = Eco
     .summary = El nodo devuelve al cliente el contenido de cada petición.
 code-unique-ids = Identificadores únicos

@@ -238,7 +238,6 @@ sharded-sweeps = löscht { $count ->
    *[other] { $count } verwaiste Dokumente
  } im Bereich { $from }–{ $to }
 sharded-stale = aktualisiert seine Routing-Tabelle, weil { $node } mit StaleConfig geantwortet hat
-invariant-one-owner = Ein Shard pro Schlüssel
 invariant-moved-whole = Vollständige Migrationen
 invariant-own-stays = Nur Orphans werden gelöscht
 sharded-breach-moved = { $node } hat einen Bereich ohne den aktuellen Wert von { $key } übernommen

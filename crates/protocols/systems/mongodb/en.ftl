@@ -241,7 +241,6 @@ sharded-sweeps = deletes { $count ->
    *[other] { $count } orphaned documents
  } in the range { $from }–{ $to }
 sharded-stale = refreshes its routing table because { $node } answered StaleConfig
-invariant-one-owner = one owner per key
 invariant-moved-whole = complete migrations
 invariant-own-stays = only orphans are deleted
 sharded-breach-moved = { $node } took over a range without the current value of { $key }

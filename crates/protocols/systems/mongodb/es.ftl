@@ -241,7 +241,6 @@ sharded-sweeps = borra { $count ->
    *[other] { $count } documentos huérfanos
  } del rango { $from }–{ $to }
 sharded-stale = actualiza su tabla de enrutamiento porque { $node } respondió StaleConfig
-invariant-one-owner = un shard por clave
 invariant-moved-whole = migraciones completas
 invariant-own-stays = solo se borran huérfanos
 sharded-breach-moved = { $node } recibió un rango sin el valor actual de { $key }

@@ -34,6 +34,7 @@ pub use part::{Part, Step};
 
 use crate::document::{Params, Scenario, System};
 use crate::record::{Field, FieldVisitor, from_value, to_value};
+use netsplit_on_demand::on_demand;
 use serde_json::{Map, Value, json};
 
 /// The pattern id of every design.
@@ -118,8 +119,7 @@ pub(crate) fn visit_system(scenario: &mut Scenario, visitor: &mut FieldVisitor<'
         system.nodes.is_none() && system.overrides.is_empty() && system.restart_time.nanos() == 0;
     // A design that `systems` cannot express is written as a `system`, so that validation sees its mistakes.
     let parts = if visitor.is_writing() && scenario.is_design() && has_only_params {
-        // The indirect call lets the page download this code only for designs.
-        std::hint::black_box(parts_with_overrides as fn(&Params) -> Option<Value>)(&system.params)
+        on_demand!("design", parts_with_overrides(&system.params))
     } else {
         None
     };

@@ -16,7 +16,8 @@ mod table;
 mod table_cells;
 mod tracks;
 
-use netsplit_sim::scene::{Board, Panel, count};
+use netsplit_on_demand::on_demand;
+use netsplit_sim::scene::{Board, count};
 use netsplit_sim::text;
 use netsplit_sim::view::localized;
 
@@ -48,7 +49,6 @@ struct Remarks {
     hidden: usize,
 }
 
-type DrawPanels = fn(&mut Painter<'_>, &[Panel], Rect);
 type DrawBoard = fn(&mut Painter<'_>, &Board, Rect) -> Remarks;
 
 pub(crate) fn needs(board: &Board) -> Needs {
@@ -71,17 +71,27 @@ pub(crate) fn needs(board: &Board) -> Needs {
 
 pub(crate) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) {
     let draw_content: DrawBoard = match board {
-        Board::Logs(_) | Board::KeySpace(_) | Board::Ring(_) | Board::Clocks(_) => tracks::draw,
-        Board::Placement(_) | Board::Versions(_) | Board::Views(_) => table::draw,
-        Board::Inventory(_) => inventory::draw,
-        Board::Queue(_) => queue::draw,
-        Board::Panels(list) => return std::hint::black_box::<DrawPanels>(panels::draw)(painter, list, area),
-        Board::Chain(_) => chain::draw,
-        Board::Dataflow(_) => dataflow::draw,
+        Board::Logs(_) | Board::KeySpace(_) | Board::Ring(_) | Board::Clocks(_) => {
+            |painter, board, area| on_demand!("board_tracks", tracks::draw(painter, board, area))
+        }
+        Board::Placement(_) | Board::Versions(_) | Board::Views(_) => {
+            |painter, board, area| on_demand!("board_table", table::draw(painter, board, area))
+        }
+        Board::Inventory(_) => {
+            |painter, board, area| on_demand!("board_inventory", inventory::draw(painter, board, area))
+        }
+        Board::Queue(_) => {
+            |painter, board, area| on_demand!("board_queue", queue::draw(painter, board, area))
+        }
+        Board::Panels(list) => return on_demand!("board_panels", panels::draw(painter, list, area)),
+        Board::Chain(_) => {
+            |painter, board, area| on_demand!("board_chain", chain::draw(painter, board, area))
+        }
+        Board::Dataflow(_) => {
+            |painter, board, area| on_demand!("board_dataflow", dataflow::draw(painter, board, area))
+        }
         _ => return,
     };
-    // Keeping the call indirect lets the page download each of these modules with the first system that needs it.
-    let draw_content = std::hint::black_box(draw_content);
     (painter.may_dim, painter.dimmed) = (false, false);
     painter.panel(area, 10.0, Color::SURFACE, Color::HAIRLINE.stroke(1.0));
     let margin = if area.width < 600.0 { 8.0 } else { 14.0 };

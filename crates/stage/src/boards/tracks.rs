@@ -2,7 +2,8 @@
 
 mod lanes;
 
-use netsplit_sim::scene::{Board, Fill, Graph, Span, SpanForm, Track, Tracks, Transfer};
+use netsplit_on_demand::on_demand;
+use netsplit_sim::scene::{Board, Fill, Span, SpanForm, Track, Tracks, Transfer};
 
 use super::axis::{Axis, Unit};
 use super::{Needs, Remarks, graph, headers, ring, round_step, select};
@@ -88,13 +89,10 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, mut area: Rect) -> 
     };
     let axis = Axis { from: tracks.from, to: tracks.to.max(tracks.from.saturating_add(1)), unit, plot };
     if let Some(area) = graph_area {
-        // The indirect call lets the page download this code only with a system that has a graph.
-        let draw_graphs: fn(&mut Painter<'_>, &[Graph], &Axis, Rect) = graph::draw;
-        std::hint::black_box(draw_graphs)(painter, &tracks.graphs, &axis, area);
+        on_demand!("board_graph", graph::draw(painter, &tracks.graphs, &axis, area));
     }
     if has_lanes {
-        let draw_lanes: fn(&mut Painter<'_>, &Tracks, &Axis, f64) = lanes::draw;
-        std::hint::black_box(draw_lanes)(painter, tracks, &axis, area.x);
+        on_demand!("board_lanes", lanes::draw(painter, tracks, &axis, area.x));
     }
     // Key spaces leave room between their rows for the arrows of a transfer.
     let gap = if unit == Unit::Keys { (row_height * 0.4).min(row_height - 14.0) } else { row_height * 0.16 };

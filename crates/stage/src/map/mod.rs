@@ -20,7 +20,7 @@ pub(crate) mod sides;
 pub(crate) mod stream;
 pub(crate) mod topology;
 
-use std::hint::black_box;
+use netsplit_on_demand::on_demand;
 
 use crate::geometry::{Rect, point};
 use crate::painter::Painter;
@@ -30,14 +30,13 @@ use crate::snapshot::Snapshot;
 /// Returns how many steps of detail the map has to give up to fit into `area`.
 pub(crate) fn lost_detail(snapshot: &Snapshot, area: Rect) -> f64 {
     if !snapshot.scene.machines.is_empty() {
-        // Indirect calls let the page download `machines` with the first system that needs it.
-        return black_box::<fn(&Snapshot, Rect) -> f64>(machines::lost_detail)(snapshot, area);
+        return on_demand!("board_machines", machines::lost_detail(snapshot, area));
     }
     if snapshot.scene.stream.is_some() {
-        return black_box::<fn(Rect) -> f64>(stream::lost_detail)(area);
+        return on_demand!("board_stream", stream::lost_detail(area));
     }
     if snapshot.scene.topology.is_some() {
-        return black_box::<fn(&Snapshot, Rect) -> f64>(topology::lost_detail)(snapshot, area);
+        return on_demand!("board_topology", topology::lost_detail(snapshot, area));
     }
     plan::choose(snapshot, band::split(snapshot, area).1).lost_detail
 }
@@ -57,19 +56,13 @@ fn move_nodes(nodes: &mut [NodePlace], options: &Options, area: Rect) {
 pub(crate) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut Picture) {
     let (snapshot, area) = (painter.snapshot, picture.map_area);
     if !snapshot.scene.machines.is_empty() {
-        return black_box::<fn(&mut Painter<'_>, &Options, &mut Picture)>(machines::draw)(
-            painter, options, picture,
-        );
+        return on_demand!("board_machines", machines::draw(painter, options, picture,));
     }
     if snapshot.scene.stream.is_some() {
-        return black_box::<fn(&mut Painter<'_>, &Options, &mut Picture)>(stream::draw)(
-            painter, options, picture,
-        );
+        return on_demand!("board_stream", stream::draw(painter, options, picture,));
     }
     if snapshot.scene.topology.is_some() {
-        return black_box::<fn(&mut Painter<'_>, &Options, &mut Picture)>(topology::draw)(
-            painter, options, picture,
-        );
+        return on_demand!("board_topology", topology::draw(painter, options, picture,));
     }
     let (band_area, body_area) = band::split(snapshot, area);
     let plan = plan::choose(snapshot, body_area);

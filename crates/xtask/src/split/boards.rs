@@ -1,7 +1,7 @@
 //! Finds the board parts that each system needs.
 //!
-//! `netsplit-stage` draws boards and machines with modules that it calls through function pointers. Each becomes a
-//! part. The call graph does not connect a system to them, so this module reads the systems' source code.
+//! `netsplit-stage` draws each kind of board or map in a part of its own. The call graph does not connect a system
+//! to those parts, so this module reads the systems' source code.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -9,40 +9,24 @@ use std::path::Path;
 
 use crate::Result;
 
-/// A board part's name is this prefix followed by the name of its module.
-pub const BOARD_PART_PREFIX: &str = "board_";
-/// The path of each module, with the expressions by which a system builds what the module draws.
-const MODULES: [(&str, &[&str]); 12] = [
-    ("boards::chain", &["Board::Chain"]),
-    // A submodule comes before its parent, because the first match decides.
-    ("boards::tracks::lanes", &["board.lanes ="]),
-    ("boards::tracks", &["Board::Logs", "Board::KeySpace", "Board::Ring", "Board::Clocks"]),
-    ("boards::table", &["Board::Placement", "Board::Versions", "Board::Views"]),
-    ("boards::queue", &["Board::Queue"]),
-    ("boards::dataflow", &["Board::Dataflow"]),
-    ("boards::inventory", &["Board::Inventory"]),
-    ("boards::graph", &["Graph::default"]),
-    ("boards::panels", &["Board::Panels"]),
-    ("map::stream", &["scene.stream ="]),
-    ("map::topology", &["scene.topology ="]),
-    ("map::machines", &["scene.machines =", "scene.machines.push"]),
+/// The name of each part, with the expressions by which a system builds what the part draws.
+const BOARD_PARTS: [(&str, &[&str]); 12] = [
+    ("board_chain", &["Board::Chain"]),
+    ("board_lanes", &["board.lanes ="]),
+    ("board_tracks", &["Board::Logs", "Board::KeySpace", "Board::Ring", "Board::Clocks"]),
+    ("board_table", &["Board::Placement", "Board::Versions", "Board::Views"]),
+    ("board_queue", &["Board::Queue"]),
+    ("board_dataflow", &["Board::Dataflow"]),
+    ("board_inventory", &["Board::Inventory"]),
+    ("board_graph", &["Graph::default"]),
+    ("board_panels", &["Board::Panels"]),
+    ("board_stream", &["scene.stream ="]),
+    ("board_topology", &["scene.topology ="]),
+    ("board_machines", &["scene.machines =", "scene.machines.push"]),
 ];
 
 /// The names of the board parts that each system needs, by the system's folder name.
-pub type BoardNeeds = BTreeMap<String, Vec<String>>;
-
-/// Returns the name of the board part that a function belongs to, judging by its name.
-pub fn owning_board(function_name: &str) -> Option<String> {
-    let mut paths = function_name.split("netsplit_stage::").skip(1);
-    let is_inside =
-        |path: &str, module: &str| path.strip_prefix(module).is_some_and(|rest| rest.starts_with("::"));
-    let (module, _) = paths.find_map(|path| MODULES.iter().find(|(module, _)| is_inside(path, module)))?;
-    Some(part_name(module))
-}
-
-fn part_name(module: &str) -> String {
-    format!("{BOARD_PART_PREFIX}{}", module.rsplit("::").next().unwrap_or_default())
-}
+type BoardNeeds = BTreeMap<String, Vec<String>>;
 
 /// Scans every system in the folder `systems`.
 pub fn board_needs(systems: &Path) -> Result<BoardNeeds> {
@@ -55,8 +39,9 @@ pub fn board_needs(systems: &Path) -> Result<BoardNeeds> {
 }
 
 fn parts_used_by(source: &str) -> Vec<String> {
-    let used = MODULES.iter().filter(|(_, expressions)| expressions.iter().any(|text| source.contains(text)));
-    used.map(|(module, _)| part_name(module)).collect()
+    let used =
+        BOARD_PARTS.iter().filter(|(_, expressions)| expressions.iter().any(|text| source.contains(text)));
+    used.map(|&(part, _)| part.to_owned()).collect()
 }
 
 fn list(folder: &Path) -> Result<Vec<std::path::PathBuf>> {
@@ -80,7 +65,5 @@ mod tests {
     fn a_system_needs_the_parts_of_the_boards_that_it_builds() {
         let source = "if wants(BoardKind::Queue) { Board::Ring(ring) } else { Board::Views(table) }";
         assert_eq!(parts_used_by(source), ["board_tracks", "board_table"]);
-        assert_eq!(owning_board("netsplit_stage::boards::queue::draw").as_deref(), Some("board_queue"));
-        assert_eq!(owning_board("netsplit_stage::boards::select"), None);
     }
 }

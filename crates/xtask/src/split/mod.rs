@@ -1,103 +1,88 @@
-//! Splits the page's WebAssembly, so that a visitor downloads only the systems that they open.
+//! Splits the page's WebAssembly into a main module and *parts*, which are downloaded on demand.
 //!
-//! The input is the finished module, after wasm-bindgen and wasm-opt. The output is:
+//! The source marks each *entry* into a part with `netsplit_on_demand::on_demand!`. A part gets the functions and
+//! constants that its entries can reach, except for those in the main module or in the part's bases. Two unrelated
+//! parts each get a copy of what they share, so a visitor never downloads anything for the other one.
 //!
-//! - The **main module**, with the memory, the tables, the globals, all data and the page's own functions.
-//! - One **part** per system, with the functions that only this system needs. A part is a module that
-//!   contains only code, and imports everything else from the main module.
-//! - One part per module that draws [`boards`]. It is loaded with the first system that needs it.
-//! - One part for each of the [`features`], such as the search for violations, designs or monitoring. It is
-//!   loaded before the feature is first used.
-//! - The **shared part**, with the functions that several systems need but the page does not. It is loaded
-//!   with the first system.
+//! Addresses and table slots stay as the linker chose them. Instantiating a part fills in its share of both.
 //!
-//! # Calling a function in a part
-//!
-//! Every function that can be called from outside its part has a slot in the main module's function table.
-//! The slot initially holds a **stub**. Instantiating the part overwrites the slot with the real function.
-//!
-//! A stub calls the JavaScript import `need` (in `web/parts.js`), which loads the part with a synchronous
-//! request. The stub then forwards the call through the slot. That request is only a safety net, because the
-//! page loads each system asynchronously before using it. It logs a console warning, which fails the browser
-//! tests.
-//!
-//! # Code that stays in the main module
-//!
-//! - The default system, which plays on a first visit, and its board (see [`crate::gallery::default_system`]).
-//! - Each algorithm's function that lists its promises, because the page shows the promises of every system,
-//!   loaded or not. The array `netsplit_protocols::registry::PROMISE_FUNCTIONS` points to these functions,
-//!   and the page's `asked` export returns its address.
+//! Other modules call an entry through a *stub* in the main module. If the part is missing, the stub calls `need` in
+//! `web/parts.js`, which loads it with a synchronous request. That is only a safety net, and logs a warning that fails
+//! the browser tests.
 //!
 //! # Stages
 //!
-//! 1. [`module`] parses the input and builds its call graph, using [`memory`] to find vtables.
-//! 2. [`plan`] assigns each function to the main module or to a part.
-//! 3. [`mod@write`] encodes the output modules, using [`renumber`] to translate indices.
+//! 1. [`module`] reads the calls in the finished module, after wasm-bindgen and wasm-opt.
+//! 2. [`relocations`] reads the pointers in the linker's output, because those two tools discard that information.
+//! 3. [`graph`] joins the two by function name.
+//! 4. [`plan`] chooses the contents of each of the [`parts`].
+//! 5. [`mod@write`] encodes the modules, using [`renumber`] to translate indices.
 //!
 //! Releases and the page of `cargo xtask test` are split. Trunk and a plain `cargo xtask serve` produce a single
 //! module.
 
 mod boards;
-mod features;
-mod memory;
+mod graph;
 mod module;
+pub mod parts;
 mod plan;
+mod relocations;
 mod renumber;
 mod write;
 
-use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::Write as _;
 
-pub use boards::{BOARD_PART_PREFIX, BoardNeeds, board_needs};
-pub use features::{BASES, OPTIONAL_PARTS, PAGES_PART, SEARCH_PART, SHEETS_PART};
+use graph::Graph;
 use module::Module;
-pub use module::read_function_names;
-use plan::Plan;
-pub use plan::{SHARED_PART, leading_identifier};
+use parts::{MAIN, Parts};
+use relocations::Relocations;
+pub use relocations::without_relocations;
+use rustc_demangle::demangle;
 use write::Writer;
 
 use crate::Result;
+use crate::page::content_hash;
+
+/// The string constants of each module that have the form of a message id, by the module's name.
+pub type MentionedIds = BTreeMap<String, BTreeSet<String>>;
 
 /// The result of splitting a module.
 pub struct Output {
     pub main_module: Vec<u8>,
-    /// The parts, in the order of the indices that stubs pass to `need`.
-    pub parts: Vec<Part>,
-    /// A text table with the module, size and name of each function, largest first.
+    /// The parts that have code, by name. A stub passes its part's position to `need`.
+    pub parts: BTreeMap<String, Vec<u8>>,
+    /// Identifies this build. Parts import from a module with this name, so they cannot link with another build.
+    pub version: String,
+    pub mentioned_ids: MentionedIds,
+    /// A text table with the module, size and name of each function.
     pub listing: String,
 }
 
-/// A module that is loaded on demand.
-pub struct Part {
-    /// A system's folder name, the name of a board's or a feature's part, or [`SHARED_PART`].
-    pub name: String,
-    pub bytes: Vec<u8>,
+/// Splits the module `finished`, which was made from the linker's output `linked`. Both must have a name section.
+pub fn split(finished: &[u8], linked: &[u8], parts: &Parts) -> Result<Output> {
+    let (module, relocations) = (Module::parse(finished)?, Relocations::parse(linked)?);
+    let graph = Graph::new(&module, &relocations);
+    let plan = plan::plan(&graph, parts)?;
+    let writer = Writer::new(&module, &relocations, &graph.entries, &plan);
+    let main_module = writer.encode_main_module()?;
+    let version = content_hash(&[finished, &main_module, format!("{:?}", parts.bases).as_bytes()]);
+    let (mut encoded, mut mentioned_ids, mut listing) = (BTreeMap::new(), MentionedIds::new(), String::new());
+    for (name, contents) in &plan {
+        if name != MAIN {
+            encoded.insert(name.clone(), writer.encode_part(contents, &version)?);
+        }
+        let constants = contents.symbols.iter().map(|&symbol| relocations.constant(symbol));
+        mentioned_ids.insert(name.clone(), constants.flat_map(possible_ids).collect());
+        for &function in &contents.functions {
+            let size = module.body(function).map_or(0, |body| body.range().len());
+            let _ = writeln!(listing, "{name:<18} {size:>7} {:#}", demangle(module.name(function)));
+        }
+    }
+    Ok(Output { main_module, parts: encoded, version, mentioned_ids, listing })
 }
 
-/// Splits the module in `bytes`, keeping `default_system` and its boards in the main module.
-///
-/// The input must have a name section. The output modules have none.
-pub fn split(bytes: &[u8], default_system: &str, needs: &BoardNeeds) -> Result<Output> {
-    let module = Module::parse(bytes)?;
-    if module.promise_functions.is_empty() {
-        return Err("could not find `PROMISE_FUNCTIONS` through the module's `asked` export".into());
-    }
-    let mut built_in = vec![default_system];
-    built_in.extend(needs.get(default_system).into_iter().flatten().map(String::as_str));
-    let plan = Plan::new(&module, &built_in);
-    let writer = Writer::new(&module, &plan)?;
-    let mut parts = Vec::new();
-    for (index, name) in plan.part_names.iter().enumerate() {
-        parts.push(Part { name: name.clone(), bytes: writer.encode_part(index)? });
-    }
-    Ok(Output { main_module: writer.encode_main_module()?, parts, listing: listing(&module, &plan) })
-}
-
-fn listing(module: &Module, plan: &Plan) -> String {
-    let mut rows: Vec<(u32, usize)> =
-        module.defined_functions().zip(module.bodies.iter().map(|body| body.range().len())).collect();
-    rows.sort_by_key(|&(function, size)| (Reverse(size), plan.module_name(function)));
-    let format_row = |(function, size): (u32, usize)| {
-        format!("{:<12} {size:>7} {}\n", plan.module_name(function), module.names[function as usize])
-    };
-    rows.into_iter().map(format_row).collect()
+fn possible_ids(constant: &[u8]) -> impl Iterator<Item = String> {
+    let words = constant.split(|byte| !matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-' | b'_'));
+    words.filter(|word| word.contains(&b'-')).map(|word| String::from_utf8_lossy(word).into_owned())
 }

@@ -1,33 +1,18 @@
-//! Parses the page's WebAssembly module and builds its call graph, which decides the functions that can move
-//! into a system's separately downloaded part.
+//! Parses a WebAssembly module.
 //!
-//! Direct calls are read from the function bodies. Function pointers are *slots*, that is, indices into the
-//! function table, and are found in two kinds of static data:
-//!
-//! - The vtables of `dyn` types.
-//! - `netsplit_protocols::registry::PROMISE_FUNCTIONS`, a null-terminated array with each algorithm's
-//!   function that lists its promises. The page calls these before it has downloaded their systems, so they
-//!   must stay in the main module.
-//!
-//! Only the kind of module that wasm-bindgen and wasm-opt produce is supported. It imports nothing but
-//! functions, and has one memory, active data segments, a single element segment for table 0, and no start
-//! function.
+//! Only the kind of module that the linker, wasm-bindgen and wasm-opt produce is supported. It imports nothing but
+//! functions, and has one memory, active data and element segments, and no start function.
 
+use std::collections::BTreeMap;
 use std::ops::Range;
 
-use rustc_demangle::demangle;
 use wasmparser::{
     BinaryReaderError, ConstExpr, CustomSectionReader, Data, DataKind, Element, ElementItems, ElementKind,
     Export, FuncType, FunctionBody, Global, Import, KnownCustom, MemoryType, Name, Operator, Parser, Payload,
     TableType, TypeRef,
 };
 
-use super::memory::InitialMemory;
 use crate::Result;
-
-/// The name of the exported function that returns the address of `PROMISE_FUNCTIONS`. It must match the
-/// function in `web/src/loading/systems.rs`.
-const PROMISE_ARRAY_EXPORT: &str = "asked";
 
 /// A parsed module. A function is identified by its index, and imported functions come before defined ones.
 pub struct Module<'a> {
@@ -35,75 +20,40 @@ pub struct Module<'a> {
     pub imports: Vec<Import<'a>>,
     /// The type index of each function, imported or defined.
     pub function_types: Vec<u32>,
-    /// The demangled name of each function, imported or defined. Empty if a function has no name.
-    pub names: Vec<String>,
+    names: BTreeMap<u32, &'a str>,
     pub tables: Vec<TableType>,
-    /// The initial content of table 0.
-    pub function_table: FunctionTable,
+    /// The function in each slot of table 0. A function pointer is the index of a slot.
+    pub slots: BTreeMap<u32, u32>,
     pub memory: MemoryType,
     pub data: Vec<DataSegment<'a>>,
     pub globals: Vec<Global<'a>>,
     pub exports: Vec<Export<'a>>,
     /// The body of each defined function.
     pub bodies: Vec<FunctionBody<'a>>,
-    /// The references in each body, in the same order as `bodies`.
-    references: Vec<References>,
-    /// The functions in `PROMISE_FUNCTIONS`. Empty if that array was not found.
-    pub promise_functions: Vec<u32>,
-}
-
-/// The functions in consecutive slots of the function table.
-#[derive(Default)]
-pub struct FunctionTable {
-    /// The slot of `functions[0]`.
-    pub first_slot: u32,
-    pub functions: Vec<u32>,
-}
-
-impl FunctionTable {
-    pub fn function_at(&self, slot: u32) -> Option<u32> {
-        self.functions.get(slot.checked_sub(self.first_slot)? as usize).copied()
-    }
+    /// The result of [`Self::callees`] for each body.
+    callees: Vec<Vec<u32>>,
 }
 
 /// Bytes that are copied into memory at `address` when the module is instantiated.
 pub struct DataSegment<'a> {
     pub address: u32,
     pub bytes: &'a [u8],
-}
-
-/// The functions and addresses that one function body refers to.
-#[derive(Default)]
-struct References {
-    /// The functions that it calls directly or names in `ref.func`, sorted and without duplicates.
-    callees: Vec<u32>,
-    /// Its integer constants, any of which could be an address.
-    constants: Vec<u32>,
-    /// The functions in the vtables that `constants` point to. A body that creates a `dyn` value makes these
-    /// functions reachable.
-    vtable_functions: Vec<u32>,
+    /// The position of `bytes` in the module's file.
+    pub file_offset: usize,
 }
 
 impl<'a> Module<'a> {
     /// Parses a module. Fails if it is malformed or uses an unsupported feature.
     pub fn parse(bytes: &'a [u8]) -> Result<Self> {
         let mut module = Self::empty();
-        let mut indexed_names = Vec::new();
         for payload in Parser::new(0).parse_all(bytes) {
             match payload.map_err(parse_error)? {
                 Payload::CustomSection(section) => {
-                    indexed_names.extend(read_function_names(&section).map_err(parse_error)?);
+                    module.names.extend(read_function_names(&section).map_err(parse_error)?);
                 }
                 payload => module.add_payload(payload)?,
             }
         }
-        module.names = vec![String::new(); module.function_types.len()];
-        for (function, name) in indexed_names {
-            if let Some(entry) = module.names.get_mut(function as usize) {
-                *entry = name;
-            }
-        }
-        module.resolve_function_pointers();
         Ok(module)
     }
 
@@ -124,19 +74,17 @@ impl<'a> Module<'a> {
 
     /// Returns the functions that `function` calls directly.
     pub fn callees(&self, function: u32) -> &[u32] {
-        self.references(function).map_or(&[], |references| &references.callees)
+        function.checked_sub(self.import_count()).map_or(&[], |body| &self.callees[body as usize])
     }
 
-    /// Returns the functions that `function` calls directly or makes reachable through a vtable.
-    pub fn dependencies(&self, function: u32) -> impl Iterator<Item = u32> {
-        let references = self.references(function).into_iter();
-        references
-            .flat_map(|references| references.callees.iter().chain(&references.vtable_functions))
-            .copied()
+    /// Returns a function's mangled name, which is empty if it has none.
+    pub fn name(&self, function: u32) -> &'a str {
+        self.names.get(&function).copied().unwrap_or_default()
     }
 
-    fn references(&self, function: u32) -> Option<&References> {
-        self.references.get(function.checked_sub(self.import_count())? as usize)
+    /// Returns the size of the function table.
+    pub fn slot_count(&self) -> u32 {
+        self.tables.first().map_or(0, |table| table.initial as u32)
     }
 
     fn empty() -> Self {
@@ -144,9 +92,9 @@ impl<'a> Module<'a> {
             types: Vec::new(),
             imports: Vec::new(),
             function_types: Vec::new(),
-            names: Vec::new(),
+            names: BTreeMap::new(),
             tables: Vec::new(),
-            function_table: FunctionTable::default(),
+            slots: BTreeMap::new(),
             memory: MemoryType {
                 memory64: false,
                 shared: false,
@@ -158,8 +106,7 @@ impl<'a> Module<'a> {
             globals: Vec::new(),
             exports: Vec::new(),
             bodies: Vec::new(),
-            references: Vec::new(),
-            promise_functions: Vec::new(),
+            callees: Vec::new(),
         }
     }
 
@@ -212,7 +159,7 @@ impl<'a> Module<'a> {
                 }
             }
             Payload::CodeSectionEntry(body) => {
-                self.references.push(scan_body(&body).map_err(parse_error)?);
+                self.callees.push(read_callees(&body).map_err(parse_error)?);
                 self.bodies.push(body);
             }
             Payload::DataSection(section) => {
@@ -235,12 +182,8 @@ impl<'a> Module<'a> {
         let ElementItems::Functions(functions) = segment.items else {
             return Err("element segments must contain function indices".into());
         };
-        if !self.function_table.functions.is_empty() {
-            return Err("multiple element segments are not supported".into());
-        }
-        self.function_table.first_slot = constant_offset(&offset_expr)?;
-        for function in functions {
-            self.function_table.functions.push(function.map_err(parse_error)?);
+        for (slot, function) in (constant_offset(&offset_expr)?..).zip(functions) {
+            self.slots.insert(slot, function.map_err(parse_error)?);
         }
         Ok(())
     }
@@ -249,73 +192,39 @@ impl<'a> Module<'a> {
         let DataKind::Active { memory_index: 0, offset_expr } = segment.kind else {
             return Err("data segments must be active and initialize memory 0".into());
         };
-        self.data.push(DataSegment { address: constant_offset(&offset_expr)?, bytes: segment.data });
+        self.data.push(DataSegment {
+            address: constant_offset(&offset_expr)?,
+            bytes: segment.data,
+            file_offset: segment.range.end - segment.data.len(),
+        });
         Ok(())
     }
-
-    /// Fills in `promise_functions` and each body's `vtable_functions`. This runs last, because the data
-    /// section comes after the code section.
-    fn resolve_function_pointers(&mut self) {
-        let memory = InitialMemory::new(&self.data);
-
-        // The exported function only returns the array's address, so that is one of the constants in its body.
-        // Without inlining, the export is wasm-bindgen's wrapper, and the function keeps its own body.
-        if let Some(export) = self.exports.iter().find(|export| export.name == PROMISE_ARRAY_EXPORT) {
-            let path_end = format!("::{PROMISE_ARRAY_EXPORT}");
-            let arrays = self
-                .defined_functions()
-                .filter(|function| {
-                    *function == export.index || self.names[*function as usize].ends_with(&path_end)
-                })
-                .filter_map(|function| self.references(function))
-                .flat_map(|references| &references.constants)
-                .map(|address| memory.function_array(*address, &self.function_table));
-            let listed = arrays.max_by_key(Vec::len).unwrap_or_default();
-            // The compiler may emit a closure twice, for the array and for its algorithm's record. The page calls
-            // the second copy, which has the same name.
-            let name = |function: &u32| &self.names[*function as usize];
-            let is_listed = |function: &u32| listed.iter().any(|other| name(other) == name(function));
-            self.promise_functions =
-                self.function_table.functions.iter().copied().filter(is_listed).collect();
-        }
-
-        for references in &mut self.references {
-            for address in &references.constants {
-                references.vtable_functions.extend(memory.vtable_functions(*address, &self.function_table));
-            }
-        }
-    }
 }
 
-/// Collects the callees and the integer constants of a function body.
-fn scan_body(body: &FunctionBody) -> wasmparser::Result<References> {
-    let mut references = References::default();
+fn read_callees(body: &FunctionBody) -> wasmparser::Result<Vec<u32>> {
+    let mut callees = Vec::new();
     for operator in body.get_operators_reader()? {
-        match operator? {
-            Operator::Call { function_index }
-            | Operator::ReturnCall { function_index }
-            | Operator::RefFunc { function_index } => references.callees.push(function_index),
-            Operator::I32Const { value } => references.constants.push(value as u32),
-            // The compiler can merge two adjacent 32-bit stores into one, so either half could be an address.
-            Operator::I64Const { value } => references.constants.extend([value as u32, (value >> 32) as u32]),
-            _ => {}
+        if let Operator::Call { function_index }
+        | Operator::ReturnCall { function_index }
+        | Operator::RefFunc { function_index } = operator?
+        {
+            callees.push(function_index);
         }
     }
-    references.callees.sort_unstable();
-    references.callees.dedup();
-    Ok(references)
+    callees.sort_unstable();
+    callees.dedup();
+    Ok(callees)
 }
 
-/// Returns the function indices and demangled names in a name section. Any other custom section has none.
-pub fn read_function_names(section: &CustomSectionReader) -> wasmparser::Result<Vec<(u32, String)>> {
+/// Returns the function indices and mangled names in a name section. Any other custom section has none.
+fn read_function_names<'a>(section: &CustomSectionReader<'a>) -> wasmparser::Result<Vec<(u32, &'a str)>> {
     let mut names = Vec::new();
     if let KnownCustom::Name(subsections) = section.as_known() {
         for subsection in subsections {
             if let Name::Function(name_map) = subsection? {
                 for naming in name_map {
                     let naming = naming?;
-                    // `{:#}` leaves out the hashes in a demangled name.
-                    names.push((naming.index, format!("{:#}", demangle(naming.name))));
+                    names.push((naming.index, naming.name));
                 }
             }
         }
@@ -331,6 +240,6 @@ fn constant_offset(expression: &ConstExpr) -> Result<u32> {
     }
 }
 
-fn parse_error(error: BinaryReaderError) -> String {
+pub fn parse_error(error: BinaryReaderError) -> String {
     error.to_string()
 }

@@ -3,7 +3,7 @@
 //! An output module has only some of the functions and types, so those are renumbered. Tables, globals and
 //! the memory have the same indices in every module.
 //!
-//! The main module also gains the import `need`, a JavaScript function that downloads a system's code.
+//! The main module also gains the import `need`, a JavaScript function that downloads a part.
 
 use std::collections::BTreeMap;
 

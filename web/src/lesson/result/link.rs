@@ -7,14 +7,24 @@ use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::url_params::parameter;
 use netsplit_lab::scenario::{BrokenLinkKind, Scenario};
 use netsplit_lab::teach::lesson::{self, Attempt, RESULT_PARAMETER, Submission};
+use netsplit_on_demand::on_demand;
 use serde_json::Value;
 
+use crate::loading::parts::{self, WORKBENCH_PART};
 use crate::navigation::request::{BadLink, OpenRequest};
 
 /// Adds the result in `link`, if it has one, to the request for its lesson.
-pub fn attach_result(mut request: OpenRequest, link: &str) -> OpenRequest {
+pub fn attach_result(request: OpenRequest, link: &str) -> OpenRequest {
+    match parameter(link, RESULT_PARAMETER) {
+        None => request,
+        Some(_) if !parts::is_loaded(WORKBENCH_PART) => OpenRequest::Awaits(vec![WORKBENCH_PART]),
+        Some(text) => on_demand!("workbench", with_result(request, text)),
+    }
+}
+
+fn with_result(mut request: OpenRequest, text: String) -> OpenRequest {
     let OpenRequest::Scenario(document) = &mut request else { return request };
-    let Some((text, lesson)) = parameter(link, RESULT_PARAMETER).zip(lesson::from_scenario(document)) else {
+    let Some(lesson) = lesson::from_scenario(document) else {
         return request;
     };
     let reason_id = match Submission::decode(&text) {

@@ -61,11 +61,12 @@ impl Session {
     /// Recognizes a gallery story that was changed before it was saved or linked, by its missing ending.
     pub fn detect_changed_story(&mut self) {
         // A link loses the story's id if it has any text of its own, such as edited notes.
-        let same_title =
-            gallery().iter().find(|entry| entry.title == self.scenario.title).map(|entry| entry.id);
-        let original = self.scenario.view.story.as_deref().or(same_title).and_then(gallery::document);
-        self.narration.opened_changed |= original.is_some_and(|document| document.contains("\"ending\":"))
-            && self.scenario.ending().is_none();
+        let original = || match &self.scenario.view.story {
+            Some(id) => gallery::document(id),
+            None => gallery::document_with_title(&self.scenario.title),
+        };
+        self.narration.opened_changed |= self.scenario.ending().is_none()
+            && original().is_some_and(|document| document.contains("\"ending\":"));
     }
 
     /// Pauses and moves to the story's next or previous moment. The end of the run follows the last moment.

@@ -6,10 +6,11 @@ use netsplit_lab::check::warnings::ignored_settings;
 use netsplit_lab::{
     AmountLane, Band, BranchFrame, Chart, Consistency, Experiment, FaultBlock, Grade, LogPage, Plot,
 };
+use netsplit_on_demand::on_demand;
 
 use super::Session;
 use super::stops::CHECKER_STEPS_PER_FRAME;
-use crate::out_of_line;
+use crate::loading::parts::if_loaded;
 use crate::verdict::model::OperationCounts;
 
 /// The checker's step budget per snapshot. It exceeds a frame's, because snapshots are less frequent.
@@ -123,9 +124,8 @@ impl Session {
             let charts = series.charts();
             (series.current_values(&charts), charts, series.plots())
         };
-        // `out_of_line` spares the browser from compiling the chart code until a chart is needed.
         let (chart_values, charts, plots) =
-            if charts { out_of_line(build_charts) } else { Default::default() };
+            if charts { on_demand!("viewer", build_charts()) } else { Default::default() };
         Panels {
             landmarks_passed: landmarks.partition_point(|time| *time <= now),
             landmark_count: landmarks.len(),
@@ -134,13 +134,17 @@ impl Session {
             duration: experiment.duration(),
             operations: operation_counts(experiment, startup),
             startup,
-            consistency: experiment.checks().consistency(),
+            // The home page shows no verdicts.
+            consistency: if_loaded!("viewer", experiment.checks().consistency()),
             violations: EventMark::from_pairs(experiment.checks().violations()),
             invariant_violations: EventMark::from_pairs(experiment.checks().invariant_violation_marks()),
-            grades: Grades::of(experiment),
-            remedy: experiment.remedy(),
-            warnings: [experiment.diagnostics().setting_warnings(), ignored_settings(experiment.document())]
-                .concat(),
+            grades: if_loaded!("viewer", Grades::of(experiment)),
+            remedy: if_loaded!("viewer", experiment.remedy()),
+            warnings: if_loaded!(
+                "viewer",
+                [experiment.diagnostics().setting_warnings(), ignored_settings(experiment.document())]
+                    .concat()
+            ),
             faults: experiment.faults(),
             active_faults: experiment.active_faults(),
             bands: experiment.time_series().bands(),

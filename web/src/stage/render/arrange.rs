@@ -3,10 +3,10 @@
 use netsplit_lab::Frame;
 use netsplit_lab::scene::Board;
 use netsplit_lab::stage::{Options, Picture, Point, Rect, Snapshot, Spotlight};
+use netsplit_on_demand::on_demand;
 
 use super::legibility::Foreground;
 use super::{Overlay, Renderer, is_crowd};
-use crate::out_of_line;
 use crate::stage::camera;
 use crate::stage::layout::{self, Layout, LayoutKey};
 
@@ -66,7 +66,7 @@ impl Renderer {
         let map_size = layout::map_size(&self.picture);
         if self.options.blank_map {
             if !self.base_layout.is_crowd || !self.layout_key.matches(frame, map_size) {
-                self.base_layout = out_of_line(|| Layout::for_crowd(frame, map_size));
+                self.base_layout = on_demand!("viewer", Layout::for_crowd(frame, map_size));
                 self.layout_key = LayoutKey::new(frame, map_size);
                 nodes_moved = true;
             }
@@ -80,7 +80,7 @@ impl Renderer {
             self.layout = camera::transform_layout(&self.base_layout, self.camera, &self.moved_nodes);
             self.lanes.clear();
             if self.layout.is_crowd {
-                out_of_line(|| self.prepare_crowd());
+                on_demand!("viewer", self.prepare_crowd());
             }
         }
         if nodes_moved || picture_changed {

@@ -11,9 +11,6 @@
 //! | `messages` | Draws messages, each along its `path` |
 //! | `legibility` | Keeps messages from hiding text |
 //! | `crowd` | Draws a cluster that is too large for the picture's map |
-//!
-//! Drawing code that the home page does not need is wrapped in `out_of_line`. That prevents inlining, so
-//! the browser does not have to compile it at startup.
 
 mod arrange;
 mod brush;
@@ -24,9 +21,12 @@ mod messages;
 mod path;
 pub mod shapes;
 
+use crate::loading::parts::if_loaded;
+
 use netsplit_lab::small::Map;
 use netsplit_lab::stage::{Options, Picture, Rect, Snapshot};
 use netsplit_lab::{Frame, LegendEntry, MessageFrame};
+use netsplit_on_demand::on_demand;
 use netsplit_raster::{Disc, MovingDot, OcclusionMask, Raster};
 use wasm_bindgen::Clamped;
 use web_sys::{CanvasRenderingContext2d as Canvas, ImageData};
@@ -40,7 +40,6 @@ use self::shapes::BadgeIcons;
 use super::camera::{Camera, MovedNodes};
 use super::layout::{self, Layout, LayoutKey};
 use super::theme::Theme;
-use crate::out_of_line;
 
 /// A cluster with more nodes than this is a *crowd*, whose nodes are dots or small shapes without boxes.
 pub const CROWD_THRESHOLD: usize = 60;
@@ -215,10 +214,10 @@ impl Renderer {
             let to_device = |length: f64| (length * layers.pixel_ratio).round().max(1.0) as usize;
             self.raster.clear(to_device(self.layout.width), to_device(self.layout.height));
             if detail == MessageDetail::Dots {
-                out_of_line(|| self.rasterize_messages(frame, legend, overlay, layers.pixel_ratio));
+                on_demand!("viewer", self.rasterize_messages(frame, legend, overlay, layers.pixel_ratio));
             }
             if is_crowd {
-                out_of_line(|| self.rasterize_nodes(frame, overlay, layers.pixel_ratio));
+                on_demand!("viewer", self.rasterize_nodes(frame, overlay, layers.pixel_ratio));
             }
             self.copy_raster_to(&layers.upper);
         }
@@ -226,9 +225,9 @@ impl Renderer {
         match detail {
             MessageDetail::Glyphs => self.draw_glyphs(&layers.upper, frame, legend, overlay),
             MessageDetail::Dots => {
-                out_of_line(|| self.draw_selected_glyph(&layers.upper, frame, legend, overlay));
+                on_demand!("viewer", self.draw_selected_glyph(&layers.upper, frame, legend, overlay));
             }
-            MessageDetail::StrokePerLink => out_of_line(|| self.draw_traffic(&layers.upper, frame)),
+            MessageDetail::StrokePerLink => on_demand!("viewer", self.draw_traffic(&layers.upper, frame)),
             MessageDetail::Hidden => self.message_positions.clear(),
         }
         if !frame.messages.is_empty() {
@@ -274,7 +273,7 @@ impl Renderer {
         let mut hash = FNV_OFFSET_BASIS;
         let mut add = |value: u64| hash = (hash ^ value).wrapping_mul(FNV_PRIME);
         if self.layout.is_crowd {
-            out_of_line(|| self.hash_crowd(frame, &mut add));
+            on_demand!("viewer", self.hash_crowd(frame, &mut add));
         }
         add(overlay.selected_node.map_or(0, |node| 1 + u64::from(node)));
         add(overlay.selected_link.map_or(0, |(a, b)| (1 + u64::from(a)) ^ (u64::from(b) << 32)));
@@ -301,11 +300,11 @@ impl Renderer {
             canvas.clip();
         }
         if self.layout.is_crowd {
-            out_of_line(|| self.draw_crowd(canvas, frame, overlay));
+            on_demand!("viewer", self.draw_crowd(canvas, frame, overlay));
         } else {
             Brush::new(canvas, &mut self.palette, &self.theme.font).paint(&self.picture.map, self.camera);
         }
-        out_of_line(|| self.draw_highlights(canvas, frame, overlay));
+        if_loaded!("viewer", self.draw_highlights(canvas, frame, overlay));
         canvas.restore();
         let callout = if self.shows_callout() { self.picture.callout.as_slice() } else { &[] };
         for shapes in [&self.picture.board, callout] {

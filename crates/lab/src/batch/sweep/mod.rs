@@ -10,6 +10,7 @@ mod statistics;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use netsplit_on_demand::on_demand;
 use netsplit_scenario::{Problems, Scenario, Seed, View};
 use serde::Serialize;
 
@@ -18,7 +19,6 @@ use crate::check::design::part_check_title;
 use crate::check::grade::Grade;
 use crate::i18n::text::{self, translate};
 use crate::present::report::{Report, Verdict};
-use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 use crate::run::experiment::pacing::WorkLimit;
 use crate::run::setup::part_name;
@@ -238,7 +238,10 @@ impl SweepRunner {
 #[must_use]
 pub fn check_title(experiment: &Experiment, id: &str) -> String {
     if let Some((part, own_id)) = experiment.part_of_check(id, 0) {
-        return on_demand!(part_check_title(experiment, part_name(id), own_id, check_title(&part, own_id)));
+        return on_demand!(
+            "design",
+            part_check_title(experiment, part_name(id), own_id, check_title(&part, own_id))
+        );
     }
     let title_id = format!("judge-{}", id.replace('_', "-"));
     if text::has_message(&title_id) {

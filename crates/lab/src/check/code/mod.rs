@@ -10,10 +10,10 @@ pub(crate) mod verdicts;
 
 use std::collections::BTreeMap;
 
+use netsplit_on_demand::on_demand;
 use serde::Serialize;
 
 use crate::run::checker::code::Pace;
-use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 use verdicts::Judgment;
 
@@ -131,7 +131,7 @@ impl Experiment {
     /// The results of the user's code up to the cursor. Returns `None` for any other system.
     #[must_use]
     pub fn code_results(&self) -> Option<CodeResults> {
-        self.testbed().and_then(|_| on_demand!(results(self)))
+        self.testbed().and_then(|_| on_demand!("maelstrom", results(self)))
     }
 }
 

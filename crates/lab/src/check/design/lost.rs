@@ -1,10 +1,11 @@
 //! Traces the writes that a part has lost back to the requests that made them.
 
+use netsplit_on_demand::on_demand;
 use netsplit_sim::small::{self, Set};
 
 use crate::check::grade::Grade;
 use crate::check::promises::{DEFAULT_STEP_BUDGET, check_one};
-use crate::run::design::{LostRequest, on_demand};
+use crate::run::design::LostRequest;
 use crate::run::experiment::Experiment;
 use crate::run::monitors::survivors::written_version;
 
@@ -13,7 +14,7 @@ impl Experiment {
     /// each part as far as that has been [advanced](Self::advance_part).
     #[must_use]
     pub fn lost_requests(&self) -> Vec<LostRequest> {
-        self.design().map_or_else(Vec::new, |_| on_demand!(lost_requests(self, Effort::Quick)))
+        self.design().map_or_else(Vec::new, |_| on_demand!("design", lost_requests(self, Effort::Quick)))
     }
 }
 

@@ -9,6 +9,7 @@ mod waterfall;
 
 use std::collections::BTreeMap;
 
+use netsplit_on_demand::on_demand;
 use serde::Serialize;
 
 use crate::check::design::part_finding;
@@ -17,7 +18,6 @@ use crate::check::promises::Scope;
 use crate::i18n::text::render_text;
 use crate::present::monitoring::{self, MonitoringReport};
 use crate::present::report::{Report, Verdict, verdicts};
-use crate::run::design::on_demand;
 use crate::run::design::{ACKNOWLEDGED_KEPT, Finding, Resource, Run};
 use crate::run::experiment::Experiment;
 use crate::run::recording::LatencyByOutcome;
@@ -131,7 +131,8 @@ impl Experiment {
     /// Adds the results of a design at the cursor to one of this experiment's reports.
     #[must_use]
     pub fn extend_report(&self, report: Report) -> RunReport {
-        let monitoring = self.scenario.has_monitoring().then(|| on_demand!(monitoring::report(self)));
+        let monitoring =
+            self.scenario.has_monitoring().then(|| on_demand!("prometheus", monitoring::report(self)));
         RunReport {
             report,
             latency_by_outcome_ms: self.latency_by_outcome(),

@@ -10,6 +10,7 @@ mod groups;
 mod links;
 mod narration;
 
+use netsplit_on_demand::on_demand;
 use netsplit_protocols::parts::record::Hues;
 use netsplit_scenario::Zone;
 use netsplit_sim::declare::MessageKind;
@@ -20,7 +21,6 @@ use netsplit_stage::{InFlight, Partition, Snapshot};
 use crate::i18n::{labels, numbers, text};
 use crate::present::frame::{Frame, GroupFrame, LegendEntry, PartitionFrame};
 use crate::present::presenter::presenter;
-use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 use crate::run::monitors::lost_writes;
 
@@ -43,7 +43,7 @@ impl Experiment {
             clients::place_by_side(&mut snapshot, sides);
         }
         if snapshot.scene.topology.is_some() {
-            on_demand!(code::complete(self, frame, &mut snapshot));
+            on_demand!("maelstrom", code::complete(self, frame, &mut snapshot));
         }
         snapshot.hues_are_shards = self.instance().algorithm().hues == Hues::Shards;
         snapshot

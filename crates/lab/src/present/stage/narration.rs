@@ -79,7 +79,7 @@ impl Experiment {
 
 /// Returns whether a word of `text` begins with one of the stems in the message `list_id`.
 fn mentions(text: &str, list_id: &'static str) -> bool {
-    let text = text.to_lowercase();
+    let text = text.to_ascii_lowercase();
     raw_message(list_id).split(' ').any(|stem| words(&text).any(|word| word.starts_with(stem)))
 }
 

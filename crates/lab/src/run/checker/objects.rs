@@ -1,6 +1,7 @@
 //! Online checking of objects other than registers, such as queues, sets, locks and transactions on lists.
 
 use netsplit_checker::{Call, Event, History, ObjectCall, Outcome};
+use netsplit_on_demand::on_demand;
 use netsplit_protocols::operations::{Model, Object};
 use netsplit_protocols::registry::{self, Algorithm};
 use netsplit_sim::history::Function;
@@ -9,7 +10,6 @@ use crate::run::checker::finding::Dependency;
 use crate::run::checker::specifications::{checker_for, is_compiled_in};
 use crate::run::checker::transactions::check_weaker_levels;
 use crate::run::checker::{ObjectSummary, ViolationMark};
-use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 
 /// An incremental checker for one kind of object. All `record` arguments are indices into the history.
@@ -128,7 +128,7 @@ pub(crate) fn weaker_isolation_results(experiment: &Experiment) -> Vec<Isolation
         experiment.instance().algorithm().operations.iter().any(|object| object.model == Model::Lists);
     // `Lists` is the model for transactions. The `const` test lets a build without them omit the checker.
     if const { is_compiled_in(Model::Lists) } && has_transactions {
-        on_demand!(check_weaker_levels(experiment))
+        on_demand!("checkers", check_weaker_levels(experiment))
     } else {
         Vec::new()
     }
@@ -137,8 +137,9 @@ pub(crate) fn weaker_isolation_results(experiment: &Experiment) -> Vec<Isolation
 impl ObjectCheckers {
     pub(crate) fn new(algorithm: &'static Algorithm) -> Self {
         let checked = algorithm.operations.iter().filter(|object| has_checker(object));
-        let objects = checked
-            .filter_map(|object| Some(CheckedObject { object, checker: on_demand!(checker_for(object))? }));
+        let objects = checked.filter_map(|object| {
+            Some(CheckedObject { object, checker: on_demand!("checkers", checker_for(object))? })
+        });
         Self { records_fed: 0, objects: objects.collect(), violations: Vec::new(), completions: Vec::new() }
     }
 

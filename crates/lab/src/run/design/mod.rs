@@ -14,6 +14,7 @@ mod part;
 
 use std::cell::Ref;
 
+use netsplit_on_demand::on_demand;
 use netsplit_protocols::registry::Algorithm;
 use netsplit_protocols::systems::design::{Category, DESIGN};
 use netsplit_scenario::Scenario;
@@ -36,17 +37,6 @@ pub use netsplit_protocols::systems::design::{
     Span, SpanKind,
 };
 pub(super) use part::{Standalone, run_checkers};
-
-/// Calls a function through a pointer that the compiler cannot resolve, which lets `xtask::split` move the function
-/// out of the page's main module.
-macro_rules! on_demand {
-    ($($segment:ident)::+($($argument:expr),*)) => {{
-        let function: fn($(on_demand!(@inferred $argument)),*) -> _ = $($segment)::+;
-        std::hint::black_box(function)($($argument),*)
-    }};
-    (@inferred $argument:expr) => { _ };
-}
-pub(crate) use on_demand;
 
 /// A part that is an existing system.
 struct MemberSetup {
@@ -153,7 +143,7 @@ impl Experiment {
     pub(crate) fn part_after(&self, name: &str, budget: u64) -> Option<Ref<'_, Self>> {
         let index =
             self.instances().iter().position(|other| other.name() == name && other.standalone.is_some())?;
-        on_demand!(part::follow(self, index, budget))
+        on_demand!("design", part::follow(self, index, budget))
     }
 
     /// Splits an id such as `db.durable` into the part, advanced by up to `budget` events, and its own id.

@@ -7,12 +7,12 @@
 //! The *cursor* is the run's current position, and the *frontier* is the furthest position simulated so far.
 //! A *chaos entry* is an item in the scenario's fault list that generates random faults.
 
+use netsplit_on_demand::on_demand;
 use netsplit_scenario::{Action, Duration, Fault, Operation, Problem, Problems, Scenario};
 use netsplit_sim::fault::FAULTS;
 
 use crate::catalog::action_params::uses_kubectl;
 use crate::catalog::declarations::{ADD_NODE, catalog};
-use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 use crate::run::kubernetes;
 use crate::run::runner::Definition;
@@ -265,10 +265,10 @@ pub(super) fn validate(scenario: &Scenario) -> Result<Scenario, Problems> {
     let mut scenario = netsplit_scenario::validate(netsplit_scenario::to_value(scenario), catalog())?;
     Definition::of(&scenario).runner().complete(&mut scenario)?;
     if uses_kubectl(&scenario) {
-        on_demand!(kubernetes::check(&mut scenario))?;
+        on_demand!("kubernetes", kubernetes::check(&mut scenario))?;
     }
     if scenario.has_monitoring() {
-        on_demand!(crate::run::monitoring::check_rules(&scenario))?;
+        on_demand!("prometheus", crate::run::monitoring::check_rules(&scenario))?;
     }
     Ok(scenario)
 }

@@ -16,6 +16,7 @@ pub(crate) mod stepping;
 
 use std::rc::Rc;
 
+use netsplit_on_demand::on_demand;
 use netsplit_protocols::parts::capabilities::Capabilities;
 use netsplit_protocols::registry::Algorithm;
 use netsplit_scenario::design::DesignNodes;
@@ -25,7 +26,6 @@ use netsplit_sim::history::Observation;
 
 use crate::catalog::declarations::capabilities_of;
 use crate::run::breakpoints::StopConditions;
-use crate::run::design::on_demand;
 use crate::run::instance::Instance;
 use crate::run::recording::recorder::Recorder;
 use crate::run::runner::{Assembly, Definition};
@@ -151,7 +151,7 @@ impl Experiment {
     ) -> Self {
         let mut run = Definition::of(&scenario).runner().build(&scenario, algorithm);
         if scenario.has_monitoring() {
-            run = on_demand!(monitoring::add_to(run, &scenario));
+            run = on_demand!("prometheus", monitoring::add_to(run, &scenario));
         }
         Self::start(scenario, run, options)
     }

@@ -2,6 +2,7 @@
 //!
 //! A *chaos entry* is an item in the scenario's fault list that generates random faults.
 
+use netsplit_on_demand::on_demand;
 use netsplit_protocols::parts::client::UNIQUE_ELEMENT;
 use netsplit_protocols::parts::names;
 use netsplit_protocols::registry::Algorithm;
@@ -18,7 +19,6 @@ use serde_json::Value;
 use crate::catalog::action_params::is_kubectl_kind;
 use crate::catalog::declarations::{catalog, is_server_role};
 use crate::catalog::params::resolve_settings;
-use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 use crate::run::instance::Instance;
 use crate::run::kubernetes;
@@ -251,8 +251,8 @@ impl Resolver<'_> {
 
     pub(crate) fn action(&self, spec: &Action, origin: Origin) -> Entry {
         let node = spec.node.as_deref().and_then(|name| self.node(name));
-        let command =
-            is_kubectl_kind(&spec.kind).then(|| on_demand!(kubernetes::engine_action(spec, self.simulation)));
+        let command = is_kubectl_kind(&spec.kind)
+            .then(|| on_demand!("kubernetes", kubernetes::engine_action(spec, self.simulation)));
         let action = command.flatten().unwrap_or_else(|| node::Action {
             id: spec.kind.clone(),
             node,

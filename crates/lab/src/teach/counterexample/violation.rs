@@ -1,6 +1,7 @@
 //! Finds the first violation of a guarantee, and describes it from the checker's evidence.
 
 use netsplit_checker::{Call, Event};
+use netsplit_on_demand::on_demand;
 use netsplit_sim::declare::{Aspect, Condition};
 use netsplit_sim::view::Arg;
 
@@ -15,7 +16,6 @@ use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET, check_one};
 use crate::i18n::labels;
 use crate::i18n::text::{self, lookup, translate};
 use crate::run::checker::{Finding, FindingKind, WitnessOperation};
-use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 use crate::run::monitors::lost_writes::ACKED_WRITES_SURVIVE;
 use crate::run::recording::records::ViolationRecord;
@@ -257,7 +257,8 @@ fn account(experiment: &Experiment, result: &CheckResult) -> Account {
 /// The account of a failure of the user's code, whose check has described it already.
 fn workload_failure(experiment: &Experiment, result: &CheckResult) -> Account {
     let to_draft = |invoke: &usize| {
-        let operation = on_demand!(crate::check::code::explain::describe_step(experiment, *invoke))?;
+        let operation =
+            on_demand!("maelstrom", crate::check::code::explain::describe_step(experiment, *invoke))?;
         let at = operation.to.unwrap_or(operation.from);
         let mut draft =
             Draft::new(at, Topic::Operation, operation.sentence, operation.words, vec![operation.client]);

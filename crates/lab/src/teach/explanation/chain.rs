@@ -1,6 +1,7 @@
 //! Chooses the steps of an explanation: the faults that matter, what they led to, and the harm.
 
 use netsplit_checker::Call;
+use netsplit_on_demand::on_demand;
 use netsplit_sim::small;
 
 use super::causes::Causes;
@@ -9,7 +10,6 @@ use super::journey::{Fate, Hop, Journey};
 use super::request::{FailedRequest, hop_steps, list, span_step, unreachable_servers};
 use super::{Step, design, situation};
 use crate::i18n::text::translate;
-use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 use crate::run::time_travel::replay::Replay;
 use crate::teach::counterexample::deposed::mention_deposed_leader;
@@ -97,7 +97,7 @@ fn evidence(run: &Experiment, id: &str, violation: &Violation, routine_notes: &[
     if let Some(spans) = run
         .capabilities
         .traces_requests
-        .then(|| on_demand!(design::violation(run, id, violation.step.at)))
+        .then(|| on_demand!("design", design::violation(run, id, violation.step.at)))
         .flatten()
     {
         return spans.into_iter().map(span_step).collect();

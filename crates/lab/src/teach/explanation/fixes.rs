@@ -6,6 +6,7 @@
 //! the violation is gone in a replay.
 
 use netsplit_checker::{Call, Event, Outcome};
+use netsplit_on_demand::on_demand;
 use netsplit_protocols::registry;
 use netsplit_scenario::catalogue::{ParamDecl, ParamKind};
 use netsplit_scenario::{Duration, ParamValue, Params, Scenario, to_value, validate};
@@ -21,7 +22,6 @@ use crate::check::promises::promise_implying;
 use crate::check::terms::Terms;
 use crate::i18n::numbers::{format_count, format_duration};
 use crate::i18n::text::translate;
-use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 use crate::run::instance::Instance;
 use crate::teach::counterexample::draft::{join_list, join_sentences};
@@ -196,7 +196,7 @@ fn own_id(id: &str) -> &str {
 fn current_settings(run: &Experiment) -> Vec<ParamDecl> {
     let system = &run.document().system;
     if run.capabilities.traces_requests {
-        return on_demand!(design::settings(run)).unwrap_or_default();
+        return on_demand!("design", design::settings(run)).unwrap_or_default();
     }
     let declared =
         catalog().pattern(&system.pattern).and_then(|pattern| pattern.algorithm(&system.algorithm));

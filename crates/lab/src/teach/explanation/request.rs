@@ -1,5 +1,6 @@
 //! Describes where a request went, and what stopped it.
 
+use netsplit_on_demand::on_demand;
 use netsplit_sim::NodeId;
 use netsplit_sim::core::Core;
 use netsplit_sim::declare::{Role, Shape};
@@ -12,7 +13,6 @@ use super::journey::{Fate, Hop, Journey, obstacle};
 use super::situation::quorum_trouble;
 use crate::i18n::labels;
 use crate::i18n::text::translate;
-use crate::run::design::on_demand;
 use crate::run::experiment::Experiment;
 use crate::run::recording::records::to_checker_cause;
 use crate::run::time_travel::replay::Replay;
@@ -116,7 +116,7 @@ impl FailedRequest {
         let spans = run
             .capabilities
             .traces_requests
-            .then(|| on_demand!(design::failure(run, self.client, self.ended)))
+            .then(|| on_demand!("design", design::failure(run, self.client, self.ended)))
             .flatten();
         if let Some(spans) = spans {
             let failure = Draft { topic: Topic::Violation, ..self.failure_step(run, None) };

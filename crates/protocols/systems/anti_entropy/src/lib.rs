@@ -33,7 +33,7 @@ use netsplit_parts::declare::{concat_kinds, duration};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::build_hosted;
 use netsplit_parts::record::{Algorithm, EVENTUAL_CONSISTENCY, REPLICATION, Setup, Uses};
-use netsplit_parts::{choices, parameters};
+use netsplit_parts::{build_on_demand, choices, parameters};
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&ANTI_ENTROPY];
@@ -56,7 +56,7 @@ pub static ANTI_ENTROPY: Algorithm = Algorithm {
     transport: Transport::Datagram,
     uses: |_| Uses { clock: true, ..Uses::DATA },
     promises,
-    build,
+    build: build_on_demand!(build),
     ..Algorithm::DEFAULTS
 };
 

@@ -29,6 +29,7 @@ mod wallet;
 
 use std::rc::Rc;
 
+use netsplit_parts::build_on_demand;
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::record::{Algorithm, EVENTUAL_CONSISTENCY, Hues, Setup, Start, Uses};
 use netsplit_sim::declare::{Layout, NodeRole, Settings, Value};
@@ -82,7 +83,7 @@ pub static BITCOIN: Algorithm = Algorithm {
     promises: invariants::promises,
     invariants: invariants::INVARIANTS,
     warnings: params::warnings,
-    build,
+    build: build_on_demand!(build),
     ..Algorithm::DEFAULTS
 };
 

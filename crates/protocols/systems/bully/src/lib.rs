@@ -16,11 +16,11 @@ mod watch;
 
 use std::sync::Arc;
 
+use netsplit_sim::Cluster;
 use netsplit_sim::declare::{Promise, Settings};
 use netsplit_sim::network::Transport;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
-use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use compat::*;
@@ -36,7 +36,7 @@ use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, Uses};
-use netsplit_parts::{choices, parameters};
+use netsplit_parts::{build_on_demand, choices, parameters};
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&BULLY];
@@ -62,7 +62,7 @@ pub static BULLY: Algorithm = Algorithm {
         Invariant::equivalent_to("one_coordinator", "all_follow"),
         Invariant::implied_by("one_coordinator", "bully_highest"),
     ],
-    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
 

@@ -26,11 +26,11 @@ mod watch;
 
 use std::sync::Arc;
 
+use netsplit_sim::Cluster;
 use netsplit_sim::declare::{ActionKind, Aspect, Condition, Layout, NodeRole, Promise, Settings};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
-use netsplit_sim::{Cluster, Simulation};
 
 pub use cache::Cache;
 pub use capabilities::{CAPABILITIES, VOCABULARY};
@@ -49,7 +49,7 @@ use netsplit_parts::names;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::placement::{Placement, Strategy};
 use netsplit_parts::record::{Algorithm, Hues, Invariant, SHARDING, Setup};
-use netsplit_parts::{parameters, roles};
+use netsplit_parts::{build_on_demand, parameters, roles};
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&CACHE_SERVERS];
@@ -80,7 +80,7 @@ pub static CACHE_SERVERS: Algorithm = Algorithm {
     ],
     promises,
     invariants: &[Invariant::equivalent_to("fresh", "no_old_value")],
-    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
 

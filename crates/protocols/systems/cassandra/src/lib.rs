@@ -45,6 +45,7 @@ mod write;
 
 use std::sync::Arc;
 
+use netsplit_sim::Cluster;
 use netsplit_sim::declare::{ActionKind, Layout};
 use netsplit_sim::draw::Purpose;
 use netsplit_sim::history::Function;
@@ -52,7 +53,6 @@ use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
-use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use cells::{Cell, Change, Hint, Store};
@@ -66,6 +66,7 @@ pub use ring::{Plan, Ring, Tokens, ring_position};
 pub use server::{PendingRequest, RequestState, Server, Timer};
 pub use watch::Watch;
 
+use netsplit_parts::build_on_demand;
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::fault_model::{Dependency, FaultModel, Harm, HarmfulAction};
@@ -124,7 +125,7 @@ pub static CASSANDRA: Algorithm = Algorithm {
         Invariant::implied_by("linearizable", "transactions_rise"),
     ],
     warnings,
-    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
 

@@ -44,12 +44,12 @@ mod watch;
 
 use std::sync::Arc;
 
+use netsplit_sim::Cluster;
 use netsplit_sim::declare::{ActionKind, NodeRole};
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::SECOND;
 use netsplit_sim::view::Text;
-use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use compat::*;
@@ -65,6 +65,7 @@ pub use pg::{Entry, History, Info, PgCopy, Version};
 pub use store::{Disk, Write};
 pub use watch::Watch;
 
+use netsplit_parts::build_on_demand;
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::fault_model::{Dependency, FaultModel, Harm, HarmfulAction};
@@ -119,7 +120,7 @@ pub static CEPH: Algorithm = Algorithm {
         Invariant::implied_by("durable", "whole_log"),
     ],
     warnings,
-    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
 

@@ -26,11 +26,11 @@ mod watch;
 
 use std::sync::Arc;
 
+use netsplit_sim::Cluster;
 use netsplit_sim::declare::{Condition, NodeRole, Promise, Settings};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
-use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use compat::*;
@@ -48,7 +48,7 @@ use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Envelope, Hosted, hosted_cluster};
 use netsplit_parts::node_roles::{CLIENT, SERVER};
 use netsplit_parts::record::{Algorithm, Invariant, Setup};
-use netsplit_parts::{choices, parameters, roles};
+use netsplit_parts::{build_on_demand, choices, parameters, roles};
 
 /// The algorithms that this crate exports to the registry.
 pub static RECORDS: &[&Algorithm] = &[&CHAIN];
@@ -80,7 +80,7 @@ pub static CHAIN: Algorithm = Algorithm {
         Invariant::implied_by("durable", "chain_history"),
         Invariant::implied_by("durable", "chain_kept"),
     ],
-    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
 

@@ -48,7 +48,7 @@ use netsplit_parts::declare::{concat_kinds, count, duration};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::record::{Algorithm, Hues, Invariant, SHARDING, Setup};
-use netsplit_parts::{choices, parameters};
+use netsplit_parts::{build_on_demand, choices, parameters};
 use ownership::Rings;
 
 /// The algorithms that this crate registers.
@@ -107,7 +107,7 @@ pub static CONSISTENT_HASHING: Algorithm = Algorithm {
         ]
     },
     invariants: &[Invariant::implied_by("linearizable", "one_owner")],
-    build,
+    build: build_on_demand!(build),
     ..Algorithm::DEFAULTS
 };
 

@@ -41,11 +41,11 @@ mod laws;
 #[cfg(test)]
 mod tests;
 
+use netsplit_sim::Cluster;
 use netsplit_sim::declare::{Aspect, Condition, Promise, Settings};
 use netsplit_sim::history::Function;
 use netsplit_sim::network::Transport;
 use netsplit_sim::node::NodeId;
-use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use compat::*;
@@ -54,6 +54,7 @@ pub use replica::Replica;
 pub use settings::{Config, Kind, PlantedBug, ReplicationMode, Rules};
 pub use value::Value;
 
+use netsplit_parts::build_on_demand;
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::fault_model::FaultModel;
@@ -100,7 +101,7 @@ const REPLICAS: Algorithm = Algorithm {
     uses: |_| Uses::DATA,
     promises,
     invariants: &[STRONG_CONVERGENCE, AS_SPECIFIED, LINEARIZABLE],
-    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
 

@@ -21,6 +21,7 @@ mod scene;
 mod sparse;
 pub mod spec;
 
+use netsplit_parts::build_on_demand;
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::operations::Object;
@@ -82,7 +83,7 @@ pub static DESIGN: Algorithm = Algorithm {
         Invariant::equivalent_to(FRESH_CACHE, FRESH_CACHE),
         Invariant::equivalent_to(EXACTLY_ONCE, EXACTLY_ONCE),
     ],
-    build: |setup| build(&Design::default(), setup, Vec::new()),
+    build: build_on_demand!(|setup| build(&Design::default(), setup, Vec::new())),
     ..Algorithm::DEFAULTS
 };
 

@@ -19,6 +19,7 @@ mod params;
 mod scene;
 mod view;
 
+use netsplit_parts::build_on_demand;
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::hosted_cluster;
@@ -58,7 +59,7 @@ pub static DOCKER: Algorithm = Algorithm {
     promises: invariants::promises,
     invariants: invariants::INVARIANTS,
     warnings: params::warnings,
-    build,
+    build: build_on_demand!(build),
     ..Algorithm::DEFAULTS
 };
 

@@ -39,9 +39,9 @@ mod watch;
 
 use std::sync::Arc;
 
+use netsplit_sim::Cluster;
 use netsplit_sim::declare::{ActionKind, Layout};
 use netsplit_sim::node::NodeId;
-use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use compat::*;
@@ -57,6 +57,7 @@ pub use version::{
 };
 pub use watch::Watch;
 
+use netsplit_parts::build_on_demand;
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::fault_model::{Dependency, FaultModel, Harm, HarmfulAction};
@@ -105,7 +106,7 @@ pub static DYNAMO: Algorithm = Algorithm {
         Invariant::equivalent_to("overlap", "gets_meet_puts"),
         Invariant::equivalent_to("durable", "acknowledged_there"),
     ],
-    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
 

@@ -46,11 +46,11 @@ mod watch;
 
 use std::sync::Arc;
 
+use netsplit_sim::Cluster;
 use netsplit_sim::core::NodeMeta;
 use netsplit_sim::declare::{Condition, NodeRole};
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{Nanos, SECOND};
-use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use compat::*;
@@ -64,6 +64,7 @@ pub use server::{Member, SentReply, Server, Timer};
 pub use table::{Change, Stamp, Table};
 pub use watch::Watch;
 
+use netsplit_parts::build_on_demand;
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::fault_model::{Dependency, FaultModel};
@@ -126,7 +127,7 @@ pub static DYNAMODB: Algorithm = Algorithm {
         Invariant::equivalent_to("concurrent_kept", "no_write_dropped"),
     ],
     warnings: params::warnings,
-    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
 

@@ -33,7 +33,7 @@ use netsplit_sim::distribution::Distribution;
 use netsplit_sim::network::Transport;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
-use netsplit_sim::{Cluster, Simulation, math};
+use netsplit_sim::{Cluster, math};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use compat::*;
@@ -47,7 +47,7 @@ use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, EVENTUAL_CONSISTENCY, Invariant, Plot, REPLICATION, Setup, Uses};
-use netsplit_parts::{choices, parameters};
+use netsplit_parts::{build_on_demand, choices, parameters};
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&EPIDEMICS];
@@ -73,7 +73,7 @@ pub static EPIDEMICS: Algorithm = Algorithm {
     uses: |_| Uses { clock: true, ..Uses::DATA },
     promises,
     invariants: &[Invariant::equivalent_to("deletes", "deleted_stays")],
-    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
 

@@ -19,10 +19,10 @@ mod watch;
 
 use std::sync::Arc;
 
+use netsplit_sim::Cluster;
 use netsplit_sim::declare::{ActionKind, NodeRole, Value};
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::SECOND;
-use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use member::Member;
@@ -32,6 +32,7 @@ pub use netsplit_parts::etcd::{
 pub use session::{Session, Step};
 pub use watch::Watch;
 
+use netsplit_parts::build_on_demand;
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::fault_model::{Dependency, FaultModel, minority};
@@ -81,7 +82,7 @@ pub static ETCD: Algorithm = Algorithm {
         Invariant::equivalent_to("watch_gapless", "watch_gapless"),
     ],
     warnings: promises::warnings,
-    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
 

@@ -36,6 +36,7 @@ mod view;
 
 use std::sync::Arc;
 
+use netsplit_parts::build_on_demand;
 use netsplit_parts::connector::Topics;
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::record::{Algorithm, DATA_PROCESSING, Hues, Setup, Start, Uses};
@@ -90,7 +91,7 @@ pub static FLINK: Algorithm = Algorithm {
     promises: invariants::promises,
     invariants: invariants::INVARIANTS,
     warnings: params::warnings,
-    build,
+    build: build_on_demand!(build),
     ..Algorithm::DEFAULTS
 };
 

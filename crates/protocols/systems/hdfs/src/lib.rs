@@ -44,11 +44,11 @@ mod watch;
 
 use std::sync::Arc;
 
+use netsplit_sim::Cluster;
 use netsplit_sim::declare::{ActionKind, Aspect, Condition, NodeRole, Promise, Settings, Value};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
-use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use client::Writer;
@@ -68,7 +68,7 @@ use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Envelope, Hosted, library_cluster};
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::record::{Algorithm, Invariant, Leader, Setup, Start};
-use netsplit_parts::{choices, parameters, roles};
+use netsplit_parts::{build_on_demand, choices, parameters, roles};
 
 /// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&HDFS];
@@ -122,7 +122,7 @@ pub static HDFS: Algorithm = Algorithm {
         Invariant::equivalent_to("pipeline", "pipeline_full"),
         Invariant::implied_by("durable", "last_replica"),
     ],
-    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
 

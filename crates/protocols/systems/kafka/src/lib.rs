@@ -65,12 +65,12 @@ mod writer;
 
 use std::sync::Arc;
 
+use netsplit_sim::Cluster;
 use netsplit_sim::core::NodeMeta;
 use netsplit_sim::declare::NodeRole;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::time::{Nanos, SECOND};
-use netsplit_sim::{Cluster, Simulation};
 
 pub use broker::{Broker, Replica};
 pub use capabilities::{CAPABILITIES, VOCABULARY};
@@ -87,6 +87,7 @@ pub use reader::Reader;
 pub use transaction_index::{Ended, Transactions};
 pub use watch::Watch;
 
+use netsplit_parts::build_on_demand;
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::connector::Connectors;
 use netsplit_parts::declare::concat_kinds;
@@ -148,7 +149,7 @@ pub static KAFKA: Algorithm = Algorithm {
         Invariant::equivalent_to("all_at_once", "all_at_once"),
     ],
     warnings: params::warnings,
-    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
 

@@ -43,6 +43,7 @@ mod view;
 mod watch;
 mod worker;
 
+use netsplit_parts::build_on_demand;
 use netsplit_parts::client::REQUESTS;
 use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::fault_model::{Dependency, FaultModel};
@@ -99,6 +100,6 @@ pub static KUBERNETES: Algorithm = Algorithm {
         checked("single_writer"),
     ],
     warnings: params::warnings,
-    build: |setup| Box::new(topology::build(setup)),
+    build: build_on_demand!(|setup| Box::new(topology::build(setup))),
     ..Algorithm::DEFAULTS
 };

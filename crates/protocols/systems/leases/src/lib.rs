@@ -26,13 +26,13 @@ mod worker;
 
 use std::sync::Arc;
 
+use netsplit_sim::Cluster;
 use netsplit_sim::declare::{Aspect, Condition, NodeRole, Promise, Settings, Value};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::network::Transport;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Arg, Text};
-use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use compat::*;
@@ -50,7 +50,7 @@ use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::paxos;
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, Start, Uses};
-use netsplit_parts::{choices, parameters};
+use netsplit_parts::{build_on_demand, choices, parameters};
 use store::Store;
 use worker::Worker;
 
@@ -99,7 +99,7 @@ pub static LEASES: Algorithm = Algorithm {
         Invariant::equivalent_to("fenced", "lease_fenced"),
     ],
     warnings,
-    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
 

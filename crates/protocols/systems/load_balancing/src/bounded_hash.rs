@@ -16,6 +16,7 @@ use netsplit_sim::view::Text;
 
 use super::rule::{HashOn, RequestInfo, Rule, View};
 use super::system::declare;
+use netsplit_parts::build_on_demand;
 use netsplit_parts::declare::count;
 use netsplit_parts::hashing::ring_position;
 use netsplit_parts::parameters;
@@ -26,7 +27,7 @@ pub static ALGORITHM: Algorithm = Algorithm {
     id: "bounded_hash",
     params: &declare::with::<{ Config::TABLE.len() + declare::SHARED }>(Config::TABLE),
     uses: |settings| Config::of(settings).hash_on.uses(),
-    build: |setup| declare::build(setup, make),
+    build: build_on_demand!(|setup| declare::build(setup, make)),
     ..declare::BASE
 };
 

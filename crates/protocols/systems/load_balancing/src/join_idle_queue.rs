@@ -13,12 +13,13 @@ use netsplit_sim::view::Text;
 
 use super::rule::{RequestInfo, Rule, View};
 use super::system::declare;
+use netsplit_parts::build_on_demand;
 use netsplit_parts::record::Algorithm;
 
 /// The Join-Idle-Queue algorithm.
 pub static ALGORITHM: Algorithm = Algorithm {
     id: "join_idle_queue",
-    build: |setup| declare::build_with_idle_reports(setup, make),
+    build: build_on_demand!(|setup| declare::build_with_idle_reports(setup, make)),
     ..declare::BASE
 };
 

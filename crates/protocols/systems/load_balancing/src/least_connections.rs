@@ -20,13 +20,13 @@ use super::rule::{RequestInfo, Rule, View};
 use super::smooth_weighted;
 use super::system::declare;
 use netsplit_parts::record::Algorithm;
-use netsplit_parts::{choices, parameters};
+use netsplit_parts::{build_on_demand, choices, parameters};
 
 /// The least connections algorithm.
 pub static ALGORITHM: Algorithm = Algorithm {
     id: "least_connections",
     params: &declare::with::<{ Config::TABLE.len() + declare::SHARED }>(Config::TABLE),
-    build: |setup| declare::build(setup, make),
+    build: build_on_demand!(|setup| declare::build(setup, make)),
     ..declare::BASE
 };
 

@@ -12,13 +12,14 @@ use netsplit_sim::view::Text;
 use super::average::{self, Average, Config};
 use super::rule::{RequestInfo, Rule, View};
 use super::system::declare;
+use netsplit_parts::build_on_demand;
 use netsplit_parts::record::Algorithm;
 
 /// The least response time algorithm.
 pub static ALGORITHM: Algorithm = Algorithm {
     id: "least_response_time",
     params: &declare::with::<{ Config::TABLE.len() + declare::SHARED }>(Config::TABLE),
-    build: |setup| declare::build(setup, make),
+    build: build_on_demand!(|setup| declare::build(setup, make)),
     ..declare::BASE
 };
 

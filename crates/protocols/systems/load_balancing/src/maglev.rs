@@ -12,7 +12,7 @@ use super::rule::{HashOn, RequestInfo, Rule, View};
 use super::system::declare;
 use netsplit_parts::maglev;
 use netsplit_parts::record::Algorithm;
-use netsplit_parts::{choices, parameters};
+use netsplit_parts::{build_on_demand, choices, parameters};
 
 /// The Maglev hashing algorithm.
 pub static ALGORITHM: Algorithm = Algorithm {
@@ -20,7 +20,7 @@ pub static ALGORITHM: Algorithm = Algorithm {
     params: &declare::with::<{ Config::TABLE.len() + declare::SHARED }>(Config::TABLE),
     uses: |settings| Config::of(settings).hash_on.uses(),
     start: declare::HASHED_START,
-    build: |setup| declare::build(setup, make),
+    build: build_on_demand!(|setup| declare::build(setup, make)),
     ..declare::BASE
 };
 

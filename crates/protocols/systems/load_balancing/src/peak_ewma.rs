@@ -13,13 +13,14 @@ use super::average::{self, Average, Config};
 use super::rule::{RequestInfo, Rule, View, sign};
 use super::system::declare;
 use super::two_choices;
+use netsplit_parts::build_on_demand;
 use netsplit_parts::record::Algorithm;
 
 /// The Peak EWMA algorithm.
 pub static ALGORITHM: Algorithm = Algorithm {
     id: "peak_ewma",
     params: &declare::with::<{ Config::TABLE.len() + declare::SHARED }>(Config::TABLE),
-    build: |setup| declare::build(setup, make),
+    build: build_on_demand!(|setup| declare::build(setup, make)),
     ..declare::BASE
 };
 

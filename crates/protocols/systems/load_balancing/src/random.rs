@@ -6,11 +6,12 @@ use netsplit_sim::view::Text;
 
 use super::rule::{RequestInfo, Rule, View};
 use super::system::declare;
+use netsplit_parts::build_on_demand;
 use netsplit_parts::record::Algorithm;
 
 /// The uniform random algorithm.
 pub static ALGORITHM: Algorithm =
-    Algorithm { id: "random", build: |setup| declare::build(setup, make), ..declare::BASE };
+    Algorithm { id: "random", build: build_on_demand!(|setup| declare::build(setup, make)), ..declare::BASE };
 
 /// Creates the random rule.
 #[must_use]

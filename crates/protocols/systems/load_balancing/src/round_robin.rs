@@ -6,11 +6,15 @@ use netsplit_sim::view::Text;
 
 use super::rule::{RequestInfo, Rule, View};
 use super::system::declare;
+use netsplit_parts::build_on_demand;
 use netsplit_parts::record::Algorithm;
 
 /// The round robin algorithm.
-pub static ALGORITHM: Algorithm =
-    Algorithm { id: "round_robin", build: |setup| declare::build(setup, make), ..declare::BASE };
+pub static ALGORITHM: Algorithm = Algorithm {
+    id: "round_robin",
+    build: build_on_demand!(|setup| declare::build(setup, make)),
+    ..declare::BASE
+};
 
 /// Creates the round robin rule.
 #[must_use]

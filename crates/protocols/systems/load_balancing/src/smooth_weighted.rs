@@ -12,6 +12,7 @@ use netsplit_sim::view::Text;
 use super::rule::{RequestInfo, Rule, View};
 use super::system::declare;
 use super::system::params::BalancerSettings;
+use netsplit_parts::build_on_demand;
 use netsplit_parts::record::Algorithm;
 
 /// The smooth weighted round robin algorithm.
@@ -19,7 +20,7 @@ pub static ALGORITHM: Algorithm = Algorithm {
     id: "smooth_weighted",
     // All three products use a weighted round robin by default.
     products: &[("nginx", "nginx"), ("haproxy", "haproxy"), ("envoy", "envoy")],
-    build: |setup| declare::build(setup, make),
+    build: build_on_demand!(|setup| declare::build(setup, make)),
     ..declare::BASE
 };
 

@@ -10,13 +10,14 @@ use netsplit_sim::view::Text;
 
 use super::rule::{RequestInfo, Rule, View};
 use super::system::declare;
+use netsplit_parts::build_on_demand;
 use netsplit_parts::record::Algorithm;
 
 /// The source hashing algorithm.
 pub static ALGORITHM: Algorithm = Algorithm {
     id: "source_hash",
     start: declare::HASHED_START,
-    build: |setup| declare::build(setup, make),
+    build: build_on_demand!(|setup| declare::build(setup, make)),
     ..declare::BASE
 };
 

@@ -13,6 +13,7 @@ use netsplit_sim::view::Text;
 use super::rule::{RequestInfo, Rule, View, sign};
 use super::system::declare;
 use super::weighted_random::scale_draw;
+use netsplit_parts::build_on_demand;
 use netsplit_parts::declare::count;
 use netsplit_parts::parameters;
 use netsplit_parts::record::Algorithm;
@@ -21,7 +22,7 @@ use netsplit_parts::record::Algorithm;
 pub static ALGORITHM: Algorithm = Algorithm {
     id: "two_choices",
     params: &declare::with::<{ Config::TABLE.len() + declare::SHARED }>(Config::TABLE),
-    build: |setup| declare::build(setup, make),
+    build: build_on_demand!(|setup| declare::build(setup, make)),
     ..declare::BASE
 };
 

@@ -7,11 +7,15 @@ use netsplit_sim::view::Text;
 
 use super::rule::{RequestInfo, Rule, View};
 use super::system::declare;
+use netsplit_parts::build_on_demand;
 use netsplit_parts::record::Algorithm;
 
 /// The weighted random algorithm.
-pub static ALGORITHM: Algorithm =
-    Algorithm { id: "weighted_random", build: |setup| declare::build(setup, make), ..declare::BASE };
+pub static ALGORITHM: Algorithm = Algorithm {
+    id: "weighted_random",
+    build: build_on_demand!(|setup| declare::build(setup, make)),
+    ..declare::BASE
+};
 
 /// Creates the weighted random rule.
 #[must_use]

@@ -1,6 +1,7 @@
 //! One record for each workload.
 
 use netsplit_interpreter::Program;
+use netsplit_parts::build_on_demand;
 use netsplit_parts::declare::total;
 use netsplit_parts::node_roles::{CLIENT, SERVER};
 use netsplit_parts::record::{Algorithm, Invariant, Pattern, Uses};
@@ -74,9 +75,9 @@ const fn record<const INDEX: usize>() -> Algorithm {
         series: Measured::SERIES,
         promises: |settings| Workload::ALL[INDEX].promises(settings),
         invariants: INVARIANTS,
-        build: |setup| {
+        build: build_on_demand!(|setup| {
             Box::new(Testbed::new(setup, Workload::ALL[INDEX], Source::Script(Program::single(""))))
-        },
+        }),
         ..Algorithm::DEFAULTS
     }
 }

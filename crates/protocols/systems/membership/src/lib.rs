@@ -29,10 +29,10 @@ mod tests;
 
 use std::sync::Arc;
 
+use netsplit_sim::Cluster;
 use netsplit_sim::declare::{Aspect, Condition, NodeRole, Promise, Settings, Value};
 use netsplit_sim::network::Transport;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
-use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use compat::*;
@@ -46,7 +46,7 @@ use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
     Algorithm, EVENTUAL_CONSISTENCY, Invariant, LEADER_ELECTION, Preset, PresetValue, Setup, Start, Uses,
 };
-use netsplit_parts::{choices, parameters};
+use netsplit_parts::{build_on_demand, choices, parameters};
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&MEMBERSHIP];
@@ -83,7 +83,7 @@ pub static MEMBERSHIP: Algorithm = Algorithm {
         Invariant::equivalent_to("complete", "dead_are_known"),
         Invariant::equivalent_to("accurate", "living_are_known"),
     ],
-    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
 

@@ -49,11 +49,11 @@ mod watch;
 
 use std::sync::Arc;
 
+use netsplit_sim::Cluster;
 use netsplit_sim::core::NodeMeta;
 use netsplit_sim::declare::ActionKind;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
-use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
 #[doc(hidden)]
@@ -70,6 +70,7 @@ pub use set::{MemberConfig, ReplicaSet};
 pub use sharded::SHARDED;
 pub use watch::Watch;
 
+use netsplit_parts::build_on_demand;
 use netsplit_parts::client::{ClientConfig, NearestServers, REQUESTS, Readers, Route};
 use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::fault_model::{Dependency, FaultModel, Harm, HarmfulAction};
@@ -117,7 +118,7 @@ pub static MONGODB: Algorithm = Algorithm {
     promises: params::promises,
     invariants: &[Invariant::equivalent_to("reads_stay", "reads_stay")],
     warnings: |setup| operator::warnings(&replica_set(setup), &Config::of(&setup.settings)),
-    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
 

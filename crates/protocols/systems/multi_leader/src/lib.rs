@@ -31,11 +31,11 @@ mod state;
 mod view;
 mod watch;
 
+use netsplit_sim::Cluster;
 use netsplit_sim::declare::{Aspect, Condition, Promise, Settings, Value};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
-use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use compat::*;
@@ -51,7 +51,7 @@ use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
     Algorithm, EVENTUAL_CONSISTENCY, Invariant, Leader, Preset, PresetValue, Setup, Uses,
 };
-use netsplit_parts::{choices, parameters};
+use netsplit_parts::{build_on_demand, choices, parameters};
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&MULTI_LEADER];
@@ -80,7 +80,7 @@ pub static MULTI_LEADER: Algorithm = Algorithm {
     uses: |settings| Uses { clock: Config::of(settings).conflicts == Conflicts::LastWriter, ..Uses::DATA },
     promises,
     invariants: &[Invariant::equivalent_to("concurrent_kept", "no_write_dropped")],
-    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
 

@@ -16,17 +16,18 @@ mod watch;
 
 use std::sync::Arc;
 
+use netsplit_sim::Cluster;
 use netsplit_sim::declare::{Aspect, Condition, Promise, Settings, Value};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::network::Transport;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
-use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use server::Server;
 pub use watch::Watch;
 
+use netsplit_parts::build_on_demand;
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, count, duration};
@@ -67,7 +68,7 @@ pub static MULTI_PAXOS: Algorithm = Algorithm {
         let config = Config::of(&setup.settings);
         timing_warnings(config.heartbeat, config.election_min, config.election_max)
     },
-    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
 

@@ -15,12 +15,12 @@ mod watch;
 
 use std::sync::Arc;
 
+use netsplit_sim::Cluster;
 use netsplit_sim::declare::{Condition, Promise, Settings, Value};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::network::Transport;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
-use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use message::{Acceptor, Decree, Disk, Write};
@@ -35,7 +35,7 @@ use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::paxos::PlantedBug;
 use netsplit_parts::record::{Algorithm, LEADER_ELECTION, Setup, Start};
-use netsplit_parts::{choices, parameters};
+use netsplit_parts::{build_on_demand, choices, parameters};
 
 /// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&PAXOS];
@@ -60,7 +60,7 @@ pub static PAXOS: Algorithm = Algorithm {
         params: &[("workload.think", Value::Law(Distribution::Exponential { mean: 200 * MILLISECOND }))],
     },
     promises,
-    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
 

@@ -29,7 +29,7 @@ use netsplit_parts::declare::{count, duration};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, Setup, TIME, Uses};
-use netsplit_parts::{choices, parameters};
+use netsplit_parts::{build_on_demand, choices, parameters};
 
 /// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&PING];
@@ -52,7 +52,7 @@ pub static PING: Algorithm = Algorithm {
     promises,
     invariants: &[Invariant::equivalent_to("offset_within_bound", "ping_bound")],
     warnings,
-    build: |setup| Box::new(cluster(setup)),
+    build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
 

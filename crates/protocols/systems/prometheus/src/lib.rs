@@ -19,7 +19,7 @@ use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Hues, Invariant, OPERATIONS, Start, Uses};
-use netsplit_parts::{choices, parameters};
+use netsplit_parts::{build_on_demand, choices, parameters};
 use netsplit_sim::declare::{Aspect, DefaultDistribution, NodeRole, Promise, Settings};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
@@ -57,7 +57,7 @@ pub static PROMETHEUS: Algorithm = Algorithm {
         Invariant::equivalent_to("stale_series_end", invariants::STALENESS),
         Invariant::equivalent_to("alerts_wait", invariants::PENDING_PERIOD),
     ],
-    build: |setup| monitoring::standalone(setup, monitoring::Config::every(SECOND)),
+    build: build_on_demand!(|setup| monitoring::standalone(setup, monitoring::Config::every(SECOND))),
     ..Algorithm::DEFAULTS
 };
 

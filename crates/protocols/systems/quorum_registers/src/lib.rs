@@ -24,13 +24,13 @@ mod watch;
 
 use std::sync::Arc;
 
+use netsplit_sim::Cluster;
 use netsplit_sim::declare::{Aspect, Condition, DefaultDistribution, Promise, Settings};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::network::Transport;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Arg, Text};
-use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use compat::*;
@@ -46,7 +46,7 @@ use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Hosted, hosted_cluster, library_cluster};
 use netsplit_parts::record::{Algorithm, Invariant, Setup, Uses};
 use netsplit_parts::workload::Arrivals;
-use netsplit_parts::{choices, parameters};
+use netsplit_parts::{build_on_demand, choices, parameters};
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&QUORUM_REGISTERS];
@@ -76,7 +76,7 @@ pub static QUORUM_REGISTERS: Algorithm = Algorithm {
     promises,
     warnings,
     invariants: &[Invariant::implied_by("linearizable", "tags_rise")],
-    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
 

@@ -42,13 +42,13 @@ mod watch;
 
 use std::sync::Arc;
 
+use netsplit_sim::Cluster;
 use netsplit_sim::core::NodeMeta;
 use netsplit_sim::declare::{ActionKind, NodeRole};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::history::Function;
 use netsplit_sim::node::{NodeId, Storage};
 use netsplit_sim::time::{Nanos, SECOND};
-use netsplit_sim::{Cluster, Simulation};
 
 pub use alarm::{Alarms, Capacity};
 pub use back_pressure::Gate;
@@ -66,6 +66,7 @@ pub use params::{Answers, Config, Delivery, Kind, Letters, Mistake, Partitions, 
 pub use partition::PartitionState;
 pub use watch::Watch;
 
+use netsplit_parts::build_on_demand;
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::fault_model::{Dependency, FaultModel};
@@ -124,7 +125,7 @@ pub static RABBITMQ: Algorithm = Algorithm {
     ],
     // All messages go through one queue.
     uses: |_| Uses { keys: false, ..Uses::DATA },
-    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
 

@@ -44,9 +44,9 @@ mod watch;
 
 use std::sync::Arc;
 
+use netsplit_sim::Cluster;
 use netsplit_sim::declare::{ActionKind, Layout};
 use netsplit_sim::node::NodeId;
-use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use disk::{Disk, Write};
@@ -56,6 +56,7 @@ pub use server::{Server, State};
 pub use slots::{Slots, Span};
 pub use watch::Watch;
 
+use netsplit_parts::build_on_demand;
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::fault_model::FaultModel;
@@ -103,7 +104,7 @@ pub static REDIS_CLUSTER: Algorithm = Algorithm {
         Invariant::equivalent_to("one_owner", "one_owner"),
         Invariant::equivalent_to("one_place", "one_place"),
     ],
-    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
 

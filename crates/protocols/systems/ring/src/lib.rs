@@ -19,6 +19,7 @@ mod watch;
 
 use std::sync::Arc;
 
+use netsplit_sim::Cluster;
 use netsplit_sim::declare::{Promise, Value};
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::network::Transport;
@@ -26,7 +27,6 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::small;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Arg, Text};
-use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use compat::*;
@@ -42,7 +42,7 @@ use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, Start, Uses};
-use netsplit_parts::{choices, parameters};
+use netsplit_parts::{build_on_demand, choices, parameters};
 
 const ORDER: Purpose = Purpose::named("ring.order");
 
@@ -74,7 +74,7 @@ pub static RING: Algorithm = Algorithm {
         Invariant::implied_by("one_coordinator", "ring_highest"),
     ],
     warnings,
-    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
 

@@ -31,11 +31,11 @@ mod watch;
 use std::ops::Range;
 use std::sync::Arc;
 
+use netsplit_sim::Cluster;
 use netsplit_sim::declare::{Aspect, Condition, DefaultDistribution, Layout, NodeRole, Promise, Settings};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
-use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use choice::{Quantile, Rule};
@@ -54,7 +54,7 @@ use netsplit_parts::host::{Envelope, Hosted, hosted_cluster};
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Hues, Invariant, LOAD_BALANCING, SHARDING, Setup, Start, Uses};
-use netsplit_parts::{choices, parameters, roles};
+use netsplit_parts::{build_on_demand, choices, parameters, roles};
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&SEARCH];
@@ -88,7 +88,7 @@ pub static SEARCH: Algorithm = Algorithm {
         Invariant::equivalent_to("exact", "best_hits"),
         Invariant::equivalent_to("complete", "all_hits"),
     ],
-    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
 

@@ -18,14 +18,14 @@ use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, duration};
 use netsplit_parts::host::build_hosted;
 use netsplit_parts::record::{Algorithm, Setup};
-use netsplit_parts::{choices, parameters};
+use netsplit_parts::{build_on_demand, choices, parameters};
 
 /// Asynchronous primary-backup: acknowledges a write once it is on the primary's disk.
 pub static ASYNCHRONOUS: Algorithm = Algorithm {
     id: "async_primary_backup",
     // Leaves out the last two parameters, `acks` and `broken`.
     params: Config::TABLE.split_at(Config::TABLE.len() - 2).0,
-    build: |setup| build(setup, false),
+    build: build_on_demand!(|setup| build(setup, false)),
     promises: |_| promises(false),
     ..SYNCHRONOUS
 };
@@ -46,7 +46,7 @@ pub static SYNCHRONOUS: Algorithm = Algorithm {
     series: view::Measured::SERIES,
     lanes: &[("primaries", "")],
     promises: |_| promises(true),
-    build: |setup| build(setup, true),
+    build: build_on_demand!(|setup| build(setup, true)),
     ..Algorithm::DEFAULTS
 };
 

@@ -33,11 +33,11 @@ mod view;
 mod wal;
 mod watch;
 
+use netsplit_sim::Cluster;
 use netsplit_sim::declare::{ActionKind, Aspect, Condition, MessageKind, Promise, Role, Settings, Shape};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
-use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use compat::*;
@@ -51,7 +51,7 @@ use netsplit_parts::declare::{concat_kinds, count, duration, message_kind, switc
 use netsplit_parts::fault_model::{Dependency, FaultModel, minority};
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::record::{Algorithm, Invariant, Setup};
-use netsplit_parts::{choices, parameters};
+use netsplit_parts::{build_on_demand, choices, parameters};
 
 /// The algorithms that this crate exports to the registry.
 pub static RECORDS: &[&Algorithm] = &[&SINGLE_LEADER, &classic::ASYNCHRONOUS, &classic::SYNCHRONOUS];
@@ -92,7 +92,7 @@ pub static SINGLE_LEADER: Algorithm = Algorithm {
         Invariant::implied_by("durable", "acknowledged_is_copied"),
         Invariant::equivalent_to("read_lasts", "read_is_kept"),
     ],
-    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
 

@@ -26,11 +26,11 @@ mod wound_wait;
 
 use std::sync::Arc;
 
+use netsplit_sim::Cluster;
 use netsplit_sim::declare::{Aspect, Condition, Promise, Settings};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
-use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use compat::*;
@@ -49,7 +49,7 @@ use netsplit_parts::host::{Hosted, library_cluster};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Hues, Invariant, Leader, REPLICATION, SHARDING, Setup, Uses};
 use netsplit_parts::truetime::TrueTime;
-use netsplit_parts::{choices, parameters};
+use netsplit_parts::{build_on_demand, choices, parameters};
 
 /// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&SPANNER];
@@ -88,7 +88,7 @@ pub static SPANNER: Algorithm = Algorithm {
         Invariant::implied_by("durable", "same_outcome"),
         Invariant::equivalent_to("durable", "paxos_agreement"),
     ],
-    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
 

@@ -34,6 +34,7 @@ mod view;
 
 use std::sync::Arc;
 
+use netsplit_parts::build_on_demand;
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::record::{Algorithm, DATA_PROCESSING, Hues, Setup, Start, Uses};
 use netsplit_sim::core::NodeMeta;
@@ -98,7 +99,7 @@ pub static SPARK: Algorithm = Algorithm {
     promises: invariants::promises,
     invariants: invariants::INVARIANTS,
     warnings: params::warnings,
-    build,
+    build: build_on_demand!(build),
     ..Algorithm::DEFAULTS
 };
 

@@ -32,10 +32,10 @@ mod watch;
 
 use std::sync::Arc;
 
+use netsplit_sim::Cluster;
 use netsplit_sim::declare::{ActionKind, NodeRole, Value};
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::SECOND;
-use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use contender::{Contender, LOCK, Step};
@@ -47,6 +47,7 @@ pub use server::{Server, Timer};
 pub use tree::{Change, Path, Tree, Znode};
 pub use watch::Watch;
 
+use netsplit_parts::build_on_demand;
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::fault_model::{Dependency, FaultModel, minority};
@@ -88,7 +89,7 @@ pub static ZOOKEEPER: Algorithm = Algorithm {
     // Clients wait for the first election.
     start: Start { rate: 0.0, params: &[("workload.start", Value::Duration(SECOND))] },
     promises: params::promises,
-    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
 

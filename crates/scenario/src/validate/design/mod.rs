@@ -1,7 +1,7 @@
 //! Validates [designs](crate::design).
 //!
 //! The page downloads this code only when it opens a design, which requires that the rest of the validator
-//! calls it only indirectly: through [`expand`], [`check`] and the trait [`DesignScope`].
+//! calls it only through [`expand`], [`check`] and the trait [`DesignScope`].
 
 mod names;
 mod parts;
@@ -13,8 +13,8 @@ use super::validator::Validator;
 use super::{Problem, ProblemMessage};
 use crate::Duration;
 use crate::design::{ALGORITHM, Design, DesignCatalog, PATTERN, SYSTEMS, overrides};
+use netsplit_on_demand::on_demand;
 use serde_json::{Map, Value, json};
-use std::hint::black_box;
 use std::rc::Rc;
 
 pub(super) use names::{DesignScope, NodeUsage};
@@ -32,13 +32,13 @@ pub(super) fn expand(validator: &mut Validator<'_>, document: &mut Value) {
     let has_design = |run: &Value| run.get(SYSTEMS).is_some() || is_design(&run["system"]);
     let mut steps = document["lesson"]["steps"].as_array().into_iter().flatten();
     if has_design(document) || steps.any(|step| has_design(&step["run"])) {
-        black_box(shorthand::expand_document as fn(&mut Validator<'_>, &mut Value))(validator, document);
+        on_demand!("design", shorthand::expand_document(validator, document));
     }
 }
 
 /// Checks the design in the document's `system`, and puts its names in scope.
 pub(super) fn check(validator: &mut Validator<'_>, document: &Value, run_end: Duration) {
-    black_box(check_document as fn(&mut Validator<'_>, &Value, Duration))(validator, document, run_end);
+    on_demand!("design", check_document(validator, document, run_end));
 }
 
 fn check_document(validator: &mut Validator<'_>, document: &Value, run_end: Duration) {

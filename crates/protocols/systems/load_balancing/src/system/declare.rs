@@ -14,6 +14,7 @@ use super::message::MESSAGES;
 use super::params::{BalancerSettings, TierSettings};
 pub use super::params::{HOUR, SHARED, with};
 use super::{cluster, cluster_with};
+use netsplit_parts::build_on_demand;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, LOAD_BALANCING, Setup, Start, Uses};
 
@@ -71,7 +72,7 @@ pub const BASE: Algorithm = Algorithm {
     start: Start { rate: 160.0, params: &[SERVICE] },
     promises,
     warnings,
-    build: |setup| build(setup, super::super::round_robin::make),
+    build: build_on_demand!(|setup| build(setup, super::super::round_robin::make)),
     ..Algorithm::DEFAULTS
 };
 

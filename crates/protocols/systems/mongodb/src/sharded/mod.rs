@@ -35,13 +35,13 @@ mod watch;
 
 use std::sync::Arc;
 
+use netsplit_sim::Cluster;
 use netsplit_sim::core::NodeMeta;
 use netsplit_sim::declare::{NodeRole, Promise, Settings, Value};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::Text;
-use netsplit_sim::{Cluster, Simulation};
 
 pub use config_server::ConfigServer;
 pub use donor::{Donation, Phase};
@@ -68,7 +68,7 @@ use netsplit_parts::keyhash::{Bson, mongodb_hashed};
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Hues, Invariant, Leader, SHARDING, Setup, Start};
-use netsplit_parts::{choices, parameters, roles};
+use netsplit_parts::{build_on_demand, choices, parameters, roles};
 
 /// The sharded cluster.
 pub static SHARDED: Algorithm = Algorithm {
@@ -97,7 +97,7 @@ pub static SHARDED: Algorithm = Algorithm {
         Invariant::implied_by("durable", "moved_whole"),
     ],
     warnings,
-    build: |setup| Box::new(cluster(setup)) as Box<dyn Simulation>,
+    build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
 

@@ -1,0 +1,101 @@
+//! Declares the parts of the page, and how they depend on each other. A system or a board needs no row here.
+
+use std::collections::BTreeMap;
+
+use super::boards::board_needs;
+use crate::Result;
+use crate::workspace::root;
+
+/// The name of the main module, wherever it is listed with the parts.
+pub const MAIN: &str = "main";
+/// The part with the declarations and messages of every system.
+pub const CATALOG: &str = "catalog";
+/// The folder with the systems' crates.
+pub const SYSTEMS_FOLDER: &str = "crates/protocols/systems";
+
+/// Each feature's part, its bases, and its Fluent files in `static/locales`.
+///
+/// A *base* always loads with the part, which therefore leaves out whatever the base has.
+const FEATURES: &[(&str, &[&str], &[&str])] = &[
+    // Plays a run anywhere but on the home page.
+    ("viewer", &[], &["view", "status", "outcomes"]),
+    ("compare", &["viewer"], &[]),
+    // It has no code, but loads the style sheet that includes the later screens.
+    ("styles", &[], &[]),
+    // Changes or inspects a run: menus, dialogs, drawers and lessons.
+    ("workbench", &["compare", "styles"], &["files", "lesson", "results"]),
+    (CATALOG, &[], &[]),
+    // It has no code. Its text is the whole language bundle, with the gallery.
+    ("library", &[], &[]),
+    // The lookup, the course, the gallery, the glossary and the lower half of the home page.
+    ("pages", &["workbench", "library", CATALOG], &["lookup"]),
+    // A term's tooltip, and "About this model".
+    ("glossary", &[], &[]),
+    // Witnesses, CAP analyses and sweeps.
+    ("sheets", &["workbench", CATALOG], &[]),
+    // "Try to break it" and "Show why".
+    ("finder", &["workbench", CATALOG], &["counterexample", "explain", "search"]),
+    // The checkers of transactions, locks and other objects that are not registers.
+    ("checkers", &[], &[]),
+    ("design", &["viewer", CATALOG], &["design"]),
+    ("build", &["design", "styles"], &["build", "trace"]),
+    ("kubernetes", &["viewer", "styles"], &["kubectl"]),
+    ("manifest", &["kubernetes", "workbench", CATALOG], &[]),
+    ("prometheus", &["viewer"], &["promql"]),
+    ("dashboard", &["prometheus", "styles"], &["dashboard"]),
+    ("maelstrom", &["viewer", "checkers"], &[]),
+    ("code", &["maelstrom", "workbench"], &["editor", "exercise"]),
+];
+
+/// The parts that are cached for offline use only after a visitor has opened them.
+pub const OPTIONAL_PARTS: &[&str] = &[
+    "kubernetes",
+    "manifest",
+    "docker",
+    "prometheus",
+    "dashboard",
+    "board_inventory",
+    "board_graph",
+    "board_machines",
+    "flink",
+    "board_panels",
+    "board_stream",
+    "code",
+    "maelstrom",
+    "board_topology",
+];
+
+/// Every part of the page.
+pub struct Parts {
+    /// The direct bases of each part, by its name.
+    pub bases: BTreeMap<String, Vec<String>>,
+    /// The names of the parts that are systems.
+    pub systems: Vec<String>,
+}
+
+impl Parts {
+    pub fn load() -> Result<Self> {
+        let mut bases = board_needs(&root().join(SYSTEMS_FOLDER))?;
+        let systems = bases.keys().cloned().collect();
+        let boards: Vec<String> = bases.values().flatten().cloned().collect();
+        bases.extend(boards.into_iter().map(|board| (board, Vec::new())));
+        for &(name, feature_bases, _) in FEATURES {
+            bases
+                .entry(name.to_owned())
+                .or_default()
+                .extend(feature_bases.iter().map(|&base| base.to_owned()));
+        }
+        Ok(Self { bases, systems })
+    }
+
+    /// Returns the direct and indirect bases of a part. The list may contain duplicates.
+    pub fn all_bases(&self, part: &str) -> Vec<&str> {
+        let direct = self.bases.get(part).into_iter().flatten();
+        direct.flat_map(|base| self.all_bases(base).into_iter().chain([base.as_str()])).collect()
+    }
+}
+
+/// Returns the part that has the messages of the shared Fluent file with this stem.
+pub fn part_of_messages(file_stem: &str) -> &'static str {
+    FEATURES.iter().find(|(_, _, files)| files.contains(&file_stem)).map_or(MAIN, |(name, ..)| name)
+}
