@@ -1,5 +1,5 @@
 // Usage: node runs.mjs MODULE SYSTEM_INDEX SECONDS
-// Measures one whole run, and prints the number of events, the CPU time in seconds and the peak memory in bytes.
+// Measures one whole run, and prints the number of events or requests, the CPU time in seconds and the peak memory in bytes.
 import { readFileSync } from "node:fs";
 
 /** The simulated time of the run that lets V8 optimize the hot functions. */
@@ -32,7 +32,7 @@ const { run, memory } = instantiate();
 run(Number(index), 1);
 const bytesBefore = memory.buffer.byteLength;
 const cpuBefore = process.cpuUsage();
-const events = run(Number(index), Number(seconds));
+const count = run(Number(index), Number(seconds));
 const { user, system } = process.cpuUsage(cpuBefore);
 // WebAssembly memory never shrinks, so its final size is its peak.
-console.log(`${events} ${(user + system) / 1e6} ${memory.buffer.byteLength - bytesBefore}`);
+console.log(`${count} ${(user + system) / 1e6} ${memory.buffer.byteLength - bytesBefore}`);

@@ -1,7 +1,8 @@
-//! Measures whole runs of every system, including their verdicts, natively and in WebAssembly.
+//! Measures whole runs of every system and of some designs, including their verdicts, natively and in WebAssembly.
 //!
 //! `docs/performance.md` describes the method.
 
+mod designs;
 mod platform;
 mod report;
 mod rounds;
@@ -16,7 +17,7 @@ use platform::{CHILD_FLAG, Platform};
 const USAGE: &str = "\
 Usage: cargo xtask bench runs [SYSTEM...] [--native] [--rounds N] [--json FILE]
 
-  SYSTEM       Measure only these systems, such as `raft kafka`
+  SYSTEM       Measure only these systems or designs, such as `raft web-shop`
   --native     Skip WebAssembly
   --rounds N   Measure each system N times, and report the median (default: 3)
   --json FILE  Also write the results to this file
@@ -85,11 +86,15 @@ fn run(options: &Options) -> Result<(), String> {
     if !options.native_only {
         platforms.push(Platform::build_wasm()?);
     }
+    let (designs, systems): (Vec<System>, Vec<System>) =
+        options.systems.iter().partition(|system| system.is_design());
     let mut json = serde_json::Map::new();
     for platform in &platforms {
-        let scores = rounds::measure(platform, &options.systems, baseline, options.rounds)?;
+        let scores = rounds::measure(platform, &systems, baseline, options.rounds)?;
         report::print(platform.name(), &scores);
-        json.insert(platform.name().to_lowercase(), report::to_json(&scores));
+        let mut results = report::to_json(&scores);
+        results["designs"] = designs::measure(platform, &designs, options.rounds)?;
+        json.insert(platform.name().to_lowercase(), results);
     }
     let Some(path) = &options.json_path else { return Ok(()) };
     let text = format!("{:#}\n", serde_json::Value::Object(json));

@@ -1,6 +1,6 @@
 //! Measures one run. Each run gets its own process, so that earlier runs do not affect its peak memory.
 //!
-//! The process prints one line: the number of events, the CPU time in seconds, and the peak memory in bytes.
+//! The process prints one line: the number of events or requests, the CPU time in seconds, and the peak memory in bytes.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -23,20 +23,21 @@ pub enum Platform {
 /// The cost of one run.
 #[derive(Clone, Copy)]
 pub struct Measurement {
-    pub events: f64,
+    /// The number of events, or of requests for a design.
+    pub count: f64,
     pub cpu_seconds: f64,
     /// `None` if the operating system does not report it.
     pub peak_bytes: Option<f64>,
 }
 
 impl Measurement {
-    pub fn events_per_second(self) -> f64 {
-        self.events / self.cpu_seconds
+    pub fn rate(self) -> f64 {
+        self.count / self.cpu_seconds
     }
 
     fn parse(line: &str) -> Option<Self> {
         let mut numbers = line.split_whitespace().map_while(|word| word.parse().ok());
-        Some(Self { events: numbers.next()?, cpu_seconds: numbers.next()?, peak_bytes: numbers.next() })
+        Some(Self { count: numbers.next()?, cpu_seconds: numbers.next()?, peak_bytes: numbers.next() })
     }
 }
 
@@ -94,11 +95,11 @@ pub fn measure_in_this_process(index: &str, seconds: &str) -> Result<(), String>
     let _ = system.run(1);
     let bytes_before = resident_bytes("VmRSS:");
     let start = ProcessTime::now();
-    let events = system.run(seconds);
+    let count = system.run(seconds);
     let cpu_seconds = start.elapsed().as_secs_f64();
     match resident_bytes("VmHWM:").zip(bytes_before) {
-        Some((peak, before)) => println!("{events} {cpu_seconds} {}", peak.saturating_sub(before)),
-        None => println!("{events} {cpu_seconds}"),
+        Some((peak, before)) => println!("{count} {cpu_seconds} {}", peak.saturating_sub(before)),
+        None => println!("{count} {cpu_seconds}"),
     }
     Ok(())
 }

@@ -19,6 +19,9 @@ fn median_relative_rate(scores: &[Score]) -> Option<f64> {
 
 /// Prints the results of one platform.
 pub fn print(platform: &str, scores: &[Score]) {
+    if scores.is_empty() {
+        return;
+    }
     println!("\n{platform}: runs of {LONG_RUN} s, and their growth from {SHORT_RUN} s\n");
     print_row(["System", "Events", "M events/s", "Relative", "Time growth", "Peak MB", "Memory growth"]);
     for score in scores {
@@ -28,7 +31,7 @@ pub fn print(platform: &str, scores: &[Score]) {
             &format!("{:.2}", score.events_per_second / 1e6),
             &format!("{:.2}", score.relative_rate),
             &format!("{:.1}x", score.time_growth),
-            &score.peak_bytes.map_or("-".to_owned(), |bytes| format!("{:.1}", bytes / 1e6)),
+            &megabytes(score.peak_bytes),
             &score.memory_growth.map_or("-".to_owned(), |growth| format!("{growth:.1}x")),
         ]);
     }
@@ -43,9 +46,15 @@ pub fn print(platform: &str, scores: &[Score]) {
     print_growth("Memory", MAX_MEMORY_GROWTH, scores, |score| score.memory_growth);
 }
 
-fn print_row([name, figures @ ..]: [&str; 7]) {
-    print!("{name:22}");
-    figures.iter().for_each(|figure| print!("{figure:>14}"));
+/// Formats a size, or a dash if it is unknown.
+pub fn megabytes(bytes: Option<f64>) -> String {
+    bytes.map_or("-".to_owned(), |bytes| format!("{:.1}", bytes / 1e6))
+}
+
+/// Prints a name and its figures.
+pub fn print_row<const N: usize>(cells: [&str; N]) {
+    print!("{:22}", cells[0]);
+    cells[1..].iter().for_each(|figure| print!("{figure:>14}"));
     println!();
 }
 

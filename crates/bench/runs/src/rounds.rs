@@ -41,7 +41,7 @@ pub fn measure(
     round_count: u32,
 ) -> Result<Vec<Score>, String> {
     let mut rounds_by_system: Vec<Vec<Round>> = systems.iter().map(|_| Vec::new()).collect();
-    for number in 1..=round_count {
+    for number in (1..=round_count).filter(|_| !systems.is_empty()) {
         eprintln!("bench: {}, round {number} of {round_count}", platform.name());
         for (system, rounds) in systems.iter().zip(&mut rounds_by_system) {
             let short = platform.measure(*system, SHORT_RUN)?;
@@ -59,11 +59,9 @@ fn score(system: System, rounds: &[Round]) -> Option<Score> {
     let median_of = |figure: fn(&Round) -> Option<f64>| median(rounds.iter().filter_map(figure));
     Some(Score {
         name: system.name,
-        events: rounds.first()?.long.events,
-        events_per_second: median_of(|round| Some(round.long.events_per_second()))?,
-        relative_rate: median_of(|round| {
-            Some(round.long.events_per_second() / round.baseline.events_per_second())
-        })?,
+        events: rounds.first()?.long.count,
+        events_per_second: median_of(|round| Some(round.long.rate()))?,
+        relative_rate: median_of(|round| Some(round.long.rate() / round.baseline.rate()))?,
         time_growth: median_of(|round| Some(round.long.cpu_seconds / round.short.cpu_seconds))?,
         peak_bytes: median_of(|round| round.long.peak_bytes),
         memory_growth: median_of(|round| {
