@@ -232,10 +232,12 @@ fn remove_in_chunks(sources: &mut Vec<usize>, ops: &Ops, model: Model, violates:
                 .map(|index| sources[index])
                 .collect();
             let without = select(ops, &candidate);
+            let is_unobserved = unobserved_write_test(&without, model);
             let chunk = sources[from..to].to_vec();
             let removable: Vec<usize> = (0..candidate.len())
                 .filter(|op| {
-                    chunk.binary_search(&candidate[*op]).is_ok() && is_removable(&without, *op, model)
+                    chunk.binary_search(&candidate[*op]).is_ok()
+                        && (is_unobserved(*op) || is_removable(&without, *op, model))
                 })
                 .map(|op| candidate[op])
                 .collect();
@@ -247,6 +249,18 @@ fn remove_in_chunks(sources: &mut Vec<usize>, ops: &Ops, model: Model, violates:
             }
         }
         size /= 2;
+    }
+}
+
+/// Returns a constant-time test for a register write whose value no operation reads or expects. Such a write
+/// [is removable](is_removable).
+fn unobserved_write_test(ops: &Ops, model: Model) -> impl Fn(usize) -> bool {
+    let list = ops.list();
+    let has_failed_cas = list.iter().any(|op| matches!(op.action, Action::Differs(_)));
+    let applies = matches!(model, Model::Register) && !has_failed_cas;
+    let observed = observed_values(list.iter().map(|op| (op.action, false)));
+    move |op| {
+        applies && matches!(list[op].action, Action::Write(value) if observed.get(value.into()).is_none())
     }
 }
 

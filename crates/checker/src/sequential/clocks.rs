@@ -19,6 +19,9 @@ const MAX_CLOCK_ENTRIES: usize = 1 << 24;
 /// The number of clock propagations that are charged as one step of the budget.
 const PROPAGATIONS_PER_BUDGET_STEP: u32 = 8;
 
+/// The number of comparisons of a read with one process's writes that are charged as one step of the budget.
+const COMPARISONS_PER_BUDGET_STEP: u64 = 2;
+
 /// The inferred orderings contain a cycle, so no legal sequence exists.
 pub(crate) struct Cycle;
 
@@ -33,6 +36,16 @@ pub(crate) struct VectorClocks {
     next_steps: Vec<Option<u32>>,
     /// The number of clock propagations since the budget was last charged.
     propagations: u32,
+}
+
+/// Like [`slice::partition_point`], but takes constant time if the result is `hint` or the index after it.
+fn partition_point_near(items: &[u32], hint: usize, is_before: impl Fn(&u32) -> bool) -> usize {
+    if items[..hint].last().is_none_or(&is_before)
+        && let Some(index) = (hint..hint + 2).find(|index| !items.get(*index).is_some_and(&is_before))
+    {
+        return index;
+    }
+    items.partition_point(is_before)
 }
 
 impl VectorClocks {
@@ -57,17 +70,20 @@ impl VectorClocks {
         }
         // The IDs of the writing steps, by key and then by process.
         let mut writes: Vec<Vec<Vec<u32>>> = vec![vec![Vec::new(); processes]; problem.initial.len()];
-        let all_steps = || problem.processes.iter().flatten().copied();
-        for step_id in all_steps() {
+        for &step_id in problem.processes.iter().flatten() {
             let step = problem.steps[step_id as usize];
             clocks.before[step_id as usize * processes + step.process as usize] = step.program_index;
             if step.writes.is_some() {
                 writes[step.key as usize][step.process as usize].push(step_id);
             }
         }
-        // An optional step implies no ordering.
-        let required_steps =
-            || all_steps().filter(|step_id| problem.is_required(&problem.steps[*step_id as usize]));
+        // An optional step implies no ordering. The latest step comes first, so that a propagation soon reaches steps that
+        // already have a stronger ordering, and stops there instead of at the end of the history.
+        let required_steps = || {
+            (0..problem.steps.len() as u32)
+                .rev()
+                .filter(|step_id| problem.is_required(&problem.steps[*step_id as usize]))
+        };
         for step_id in required_steps() {
             if let Precondition::Is(value) = problem.steps[step_id as usize].precondition
                 && let Some(writer) = writers[value as usize]
@@ -78,6 +94,9 @@ impl VectorClocks {
                 clocks.add_edge(problem, writer, step_id, budget)?;
             }
         }
+        // For each list in `writes`, the result of the latest search in it. The next read's result is usually close.
+        let mut hints = vec![vec![0_usize; processes]; writes.len()];
+        let mut comparisons = 0;
         loop {
             let mut changed = false;
             for step_id in required_steps() {
@@ -90,12 +109,16 @@ impl VectorClocks {
                     if *budget == 0 {
                         return Ok(Some(clocks));
                     }
-                    *budget -= 1;
+                    comparisons += 1;
+                    *budget -= u64::from(comparisons % COMPARISONS_PER_BUDGET_STEP == 0);
                     let writer = writers[value as usize];
                     // This process's last write before the read must precede the write that was read.
                     let preceding = clocks.before[step_id as usize * processes + process];
-                    let until = writes
-                        .partition_point(|write| problem.steps[*write as usize].program_index < preceding);
+                    let hint = &mut hints[step.key as usize][process];
+                    let until = partition_point_near(writes, hint.saturating_sub(1), |write| {
+                        problem.steps[*write as usize].program_index < preceding
+                    });
+                    *hint = until;
                     if let Some(other) = until.checked_sub(1).map(|last| writes[last])
                         && Some(other) != writer
                         && other != step_id
@@ -109,7 +132,7 @@ impl VectorClocks {
                     }
                     // This process's first write after the write that was read must follow the read.
                     let from = writer.map_or(0, |writer| {
-                        writes.partition_point(|write| {
+                        partition_point_near(writes, until, |write| {
                             !clocks.precedes(problem, writer, *write) || *write == writer
                         })
                     });

@@ -13,6 +13,8 @@
 //!    must contain. A cycle among them is a violation. This finds nearly all violations without a search.
 //! 2. `search` looks for a legal sequence that respects those orderings. The problem is NP-complete, so the
 //!    search has a budget and may end undecided.
+//!
+//! In a long history, both phases first run on its start, where a violation is much cheaper to find and to shrink.
 
 mod clocks;
 mod search;
@@ -27,6 +29,11 @@ use search::Search;
 /// The default budget, in steps. It amounts to a few seconds at most.
 pub const BUDGET: u64 = 5_000_000;
 
+/// The number of operations from which the start of a history is checked first.
+const LONG_HISTORY: usize = 25_000;
+/// That check gets one in this many of the operations, and an extra budget in the same proportion.
+const START_DIVISOR: usize = 16;
+
 /// The result of a check for sequential consistency.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict {
@@ -38,7 +45,7 @@ pub enum Verdict {
     Undecided,
 }
 
-/// Checks whether a history is sequentially consistent, using at most `budget` steps.
+/// Checks whether a history is sequentially consistent, using about `budget` steps at most.
 ///
 /// A violation in a prefix is not final, because sequential consistency allows a read to return a value that
 /// is written later in real time.
@@ -53,7 +60,39 @@ pub fn check_operations(operations: &Operations, mut budget: u64) -> Verdict {
     if operations.has_overlapping_process {
         return Verdict::Undecided;
     }
+    if violating_start(&operations.list, budget).is_some() {
+        return Verdict::Violated;
+    }
     Problem::new(&operations.list).solve(&mut budget)
+}
+
+/// Returns the start of a long history if that already proves a violation, as it does for most weakly consistent systems.
+fn violating_start(ops: &[Operation], budget: u64) -> Option<Vec<Operation>> {
+    let start = (ops.len() >= LONG_HISTORY).then(|| start_of(ops, ops.len() / START_DIVISOR))?;
+    let verdict = Problem::new(&start).solve(&mut (budget / START_DIVISOR as u64));
+    (verdict == Verdict::Violated).then_some(start)
+}
+
+/// Returns the first `len` operations, and the later writes whose values they read. The result is consistent if `ops`
+/// is. It omits failed comparisons, because any later write could explain them.
+fn start_of(ops: &[Operation], len: usize) -> Vec<Operation> {
+    let (first, later) = ops.split_at(len);
+    let values_read = values_read(first);
+    let sources = later.iter().filter_map(|op| {
+        let value = op.effect.value_written().filter(|value| values_read.contains(op.key, *value))?;
+        Some(Operation { effect: Effect::Write(value), ..*op })
+    });
+    first.iter().filter(|op| !matches!(op.effect, Effect::Differs(_))).copied().chain(sources).collect()
+}
+
+fn values_read(ops: &[Operation]) -> VersionSet {
+    let mut values = VersionSet::default();
+    for op in ops {
+        if let Some(Some(value)) = op.effect.value_read() {
+            values.insert(op.key, value);
+        }
+    }
+    values
 }
 
 /// Shrinks a violation to a small set of operations, and returns the indexes of their invocation records.
@@ -71,8 +110,11 @@ pub fn witness(records: &[Record], budget: u64) -> Option<Vec<usize>> {
 pub fn witness_of(operations: &Operations, mut budget: u64) -> Option<Vec<usize>> {
     let is_violated =
         |ops: &[Operation], budget: &mut u64| Problem::new(ops).solve(budget) == Verdict::Violated;
-    let mut kept = operations.list.clone();
-    if operations.has_overlapping_process || !is_violated(&kept, &mut budget) {
+    if operations.has_overlapping_process {
+        return None;
+    }
+    let mut kept = violating_start(&operations.list, budget).unwrap_or_else(|| operations.list.clone());
+    if !is_violated(&kept, &mut budget) {
         return None;
     }
     let mut chunk_size = kept.len().next_power_of_two() / 2;
@@ -84,12 +126,7 @@ pub fn witness_of(operations: &Operations, mut budget: u64) -> Option<Vec<usize>
                 return Some(kept.iter().map(|op| op.invoke).collect());
             }
             let from = end.saturating_sub(chunk_size);
-            let mut values_read = VersionSet::default();
-            for op in &kept {
-                if let Some(Some(value)) = op.effect.value_read() {
-                    values_read.insert(op.key, value);
-                }
-            }
+            let values_read = values_read(&kept);
             let is_removable = |op: &Operation| match op.effect {
                 Effect::Read(_) | Effect::Differs(_) => true,
                 Effect::Write(value) | Effect::Cas(_, value) => !values_read.contains(op.key, value),

@@ -131,6 +131,7 @@ fn agrees_with_brute_force() {
         let consistent = brute_force(&list);
         let expected = if consistent { Verdict::Consistent } else { Verdict::Violated };
         assert_eq!(check(history.records(), BUDGET), expected, "{round}: {list:#?}");
+        assert!(!consistent || brute_force(&start_of(&list, list.len() / 2)), "{round}: {list:#?}");
         verdict_counts[usize::from(consistent)] += 1;
         if !consistent && round % 20 == 0 {
             let kept = witness(history.records(), BUDGET).expect("violated");
@@ -177,6 +178,17 @@ fn lagging_reads(rng: &mut Rng, processes: usize, keys: u64, operations: u64) ->
         }
     }
     ops
+}
+
+#[test]
+fn a_long_history_is_decided_with_a_linear_budget() {
+    let pairs = (1..=LONG_HISTORY as u64 / 2)
+        .map(|value| [write(value % 7, 0, value), read(value % 5, 0, Some(value))]);
+    let mut ops: Vec<TestOp> = pairs.flatten().collect();
+    let budget = 30 * ops.len() as u64;
+    assert_eq!(check(sequential_history(&ops).records(), budget), Verdict::Consistent);
+    ops.splice(100..100, [write(9, 1, 1), read(9, 1, None)]);
+    assert_eq!(witness(sequential_history(&ops).records(), budget).map(|kept| kept.len()), Some(2));
 }
 
 #[test]

@@ -53,12 +53,12 @@ fn versions_in_cycle(graph: &OrderGraph, edge_count: usize) -> Option<(u32, u32)
 
 /// Returns the operations that label a shortest path, found by breadth-first search.
 fn shortest_path(graph: &OrderGraph, edge_count: usize, from: u32, to: u32) -> Vec<u32> {
-    let adjacency = graph.adjacency(edge_count);
+    let outgoing = graph.outgoing_edges(edge_count);
     let mut reached_by: Vec<Option<usize>> = vec![None; graph.nodes.len()];
     let mut queue = vec![from];
     let mut index = 0;
     while index < queue.len() && reached_by[to as usize].is_none() {
-        for edge in adjacency.outgoing(queue[index]) {
+        for edge in outgoing.of(queue[index]) {
             let target = graph.edges[*edge as usize].to;
             if reached_by[target as usize].is_none() {
                 reached_by[target as usize] = Some(*edge as usize);
@@ -82,8 +82,9 @@ fn shortest_path(graph: &OrderGraph, edge_count: usize, from: u32, to: u32) -> V
 /// Returns the strongly connected component of each node, using only the first `edge_count` edges. Omits the
 /// nodes after the last one that has such an edge.
 fn components(graph: &OrderGraph, edge_count: usize) -> Vec<u32> {
-    let adjacency = graph.adjacency(edge_count);
-    let target =
-        |node, index: usize| adjacency.outgoing(node).get(index).map(|edge| graph.edges[*edge as usize].to);
-    crate::components::strongly_connected(adjacency.node_count(), target)
+    // The reversed graph has the same components. Its edges mostly lead to nodes that the search has just finished,
+    // whereas a forward search would run to the end of the history and miss the processor's cache at each step.
+    let predecessors = graph.predecessors(edge_count);
+    let target = |node, index: usize| predecessors.of(node).get(index).copied();
+    crate::components::strongly_connected(predecessors.node_count(), target)
 }

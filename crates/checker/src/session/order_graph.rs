@@ -31,11 +31,11 @@ pub(super) struct OrderGraph {
     pub ranks: Vec<Option<u32>>,
 }
 
-/// The indexes of each node's outgoing edges, in compressed sparse row form.
+/// One entry for each edge, grouped by node in compressed sparse row form.
 pub(super) struct Adjacency {
-    /// The edges of node `n` are `edges[starts[n]..starts[n + 1]]`.
+    /// The entries of node `n` are `entries[starts[n]..starts[n + 1]]`.
     starts: Vec<u32>,
-    edges: Vec<u32>,
+    entries: Vec<u32>,
 }
 
 impl Adjacency {
@@ -44,8 +44,8 @@ impl Adjacency {
         self.starts.len() - 1
     }
 
-    pub fn outgoing(&self, node: u32) -> &[u32] {
-        &self.edges[self.starts[node as usize] as usize..self.starts[node as usize + 1] as usize]
+    pub fn of(&self, node: u32) -> &[u32] {
+        &self.entries[self.starts[node as usize] as usize..self.starts[node as usize + 1] as usize]
     }
 }
 
@@ -87,25 +87,36 @@ impl OrderGraph {
         self.edges.push(Edge { from, to, cause });
     }
 
-    /// Indexes the first `edge_count` edges by their source.
-    pub fn adjacency(&self, edge_count: usize) -> Adjacency {
+    /// Lists the indexes of each node's outgoing edges, among the first `edge_count` edges.
+    pub fn outgoing_edges(&self, edge_count: usize) -> Adjacency {
+        self.adjacency(edge_count, |index, edge| (edge.from, index))
+    }
+
+    /// Lists the sources of each node's incoming edges, among the first `edge_count` edges.
+    pub fn predecessors(&self, edge_count: usize) -> Adjacency {
+        self.adjacency(edge_count, |_, edge| (edge.to, edge.from))
+    }
+
+    /// Groups the first `edge_count` edges. `place` maps an edge and its index to a node and an entry for that node.
+    fn adjacency(&self, edge_count: usize, place: impl Fn(u32, &Edge) -> (u32, u32)) -> Adjacency {
+        let placed = || (0..).zip(&self.edges[..edge_count]).map(|(index, edge)| place(index, edge));
         let ends = self.edges[..edge_count].iter().map(|edge| edge.from.max(edge.to) as usize + 1);
         let node_count = ends.max().unwrap_or(0);
         let mut starts = vec![0_u32; node_count + 1];
-        for edge in &self.edges[..edge_count] {
-            starts[edge.from as usize + 1] += 1;
+        for (node, _) in placed() {
+            starts[node as usize + 1] += 1;
         }
         for node in 0..node_count {
             starts[node + 1] += starts[node];
         }
         let mut next_slots = starts.clone();
-        let mut edges = vec![0; edge_count];
-        for (index, edge) in self.edges[..edge_count].iter().enumerate() {
-            let slot = &mut next_slots[edge.from as usize];
-            edges[*slot as usize] = index as u32;
+        let mut entries = vec![0; edge_count];
+        for (node, entry) in placed() {
+            let slot = &mut next_slots[node as usize];
+            entries[*slot as usize] = entry;
             *slot += 1;
         }
-        Adjacency { starts, edges }
+        Adjacency { starts, entries }
     }
 
     /// Returns the subgraph for one key.
