@@ -81,9 +81,15 @@ impl LiveChecker {
         &self.history
     }
 
+    /// Returns whether [`Self::report`] would have to check the whole history. Otherwise it takes constant time.
+    #[must_use]
+    pub fn needs_full_check(&self) -> bool {
+        self.dirty && !self.consistent
+    }
+
     /// Returns the anomalies in the history so far.
     pub fn report(&mut self) -> &Report {
-        if self.dirty && !self.consistent {
+        if self.needs_full_check() {
             self.report = check(&self.history, self.assumption, self.budget);
         }
         self.dirty = false;

@@ -3,8 +3,6 @@
 //! An edge that already points forward takes constant time. Any other edge reorders only nodes that lie
 //! between its two ends.
 
-use std::collections::BTreeSet;
-
 use super::history::NONE;
 
 /// The neighbors of each node, as linked lists that share one vector.
@@ -35,6 +33,23 @@ impl AdjacencyLists {
             Some(entry.neighbor)
         })
     }
+
+    /// Returns the nodes that can be reached from `node` through nodes that satisfy `within`.
+    fn reachable(&self, node: u32, visited: &mut [bool], within: impl Fn(usize) -> bool) -> Vec<u32> {
+        let mut queue = vec![node];
+        let mut index = 0;
+        visited[node as usize] = true;
+        while index < queue.len() {
+            for other in self.neighbors(queue[index]) {
+                if within(other as usize) && !core::mem::replace(&mut visited[other as usize], true) {
+                    queue.push(other);
+                }
+            }
+            index += 1;
+        }
+        queue.iter().for_each(|node| visited[*node as usize] = false);
+        queue
+    }
 }
 
 /// An acyclic graph with an order of its nodes in which every edge points forward.
@@ -44,6 +59,8 @@ pub(super) struct TopologicalOrder {
     positions: Vec<u32>,
     outgoing: AdjacencyLists,
     incoming: AdjacencyLists,
+    /// The nodes that the current search has reached. All are false between searches.
+    visited: Vec<bool>,
 }
 
 impl TopologicalOrder {
@@ -51,6 +68,7 @@ impl TopologicalOrder {
     pub fn add_node(&mut self) -> u32 {
         let node = self.positions.len() as u32;
         self.positions.push(node);
+        self.visited.push(false);
         self.outgoing.heads.push(NONE);
         self.incoming.heads.push(NONE);
         node
@@ -61,32 +79,17 @@ impl TopologicalOrder {
     pub fn add(&mut self, from: u32, to: u32) -> bool {
         let (first, last) = (self.positions[to as usize], self.positions[from as usize]);
         if first <= last {
-            let after = self.reachable(to, &self.outgoing, |position| position <= last);
+            let after = self.outgoing.reachable(to, &mut self.visited, |node| self.positions[node] <= last);
             if from == to || after.contains(&from) {
                 return false;
             }
-            let before = self.reachable(from, &self.incoming, |position| position >= first);
+            let before =
+                self.incoming.reachable(from, &mut self.visited, |node| self.positions[node] >= first);
             self.reorder(before, after);
         }
         self.outgoing.add(from, to);
         self.incoming.add(to, from);
         true
-    }
-
-    /// Returns the nodes that can be reached from `node` through positions that satisfy `within`.
-    fn reachable(&self, node: u32, edges: &AdjacencyLists, within: impl Fn(u32) -> bool) -> Vec<u32> {
-        let mut queue = vec![node];
-        let mut index = 0;
-        let mut visited = BTreeSet::from([node]);
-        while index < queue.len() {
-            for other in edges.neighbors(queue[index]) {
-                if within(self.positions[other as usize]) && visited.insert(other) {
-                    queue.push(other);
-                }
-            }
-            index += 1;
-        }
-        queue
     }
 
     /// Moves all of `earlier` before all of `later`, reusing the positions that they occupy.

@@ -25,7 +25,9 @@ use crate::i18n::labels;
 use crate::i18n::numbers::format_time;
 use crate::i18n::text::{self, translate};
 use crate::run::checker::ObjectSummary;
-use crate::run::checker::objects::{IsolationResult, ObjectCheckers, weaker_isolation_results};
+use crate::run::checker::objects::{
+    IsolationResult, ObjectCheckers, implied_isolation_results, weaker_isolation_results,
+};
 use crate::run::experiment::Experiment;
 use crate::run::monitors::lost_writes::ACKED_WRITES_SURVIVE;
 
@@ -223,9 +225,10 @@ fn check_promises(experiment: &Experiment, request: CheckRequest<'_>) -> Vec<Che
             continue;
         }
         let evidence = promise_evidence(experiment, &model_checker, promise, step_budget);
+        let is_kept = evidence.count == 0 && !evidence.undecided;
         results.push(grade_evidence(experiment, promise.id, promise.aspect, Some(promise), evidence));
         if with_weaker_levels {
-            results.extend(check_weaker_isolation_levels(experiment, promise));
+            results.extend(check_weaker_isolation_levels(experiment, promise, is_kept));
         }
     }
     results
@@ -290,8 +293,13 @@ fn why_no_evidence(experiment: &Experiment, promise: &Promise) -> &'static str {
     }
 }
 
-/// Checks the run's transactions against each isolation level that is weaker than the one in `promise`.
-fn check_weaker_isolation_levels(experiment: &Experiment, promise: &Promise) -> Vec<CheckResult> {
+/// Checks the run's transactions against each isolation level that is weaker than the one in `promise`. They all
+/// hold if that promise `is_kept`.
+fn check_weaker_isolation_levels(
+    experiment: &Experiment,
+    promise: &Promise,
+    is_kept: bool,
+) -> Vec<CheckResult> {
     let records = experiment.instance().history().records();
     let grade_level = |level: IsolationResult| {
         // A violation is dated at the last completion in its witness.
@@ -319,7 +327,8 @@ fn check_weaker_isolation_levels(experiment: &Experiment, promise: &Promise) -> 
             evidence,
         )
     };
-    weaker_isolation_results(experiment).into_iter().map(grade_level).collect()
+    let levels = if is_kept { implied_isolation_results() } else { weaker_isolation_results(experiment) };
+    levels.into_iter().map(grade_level).collect()
 }
 
 /// Checks the objects other than registers that a promise covers. Returns `None` if there are none.

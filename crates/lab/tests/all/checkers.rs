@@ -289,3 +289,16 @@ fn no_write_is_lost_if_a_majority_has_synced_it() {
         assert!(durable.number > 0 && durable.grade != Grade::Kept, "{algorithm}: {durable:?}");
     }
 }
+
+#[test]
+fn transactions_without_anomalies_need_no_search_budget() {
+    let mut scenario = Scenario::new("replication", "spanner");
+    scenario.duration = Duration::from_secs(3);
+    let mut experiment = netsplit_testkit::documents::open_scenario(&scenario);
+    experiment.seek(u64::MAX);
+    let results = promises::check_all(&experiment, 0);
+    assert!(experiment.tally().ok > 0);
+    for level in ["strict_serializable", "snapshot_isolation"] {
+        assert_eq!(result(&results, level).grade, Grade::Kept, "{level}");
+    }
+}

@@ -8,7 +8,7 @@ use netsplit_sim::history::Function;
 
 use crate::run::checker::finding::Dependency;
 use crate::run::checker::specifications::{checker_for, is_compiled_in};
-use crate::run::checker::transactions::check_weaker_levels;
+use crate::run::checker::transactions::{WEAKER_LEVELS, check_weaker_levels};
 use crate::run::checker::{ObjectSummary, ViolationMark};
 use crate::run::experiment::Experiment;
 
@@ -106,6 +106,7 @@ pub fn needs_object_checkers(pattern: &str, algorithm: &str) -> bool {
 }
 
 /// The result of checking a run's transactions against one isolation level.
+#[derive(Default)]
 pub(crate) struct IsolationResult {
     /// The id of the level, such as `"snapshot-isolation"`.
     pub(crate) model: &'static str,
@@ -132,6 +133,11 @@ pub(crate) fn weaker_isolation_results(experiment: &Experiment) -> Vec<Isolation
     } else {
         Vec::new()
     }
+}
+
+/// The [`weaker_isolation_results`] of a strictly serializable history, which satisfies every level.
+pub(crate) fn implied_isolation_results() -> Vec<IsolationResult> {
+    WEAKER_LEVELS.iter().map(|level| IsolationResult { model: level.id(), ..Default::default() }).collect()
 }
 
 impl ObjectCheckers {

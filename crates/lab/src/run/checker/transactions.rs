@@ -32,7 +32,7 @@ pub(super) const CYCLE_SEARCH_STEPS: u64 = 1_000_000;
 const STEPS_PER_RECORD: u64 = 50;
 
 /// The levels that are reported in addition to the promised one, strongest first.
-const WEAKER_LEVELS: [Level; 6] = [
+pub(super) const WEAKER_LEVELS: [Level; 6] = [
     Level::StrongSnapshotIsolation,
     Level::Serializable,
     Level::SnapshotIsolation,
@@ -313,7 +313,8 @@ impl ObjectChecker for TransactionChecker {
             return true;
         }
         self.saved_steps = self.saved_steps.saturating_add(steps);
-        let cost = STEPS_PER_RECORD * self.records.len() as u64;
+        let records = if self.transactions.checker.needs_full_check() { self.records.len() } else { 0 };
+        let cost = STEPS_PER_RECORD * records as u64;
         if self.saved_steps < cost {
             return false;
         }
