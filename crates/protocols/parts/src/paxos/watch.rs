@@ -3,7 +3,7 @@
 //! Violations use Fluent ids that start with `breach-`. Sets of nodes are `u32` bit sets.
 
 use netsplit_sim::node::NodeId;
-use netsplit_sim::small::{Map, Set};
+use netsplit_sim::small::{Map, Set, Window};
 use netsplit_sim::view::Text;
 use netsplit_sim::watch::Violation;
 
@@ -14,12 +14,16 @@ use super::replica::{Replica, Role};
 /// no node knows that yet.
 #[derive(Clone, Debug, Default)]
 pub struct ChosenValues {
-    /// The set of acceptors that have voted, by slot and ballot.
-    votes: Map<(u64, Ballot), u32>,
-    /// The chosen value of each slot, and the ballot in which it was chosen.
-    values: Map<u64, (Ballot, Value)>,
-    /// The proposed value, by slot and ballot.
-    proposed: Map<(u64, Ballot), Value>,
+    slots: Window<Slot>,
+}
+
+/// The proposals for one slot of the log.
+#[derive(Clone, Debug, Default)]
+struct Slot {
+    /// The proposed value and the set of acceptors that have voted, by ballot.
+    proposals: Map<Ballot, (Value, u32)>,
+    /// The chosen value, and the ballot in which it was chosen.
+    chosen: Option<(Ballot, Value)>,
 }
 
 impl ChosenValues {
@@ -36,13 +40,17 @@ impl ChosenValues {
     ) -> Option<Violation> {
         let mut violation = None;
         for (slot, ballot, value, acknowledged) in accepted {
-            let first_proposed = *self.proposed.get_or_insert_with((slot, ballot), || value);
-            if first_proposed != value {
+            if self.slots.get(slot).is_none() {
+                self.slots.add(slot, Slot::default());
+            }
+            let Slot { proposals, chosen } = self.slots.get_mut(slot).expect("the slot has been added");
+            let (first_proposed, votes) = proposals.get_or_insert_with(ballot, || (value, 0));
+            if *first_proposed != value {
                 let text = Text::new("breach-paxos-ballot").with("slot", slot);
                 let text = text.with("ballot", ballot_name(ballot));
                 violation = violation.or(Some(Violation::new("paxos_validity", &[node.index()], text)));
             }
-            match self.values.get(&slot) {
+            match chosen {
                 Some((chosen_ballot, chosen_value))
                     if ballot > *chosen_ballot && chosen_value.command != value.command =>
                 {
@@ -52,10 +60,9 @@ impl ChosenValues {
                     violation = violation.or(Some(Violation::new("paxos_chosen", &[node.index()], text)));
                 }
                 None if acknowledged => {
-                    let votes = self.votes.get_or_insert_with((slot, ballot), || 0);
                     *votes |= 1 << (node.0 & 31);
                     if votes.count_ones() as usize * 2 > member_count {
-                        self.values.insert(slot, (ballot, value));
+                        *chosen = Some((ballot, value));
                     }
                 }
                 // Either the vote is consistent with the chosen value, or it does not count yet.
@@ -67,19 +74,18 @@ impl ChosenValues {
 
     /// Returns whether any acceptor has accepted `value` in `slot`.
     fn was_proposed(&self, slot: u64, value: &Value) -> bool {
-        let first_key = (slot, 0);
-        let mut proposals =
-            self.proposed.range_from(&first_key).take_while(|((other_slot, _), _)| *other_slot == slot);
-        proposals.any(|(_, proposed)| proposed == value)
+        self.slots
+            .get(slot)
+            .is_some_and(|slot| slot.proposals.values().any(|(proposed, _)| proposed == value))
     }
 
     /// Call this for each newly decided slot. Every 512 slots, it drops the records that are more than 256
     /// slots old.
     pub fn prune(&mut self, decided: u64) {
         if decided.is_multiple_of(512) && decided > 0 {
-            self.votes = self.votes.split_off(&(decided - 256, 0));
-            self.values = self.values.split_off(&(decided - 256));
-            self.proposed = self.proposed.split_off(&(decided - 256, 0));
+            while self.slots.iter().next().is_some_and(|(slot, _)| slot < decided - 256) {
+                self.slots.pop_first();
+            }
         }
     }
 }
@@ -230,7 +236,7 @@ impl Watch {
     #[must_use]
     pub fn heap(&self) -> usize {
         let value_size = size_of::<Value>();
-        // Each decided value also has a node number, and each proposal has a key and bookkeeping.
-        (value_size + 4) * self.decided.len() + (value_size + 24) * self.chosen.proposed.len()
+        // Each decided value also has a node number, and each slot has a proposal, a chosen value and bookkeeping.
+        (value_size + 4) * self.decided.len() + (2 * value_size + 56) * self.chosen.slots.len()
     }
 }

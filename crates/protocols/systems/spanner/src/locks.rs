@@ -73,6 +73,11 @@ impl Locks {
         !self.1.requests.contains_key(&txn)
     }
 
+    /// Iterates over the transactions that are waiting for a lock, oldest first.
+    pub(crate) fn waiting(&self) -> impl Iterator<Item = &Txn> {
+        self.1.requests.keys()
+    }
+
     /// Whether a transaction holds at least a read lock on this key.
     #[must_use]
     pub fn has(&self, txn: Txn, key: u64) -> bool {
@@ -100,7 +105,8 @@ impl Locks {
         if changed_keys.is_empty() {
             return (wounded, spared);
         }
-        let requests: Vec<Lock> = self.1.requests.values().flatten().copied().collect();
+        let mut requests: Vec<Lock> = Vec::with_capacity(self.0.len());
+        self.1.requests.values().for_each(|locks| requests.extend(locks));
         // A lock that is granted below cannot be taken by a later request, because that one is younger.
         let mut held: Vec<Lock> = self.0.iter().filter(|lock| lock.held).copied().collect();
         for requested in requests {

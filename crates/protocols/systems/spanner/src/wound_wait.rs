@@ -46,9 +46,12 @@ impl Replica {
                 self.abandon(txn, event);
                 continue;
             }
-            let ready = |(txn, active): &(&Txn, &ActiveTxn)| {
-                (active.pending_read.is_some() || active.stage == Stage::Locking)
-                    && leader_state.locks.has_all(**txn)
+            // Both lists are sorted, so one pass matches them up.
+            let mut waiting = leader_state.locks.waiting().peekable();
+            let ready = move |(txn, active): &(&Txn, &ActiveTxn)| {
+                while waiting.next_if(|other| other < txn).is_some() {}
+                waiting.next_if_eq(txn).is_none()
+                    && (active.pending_read.is_some() || active.stage == Stage::Locking)
             };
             let Some(txn) = leader_state.open.iter().find(ready).map(|(txn, _)| *txn) else { return };
             self.on_locks_granted(txn, event);
