@@ -10,6 +10,8 @@ struct Entry {
     expires: Nanos,
     /// The value of `Lru::uses` when the entry was last used.
     used: u64,
+    /// The use under which `Lru::by_use` lists it.
+    listed: u64,
 }
 
 #[derive(Clone, Debug)]
@@ -18,7 +20,7 @@ pub(crate) struct Lru {
     /// 0 means no expiry.
     ttl: Nanos,
     entries: BTreeMap<u64, Entry>,
-    /// The keys by their last use.
+    /// The keys by one of their uses. Only an eviction brings it up to date, which keeps hits cheap.
     by_use: BTreeMap<u64, u64>,
     uses: u64,
 }
@@ -34,8 +36,13 @@ impl Lru {
 
     /// Returns the key's version, unless it is missing or has expired.
     pub(crate) fn get(&mut self, key: u64, now: Nanos) -> Option<u64> {
-        let entry = self.remove_entry(key).filter(|entry| now < entry.expires)?;
-        self.insert(key, entry);
+        let entry = self.entries.get_mut(&key)?;
+        if now >= entry.expires {
+            self.remove(key);
+            return None;
+        }
+        self.uses += 1;
+        entry.used = self.uses;
         Some(entry.version)
     }
 
@@ -48,24 +55,24 @@ impl Lru {
         let expires =
             if self.expires() { now + self.ttl - (self.ttl as f64 * age) as Nanos } else { Nanos::MAX };
         self.remove(key);
-        if self.entries.len() >= self.capacity
-            && let Some((_, oldest)) = self.by_use.pop_first()
-        {
-            self.entries.remove(&oldest);
+        if self.entries.len() >= self.capacity {
+            self.evict();
         }
-        self.insert(key, Entry { version, expires, used: 0 });
-    }
-
-    fn insert(&mut self, key: u64, entry: Entry) {
         self.uses += 1;
         self.by_use.insert(self.uses, key);
-        self.entries.insert(key, Entry { used: self.uses, ..entry });
+        self.entries.insert(key, Entry { version, expires, used: self.uses, listed: self.uses });
     }
 
-    fn remove_entry(&mut self, key: u64) -> Option<Entry> {
-        let entry = self.entries.remove(&key)?;
-        self.by_use.remove(&entry.used);
-        Some(entry)
+    /// Removes the least recently used entry.
+    fn evict(&mut self) {
+        while let Some((listed, key)) = self.by_use.pop_first() {
+            let Some(entry) = self.entries.get_mut(&key).filter(|entry| entry.used > listed) else {
+                self.entries.remove(&key);
+                return;
+            };
+            entry.listed = entry.used;
+            self.by_use.insert(entry.used, key);
+        }
     }
 
     /// Returns the number of entries, including expired ones that no lookup has found yet, and the capacity.
@@ -79,7 +86,9 @@ impl Lru {
     }
 
     pub(crate) fn remove(&mut self, key: u64) {
-        self.remove_entry(key);
+        if let Some(entry) = self.entries.remove(&key) {
+            self.by_use.remove(&entry.listed);
+        }
     }
 
     pub(crate) fn clear(&mut self) {
