@@ -94,6 +94,11 @@ impl Instance {
         &self.name
     }
 
+    /// Whether this is a part of a design that reports the part's own guarantees.
+    pub(super) fn is_graded_member(&self) -> bool {
+        self.standalone.as_ref().is_some_and(|run| run.is_graded)
+    }
+
     /// Makes the id of a promise, metric or message kind unique within the run. A nested instance adds its
     /// name as a prefix, so `durable` becomes `db.durable`. The main instance returns the id unchanged.
     pub(crate) fn qualify(&self, id: &str) -> String {

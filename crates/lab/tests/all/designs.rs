@@ -380,3 +380,22 @@ fn empty_and_unconnected_designs_run() {
         assert_eq!(experiment.extend_report(experiment.report()).design.expect("a design").requests, 0);
     }
 }
+
+#[test]
+fn a_run_without_traces_has_the_same_report() {
+    let crash = json!([{"at": "3s", "kind": "crash", "node": "db.leader", "host": true}]);
+    let full = open(&web_shop("9s", crash));
+    let lean = Experiment::open_for_report(full.document()).expect("the scenario is valid");
+    let mut runs = [full, lean];
+    for time in [2_500, 6_500, 9_000] {
+        let [full, lean] = runs.each_mut().map(|run| {
+            run.seek(time * MILLISECOND);
+            json!(run.extend_report(run.full_report()))
+        });
+        assert_eq!(full, lean, "at {time} ms");
+    }
+    let [full, lean] = runs.each_ref().map(|run| run.design().expect("a design"));
+    assert!(lean.last_failed_request().is_some() && lean.ended_spans().count() < full.ended_spans().count());
+    assert!(full.trace(1).is_some() && lean.trace(1).is_none());
+    assert!(runs[1].advance_part("lb", 1) && runs[1].run_checker(u64::MAX), "callers must not wait forever");
+}

@@ -31,13 +31,8 @@ impl Engine<'_> {
                 // The arguments are those of a scripted operation.
                 let expected = if function == crate::history::Function::Call { value } else { 0 };
                 let server = server.map_or(0, |server| u64::from(server.0) + 1);
-                let args = vec![function as u64, key, value, expected, server];
                 let earlier = self.core.observations.len();
-                self.nodes.act(
-                    self.core,
-                    node.0,
-                    &Action { id: "operation".to_owned(), node: Some(node), args },
-                );
+                self.act_on_input(node, "operation", &[function as u64, key, value, expected, server]);
                 let number = self.core.observations[earlier..].iter().find_map(|seen| match seen.what {
                     ObservationKind::Invoke(operation, _) => Some(operation.number),
                     _ => None,
@@ -46,12 +41,7 @@ impl Engine<'_> {
             }
             Inbound::MemberSignal(signal) => {
                 let [a, b, c, d, e] = signal.words;
-                let args = vec![a, b, c, d, e, signal.token];
-                self.nodes.act(
-                    self.core,
-                    node.0,
-                    &Action { id: SIGNAL_ACTION.to_owned(), node: Some(node), args },
-                );
+                self.act_on_input(node, SIGNAL_ACTION, &[a, b, c, d, e, signal.token]);
             }
             Inbound::Front(_) | Inbound::Container { .. } | Inbound::HostSignal { .. } => {
                 self.core.port.ready = Some((node, input))
@@ -59,5 +49,15 @@ impl Engine<'_> {
             Inbound::Finish { .. } => {}
         }
         ControlFlow::Break(true)
+    }
+
+    fn act_on_input(&mut self, node: NodeId, id: &str, args: &[u64]) {
+        let spare = self.core.port.spare_action.take();
+        let mut action = spare.unwrap_or(Action { id: String::new(), node: None, args: Vec::new() });
+        id.clone_into(&mut action.id);
+        args.clone_into(&mut action.args);
+        action.node = Some(node);
+        self.nodes.act(self.core, node.0, &action);
+        self.core.port.spare_action = Some(action);
     }
 }

@@ -121,6 +121,9 @@ pub trait Simulation {
     fn members(&self) -> &[Member] {
         &[]
     }
+    /// Makes a [`Composite`](crate::composite::Composite) that has not started keep no request traces. Only the members
+    /// whose indices are in `replayed` keep the inputs for a [replay](Member::replay).
+    fn disable_tracing(&mut self, _replayed: &[usize]) {}
     /// Returns a [`Cluster`] for downcasting, or `None` for other simulations.
     fn as_cluster(&self) -> Option<&dyn Any> {
         None

@@ -34,7 +34,10 @@ pub struct Member {
     /// The simulation at time 0.
     initial: Rc<dyn Simulation>,
     wiring: Rc<Wiring>,
-    inputs: Chunked<Delivery>,
+    /// The time of the simulation's next pending event.
+    next_time: Option<Nanos>,
+    /// `None` if the member cannot be replayed.
+    inputs: Option<Chunked<Delivery>>,
     /// The bodies that each client has sent, and then those of signals, each with its time. A token is a position
     /// in these lists.
     bodies: Vec<Chunked<(Body, Nanos)>>,
@@ -45,7 +48,8 @@ pub struct Member {
     /// The observations that have not been [drained](Simulation::drain_nested).
     pub(super) observations: Vec<NestedObservation>,
     utilization: Utilization,
-    waits: Waits,
+    /// `None` if tracing is disabled.
+    waits: Option<Waits>,
 }
 
 impl Clone for Member {
@@ -55,6 +59,7 @@ impl Clone for Member {
             simulation: self.simulation.fork(),
             initial: Rc::clone(&self.initial),
             wiring: Rc::clone(&self.wiring),
+            next_time: self.next_time,
             inputs: self.inputs.clone(),
             bodies: self.bodies.clone(),
             tickets: self.tickets.clone(),
@@ -83,15 +88,16 @@ impl Member {
         Self {
             index,
             utilization: Utilization::new(core),
+            next_time: core.queue.next_time(),
             initial: simulation.fork().into(),
             simulation,
             bodies: vec![Chunked::default(); wiring.clients.len() + 1],
             wiring: Rc::new(wiring),
-            inputs: Chunked::default(),
+            inputs: Some(Chunked::default()),
             tickets: Map::new(),
             entries: Vec::new(),
             observations: Vec::new(),
-            waits: Waits::default(),
+            waits: Some(Waits::default()),
         }
     }
 
@@ -101,8 +107,16 @@ impl Member {
         self.simulation.as_ref()
     }
 
-    pub(super) fn simulation_mut(&mut self) -> &mut dyn Simulation {
-        self.simulation.as_mut()
+    /// Applies a change that may schedule events.
+    pub(super) fn modify<R>(&mut self, change: impl FnOnce(&mut dyn Simulation) -> R) -> R {
+        let result = change(self.simulation.as_mut());
+        self.next_time = core_of(self.simulation.as_mut()).queue.next_time();
+        result
+    }
+
+    pub(super) fn disable_tracing(&mut self, is_replayed: bool) {
+        self.waits = None;
+        self.inputs.take_if(|_| !is_replayed);
     }
 
     /// Returns how the member's nodes are connected to the front.
@@ -119,7 +133,7 @@ impl Member {
 
     /// Iterates over the calls that were in a server's queue, or had been and were being served, at or after `time`.
     pub fn queue_waits(&self, time: Nanos) -> impl Iterator<Item = QueueWait> {
-        self.waits.since(time)
+        self.waits.iter().flat_map(move |waits| waits.since(time))
     }
 
     /// Returns the body that a written or published value stands for.
@@ -136,7 +150,7 @@ impl Member {
 
     /// Replaces the contents of `feed` with the inputs that this member has received so far.
     pub fn fill(&self, feed: &Feed) {
-        feed.0.replace(self.inputs.clone());
+        feed.0.replace(self.inputs.clone().unwrap_or_default());
     }
 
     /// Returns the member at time 0, as a separate simulation that takes its inputs from `feed`.
@@ -149,8 +163,8 @@ impl Member {
         Box::new(Replay::new(self.initial.fork(), feed))
     }
 
-    pub(super) fn next_time(&mut self) -> Option<Nanos> {
-        core_of(self.simulation.as_mut()).queue.next_time()
+    pub(super) fn next_time(&self) -> Option<Nanos> {
+        self.next_time
     }
 
     pub(super) fn measure_until(&mut self, time: Nanos) {
@@ -161,8 +175,10 @@ impl Member {
     fn deliver(&mut self, node: NodeId, incarnation: u32, input: Inbound, front: &Core) {
         let source = InstanceEvent { instance: 0, event: front.events };
         let delivery = Delivery { at: front.now + HANDOVER, node, incarnation, input, source };
-        self.inputs.push(delivery);
-        core_of(self.simulation.as_mut()).deliver(delivery);
+        if let Some(inputs) = &mut self.inputs {
+            inputs.push(delivery);
+        }
+        self.modify(|simulation| core_of(simulation).deliver(delivery));
     }
 
     /// Adds a body to one of the lists and returns its token, or 0 if there is no body.
@@ -216,7 +232,10 @@ impl Member {
         self.simulation.run(time, 1);
         let core = core_of(self.simulation.as_mut());
         front.overflowed |= core.overflowed;
-        self.waits.update(core);
+        self.next_time = core.queue.next_time();
+        if let Some(waits) = &mut self.waits {
+            waits.update(core);
+        }
         for mut measurement in core.port.measurements.drain(..) {
             // Clients and delegates are part of their hosts, which measure their own requests.
             let Wiring { hosts, clients, delegates } = &*self.wiring;
@@ -229,14 +248,17 @@ impl Member {
         if core.port.outputs.is_empty() && core.observations.is_empty() {
             return;
         }
-        let (outputs, observations) =
+        let (mut outputs, mut observations) =
             (std::mem::take(&mut core.port.outputs), std::mem::take(&mut core.observations));
-        for (node, output) in outputs {
+        for (node, output) in outputs.drain(..) {
             self.route_output(node, output, front);
         }
-        for observation in observations {
+        for observation in observations.drain(..) {
             self.route_observation(observation, front);
         }
+        // Hand the buffers back, so that the next event does not allocate.
+        let core = core_of(self.simulation.as_mut());
+        (core.port.outputs, core.observations) = (outputs, observations);
     }
 
     fn route_output(&mut self, node: NodeId, output: Outbound, front: &mut Core) {
@@ -244,7 +266,9 @@ impl Member {
         match output {
             Outbound::Started { ticket, number: Some(number) } => {
                 self.tickets.insert((node.0, number), ticket);
-                self.waits.follow(ticket, self.simulation.core());
+                if let Some(waits) = &mut self.waits {
+                    waits.follow(ticket, self.simulation.core());
+                }
             }
             Outbound::Started { ticket, number: None } => {
                 let outcome = Outcome::Fail(Cause::Error);
@@ -326,8 +350,8 @@ impl Member {
 
     pub(super) fn footprint(&self) -> usize {
         self.simulation.footprint()
-            + self.inputs.heap()
-            + self.waits.heap()
+            + self.inputs.as_ref().map_or(0, Chunked::heap)
+            + self.waits.as_ref().map_or(0, Waits::heap)
             + self.bodies.iter().map(Chunked::heap).sum::<usize>()
     }
 }

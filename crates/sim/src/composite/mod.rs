@@ -72,6 +72,8 @@ pub trait Host: Node {
     fn record(journal: &mut Self::Journal, nodes: &mut [Self], core: &Core) -> Vec<Violation>;
     /// Runs after [`Self::record`], so that the journal can also note the state of the members.
     fn after_event(_composite: &mut Composite<Self>) {}
+    /// Lets the journal drop what only request traces need. See [`Simulation::disable_tracing`].
+    fn disable_tracing(_journal: &mut Self::Journal) {}
     /// Estimates the heap bytes that a clone of the journal allocates.
     fn journal_heap(journal: &Self::Journal) -> usize;
     /// Describes the whole run, in place of [`Node::overview`].
@@ -150,9 +152,8 @@ impl<N: Host> Composite<N> {
         let front = self.front.core_mut();
         loop {
             let front_time = front.queue.next_time();
-            let times = (0_u32..)
-                .zip(&mut self.members)
-                .filter_map(|(index, member)| Some((member.next_time()?, index)));
+            let times =
+                (0_u32..).zip(&self.members).filter_map(|(index, member)| Some((member.next_time()?, index)));
             match times.min() {
                 Some((time, index)) if time < front_time.unwrap_or(until).min(until) => {
                     self.members[index as usize].step(time, front);
@@ -173,7 +174,7 @@ impl<N: Host> Composite<N> {
             });
         }
         let (core, nodes) = self.front.core_and_nodes_mut();
-        for (node, output) in std::mem::take(&mut core.port.outputs) {
+        for &(node, output) in &core.port.outputs {
             match output {
                 Outbound::Call(call) => self.members[call.member as usize].call(node, call, core),
                 Outbound::Finish { job, succeeded } => {
@@ -188,6 +189,7 @@ impl<N: Host> Composite<N> {
                 | Outbound::SignalHost(_) => {}
             }
         }
+        core.port.outputs.clear();
         // If a fault's message belongs to a member, it is for that member to report that it found none.
         core.observations.pop_if(|last| {
             let ObservationKind::NoEffect(entry) = last.what else { return false };
@@ -215,7 +217,7 @@ impl<N: Host> Simulation for Composite<N> {
                     self.members.iter_mut().for_each(|member| member.measure_until(until));
                 }
                 let stop = self.front.run(until, 1);
-                let is_busy = self.members.iter_mut().any(|member| member.next_time().is_some());
+                let is_busy = self.members.iter().any(|member| member.next_time().is_some());
                 return if is_busy { Stop::Time } else { stop };
             };
             self.utilization.advance(self.front.core(), time);
@@ -243,7 +245,7 @@ impl<N: Host> Simulation for Composite<N> {
     fn schedule_fault(&mut self, fault: Fault) -> usize {
         for member in &mut self.members {
             let projected = projection::project(&fault, self.front.core(), member);
-            let entry = projected.map(|fault| member.simulation_mut().schedule_fault(fault));
+            let entry = projected.map(|fault| member.modify(|simulation| simulation.schedule_fault(fault)));
             member.entries.push(entry);
         }
         self.front.schedule_fault(fault)
@@ -260,7 +262,8 @@ impl<N: Host> Simulation for Composite<N> {
                 [WHOLE_MEMBER] => Action { id: action.id.clone(), node: None, args: Vec::new() },
                 _ => Action { node: Some(node), ..action.clone() },
             });
-            let entry = local.map(|action| member.simulation_mut().schedule_action(at, action));
+            let entry =
+                local.map(|action| member.modify(|simulation| simulation.schedule_action(at, action)));
             member.entries.push(entry);
         }
         self.front.schedule_action(at, action)
@@ -269,7 +272,7 @@ impl<N: Host> Simulation for Composite<N> {
     fn end_fault(&mut self, index: usize, at: Nanos) {
         for member in &mut self.members {
             if let Some(&Some(entry)) = member.entries.get(index) {
-                member.simulation_mut().end_fault(entry, at);
+                member.modify(|simulation| simulation.end_fault(entry, at));
             }
         }
         self.front.end_fault(index, at);
@@ -281,7 +284,7 @@ impl<N: Host> Simulation for Composite<N> {
     }
 
     fn listen(&mut self, listening: bool) {
-        self.members.iter_mut().for_each(|member| member.simulation_mut().listen(listening));
+        self.members.iter_mut().for_each(|member| member.modify(|simulation| simulation.listen(listening)));
         self.front.listen(listening);
     }
 
@@ -300,7 +303,7 @@ impl<N: Host> Simulation for Composite<N> {
     }
 
     fn next_nested_time(&mut self) -> Option<Nanos> {
-        self.members.iter_mut().filter_map(Member::next_time).min()
+        self.members.iter().filter_map(Member::next_time).min()
     }
 
     fn observe(&self, node: NodeId, detail: Detail) -> NodeView {
@@ -346,6 +349,13 @@ impl<N: Host> Simulation for Composite<N> {
 
     fn members(&self) -> &[Member] {
         &self.members
+    }
+
+    fn disable_tracing(&mut self, replayed: &[usize]) {
+        for (index, member) in self.members.iter_mut().enumerate() {
+            member.disable_tracing(replayed.contains(&index));
+        }
+        N::disable_tracing(&mut self.journal);
     }
 
     fn core_access(&mut self) -> Option<CoreAccess<'_>> {

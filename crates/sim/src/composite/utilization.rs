@@ -20,8 +20,8 @@ struct Slice {
 #[derive(Clone, Debug, Default)]
 pub struct Utilization {
     measured_until: Nanos,
-    /// For each node, a ring of slices.
-    slices: Vec<[Slice; SLICES as usize]>,
+    /// A ring of slices, each with one entry per node.
+    slices: [Vec<Slice>; SLICES as usize],
 }
 
 fn ring_index(time: Nanos) -> usize {
@@ -30,20 +30,21 @@ fn ring_index(time: Nanos) -> usize {
 
 impl Utilization {
     pub(super) fn new(core: &Core) -> Self {
-        Self { measured_until: 0, slices: vec![[Slice::default(); SLICES as usize]; core.nodes.len()] }
+        Self { measured_until: 0, slices: std::array::from_fn(|_| vec![Slice::default(); core.nodes.len()]) }
     }
 
     /// Accounts for the time up to `until`, during which no node's load has changed.
     pub(super) fn advance(&mut self, core: &Core, until: Nanos) {
         while self.measured_until < until {
             let next_slice = (self.measured_until / SLICE + 1) * SLICE;
-            let (index, end) = (ring_index(self.measured_until), until.min(next_slice));
-            for ((ring, node), machine) in self.slices.iter_mut().zip(&core.nodes).zip(&core.machines) {
-                ring[index].workers += u64::from(node.busy) * (end - self.measured_until);
-                ring[index].disk += machine.disk.busy_until().min(end).saturating_sub(self.measured_until);
+            let (start, end) = (self.measured_until, until.min(next_slice));
+            let slices = self.slices[ring_index(start)].iter_mut();
+            for ((slice, node), machine) in slices.zip(&core.nodes).zip(&core.machines) {
+                slice.workers += u64::from(node.busy) * (end - start);
+                slice.disk += machine.disk.busy_until().min(end).saturating_sub(start);
             }
             if end == next_slice {
-                self.slices.iter_mut().for_each(|ring| ring[ring_index(end)] = Slice::default());
+                self.slices[ring_index(end)].fill(Slice::default());
             }
             self.measured_until = end;
         }
@@ -52,13 +53,13 @@ impl Utilization {
     /// Returns the node's average number of busy workers. During the first second, it covers the time so far.
     #[must_use]
     pub fn busy_workers(&self, node: usize) -> f64 {
-        self.average(self.slices[node].iter().map(|slice| slice.workers).sum())
+        self.average(self.slices.iter().map(|slices| slices[node].workers).sum())
     }
 
     /// Returns the fraction of the time in which the node's disk was writing or syncing, like `%util` in iostat.
     #[must_use]
     pub fn disk_load(&self, node: usize) -> f64 {
-        self.average(self.slices[node].iter().map(|slice| slice.disk).sum())
+        self.average(self.slices.iter().map(|slices| slices[node].disk).sum())
     }
 
     fn average(&self, busy_time: Nanos) -> f64 {

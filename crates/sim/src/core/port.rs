@@ -8,7 +8,7 @@ use super::{Core, Event, EventKind};
 use crate::composite::{Body, Call, Finished, Input, JobId, Signal, Words};
 use crate::history::Function;
 use crate::instance::InstanceEvent;
-use crate::node::NodeId;
+use crate::node::{Action, NodeId};
 use crate::small::Map;
 use crate::time::Nanos;
 
@@ -79,6 +79,8 @@ pub(crate) struct Port {
     pub measurements: Vec<crate::telemetry::Measurement>,
     /// The input that the latest event delivered to a node of the front.
     pub ready: Option<(NodeId, Inbound)>,
+    /// The action that carried the latest input. The next one reuses its allocations.
+    pub spare_action: Option<Action>,
     /// The inputs in the queue, by slot.
     pending: Map<u32, (Inbound, InstanceEvent)>,
     /// The sources of the inputs that ran at `sources_time`, by event number.

@@ -62,7 +62,8 @@ pub(crate) fn run(args: &RunArgs) -> Result<(), Failure> {
     if args.trace.is_some() && !capabilities_of(&scenario).traces_requests {
         return Err(Failure::BadInput("--trace needs a design: a scenario with a `systems` list".to_owned()));
     }
-    let mut experiment = Experiment::open(&scenario).map_err(|problems| args.scenario.invalid(&problems))?;
+    let open = if args.trace.is_some() { Experiment::open } else { Experiment::open_for_report };
+    let mut experiment = open(&scenario).map_err(|problems| args.scenario.invalid(&problems))?;
     warnings.extend(experiment.diagnostics().all_warnings());
     if !args.json && !args.expand && args.trace.is_none() {
         // The report has these warnings below the alerts that they explain.

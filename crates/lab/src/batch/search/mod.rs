@@ -144,7 +144,7 @@ impl Search {
             }
         }
         let added_action = one_time_action::prepare(&mut base, query, from);
-        let experiment = Experiment::open_with_options(&base, Options::FORWARD_ONLY)?;
+        let experiment = Experiment::open_with_options(&base, Options::REPORT)?;
         let attacks = goals::attacks(&experiment, scenario, query)?;
         let coverage = Coverage::new(&experiment, &attacks, from);
         let algorithm = experiment.instance().algorithm();
@@ -170,7 +170,7 @@ impl Search {
             Some(promise) => promise == EVERY_KEY_REACHED,
             None => seed.is_multiple_of(RUNS_PER_MONITORED_RUN),
         };
-        let options = if is_monitored { Options::FORWARD_ONLY } else { Options::SWEEP };
+        let options = if is_monitored { Options::REPORT } else { Options::SWEEP };
         let experiment = schedule::run(self, seed, options);
         self.violation_in(&experiment, SEARCH_STEP_BUDGET)?;
 
@@ -255,7 +255,7 @@ fn plain_scenario(scenario: &Scenario) -> Result<Scenario, SearchError> {
 
 /// Runs a scenario to its end, with everything enabled that can affect a grade.
 fn replay(scenario: &Scenario) -> Result<Experiment, SearchError> {
-    let mut experiment = Experiment::open_with_options(scenario, Options::FORWARD_ONLY)?;
+    let mut experiment = Experiment::open_with_options(scenario, Options::REPORT)?;
     while !experiment.advance(u64::MAX, u64::MAX).done {}
     Ok(experiment)
 }

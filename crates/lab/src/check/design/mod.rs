@@ -90,7 +90,7 @@ pub(super) fn end_to_end_evidence(design: &Experiment, id: &str) -> Option<Evide
 }
 
 fn lost_request_evidence(design: &Experiment) -> Evidence {
-    for name in design.member_names() {
+    for name in design.graded_members() {
         design.advance_part(name, u64::MAX);
     }
     let lost = lost_requests(design, Effort::Thorough);

@@ -167,8 +167,6 @@ fn design_report(experiment: &Experiment, run: Run<'_>) -> DesignReport {
         add(finding.promise(), &mut run.findings(*finding).map(|(request, _)| request));
     }
     add(ACKNOWLEDGED_KEPT, &mut experiment.lost_requests().iter().map(|lost| lost.request));
-    let slowest = run.ended_requests().max_by_key(|(_, span)| span.end - span.start);
-    let last_failed = run.ended_requests().find(|(_, span)| span.ending.is_failure());
     DesignReport {
         parts: (0..parts.len()).map(|part| part_report(experiment, run, part)).collect(),
         bottleneck: diagnosis.part.map(|part| parts[part].name.clone()),
@@ -178,8 +176,8 @@ fn design_report(experiment: &Experiment, run: Run<'_>) -> DesignReport {
         current_bottleneck: bottleneck.part.map(|part| parts[part].name.clone()),
         current_summary: render_text(&bottleneck.sentence, |node| experiment.node_name(node)),
         requests: run.request_count(),
-        slowest_request: slowest.map(|(request, _)| request),
-        last_failed_request: last_failed.map(|(request, _)| request),
+        slowest_request: run.slowest_request(),
+        last_failed_request: run.last_failed_request(),
         affected_requests,
     }
 }

@@ -124,6 +124,12 @@ impl Experiment {
     /// has caught up, which is also the case if [`Self::part`] has no such part.
     pub fn advance_part(&self, name: &str, budget_events: u64) -> bool {
         self.part_after(name, budget_events).is_none_or(|part| part::has_caught_up(&part, self))
+            || !self.keeps_inputs_of(name)
+    }
+
+    /// Whether the run records a member's inputs, without which its replay cannot advance.
+    fn keeps_inputs_of(&self, name: &str) -> bool {
+        self.options.trace_requests || self.graded_members().any(|graded| graded == name)
     }
 
     /// The node that a fault on `NAME.leader` would hit if it began now, such as `db.n2`.
@@ -135,8 +141,7 @@ impl Experiment {
 
     /// The members whose own guarantees the design reports.
     pub(crate) fn graded_members(&self) -> impl Iterator<Item = &str> {
-        let is_graded = |instance: &&Instance| instance.standalone.as_ref().is_some_and(|run| run.is_graded);
-        self.instances().iter().filter(is_graded).map(Instance::name)
+        self.instances().iter().filter(|instance| instance.is_graded_member()).map(Instance::name)
     }
 
     /// Like [`Self::part`], but first runs up to `budget` of its events.

@@ -116,6 +116,7 @@ pub(super) fn follow(design: &Experiment, index: usize, budget: u64) -> Option<R
     // If the caller still holds this part, it cannot move.
     if let Ok(mut slot) = replay.try_borrow_mut() {
         let part = slot.get_or_insert_with(|| Box::new(PartRun::new(design, index, scenario)));
+        let budget = if design.keeps_inputs_of(design.instances()[index].name()) { budget } else { 0 };
         part.follow(design, member_of(design, index), budget);
     }
     Ref::filter_map(replay.borrow(), |slot| Some(&slot.as_ref()?.experiment)).ok()
@@ -132,6 +133,7 @@ pub(in crate::run) fn run_checkers(design: &Experiment, steps: u64) -> bool {
     for (index, instance) in design.instances().iter().enumerate() {
         drop(follow(design, index, steps));
         if let Some(standalone) = &instance.standalone
+            && design.keeps_inputs_of(instance.name())
             && let Some(part) = standalone.replay.borrow_mut().as_mut()
         {
             all_done &= part.experiment.run_checker(steps) && has_caught_up(&part.experiment, design);

@@ -115,7 +115,16 @@ impl Experiment {
         Self::open_with_options(scenario, Options::LIGHTWEIGHT)
     }
 
-    /// Like [`Self::open_lightweight`], but it watches invariants.
+    /// Like [`Self::open`], for a run that only has to produce its reports and verdicts. It takes no snapshots. A design
+    /// also keeps no request traces or timeline bands, and [`Self::part`] stays at time 0 for a load balancer.
+    ///
+    /// # Errors
+    /// Returns every problem in the scenario, each with its path.
+    pub fn open_for_report(scenario: &Scenario) -> Result<Self, Problems> {
+        Self::open_with_options(scenario, Options::REPORT)
+    }
+
+    /// Like [`Self::open_lightweight`], but it watches invariants and keeps no request traces.
     pub(crate) fn open_for_sweep(scenario: &Scenario) -> Result<Self, Problems> {
         Self::open_with_options(scenario, Options::SWEEP)
     }
@@ -160,6 +169,12 @@ impl Experiment {
     pub(super) fn start(scenario: Scenario, run: Assembly, options: Options) -> Self {
         let Assembly { mut simulation, mut instances, groups } = run;
         simulation.listen(options.record_details);
+        if !options.trace_requests {
+            let members = 0..simulation.members().len();
+            let graded: Vec<usize> =
+                members.filter(|member| instances[member + 1].is_graded_member()).collect();
+            simulation.disable_tracing(&graded);
+        }
         numbering::assign(&mut instances);
         let definition = Definition::of(&scenario);
         let is_judged_by_workload = definition.runner().is_judged_by_workload();

@@ -11,19 +11,34 @@ pub(crate) struct Options {
     pub take_snapshots: bool,
     /// Evaluate the system's invariants after each event.
     pub watch_invariants: bool,
+    /// In a design, keep the trace of every request, and the inputs of the parts that no verdict replays.
+    pub trace_requests: bool,
 }
 
 impl Options {
     /// For interactive use.
-    pub(super) const FULL: Self =
-        Self { record_details: true, take_samples: true, take_snapshots: true, watch_invariants: true };
+    pub(super) const FULL: Self = Self {
+        record_details: true,
+        take_samples: true,
+        take_snapshots: true,
+        watch_invariants: true,
+        trace_requests: true,
+    };
     /// For runs that must get the same grades as with [`Self::FULL`], but are never rewound.
     pub(crate) const FORWARD_ONLY: Self = Self { take_snapshots: false, ..Self::FULL };
+    /// For runs that must get the same report as with [`Self::FULL`], but are neither rewound nor traced.
+    pub(crate) const REPORT: Self = Self { trace_requests: false, ..Self::FORWARD_ONLY };
     /// For measurements.
-    pub(crate) const LIGHTWEIGHT: Self =
-        Self { record_details: false, take_samples: false, take_snapshots: false, watch_invariants: false };
+    pub(crate) const LIGHTWEIGHT: Self = Self {
+        record_details: false,
+        take_samples: false,
+        take_snapshots: false,
+        watch_invariants: false,
+        trace_requests: true,
+    };
     /// For finding out why a run stalled.
-    pub(crate) const SAMPLED: Self = Self { take_samples: true, ..Self::LIGHTWEIGHT };
+    pub(crate) const SAMPLED: Self = Self { take_samples: true, trace_requests: false, ..Self::LIGHTWEIGHT };
     /// For runs that are graded and then discarded.
-    pub(crate) const SWEEP: Self = Self { watch_invariants: true, ..Self::LIGHTWEIGHT };
+    pub(crate) const SWEEP: Self =
+        Self { watch_invariants: true, trace_requests: false, ..Self::LIGHTWEIGHT };
 }

@@ -60,7 +60,9 @@ pub(crate) fn overview(run: &Run<'_>) -> ClusterView {
     // This is not a series, because every design would then have its chart.
     values.extend(has_outbox.then_some(("outbox_rows", outbox_rows as f64)));
     let band = |part: usize| ("bottleneck", run.design().parts[part].title.clone(), part as u32 + 1);
-    ClusterView { values, bands: Vec::from_iter(run.bottleneck().part.map(band)), ..ClusterView::default() }
+    // The band takes a diagnosis for each sample, and only a run that is traced has its timeline drawn.
+    let bottleneck = run.ledger().keeps_traces.then(|| run.bottleneck().part).flatten();
+    ClusterView { values, bands: Vec::from_iter(bottleneck.map(band)), ..ClusterView::default() }
 }
 
 fn percent(fraction: f64) -> String {

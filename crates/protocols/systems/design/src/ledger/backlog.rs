@@ -29,8 +29,16 @@ enum State {
 #[derive(Clone, Copy, Debug, Default)]
 struct Message {
     state: State,
-    /// Its partition, and the index of its latest wait there.
-    place: Option<(u16, u32)>,
+    partition: u16,
+    /// The position of its latest wait in that partition, counted from 1, or 0 if it has none.
+    wait: u32,
+}
+
+impl Message {
+    /// Returns its partition, and the index of its latest wait there.
+    fn place(self) -> Option<(u16, u32)> {
+        Some((self.partition, self.wait.checked_sub(1)?))
+    }
 }
 
 /// A message's wait for a consumer. It waits again each time that its processing fails.
@@ -134,8 +142,8 @@ impl Backlogs {
             return;
         }
         let waits = &mut self.partitions.entry((queue, partition)).or_default().waits;
-        self.messages.get_mut(message).place = Some((partition, waits.len() as u32));
         waits.push(Wait { message, sent, since: now });
+        *self.messages.get_mut(message) = Message { state, partition, wait: waits.len() as u32 };
         if state == State::Taken {
             self.skip_before(queue, message);
         }
@@ -143,7 +151,7 @@ impl Backlogs {
 
     /// Returns a message's partition, and its latest wait there.
     fn latest_wait(&self, queue: usize, message: u64) -> Option<(u16, Wait)> {
-        let (partition, index) = self.messages.get(message).place?;
+        let (partition, index) = self.messages.get(message).place()?;
         Some((partition, *self.partitions.get(&(queue, partition))?.waits.get(index as usize)?))
     }
 
@@ -156,7 +164,7 @@ impl Backlogs {
         while let Some(wait) = partition.waits.get(partition.passed as usize).filter(|wait| wait.since < sent)
         {
             let message = self.messages.get(wait.message);
-            if message.state == State::Waiting && message.place == Some((number, partition.passed)) {
+            if message.state == State::Waiting && message.place() == Some((number, partition.passed)) {
                 let state = if wait.sent < first_taken { State::SkippedAtStart } else { State::Skipped };
                 // It may have been written off already.
                 counts.gone = counts.gone.saturating_sub(1);

@@ -6,9 +6,9 @@ mod delivery;
 mod findings;
 mod meter;
 pub(crate) mod span;
+mod span_map;
 mod streams;
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use netsplit_parts::connector::Window;
@@ -29,6 +29,7 @@ use findings::Findings;
 pub use meter::Totals;
 pub(crate) use meter::{Meter, WINDOW};
 use span::{Action, Ending, Span, SpanKind};
+use span_map::SpanMap;
 use streams::Streams;
 
 /// Something that a node reports while it handles an event.
@@ -87,9 +88,15 @@ pub(crate) struct Request {
 #[derive(Clone, Debug)]
 pub(crate) struct Ledger {
     pub layout: Arc<Layout>,
-    pub open: BTreeMap<u64, Span>,
-    /// The spans that have ended, in that order.
+    /// The spans that have not ended, by node.
+    open: Vec<SpanMap<Span>>,
+    /// The spans that have ended, in that order. Without `keeps_traces`, it has only the recent ones.
     pub closed: Chunked<Span>,
+    pub keeps_traces: bool,
+    /// The number and the latency of the slowest request that has ended.
+    pub slowest_request: Option<(u32, Nanos)>,
+    /// The number of the latest request to fail.
+    pub last_failed_request: Option<u32>,
     /// The requests by id.
     pub requests: Sparse<Request>,
     /// The ids of the requests in the order of their numbers.
@@ -111,8 +118,11 @@ pub(crate) struct Ledger {
 impl Ledger {
     pub(crate) fn new(layout: Arc<Layout>) -> Self {
         Self {
-            open: BTreeMap::new(),
+            open: vec![SpanMap::default(); layout.part_of.len()],
             closed: Chunked::default(),
+            keeps_traces: true,
+            slowest_request: None,
+            last_failed_request: None,
             requests: Sparse::default(),
             ids: Chunked::default(),
             meters: vec![Meter::default(); layout.design.parts.len()],
@@ -127,21 +137,53 @@ impl Ledger {
         }
     }
 
+    /// Iterates over the spans that have not ended, in the order of their ids.
+    pub(crate) fn open_spans(&self) -> impl Iterator<Item = &Span> {
+        self.open.iter().flat_map(SpanMap::values)
+    }
+
     /// Ends the spans of a node if its process has ended since the last call.
+    #[inline]
     pub(crate) fn check_incarnation(&mut self, node: u32, incarnation: u32, now: Nanos) {
-        if std::mem::replace(&mut self.incarnations[node as usize], incarnation) != incarnation {
-            let lost: Vec<u64> =
-                self.open.values().filter(|span| span.node == node).map(|span| span.id).collect();
-            lost.into_iter().for_each(|span| self.end(span, Ending::Crashed, now));
+        if self.incarnations[node as usize] != incarnation {
+            self.incarnations[node as usize] = incarnation;
+            self.crashed(node, now);
+        }
+    }
+
+    #[cold]
+    fn crashed(&mut self, node: u32, now: Nanos) {
+        for span in std::mem::take(&mut self.open[node as usize]).values() {
+            self.end(span, Ending::Crashed, now);
+        }
+    }
+
+    /// Drops old spans, unless the ledger keeps traces. A diagnosis of the time from `since` on needs the spans of that
+    /// time, and the whole trace of each request that has failed in it or may still fail.
+    pub(crate) fn forget_before(&mut self, since: Nanos) {
+        if self.keeps_traces {
+            return;
+        }
+        let ended_since = |time| self.closed.iter().rev().take_while(move |span| span.end >= time);
+        let spans = ended_since(since).filter(|span| span.ending.is_failure()).chain(self.open_spans());
+        let starts = spans.filter(|span| span.kind == SpanKind::Request).map(|span| span.start);
+        let (kept, len) = (ended_since(starts.fold(since, Nanos::min)).count(), self.closed.len());
+        // Copying takes amortized constant time if it drops at least half of the spans.
+        if kept <= len / 2 {
+            let recent = std::mem::take(&mut self.closed).slice(len - kept, len);
+            self.closed.extend(&recent);
         }
     }
 
     pub(crate) fn record(&mut self, report: Report, node: u32, now: Nanos) {
+        let open = &mut self.open[node as usize];
         match report {
             Report::Begin(span) => self.begin(span, node, now),
-            Report::Dequeued(span) => drop(self.open.entry(span).and_modify(|span| span.dequeued = now)),
-            Report::Worked(span) => drop(self.open.entry(span).and_modify(|span| span.worked = now)),
-            Report::End(span, ending) => self.end(span, ending, now),
+            Report::Dequeued(span) => open.get_mut(span).into_iter().for_each(|span| span.dequeued = now),
+            Report::Worked(span) => open.get_mut(span).into_iter().for_each(|span| span.worked = now),
+            Report::End(span, ending) => {
+                open.remove(span).iter().for_each(|span| self.end(span, ending, now))
+            }
             Report::Wrote { store, key, order, took } => {
                 self.single_key_writes.iter_mut().for_each(|writes| writes.push((store, order)));
                 self.findings.wrote(store, key, order, now.saturating_sub(took), now);
@@ -150,7 +192,7 @@ impl Ledger {
                 self.findings.hit(store, key, order, version, node, now)
             }
             Report::Published { attempt, key } => {
-                if let Some(attempt) = self.open.get(&attempt) {
+                if let Some(attempt) = open.get(attempt) {
                     self.streams.acknowledged(&self.layout.design, attempt, key, now);
                     let (queue, message, sent) = (usize::from(attempt.target), attempt.id, attempt.start);
                     self.accept_message(queue, message, None);
@@ -178,8 +220,7 @@ impl Ledger {
         let part = self.layout.part_of[span.node as usize];
         let mut span = Span { part, target: part, is_background: true, is_delegated: true, ..span };
         span.start = self.streams.computed(&span, key, window);
-        self.open.insert(span.id, span);
-        self.end(span.id, Ending::Ok, now);
+        self.end(&span, Ending::Ok, now);
         if let Some(topic) = self.layout.design.parts[usize::from(part)].writes_to {
             let is_measured = self.is_measured(span.order, now);
             self.meters[topic].count_start(now, is_measured);
@@ -243,17 +284,26 @@ impl Ledger {
                 self.backlogs.taken(queue, span.parent);
             }
         }
-        self.open.insert(span.id, span);
+        self.open[node as usize].insert(span.id, span);
     }
 
-    fn end(&mut self, id: u64, ending: Ending, now: Nanos) {
-        let Some(span) = self.open.remove(&id) else { return };
+    fn end(&mut self, span: &Span, ending: Ending, now: Nanos) {
         let span = Span { ending, ..span.until(now) };
         self.closed.push(span);
         self.activity.add(&span);
         let request = self.requests.get_mut(span.order);
         request.spans.1 = self.closed.len() as u32;
-        request.succeeded |= span.kind == SpanKind::Request && !ending.is_failure();
+        if span.kind == SpanKind::Request {
+            if ending.is_failure() {
+                self.last_failed_request = Some(request.number);
+            } else {
+                request.succeeded = true;
+            }
+            let latency = span.end - span.start;
+            if self.slowest_request.is_none_or(|(_, longest)| latency > longest) {
+                self.slowest_request = Some((request.number, latency));
+            }
+        }
         let is_measured = self.is_measured(span.order, span.start);
         // If the caller crashed, the call has neither succeeded nor failed at its target.
         let is_abandoned = span.kind == SpanKind::Attempt && ending == Ending::Crashed;
@@ -281,7 +331,7 @@ impl Ledger {
             + self.ids.heap()
             + self.requests.heap()
             + self.single_key_writes.as_ref().map_or(0, Chunked::heap);
-        self.open.len() * size_of::<(u64, Span)>()
+        self.open.iter().map(SpanMap::heap).sum::<usize>()
             + lists
             + meters
             + self.activity.heap()

@@ -320,13 +320,19 @@ impl Host for Process {
     fn record(ledger: &mut Ledger, nodes: &mut [Self], core: &Core) -> Vec<Violation> {
         for (index, (node, state)) in (0..).zip(nodes.iter_mut().zip(&core.nodes)) {
             ledger.check_incarnation(index, state.incarnation(), core.now);
-            node.reports.drain(..).for_each(|report| ledger.record(report, index, core.now));
+            if !node.reports.is_empty() {
+                node.reports.drain(..).for_each(|report| ledger.record(report, index, core.now));
+            }
         }
         ledger.take_violations(core.now)
     }
 
     fn after_event(composite: &mut Composite<Self>) {
         crate::report::observe(composite);
+    }
+
+    fn disable_tracing(ledger: &mut Ledger) {
+        ledger.keeps_traces = false;
     }
 
     fn journal_heap(ledger: &Ledger) -> usize {

@@ -97,6 +97,18 @@ impl<'a> Run<'a> {
         self.ledger().ids.len() as u32
     }
 
+    /// Returns the number of the slowest request that has ended.
+    #[must_use]
+    pub fn slowest_request(&self) -> Option<u32> {
+        self.ledger().slowest_request.map(|(request, _)| request)
+    }
+
+    /// Returns the number of the latest request to fail.
+    #[must_use]
+    pub fn last_failed_request(&self) -> Option<u32> {
+        self.ledger().last_failed_request
+    }
+
     /// Returns the number of the request that a span belongs to, or `None` for background work.
     #[must_use]
     pub fn request_number(&self, span: &Span) -> Option<u32> {
@@ -139,10 +151,11 @@ impl<'a> Run<'a> {
     /// Iterates over the spans that have not ended, such as the calls in flight.
     pub fn open_spans(&self) -> impl Iterator<Item = Span> + use<'a> {
         let now = self.now();
-        self.ledger().open.values().map(move |span| span.until(now))
+        self.ledger().open_spans().map(move |span| span.until(now))
     }
 
-    /// Iterates over the spans that have ended, latest first. Use `take_while` to look at a recent period.
+    /// Iterates over the spans that have ended, latest first. Use `take_while` to look at a recent period. If tracing
+    /// is [disabled](Simulation::disable_tracing), only the last second is certain to be complete.
     pub fn ended_spans(&self) -> impl Iterator<Item = &'a Span> + use<'a> {
         self.ledger().closed.iter().rev()
     }

@@ -81,7 +81,7 @@ impl Run<'_> {
         let count = |ending: Ending| ended.clone().filter(|sample| sample.ending == ending).count();
         let failed = ended.clone().filter(|sample| sample.ending.is_failure()).count();
         let mut latencies: Vec<Nanos> = ended.clone().map(|sample| sample.latency).collect();
-        netsplit_sim::small::sort_by_key(&mut latencies, |latency| *latency);
+        let p99_rank = (latencies.len() * 99).div_ceil(100).checked_sub(1);
         let usages = self.usages(part);
         let busiest = busiest(&usages);
         let nodes_up = self.present_nodes(part).filter(|(_, is_running)| *is_running).count() as u32;
@@ -97,7 +97,7 @@ impl Run<'_> {
             goodput: per_second(latencies.len() - failed),
             load: busiest.map(|usage| usage.load),
             resource: busiest.map(|usage| usage.resource),
-            p99: (latencies.len() * 99).div_ceil(100).checked_sub(1).map(|rank| latencies[rank]),
+            p99: p99_rank.map(|rank| *latencies.select_nth_unstable(rank).1),
             is_p99_cut_off: count(Ending::Timeout) * 100 > latencies.len()
                 && self.design().parts[part].category != Category::Users,
             errors: share(failed, latencies.len()),

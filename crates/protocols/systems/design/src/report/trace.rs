@@ -66,10 +66,11 @@ impl Trace {
 }
 
 impl Run<'_> {
-    /// Returns the trace of a request so far, or `None` if it has not started.
+    /// Returns the trace of a request so far, or `None` if it has not started or tracing is disabled.
     #[must_use]
     pub fn trace(&self, request: u32) -> Option<Trace> {
-        let (id, ledger) = (self.id_of(request)?, self.ledger());
+        let ledger = self.ledger();
+        let id = self.id_of(request).filter(|_| ledger.keeps_traces)?;
         let (first, end) = ledger.requests.get(id).spans;
         let closed = (first..end).filter_map(|index| ledger.closed.get(index as usize)).copied();
         let mut spans: Vec<Span> = closed.chain(self.open_spans()).filter(|span| span.order == id).collect();

@@ -347,6 +347,9 @@ impl Simulation for Monitored {
         self.observations = listening.then(|| self.observations.take().unwrap_or_default());
         self.system.listen(listening);
     }
+    fn disable_tracing(&mut self, replayed: &[usize]) {
+        self.system.disable_tracing(replayed);
+    }
     fn watch(&mut self, watching: bool) {
         self.system.watch(watching);
     }

@@ -159,6 +159,10 @@ pub(crate) fn observe(composite: &mut Composite<Process>) {
     observer.marks.push_back(mark);
     observer.next_tick = (now / TICK + 1) * TICK;
     composite.journal_mut().observer = observer;
+    if ends_window {
+        // No later window starts before the marks that remain.
+        composite.journal_mut().forget_before(now - WINDOW);
+    }
 }
 
 impl Run<'_> {
