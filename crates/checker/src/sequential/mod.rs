@@ -98,8 +98,8 @@ fn values_read(ops: &[Operation]) -> VersionSet {
 /// Shrinks a violation to a small set of operations, and returns the indexes of their invocation records.
 /// Returns `None` if no violation is found within the budget.
 ///
-/// Only reads, and writes whose value no remaining operation reads, are removed. If the budget suffices,
-/// removing any further such operation would make the rest consistent.
+/// Only reads, and writes whose value no remaining operation may have seen, are removed. If the budget
+/// suffices, removing any further such operation would make the rest consistent.
 #[must_use]
 pub fn witness(records: &[Record], budget: u64) -> Option<Vec<usize>> {
     witness_of(&Operations::from_records(records), budget)
@@ -127,9 +127,15 @@ pub fn witness_of(operations: &Operations, mut budget: u64) -> Option<Vec<usize>
             }
             let from = end.saturating_sub(chunk_size);
             let values_read = values_read(&kept);
+            // Any write of its key may explain a failed compare-and-set.
+            let failed = kept.iter().filter(|op| matches!(op.effect, Effect::Differs(_)));
+            let mut compared_keys: Vec<u64> = failed.map(|op| op.key).collect();
+            compared_keys.sort_unstable();
             let is_removable = |op: &Operation| match op.effect {
                 Effect::Read(_) | Effect::Differs(_) => true,
-                Effect::Write(value) | Effect::Cas(_, value) => !values_read.contains(op.key, value),
+                Effect::Write(value) | Effect::Cas(_, value) => {
+                    !values_read.contains(op.key, value) && compared_keys.binary_search(&op.key).is_err()
+                }
             };
             let candidate: Vec<Operation> = (kept.iter().enumerate())
                 .filter(|(index, op)| !(from..end).contains(index) || !is_removable(op))

@@ -206,3 +206,11 @@ fn thousands_of_operations_are_decided() {
         assert_eq!(witness(history.records(), 20 * BUDGET).map(|kept| kept.len()), Some(6));
     }
 }
+
+#[test]
+fn a_witness_keeps_the_write_that_explains_a_failed_compare_and_set() {
+    let failed = (1, Call::Cas { key: 0, old: None, new: 7 }, Outcome::Ok(Some(0)));
+    let history =
+        sequential_history(&[failed, read(3, 2, None), write(2, 1, 1), read(2, 1, None), write(0, 0, 5)]);
+    assert_eq!(witness(history.records(), BUDGET), Some(vec![4, 6]));
+}
