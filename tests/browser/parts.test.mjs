@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 
 import { slowTest } from './slow.mjs';
-import { BASE, DIST, drawn, gallery, ready, startServer, suite } from './support.mjs';
+import { BASE, DIST, drawn, framed, gallery, ready, startServer, suite } from './support.mjs';
 import { switchSystem } from './workbench.mjs';
 
 const site = suite();
@@ -134,18 +134,55 @@ slowTest('a story of every algorithm has the code, texts and styles that it need
 });
 
 test('an embed that outlives its deployment reloads with its run', async () => {
-  const { page } = await open('?embed=1&scenario=minority-leader');
-  await skipToEnd(page);
-  const hash = await page.locator('[data-hash]').getAttribute('data-hash');
+  host.extra['/element'] = `<!doctype html><title>Lesson</title><script type="module" src="${site.server.url}embed.js"></script>
+    <netsplit-lab scenario="minority-leader"></netsplit-lab>`;
+  const { page } = await site.page();
+  await page.goto(`${host.origin}/element`);
+  await page.locator('netsplit-lab').evaluate((lab) => lab.load());
+  const frame = await framed(page);
+  await skipToEnd(frame);
+  const hash = await frame.locator('[data-hash]').getAttribute('data-hash');
   await page.route(/_workbench\.wasm/, (route) => {
     const version = new URL(route.request().url()).searchParams.get('v');
     const bytes = readFileSync(join(DIST, 'netsplit-web_workbench.wasm'), 'latin1').replaceAll(version, '0'.repeat(11));
-    return route.fulfill({ body: Buffer.from(bytes, 'latin1') });
+    return route.fulfill({ headers: { 'Access-Control-Allow-Origin': '*' }, body: Buffer.from(bytes, 'latin1') });
   }, { times: 1 });
-  const faults = page.getByRole('button', { name: 'Faults' });
-  await Promise.all([page.waitForEvent('load'), faults.click()]);
-  await page.locator(`[data-hash="${hash}"]`).waitFor();
+  const faults = frame.getByRole('button', { name: 'Faults' });
   await faults.click();
+  await frame.getByText('netsplit has been updated').waitFor();
+  await frame.getByText('netsplit has been updated').waitFor({ state: 'detached' });
+  await frame.locator(`[data-hash="${hash}"]`).waitFor();
+  await faults.click();
+  await frame.locator('.tool-row').waitFor();
+});
+
+/** Delays a part until the returned function is called. That function waits until the part has loaded. */
+async function hold(page, part) {
+  let release;
+  const released = new Promise((done) => { release = done; });
+  await page.route(new RegExp(`_${part}\\.wasm`), (route) => released.then(() => route.continue()));
+  return async () => {
+    release();
+    await page.evaluate((name) => globalThis.netsplitParts.load(name), part);
+    await drawn(page);
+  };
+}
+
+test('a later choice replaces one that is still waiting for its download', async () => {
+  const { page } = await open('', { first: true });
+  const release = await hold(page, 'consistent_hashing');
+  await Promise.all([page.waitForRequest(/_consistent_hashing/), page.getByRole('tab', { name: 'Sharding' }).click()]);
+  await page.getByRole('link', { name: /when a leader crashes/ }).click();
+  const title = await page.locator('.story .run-bar h1').innerText();
+  await release();
+  assert.equal(await page.locator('.run-bar h1').innerText(), title);
+});
+
+test('an impatient second click does not cancel the first', async () => {
+  const { page } = await open('?embed=1&scenario=minority-leader');
+  const release = await hold(page, 'workbench');
+  await page.getByRole('button', { name: 'Faults' }).dblclick();
+  await release();
   await page.locator('.tool-row').waitFor();
 });
 

@@ -212,5 +212,6 @@ save-refused = Dein Browser hat den Download blockiert.
 save-page = netsplit.html gespeichert. Du kannst die Datei offline in jedem Browser öffnen.
 save-no-page = Die Offline-Seite konnte nicht gespeichert werden, weil sich einige ihrer Dateien nicht laden ließen.
 fetch-waits = Wird geladen …
+fetch-updated = netsplit wurde aktualisiert und wird neu geladen …
 fetch-failed = Ein Teil von netsplit konnte nicht geladen werden. Prüfe deine Verbindung und versuche es noch einmal.
 share-in-percent = { $percent } %

@@ -779,7 +779,7 @@ condition-owner-reachable = der Besitzer des Schlüssels läuft und ist erreichb
 ## Startup and crashes. The boot-… messages cannot use selectors.
 
 boot-loading = Der Simulator wird geladen ({ $size } MB)
-boot-failed = netsplit konnte nicht starten: { $reason }. Versuche, die Seite neu zu laden.
+boot-failed = netsplit konnte nicht starten: { $reason }. Prüfe deine Verbindung und versuche es noch einmal.
 boot-part = Ein Teil konnte nicht heruntergeladen werden
 boot-retry = Erneut versuchen
 boot-needs = netsplit braucht WebAssembly. Dieser Browser unterstützt es nicht oder hat es deaktiviert.

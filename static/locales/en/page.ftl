@@ -207,5 +207,6 @@ save-refused = Your browser blocked the download.
 save-page = Saved netsplit.html. You can open it offline in any browser.
 save-no-page = The offline page could not be saved, because some of its files failed to download.
 fetch-waits = Loading…
+fetch-updated = netsplit has been updated. Reloading…
 fetch-failed = Part of netsplit failed to load. Check your connection and try again.
 share-in-percent = { $percent }%

@@ -794,7 +794,7 @@ condition-owner-reachable = the key's owner is up and reachable
 ## Startup and crashes. The boot-… messages cannot use selectors.
 
 boot-loading = Loading the simulator ({ $size } MB)
-boot-failed = netsplit could not start: { $reason }. Try reloading the page.
+boot-failed = netsplit could not start: { $reason }. Check your connection and try again.
 boot-part = part of it could not be downloaded
 boot-retry = Try again
 boot-needs = netsplit needs WebAssembly, which this browser does not support or has disabled.

@@ -215,5 +215,6 @@ save-refused = Tu navegador ha bloqueado la descarga.
 save-page = Se ha guardado netsplit.html. Puedes abrirlo sin conexión en cualquier navegador.
 save-no-page = No se pudo guardar la página sin conexión porque falló la descarga de algunos de sus archivos.
 fetch-waits = Cargando…
+fetch-updated = netsplit se ha actualizado. Recargando…
 fetch-failed = No se pudo cargar una parte de netsplit. Comprueba tu conexión y vuelve a intentarlo.
 share-in-percent = { $percent } %

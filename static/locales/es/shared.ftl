@@ -784,7 +784,7 @@ condition-owner-reachable = el propietario de la clave está activo y accesible
 ## Startup and crashes. The boot-… messages cannot use selectors.
 
 boot-loading = Cargando el simulador ({ $size } MB)
-boot-failed = netsplit no pudo iniciarse: { $reason }. Prueba a recargar la página.
+boot-failed = netsplit no pudo iniciarse: { $reason }. Comprueba tu conexión y vuelve a intentarlo.
 boot-part = no se pudo descargar una de sus partes
 boot-retry = Reintentar
 boot-needs = netsplit necesita WebAssembly, y este navegador no lo admite o lo tiene desactivado.

@@ -1,24 +1,72 @@
 //! Defers a message until the parts that it needs have loaded, and handles a failed download.
 
+use std::cell::Cell;
+
+use gloo_timers::callback::Timeout;
 use netsplit_lab::i18n::text::translate;
 
 use super::parts;
 use crate::browser;
 use crate::context::{Context, Timer};
-use crate::msg::Msg;
+use crate::msg::{BrowserMsg, Msg};
 use crate::navigation::history::share_link;
 use crate::navigation::route::Route;
 use crate::run::session::document::LinkTarget;
+use crate::setup::model::SetupMsg;
 use crate::shell::mode::Mode;
-use crate::shell::model::Toast;
+use crate::shell::model::{Selection, ShellMsg, Toast};
 
 /// The time that loading may take before a notice appears.
 const LOADING_NOTICE_DELAY_MS: f64 = 400.0;
-const FAILURE_NOTICE_MS: f64 = 30_000.0;
+const FAILURE_NOTICE_MS: f64 = 12_000.0;
+/// The time for reading the notice before the page reloads.
+const RELOAD_DELAY_MS: u32 = 1500;
+
+/// A kind of message that replaces any earlier one of its kind that is still waiting.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Choice {
+    /// Opens a run or a page.
+    Destination,
+    /// Opens or dismisses a menu or a drawer.
+    Overlay,
+}
+
+thread_local! {
+    /// The number of messages of each [`Choice`] so far.
+    static CHOICE_COUNTS: [Cell<u32>; 2] = const { [Cell::new(0), Cell::new(0)] };
+}
+
+impl Choice {
+    pub(super) fn of(msg: &Msg) -> Option<Self> {
+        match msg {
+            Msg::OpenGalleryScenario(_)
+            | Msg::EditGalleryScenario(_)
+            | Msg::OpenSystem { .. }
+            | Msg::Browser(BrowserMsg::UrlChanged)
+            | Msg::Setup(SetupMsg::ChooseAlgorithm { .. })
+            | Msg::Shell(ShellMsg::GoHome | ShellMsg::OpenWelcomePattern(_) | ShellMsg::OpenWorkbench) => {
+                Some(Self::Destination)
+            }
+            // Escape clears the selection.
+            Msg::Shell(
+                ShellMsg::OpenMenu(_) | ShellMsg::ToggleDrawer(_) | ShellMsg::Select(Selection::None),
+            ) => Some(Self::Overlay),
+            _ => None,
+        }
+    }
+
+    fn count(self) -> u32 {
+        CHOICE_COUNTS.with(|counts| counts[self as usize].get())
+    }
+}
 
 /// Starts loading the missing parts among `required`. Returns whether there are any, in which case `msg` is
 /// dispatched after loading.
 pub fn defer_until_parts_loaded(cx: &mut Context, required: &[&'static str], msg: &Msg) -> bool {
+    let choice = Choice::of(msg);
+    if let Some(choice) = choice {
+        CHOICE_COUNTS.with(|counts| counts[choice as usize].update(|count| count + 1));
+    }
     let missing = parts::missing(required);
     if missing.is_empty() {
         return false;
@@ -27,8 +75,10 @@ pub fn defer_until_parts_loaded(cx: &mut Context, required: &[&'static str], msg
     cx.ui.awaited_parts.extend(&missing);
     cx.start_timer(Timer::LoadingNotice, LOADING_NOTICE_DELAY_MS);
     let (dispatch, msg) = (cx.dispatch.clone(), Box::new(msg.clone()));
+    let count = choice.map(Choice::count);
     parts::load_all(&missing, move |success| {
-        dispatch.emit(Msg::PartsLoaded { success, deferred: Some(msg) })
+        dispatch
+            .emit(Msg::PartsLoaded { success, deferred: (choice.map(Choice::count) == count).then_some(msg) })
     });
     true
 }
@@ -42,14 +92,22 @@ pub fn on_parts_loaded(cx: &mut Context, success: bool, deferred: Option<Msg>) {
             .take_if(|toast| cx.ui.awaited_parts.is_empty() && toast.text == translate("fetch-waits", &[]));
         return deferred.into_iter().for_each(|msg| cx.dispatch.emit(msg));
     }
+    let Some(msg) = deferred else { return };
     cx.ui.lookup_typeahead = None;
     // A view's own request must not reload the page, which could then reload forever.
-    if parts::is_outdated() && !matches!(deferred, None | Some(Msg::LoadParts(_))) {
+    if parts::is_outdated() && !matches!(msg, Msg::LoadParts(_)) {
+        if let Msg::OpenGalleryScenario(id) = &msg
+            && cx.ui.mode != Mode::Embed
+        {
+            browser::push_run_url();
+            browser::set_scenario_url(id);
+            return browser::reload();
+        }
         reload_with_run(cx);
     } else if browser::is_one_file() {
         cx.show_toast(Toast::notice(translate("file-system-not-saved", &[]), 8000.0));
     } else {
-        cx.ui.failed_msg = deferred;
+        cx.ui.failed_msg = Some(msg);
         cx.show_toast(Toast {
             can_retry: true,
             ..Toast::notice(translate("fetch-failed", &[]), FAILURE_NOTICE_MS)
@@ -68,12 +126,17 @@ pub fn retry_download(cx: &mut Context) {
 }
 
 /// Reloads the page to get the newest deployment, and keeps the run unless the URL has moved on.
-fn reload_with_run(cx: &Context) {
+fn reload_with_run(cx: &mut Context) {
     let is_at_run = Route::parse(&browser::url_fragment()).is_none()
-        && browser::saved_run()
-            .map_or(cx.ui.mode == Mode::Embed, |saved| saved.history_id == cx.ui.history_id);
-    if is_at_run && cx.ui.mode != Mode::Welcome {
+        && browser::saved_run().is_some_and(|saved| saved.history_id == cx.ui.history_id);
+    if cx.ui.mode == Mode::Embed {
+        // A frame in a shadow tree loses its history state. The old fragment may have options.
+        browser::replace_fragment(
+            &(share_link(cx, LinkTarget::Cursor) + &browser::url_fragment().replace('#', "&")),
+        );
+    } else if is_at_run && cx.ui.mode != Mode::Welcome {
         browser::save_run(&cx.ui.history_id, &share_link(cx, LinkTarget::Cursor));
     }
-    browser::reload();
+    cx.show_toast(Toast::notice(translate("fetch-updated", &[]), FAILURE_NOTICE_MS));
+    Timeout::new(RELOAD_DELAY_MS, browser::reload).forget();
 }

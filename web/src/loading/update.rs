@@ -3,7 +3,7 @@
 use netsplit_lab::teach::lesson::opening_scenario;
 use netsplit_on_demand::on_demand;
 
-use super::defer::defer_until_parts_loaded;
+use super::defer::{Choice, defer_until_parts_loaded};
 use super::parts::{self, CATALOG_PART, VIEWER_PART, WORKBENCH_PART};
 use super::systems::{self, cap_systems, for_request};
 use crate::code::entry::workload_parts;
@@ -40,6 +40,8 @@ pub fn defer_until_loaded(cx: &mut Context, msg: &Msg) -> bool {
     let is_deferred = defer_until_parts_loaded(cx, &required_parts(cx, msg), msg);
     if is_deferred && opens_lookup(msg) {
         cx.ui.lookup_typeahead.get_or_insert_default();
+    } else if Choice::of(msg) == Some(Choice::Overlay) && !opens_lookup(msg) {
+        cx.ui.lookup_typeahead = None;
     }
     is_deferred
 }

@@ -12,6 +12,7 @@
 
 pub mod diff;
 
+use netsplit_on_demand::on_demand;
 use netsplit_protocols::registry;
 use netsplit_scenario::document::View;
 use netsplit_scenario::{Branch, Compare, Problem, Problems, Scenario, limits};
@@ -120,7 +121,7 @@ impl Branches {
             tree.add(branch.name.clone(), parent_id, branch.from.0, child, None);
         }
         if let Some(index) = current_name.and_then(|name| tree.index_by_name(&name)) {
-            tree.activate(index)?;
+            on_demand!("viewer", tree.activate(index))?;
         }
         Ok(tree)
     }
