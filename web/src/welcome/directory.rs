@@ -1,5 +1,7 @@
 //! Connects the home page to `pages::directory`, which is downloaded once the picture moves.
 
+use std::cell::Cell;
+
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
@@ -10,21 +12,30 @@ use crate::msg::Msg;
 use crate::pages::directory::{self, Section};
 use crate::pages::entry::PAGES_PART;
 
+thread_local! {
+    /// Whether the downloads have finished, with or without success.
+    static IS_SETTLED: Cell<bool> = const { Cell::new(false) };
+}
+
 /// Loads the directory and the exercises that it counts, unless they are there. The workbench comes first, because
 /// the live cluster's button needs it.
 pub fn load_directory(dispatch: Callback<Msg>) {
     let on_loaded = move |_| {
+        IS_SETTLED.set(true);
         let deferred = Some(Box::new(Msg::LoadParts(vec![PAGES_PART])));
         dispatch.emit(Msg::PartsLoaded { success: parts::is_loaded(PAGES_PART), deferred });
     };
     let load_rest =
         |_| parts::load_all(&[LIBRARY_PART, EXERCISES_PART], |_| parts::load_all(&[PAGES_PART], on_loaded));
-    if !parts::missing(&[PAGES_PART, EXERCISES_PART]).is_empty() {
+    if !IS_SETTLED.get() || !parts::is_loaded(PAGES_PART) {
         Timeout::new(PREFETCH_DELAY_MS, || parts::load_all(&[WORKBENCH_PART], load_rest)).forget();
     }
 }
 
 /// Renders a section of the directory, or nothing while it is loading.
 pub fn directory(section: Section, dispatch: &Callback<Msg>) -> Html {
+    if !IS_SETTLED.get() {
+        return Html::default();
+    }
     if_loaded!("pages", directory::view(section, dispatch))
 }

@@ -62,7 +62,7 @@ pub fn add_excerpt(excerpt: &'static str) {
     }
 }
 
-/// Passes `report` each id that is looked up in vain while there are only excerpts. Many ids are optional, so only one
+/// Passes `report` each id that is not found while there are only excerpts. Many ids are optional, so only one
 /// that the complete bundle has is a mistake.
 pub fn on_missing_message(report: fn(&str)) {
     ON_MISSING.get_or_init(|| report);
