@@ -21,8 +21,6 @@ mod messages;
 mod path;
 pub mod shapes;
 
-use crate::loading::parts::if_loaded;
-
 use netsplit_lab::small::Map;
 use netsplit_lab::stage::{Options, Picture, Rect, Snapshot};
 use netsplit_lab::{Frame, LegendEntry, MessageFrame};
@@ -40,6 +38,7 @@ use self::shapes::BadgeIcons;
 use super::camera::{Camera, MovedNodes};
 use super::layout::{self, Layout, LayoutKey};
 use super::theme::Theme;
+use crate::loading::parts::if_loaded;
 
 /// A cluster with more nodes than this is a *crowd*, whose nodes are dots or small shapes without boxes.
 pub const CROWD_THRESHOLD: usize = 60;

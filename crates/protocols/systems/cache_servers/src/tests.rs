@@ -1,6 +1,7 @@
 //! Unit tests: costs of reads and writes, leases against stale values, and membership changes under faults.
 
 use netsplit_parts::workload::{Arrivals, Workload};
+use netsplit_sim::Simulation;
 use netsplit_sim::chaos;
 use netsplit_sim::declare::Value;
 use netsplit_sim::draw;

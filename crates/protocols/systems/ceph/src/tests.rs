@@ -1,6 +1,7 @@
 //! Unit tests: the cost of a write, failure detection and recovery, and random schedules.
 
 use netsplit_parts::workload::{Arrivals, Workload};
+use netsplit_sim::Simulation;
 use netsplit_sim::chaos;
 use netsplit_sim::declare::{Settings, Value};
 use netsplit_sim::distribution::Distribution;

@@ -3,6 +3,7 @@
 use netsplit_parts::client::Request;
 use netsplit_parts::workload::{Arrivals, Workload};
 use netsplit_sim::Bench;
+use netsplit_sim::Simulation;
 use netsplit_sim::declare::Value;
 use netsplit_sim::history::{Function, Observation, ObservationKind, Operation, Outcome};
 use netsplit_sim::network::{Network, Profile, Transport};

@@ -5,6 +5,7 @@ use netsplit_parts::client::{ClientMessage, Request};
 use netsplit_parts::host::Envelope;
 use netsplit_parts::workload::{Arrivals, Workload};
 use netsplit_sim::Bench;
+use netsplit_sim::Simulation;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::history::{ObservationKind, Operation};
 use netsplit_sim::network::{Network, Profile};

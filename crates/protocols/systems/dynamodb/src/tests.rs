@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::slice::from_ref;
 
 use netsplit_parts::workload::{Arrivals, Workload};
+use netsplit_sim::Simulation;
 use netsplit_sim::chaos;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::FaultKind;

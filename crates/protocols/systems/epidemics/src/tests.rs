@@ -4,6 +4,7 @@
 use netsplit_parts::host::Envelope;
 use netsplit_parts::workload::Workload;
 use netsplit_sim::Bench;
+use netsplit_sim::Simulation;
 use netsplit_sim::declare::{Settings, Value};
 use netsplit_sim::history::Function;
 use netsplit_sim::node::Action;

@@ -1,6 +1,7 @@
 //! Unit tests: the cost of a write, leader changes and the ISR, consumer groups, and random schedules.
 
 use netsplit_parts::workload::{Arrivals, Workload};
+use netsplit_sim::Simulation;
 use netsplit_sim::declare::Value;
 use netsplit_sim::fault::{Fault, FaultKind};
 use netsplit_sim::history::{Function, Observation, ObservationKind, Operation, Outcome};

@@ -1,6 +1,7 @@
 //! Unit tests: SWIM's published detection times, and a single member.
 
 use netsplit_sim::Bench;
+use netsplit_sim::Simulation;
 use netsplit_sim::fault::FaultKind;
 use netsplit_sim::math;
 use netsplit_sim::node::NodeId;

@@ -2,6 +2,7 @@
 //! schedules are in `tests/mongodb`.
 
 use netsplit_parts::workload::{Arrivals, Workload};
+use netsplit_sim::Simulation;
 use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::{Fault, FaultKind, Selector};

@@ -1,6 +1,7 @@
 //! Unit tests: the cost of a write in each topology, and convergence after random faults.
 
 use netsplit_parts::workload::{Arrivals, Workload};
+use netsplit_sim::Simulation;
 use netsplit_sim::fault::{FaultKind, Selector};
 use netsplit_sim::history::{Observation, ObservationKind};
 use netsplit_sim::network::{Network, Profile, Transport};

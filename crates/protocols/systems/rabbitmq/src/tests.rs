@@ -1,6 +1,7 @@
 //! Unit tests: costs of confirms and deliveries, competing consumers, and random schedules.
 
 use netsplit_parts::workload::{Arrivals, Workload};
+use netsplit_sim::Simulation;
 use netsplit_sim::chaos;
 use netsplit_sim::declare::Value;
 use netsplit_sim::fault::{FaultKind, Selector};

@@ -1,6 +1,7 @@
 //! Unit tests: the cost of a search, published tail latencies, and correct results under random faults.
 
 use netsplit_parts::workload::{Arrivals, Workload};
+use netsplit_sim::Simulation;
 use netsplit_sim::chaos;
 use netsplit_sim::declare::Value;
 use netsplit_sim::draw;

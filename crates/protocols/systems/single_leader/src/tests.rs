@@ -7,6 +7,7 @@ use netsplit_parts::client::{Answer, ClientMessage, Request};
 use netsplit_parts::host::Envelope;
 use netsplit_parts::workload::{Arrivals, Workload};
 use netsplit_sim::Bench;
+use netsplit_sim::Simulation;
 use netsplit_sim::declare::Value;
 use netsplit_sim::history::{Function, Observation, ObservationKind, Operation, Outcome};
 use netsplit_sim::network::{Network, Profile, Transport};

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use netsplit_parts::workload::{Arrivals, Workload};
+use netsplit_sim::Simulation;
 use netsplit_sim::chaos;
 use netsplit_sim::declare::Value;
 use netsplit_sim::fault::FaultKind;

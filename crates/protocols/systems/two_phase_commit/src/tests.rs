@@ -4,6 +4,7 @@ use netsplit_parts::client::{Answer, ClientMessage, Request};
 use netsplit_parts::host::Envelope;
 use netsplit_parts::workload::{Arrivals, Workload};
 use netsplit_sim::Bench;
+use netsplit_sim::Simulation;
 use netsplit_sim::chaos;
 use netsplit_sim::declare::{Settings, Value};
 use netsplit_sim::history::{Function, Observation, ObservationKind, Operation, Outcome};

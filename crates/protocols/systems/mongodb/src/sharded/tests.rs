@@ -1,6 +1,7 @@
 //! Unit tests: costs of requests, range migration under load and under faults, and planted bugs.
 
 use netsplit_parts::workload::{Arrivals, Workload};
+use netsplit_sim::Simulation;
 use netsplit_sim::fault::FaultKind;
 use netsplit_sim::history::{Function, Observation, ObservationKind, Outcome};
 use netsplit_sim::network::{Network, Profile, Transport};
