@@ -124,6 +124,7 @@ for (const [device, options] of [['a desktop', {}], ['a phone', PHONE]]) {
 test('the workbench opens around the same run, and the history leads both ways', async () => {
   const { page, errors } = await site.open('', { first: true });
   await page.getByRole('button', { name: 'Slow b4 down' }).click();
+  await page.locator('.nodes [data-name=b4][aria-label*=slow]').waitFor();
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await page.locator('[data-playing=false]').waitFor();
   const before = await time(page);

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { linkTo } from './links.mjs';
-import { shot, story, suite } from './support.mjs';
+import { drawn, shot, story, suite } from './support.mjs';
 import { expandTimeline, showEvidence } from './workbench.mjs';
 
 const site = suite();
@@ -108,6 +108,8 @@ test('a phone traces a request from the tool row, or by tapping its dot', async 
   await page.locator('.build-waterfall').waitFor();
   await page.keyboard.press('Escape');
   await expandTimeline(page);
+  // The dots move once the expanded timeline has been measured.
+  await drawn(page);
   await page.touchscreen.tap(...await flaggedDot(page));
   await headline(page, /customers were charged twice/);
   assert.ok(await page.locator('.build-trace').evaluate((trace) => trace.scrollWidth <= trace.clientWidth));

@@ -114,7 +114,12 @@ impl Run {
     /// Creates a run around an open session.
     #[cfg(test)]
     pub fn with_session(session: Session) -> Self {
-        Self { frame: session.frame(), session: Some(session), ..Self::default() }
+        Self {
+            frame: session.frame(),
+            scenario: session.scenario.clone().into(),
+            session: Some(session),
+            ..Self::default()
+        }
     }
 
     /// Returns whether a second run is open for comparison.
