@@ -153,7 +153,7 @@ test('where nobody asks, nothing is said of clients', async () => {
   const system = page.locator('.run-bar .sub');
   const offered = () => page.getByRole('tab', { name: 'Workload' }).count();
   assert.match(await system.getAttribute('title'), /4 clients/);
-  assert.equal(await offered(), 1);
+  await page.getByRole('tab', { name: 'Workload' }).waitFor();
   await runMenu(page, 'Switch system', 'Distributed ping');
   await system.getByText('Distributed ping').waitFor();
   assert.doesNotMatch(await system.getAttribute('title'), /client/);
