@@ -56,17 +56,14 @@ globalThis.netsplitProgram = Object.fromEntries(
 
 // What is said before those words are there, by language.
 const texts = __TEXTS__;
-const say = (id, args = {}) => texts[lang][id].replace(/{ \$(\w+) }/g, (_, name) => args[name]);
+const say = (id) => texts[lang][id];
 
 // Scripts run: what else goes wrong is said here.
 document.querySelector('.boot-late')?.remove();
 
 // The page itself says all this in English.
 const waits = document.querySelector('.boot-note');
-if (waits && lang !== 'en') {
-  const size = (__SIZE__).toLocaleString(lang, { minimumFractionDigits: 1 });
-  Object.assign(waits, { lang, textContent: say('loading', { size }) });
-}
+if (waits && lang !== 'en') Object.assign(waits, { lang, textContent: say('loading') });
 const picture = document.querySelector('.boot.first');
 if (picture && lang !== 'en') {
   const walk = document.createTreeWalker(picture, NodeFilter.SHOW_TEXT, ({ data }) => (data.trim() ? 1 : 2));
@@ -82,12 +79,13 @@ const fail = (error) => {
   const note = document.createElement('p');
   note.className = 'boot-note boot-failed';
   note.setAttribute('role', 'alert');
-  const reason = error instanceof Error ? error.message : String(error);
   note.lang = lang;
-  note.textContent = typeof WebAssembly === 'object' ? say('failed', { reason }) : say('needs');
+  note.textContent = say(typeof WebAssembly === 'object' ? 'failed' : 'needs');
+  // The browser's own words help a site's owner to find the cause, such as a missing file.
+  const detail = Object.assign(document.createElement('small'), { className: note.className, lang: 'en', textContent: error?.message ?? error });
   const retry = Object.assign(document.createElement('button'), { className: 'btn line', textContent: say('retry') });
   retry.addEventListener('click', () => location.reload());
-  (document.querySelector('.boot-stage') ?? document.getElementById('app') ?? document.body).replaceChildren(note, retry);
+  (document.querySelector('.boot-stage') ?? document.getElementById('app') ?? document.body).replaceChildren(note, retry, detail);
 };
 globalThis.netsplitFail = fail;
 

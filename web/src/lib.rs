@@ -137,11 +137,11 @@ fn load_parts_then_mount() {
     if missing.is_empty() {
         return mount();
     }
-    parts::load_all(&missing, |success| {
+    parts::load_all(&missing.clone(), move |success| {
         if success {
             load_parts_then_mount();
         } else {
-            browser::show_startup_error(&text::translate("boot-part", &[]));
+            browser::show_startup_error(&parts::missing(&missing));
         }
     });
 }

@@ -61,10 +61,6 @@ pub fn build(
         onefile.as_bytes(),
     ]);
 
-    // Show the download size while the page is loading.
-    let megabytes = format!("{:.1}", (bindings.len() + wasm.len()) as f64 / 1e6);
-    let source = source.replace("Loading the simulator", &format!("Loading the simulator, {megabytes} MB"));
-
     let description = html::meta_description(&source).ok_or("web/index.html has no description")?;
     let preview = Preview { title: "netsplit", description: &description, path: "", image: DEFAULT_IMAGE };
     let source = source.replace("</title>", &format!("</title>\n    {}", preview.head_tags(site_url)));
@@ -78,7 +74,7 @@ pub fn build(
     let (mut styles, mut full_styles) = (String::new(), String::new());
     let page = html::replace_trunk_links(&source, |link| match link {
         TrunkLink::Rust => {
-            let boot_version = write_boot_script(out_dir, languages, excerpts, &version, &megabytes)?;
+            let boot_version = write_boot_script(out_dir, languages, excerpts, &version)?;
             Ok(format!(
                 "<link rel=\"modulepreload\" href=\"{PAGE_PACKAGE}.js?v={version}\" />\n    \
                  <link rel=\"preload\" href=\"{PAGE_PACKAGE}_bg.wasm?v={version}\" as=\"fetch\" \
@@ -143,12 +139,10 @@ fn write_boot_script(
     languages: &Languages,
     excerpts: Option<&Excerpts>,
     version: &str,
-    megabytes: &str,
 ) -> Result<String> {
     let script = read_web_file("boot.js")?
         .replace("__VERSION__", version)
         .replace("__EXCERPTS__", excerpts.map_or("null", |excerpts| &excerpts.json))
-        .replace("__SIZE__", megabytes)
         .replace("__TEXTS__", &languages.boot_messages_json()?);
     // The braces keep the two scripts' variables apart.
     let script = format!("{{\n{}}}\n{script}", read_web_file(OPEN_FILE_SCRIPT)?);

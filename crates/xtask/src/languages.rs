@@ -262,7 +262,7 @@ mod tests {
         fs::remove_dir_all(out_dir).unwrap();
 
         let boot_messages: Value = serde_json::from_str(&languages.boot_messages_json().unwrap()).unwrap();
-        assert_eq!(boot_messages["en"]["loading"], "Loading the simulator ({ $size } MB)");
+        assert_eq!(boot_messages["en"]["loading"], "Loading the simulator");
         let entries = boot_messages["de"]["picture"].as_array().unwrap();
         assert!(entries.contains(&json!("Replikation")) && entries.contains(&json!(0)), "{entries:?}");
     }

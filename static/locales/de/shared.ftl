@@ -778,9 +778,8 @@ condition-owner-reachable = der Besitzer des Schlüssels läuft und ist erreichb
 
 ## Startup and crashes. The boot-… messages cannot use selectors.
 
-boot-loading = Der Simulator wird geladen ({ $size } MB)
-boot-failed = netsplit konnte nicht starten: { $reason }. Prüfe deine Verbindung und versuche es noch einmal.
-boot-part = Ein Teil konnte nicht heruntergeladen werden
+boot-loading = Der Simulator wird geladen
+boot-failed = netsplit konnte nicht starten, weil ein Teil nicht geladen wurde. Prüfe deine Verbindung und versuche es noch einmal.
 boot-retry = Erneut versuchen
 boot-needs = netsplit braucht WebAssembly. Dieser Browser unterstützt es nicht oder hat es deaktiviert.
 stopped-title = netsplit ist bei { $time } abgestürzt

@@ -793,9 +793,8 @@ condition-owner-reachable = the key's owner is up and reachable
 
 ## Startup and crashes. The boot-… messages cannot use selectors.
 
-boot-loading = Loading the simulator ({ $size } MB)
-boot-failed = netsplit could not start: { $reason }. Check your connection and try again.
-boot-part = part of it could not be downloaded
+boot-loading = Loading the simulator
+boot-failed = netsplit could not start because part of it failed to load. Check your connection and try again.
 boot-retry = Try again
 boot-needs = netsplit needs WebAssembly, which this browser does not support or has disabled.
 stopped-title = netsplit crashed at { $time }

@@ -783,9 +783,8 @@ condition-owner-reachable = el propietario de la clave está activo y accesible
 
 ## Startup and crashes. The boot-… messages cannot use selectors.
 
-boot-loading = Cargando el simulador ({ $size } MB)
-boot-failed = netsplit no pudo iniciarse: { $reason }. Comprueba tu conexión y vuelve a intentarlo.
-boot-part = no se pudo descargar una de sus partes
+boot-loading = Cargando el simulador
+boot-failed = netsplit no pudo iniciarse porque no se cargó una de sus partes. Comprueba tu conexión y vuelve a intentarlo.
 boot-retry = Reintentar
 boot-needs = netsplit necesita WebAssembly, y este navegador no lo admite o lo tiene desactivado.
 stopped-title = netsplit falló a los { $time }

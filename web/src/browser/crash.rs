@@ -11,14 +11,15 @@ use super::events::Listener;
 use super::{document, log_to_console, window};
 use crate::util::format;
 
-/// Replaces the "Loading" text with the reason why the app could not start.
-pub fn show_startup_error(reason: &str) {
+/// Replaces the "Loading" text with a notice that `parts` failed to load.
+pub fn show_startup_error(parts: &[&str]) {
     // `web/boot.js` adds a button to try again. A Trunk build does not have that script.
     let fail = js_sys::Reflect::get(&js_sys::global(), &"netsplitFail".into()).unwrap_or_default();
     if fail.is_function() {
-        let _ = js_sys::Function::from(fail).call1(&js_sys::global(), &reason.into());
+        let detail = format!("Missing parts: {}", parts.join(", "));
+        let _ = js_sys::Function::from(fail).call1(&js_sys::global(), &detail.into());
     } else if let Ok(Some(note)) = document().query_selector(".boot-note") {
-        note.set_text_content(Some(&translate("boot-failed", &[("reason", reason.to_owned())])));
+        note.set_text_content(Some(&translate("boot-failed", &[])));
     }
 }
 
