@@ -136,6 +136,11 @@ export class NetsplitLab extends HTMLElement {
   #hear = (/** @type {MessageEvent} */ event) => {
     const { data, source, ports } = event;
     if (!this.#frame || source !== this.#frame.contentWindow || data?.ns !== NAMESPACE || data.type !== 'ready') return;
+    // A frame that has reloaded will never answer the commands that went to its old port.
+    if (this.#port) {
+      this.#open.forEach(([, refuse]) => refuse(new Error('netsplit reloaded before it could reply. Repeat the command')));
+      this.#open.clear();
+    }
     this.#port = ports[0];
     this.#port.onmessage = ({ data }) => this.#told(data);
     this.#waiting.splice(0).forEach((send) => send());

@@ -133,20 +133,60 @@ slowTest('a story of every algorithm has the code, texts and styles that it need
   errors.none();
 });
 
-test('an embed that outlives its deployment reloads with its run', async () => {
+/** Opens a host page with a loaded `<netsplit-lab>`. */
+async function openElement() {
   host.extra['/element'] = `<!doctype html><title>Lesson</title><script type="module" src="${site.server.url}embed.js"></script>
     <netsplit-lab scenario="minority-leader"></netsplit-lab>`;
   const { page } = await site.page();
   await page.goto(`${host.origin}/element`);
-  await page.locator('netsplit-lab').evaluate((lab) => lab.load());
-  const frame = await framed(page);
+  const element = page.locator('netsplit-lab');
+  await element.evaluate((lab) => lab.load());
+  return { page, element, frame: await framed(page) };
+}
+
+/** Answers the next request for the workbench with the part of another version. */
+const redeploy = (page) => page.route(/_workbench\.wasm/, (route) => {
+  const version = new URL(route.request().url()).searchParams.get('v');
+  const bytes = readFileSync(join(DIST, 'netsplit-web_workbench.wasm'), 'latin1').replaceAll(version, '0'.repeat(11));
+  return route.fulfill({ headers: { 'Access-Control-Allow-Origin': '*' }, body: Buffer.from(bytes, 'latin1') });
+}, { times: 1 });
+
+test('a command that meets a new deployment says so, and works after the reload', async () => {
+  const { page, element } = await openElement();
+  await redeploy(page);
+  const [reason, title] = await element.evaluate(async (lab) => {
+    const error = await lab.scenario().catch(({ message }) => message);
+    await new Promise((done) => { lab.addEventListener('ready', done); });
+    return [error, (await lab.scenario()).title];
+  });
+  assert.match(reason, /has been updated/);
+  assert.equal(title, gallery().find(({ id }) => id === 'minority-leader').title);
+});
+
+test('a command that is unanswered when the frame reloads is rejected', async () => {
+  const { page, element, frame } = await openElement();
+  await hold(page, 'workbench');
+  const requested = page.waitForRequest(/_workbench/);
+  const reason = element.evaluate((lab) => lab.scenario().catch(({ message }) => message));
+  await requested;
+  await frame.evaluate(() => location.reload());
+  assert.match(await reason, /reloaded|could not be downloaded/);
+});
+
+test('a command does not overtake one that is waiting for its download', async () => {
+  const { element } = await openElement();
+  const { branches } = await element.evaluate(async (lab) => {
+    await Promise.all([lab.pause(), lab.seek(0), lab.inject({ kind: 'crash', node: 'n2' }), lab.seek(1000)]);
+    return lab.scenario();
+  });
+  assert.deepEqual(branches[0].faults, [{ at: '1ns', kind: 'crash', node: 'n2' }]);
+});
+
+test('an embed that outlives its deployment reloads with its run', async () => {
+  const { page, frame } = await openElement();
   await skipToEnd(frame);
   const hash = await frame.locator('[data-hash]').getAttribute('data-hash');
-  await page.route(/_workbench\.wasm/, (route) => {
-    const version = new URL(route.request().url()).searchParams.get('v');
-    const bytes = readFileSync(join(DIST, 'netsplit-web_workbench.wasm'), 'latin1').replaceAll(version, '0'.repeat(11));
-    return route.fulfill({ headers: { 'Access-Control-Allow-Origin': '*' }, body: Buffer.from(bytes, 'latin1') });
-  }, { times: 1 });
+  await redeploy(page);
   const faults = frame.getByRole('button', { name: 'Faults' });
   await faults.click();
   await frame.getByText('netsplit has been updated').waitFor();
@@ -172,10 +212,22 @@ test('a later choice replaces one that is still waiting for its download', async
   const { page } = await open('', { first: true });
   const release = await hold(page, 'consistent_hashing');
   await Promise.all([page.waitForRequest(/_consistent_hashing/), page.getByRole('tab', { name: 'Sharding' }).click()]);
+  await page.getByText('Loading…').waitFor();
   await page.getByRole('link', { name: /when a leader crashes/ }).click();
   const title = await page.locator('.story .run-bar h1').innerText();
+  await page.locator('[aria-busy=true]').waitFor({ state: 'detached' });
+  assert.equal(await page.getByText('Loading…').count(), 0);
   await release();
   assert.equal(await page.locator('.run-bar h1').innerText(), title);
+});
+
+test('Escape cancels a search that is still downloading', async () => {
+  const { page } = await open('');
+  const release = await hold(page, 'pages');
+  await Promise.all([page.waitForRequest(/_pages/), page.keyboard.press('Control+k')]);
+  await page.keyboard.press('Escape');
+  await release();
+  assert.equal(await page.locator('.lookup').count(), 0);
 });
 
 test('an impatient second click does not cancel the first', async () => {

@@ -231,8 +231,9 @@ impl App {
         if_loaded!("workbench", self.connect_panels(ctx));
         let requested = parts::take_requests();
         if !requested.is_empty() {
-            self.cx.ui.awaited_parts.extend(parts::missing(&requested));
-            self.cx.dispatch.emit(Msg::LoadParts(requested));
+            let msg = Msg::LoadParts(requested.clone());
+            self.cx.ui.awaited_parts.add(&requested, &msg);
+            self.cx.dispatch.emit(msg);
         }
         self.restore_focus();
     }

@@ -13,6 +13,7 @@ use super::protocol::{self, HostCommand, Resource, to_seconds};
 use crate::browser::iframe::HostChannel;
 use crate::context::Context;
 use crate::lesson::entry::enter_lesson;
+use crate::loading::parts::is_outdated;
 use crate::msg::BrowserMsg;
 use crate::navigation::edit::on_run_changed;
 use crate::navigation::history::share_link;
@@ -78,8 +79,12 @@ pub fn on_host_message(host: &Option<HostConnection>, cx: &mut Context, text: &s
 
 /// Tells the host that a message has failed, because the parts that it needs did not load.
 pub fn reject_host_message(host: &HostConnection, text: &str) {
-    let reason = "part of netsplit could not be downloaded".to_owned();
-    host.send(&protocol::encode_reply(protocol::parse_request(text).id, Err(reason)));
+    let reason = if is_outdated() {
+        "netsplit has been updated and is reloading. Repeat the command after the next `ready` event"
+    } else {
+        "part of netsplit could not be downloaded"
+    };
+    host.send(&protocol::encode_reply(protocol::parse_request(text).id, Err(reason.to_owned())));
 }
 
 fn run_host_command(cx: &mut Context, command: HostCommand) -> Result<Value, String> {

@@ -60,19 +60,44 @@ impl Choice {
     }
 }
 
+/// The parts that views and deferred messages are waiting for, each with the kind of choice that needs it, if any.
+#[derive(Default)]
+pub struct AwaitedParts(Vec<(&'static str, Option<Choice>)>);
+
+impl AwaitedParts {
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Adds the missing parts among those that `msg` requires.
+    pub fn add(&mut self, required: &[&'static str], msg: &Msg) {
+        for part in parts::missing(required) {
+            let entry = (part, Choice::of(msg));
+            if !self.0.contains(&entry) {
+                self.0.push(entry);
+            }
+        }
+    }
+
+    pub(super) fn names(&self) -> Vec<&'static str> {
+        self.0.iter().map(|(part, _)| *part).collect()
+    }
+}
+
 /// Starts loading the missing parts among `required`. Returns whether there are any, in which case `msg` is
 /// dispatched after loading.
 pub fn defer_until_parts_loaded(cx: &mut Context, required: &[&'static str], msg: &Msg) -> bool {
     let choice = Choice::of(msg);
     if let Some(choice) = choice {
         CHOICE_COUNTS.with(|counts| counts[choice as usize].update(|count| count + 1));
+        cx.ui.awaited_parts.0.retain(|(_, other)| *other != Some(choice));
     }
     let missing = parts::missing(required);
     if missing.is_empty() {
+        hide_notice_if_done(cx);
         return false;
     }
-    cx.ui.awaited_parts.retain(|part| !missing.contains(part));
-    cx.ui.awaited_parts.extend(&missing);
+    cx.ui.awaited_parts.add(&missing, msg);
     cx.start_timer(Timer::LoadingNotice, LOADING_NOTICE_DELAY_MS);
     let (dispatch, msg) = (cx.dispatch.clone(), Box::new(msg.clone()));
     let count = choice.map(Choice::count);
@@ -83,13 +108,17 @@ pub fn defer_until_parts_loaded(cx: &mut Context, required: &[&'static str], msg
     true
 }
 
+fn hide_notice_if_done(cx: &mut Context) {
+    cx.ui
+        .toast
+        .take_if(|toast| cx.ui.awaited_parts.is_empty() && toast.text == translate("fetch-waits", &[]));
+}
+
 /// Dispatches the deferred message, or offers to try it again if loading failed.
 pub fn on_parts_loaded(cx: &mut Context, success: bool, deferred: Option<Msg>) {
-    cx.ui.awaited_parts.retain(|part| success && !parts::is_loaded(part));
+    cx.ui.awaited_parts.0.retain(|(part, _)| success && !parts::is_loaded(part));
+    hide_notice_if_done(cx);
     if success {
-        cx.ui
-            .toast
-            .take_if(|toast| cx.ui.awaited_parts.is_empty() && toast.text == translate("fetch-waits", &[]));
         return deferred.into_iter().for_each(|msg| cx.dispatch.emit(msg));
     }
     let Some(msg) = deferred else { return };

@@ -78,7 +78,7 @@ fn required_parts(cx: &Context, msg: &Msg) -> Vec<&'static str> {
         }),
         // The host's commands must not overtake each other.
         Msg::Browser(BrowserMsg::HostMessage(text)) => {
-            [cx.ui.awaited_parts.clone(), parts_for_host(text)].concat()
+            [cx.ui.awaited_parts.names(), parts_for_host(text)].concat()
         }
         Msg::Shell(ShellMsg::RunWelcomeAction) => vec![WORKBENCH_PART],
         _ if !EDITING_PARTS.into_iter().all(parts::is_loaded) => EDITING_PARTS.to_vec(),

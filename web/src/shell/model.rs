@@ -8,6 +8,7 @@ use super::announcer::Announcer;
 use super::mode::{Mode, UrlOptions};
 use crate::faults::tool::{FaultPage, Hit};
 use crate::lesson::model::ActiveLesson;
+use crate::loading::defer::AwaitedParts;
 use crate::msg::Msg;
 use crate::navigation::bookmarks::Bookmark;
 use crate::navigation::request::BadLink;
@@ -325,8 +326,7 @@ pub struct Ui {
     pub timeline_expanded: bool,
     /// The width and height of the timeline (px).
     pub timeline_size: (f64, f64),
-    /// The parts that deferred messages are waiting for.
-    pub awaited_parts: Vec<&'static str>,
+    pub awaited_parts: AwaitedParts,
     /// The latest message whose parts failed to load.
     pub failed_msg: Option<Msg>,
     /// The text that was typed while the lookup was downloading. `None` unless the lookup had to wait.
@@ -371,7 +371,7 @@ impl Ui {
             light_theme: None,
             timeline_expanded: false,
             timeline_size: (0.0, 0.0),
-            awaited_parts: Vec::new(),
+            awaited_parts: AwaitedParts::default(),
             failed_msg: None,
             lookup_typeahead: None,
             alert: String::new(),
