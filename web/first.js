@@ -23,10 +23,15 @@
   // The bar of a page that loads is for a long wait only: without a graphics processor, drawing it delays the start.
   setTimeout(() => document.querySelectorAll('.boot').forEach((frame) => frame.classList.add('boot-long')), 2000);
 
+  const askedTheme = /[?#&]theme=(light|dark)\b/.exec(search + hash)?.[1];
+  if (askedTheme) root.dataset.theme = askedTheme;
+
   // The home page is prerendered. Any other address shows a plain frame until the app has loaded.
   const isHome = /^(\?((first=1|lang=[\w-]+)(&|$))*)?$/.test(search) && hash === '';
   if (!isHome || parent !== window || history.state !== null) return;
   root.dataset.first = '';
+  // Without boot.js, only the plain frame can say that the simulator has not started.
+  document.querySelector('script[src^="boot.js"]')?.addEventListener('error', () => delete root.dataset.first);
   // Reserve the height of the Continue strip (see web/src/navigation/bookmarks.rs).
   if (kept('netsplit-last-lesson') || kept('netsplit-last-run')) root.dataset.resume = '';
   const theme = kept('netsplit-theme');

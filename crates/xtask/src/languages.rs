@@ -97,10 +97,8 @@ impl Languages {
         for (code, language) in &self.0 {
             let mut messages = Map::new();
             for id in BOOT_MESSAGE_IDS {
-                // A compiled message has U+0001 and U+0002 around each argument. `boot.js` expects
-                // `{ $name }`.
                 let text = language.message(&format!("boot-{id}")).unwrap_or_default();
-                messages.insert(id.to_owned(), text.replace('\u{1}', "{ $").replace('\u{2}', " }").into());
+                messages.insert(id.to_owned(), text.into());
             }
             if code != ENGLISH {
                 let dictionary = build_dictionary(english, language, &scenario_id);
@@ -182,7 +180,12 @@ fn translate_text_node(text: &str, dictionary: &Dictionary) -> Value {
         let count = trimmed.split(' ').find(|token| token.parse::<u32>().is_ok())?;
         Some(dictionary.get(&trimmed.replace(count, COUNT))?.replace(COUNT, count))
     };
-    match dictionary.get(trimmed).cloned().or_else(with_count) {
+    // A box's title is a role and a node name, such as "Client c1".
+    let with_node_name = || {
+        let (role, name) = trimmed.rsplit_once(' ').filter(|(_, name)| name.ends_with(char::is_numeric))?;
+        Some(format!("{} {name}", dictionary.get(role)?))
+    };
+    match dictionary.get(trimmed).cloned().or_else(with_count).or_else(with_node_name) {
         Some(translation) if translation == trimmed => UNCHANGED.into(),
         Some(translation) => text.replace(trimmed, &translation).into(),
         None if trimmed == "netsplit" => UNCHANGED.into(),
@@ -265,5 +268,6 @@ mod tests {
         assert_eq!(boot_messages["en"]["loading"], "Loading the simulator");
         let entries = boot_messages["de"]["picture"].as_array().unwrap();
         assert!(entries.contains(&json!("Replikation")) && entries.contains(&json!(0)), "{entries:?}");
+        assert!(boot_messages["es"]["picture"].as_array().unwrap().contains(&json!("Cliente c1")));
     }
 }

@@ -138,7 +138,7 @@ test(`${engine}: where no script may run, the page says so`, async () => {
     const late = document.querySelector('#late');
     return late?.getBoundingClientRect().width ? late.textContent : undefined;
   });
-  assert.match(said, /scripts may be blocked/);
+  assert.match(said, /scripts are blocked/);
 });
 
 test(`${engine}: the run as one file opens from disk, at the same moment`, async () => {
