@@ -155,7 +155,7 @@ test('a command that meets a new deployment says so, and works after the reload'
   const { page, element } = await openElement();
   await redeploy(page);
   const [reason, title] = await element.evaluate(async (lab) => {
-    const error = await lab.scenario().catch(({ message }) => message);
+    const error = await lab.scenario().catch(() => lab.seek(3)).catch(({ message }) => message);
     await new Promise((done) => { lab.addEventListener('ready', done); });
     return [error, (await lab.scenario()).title];
   });
@@ -171,6 +171,14 @@ test('a command that is unanswered when the frame reloads is rejected', async ()
   await requested;
   await frame.evaluate(() => location.reload());
   assert.match(await reason, /reloaded|could not be downloaded/);
+});
+
+test('only the host can repeat a command whose download failed', async () => {
+  const { page, element, frame } = await openElement();
+  await page.route(/_workbench\.wasm/, (route) => route.abort(), { times: 1 });
+  await assert.rejects(element.evaluate((lab) => lab.scenario()), /could not be downloaded/);
+  assert.ok(await element.evaluate((lab) => lab.scenario()));
+  assert.equal(await frame.getByRole('button', { name: 'Try again' }).count(), 0);
 });
 
 test('a command does not overtake one that is waiting for its download', async () => {
@@ -304,6 +312,13 @@ test('a home page whose system or texts cannot be fetched says so, and can be tr
     await page.getByRole('button', { name: 'Try again' }).click();
     await moves(page);
   }
+});
+
+test('a home page without its loader shows the frame that reports a failed start', async () => {
+  const { page } = await site.page({ first: true });
+  await page.route(/boot\.js/, (route) => route.abort());
+  await page.goto(site.server.url);
+  await page.locator('.boot-late').waitFor();
 });
 
 test('what nobody has brought is fetched at the last moment', async () => {

@@ -26,6 +26,8 @@ use crate::{browser, embed};
 
 /// The minimum wall-clock interval between `moment` messages during playback.
 const MOMENT_INTERVAL_MS: f64 = 250.0;
+const RELOADING_ERROR: &str =
+    "netsplit has been updated and is reloading. Repeat the command after the next `ready` event";
 
 /// The channel to the host page, and the state that was last reported through it.
 pub struct HostConnection {
@@ -79,16 +81,15 @@ pub fn on_host_message(host: &Option<HostConnection>, cx: &mut Context, text: &s
 
 /// Tells the host that a message has failed, because the parts that it needs did not load.
 pub fn reject_host_message(host: &HostConnection, text: &str) {
-    let reason = if is_outdated() {
-        "netsplit has been updated and is reloading. Repeat the command after the next `ready` event"
-    } else {
-        "part of netsplit could not be downloaded"
-    };
+    let reason = if is_outdated() { RELOADING_ERROR } else { "part of netsplit could not be downloaded" };
     host.send(&protocol::encode_reply(protocol::parse_request(text).id, Err(reason.to_owned())));
 }
 
 fn run_host_command(cx: &mut Context, command: HostCommand) -> Result<Value, String> {
     let to_error = |problems: Problems| problems.to_string();
+    if cx.ui.is_reloading {
+        return Err(RELOADING_ERROR.to_owned());
+    }
     // The host has the same permissions as the user.
     if matches!(command, HostCommand::Inject(_) | HostCommand::Act(_)) && !cx.ui.options.editable {
         return Err("nothing can be changed here (`editable=0`)".to_owned());

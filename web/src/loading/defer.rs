@@ -116,7 +116,9 @@ fn hide_notice_if_done(cx: &mut Context) {
 
 /// Dispatches the deferred message, or offers to try it again if loading failed.
 pub fn on_parts_loaded(cx: &mut Context, success: bool, deferred: Option<Msg>) {
-    cx.ui.awaited_parts.0.retain(|(part, _)| success && !parts::is_loaded(part));
+    // The failure of a replaced message does not concern the one that is waiting now.
+    let keeps_waiting = success || deferred.is_none();
+    cx.ui.awaited_parts.0.retain(|(part, _)| keeps_waiting && !parts::is_loaded(part));
     hide_notice_if_done(cx);
     if success {
         return deferred.into_iter().for_each(|msg| cx.dispatch.emit(msg));
@@ -135,7 +137,8 @@ pub fn on_parts_loaded(cx: &mut Context, success: bool, deferred: Option<Msg>) {
         reload_with_run(cx);
     } else if browser::is_one_file() {
         cx.show_toast(Toast::notice(translate("file-system-not-saved", &[]), 8000.0));
-    } else {
+    } else if !matches!(msg, Msg::Browser(BrowserMsg::HostMessage(_))) {
+        // The host has been told that its command failed, so only the user's own messages can be retried.
         cx.ui.failed_msg = Some(msg);
         cx.show_toast(Toast {
             can_retry: true,
@@ -167,5 +170,6 @@ fn reload_with_run(cx: &mut Context) {
         browser::save_run(&cx.ui.history_id, &share_link(cx, LinkTarget::Cursor));
     }
     cx.show_toast(Toast::notice(translate("fetch-updated", &[]), FAILURE_NOTICE_MS));
+    cx.ui.is_reloading = true;
     Timeout::new(RELOAD_DELAY_MS, browser::reload).forget();
 }

@@ -329,6 +329,8 @@ pub struct Ui {
     pub awaited_parts: AwaitedParts,
     /// The latest message whose parts failed to load.
     pub failed_msg: Option<Msg>,
+    /// Whether the run has been saved for a reload that is about to happen.
+    pub is_reloading: bool,
     /// The text that was typed while the lookup was downloading. `None` unless the lookup had to wait.
     pub lookup_typeahead: Option<String>,
     /// An urgent message, which screen readers announce immediately.
@@ -373,6 +375,7 @@ impl Ui {
             timeline_size: (0.0, 0.0),
             awaited_parts: AwaitedParts::default(),
             failed_msg: None,
+            is_reloading: false,
             lookup_typeahead: None,
             alert: String::new(),
             announcer: Announcer::default(),
