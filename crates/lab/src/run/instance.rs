@@ -2,7 +2,7 @@
 //!
 //! The first instance is the scenario's *main* system. The others are *nested* in it: the databases, queues and load
 //! balancers of a design, and then Prometheus if the scenario has monitoring. They all run on one clock, but each has
-//! its own event queue. [`numbering`](super::numbering) gives their nodes, events and messages numbers in the whole run.
+//! its own event queue. `numbering` gives their nodes, events and messages numbers in the whole run.
 
 use std::ops::Range;
 

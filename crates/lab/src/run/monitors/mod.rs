@@ -1,7 +1,7 @@
 //! Invariants that the lab watches in every system, because no single node can observe them.
 //!
 //! A monitor is polled when a sample is taken, and reports a violation in the same way as a system's own
-//! invariants. [`loss_log`] and [`past_orders`] keep the evidence that a later fault could destroy.
+//! invariants. `loss_log` and `past_orders` keep the evidence that a later fault could destroy.
 
 pub(crate) mod loss_log;
 pub(crate) mod lost_writes;

@@ -73,7 +73,7 @@ impl Detector {
 
     /// Checks all connected brokers, and returns those whose status changed, with whether they are now alive.
     /// A broker is suspected if its current silence is at least 1.5 times as long as 99% of the recorded
-    /// intervals. Until there is one, [`HEARTBEAT_INTERVAL`] stands in for them, because a simulated cluster
+    /// intervals. Until there is one, `HEARTBEAT_INTERVAL` stands in for them, because a simulated cluster
     /// starts without the history that a real one has.
     pub fn poll(&mut self, now: Nanos) -> Vec<(NodeId, bool)> {
         let mut changes = Vec::new();
