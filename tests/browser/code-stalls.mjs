@@ -92,14 +92,14 @@ async function open(page, scenario, autoplay) {
   await page.locator('.cm-editor').waitFor();
 }
 
-/** Waits until the tab is idle, which means that any seek has finished. */
+/** Waits until any seek has finished. While it is traced, even an idle tab can use a tenth of a core. */
 async function settle(page) {
   const cpuSeconds = async () => (await tabUsage(page.context().browser())).cpuSeconds;
   let before;
   do {
     before = await cpuSeconds();
     await sleep(400);
-  } while (await cpuSeconds() - before > 0.025);
+  } while (await cpuSeconds() - before > 0.1);
 }
 
 async function explore(page, title, scenario) {
