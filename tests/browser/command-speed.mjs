@@ -18,7 +18,7 @@ function childSeconds() {
   return (userTicks + systemTicks) / 100;
 }
 
-/** Returns one run of each algorithm, with its default settings and 100 requests a second. */
+/** Returns one run of each algorithm, with its default settings. Only open-loop workloads use the rate. */
 function systemRuns() {
   const { patterns } = JSON.parse(execFileSync(builds[0], ['patterns', '--json'], { maxBuffer: Infinity }));
   return patterns.flatMap((pattern) => pattern.algorithms.map((algorithm) => {
