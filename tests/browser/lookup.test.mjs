@@ -92,8 +92,9 @@ test('it understands German and Spanish, and English terms in both', async () =>
 
 test('a failed download is reported, and the next try works', async () => {
   const { page } = await site.open('?scenario=lesson-cap');
-  await page.route(PART, (route) => route.abort(), { times: 1 });
+  await page.route(PART, (route) => route.abort());
   await page.keyboard.press('Control+k');
   await page.getByText('Part of netsplit failed to load.').first().waitFor();
+  await page.unroute(PART);
   await lookUp(page, 'raft', /^Raft/);
 });
