@@ -234,8 +234,44 @@ impl Connectors {
     /// Returns the connectors of a message broker. It has none if it runs alone.
     #[must_use]
     pub fn of(settings: &Settings) -> Self {
-        let &[sources, sinks] = settings.attachment() else { return Self::default() };
+        let &[sources, sinks, ..] = settings.attachment() else { return Self::default() };
         Self { sources: sources as u32, sinks: sinks as u32 }
+    }
+}
+
+/// A consumer group that a design asks a message broker for. The groups follow the [`Connectors`] in the attachment
+/// of its settings, and divide its consumers among themselves in that order.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ConsumerGroup {
+    /// Its `group.id`, which is the name of the consuming part.
+    pub name: String,
+    /// The number of its consumers.
+    pub consumers: u32,
+}
+
+impl ConsumerGroup {
+    /// Creates a group.
+    #[must_use]
+    pub fn new(name: &str, consumers: u32) -> Self {
+        Self { name: name.to_owned(), consumers }
+    }
+
+    /// Appends it to an attachment that starts with [`Connectors::attachment`].
+    pub fn append_to(&self, attachment: &mut Vec<u64>) {
+        attachment.extend([u64::MAX, self.consumers.into()]);
+        attachment.extend(self.name.chars().map(u64::from));
+    }
+
+    /// Returns the groups that a design has asked a message broker for.
+    #[must_use]
+    pub fn all_of(settings: &Settings) -> Vec<Self> {
+        let decode = |words: &[u64]| {
+            let (consumers, name) = words.split_first()?;
+            let name = name.iter().filter_map(|code| char::from_u32(*code as u32)).collect();
+            Some(Self { name, consumers: *consumers as u32 })
+        };
+        settings.attachment().split(|word| *word == u64::MAX).skip(1).filter_map(decode).collect()
     }
 }
 

@@ -19,6 +19,8 @@ pub struct PartRules {
     pub can_cache: bool,
     /// Whether a stream processor can read from it and write to it.
     pub has_connectors: bool,
+    /// Whether several parts can consume from it, each of which receives every message.
+    pub has_consumer_groups: bool,
 }
 
 impl PartRules {
@@ -29,6 +31,7 @@ impl PartRules {
         ignored: &[],
         can_cache: false,
         has_connectors: false,
+        has_consumer_groups: false,
     };
 
     /// Sets [`Self::replaced_roles`] and [`Self::replaced_params`].
@@ -53,6 +56,12 @@ impl PartRules {
     #[must_use]
     pub const fn with_connectors(self) -> Self {
         Self { has_connectors: true, ..self }
+    }
+
+    /// Sets [`Self::has_consumer_groups`].
+    #[must_use]
+    pub const fn with_consumer_groups(self) -> Self {
+        Self { has_consumer_groups: true, ..self }
     }
 }
 
