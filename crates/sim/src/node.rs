@@ -243,6 +243,13 @@ pub trait Node: Clone + 'static {
     fn demand(&self, _from: NodeId, _message: &Self::Message) -> Nanos {
         0
     }
+    /// Classifies a message that arrives at a server with [cores](crate::composite::set_cores).
+    ///
+    /// A query waits for an idle core, and occupies it for the returned time, or for its [`demand`](Node::demand)
+    /// if that is 0. `None` stands for a protocol message, which preempts queries.
+    fn query_time(&self, _message: &Self::Message) -> Option<Nanos> {
+        None
+    }
     /// Called instead of [`Node::receive`] if a message needs a worker and the node's queue is full.
     fn overflow(&mut self, _from: NodeId, _message: Self::Message, _ctx: &mut Ctx<'_, Self>) {}
     /// Called when the connection to `peer` is refused, reset or timed out. Messages in flight on it are

@@ -19,7 +19,8 @@ use netsplit_sim::watch::Watch;
 use netsplit_sim::{Cluster, Ctx, Node, NodeId, Simulation};
 
 use crate::client::{
-    Client, ClientConfig, ClientCtx, ClientMessage, ClientTimer, REPLY_KIND, Route, SlotRange,
+    Client, ClientConfig, ClientCtx, ClientMessage, ClientTimer, REPLY_KIND, REQUEST_KIND, Request, Route,
+    SlotRange,
 };
 pub use crate::compat::host::*;
 use crate::record::Setup;
@@ -35,6 +36,17 @@ pub enum Envelope<M> {
     Client(ClientMessage),
     /// A message between servers.
     Server(M),
+}
+
+impl<M> Envelope<M> {
+    /// Returns the client's request, or `None` for any other message.
+    #[must_use]
+    pub fn request(&self) -> Option<&Request> {
+        match self {
+            Self::Client(ClientMessage::Request(request)) => Some(request),
+            _ => None,
+        }
+    }
 }
 
 /// The offset that [`Envelope`] adds to the kind of a server message.
@@ -360,6 +372,10 @@ where
             Self::Server(server) => server.demand(from, message),
             Self::Client(_) | Self::Library(_) => 0,
         }
+    }
+    fn query_time(&self, message: &Self::Message) -> Option<Nanos> {
+        // A request that the server only forwards or redirects also waits its turn.
+        self.server()?.query_time(message).or((message.kind() == REQUEST_KIND).then_some(0))
     }
     fn overflow(&mut self, from: NodeId, message: Self::Message, ctx: &mut Ctx<'_, Self>) {
         if let Self::Server(server) = self {

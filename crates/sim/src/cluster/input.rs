@@ -27,12 +27,14 @@ impl Engine<'_> {
         // The trace has no kind for an input, so it is recorded as a timer.
         self.core.record(Kind::Timer, &Event { node: node.0, digest: input.digest(), ..Event::default() });
         match input {
-            Inbound::Operation { ticket, function, key, value, server } => {
+            Inbound::Operation { ticket, function, key, value, server, query_time } => {
                 // The arguments are those of a scripted operation.
                 let expected = if function == crate::history::Function::Call { value } else { 0 };
                 let server = server.map_or(0, |server| u64::from(server.0) + 1);
                 let earlier = self.core.observations.len();
+                self.core.port.query_time = query_time;
                 self.act_on_input(node, "operation", &[function as u64, key, value, expected, server]);
+                self.core.port.query_time = 0;
                 let number = self.core.observations[earlier..].iter().find_map(|seen| match seen.what {
                     ObservationKind::Invoke(operation, _) => Some(operation.number),
                     _ => None,

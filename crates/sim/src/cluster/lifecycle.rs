@@ -192,7 +192,8 @@ impl Engine<'_> {
             return;
         }
         self.core.reset_streams(NodeId(node), silent);
-        while let Some(slot) = self.core.pop_waiting(NodeId(node)) {
+        let mut protocol_messages = self.core.reset_processor(NodeId(node));
+        while let Some(slot) = self.core.pop_waiting(NodeId(node)).or_else(|| protocol_messages.pop_front()) {
             self.nodes.drop_payload(slot);
             self.core.release(slot);
         }

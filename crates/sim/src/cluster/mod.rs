@@ -323,7 +323,14 @@ impl<N: Node> Cluster<N> {
                 {
                     self.core.measure_arrival(NodeId(node), from, exchange);
                 }
-                self.nodes.states[node as usize].demand(from, message)
+                let state = &self.nodes.states[node as usize];
+                let demand = state.demand(from, message);
+                if self.core.has_processors()
+                    && self.core.submit_to_processor(slot, NodeId(node), demand, state.query_time(message))
+                {
+                    return true;
+                }
+                demand
             }
             _ => 0,
         };

@@ -3,6 +3,7 @@
 use crate::core::port::Outbound;
 use crate::history::{Function, Outcome};
 use crate::node::{Context, Message, NodeId};
+use crate::time::Nanos;
 
 /// The contents of a request, a message or a stored value. Only the front interprets it.
 ///
@@ -80,7 +81,20 @@ pub struct Finished {
 impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
     /// In the front: runs an operation through the member's client that is attached to this node.
     pub fn call(&mut self, call: Call) {
-        self.core.port.outputs.push((self.me, Outbound::Call(call)));
+        self.query(call, 0);
+    }
+
+    /// In the front: like [`Self::call`], for an operation that occupies one of the member's
+    /// [cores](super::set_cores) for `query_time`. With 0, the member's own processing time applies.
+    pub fn query(&mut self, call: Call, query_time: Nanos) {
+        self.core.port.outputs.push((self.me, Outbound::Call(call, query_time)));
+    }
+
+    /// In a member's client: returns the time of the [query](Self::query) that it is starting, which it must
+    /// send to the server. Returns `None` unless the servers have [cores](super::set_cores).
+    #[must_use]
+    pub fn query_time(&self) -> Option<Nanos> {
+        self.core.has_processors().then_some(self.core.port.query_time)
     }
 
     /// In the front: reports the end of an [`Input::Job`] to its member.

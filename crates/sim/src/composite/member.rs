@@ -76,6 +76,15 @@ pub(super) fn core_of(simulation: &mut dyn Simulation) -> &mut Core {
     simulation.core_access().expect("a member is a cluster").0
 }
 
+/// Replaces the workers of each server with `cores` cores (at least one), on which
+/// [queries](crate::Node::query_time) run concurrently. Call it before the simulation becomes a member.
+///
+/// # Panics
+/// If the simulation is not a [`Cluster`](crate::Cluster).
+pub fn set_cores(simulation: &mut dyn Simulation, cores: u32) {
+    core_of(simulation).install_processors(cores.max(1));
+}
+
 impl Member {
     /// Takes over a simulation that has not started. Each node gets the restart time of its host.
     pub(super) fn new(index: u32, mut simulation: Box<dyn Simulation>, wiring: Wiring, front: &Core) -> Self {
@@ -200,7 +209,7 @@ impl Member {
     }
 
     /// Starts a call at the client that is attached to `caller`.
-    pub(super) fn call(&mut self, caller: NodeId, call: Call, front: &Core) {
+    pub(super) fn call(&mut self, caller: NodeId, call: Call, query_time: Nanos, front: &Core) {
         let Wiring { hosts, clients, .. } = &*self.wiring;
         let client = clients.iter().position(|client| hosts[client.index()] == caller);
         let client = client.expect("a node that calls a member has a client in it");
@@ -211,7 +220,8 @@ impl Member {
         let Call { ticket, function, server, .. } = call;
         // The client has had the same faults as its host, so their incarnations are equal.
         let incarnation = front.nodes[caller.index()].incarnation();
-        self.deliver(node, incarnation, Inbound::Operation { ticket, function, key, value, server }, front);
+        let operation = Inbound::Operation { ticket, function, key, value, server, query_time };
+        self.deliver(node, incarnation, operation, front);
     }
 
     pub(super) fn finish(&mut self, job: JobId, succeeded: bool, front: &Core) {
@@ -293,7 +303,7 @@ impl Member {
                     source: self.latest_event(),
                 });
             }
-            Outbound::Call(_) | Outbound::Finish { .. } | Outbound::SignalMember { .. } => {}
+            Outbound::Call(..) | Outbound::Finish { .. } | Outbound::SignalMember { .. } => {}
         }
     }
 

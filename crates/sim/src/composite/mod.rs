@@ -36,7 +36,7 @@ use crate::view::{ClusterView, Detail, KeyLocation, NodeView, StoredData};
 use crate::watch::Violation;
 
 pub use exchange::{Body, Call, Finished, Input, JobId};
-pub use member::{Member, Wiring};
+pub use member::{Member, Wiring, set_cores};
 pub use replay::Feed;
 pub(crate) use signal::SIGNAL_ACTION;
 pub use signal::{Signal, Words};
@@ -176,7 +176,9 @@ impl<N: Host> Composite<N> {
         let (core, nodes) = self.front.core_and_nodes_mut();
         for &(node, output) in &core.port.outputs {
             match output {
-                Outbound::Call(call) => self.members[call.member as usize].call(node, call, core),
+                Outbound::Call(call, query_time) => {
+                    self.members[call.member as usize].call(node, call, query_time, core);
+                }
                 Outbound::Finish { job, succeeded } => {
                     self.members[job.member as usize].finish(job, succeeded, core);
                 }

@@ -92,6 +92,9 @@ impl Core {
         if !self.check_runnable(slot) {
             return false;
         }
+        if self.has_processors() {
+            return self.serve_on_processor(slot, node);
+        }
         let event = self.slots[slot as usize];
         self.release(slot);
         self.record(Kind::Served, &event);

@@ -15,6 +15,7 @@ mod effects;
 mod event;
 mod node_state;
 pub(crate) mod port;
+mod processor;
 mod send;
 mod stream;
 mod work;
@@ -103,6 +104,8 @@ pub struct Core {
     pub(crate) watching: bool,
     /// See [`telemetry::enable`](crate::telemetry::enable).
     pub(crate) measuring: bool,
+    /// Each node's processor. Empty if the nodes use plain workers.
+    processors: Vec<processor::Processor>,
     pub(crate) observations: Vec<Observation>,
     pub(crate) queue: Queue,
     pub(crate) slots: Vec<Event>,
@@ -165,6 +168,7 @@ impl Core {
             note_label: None,
             watching: false,
             measuring: false,
+            processors: Vec::new(),
             observations: Vec::new(),
             queue: Queue::default(),
             slots: Vec::new(),

@@ -19,7 +19,14 @@ const FIRST_INPUT_ORDER: u64 = 1 << 37;
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Inbound {
     /// A member's client starts an operation.
-    Operation { ticket: u64, function: Function, key: u64, value: u64, server: Option<NodeId> },
+    Operation {
+        ticket: u64,
+        function: Function,
+        key: u64,
+        value: u64,
+        server: Option<NodeId>,
+        query_time: Nanos,
+    },
     /// A job that a member's node delegated has ended.
     Finish { job: u64, succeeded: bool },
     /// An input for a node of the front.
@@ -47,8 +54,8 @@ pub(crate) struct Delivery {
 /// An output of one process.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Outbound {
-    /// A node of the front calls a member.
-    Call(Call),
+    /// A node of the front calls a member, with this query time.
+    Call(Call, Nanos),
     /// A node of the front has ended a job.
     Finish { job: JobId, succeeded: bool },
     /// A member's client started the operation for this ticket under this number, or does not offer it.
@@ -81,6 +88,8 @@ pub(crate) struct Port {
     pub ready: Option<(NodeId, Inbound)>,
     /// The action that carried the latest input. The next one reuses its allocations.
     pub spare_action: Option<Action>,
+    /// The query time of the operation that a client is starting, or 0.
+    pub query_time: Nanos,
     /// The inputs in the queue, by slot.
     pending: Map<u32, (Inbound, InstanceEvent)>,
     /// The sources of the inputs that ran at `sources_time`, by event number.

@@ -28,14 +28,7 @@ impl Core {
             self.queue.push(start_service(event, state, machine, self.now), slot);
             return true;
         }
-        state.queued += 1;
-        event.next = NONE;
-        // The tail of an empty queue is `NONE`, which is out of bounds.
-        let previous_tail = std::mem::replace(&mut machine.queue_tail, slot);
-        match self.slots.get_mut(previous_tail as usize) {
-            Some(last) => last.next = slot,
-            None => machine.queue_head = slot,
-        }
+        enqueue(&mut self.slots, state, machine, slot);
         true
     }
 
@@ -78,6 +71,19 @@ fn apply_slowdown(state: &NodeState, machine: &Machine, demand: Nanos) -> Nanos 
         demand
     } else {
         nanos_from_f64(demand as f64 * machine.slowdown)
+    }
+}
+
+/// Appends a message to a node's queue.
+#[inline(always)]
+pub(super) fn enqueue(slots: &mut [Event], state: &mut NodeState, machine: &mut Machine, slot: u32) {
+    state.queued += 1;
+    slots[slot as usize].next = NONE;
+    // The tail of an empty queue is `NONE`, which is out of bounds.
+    let previous_tail = std::mem::replace(&mut machine.queue_tail, slot);
+    match slots.get_mut(previous_tail as usize) {
+        Some(last) => last.next = slot,
+        None => machine.queue_head = slot,
     }
 }
 

@@ -19,6 +19,8 @@ pub struct PartRules {
     pub can_cache: bool,
     /// Whether a stream processor can read from it and write to it.
     pub has_connectors: bool,
+    /// Whether a database runs all commands on one thread, so that it has no `cores` setting.
+    pub is_single_threaded: bool,
     /// Whether several parts can consume from it, each of which receives every message.
     pub has_consumer_groups: bool,
 }
@@ -31,6 +33,7 @@ impl PartRules {
         ignored: &[],
         can_cache: false,
         has_connectors: false,
+        is_single_threaded: false,
         has_consumer_groups: false,
     };
 
@@ -56,6 +59,12 @@ impl PartRules {
     #[must_use]
     pub const fn with_connectors(self) -> Self {
         Self { has_connectors: true, ..self }
+    }
+
+    /// Sets [`Self::is_single_threaded`].
+    #[must_use]
+    pub const fn single_threaded(self) -> Self {
+        Self { is_single_threaded: true, ..self }
     }
 
     /// Sets [`Self::has_consumer_groups`].

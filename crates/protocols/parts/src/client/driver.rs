@@ -94,6 +94,8 @@ struct ManualOperation<'a> {
 #[derive(Clone, Debug)]
 struct Pending {
     operation: Operation,
+    /// See [`Context::query_time`].
+    query_time: Option<Nanos>,
     attempt: u32,
     /// The number of times that the current attempt has moved to another server.
     redirects: u32,
@@ -323,6 +325,7 @@ impl Client {
         let manual_target = manual.and_then(|manual| manual.target);
         let pending = Pending {
             operation,
+            query_time: ctx.query_time(),
             attempt: 0,
             redirects: 0,
             target: manual_target.unwrap_or_else(|| self.choose_target(&operation, None, 0, ctx)),
@@ -423,7 +426,7 @@ impl Client {
             client: ctx.me(),
             operation: pending.operation,
             attempt: pending.attempt,
-            work: generator::work_draw(number, pending.attempt, ctx),
+            work: pending.query_time.unwrap_or_else(|| generator::work_draw(number, pending.attempt, ctx)),
             // This field carries the timestamp, the marker or the session token; see `Request::session`.
             session: match pending.timestamp {
                 0 if pending.asking => ASKING,

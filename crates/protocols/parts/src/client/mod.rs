@@ -43,6 +43,8 @@ pub struct Request {
     pub attempt: u32,
     /// A random draw for sampling the service time. Each server applies its own distribution to it, so an
     /// expensive request is expensive on any server.
+    ///
+    /// If the servers have [cores](netsplit_sim::composite::set_cores), it is the query time (ns) instead.
     pub work: u64,
     /// The highest [`Reply::session`] that the client has received, or 0. It may instead be [`ASKING`], or,
     /// with [`ClientConfig::timestamps`], the operation's timestamp (µs).

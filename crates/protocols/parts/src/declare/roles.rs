@@ -31,6 +31,10 @@ pub trait Role<N: Node> {
     fn demand(&self, _from: NodeId, _message: &N::Message) -> Nanos {
         0
     }
+    /// Returns the CPU time of a query; see [`Node::query_time`].
+    fn query_time(&self, _message: &N::Message) -> Option<Nanos> {
+        None
+    }
     /// Handles a message that did not fit in the node's queue; see [`Node::overflow`].
     fn overflow(&mut self, _from: NodeId, _message: N::Message, _ctx: &mut Ctx<'_, N>) {}
     /// Handles a reset connection; see [`Node::connection_lost`].
@@ -73,6 +77,9 @@ impl<N: Node, R: Role<N> + ?Sized> Role<N> for Box<R> {
     }
     fn demand(&self, from: NodeId, message: &N::Message) -> Nanos {
         (**self).demand(from, message)
+    }
+    fn query_time(&self, message: &N::Message) -> Option<Nanos> {
+        (**self).query_time(message)
     }
     fn overflow(&mut self, from: NodeId, message: N::Message, ctx: &mut Ctx<'_, N>) {
         (**self).overflow(from, message, ctx);
@@ -164,6 +171,9 @@ macro_rules! roles {
             }
             fn demand(&self, from: ::netsplit_sim::NodeId, message: &$message) -> ::netsplit_sim::time::Nanos {
                 match self { $(Self::$role(node) => $crate::declare::Role::<Self>::demand(node, from, message),)* }
+            }
+            fn query_time(&self, message: &$message) -> Option<::netsplit_sim::time::Nanos> {
+                match self { $(Self::$role(node) => $crate::declare::Role::<Self>::query_time(node, message),)* }
             }
             fn overflow(
                 &mut self,

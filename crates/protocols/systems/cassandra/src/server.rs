@@ -416,6 +416,11 @@ impl Node for Server {
         self.config.service
     }
 
+    /// The coordinator bears the whole query time, because its messages to the replicas do not carry it.
+    fn query_time(&self, message: &Envelope<Cassandra>) -> Option<Nanos> {
+        message.request().map(|request| request.work)
+    }
+
     fn digest(&self) -> u64 {
         let peers = self.peers.values().map(Peer::digest);
         let in_flight = self.open.iter().map(|(id, in_flight)| in_flight.tag(*id));

@@ -285,6 +285,19 @@ impl Role<Member> for Server {
         self.plan.config.service
     }
 
+    fn query_time(&self, message: &Envelope<Dynamo>) -> Option<Nanos> {
+        let Envelope::Server(Dynamo::Talk(Rpc::Routed(request, partition, needs_leader))) = message else {
+            return None;
+        };
+        let replica = self.replicas.iter().find(|replica| replica.group == *partition)?;
+        let executes = if *needs_leader {
+            replica.reign.as_ref().is_some_and(|leader_state| leader_state.serves)
+        } else {
+            !replica.log_only
+        };
+        executes.then_some(request.work)
+    }
+
     fn digest(&self) -> u64 {
         Digest::new().all(self.replicas.iter().map(Replica::digest)).add(self.answered).end()
     }

@@ -54,6 +54,11 @@ impl Role<Member> for Server {
         self.demand()
     }
 
+    /// The member that the client contacts bears the query time, even if it forwards a write to the leader.
+    fn query_time(&self, message: &Envelope<Etcd>) -> Option<Nanos> {
+        message.request().map(|request| request.work)
+    }
+
     fn heap(&self) -> usize {
         self.heap()
     }

@@ -36,6 +36,22 @@ impl Server {
         }
     }
 
+    /// Returns whether this server would execute a request instead of redirecting it.
+    pub(super) fn executes(&self, request: &Request) -> bool {
+        if request.operation.function != Function::Read
+            || self.config.read_concern == ReadConcern::Linearizable
+        {
+            return self.writable;
+        }
+        match self.config.read_preference {
+            // A direct connection bypasses server selection.
+            _ if request.session == ASKING => self.state.readable(),
+            Preference::Primary => self.state == State::Primary,
+            Preference::Secondary => self.state == State::Secondary,
+            Preference::Nearest => self.state.readable(),
+        }
+    }
+
     /// Replies with `NotWritablePrimary`, so that the client looks for the primary.
     fn redirect_to_primary(&self, request: &Request, ctx: &mut ServerCtx<'_>) {
         reply(request, Answer::Redirect(self.primary.filter(|primary| *primary != self.id)), ctx);
@@ -168,14 +184,7 @@ impl Server {
                 ctx,
             );
         }
-        let suitable = match self.config.read_preference {
-            // A direct connection bypasses server selection.
-            _ if request.session == ASKING => self.state.readable(),
-            Preference::Primary => self.state == State::Primary,
-            Preference::Secondary => self.state == State::Secondary,
-            Preference::Nearest => self.state.readable(),
-        };
-        if !suitable {
+        if !self.executes(&request) {
             return self.decline_read(&request, ctx);
         }
         if concern == ReadConcern::Majority {

@@ -471,6 +471,10 @@ impl Node for Server {
         self.config.service
     }
 
+    fn query_time(&self, message: &Envelope<Mongo>) -> Option<Nanos> {
+        message.request().filter(|request| self.executes(request)).map(|request| request.work)
+    }
+
     fn act(&mut self, action: &Action, ctx: &mut Ctx<'_, Self>) -> bool {
         let was_handled = match action.id.as_str() {
             "step_down" => self.request_step_down(ctx),

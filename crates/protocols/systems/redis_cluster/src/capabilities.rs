@@ -7,7 +7,7 @@ use netsplit_parts::capabilities::{Capabilities, PartRules, Vocabulary};
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
     .with_key_settings("replicas timeout full_coverage wait")
-    .with_part_rules(&PartRules::DEFAULT.caching().ignoring(IGNORED_PARAMS));
+    .with_part_rules(&PartRules::DEFAULT.caching().single_threaded().ignoring(IGNORED_PARAMS));
 
 /// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY

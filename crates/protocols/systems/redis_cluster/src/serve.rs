@@ -39,6 +39,11 @@ impl Server {
         if self.importing.owner(slot).is_some() && is_asking { Route::Local } else { Route::Moved(owner) }
     }
 
+    /// Returns whether this server would execute a request instead of redirecting it.
+    pub(super) fn executes(&self, request: &Request) -> bool {
+        matches!(self.route(request), Route::Local)
+    }
+
     /// Handles a client's command, or queues it while a MIGRATE is in progress.
     pub(super) fn handle_command(&mut self, request: Request, ctx: &mut ServerCtx<'_>) {
         if self.key_migration.is_some() {

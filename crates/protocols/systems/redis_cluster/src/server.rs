@@ -409,6 +409,11 @@ impl Node for Server {
         self.plan.config.service
     }
 
+    /// One thread handles all messages, so a slow command also holds up replication and the cluster bus.
+    fn query_time(&self, message: &Envelope<Redis>) -> Option<Nanos> {
+        Some(message.request().filter(|request| self.executes(request)).map_or(0, |request| request.work))
+    }
+
     fn digest(&self) -> u64 {
         let peers = self.peers.iter().flat_map(|(node, peer)| {
             [

@@ -45,6 +45,11 @@ impl Server {
         }
     }
 
+    /// Returns whether this server would execute a request instead of redirecting it.
+    pub(super) fn executes(&self, request: &Request) -> bool {
+        self.leads() || (!request.operation.function.may_write() && self.rules.reads != Reads::Leader)
+    }
+
     /// Answers a read with the newest write to its key that is visible here.
     pub(super) fn answer_read(&mut self, request: &Request, ctx: &mut Ctx<'_, Self>) {
         let key = request.operation.key;

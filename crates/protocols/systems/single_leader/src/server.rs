@@ -423,6 +423,10 @@ impl Node for Server {
         self.rules.service
     }
 
+    fn query_time(&self, message: &Envelope<ReplicationMessage>) -> Option<Nanos> {
+        message.request().filter(|request| self.executes(request)).map(|request| request.work)
+    }
+
     fn heap(&self) -> usize {
         let entries = self.acknowledged.len() + self.unconfirmed_reads.len();
         // The log is held both in memory and on disk.

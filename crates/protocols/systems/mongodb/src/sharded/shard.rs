@@ -397,6 +397,14 @@ impl Role<Member> for Shard {
         self.plan.config.service
     }
 
+    fn query_time(&self, message: &Envelope<Sharded>) -> Option<Nanos> {
+        let request = match message {
+            Envelope::Server(Sharded::Routed(request, _)) => request,
+            _ => message.request()?,
+        };
+        self.server.executes(request).then_some(request.work)
+    }
+
     fn digest(&self) -> u64 {
         let donations =
             self.donations.iter().map(|donation| donation.it.value() ^ donation.changes.len() as u64);
