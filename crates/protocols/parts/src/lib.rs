@@ -9,7 +9,7 @@
 //! | Purpose | Modules |
 //! | --- | --- |
 //! | Describing a system | [`record`], [`declare`], [`operations`], [`aliases`], [`node_roles`], [`common_params`], [`elections`] |
-//! | Clients | [`workload`], [`client`], [`host`], [`names`], [`corpus`], [`connector`], [`proxy`] |
+//! | Clients | [`workload`], [`client`], [`host`], [`names`], [`corpus`], [`connector`], [`proxy`], [`autoscaling`] |
 //! | Replicated logs and storage | [`raft`], [`paxos`], [`etcd`], [`store`], [`durable`] |
 //! | Sharding and anti-entropy | [`hashing`], [`keyhash`], [`placement`], [`maglev`], [`shard_map`], [`merkle`] |
 //! | Time | [`truetime`], [`deadlines`], [`stability`], [`rate`] |
@@ -230,6 +230,7 @@
 
 pub mod aliases;
 pub use netsplit_sim::chunked;
+pub mod autoscaling;
 pub mod capabilities;
 pub mod client;
 pub mod common_params;

@@ -2,10 +2,11 @@
 //!
 //! A request's body is opaque to the balancer, which sees only its [`Header`]. A backend runs in the process of a
 //! service instance, and the two exchange a [`Notice`] when one has news about a request that the backend has
-//! delegated.
+//! delegated. Notices also carry what autoscaling needs: the number of instances, and the CPU time of pods.
 
 use netsplit_sim::composite::Words;
 use netsplit_sim::history::Operation;
+use netsplit_sim::time::Nanos;
 
 /// The properties of a request that a load balancer can read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,7 +41,7 @@ impl Header {
     }
 }
 
-/// A signal about a delegated request. A backend's notices carry the request's body.
+/// A signal between a design and a load balancer or a cluster. A backend's notices carry the request's body.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Notice {
@@ -50,6 +51,10 @@ pub enum Notice {
     Watch(u64),
     /// From the service: a worker has taken the request.
     Started(u64),
+    /// From the autoscaler to a balancer: this many backends are in service, counted from the first.
+    InService(u32),
+    /// From the service to a worker node: the container with this key has used this much more CPU time.
+    CpuUsed(u64, Nanos),
 }
 
 impl Notice {
@@ -60,15 +65,19 @@ impl Notice {
             Self::Cancel => [0; 5],
             Self::Watch(number) => [1, number, 0, 0, 0],
             Self::Started(number) => [2, number, 0, 0, 0],
+            Self::InService(count) => [3, count as u64, 0, 0, 0],
+            Self::CpuUsed(container, time) => [4, container, time, 0, 0],
         }
     }
 
     /// Reverses [`Self::encode`].
     #[must_use]
-    pub const fn decode([tag, number, ..]: Words) -> Self {
+    pub const fn decode([tag, number, time, ..]: Words) -> Self {
         match tag {
             0 => Self::Cancel,
             1 => Self::Watch(number),
+            3 => Self::InService(number as u32),
+            4 => Self::CpuUsed(number, time),
             _ => Self::Started(number),
         }
     }

@@ -365,6 +365,7 @@ scene-lb-still-in-rotation = noch in Rotation
 scene-lb-failing = nur Fehler, { $count } pro Sekunde
 scene-lb-overloaded = überlastet, { $abandoned } von { $total } aufgegeben
 scene-lb-no-database = keine Datenbank
+scene-lb-out-of-service = nicht in Betrieb
 scene-lb-draining = wird geleert
 scene-lb-full = Queue voll, { $count } warten
 scene-lb-cold = kalter Cache, { $count } in der Queue

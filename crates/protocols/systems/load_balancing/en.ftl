@@ -362,6 +362,7 @@ scene-lb-still-in-rotation = still in rotation
 scene-lb-failing = only errors, { $count } per second
 scene-lb-overloaded = overloaded, { $abandoned } of { $total } abandoned
 scene-lb-no-database = no database
+scene-lb-out-of-service = not in service
 scene-lb-draining = draining
 scene-lb-full = queue full, { $count } queued
 scene-lb-cold = cold cache, { $count } queued

@@ -368,6 +368,7 @@ scene-lb-still-in-rotation = aún en rotación
 scene-lb-failing = solo errores, { $count } por segundo
 scene-lb-overloaded = saturado, { $abandoned } de { $total } abandonadas
 scene-lb-no-database = sin base de datos
+scene-lb-out-of-service = fuera de servicio
 scene-lb-draining = drenando
 scene-lb-full = cola llena, { $count } en cola
 scene-lb-cold = caché fría, { $count } en cola

@@ -5,8 +5,10 @@ use std::borrow::Cow;
 use netsplit_parts::client::{ClientMessage, Request};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
+use netsplit_parts::proxy::Notice;
 use netsplit_parts::raft::Disk;
 use netsplit_parts::roles;
+use netsplit_sim::composite::Signal;
 use netsplit_sim::node::{Action, NodeStatus};
 use netsplit_sim::time::{MICROSECOND, Nanos, SECOND};
 use netsplit_sim::view::{Detail, NodeView};
@@ -76,6 +78,8 @@ pub(crate) trait Component {
     fn request(&mut self, _request: Request, _ctx: &mut Context<'_>) {}
     fn timer(&mut self, _timer: Timer, _ctx: &mut Context<'_>) {}
     fn connection_lost(&mut self, _peer: NodeId, _ctx: &mut Context<'_>) {}
+    /// Handles a notice from the service that a design has deployed.
+    fn notified(&mut self, _notice: Notice) {}
     fn command(&mut self, _command: Command, _options: Options, _ctx: &mut Context<'_>) -> bool {
         false
     }
@@ -105,6 +109,10 @@ macro_rules! component_roles {
                 Component::connection_lost(self, peer, ctx);
             }
             fn act(&mut self, action: &Action, ctx: &mut Context<'_>) -> bool {
+                if let Some(signal) = Signal::from_action(action) {
+                    self.notified(Notice::decode(signal.words));
+                    return true;
+                }
                 Command::from_action(action).is_some_and(|command| self.command(command, Command::options_of(action), ctx))
             }
             fn demand(&self, _: NodeId, _: &Envelope<Message>) -> Nanos {

@@ -13,6 +13,7 @@ mod requests;
 use std::sync::Arc;
 
 use netsplit_parts::host::Envelope;
+use netsplit_parts::proxy::Notice;
 use netsplit_sim::draw::Purpose;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
@@ -220,6 +221,14 @@ impl Component for Worker {
 
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Context<'_>) {
         self.client.connection_lost(peer, ctx);
+    }
+
+    fn notified(&mut self, notice: Notice) {
+        if let Notice::CpuUsed(pod, time) = notice
+            && let Some(container) = self.containers.get_mut(&pod)
+        {
+            container.requests.cpu_time += time;
+        }
     }
 
     fn digest(&self) -> u64 {

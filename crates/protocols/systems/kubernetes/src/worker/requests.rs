@@ -1,6 +1,7 @@
 //! The application in a container, which serves one request at a time and so uses at most one core.
 //!
-//! In a design, the container hands each request to the design's service instead.
+//! In a design, the container hands each request to the design's service instead. Its CPU time is then
+//! `request_time` per response, plus whatever the service reports.
 
 use std::collections::VecDeque;
 
@@ -25,7 +26,7 @@ pub(super) struct Requests {
     /// The checks in the queue, each with the request that is ahead of it. A check itself takes no time.
     probes: Vec<(u64, ProbeId)>,
     /// The CPU time used since `sampled_at`.
-    cpu_time: Nanos,
+    pub cpu_time: Nanos,
     sampled_at: Nanos,
     /// When the container itself last began to serve a request.
     work_started_at: Option<Nanos>,

@@ -78,7 +78,8 @@ pub fn cluster_with(setup: &Setup, rule: Make, reports_idle: bool) -> Cluster<Ho
         retries_non_idempotent: ResendSettings::of(settings).retry_non_idempotent,
         balancers: Arc::clone(&balancers),
         first: balancer_count,
-        present: setup.nodes,
+        // A design whose service autoscales attaches the initial number of instances.
+        present: settings.attachment().get(1).map_or(setup.nodes, |count| *count as u32),
         weights: (0..backends).map(|index| overrides(&backend_name(index)).weight).collect(),
         flows,
         first_client,

@@ -20,8 +20,9 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use netsplit_sim::NodeId;
+use netsplit_sim::composite::Signal;
 use netsplit_sim::digest::Digest;
-use netsplit_sim::node::{Ctx, NodeStatus};
+use netsplit_sim::node::{Action, Ctx, NodeStatus};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
@@ -37,6 +38,7 @@ use netsplit_parts::client::ClientMessage;
 use netsplit_parts::deadlines::Deadlines;
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
+use netsplit_parts::proxy::Notice;
 use netsplit_parts::slab::Slab;
 pub use peers::Peer;
 use peers::Peers;
@@ -377,6 +379,16 @@ impl Role<Tier> for Balancer {
     }
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Tier>) {
         self.handle_reset(peer, ctx);
+    }
+    fn act(&mut self, action: &Action, ctx: &mut Ctx<'_, Tier>) -> bool {
+        let notice = Signal::from_action(action).map(|signal| Notice::decode(signal.words));
+        let Some(Notice::InService(count)) = notice else { return false };
+        self.last_event_at = ctx.elapsed();
+        for backend in self.config.present..self.peers.all.len() as u32 {
+            let incarnation = self.peers.all[backend as usize].incarnation;
+            self.register(self.node(backend), backend < count, incarnation, ctx);
+        }
+        true
     }
     fn digest(&self) -> u64 {
         let ledger = &self.ledger;

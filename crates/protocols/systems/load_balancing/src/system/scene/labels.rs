@@ -39,6 +39,10 @@ pub(super) fn all(pool: &Pool<'_>, clients: &[(usize, &Client)]) -> Vec<NodeLabe
             NodeLabel::new(backend.node, text!("scene-lb-backend")).hue(hue).state(state(pool, backend)),
         );
     }
+    for backend in pool.backends.iter().filter(|backend| pool.is_out_of_service(backend)) {
+        let label = NodeLabel::new(backend.node, text!("scene-lb-backend")).hue(0);
+        labels.push(label.state(text!("scene-lb-out-of-service")));
+    }
     if let Some(database) = &pool.database {
         let label = NodeLabel::new(database.node, text!("scene-lb-database")).hue(REQUEST_HUE);
         labels.push(label.state(state(pool, database)));

@@ -116,9 +116,21 @@ impl<'a> Pool<'a> {
         }
     }
 
-    /// Iterates over the backends that have joined the cluster.
+    /// Iterates over the backends that have joined the cluster and are in service.
     pub(super) fn present(&self) -> impl Iterator<Item = &Member<'a>> {
-        self.backends.iter().filter(|backend| self.context.is_present(backend.node))
+        self.backends.iter().filter(|backend| self.is_present(backend))
+    }
+
+    pub(super) fn is_present(&self, backend: &Member<'_>) -> bool {
+        self.context.is_present(backend.node) && !self.is_out_of_service(backend)
+    }
+
+    /// Returns whether a backend is an instance that a design's autoscaler has not added, or has removed.
+    pub(super) fn is_out_of_service(&self, backend: &Member<'_>) -> bool {
+        let index = backend.node - self.config.first;
+        index >= self.config.present
+            && !backend.server.config.registers
+            && self.balancers.iter().all(|(_, balancer)| !balancer.peers()[index as usize].member)
     }
 
     /// Returns the first router that is up.

@@ -12,7 +12,7 @@ const MAX_COLUMNS: usize = 16;
 const MISLEADING_GAP: u64 = 10;
 
 pub(super) fn add_board(scene: &mut Scene, pool: &Pool<'_>) {
-    let is_present = |(_, backend): &(usize, &Member<'_>)| pool.context.is_present(backend.node);
+    let is_present = |(_, backend): &(usize, &Member<'_>)| pool.is_present(backend);
     let backends: Vec<_> = pool.backends.iter().enumerate().filter(is_present).take(MAX_COLUMNS).collect();
     let columns = backends.iter().map(|(_, backend)| Column::new(Header::node(backend.node))).collect();
     let subtitle =
