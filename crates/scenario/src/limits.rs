@@ -27,11 +27,20 @@ pub const NAME_CHARS: usize = 128;
 /// The number of nodes in a system.
 pub const NODES: u32 = 10_000;
 /// The number of parts in a design.
-pub const PARTS: usize = 24;
-/// The number of steps of a service in a design.
-pub const SERVICE_STEPS: usize = 12;
+pub const PARTS: usize = 64;
+/// The number of steps of a service in a design, in all of its endpoints and including groups.
+pub const SERVICE_STEPS: usize = 128;
+/// The number of endpoints of a service.
+pub const ENDPOINTS: usize = 50;
+/// The weight of an endpoint in the users' mix.
+pub(crate) const MIX_WEIGHT: f64 = 1e9;
+/// The number of times that a step runs for one request, counting the repetitions of its groups.
+pub(crate) const STEP_REPEATS: u64 = 1000;
+/// The expected number of calls in a run of a design that has repeated steps. Their traces take about as much memory
+/// as those of [`DESIGN_REQUESTS`].
+pub(crate) const DESIGN_CALLS: u64 = 5_000_000;
 /// The number of nodes in all parts of a design.
-pub const DESIGN_NODES: usize = 200;
+pub const DESIGN_NODES: usize = 400;
 /// The expected number of requests that a design's users send in one run, including peaks and traffic spikes.
 ///
 /// A run keeps the trace of every request. In a web shop with nine parts, that takes about 1.1 kB per request.

@@ -50,6 +50,8 @@ pub enum Category {
     Cluster,
     /// A stream processor, whose job reads one Kafka topic and writes to another.
     Processor,
+    /// A load balancer in front of several regions, which fails over between them.
+    GlobalBalancer,
 }
 
 impl Category {
@@ -77,13 +79,16 @@ impl Category {
             Self::Queue => "queue",
             Self::Cluster => "cluster",
             Self::Processor => "processor",
+            Self::GlobalBalancer => "global_balancer",
         }
     }
 
     /// Looks up a category by its id.
     pub fn from_id(id: &str) -> Option<Self> {
-        use Category::{Api, Balancer, Cache, Cdn, Cluster, Processor, Queue, Service, Store, Users};
-        [Users, Service, Cache, Cdn, Api, Balancer, Store, Queue, Cluster, Processor]
+        use Category::{
+            Api, Balancer, Cache, Cdn, Cluster, GlobalBalancer, Processor, Queue, Service, Store, Users,
+        };
+        [Users, Service, Cache, Cdn, Api, Balancer, Store, Queue, Cluster, Processor, GlobalBalancer]
             .into_iter()
             .find(|category| category.id() == id)
     }
@@ -123,10 +128,14 @@ pub enum StepKind {
     Mark,
     /// Looks for the key's marker in a cache.
     CheckMarker,
+    /// Runs a group of steps at the same time.
+    Parallel,
+    /// Runs a group of steps one after another.
+    Sequence,
 }
 
 impl StepKind {
-    /// Every kind. The first that fits a part is the default for a new connection to that part.
+    /// Every kind that uses a part. The first that fits a part is the default for a new connection to that part.
     pub const ALL: &[Self] = &[
         Self::Read,
         Self::Write,
@@ -139,6 +148,25 @@ impl StepKind {
         Self::Mark,
         Self::CheckMarker,
     ];
+
+    /// The kinds that contain other steps.
+    pub const GROUPS: &[Self] = &[Self::Parallel, Self::Sequence];
+
+    /// Returns whether the step contains other steps, instead of using a part.
+    pub const fn is_group(self) -> bool {
+        matches!(self, Self::Parallel | Self::Sequence)
+    }
+
+    /// Returns whether a step of this kind accepts the step parameter with this id.
+    pub fn has_param(self, id: &str) -> bool {
+        match id {
+            "when" | "probability" | "repeat" | "repeat_up_to" | "background" | "on_failure" => true,
+            "wait_for" => self == Self::Parallel,
+            "query_time" => self.targets() == [Category::Store],
+            "propagate_deadline" => self == Self::Call,
+            _ => !self.is_group(),
+        }
+    }
 
     /// Returns the id used in documents.
     pub const fn id(self) -> &'static str {
@@ -153,12 +181,14 @@ impl StepKind {
             Self::Outbox => "outbox",
             Self::Mark => "mark",
             Self::CheckMarker => "check_marker",
+            Self::Parallel => "parallel",
+            Self::Sequence => "sequence",
         }
     }
 
     /// Looks up a kind by its id.
     pub fn from_id(id: &str) -> Option<Self> {
-        Self::ALL.iter().copied().find(|kind| kind.id() == id)
+        Self::ALL.iter().chain(Self::GROUPS).copied().find(|kind| kind.id() == id)
     }
 
     /// Returns whether the step looks for something in a cache. A failed lookup counts as a miss.
@@ -176,10 +206,25 @@ impl StepKind {
         match self {
             Self::Read | Self::Write | Self::Outbox => &[Category::Store],
             Self::LookAside | Self::Invalidate | Self::Mark | Self::CheckMarker => &[Category::Cache],
-            Self::Call => {
-                &[Category::Service, Category::Balancer, Category::Cdn, Category::Api, Category::Cluster]
-            }
+            Self::Call => &[
+                Category::Service,
+                Category::Balancer,
+                Category::Cdn,
+                Category::Api,
+                Category::Cluster,
+                Category::GlobalBalancer,
+            ],
             Self::Publish | Self::Consume => &[Category::Queue],
+            Self::Parallel | Self::Sequence => &[],
         }
+    }
+}
+
+/// Returns whether an endpoint changes something, or `None` if its name does not start with an HTTP method.
+pub fn is_write_endpoint(name: &str) -> Option<bool> {
+    match name.split(' ').next()? {
+        "GET" | "HEAD" | "OPTIONS" => Some(false),
+        "POST" | "PUT" | "PATCH" | "DELETE" => Some(true),
+        _ => None,
     }
 }

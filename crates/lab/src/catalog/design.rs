@@ -3,7 +3,7 @@
 use std::sync::OnceLock;
 
 use netsplit_protocols::registry::{self, Algorithm};
-use netsplit_protocols::systems::design::params::StepConfig;
+use netsplit_protocols::systems::design::params::{EndpointConfig, StepConfig};
 use netsplit_protocols::systems::design::{DESIGN, PART_KINDS, PURGE, PartKind};
 use netsplit_scenario::LazyAlgorithm;
 use netsplit_scenario::catalogue::{
@@ -26,12 +26,13 @@ pub fn designs() -> &'static DesignCatalog {
         let parts = kinds.chain(registry::algorithms().filter_map(declare_member)).collect();
         let step_params = declare_params("step", StepConfig::TABLE);
         DesignCatalog::new(pattern, parts, step_params, text::translate("label-nodes", &[]))
+            .with_endpoint_params(declare_params("endpoint", EndpointConfig::TABLE))
     })
 }
 
 fn declare_kind(kind: &PartKind) -> PartDecl {
     let (category, id) = (kind.category, kind.category.id());
-    let label = text::translate(&format!("design-kind-{id}"), &[]);
+    let label = text::translate(&format!("design-kind-{}", id.replace('_', "-")), &[]);
     let (min, max, default) = kind.nodes;
     let mut decl = declare_algorithm(&DESIGN);
     let can_purge = matches!(category, Category::Cache | Category::Cdn);

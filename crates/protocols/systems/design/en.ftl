@@ -9,11 +9,14 @@ design-kind-cdn = CDN
 design-kind-api = External API
 design-kind-cluster = Kubernetes
 design-kind-balancer = Load balancer
+design-kind-global-balancer = Global balancer
 design-kind-store = Database
 design-kind-queue = Queue
 
 group-design-keys = Keys
 group-design-peaks = Peaks
+group-design-pool = Connection pool
+group-design-protection = Overload protection
 
 design-users-rate = Requests per second
     .help = How many new requests users send outside peaks. They keep sending at this rate however slow the answers are.
@@ -30,6 +33,8 @@ design-users-retries = Retries
     .help = How many times a user tries again after an error or a timeout.
 design-users-backoff = Backoff
     .help = The pause before the first retry. It doubles with each further retry.
+design-users-propagate-deadline = Propagate the deadline
+    .help = Sends the timeout with each request. Services pass the remaining time on, and drop a request whose time is up.
 design-users-keys = Keys
     .help = The number of different items that users ask for.
 design-users-skew = Key skew
@@ -48,7 +53,46 @@ design-service-workers = Workers per instance
 design-service-queue-limit = Queue limit
     .help = How many requests can wait for a worker at each instance. Further requests are rejected. With 0, there is no limit.
 design-service-work = Processing time
-    .help = The time that the service itself spends on a request, before the first step.
+    .help = The time that the service itself spends on a request, before the first step. An endpoint can have its own.
+design-service-cpu = CPU limit (cores)
+    .help = The cores of each instance or pod, such as 0.5 or 2. The processing time runs on them, and waiting for other parts does not. With 0, there is no limit.
+design-service-pool-size = Connections per instance
+    .help = The size of each instance’s connection pool for each database. A query holds a connection until it is answered or times out. With 0, there is no limit.
+design-service-pool-timeout = Longest wait for a connection
+    .help = An attempt fails if it gets no connection within this time. With 0, there is no limit.
+design-service-rate-limit = Rate limit per instance
+    .help = The requests per second that each instance’s token bucket admits. Further requests are rejected at once. With 0, there is no limit.
+design-service-burst = Burst size
+    .help = The capacity of the token bucket, which is how many requests it admits at once after a quiet period.
+design-service-rate-limit-by = Rate limits apply to
+    .help = Whether all requests share one token bucket, or each client has its own. Each node of the users is one client.
+    .instance = All clients together
+    .client = Each client
+design-service-max-queue-wait = Longest wait in the queue
+    .help = A request that has waited this long for a worker or a core is shed with an error. With 0, there is no limit.
+
+design-endpoint-work = Processing time
+    .help = The time that the service itself spends on a request to this endpoint, before the first step. The default is the service’s processing time.
+design-endpoint-rate-limit = Rate limit per instance
+    .help = The requests per second that each instance admits for this endpoint. The service’s own limit also applies. With 0, there is no limit.
+design-endpoint-burst = Burst size
+    .help = The capacity of the token bucket, which is how many requests it admits at once after a quiet period.
+
+design-global-balancer-routing = Routing
+    .help = How an edge chooses among the healthy regions. The nearest region is the one in the edge’s own zone.
+    .failover = First healthy region
+    .nearest = Nearest healthy region
+    .round_robin = Round robin
+design-global-balancer-check-interval = Health check interval
+    .help = How often each edge checks each region.
+design-global-balancer-check-timeout = Health check timeout
+    .help = A check fails if the region has not answered within this time.
+design-global-balancer-unhealthy-threshold = Unhealthy threshold
+    .help = A region stops getting requests after this many failed checks in a row.
+design-global-balancer-healthy-threshold = Healthy threshold
+    .help = A region gets requests again after this many successful checks in a row.
+design-global-balancer-timeout = Request timeout
+    .help = How long an edge waits for a region to answer a request.
 
 design-cache-capacity = Capacity
     .help = The number of keys that each server holds. A full server evicts the least recently used key.
@@ -92,6 +136,10 @@ design-api-queue-limit = Queue limit
     .help = How many calls can wait. Further calls are rejected. With 0, there is no limit.
 design-api-decline-share = Share declined
     .help = The fraction of orders that the API declines, however often they are retried.
+design-api-rate-limit = Rate limit
+    .help = The calls per second that the API’s token bucket admits. Further calls are rejected at once. With 0, there is no limit.
+design-api-burst = Burst size
+    .help = The capacity of the token bucket, which is how many calls it admits at once after a quiet period.
 design-api-ship-within = Shipping deadline
     .help = A paid order counts as never shipped if it is neither shipped nor refunded within this time.
 
@@ -103,6 +151,20 @@ design-step-when = Runs for
     .miss = Cache misses
     .marked = Keys with a marker
     .error = Errors in the previous step
+design-step-probability = Probability
+    .help = The step runs for only this fraction of requests.
+design-step-repeat = Repetitions
+    .help = How many times the step runs, each time with a newly drawn key. Repetitions run one after another, or at the same time if the step is in a parallel group.
+design-step-repeat-up-to = Most repetitions
+    .help = Makes the number of repetitions random, with every number up to this one equally likely. With 0, the number is fixed.
+design-step-background = Send without waiting
+    .help = The request goes on at once, and does not fail if this step does. A crash loses the step.
+design-step-wait-for = Wait for the first
+    .help = The group ends once this many of its steps have succeeded, and the others finish in the background. With 0, it waits for all.
+design-step-query-time = Query time
+    .help = How long this query occupies a core of the database. With 0, the database’s own processing time applies.
+design-step-propagate-deadline = Propagate the deadline
+    .help = Sends the timeout with each call. Services pass the remaining time on, and drop a request whose time is up.
 design-step-timeout = Timeout
     .help = How long each attempt may take. A timeout does not cancel the request.
 design-step-retries = Retries
@@ -158,6 +220,9 @@ design-ending-duplicate = Recognized as a retry
 design-ending-timeout = Timed out
 design-ending-refused = Connection failed
 design-ending-overload = Queue full
+design-ending-rate-limited = Rate limited
+design-ending-shed = Shed from the queue
+design-ending-deadline-exceeded = Deadline exceeded
 design-ending-error = Error
 design-ending-breaker-open = Circuit breaker open
 design-ending-locked = Locked by another order
@@ -540,7 +605,18 @@ breach-design-stale = request { $request } read a cached value that was overwrit
 role-design-service = Service instance
 role-design-cache = Cache server
 role-design-cdn = CDN edge
+role-design-global-balancer = Global balancer edge
 role-design-api = External API
+design-region-unhealthy =
+    { $count ->
+        [one] marks { $region } as unhealthy after a failed health check
+       *[other] marks { $region } as unhealthy after { $count } failed health checks
+    }
+design-region-healthy =
+    { $count ->
+        [one] marks { $region } as healthy after a successful health check
+       *[other] marks { $region } as healthy after { $count } successful health checks
+    }
 design-purged = purges its cache
 design-breaker-opens = opens the circuit breaker of step { $step } after { $count } consecutive failures
 design-breaker-closes = closes the circuit breaker of step { $step }, because a call succeeded

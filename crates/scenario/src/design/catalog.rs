@@ -6,6 +6,9 @@ use crate::document::{Params, System};
 use crate::validate::find_preset;
 use crate::{LazyAlgorithm, Scenario};
 
+/// The parameter that an endpoint inherits from its service.
+const WORK: &str = "work";
+
 /// The declaration of a system that can be a part.
 #[derive(Debug)]
 #[non_exhaustive]
@@ -82,6 +85,7 @@ pub struct DesignCatalog {
     pub(crate) pattern: PatternDecl,
     parts: Vec<PartDecl>,
     step_params: Vec<ParamDecl>,
+    pub(crate) endpoint_params: Vec<ParamDecl>,
     pub(super) nodes_label: String,
 }
 
@@ -94,7 +98,22 @@ impl DesignCatalog {
         step_params: Vec<ParamDecl>,
         nodes_label: String,
     ) -> Self {
-        Self { pattern, parts, step_params, nodes_label }
+        Self { pattern, parts, step_params, endpoint_params: Vec::new(), nodes_label }
+    }
+
+    /// Declares the parameters of an endpoint.
+    #[must_use]
+    pub fn with_endpoint_params(self, endpoint_params: Vec<ParamDecl>) -> Self {
+        Self { endpoint_params, ..self }
+    }
+
+    /// Returns the parameters of a service's endpoints. The default of their `work` is the service's.
+    pub fn endpoint_params(&self, service: &Part) -> Vec<ParamDecl> {
+        let mut params = self.endpoint_params.clone();
+        for param in params.iter_mut().filter(|param| param.id == WORK) {
+            param.default = service.params.get(WORK).unwrap_or(&param.default).clone();
+        }
+        params
     }
 
     /// Returns every system that can be a part.
@@ -102,7 +121,7 @@ impl DesignCatalog {
         &self.parts
     }
 
-    /// Returns the parameters of a step.
+    /// Returns the parameters of steps. Each kind of step [has](super::StepKind::has_param) only some of them.
     pub fn step_params(&self) -> &[ParamDecl] {
         &self.step_params
     }
@@ -151,9 +170,9 @@ pub(crate) fn leave_out_defaults(catalogue: &Catalogue, scenario: &mut Scenario)
         remove_defaults(&mut part.params, &declared);
         let default_nodes = catalog.find(&part.system).map(|decl| decl.algorithm.nodes.default);
         part.nodes = part.nodes.filter(|nodes| Some(*nodes) != default_nodes);
-        for step in &mut part.steps {
-            remove_defaults(&mut step.params, &catalog.step_params);
-        }
+        part.edit_step_lists(&mut |steps| {
+            steps.iter_mut().for_each(|step| remove_defaults(&mut step.params, &catalog.step_params));
+        });
     }
     scenario.set_design(&design);
 }

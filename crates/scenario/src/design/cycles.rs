@@ -23,7 +23,9 @@ fn edges(design: &Design) -> Vec<Edge<'_>> {
             to: from,
             path: path("reads_from"),
         }));
-        for (number, step) in part.steps.iter().enumerate() {
+        edges.extend(part.regions.iter().map(|to| Edge { from, to, path: path("regions") }));
+        for (position, step) in part.step_tree() {
+            let path = position.in_document(&format!("{SYSTEMS}[{index}]"));
             let fields = [
                 ("to", Some(&step.to)),
                 ("fallback", step.fallback.as_ref()),
@@ -32,7 +34,7 @@ fn edges(design: &Design) -> Vec<Edge<'_>> {
             for (field, other) in fields {
                 let Some(other) = other.map(String::as_str) else { continue };
                 let (from, to) = if step.kind == StepKind::Consume { (other, from) } else { (from, other) };
-                edges.push(Edge { from, to, path: format!("{SYSTEMS}[{index}].steps[{number}].{field}") });
+                edges.push(Edge { from, to, path: format!("{path}.{field}") });
             }
         }
     }

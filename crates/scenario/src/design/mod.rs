@@ -20,17 +20,20 @@
 
 mod catalog;
 mod cycles;
+mod endpoints;
 mod nodes;
 pub(crate) mod overrides;
 mod part;
 mod step_options;
+mod steps;
 pub(crate) mod wiring;
 
 pub(crate) use catalog::leave_out_defaults;
 pub use catalog::{DesignCatalog, PartDecl};
-pub use netsplit_wiring::{Category, StepKind};
+pub use netsplit_wiring::{Category, StepKind, is_write_endpoint};
 pub use nodes::{DesignNodes, PartNodes};
-pub use part::{Part, Step};
+pub use part::Part;
+pub use steps::{Endpoint, Step, StepPath};
 
 use crate::document::{Params, Scenario, System};
 use crate::record::{Field, FieldVisitor, from_value, to_value};

@@ -1,6 +1,6 @@
 //! Overrides: dotted names, such as `checkout.workers`, that change one setting of a design.
 
-use super::{Design, DesignCatalog, Part, SYSTEMS};
+use super::{Design, DesignCatalog, Part, SYSTEMS, StepPath};
 use crate::catalogue::{Control, ParamDecl, ParamKind};
 use crate::document::Params;
 use crate::record::{field_names, from_value, to_value};
@@ -16,13 +16,15 @@ impl Design {
     /// | `checkout.workers` | A parameter of the part `checkout` |
     /// | `checkout.nodes` | A field of the part, other than `name` and `params` |
     /// | `checkout.3.retries` | A parameter or field of its third step |
+    /// | `checkout.3.1.retries` | The same for the first step in that group |
+    /// | `checkout.GET /cart.work`, `checkout.GET /cart.3.retries` | The same for an endpoint and its steps |
     pub fn set(&mut self, key: &str, value: &Value) -> bool {
         let mut parts = to_value(&self.parts);
         let changed = apply(&mut parts, key, value).and_then(|_| from_value(&parts).ok());
         changed.map(|parts| self.parts = parts).is_some()
     }
 
-    /// Declares the node count and the parameters of every part and step under their dotted names. Each
+    /// Declares the node count and the parameters of every part, endpoint and step under their dotted names. Each
     /// declaration's default is the value in this design, and its group is the part's label.
     #[inline(never)]
     pub fn params(&self, catalog: &DesignCatalog) -> Vec<ParamDecl> {
@@ -42,11 +44,22 @@ impl Design {
             for decl in nodes.into_iter().chain(catalog.params(part)) {
                 add(&part.name, part.label(), decl, &part.params);
             }
-            for (number, step) in (1..).zip(&part.steps) {
-                let prefix = format!("{}.{number}", part.name);
-                let target = self.part(&step.to).map_or(step.to.as_str(), Part::label);
-                let label = format!("{} → {target} ({number})", part.label());
-                for decl in catalog.step_params() {
+            for (index, endpoint) in part.endpoints.iter().enumerate() {
+                let prefix = part.dotted_name(&StepPath::root(Some(index)));
+                for decl in catalog.endpoint_params(part) {
+                    add(&prefix, &format!("{}, {}", part.label(), endpoint.name), decl, &endpoint.params);
+                }
+            }
+            for (path, step) in part.step_tree() {
+                let prefix = part.dotted_name(&path);
+                let endpoint = path
+                    .endpoint
+                    .map(|index| format!(", {}", part.endpoints[index].name))
+                    .unwrap_or_default();
+                let target =
+                    self.part(&step.to).map(|target| format!(" → {}", target.label())).unwrap_or_default();
+                let label = format!("{}{endpoint}{target} ({})", part.label(), path.number());
+                for decl in catalog.step_params().iter().filter(|decl| step.kind.has_param(&decl.id)) {
                     add(&prefix, &label, decl.clone(), &step.params);
                 }
             }
@@ -86,27 +99,42 @@ pub(crate) fn apply_all<'k>(
     parts: &mut Value,
     overrides: &mut dyn Iterator<Item = (&'k String, &'k Value)>,
 ) -> Vec<(&'k str, Option<String>)> {
-    // A new list of steps comes first, so that the overrides of single steps apply to it.
-    let (lists, others): (Vec<_>, Vec<_>) =
-        overrides.filter(|(key, _)| *key != SYSTEMS).partition(|(key, _)| key.ends_with(".steps"));
-    lists.into_iter().chain(others).map(|(key, value)| (key.as_str(), apply(parts, key, value))).collect()
+    // A new list comes first, so that the overrides of its entries apply to it.
+    let (endpoints, others): (Vec<_>, Vec<_>) =
+        overrides.filter(|(key, _)| *key != SYSTEMS).partition(|(key, _)| key.ends_with(".endpoints"));
+    let (steps, others): (Vec<_>, Vec<_>) = others.into_iter().partition(|(key, _)| key.ends_with(".steps"));
+    [endpoints, steps, others]
+        .concat()
+        .into_iter()
+        .map(|(key, value)| (key.as_str(), apply(parts, key, value)))
+        .collect()
+}
+
+/// Splits `GET /cart.work` into the endpoint's index and the rest. Names can contain dots, so the longest one wins.
+pub(crate) fn split_endpoint<'s>(part: &Value, setting: &'s str) -> Option<(usize, &'s str)> {
+    let endpoints = part["endpoints"].as_array()?.iter().enumerate();
+    let rest_after = |endpoint: &Value| setting.strip_prefix(endpoint["name"].as_str()?)?.strip_prefix('.');
+    endpoints
+        .filter_map(|(index, endpoint)| Some((index, rest_after(endpoint)?)))
+        .min_by_key(|(_, rest)| rest.len())
 }
 
 fn apply(parts: &mut Value, key: &str, value: &Value) -> Option<String> {
     let (name, setting) = key.split_once('.')?;
     let mut parts = parts.as_array_mut()?.iter_mut().take(crate::limits::PARTS).enumerate();
     let (index, part) = parts.find(|(_, part)| part.get("name").is_some_and(|other| other == name))?;
-    let path = format!("{SYSTEMS}[{index}]");
-    let (object, path, field) = match split_step(setting) {
-        Some((step, field)) => {
-            (part.get_mut("steps")?.get_mut(step)?, format!("{path}.steps[{step}]"), field)
-        }
-        None if is_part_field(setting) => (part, path, setting),
-        None => {
-            let params = part.as_object_mut()?.entry("params").or_insert(Map::new().into());
-            (params, format!("{path}.params"), setting)
-        }
-    };
+    let (mut object, mut path, mut field) = (part, format!("{SYSTEMS}[{index}]"), setting);
+    if let Some((index, rest)) = split_endpoint(object, field) {
+        (object, path, field) = (&mut object["endpoints"][index], format!("{path}.endpoints[{index}]"), rest);
+    }
+    while let Some((index, rest)) = split_step(field) {
+        (object, path, field) =
+            (object.get_mut("steps")?.get_mut(index)?, format!("{path}.steps[{index}]"), rest);
+    }
+    if field == setting && !is_part_field(field) {
+        object = object.as_object_mut()?.entry("params").or_insert(Map::new().into());
+        path += ".params";
+    }
     let object = object.as_object_mut()?;
     if value.is_null() {
         object.shift_remove(field);

@@ -1,9 +1,9 @@
-//! The parts of a design, and the steps of a service.
+//! The parts of a design.
 
-use super::StepKind;
+use super::{Endpoint, Step, StepKind};
 use crate::Duration;
 use crate::document::Params;
-use crate::record::{Field, FieldVisitor, ReadError, Record};
+use crate::record::{FieldVisitor, Record};
 use serde_json::Value;
 
 /// One system in a design.
@@ -29,8 +29,14 @@ pub struct Part {
     pub machines: Option<String>,
     /// The part to which users, a CDN or a load balancer send their requests.
     pub calls: Option<String>,
-    /// A service's steps for each request, in order.
+    /// The weight of each endpoint that users ask for. If it is empty, all endpoints are equally likely.
+    pub mix: Params,
+    /// The entry point of each region behind a global balancer, in order of preference.
+    pub regions: Vec<String>,
+    /// A service's steps for each request, in order. This is the short form for a single endpoint.
     pub steps: Vec<Step>,
+    /// A service's endpoints, if it has no `steps`.
+    pub endpoints: Vec<Endpoint>,
     /// The Kafka part that a stream processor reads.
     pub reads_from: Option<String>,
     /// The Kafka part to which a stream processor writes its results.
@@ -46,6 +52,16 @@ impl Part {
     /// Returns the title, or the name if there is none.
     pub fn label(&self) -> &str {
         if self.title.is_empty() { &self.name } else { &self.title }
+    }
+
+    /// Iterates over the parts that this one sends or passes on requests to, other than through steps.
+    pub fn callees(&self) -> impl Iterator<Item = &String> {
+        self.calls.iter().chain(&self.regions)
+    }
+
+    /// Returns the weight with which users ask for an endpoint.
+    pub fn weight_of(&self, endpoint: &str) -> f64 {
+        if self.mix.is_empty() { 1.0 } else { self.mix.get(endpoint).and_then(Value::as_f64).unwrap_or(0.0) }
     }
 
     /// Returns the step with which a service consumes from a queue, if it has one.
@@ -70,51 +86,11 @@ impl Record for Part {
         visitor.with_default("restart_time", &mut self.restart_time, &mut { Duration::ZERO });
         visitor.optional("machines", &mut self.machines);
         visitor.optional("calls", &mut self.calls);
+        visitor.optional("mix", &mut self.mix);
+        visitor.optional("regions", &mut self.regions);
         visitor.optional("steps", &mut self.steps);
+        visitor.optional("endpoints", &mut self.endpoints);
         visitor.optional("reads_from", &mut self.reads_from);
         visitor.optional("writes_to", &mut self.writes_to);
-    }
-}
-
-/// One thing that a service does for a request.
-#[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
-pub struct Step {
-    /// The step's operation; `do` in JSON.
-    pub kind: StepKind,
-    /// The name of the part that the step uses.
-    pub to: String,
-    /// A part of the same category as `to`, to which retries go.
-    pub fallback: Option<String>,
-    /// The queue to which an [outbox](StepKind::Outbox) step's messages are relayed.
-    pub queue: Option<String>,
-    /// The step's parameters, such as `timeout`. In JSON they are fields of the step itself.
-    pub params: Params,
-}
-
-impl Step {
-    /// Creates a step with default settings.
-    pub fn new(kind: StepKind, to: impl Into<String>) -> Self {
-        Self { kind, to: to.into(), ..Self::default() }
-    }
-}
-
-impl Record for Step {
-    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
-        visitor.required("do", &mut self.kind);
-        visitor.required("to", &mut self.to);
-        visitor.optional("fallback", &mut self.fallback);
-        visitor.optional("queue", &mut self.queue);
-        visitor.flatten(&mut self.params);
-    }
-}
-
-impl Field for StepKind {
-    fn read(&mut self, value: &Value) -> Result<(), ReadError> {
-        *self = value.as_str().and_then(Self::from_id).ok_or(ReadError::TYPE)?;
-        Ok(())
-    }
-    fn write(&mut self) -> Value {
-        self.id().into()
     }
 }

@@ -1,15 +1,16 @@
 //! The rules for connecting parts, which validation and the editor share.
 
-use super::step_options::{MISS, WHEN, check_options};
-use super::{Category, Design, DesignCatalog, Part, PartDecl, SYSTEMS, Step, StepKind};
+use super::step_options::{MISS, WHEN, check_options, check_position};
+use super::{Category, Design, DesignCatalog, Part, PartDecl, SYSTEMS, Step, StepKind, StepPath};
 use crate::limits;
-use crate::validate::{Problem, ProblemMessage, unknown_name};
+use crate::validate::{Problem, ProblemMessage, field_path, unknown_name};
 
 impl Design {
     /// Connects two parts in the usual way, in the direction in which requests or messages flow.
     ///
     /// - Users, a CDN or a load balancer start to call `to`, instead of any part that they called before.
-    /// - A service gets the first [`StepKind`] that fits `to`. A cache lookup goes before the service's first
+    /// - A global balancer gets `to` as its last region.
+    /// - A service gets the first [`StepKind`] that fits `to`, in its first endpoint. A cache lookup goes before the service's first
     ///   read, which then runs only on a miss. A second connection to a store writes, and a second one to a
     ///   cache invalidates.
     /// - A connection from a queue makes the service `to` consume from it.
@@ -19,8 +20,23 @@ impl Design {
     ///
     /// # Errors
     /// Returns why the connection makes no sense, and leaves the design unchanged.
-    #[inline(never)]
     pub fn connect(&mut self, catalog: &DesignCatalog, from: &str, to: &str) -> Result<(), ProblemMessage> {
+        let endpoint = self.part(from).is_some_and(|part| !part.endpoints.is_empty()).then_some(0);
+        self.connect_at(catalog, from, &StepPath::root(endpoint), to)
+    }
+
+    /// Like [`Self::connect`], but a service gets its new step in the endpoint or the group at `list`.
+    ///
+    /// # Errors
+    /// Returns why the connection makes no sense, and leaves the design unchanged.
+    #[inline(never)]
+    pub fn connect_at(
+        &mut self,
+        catalog: &DesignCatalog,
+        from: &str,
+        list: &StepPath,
+        to: &str,
+    ) -> Result<(), ProblemMessage> {
         let wiring = Wiring { design: self, catalog };
         let (source, source_decl) = wiring.find("", from).map_err(|problem| problem.message)?;
         let (target, target_decl) = wiring.find("", to).map_err(|problem| problem.message)?;
@@ -31,15 +47,26 @@ impl Design {
                 return Err(ProblemMessage::new("problem-wire-job", &names));
             }
             Category::Service => {
+                let missing = || ProblemMessage::new("problem-design-no-step", &[("name", from)]);
+                let steps = changed.steps_in_mut(list).ok_or_else(missing)?;
                 let fits = StepKind::ALL.iter().copied().filter(|kind| target_decl.is_any(kind.targets()));
                 let is_new = |kind: &StepKind| {
                     !matches!(
                         kind,
                         StepKind::Consume | StepKind::Outbox | StepKind::Mark | StepKind::CheckMarker
-                    ) && !source.steps.iter().any(|step| step.kind == *kind && step.to == to)
+                    ) && !steps.iter().any(|step| step.kind == *kind && step.to == to)
                 };
                 let kind = fits.clone().find(is_new).or_else(|| fits.clone().next());
-                add_step(&mut changed.steps, Step::new(kind.unwrap_or(StepKind::Call), to));
+                let step = Step::new(kind.unwrap_or(StepKind::Call), to);
+                let is_parallel = source.step(list).is_some_and(|group| group.kind == StepKind::Parallel);
+                if is_parallel { steps.push(step) } else { add_step(steps, step) }
+            }
+            Category::GlobalBalancer => changed.regions.push(to.to_owned()),
+            Category::Queue if !target.endpoints.is_empty() => {
+                return Err(ProblemMessage::new(
+                    "problem-wire-consumer-endpoints",
+                    &[("from", target.label())],
+                ));
             }
             Category::Queue if target_decl.category == Category::Service => {
                 changed = target.clone();
@@ -55,13 +82,14 @@ impl Design {
             }
             _ => changed.calls = Some(to.to_owned()),
         }
-        if changed.steps.len() > limits::SERVICE_STEPS {
+        if changed.step_tree().len() > limits::SERVICE_STEPS {
             return Err(too_many_steps(changed.label()));
         }
         let mut design = self.clone();
         if let Some(part) = design.part_mut(&changed.name) {
             *part = changed;
         }
+        design.forget_missing_endpoints();
         let known = self.wiring_problems(catalog);
         let is_new = |problem: &Problem| known.iter().all(|other| other.message != problem.message);
         match design.wiring_problems(catalog).into_iter().find(is_new) {
@@ -82,6 +110,13 @@ impl Design {
             let path = format!("{SYSTEMS}[{index}]");
             if let Some(callee) = &part.calls {
                 problems.extend(wiring.check_calls(&format!("{path}.calls"), part, decl, callee).err());
+                for endpoint in part.mix.keys().take(limits::ENDPOINTS * limits::PARTS) {
+                    let path = field_path(&format!("{path}.mix"), endpoint);
+                    problems.extend(self.check_endpoint(&path, callee, endpoint).err());
+                }
+            }
+            for index in 0..part.regions.len() {
+                problems.extend(wiring.check_region(&format!("{path}.regions[{index}]"), part, index).err());
             }
             if let Some(name) = &part.reads_from {
                 let path = format!("{path}.reads_from");
@@ -103,8 +138,14 @@ impl Design {
                     "no \"nodes\" field",
                 ));
             }
-            for index in 0..part.steps.len() {
-                problems.extend(wiring.check_step(&format!("{path}.steps[{index}]"), part, index).err());
+            for (position, step) in part.step_tree() {
+                let path = position.in_document(&path);
+                let result = if step.kind.is_group() {
+                    Ok(())
+                } else {
+                    wiring.check_step(&path, part, &position, step)
+                };
+                problems.extend(result.and_then(|()| check_position(&path, part, &position, step)).err());
             }
         }
         problems.extend(super::cycles::cycle_problem(self));
@@ -199,6 +240,17 @@ impl<'a> Wiring<'a> {
         self.check_target(path, part, callee, decl.category.callees(), message_id).map(drop)
     }
 
+    fn check_region(&self, path: &str, balancer: &Part, index: usize) -> Result<(), Problem> {
+        let (name, entry_points) =
+            (&balancer.regions[index], [Category::Service, Category::Balancer, Category::Cluster]);
+        let (region, _) = self.check_target(path, balancer, name, &entry_points, "problem-wire-region")?;
+        if balancer.regions[..index].contains(name) {
+            let names = [("from", balancer.label()), ("to", region.label())];
+            return Err(conflict(path, "problem-wire-region-twice", &names, "a different part"));
+        }
+        Ok(())
+    }
+
     /// Checks that a stream processor can use the part `name`.
     fn check_topic(&self, path: &str, job: &Part, name: &str) -> Result<&'a Part, Problem> {
         let (topic, decl) = self.find(path, name)?;
@@ -210,8 +262,7 @@ impl<'a> Wiring<'a> {
         }
     }
 
-    fn check_step(&self, path: &str, part: &Part, index: usize) -> Result<(), Problem> {
-        let step = &part.steps[index];
+    fn check_step(&self, path: &str, part: &Part, position: &StepPath, step: &Step) -> Result<(), Problem> {
         let field = |name: &str| format!("{path}.{name}");
         let categories = step.kind.targets();
         let message_id = match categories {
@@ -223,7 +274,10 @@ impl<'a> Wiring<'a> {
         let (target, decl) = self.check_target(&field("to"), part, &step.to, categories, message_id)?;
         let names = [("from", part.label()), ("to", target.label())];
         if step.kind == StepKind::Consume {
-            self.check_consume(path, part, index, target)?;
+            self.check_consume(path, part, position, target)?;
+        }
+        if let Some(endpoint) = &step.endpoint {
+            self.design.check_endpoint(&field("endpoint"), &step.to, endpoint)?;
         }
         if let Some(name) = &step.fallback {
             let path = field("fallback");
@@ -259,13 +313,24 @@ impl<'a> Wiring<'a> {
             }
             (None, _) => {}
         }
-        check_options(path, part, index, target, decl)
+        check_options(path, step, target, decl)
     }
 
-    fn check_consume(&self, path: &str, part: &Part, index: usize, queue: &Part) -> Result<(), Problem> {
-        if index > 0 {
+    fn check_consume(
+        &self,
+        path: &str,
+        part: &Part,
+        position: &StepPath,
+        queue: &Part,
+    ) -> Result<(), Problem> {
+        if *position != StepPath::root(None).child(0) {
+            let id = if position.endpoint.is_some() {
+                "problem-wire-consumer-endpoints"
+            } else {
+                "problem-wire-consume-first"
+            };
             let names = [("from", part.label())];
-            return Err(conflict(&format!("{path}.do"), "problem-wire-consume-first", &names, ""));
+            return Err(conflict(&format!("{path}.do"), id, &names, ""));
         }
         self.check_only_consumer(&format!("{path}.to"), part, queue)
     }

@@ -20,6 +20,10 @@ pub(super) fn allow(schema: &mut Value, catalog: &DesignCatalog) {
         schema["$defs"][name] = definition;
     }
     schema["$defs"]["part_name"] = json!({"type": "string", "pattern": format!("^{PART_PATTERN}$"), "maxLength": limits::PART_NAME_CHARS});
+    schema["$defs"]["steps"] = list(
+        tagged("do", vec![step(catalog, StepKind::ALL), step(catalog, StepKind::GROUPS)]),
+        limits::SERVICE_STEPS,
+    );
     let parts: Vec<Value> = catalog.parts().iter().map(|decl| part(decl, catalog)).collect();
     schema["properties"][SYSTEMS] = list(tagged("system", parts), limits::PARTS);
     // A misspelled "leader" looks like the name of a part, which only a design has.
@@ -72,11 +76,22 @@ fn part(decl: &PartDecl, catalog: &DesignCatalog) -> Value {
         fields["reads_from"] = part_name.clone();
         fields["writes_to"] = part_name.clone();
     }
+    if decl.category == Category::Users {
+        let weight = json!({"type": "number", "minimum": 0, "maximum": limits::MIX_WEIGHT});
+        fields["mix"] = json!({"type": "object", "additionalProperties": weight});
+    }
+    if decl.category == Category::GlobalBalancer {
+        fields["regions"] = list(part_name.clone(), limits::PARTS);
+    }
     if !decl.category.callees().is_empty() {
         fields["calls"] = part_name;
     }
     if decl.category == Category::Service {
-        fields["steps"] = list(step(catalog), limits::SERVICE_STEPS);
+        fields["steps"] = json!({"$ref": "#/$defs/steps"});
+        let mut endpoint = Value::from(params(&catalog.endpoint_params));
+        endpoint["name"] = endpoint_name();
+        endpoint["steps"] = fields["steps"].clone();
+        fields["endpoints"] = list(object(endpoint, &["name"]), limits::ENDPOINTS);
     }
     let mut schema = object(fields, &["name", "system"]);
     schema["title"] = json!(algorithm.label);
@@ -84,10 +99,19 @@ fn part(decl: &PartDecl, catalog: &DesignCatalog) -> Value {
     schema
 }
 
-fn step(catalog: &DesignCatalog) -> Value {
+fn endpoint_name() -> Value {
+    json!({"type": "string", "minLength": 1, "maxLength": limits::NAME_CHARS})
+}
+
+fn step(catalog: &DesignCatalog, kinds: &[StepKind]) -> Value {
     let mut fields = params(catalog.step_params());
-    let kinds: Vec<&str> = StepKind::ALL.iter().map(|kind| kind.id()).collect();
-    fields.insert("do".to_owned(), json!({"enum": kinds}));
+    fields.retain(|id, _| kinds.iter().any(|kind| kind.has_param(id)));
+    fields.insert("do".to_owned(), json!({"enum": kinds.iter().map(|kind| kind.id()).collect::<Vec<_>>()}));
+    if kinds == StepKind::GROUPS {
+        fields.insert("steps".to_owned(), json!({"$ref": "#/$defs/steps"}));
+        return object(fields.into(), &["do"]);
+    }
+    fields.insert("endpoint".to_owned(), endpoint_name());
     for name in ["to", "fallback", "queue"] {
         fields.insert(name.to_owned(), json!({"$ref": "#/$defs/part_name"}));
     }

@@ -67,7 +67,12 @@ pub(super) fn write_parts(design: &DesignReport, out: &mut String) {
         "failed",
     ]);
     for part in &design.parts {
-        let is_disk_load = part.load_resource == Some("disk");
+        let resource = match part.load_resource {
+            Some("disk") => "disk ",
+            Some("connections") => "pool ",
+            Some("cpu") if part.category == "service" => "cpu ",
+            _ => "",
+        };
         write_row([
             &part.name,
             part.category,
@@ -77,7 +82,7 @@ pub(super) fn write_parts(design: &DesignReport, out: &mut String) {
                 None => format!("{}/{}", part.nodes_up, part.nodes),
             },
             &format!("{:.0}", part.calls_per_s),
-            &format!("{}{}", if is_disk_load { "disk " } else { "" }, percent(part.load)),
+            &format!("{resource}{}", percent(part.load)),
             &part.p99_ms.map_or("-".to_owned(), |p99| format!("{p99:.1}")),
             &percent(part.error_share),
             &percent(part.hit_rate),
@@ -86,6 +91,7 @@ pub(super) fn write_parts(design: &DesignReport, out: &mut String) {
             &part.failed.to_string(),
         ]);
     }
+    write_endpoints(design, out);
     let _ = writeln!(out, "  whole run: {}", design.summary);
     // If there is only one incident, the summary already describes it.
     let candidates = if design.incidents.len() > 1 { &design.incidents[..] } else { &[] };
@@ -100,6 +106,42 @@ pub(super) fn write_parts(design: &DesignReport, out: &mut String) {
     for assumption in &design.assumptions {
         let _ = writeln!(out, "  assumption: {assumption}");
     }
+}
+
+/// Writes the whole run's figures for each endpoint of the users and the services.
+fn write_endpoints(design: &DesignReport, out: &mut String) {
+    let heading =
+        ["part", "endpoint", "calls", "goodput/s", "errors", "p50 (ms)", "p99 (ms)"].map(str::to_owned);
+    let mut rows = vec![heading];
+    for part in design.parts.iter().filter(|part| ["users", "service"].contains(&part.category)) {
+        for endpoint in part.endpoints.iter().filter(|endpoint| endpoint.calls > 0) {
+            let millis = |value: Option<f64>| value.map_or("-".to_owned(), |value| format!("{value:.1}"));
+            let errors = endpoint.failed as f64 / (endpoint.succeeded + endpoint.failed).max(1) as f64;
+            rows.push([
+                part.name.clone(),
+                printable(&endpoint.name),
+                endpoint.calls.to_string(),
+                format!("{:.1}", endpoint.goodput_per_s),
+                format!("{:.1}%", errors * 100.0),
+                millis(endpoint.ok_latency_ms.map(|latency| latency.p50)),
+                millis(endpoint.ok_latency_ms.map(|latency| latency.p99)),
+            ]);
+        }
+    }
+    if rows.len() == 1 {
+        return;
+    }
+    let [part_width, name_width] =
+        [0, 1].map(|column| rows.iter().map(|row| row[column].chars().count()).fold(0, usize::max));
+    let _ = writeln!(out, "  endpoints in the whole run, with the latency of successful calls:");
+    for [part, name, calls, goodput, errors, p50, p99] in rows {
+        let figures = format!("{calls:>8} {goodput:>10} {errors:>7} {p50:>9} {p99:>9}");
+        let _ = writeln!(out, "    {part:part_width$}  {name:name_width$} {figures}");
+    }
+}
+
+fn printable(name: &str) -> String {
+    name.replace(char::is_control, " ")
 }
 
 /// Lists the requests for which an end-to-end guarantee was violated.
@@ -133,7 +175,7 @@ pub(super) fn format_waterfall(waterfall: &Waterfall) -> String {
         let (from, dequeued) = (column(span.start_ns), column(span.start_ns + span.queued_ns));
         let mark = |at: u64| match at {
             _ if at < from || at > column(span.end_ns) => ' ',
-            _ if at < dequeued || span.kind == "backoff" => '.',
+            _ if at < dequeued || matches!(span.kind, "backoff" | "pool_wait") => '.',
             _ => '#',
         };
         let bar: String = (0..BAR_WIDTH).map(mark).collect();
@@ -148,7 +190,11 @@ fn label(span: &WaterfallSpan) -> String {
         "attempt" if span.attempt > 1 => format!("{} {}, attempt {}", span.action, span.part, span.attempt),
         "attempt" => format!("{} {}", span.action, span.part),
         "backoff" => "backoff".to_owned(),
-        _ => span.node.clone(),
+        "pool_wait" => format!("wait for a connection to {}", span.part),
+        _ => span
+            .endpoint
+            .as_ref()
+            .map_or(span.node.clone(), |name| format!("{} {}", span.node, printable(name))),
     };
     format!("{}{what}{}", "  ".repeat(span.depth), if span.background { " (background)" } else { "" })
 }

@@ -156,7 +156,7 @@ fn missing_shard_warnings(design: &Experiment) -> Vec<String> {
             let is_missing = |shard: &u32| siblings.clone().all(|other| other.config.shard != *shard);
             if let Some(shard) = (1..=step.config.shards).find(is_missing) {
                 let args = [
-                    ("step", (index + 1).to_string()),
+                    ("step", part.step_label(index)),
                     ("shard", shard.to_string()),
                     ("shards", step.config.shards.to_string()),
                 ];

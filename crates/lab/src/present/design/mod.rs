@@ -3,6 +3,7 @@
 //! The field names are JSON keys, so compatibility fixes them.
 
 mod diagnosis;
+mod endpoints;
 mod evidence;
 pub(super) mod stats;
 mod waterfall;
@@ -23,6 +24,7 @@ use crate::run::experiment::Experiment;
 use crate::run::recording::LatencyByOutcome;
 
 pub use diagnosis::IncidentReport;
+pub use endpoints::EndpointReport;
 pub use waterfall::{Waterfall, WaterfallSpan};
 
 /// The most request numbers that a report lists for one guarantee.
@@ -101,7 +103,7 @@ pub struct PartReport {
     pub calls_per_s: f64,
     /// The recent load of the busiest resource on its busiest node, or `None` if it has no limited resource.
     pub load: Option<f64>,
-    /// That resource: "workers", "cpu" or "disk".
+    /// That resource: "workers", "cpu", "connections" or "disk".
     pub load_resource: Option<&'static str>,
     /// The 99th percentile of the latency in the last second, including the calls that are still waiting, or `None`
     /// if there are no calls.
@@ -110,7 +112,7 @@ pub struct PartReport {
     pub error_share: Option<f64>,
     /// The fraction of lookups in the last second that were hits, for a cache or a CDN.
     pub hit_rate: Option<f64>,
-    /// The number of calls that are waiting for a worker or in a load balancer, plus the messages that wait in a
+    /// The number of calls that are waiting for a worker, a core or a connection, plus the messages that wait in a
     /// queue or for a job.
     pub queued: u32,
     /// The number of messages in a Kafka topic that its consumers have moved past without processing them, if any.
@@ -122,6 +124,9 @@ pub struct PartReport {
     pub retries: u64,
     /// How many of those failed or timed out.
     pub failed: u64,
+    /// The same for each named endpoint that it has or passes requests on to.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub endpoints: Vec<EndpointReport>,
     /// The hash of the part's own trace, if it is an existing system.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub trace_hash: Option<String>,
@@ -202,6 +207,7 @@ fn part_report(experiment: &Experiment, run: Run<'_>, index: usize) -> PartRepor
         calls: stats.totals.calls,
         retries: stats.totals.retries,
         failed: stats.totals.failed,
+        endpoints: endpoints::reports(experiment, run, index),
         trace_hash: run.member(index).map(|member| format!("{:032x}", member.simulation().trace_hash())),
     }
 }

@@ -31,7 +31,8 @@ pub struct Waterfall {
 pub struct WaterfallSpan {
     /// The number of its ancestors.
     pub depth: usize,
-    /// "request", "attempt" (a call, as its caller sees it), "backoff" or "serve" (as the called node sees it).
+    /// "request", "attempt" (a call, as its caller sees it), "backoff", "pool_wait" (for a connection) or "serve"
+    /// (as the called node sees it).
     pub kind: &'static str,
     /// Its purpose, such as "read" or "publish".
     pub action: &'static str,
@@ -39,6 +40,9 @@ pub struct WaterfallSpan {
     pub node: String,
     /// The part that was called.
     pub part: String,
+    /// The endpoint that was called, if it has a name.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub endpoint: Option<String>,
     /// The number of the attempt, from 1.
     pub attempt: u32,
     /// Whether its parent did not wait for it.
@@ -66,11 +70,13 @@ impl Experiment {
                 SpanKind::Request => "request",
                 SpanKind::Attempt => "attempt",
                 SpanKind::Backoff => "backoff",
+                SpanKind::PoolWait => "pool_wait",
                 _ => "serve",
             },
             action: span.action.id(),
             node: self.node_name(span.node),
             part: run.design().parts[usize::from(span.target)].name.clone(),
+            endpoint: run.endpoint_of(span).map(str::to_owned),
             attempt: u32::from(span.attempt) + 1,
             background: span.is_background,
             start_ns: span.start,

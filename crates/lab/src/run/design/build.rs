@@ -4,13 +4,13 @@
 //! or a Kafka cluster. Each member is built from a scenario of its own. The design simulates the other parts,
 //! such as users and services, itself.
 
-use netsplit_protocols::systems::design::params::StepConfig;
 use netsplit_protocols::systems::design::spec::{self, MemberNeeds};
-use netsplit_protocols::systems::design::{self, BuiltMember, Category, DESIGN, PART_KINDS};
-use netsplit_scenario::design::{Design, DesignNodes, Part, Step};
+use netsplit_protocols::systems::design::{self, BuiltMember, Category, DESIGN};
+use netsplit_scenario::design::{DesignNodes, Part};
 use netsplit_scenario::{Duration, LinkSpec, Scenario, Seed, System, Topology};
 use netsplit_sim::draw;
 
+use super::convert::to_part;
 use super::{MemberSetup, assemble};
 use crate::catalog::declarations::catalog;
 use crate::catalog::params::{resolve_settings, value_to_json};
@@ -79,31 +79,6 @@ pub(in crate::run) fn build(scenario: &Scenario) -> Assembly {
         simulation = design::build(&spec, &setup, build_members());
     }
     assemble(BuiltSystem { settings: setup.settings, simulation }, spec.promises(), nodes, members)
-}
-
-/// Converts a part of the document to the simulator's form, in which parts refer to each other by index.
-/// `member_category` is `Some` for a member. Any other part gets its category from `PART_KINDS`.
-fn to_part(design: &Design, part: &Part, member_category: Option<Category>) -> spec::Part {
-    let kind = PART_KINDS.iter().find(|kind| kind.category.id() == part.system);
-    let category = member_category.or(kind.map(|kind| kind.category)).expect("the part's system is valid");
-    let index_of = |name: &String| design.parts.iter().position(|other| other.name == *name);
-    let to_step = |step: &Step| {
-        let mut converted = spec::Step::new(step.kind, index_of(&step.to)?);
-        converted.fallback = step.fallback.as_ref().and_then(index_of);
-        converted.queue = step.queue.as_ref().and_then(index_of);
-        converted.config = StepConfig::of(&resolve_settings(StepConfig::TABLE, &[&step.params]));
-        Some(converted)
-    };
-    let mut converted = spec::Part::new(&part.name, category);
-    part.label().clone_into(&mut converted.title);
-    converted.nodes = part.nodes.unwrap_or(converted.nodes);
-    converted.settings = resolve_settings(kind.map_or(&[], |kind| kind.params), &[&part.params]);
-    converted.calls = part.calls.as_ref().and_then(index_of);
-    converted.reads_from = part.reads_from.as_ref().and_then(index_of);
-    converted.writes_to = part.writes_to.as_ref().and_then(index_of);
-    converted.steps = part.steps.iter().filter_map(to_step).collect();
-    converted.restart_time = part.restart_time.0;
-    converted
 }
 
 /// Returns the scenario of a member: only `system`, on the design's network. Each member has its own seed, so

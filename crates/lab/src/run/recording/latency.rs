@@ -37,6 +37,15 @@ pub struct Latency {
     pub max: f64,
 }
 
+impl Latency {
+    /// The statistics of these latencies (ns), or `None` if there are none.
+    pub(crate) fn of_successes(latencies: impl Iterator<Item = u64>) -> Option<Self> {
+        let mut histogram = LatencyHistogram::new(TOTAL_DIGITS);
+        latencies.for_each(|nanos| histogram.add(nanos));
+        histogram.summarize(0)
+    }
+}
+
 /// The latency of finished requests, separately for successes and failures.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize)]
 #[non_exhaustive]

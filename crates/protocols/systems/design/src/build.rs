@@ -12,21 +12,27 @@ use netsplit_sim::declare::Settings;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::{Cluster, NodeId, Simulation, draw};
 
+use crate::endpoint::EndpointNames;
 use crate::ledger::Ledger;
 use crate::node::api::Api;
 use crate::node::bridge::Bridge;
 use crate::node::cache::{Cache, Shard};
 use crate::node::caller::Caller;
 use crate::node::cdn::Edge;
+use crate::node::connections::Connections;
+use crate::node::global_balancer::{GlobalBalancer, Region};
 use crate::node::outbox::Outbox;
 use crate::node::pool::Pool;
+use crate::node::program::Program;
 use crate::node::route::{Nodes, Route, Target};
 use crate::node::service::Service;
 use crate::node::users::Users;
 use crate::node::{Process, Role};
-use crate::params::{ApiConfig, CacheConfig, CdnConfig, ServiceConfig, StepConfig, UsersConfig};
+use crate::params::{
+    ApiConfig, CacheConfig, CdnConfig, GlobalBalancerConfig, ServiceConfig, StepConfig, UsersConfig,
+};
 use crate::pipeline::End;
-use crate::spec::{Category, Design};
+use crate::spec::{Category, Design, Part};
 
 /// An existing system, built as [`Design::member_needs`] asks.
 #[non_exhaustive]
@@ -49,6 +55,7 @@ impl BuiltMember {
 #[derive(Debug)]
 pub(crate) struct Layout {
     pub design: Design,
+    pub endpoints: EndpointNames,
     /// The front's nodes of each part. For an existing system, these are the stand-ins of its servers.
     pub nodes: Vec<Range<u32>>,
     /// The part of each node of the front.
@@ -66,7 +73,8 @@ pub(crate) struct Layout {
 #[must_use]
 pub fn build(design: &Design, setup: &Setup, members: Vec<BuiltMember>) -> Box<dyn Simulation> {
     let (layout, metas) = lay_out(design, setup, &members);
-    let builder = Builder { layout: &layout, metas: &metas, seed: setup.seed };
+    let keys = design.parts.iter().map(key_distribution).collect();
+    let builder = Builder { layout: &layout, metas: &metas, keys, seed: setup.seed };
     let processes: Vec<Process> =
         (0..design.parts.len()).flat_map(|part| builder.roles(part)).map(Process::new).collect();
     let parts = (0..design.parts.len()).filter(|part| layout.members[*part].is_some());
@@ -84,8 +92,13 @@ pub fn build(design: &Design, setup: &Setup, members: Vec<BuiltMember>) -> Box<d
 }
 
 fn lay_out(design: &Design, setup: &Setup, members: &[BuiltMember]) -> (Layout, Vec<NodeMeta>) {
-    let mut layout =
-        Layout { design: design.clone(), nodes: Vec::new(), part_of: Vec::new(), members: Vec::new() };
+    let mut layout = Layout {
+        design: design.clone(),
+        endpoints: EndpointNames::new(design),
+        nodes: Vec::new(),
+        part_of: Vec::new(),
+        members: Vec::new(),
+    };
     let mut metas = Vec::new();
     let mut members = (0..).zip(members);
     for (index, part) in design.parts.iter().enumerate() {
@@ -117,7 +130,20 @@ fn lay_out(design: &Design, setup: &Setup, members: &[BuiltMember]) -> (Layout, 
     (layout, metas)
 }
 
+/// Returns the distribution of the keys that a part asks for, if it is users.
+fn key_distribution(part: &Part) -> Option<Arc<ClientConfig>> {
+    let UsersConfig { keys, skew, .. } =
+        (part.category == Category::Users).then(|| UsersConfig::of(&part.settings))?;
+    Some(Arc::new(ClientConfig::new(
+        Workload { keys, skew, ..Workload::default() },
+        Vec::new(),
+        client::Route::Any,
+    )))
+}
+
 struct Builder<'a> {
+    /// By part.
+    keys: Vec<Option<Arc<ClientConfig>>>,
     layout: &'a Layout,
     metas: &'a [NodeMeta],
     seed: u64,
@@ -154,15 +180,23 @@ impl Builder<'_> {
                 part.calls.map(|target| Route::new(self.target(target, node), policy)),
             ))
         };
+        let salt = draw::join(self.seed, draw::hash_bytes(part.name.as_bytes()));
         match part.category {
             Category::Users => {
                 let mut config = UsersConfig::of(settings);
                 config.rate /= f64::from(part.nodes);
-                let workload = Workload { keys: config.keys, skew: config.skew, ..Workload::default() };
-                let keys = Arc::new(ClientConfig::new(workload, Vec::new(), client::Route::Any));
-                let UsersConfig { timeout, retries, backoff, .. } = config;
-                let policy = || StepConfig { timeout, retries, backoff, ..default_policy() };
-                let users = |node| Users::new(config.clone(), Arc::clone(&keys), caller(node, policy()));
+                let keys = self.keys[index].as_ref().expect("users have keys");
+                let mix: Arc<[_]> = part
+                    .mix
+                    .iter()
+                    .map(|(name, weight)| (self.layout.endpoints.request_line(name), *weight))
+                    .collect();
+                let UsersConfig { timeout, retries, backoff, propagate_deadline, .. } = config;
+                let policy =
+                    || StepConfig { timeout, retries, backoff, propagate_deadline, ..default_policy() };
+                let users = |node| {
+                    Users::new(config.clone(), Arc::clone(keys), Arc::clone(&mix), caller(node, policy()))
+                };
                 nodes.map(users).map(Role::Users).collect()
             }
             Category::Cdn => {
@@ -176,11 +210,21 @@ impl Builder<'_> {
                     .map(|index| Role::Cache(Cache::new(CacheConfig::of(settings), shard(index))))
                     .collect()
             }
-            Category::Api => {
-                let salt = draw::join(self.seed, draw::hash_bytes(part.name.as_bytes()));
-                nodes.map(|_| Role::Api(Api::new(ApiConfig::of(settings), salt))).collect()
+            Category::Api => nodes.map(|_| Role::Api(Api::new(ApiConfig::of(settings), salt))).collect(),
+            Category::Service => {
+                let (endpoints, keys) =
+                    (part.endpoints_or_default(), self.keys.iter().find_map(Clone::clone));
+                let program = Arc::new(Program::new(&part.steps, &endpoints, keys, salt));
+                let pool = Pool::of_service(&ServiceConfig::of(settings), &endpoints, &self.layout.endpoints);
+                let pool = if part.consumes().is_some() { pool.consuming() } else { pool };
+                let pool = if design.cluster_of(index).is_some() { pool.in_containers() } else { pool };
+                nodes
+                    .map(|node| Role::Service(self.service(part, node, Arc::clone(&program), pool.clone())))
+                    .collect()
             }
-            Category::Service => nodes.map(|node| Role::Service(self.service(index, node))).collect(),
+            Category::GlobalBalancer => {
+                nodes.map(|node| Role::GlobalBalancer(self.global_balancer(part, node))).collect()
+            }
             Category::Processor => {
                 let bridge = |node: u32| {
                     let has_node = |end: &End| {
@@ -199,8 +243,20 @@ impl Builder<'_> {
         }
     }
 
-    fn service(&self, index: usize, node: u32) -> Service {
-        let part = &self.layout.design.parts[index];
+    fn global_balancer(&self, part: &Part, node: u32) -> GlobalBalancer {
+        let mut regions = Vec::new();
+        for (number, step) in (0..).zip(&part.steps) {
+            let mut route = Route::new(self.target(step.to, node), step.config.clone());
+            route.step = Some(number);
+            let is_near = self.layout.nodes[step.to]
+                .clone()
+                .any(|other| self.metas[other as usize].zone == self.metas[node as usize].zone);
+            regions.push(Region::new(&self.layout.design.parts[step.to].title, route, is_near));
+        }
+        GlobalBalancer::new(GlobalBalancerConfig::of(&part.settings), regions)
+    }
+
+    fn service(&self, part: &Part, node: u32, program: Arc<Program>, pool: Pool) -> Service {
         let route = |step: u8, target: usize, policy: &StepConfig| {
             let mut route = Route::new(self.target(target, node), policy.clone());
             route.step = Some(step);
@@ -210,6 +266,10 @@ impl Builder<'_> {
         for (number, step) in (0..).zip(&part.steps) {
             let mut route = route(number, step.to, &step.config);
             route.fallback = step.fallback.map(|fallback| self.target(fallback, node));
+            route.label = part.step_label(number.into()).into();
+            let endpoint =
+                step.endpoint.as_deref().or(self.layout.design.endpoints_of(step.to).first().copied());
+            route.line = self.layout.endpoints.request_line(endpoint.unwrap_or_default());
             // A store's servers come first among its nodes.
             let servers = self.layout.nodes[step.to].len() as u32;
             route.server = step.config.server.checked_sub(1).filter(|server| *server < servers).map(NodeId);
@@ -223,11 +283,9 @@ impl Builder<'_> {
             let policy = StepConfig { retries: 0, breaker: 0, ..step.config.clone() };
             routes.extend([route(number, step.to, &policy), route(number, queue, &policy)]);
         }
-        let config = ServiceConfig::of(&part.settings);
-        let pool = Pool::new(config.workers, config.queue_limit, config.work);
-        let pool = if part.consumes().is_some() { pool.consuming() } else { pool };
-        let pool = if self.layout.design.cluster_of(index).is_some() { pool.in_containers() } else { pool };
-        Service::new(part.steps.as_slice().into(), pool, Caller::new(routes), outboxes)
+        let (config, mut caller) = (ServiceConfig::of(&part.settings), Caller::new(routes));
+        caller.connections = Connections::new(config.pool_size, config.pool_timeout);
+        Service::new(program, pool, caller, outboxes)
     }
 
     /// Returns how the node `caller` reaches a part.
@@ -236,7 +294,7 @@ impl Builder<'_> {
         let nodes = match (self.layout.members[part], self.layout.design.parts[part].category) {
             (Some(member), _) => Nodes::Member(member),
             (None, Category::Cache) => Nodes::ByKey(nodes.into()),
-            (None, Category::Cdn) => {
+            (None, Category::Cdn | Category::GlobalBalancer) => {
                 // Steering prefers the edges in the caller's zone, and spreads callers over equally good ones.
                 let own_part = usize::from(self.layout.part_of[caller as usize]);
                 let offset = (caller - self.layout.nodes[own_part].start) as usize % nodes.len();
@@ -248,6 +306,6 @@ impl Builder<'_> {
             }
             (None, _) => Nodes::RoundRobin(nodes.into()),
         };
-        Target { part, nodes }
+        Target { part, nodes, is_pooled: self.layout.design.parts[part].category == Category::Store }
     }
 }

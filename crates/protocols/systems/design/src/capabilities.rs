@@ -15,6 +15,6 @@ pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
     .showing_rates();
 
 /// The message ids of its nodes' states, facts and values.
-pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
-    .including(&[&Vocabulary::CLIENT])
-    .with_states("role-design-api role-design-cache role-design-cdn role-design-service");
+pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY.including(&[&Vocabulary::CLIENT]).with_states(
+    "role-design-api role-design-cache role-design-cdn role-design-global-balancer role-design-service",
+);

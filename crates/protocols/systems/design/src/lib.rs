@@ -9,6 +9,7 @@
 
 mod build;
 mod capabilities;
+mod endpoint;
 mod ledger;
 mod message;
 mod node;
@@ -56,7 +57,7 @@ pub static DESIGN: Algorithm = Algorithm {
     pattern: &ARCHITECTURE,
     semantics: 4,
     nodes: (0, 0, 0),
-    // Indexed by `Category`. The last five are for the stand-ins of existing systems' servers.
+    // Indexed by `Category`. Those from "balancer" to "processor" are for the stand-ins of existing systems' servers.
     roles: &[
         NodeRole { id: "users", prefix: "c", tier: 0, client: true },
         NodeRole { id: "service", prefix: "n", tier: 3, client: false },
@@ -68,6 +69,7 @@ pub static DESIGN: Algorithm = Algorithm {
         NodeRole { id: "queue", prefix: "n", tier: 4, client: false },
         NodeRole { id: "cluster", prefix: "n", tier: 2, client: false },
         NodeRole { id: "processor", prefix: "n", tier: 4, client: false },
+        NodeRole { id: "global_balancer", prefix: "n", tier: 1, client: false },
     ],
     operations: &[Object::WORK],
     messages: message::Kind::KINDS,

@@ -1,12 +1,25 @@
 //! The requests and answers that parts exchange, and their form inside an existing system.
 
+use std::hash::{Hash, Hasher};
+
 use netsplit_sim::composite::Body;
 use netsplit_sim::digest;
 use netsplit_sim::history::Cause;
 use netsplit_sim::node::Message;
+use netsplit_sim::time::{MICROSECOND, Nanos};
+
+use crate::endpoint::{EndpointId, RequestLine};
+
+/// The unit of [`Order::time_left`].
+pub(crate) const DEADLINE_UNIT: Nanos = 100 * MICROSECOND;
+/// The positions of an order's fields in the second word of a [`Body`], above a two-bit tag and three flags.
+const KEY_SHIFT: u32 = 5;
+const ENDPOINT_SHIFT: u32 = 25;
+const TIME_LEFT_SHIFT: u32 = 37;
+const _: () = assert!(crate::params::MAX_KEYS < 1 << (ENDPOINT_SHIFT - KEY_SHIFT));
 
 /// A user's request. Every call on behalf of the request carries a copy.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Order {
     /// The request's id, which stays the same if the user retries. It is 0 for work that no user asked for.
     pub id: u64,
@@ -18,6 +31,31 @@ pub(crate) struct Order {
     pub is_undo: bool,
     /// The span that caused this call, as in a `traceparent` header.
     pub parent: u64,
+    pub endpoint: EndpointId,
+    /// The time until the caller's deadline, or 0 if it has sent none. Like `grpc-timeout`, it is relative, so clock
+    /// skew does not affect it.
+    pub time_left: u32,
+}
+
+impl Order {
+    pub(crate) fn asking_for(self, line: RequestLine) -> Self {
+        Self { endpoint: line.endpoint, is_write: line.is_write.unwrap_or(self.is_write), ..self }
+    }
+
+    /// Identifies the node that started the request.
+    pub(crate) fn client(self) -> u64 {
+        self.id >> crate::node::NODE_SHIFT
+    }
+}
+
+impl Hash for Order {
+    /// Leaves out the optional headers if both are unset, because stored trace hashes do not cover them.
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        (self.id, self.key, self.is_write, self.is_keyed, self.is_undo, self.parent).hash(state);
+        if self.endpoint > 0 || self.time_left > 0 {
+            (self.endpoint, self.time_left).hash(state);
+        }
+    }
 }
 
 /// A value in a store, a message in a queue, or a request in a load balancer.
@@ -31,12 +69,12 @@ pub(crate) enum Stored {
 }
 
 impl From<Stored> for Body {
-    /// The second word has the key in its upper bits, then three flags and a two-bit tag.
     fn from(stored: Stored) -> Self {
         match stored {
-            Stored::Order(Order { id, key, is_write, is_keyed, is_undo, parent }) => {
+            Stored::Order(Order { id, key, is_write, is_keyed, is_undo, parent, endpoint, time_left }) => {
                 let flags = u64::from(is_write) << 2 | u64::from(is_keyed) << 3 | u64::from(is_undo) << 4;
-                Self([id, key << 5 | flags, parent])
+                let headers = u64::from(endpoint) << ENDPOINT_SHIFT | u64::from(time_left) << TIME_LEFT_SHIFT;
+                Self([id, headers | key << KEY_SHIFT | flags, parent])
             }
             Stored::Copy(version) => Self([version, 1, 0]),
             Stored::Deleted => Self([0, 2, 0]),
@@ -50,7 +88,9 @@ impl From<Body> for Stored {
         match packed & 3 {
             0 => Self::Order(Order {
                 id,
-                key: packed >> 5,
+                key: (packed % (1 << ENDPOINT_SHIFT)) >> KEY_SHIFT,
+                endpoint: ((packed % (1 << TIME_LEFT_SHIFT)) >> ENDPOINT_SHIFT) as EndpointId,
+                time_left: (packed >> TIME_LEFT_SHIFT) as u32,
                 is_write: flag(2),
                 is_keyed: flag(3),
                 is_undo: flag(4),
@@ -125,6 +165,8 @@ pub(crate) enum Wire {
         ticket: u64,
         answer: Answer,
     },
+    /// A health check with this ticket.
+    Check(u64),
 }
 
 netsplit_parts::messages! {
@@ -167,7 +209,7 @@ impl Message for Wire {
             Self::Ask(Ask::Decide { commits: true, .. }, _) => Kind::Commit,
             Self::Ask(Ask::Decide { .. }, _) => Kind::Abort,
             Self::Ask(_, order) if order.is_undo => Kind::Compensation,
-            Self::Ask(..) => Kind::Request,
+            Self::Ask(..) | Self::Check(_) => Kind::Request,
             Self::Answer { answer: Answer::Failed(_), .. } => Kind::Error,
             Self::Answer { answer: Answer::Hit { .. }, .. } => Kind::Hit,
             Self::Answer { answer: Answer::Miss { .. } | Answer::Leased, .. } => Kind::Miss,

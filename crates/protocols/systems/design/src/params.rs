@@ -1,6 +1,6 @@
 //! The parameters of the parts that this crate simulates, and of a service's steps.
 
-use netsplit_parts::declare::{count, distribution, duration, real, switch};
+use netsplit_parts::declare::{Parameter, count, distribution, duration, real, switch};
 use netsplit_parts::{choices, parameters};
 use netsplit_sim::declare::DefaultDistribution::{Constant, Exponential, LogNormal};
 use netsplit_sim::distribution::Distribution;
@@ -10,8 +10,12 @@ const HOUR: Nanos = 3600 * SECOND;
 const DAY: Nanos = 24 * HOUR;
 /// The number of keys that users can ask for. Larger keys are free for outbox tables.
 pub(crate) const MAX_KEYS: u64 = 1_000_000;
-/// The number of shards that a service can use, which is the number of steps that it can have.
-const MAX_SHARDS: u64 = 12;
+/// The number of shards that a service can use.
+const MAX_SHARDS: u64 = 60;
+const MAX_REPEATS: u64 = 1000;
+const SERVICE_WORK: Parameter<Distribution> = distribution(Exponential(5 * MILLISECOND), HOUR);
+const RATE_LIMIT: Parameter<f64> = real(0.0, 0.0, 1_000_000.0);
+const BURST: Parameter<u32> = count(10, 1, 1_000_000);
 
 parameters! {
     /// The traffic that users send. It is open loop: new requests arrive however slow the answers are.
@@ -25,6 +29,8 @@ parameters! {
         timeout: Nanos = duration(5 * SECOND, MILLISECOND, HOUR),
         retries: u32 = count(0, 0, 10),
         backoff: Nanos = duration(0, 0, HOUR),
+        /// Whether each attempt carries its timeout as a deadline.
+        propagate_deadline: bool = switch(false),
         keys: u64 = count(1000, 1, MAX_KEYS).in_group("design_keys"),
         /// The Zipf exponent of key popularity.
         skew: f64 = real(1.0, 0.0, 5.0).in_group("design_keys"),
@@ -57,7 +63,71 @@ parameters! {
         /// The number of requests that can wait for a worker, or 0 for no limit.
         queue_limit: u32 = count(100, 0, 1_000_000),
         /// The service's own processing time, before its first step.
-        work: Distribution = distribution(Exponential(5 * MILLISECOND), HOUR),
+        work: Distribution = SERVICE_WORK,
+        /// The cores on which that work runs, or 0 for no limit.
+        cpu: f64 = real(0.0, 0.0, 1024.0),
+        /// The connections to each database, or 0 for no limit.
+        pool_size: u32 = count(0, 0, 10_000).in_group("design_pool"),
+        /// The longest wait for a connection, or 0 for no limit. The default is HikariCP's `connectionTimeout`.
+        pool_timeout: Nanos = duration(30 * SECOND, 0, HOUR).in_group("design_pool"),
+        /// The requests per second that the instance admits, or 0 for no limit.
+        rate_limit: f64 = RATE_LIMIT.in_group("design_protection"),
+        /// The capacity of that limit's token bucket.
+        burst: u32 = BURST.in_group("design_protection"),
+        rate_limit_by: RateLimitBy = RateLimitBy::OPTION.in_group("design_protection"),
+        /// The time after which a request that has not started is shed, or 0 for no limit.
+        max_queue_wait: Nanos = duration(0, 0, HOUR).in_group("design_protection"),
+    }
+}
+
+choices! {
+    /// The requests that share a token bucket.
+    #[non_exhaustive]
+    pub enum RateLimitBy {
+        /// All that reach the instance.
+        Instance = "instance",
+        /// Those that one node of the users has started.
+        Client = "client",
+    }
+}
+
+parameters! {
+    /// One endpoint of a service.
+    #[non_exhaustive]
+    pub struct EndpointConfig {
+        /// The service's own processing time for this endpoint.
+        work: Distribution = SERVICE_WORK,
+        /// The requests per second that the endpoint of one instance admits, or 0 for no limit.
+        rate_limit: f64 = RATE_LIMIT.in_group("design_protection"),
+        /// The capacity of that limit's token bucket.
+        burst: u32 = BURST.in_group("design_protection"),
+    }
+}
+
+parameters! {
+    /// One edge of a global load balancer.
+    #[non_exhaustive]
+    pub struct GlobalBalancerConfig {
+        routing: Routing = Routing::OPTION,
+        check_interval: Nanos = duration(5 * SECOND, 100 * MILLISECOND, HOUR),
+        check_timeout: Nanos = duration(5 * SECOND, MILLISECOND, HOUR),
+        unhealthy_threshold: u32 = count(2, 1, 10),
+        healthy_threshold: u32 = count(2, 1, 10),
+        /// How long the edge waits for a region's answer.
+        timeout: Nanos = duration(30 * SECOND, MILLISECOND, HOUR),
+    }
+}
+
+choices! {
+    /// How a global balancer chooses among the healthy regions.
+    #[non_exhaustive]
+    pub enum Routing {
+        /// The first one.
+        Failover = "failover",
+        /// The one in the edge's zone, or else the first one.
+        Nearest = "nearest",
+        /// Each in turn.
+        RoundRobin = "round_robin",
     }
 }
 
@@ -108,6 +178,10 @@ parameters! {
         decline_share: f64 = real(0.0, 0.0, 1.0),
         /// For a charge, the time within which the order has to be shipped or refunded.
         ship_within: Nanos = duration(30 * SECOND, SECOND, DAY),
+        /// The requests per second that the API admits, or 0 for no limit.
+        rate_limit: f64 = RATE_LIMIT.in_group("design_protection"),
+        /// The capacity of that limit's token bucket.
+        burst: u32 = BURST.in_group("design_protection"),
     }
 }
 
@@ -131,8 +205,21 @@ parameters! {
     #[non_exhaustive]
     pub struct StepConfig {
         when: When = When::OPTION,
+        /// The fraction of those requests for which it runs.
+        probability: f64 = real(1.0, 0.0, 1.0),
+        repeat: u32 = count(1, 1, MAX_REPEATS),
+        /// If this is above `repeat`, the number of repetitions is drawn uniformly between the two.
+        repeat_up_to: u32 = count(0, 0, MAX_REPEATS),
+        /// Whether the request goes on without waiting for it.
+        background: bool = switch(false),
+        /// The number of branches of a parallel group that must succeed, or 0 for all.
+        wait_for: u32 = count(0, 0, MAX_REPEATS),
+        /// The time for which a query occupies a core of the database, or 0 for the database's own setting.
+        query_time: Distribution = distribution(Constant(0), HOUR),
         /// The time limit of each attempt.
         timeout: Nanos = duration(SECOND, MILLISECOND, HOUR),
+        /// Whether each attempt carries its timeout as a deadline. Services pass a deadline on.
+        propagate_deadline: bool = switch(false),
         retries: u32 = count(0, 0, 10),
         /// The pause before the first retry. It doubles with each further retry.
         backoff: Nanos = duration(0, 0, HOUR),

@@ -8,7 +8,11 @@ use netsplit_sim::declare::{Param, Settings, Value};
 use netsplit_sim::time::{MICROSECOND, Nanos};
 pub use netsplit_wiring::{Category, StepKind as Verb};
 
-use crate::params::{ApiConfig, CacheConfig, CdnConfig, OnFailure, ServiceConfig, StepConfig, UsersConfig};
+pub use crate::endpoint::{Endpoint, Flow};
+use crate::params::{
+    ApiConfig, CacheConfig, CdnConfig, GlobalBalancerConfig, OnFailure, ServiceConfig, StepConfig,
+    UsersConfig,
+};
 
 /// The most consumers that Kafka and RabbitMQ accept.
 const MAX_CONSUMERS: u32 = 100;
@@ -42,6 +46,12 @@ pub static PART_KINDS: &[PartKind] = &[
     PartKind { category: Category::Cache, nodes: (1, 50, 1), prefix: "n", params: CacheConfig::TABLE },
     PartKind { category: Category::Cdn, nodes: (1, 50, 2), prefix: "n", params: CdnConfig::TABLE },
     PartKind { category: Category::Api, nodes: (1, 1, 1), prefix: "n", params: ApiConfig::TABLE },
+    PartKind {
+        category: Category::GlobalBalancer,
+        nodes: (1, 20, 2),
+        prefix: "n",
+        params: GlobalBalancerConfig::TABLE,
+    },
 ];
 
 /// One step of a service.
@@ -58,18 +68,36 @@ pub struct Step {
     pub queue: Option<usize>,
     /// Its parameters.
     pub config: StepConfig,
+    /// The endpoint that a call asks for, or `None` for the first one.
+    pub endpoint: Option<String>,
+    /// Its number in sentences, if that is not simply its position: `3.1 (GET /cart)`.
+    pub label: Option<String>,
 }
 
 impl Step {
     /// Creates a step with default parameters.
     #[must_use]
     pub fn new(verb: Verb, to: usize) -> Self {
-        Self { verb, to, fallback: None, queue: None, config: StepConfig::of(&Settings::default()) }
+        Self {
+            verb,
+            to,
+            fallback: None,
+            queue: None,
+            endpoint: None,
+            label: None,
+            config: StepConfig::of(&Settings::default()),
+        }
     }
 
-    /// Returns true if a request fails when this step does.
+    /// Returns true if its group or its endpoint fails when this step does.
     pub(crate) fn is_required(&self) -> bool {
-        (self.config.on_failure == OnFailure::Fail || self.config.two_phase) && !self.verb.is_lookup()
+        (self.config.on_failure == OnFailure::Fail || self.config.two_phase)
+            && !self.verb.is_lookup()
+            && !self.config.background
+    }
+
+    pub(crate) fn is_compensated(&self) -> bool {
+        self.config.compensate && !self.verb.only_reads()
     }
 
     /// Iterates over the parts that the step sends calls to.
@@ -95,8 +123,12 @@ pub struct Part {
     pub settings: Settings,
     /// The part to which users, a CDN, a load balancer or a cluster send their requests.
     pub calls: Option<usize>,
-    /// A service's steps.
+    /// The steps of all of a service's endpoints. A global balancer has one call for each region.
     pub steps: Vec<Step>,
+    /// A service's endpoints. Without any, every request runs all steps in order.
+    pub endpoints: Vec<Endpoint>,
+    /// The endpoints that users ask for, each with its weight.
+    pub mix: Vec<(String, f64)>,
     /// The time that one of its processes needs to start after a crash.
     pub restart_time: Nanos,
     /// The topic that a stream processor reads.
@@ -118,6 +150,8 @@ impl Part {
             settings: Settings::defaults(kind.map_or(&[], |kind| kind.params)),
             calls: None,
             steps: Vec::new(),
+            endpoints: Vec::new(),
+            mix: Vec::new(),
             restart_time: 0,
             reads_from: None,
             writes_to: None,
@@ -128,6 +162,18 @@ impl Part {
     #[must_use]
     pub fn kind(&self) -> Option<&'static PartKind> {
         PART_KINDS.iter().find(|kind| kind.category == self.category)
+    }
+
+    /// Adds a region to a global balancer, whose settings must be final.
+    pub fn add_region(&mut self, entry_point: usize) {
+        let timeout = GlobalBalancerConfig::of(&self.settings).timeout;
+        self.steps.push_mut(Step::new(Verb::Call, entry_point)).config.timeout = timeout;
+    }
+
+    /// Returns what follows the word "step" in a sentence about one of its steps.
+    #[must_use]
+    pub fn step_label(&self, step: usize) -> String {
+        self.steps[step].label.clone().unwrap_or_else(|| (step + 1).to_string())
     }
 
     /// Returns the queue from which a service takes its requests.
@@ -158,8 +204,9 @@ impl Part {
 
     /// Returns true if a failed call to `target` can make one of its requests fail.
     pub(crate) fn fails_with(&self, target: usize) -> bool {
-        let required = self.steps.iter().filter(|step| step.is_required());
-        required.flat_map(Step::targets).chain(self.calls).any(|other| other == target)
+        let is_for_target = |step: &usize| self.steps[*step].targets().any(|other| other == target);
+        self.calls == Some(target)
+            || (0..self.steps.len()).filter(is_for_target).any(|step| self.requires(step))
     }
 
     /// Returns the partition for a key's messages, if the part is a Kafka topic.

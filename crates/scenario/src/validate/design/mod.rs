@@ -3,9 +3,11 @@
 //! The page downloads this code only when it opens a design, which requires that the rest of the validator
 //! calls it only through [`expand`], [`check`] and the trait [`DesignScope`].
 
+mod fan_out;
 mod names;
 mod parts;
 mod shorthand;
+mod steps;
 mod traffic;
 
 use super::format::field_path;
@@ -122,7 +124,7 @@ fn report_stray_override(validator: &mut Validator<'_>, path: &str, key: &str, p
         Some((name, _)) if !names.contains(&name) => {
             validator.report_unknown("unknown_name", path, "problem-a-part", name, &names);
         }
-        Some((name, setting)) if overrides::split_step(setting).is_some() => {
+        Some((name, setting)) if setting.contains('.') => {
             let message = ProblemMessage::new("problem-design-no-step", &[("name", name)]);
             validator.report("unknown_name", path, message, accepted);
         }

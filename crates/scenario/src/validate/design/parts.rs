@@ -1,9 +1,11 @@
-//! Validates the fields of each part and step, and the size of the whole design.
+//! Validates the fields of each part, and the size of the whole design.
 
 use super::Context;
+use super::fan_out::FanOut;
+use super::steps::{check_mix, count_steps};
 use super::traffic::expected_requests;
 use crate::design::wiring::too_many_steps;
-use crate::design::{Category, Design, Part, PartDecl, SYSTEMS, Step, StepKind};
+use crate::design::{Category, Design, Part, PartDecl, SYSTEMS};
 use crate::names::{NameSet, is_part_name};
 use crate::record::{field_names, from_value};
 use crate::validate::ProblemMessage;
@@ -86,11 +88,27 @@ impl Context {
             check_part_params(validator, &path, value, decl);
         }
         let is_service = decl.category == Category::Service;
+        if is_service && count_steps(value) > limits::SERVICE_STEPS {
+            let path = field_path(path, if map.contains_key("endpoints") { "endpoints" } else { "steps" });
+            validator.report("out_of_range", &path, too_many_steps(name.unwrap_or(system)), "");
+            return None;
+        }
+        if is_service && ["steps", "endpoints"].iter().all(|field| value[field].get(0).is_some()) {
+            validator.report(
+                "conflict",
+                &field_path(path, "steps"),
+                "problem-design-steps-and-endpoints",
+                "",
+            );
+        }
         let mut is_connectable = true;
         let is_processor = decl.category == Category::Processor;
         for (field, is_allowed) in [
             ("calls", !decl.category.callees().is_empty()),
+            ("mix", decl.category == Category::Users),
+            ("regions", decl.category == Category::GlobalBalancer),
             ("steps", is_service),
+            ("endpoints", is_service),
             ("reads_from", is_processor),
             ("writes_to", is_processor),
         ] {
@@ -99,15 +117,30 @@ impl Context {
                 let id = match field {
                     "calls" if is_service => "problem-design-service-calls",
                     "calls" | "steps" if is_processor => "problem-design-job-topics",
+                    "calls" if decl.category == Category::GlobalBalancer => "problem-design-regions",
                     _ => "problem-design-field",
                 };
                 let message = ProblemMessage::new(id, &[("system", system), ("name", field)]);
                 validator.report("conflict", &path, message, &format!("no \"{field}\" field"));
                 is_connectable = false;
-            } else if is_service {
-                is_connectable &= self.check_steps(validator, &path, value, name.unwrap_or(system));
-            } else {
-                is_connectable &= validator.check_name(&path, value).is_some();
+                continue;
+            }
+            match field {
+                "mix" => check_mix(validator, &path, value),
+                "steps" => self.check_steps(validator, &path, value),
+                "endpoints" => {
+                    self.check_endpoints(validator, &path, value);
+                    is_connectable &= value.get(limits::ENDPOINTS).is_none();
+                }
+                "regions" => {
+                    for (index, region) in
+                        validator.check_list(&path, value, 0, limits::PARTS).iter().enumerate()
+                    {
+                        validator.check_name(&format!("{path}[{index}]"), region);
+                    }
+                    is_connectable &= value.get(limits::PARTS).is_none();
+                }
+                _ => is_connectable &= validator.check_name(&path, value).is_some(),
             }
         }
         name.filter(|_| is_connectable).map(drop)
@@ -150,44 +183,24 @@ impl Context {
         None
     }
 
-    /// Returns whether the list is short enough to check its connections.
-    fn check_steps(&self, validator: &mut Validator<'_>, path: &str, value: &Value, service: &str) -> bool {
-        if value.as_array().is_some_and(|steps| steps.len() > limits::SERVICE_STEPS) {
-            validator.report("out_of_range", path, too_many_steps(service), "");
-            return false;
-        }
-        let kinds: Vec<&str> = StepKind::ALL.iter().map(|kind| kind.id()).collect();
-        let params = self.catalog.step_params();
-        let mut known = field_names::<Step>();
-        known.extend(params.iter().map(|param| param.id.as_str()));
-        for (index, step) in validator.check_list(path, value, 0, limits::SERVICE_STEPS).iter().enumerate() {
-            let path = format!("{path}[{index}]");
-            let Some(map) = validator.check_object(&path, step, &known) else { continue };
-            let lookup = |name: &str| Some((map.get(name)?, field_path(&path, name)));
-            if let Some(kind) = validator.require(&path, map, "do", &format_list(&kinds)) {
-                validator.check_one_of(&field_path(&path, "do"), kind, "problem-a-step", &kinds);
-            }
-            validator.require(&path, map, "to", "the name of a part");
-            for (value, path) in ["to", "fallback", "queue"].into_iter().filter_map(lookup) {
-                validator.check_name(&path, value);
-            }
-            for param in params {
-                if let Some((value, path)) = lookup(&param.id) {
-                    validator.check_param(&path, param, value);
-                }
-            }
-        }
-        true
-    }
-
     /// Checks the limits that involve several parts. Returns whether the number of nodes is acceptable.
     fn check_size(&self, validator: &mut Validator<'_>, design: &Design) -> bool {
         for (index, part) in design.parts.iter().enumerate() {
             self.check_consumer_count(validator, &format!("{SYSTEMS}[{index}].nodes"), design, part);
         }
-        let requests = expected_requests(design, self.catalog, &self.spikes, self.run_end);
+        let requests = expected_requests(design, self.catalog, &self.spikes, self.run_end, &mut |_| 1.0);
         if requests > limits::DESIGN_REQUESTS {
             report_limit(validator, SYSTEMS, "problem-design-requests", requests, limits::DESIGN_REQUESTS);
+        }
+        let has_repeats = design.parts.iter().flat_map(Part::step_tree).any(|(_, step)| step.repeats().1 > 1);
+        if has_repeats && validator.problems.list.is_empty() {
+            let mut fan_out = FanOut::new(design);
+            let calls = expected_requests(design, self.catalog, &self.spikes, self.run_end, &mut |users| {
+                fan_out.of_users(users)
+            });
+            if calls > limits::DESIGN_CALLS {
+                report_limit(validator, SYSTEMS, "problem-design-calls", calls, limits::DESIGN_CALLS);
+            }
         }
 
         let nodes = design.nodes(self.catalog);

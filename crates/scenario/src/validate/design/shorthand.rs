@@ -1,7 +1,7 @@
 //! Expands the shorthands in designs: `systems`, product names for settings, and a lesson's overrides.
 
 use super::is_design;
-use crate::design::overrides::{apply_all, is_part_field, split_step};
+use crate::design::overrides::{apply_all, is_part_field, split_endpoint, split_step};
 use crate::design::{PartDecl, SYSTEMS, nest_parts};
 use crate::json;
 use crate::lesson::is_interactive;
@@ -125,9 +125,8 @@ impl Validator<'_> {
         if value.is_null() || is_part_field(setting) || split_step(setting).is_some() {
             return None;
         }
-        let decl = self.part_decl(
-            parts.as_array()?.iter().take(crate::limits::PARTS).find(|part| part["name"] == name)?,
-        )?;
+        let part = parts.as_array()?.iter().take(crate::limits::PARTS).find(|part| part["name"] == name)?;
+        let decl = self.part_decl(part).filter(|_| split_endpoint(part, setting).is_none())?;
         let assignments = self.resolve_setting(path, setting, value, &decl.algorithm)?;
         Some(assignments.into_iter().map(|(id, value)| (format!("{name}.{id}"), value)).collect())
     }

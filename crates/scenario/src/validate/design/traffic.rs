@@ -29,12 +29,13 @@ pub(super) fn spikes(catalogue: &Catalogue, faults: &Value) -> Vec<Spike> {
     faults.filter(|fault| fault["kind"] == TRAFFIC_SPIKE).filter_map(to_spike).collect()
 }
 
-/// Returns the expected number of requests in a run that ends at `run_end`.
-pub(super) fn expected_requests(
-    design: &Design,
+/// Returns the expected number of requests in a run that ends at `run_end`. Each counts as the `weight` of its users.
+pub(super) fn expected_requests<'a>(
+    design: &'a Design,
     catalog: &DesignCatalog,
     spikes: &[Spike],
     run_end: Duration,
+    weight: &mut dyn FnMut(&'a Part) -> f64,
 ) -> u64 {
     let mut requests = 0.0;
     for part in &design.parts {
@@ -45,7 +46,7 @@ pub(super) fn expected_requests(
         let until = |time: f64| traffic.requests_until(time.min(seconds(run_end)));
         // The extra traffic of overlapping spikes adds up.
         let extra = |spike: &Spike| (spike.factor - 1.0).max(0.0) * (until(spike.end) - until(spike.start));
-        requests += until(f64::INFINITY) + spikes.iter().map(extra).sum::<f64>();
+        requests += weight(part) * (until(f64::INFINITY) + spikes.iter().map(extra).sum::<f64>());
     }
     requests.round() as u64
 }

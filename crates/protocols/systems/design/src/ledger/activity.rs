@@ -27,7 +27,7 @@ pub(crate) enum Sum {
     Served,
     /// The whole time of those tasks, including any that passed before the window.
     ServedTime,
-    /// The tasks that found the queue full.
+    /// The tasks that found the queue full, or were shed from it.
     Rejected,
     /// The tasks that failed in any other way.
     Errors,
@@ -95,7 +95,9 @@ impl Activity {
     pub(crate) fn add(&mut self, span: &Span) {
         let (duration, ending) = (span.end - span.start, span.ending);
         let own = &mut self.parts[usize::from(span.part)];
-        if matches!(span.kind, SpanKind::Attempt | SpanKind::Backoff) && !span.is_background {
+        if matches!(span.kind, SpanKind::Attempt | SpanKind::Backoff | SpanKind::PoolWait)
+            && !span.is_background
+        {
             add(&mut own.waits[usize::from(span.step.unwrap_or(0))], duration);
         }
         let target = &mut self.parts[usize::from(span.target)];
@@ -115,8 +117,11 @@ impl Activity {
             SpanKind::Serve => {
                 let work = span.worked.saturating_sub(span.dequeued);
                 target[Sum::Served] += u64::from(ending != Ending::Open);
-                target[if ending == Ending::Overload { Sum::Rejected } else { Sum::Errors }] +=
-                    u64::from(ending.is_failure());
+                target[if matches!(ending, Ending::Overload | Ending::Shed) {
+                    Sum::Rejected
+                } else {
+                    Sum::Errors
+                }] += u64::from(ending.is_failure());
                 add(&mut target[Sum::QueueTime], span.dequeued.saturating_sub(span.start));
                 add(&mut target[Sum::WorkTime], work);
                 add(
@@ -131,7 +136,7 @@ impl Activity {
                     self.closed_work[span.node as usize] = self.work[span.node as usize];
                 }
             }
-            SpanKind::Request | SpanKind::Backoff => {}
+            SpanKind::Request | SpanKind::Backoff | SpanKind::PoolWait => {}
         }
     }
 

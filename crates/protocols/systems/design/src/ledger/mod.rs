@@ -3,7 +3,9 @@
 pub(crate) mod activity;
 mod backlog;
 mod delivery;
+mod endpoints;
 mod findings;
+mod gauge;
 mod meter;
 pub(crate) mod span;
 mod span_map;
@@ -24,8 +26,12 @@ use crate::spec::Category;
 use activity::{Activity, Sum};
 use backlog::Backlogs;
 pub(crate) use delivery::{Delivery, Ranges};
+pub(crate) use endpoints::EndpointMeter;
+use endpoints::EndpointMeters;
 pub use findings::Finding;
 use findings::Findings;
+pub(crate) use gauge::Gauged;
+use gauge::Gauges;
 pub use meter::Totals;
 pub(crate) use meter::{Meter, WINDOW};
 use span::{Action, Ending, Span, SpanKind};
@@ -39,6 +45,10 @@ pub(crate) enum Report {
     Dequeued(u64),
     Worked(u64),
     End(u64, Ending),
+    /// The parent of this open span has stopped waiting for it.
+    Detached(u64),
+    /// This many slots of one of the node's resources are now in use.
+    Busy(Gauged, u32),
     /// A store acknowledged the write of a request, which was sent `took` ago.
     Wrote {
         store: usize,
@@ -103,6 +113,9 @@ pub(crate) struct Ledger {
     pub ids: Chunked<u64>,
     /// One meter per part.
     pub meters: Vec<Meter>,
+    pub endpoints: EndpointMeters,
+    /// By node.
+    pub gauges: Vec<Gauges>,
     /// The sums over the spans that have ended.
     pub activity: Activity,
     pub backlogs: Backlogs,
@@ -126,6 +139,8 @@ impl Ledger {
             requests: Sparse::default(),
             ids: Chunked::default(),
             meters: vec![Meter::default(); layout.design.parts.len()],
+            endpoints: EndpointMeters::default(),
+            gauges: vec![Gauges::default(); layout.part_of.len()],
             activity: Activity::new(&layout),
             backlogs: Backlogs::new(layout.design.parts.len()),
             observer: Observer::new(&layout),
@@ -153,6 +168,7 @@ impl Ledger {
 
     #[cold]
     fn crashed(&mut self, node: u32, now: Nanos) {
+        self.gauges[node as usize].set_idle(now);
         for span in std::mem::take(&mut self.open[node as usize]).values() {
             self.end(span, Ending::Crashed, now);
         }
@@ -181,6 +197,10 @@ impl Ledger {
             Report::Begin(span) => self.begin(span, node, now),
             Report::Dequeued(span) => open.get_mut(span).into_iter().for_each(|span| span.dequeued = now),
             Report::Worked(span) => open.get_mut(span).into_iter().for_each(|span| span.worked = now),
+            Report::Detached(span) => {
+                open.get_mut(span).into_iter().for_each(|span| span.is_background = true)
+            }
+            Report::Busy(resource, busy) => self.gauges[node as usize].set(resource, busy, now),
             Report::End(span, ending) => {
                 open.remove(span).iter().for_each(|span| self.end(span, ending, now))
             }
@@ -277,6 +297,7 @@ impl Ledger {
         if is_metered(&span) {
             let is_measured = self.is_measured(span.order, now);
             self.meters[usize::from(span.target)].begin(&span, is_measured);
+            self.endpoints.begin(&span, is_measured);
         }
         if span.action == Action::Consume {
             self.streams.received(&span, &mut self.findings);
@@ -309,6 +330,7 @@ impl Ledger {
         let is_abandoned = span.kind == SpanKind::Attempt && ending == Ending::Crashed;
         if is_metered(&span) && !is_abandoned {
             self.meters[usize::from(span.target)].end(&span, is_measured);
+            self.endpoints.end(&span, is_measured);
         }
         if span.action == Action::Consume && ending.is_failure() {
             self.streams.failed(&span);
@@ -334,6 +356,7 @@ impl Ledger {
         self.open.iter().map(SpanMap::heap).sum::<usize>()
             + lists
             + meters
+            + self.endpoints.heap()
             + self.activity.heap()
             + self.backlogs.heap()
             + self.observer.heap()
@@ -349,6 +372,6 @@ pub(crate) fn is_metered(span: &Span) -> bool {
         SpanKind::Request => true,
         SpanKind::Attempt => span.ending != Ending::BreakerOpen,
         SpanKind::Serve => span.is_delegated,
-        SpanKind::Backoff => false,
+        SpanKind::Backoff | SpanKind::PoolWait => false,
     }
 }

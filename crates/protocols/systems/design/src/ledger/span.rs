@@ -3,6 +3,7 @@
 use netsplit_sim::history::Cause;
 use netsplit_sim::time::Nanos;
 
+use crate::endpoint::EndpointId;
 use crate::message::{Answer, Ask};
 
 /// The type of a span.
@@ -17,6 +18,8 @@ pub enum SpanKind {
     Backoff,
     /// A node queues and processes a call or a message.
     Serve,
+    /// A caller's wait for a connection from its pool.
+    PoolWait,
 }
 
 /// The purpose of a span.
@@ -118,6 +121,12 @@ pub enum Ending {
     Locked,
     /// The process crashed.
     Crashed,
+    /// The token bucket of a rate limit was empty.
+    RateLimited,
+    /// It was dropped because it had waited in the queue for too long.
+    Shed,
+    /// It was dropped or stopped because the deadline that came with it had passed.
+    DeadlineExceeded,
 }
 
 impl Ending {
@@ -145,6 +154,9 @@ impl Ending {
                 | Self::BreakerOpen
                 | Self::Locked
                 | Self::Crashed
+                | Self::RateLimited
+                | Self::Shed
+                | Self::DeadlineExceeded
         )
     }
 
@@ -166,6 +178,9 @@ impl Ending {
             Self::BreakerOpen => "breaker-open",
             Self::Locked => "locked",
             Self::Crashed => "crashed",
+            Self::RateLimited => "rate-limited",
+            Self::Shed => "shed",
+            Self::DeadlineExceeded => "deadline-exceeded",
         }
     }
 }
@@ -190,10 +205,11 @@ pub struct Span {
     pub node: u32,
     /// The part of `node`.
     pub part: u8,
-    /// The part that an attempt or a backoff is for. Otherwise it equals `part`.
+    /// The part that an attempt, a backoff or a wait for a connection is for. Otherwise it equals `part`.
     pub target: u8,
     /// The index of the service's step that made the call.
     pub step: Option<u8>,
+    pub(crate) endpoint: EndpointId,
     /// The number of earlier attempts of the same call.
     pub attempt: u8,
     /// Whether it runs in the background, so that its parent does not wait for it.
@@ -224,6 +240,7 @@ impl Span {
             part: 0,
             target: 0,
             step: None,
+            endpoint: 0,
             attempt: 0,
             is_background: false,
             is_delegated: false,

@@ -10,7 +10,9 @@ use netsplit_sim::history::Cause;
 
 use super::Io;
 use super::disk::{Disk, Write};
-use super::pool::{Pool, Task};
+use super::pool::Pool;
+use super::rate_limit::RateLimit;
+use super::task::Task;
 use crate::ledger::span::Ending;
 use crate::message::{Answer, Ask, Order};
 use crate::params::{ApiConfig, Effect};
@@ -38,7 +40,8 @@ pub(crate) struct Api {
 
 impl Api {
     pub(crate) fn new(config: ApiConfig, salt: u64) -> Self {
-        let pool = Pool::new(config.workers, config.queue_limit, config.work);
+        let pool = Pool::new(config.workers, config.queue_limit, config.work)
+            .with_rate_limit(RateLimit::new(config.rate_limit, config.burst));
         Self {
             effect: config.effect,
             decline_share: config.decline_share,

@@ -12,8 +12,9 @@ use netsplit_sim::time::{Nanos, SECOND};
 
 use super::Io;
 use super::lru::Lru;
-use super::pool::{Pool, Task};
+use super::pool::Pool;
 use super::route::shard_of;
+use super::task::Task;
 use crate::ledger::span::Ending;
 use crate::message::{Answer, Ask};
 use crate::params::CacheConfig;

@@ -1,4 +1,4 @@
-//! Makes a node's calls, with their timeouts, retries and circuit breakers.
+//! Makes a node's calls, with their timeouts, deadlines, retries, circuit breakers and connection pools.
 //!
 //! A *call* consists of one or more *attempts*. A timeout does not cancel an attempt at the receiver, and an
 //! answer that arrives after it is ignored.
@@ -14,12 +14,13 @@ use netsplit_sim::node::TimerId;
 use netsplit_sim::time::{MILLISECOND, Nanos};
 use netsplit_sim::view::Text;
 
+use super::connections::{Connections, PoolId};
 use super::coordinator::Decision;
 use super::route::{Destination, Route};
 use super::{Io, Timer, outbox};
 use crate::ledger::Report;
 use crate::ledger::span::{Action, Ending, Span, SpanKind};
-use crate::message::{Answer, Ask, Order, Stored, Wire};
+use crate::message::{Answer, Ask, DEADLINE_UNIT, Order, Stored, Wire};
 
 const JITTER: Purpose = Purpose::named("design.jitter");
 /// The first pause before asking again for a key that another caller is filling. It doubles each time.
@@ -61,11 +62,39 @@ pub(crate) struct Call {
     /// The number of attempts that have failed.
     pub failures: u8,
     lease_pauses: u8,
+    /// The service's number for the call within its request.
+    pub frame: u32,
+    /// Whether its order's parent goes on without waiting for it.
+    pub is_background: bool,
+    /// The deadline of that parent, on this node's monotonic clock.
+    pub deadline: Option<Nanos>,
+    /// The container that makes the call.
+    pub container: Option<u64>,
 }
 
 impl Call {
     pub(crate) fn new(owner: Owner, route: usize, ask: Ask, order: Order) -> Self {
-        Self { owner, route, ask, order, use_fallback: false, failures: 0, lease_pauses: 0 }
+        Self {
+            owner,
+            route,
+            ask,
+            order,
+            use_fallback: false,
+            failures: 0,
+            lease_pauses: 0,
+            frame: 0,
+            is_background: !matches!(owner, Owner::Parent),
+            deadline: None,
+            container: None,
+        }
+    }
+
+    fn belongs_to(&self, parent: u64) -> bool {
+        matches!(self.owner, Owner::Parent) && self.order.parent == parent
+    }
+
+    fn time_left(&self, now: Nanos) -> Nanos {
+        self.deadline.map_or(Nanos::MAX, |deadline| deadline.saturating_sub(now))
     }
 }
 
@@ -83,16 +112,21 @@ struct Attempt {
     call: Call,
     destination: Destination,
     sent: Nanos,
-    deadline: TimerId,
+    timer: TimerId,
+    /// The pool whose connection it holds.
+    pool: Option<PoolId>,
 }
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Caller {
     pub routes: Vec<Route>,
+    pub connections: Connections,
     /// The attempts in flight, by span.
     attempts: BTreeMap<u64, Attempt>,
     /// The calls that are between two attempts, by the span of their backoff.
     pausing: BTreeMap<u64, Call>,
+    /// The calls that are waiting for a connection, by the span of their wait.
+    waiting: BTreeMap<u64, (Call, Option<TimerId>)>,
     ended: VecDeque<Ended>,
 }
 
@@ -117,7 +151,8 @@ impl Caller {
             target: route.target(call.use_fallback).part as u8,
             step: route.step,
             attempt: call.failures.saturating_add(call.owner.failed_calls()),
-            is_background: !matches!(call.owner, Owner::Parent),
+            is_background: call.is_background,
+            endpoint: call.order.endpoint,
             ..Span::new(kind, Action::of(call.ask, call.order.is_undo), call.order.id, call.order.parent)
         }
     }
@@ -136,8 +171,42 @@ impl Caller {
                 }
             };
         }
-        let ticket = io.begin(span);
+        let target = route.target(call.use_fallback);
+        let is_pooled = target.is_pooled && self.connections.size > 0 && matches!(call.owner, Owner::Parent);
+        match is_pooled.then_some(PoolId { container: call.container, store: target.part }) {
+            Some(pool) if !self.connections.try_acquire(pool, io) => {
+                let wait = io.begin(Span { kind: SpanKind::PoolWait, ..span });
+                let timeout =
+                    if self.connections.timeout > 0 { self.connections.timeout } else { Nanos::MAX };
+                let limit = Some(timeout.min(call.time_left(now))).filter(|limit| *limit < Nanos::MAX);
+                self.connections.enqueue(pool, wait);
+                self.waiting.insert(
+                    wait,
+                    (call, limit.map(|limit| io.ctx.set_timer(limit, Timer::PoolTimeout(wait)))),
+                );
+            }
+            pool => self.send(call, pool, io),
+        }
+    }
+
+    fn end_wait(&mut self, wait: u64, ending: Ending, io: &mut Io<'_, '_>) -> Option<Call> {
+        let (call, timer) = self.waiting.remove(&wait)?;
+        if let Some(timer) = timer {
+            io.ctx.cancel(timer);
+        }
+        io.end(wait, ending);
+        Some(call)
+    }
+
+    fn send(&mut self, call: Call, pool: Option<PoolId>, io: &mut Io<'_, '_>) {
+        let (ticket, now) = (io.begin(self.span(SpanKind::Attempt, &call)), io.ctx.elapsed());
+        let route = &mut self.routes[call.route];
+        let timeout = route.policy.timeout.min(call.time_left(now));
+        let has_deadline =
+            call.deadline.is_some() || (route.policy.propagate_deadline && !call.order.is_undo);
+        let sends_deadline = has_deadline && matches!(call.ask, Ask::Call | Ask::Prepare(_));
         let order = Order {
+            time_left: if sends_deadline { timeout.div_ceil(DEADLINE_UNIT).max(1) as u32 } else { 0 },
             parent: ticket,
             is_keyed: call.order.is_keyed || route.policy.idempotency_key,
             ..call.order
@@ -150,8 +219,8 @@ impl Caller {
                 io.ctx.call(composite::Call { server, ..operation(member, call.ask, order) });
             }
         }
-        let deadline = io.ctx.set_timer(route.policy.timeout, Timer::Deadline(ticket));
-        self.attempts.insert(ticket, Attempt { call, destination, sent: now, deadline });
+        let timer = io.ctx.set_timer(timeout, Timer::Deadline(ticket));
+        self.attempts.insert(ticket, Attempt { call, destination, sent: now, timer, pool });
     }
 
     /// Handles the outcome of an operation on an existing system.
@@ -181,6 +250,11 @@ impl Caller {
         {
             io.end(span, Ending::Ok);
             self.attempt(call, io);
+        } else if let Timer::PoolTimeout(wait) = timer
+            && let Some(call) = self.end_wait(wait, Ending::Timeout, io)
+        {
+            self.connections.withdraw(wait);
+            self.retry_or_end(Ended { call, answer: Answer::Failed(Cause::Timeout), took: 0 }, wait, io);
         }
     }
 
@@ -191,58 +265,98 @@ impl Caller {
         }
     }
 
-    /// Forgets the call that the request with this span is waiting for. Its receiver may still process it.
-    pub(crate) fn abandon(&mut self, parent: u64, io: &mut Io<'_, '_>) {
-        let attempts = self.attempts.iter().map(|(span, attempt)| (span, &attempt.call));
-        let is_awaited = |call: &Call| matches!(call.owner, Owner::Parent) && call.order.parent == parent;
-        let Some((&span, _)) = attempts.chain(&self.pausing).find(|(_, call)| is_awaited(call)) else {
-            return;
-        };
-        io.end(span, Ending::Crashed);
-        self.pausing.remove(&span);
-        if let Some(attempt) = self.attempts.remove(&span) {
-            io.ctx.cancel(attempt.deadline);
+    /// Iterates over the calls that have not ended, each with its open span.
+    fn calls_mut(&mut self) -> impl Iterator<Item = (&u64, &mut Call)> {
+        let attempts = self.attempts.iter_mut().map(|(span, attempt)| (span, &mut attempt.call));
+        attempts.chain(&mut self.pausing).chain(self.waiting.iter_mut().map(|(span, (call, _))| (span, call)))
+    }
+
+    /// Moves some calls of the request with this span to the background.
+    pub(crate) fn detach(&mut self, parent: u64, is_match: &dyn Fn(&Call) -> bool, io: &mut Io<'_, '_>) {
+        for (span, call) in self.calls_mut().filter(|(_, call)| call.belongs_to(parent) && is_match(call)) {
+            call.is_background = true;
+            io.report(Report::Detached(*span));
+        }
+    }
+
+    /// Closes the pools of a container that has exited, and fails the calls that wait for them.
+    pub(crate) fn close_connections(&mut self, container: u64, io: &mut Io<'_, '_>) {
+        self.connections.close(container, io);
+        for attempt in self.attempts.values_mut() {
+            attempt.pool.take_if(|pool| pool.container == Some(container));
+        }
+        let waits = self.waiting.iter().filter(|(_, (call, _))| call.container == Some(container));
+        for wait in waits.map(|(wait, _)| *wait).collect::<Vec<_>>() {
+            let call = self.end_wait(wait, Ending::Crashed, io);
+            self.ended.extend(call.map(|call| Ended {
+                call,
+                answer: Answer::Failed(Cause::Refused),
+                took: 0,
+            }));
+        }
+    }
+
+    /// Forgets some calls of a request whose container has exited. Their receivers may still process them.
+    pub(crate) fn abandon(&mut self, parent: u64, is_match: &dyn Fn(&Call) -> bool, io: &mut Io<'_, '_>) {
+        let calls = self.calls_mut().filter(|(_, call)| call.belongs_to(parent) && is_match(call));
+        for span in calls.map(|(span, _)| *span).collect::<Vec<_>>() {
+            io.end(span, Ending::Crashed);
+            self.pausing.remove(&span);
+            if let Some(attempt) = self.attempts.remove(&span) {
+                io.ctx.cancel(attempt.timer);
+            }
         }
     }
 
     /// Ends an attempt, and then either the call or the wait for its next attempt begins.
     pub(crate) fn answered(&mut self, ticket: u64, answer: Answer, io: &mut Io<'_, '_>) {
-        let Some(Attempt { mut call, destination, sent, deadline }) = self.attempts.remove(&ticket) else {
+        let Some(Attempt { call, destination, sent, timer, pool }) = self.attempts.remove(&ticket) else {
             return;
         };
-        io.ctx.cancel(deadline);
+        io.ctx.cancel(timer);
         if call.ask == Ask::Publish && answer.is_ok() {
             io.report(Report::Published { attempt: ticket, key: call.order.key });
         }
         io.end(ticket, Ending::of(answer));
+        let next = pool.and_then(|pool| self.connections.release(pool, io));
+        if let Some(next) = next.and_then(|wait| self.end_wait(wait, Ending::Ok, io)) {
+            self.send(next, pool, io);
+        }
         let now = io.ctx.elapsed();
         let route = &mut self.routes[call.route];
         if !call.use_fallback {
             record_for_breaker(route, answer.is_ok(), io);
         }
-        if answer == Answer::Leased {
-            let pause = LEASE_PAUSE << call.lease_pauses;
+        if answer == Answer::Leased && call.time_left(now) > 0 {
+            let pause = (LEASE_PAUSE << call.lease_pauses).min(call.time_left(now));
             let lease_pauses = (call.lease_pauses + 1).min(LEASE_DOUBLINGS);
             return self.pause(Call { lease_pauses, ..call }, pause, io);
         }
-        if !answer.is_ok() {
-            route.avoid(destination, now);
-            call.failures += 1;
-            // A fallback gets one attempt even if the step has no retries.
-            let turns_to_fallback = route.fallback.is_some() && !call.use_fallback;
-            let has_retry = u32::from(call.failures) <= route.policy.retries;
-            if !matches!(call.owner, Owner::Nobody)
-                && (turns_to_fallback || (has_retry && route.budget.spend()))
-            {
-                let mut pause = route.policy.backoff << (call.failures - 1);
-                if route.policy.jitter {
-                    pause = (pause as f64 * draw::unit(io.ctx.draw(JITTER, ticket))) as Nanos;
-                }
-                let use_fallback = route.fallback.is_some();
-                return self.pause(Call { use_fallback, ..call }, pause, io);
-            }
+        let ended = Ended { call, answer, took: now - sent };
+        if answer.is_ok() {
+            return self.ended.push_back(ended);
         }
-        self.ended.push_back(Ended { call, answer, took: now - sent });
+        route.avoid(destination, now);
+        self.retry_or_end(ended, ticket, io);
+    }
+
+    /// Handles the failure of the attempt or the wait with this span.
+    fn retry_or_end(&mut self, mut ended: Ended, span: u64, io: &mut Io<'_, '_>) {
+        let (route, call) = (&mut self.routes[ended.call.route], &mut ended.call);
+        let mut pause = route.policy.backoff << call.failures;
+        if route.policy.jitter {
+            pause = (pause as f64 * draw::unit(io.ctx.draw(JITTER, span))) as Nanos;
+        }
+        call.failures += 1;
+        // A fallback gets one attempt even if the step has no retries.
+        let turns_to_fallback = route.fallback.is_some() && !call.use_fallback;
+        let has_retry = u32::from(call.failures) <= route.policy.retries;
+        let is_wanted = !matches!(call.owner, Owner::Nobody) && pause < call.time_left(io.ctx.elapsed());
+        if is_wanted && (turns_to_fallback || (has_retry && route.budget.spend())) {
+            let use_fallback = route.fallback.is_some();
+            return self.pause(Call { use_fallback, ..*call }, pause, io);
+        }
+        self.ended.push_back(ended);
     }
 
     fn pause(&mut self, call: Call, pause: Nanos, io: &mut Io<'_, '_>) {
@@ -255,7 +369,7 @@ impl Caller {
     }
 
     pub(crate) fn heap(&self) -> usize {
-        (self.attempts.len() + self.pausing.len()) * size_of::<Attempt>()
+        (self.attempts.len() + self.pausing.len() + self.waiting.len()) * size_of::<Attempt>()
             + self.routes.len() * size_of::<Route>()
     }
 }
@@ -265,8 +379,9 @@ fn record_for_breaker(route: &mut Route, succeeded: bool, io: &mut Io<'_, '_>) {
     route.breaker.record(succeeded, io.ctx.elapsed());
     if route.breaker.is_open() != was_open {
         let id = if was_open { "design-breaker-closes" } else { "design-breaker-opens" };
-        let step = route.step.map_or(0, |step| u32::from(step) + 1);
-        io.ctx.notable(|| Text::new(id).with("step", step).with("count", route.policy.breaker));
+        io.ctx.notable(|| {
+            Text::new(id).with("step", route.label.to_string()).with("count", route.policy.breaker)
+        });
     }
 }
 

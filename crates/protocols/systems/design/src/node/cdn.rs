@@ -8,11 +8,12 @@ use std::collections::BTreeMap;
 use netsplit_sim::history::Cause;
 
 use super::Io;
-use super::caller::{Call, Caller, Ended, Owner};
+use super::caller::{Caller, Ended};
 use super::lru::Lru;
-use super::pool::{Pool, Task};
+use super::pool::Pool;
+use super::task::Task;
 use crate::ledger::span::Ending;
-use crate::message::{Answer, Ask};
+use crate::message::{Answer, Order};
 use crate::params::CdnConfig;
 
 #[derive(Clone, Debug)]
@@ -26,6 +27,11 @@ pub(crate) struct Edge {
     pub objects: Lru,
     /// For each object that is being fetched, the spans of the other requests that are waiting for it.
     waiting: BTreeMap<u64, Vec<u64>>,
+}
+
+/// Returns the cache key of a request. Like a URL, it includes the endpoint.
+fn object_of(order: Order) -> u64 {
+    u64::from(order.endpoint) << 32 | order.key
 }
 
 impl Edge {
@@ -47,8 +53,10 @@ impl Edge {
     }
 
     pub(crate) fn serve(&mut self, task: Task, io: &mut Io<'_, '_>) {
-        let (key, is_read) = (task.order.key, !task.order.is_write);
-        if is_read && (key < self.prepositioned || self.objects.get(key, io.ctx.elapsed()).is_some()) {
+        let (key, is_read) = (object_of(task.order), !task.order.is_write);
+        if is_read
+            && (task.order.key < self.prepositioned || self.objects.get(key, io.ctx.elapsed()).is_some())
+        {
             let answer = Answer::Hit { version: 0, expires: self.objects.expires() };
             return self.pool.finish(task.span, answer, Ending::Hit, io);
         }
@@ -61,7 +69,7 @@ impl Edge {
             }
             self.waiting.insert(key, Vec::new());
         }
-        self.caller.start(Call::new(Owner::Parent, 0, Ask::Call, task.child_order()), io);
+        self.caller.start(task.forward(0), io);
     }
 
     pub(crate) fn call_ended(&mut self, ended: &Ended, io: &mut Io<'_, '_>) {
@@ -70,11 +78,11 @@ impl Edge {
             Answer::Failed(_) => Answer::Failed(Cause::Error),
             _ if order.is_write => Answer::Done,
             _ => {
-                self.objects.set(order.key, 0, io.ctx.elapsed());
+                self.objects.set(object_of(order), 0, io.ctx.elapsed());
                 Answer::Miss { lease: 0 }
             }
         };
-        let waiting = if order.is_write { None } else { self.waiting.remove(&order.key) };
+        let waiting = if order.is_write { None } else { self.waiting.remove(&object_of(order)) };
         for span in [order.parent].into_iter().chain(waiting.into_iter().flatten()) {
             self.pool.finish(span, answer, Ending::of(answer), io);
         }

@@ -7,7 +7,7 @@ use netsplit_sim::time::{Nanos, SECOND};
 
 use super::caller::{Call, Caller, Owner};
 use super::disk::{Disk, Write};
-use super::pool::Task;
+use super::task::Task;
 use super::{Io, Timer};
 use crate::message::{Answer, Ask, Order};
 
@@ -19,7 +19,7 @@ const DECISION_PAUSE: Nanos = SECOND;
 pub(crate) struct Transaction {
     order: Order,
     /// The steps whose participants have not acknowledged a decision, as a bit set.
-    steps: u32,
+    steps: u128,
     commits: bool,
 }
 
@@ -59,6 +59,10 @@ impl Coordinator {
         self.log.persist(Write::Transaction(task.span, Some(transaction)), io)
     }
 
+    pub(crate) fn has_committed(&self, id: u64) -> bool {
+        self.log.transactions.get(&id).is_some_and(|transaction| transaction.commits)
+    }
+
     /// Commits or aborts the transaction of a request, if it has one. Returns whether the request has succeeded.
     pub(crate) fn decide(
         &mut self,
@@ -90,7 +94,7 @@ impl Coordinator {
 
 fn announce(transaction: &Transaction, caller: &mut Caller, io: &mut Io<'_, '_>) {
     let Transaction { order, steps, commits } = *transaction;
-    for step in (0..u32::BITS as u8).filter(|step| steps >> step & 1 == 1) {
+    for step in (0..u128::BITS as u8).filter(|step| steps >> step & 1 == 1) {
         Decision { order, step, commits, failed_calls: 0 }.send(caller, io);
     }
 }

@@ -5,19 +5,27 @@ pub(crate) mod bridge;
 pub(crate) mod cache;
 pub(crate) mod caller;
 pub(crate) mod cdn;
+pub(crate) mod connections;
 mod coordinator;
 mod disk;
+mod execution;
+pub(crate) mod global_balancer;
 mod guards;
 mod lru;
 pub(crate) mod outbox;
 pub(crate) mod pool;
+pub(crate) mod program;
+mod rate_limit;
 pub(crate) mod route;
 pub(crate) mod service;
+pub(crate) mod slots;
+mod task;
 pub(crate) mod users;
 
 use netsplit_parts::proxy::Notice;
 use netsplit_sim::composite::{self, Composite, Host, Input, Words};
 use netsplit_sim::core::Core;
+use netsplit_sim::history::{Cause, Outcome};
 use netsplit_sim::node::{Action, NodeStatus};
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::time::Nanos;
@@ -27,11 +35,17 @@ use netsplit_sim::{Ctx, Node, NodeId, digest};
 
 use crate::ledger::span::{Ending, Span};
 use crate::ledger::{Ledger, Report};
-use crate::message::{Ask, Order, Stored, Wire};
+use crate::message::{Answer, Ask, Order, Stored, Wire};
 use crate::report::Run;
 use crate::{PURGE, scene};
 use caller::Caller;
-use pool::{Pool, ReplyTo};
+use connections::PoolId;
+use pool::Pool;
+use slots::Occupancy;
+use task::ReplyTo;
+
+/// The position of the node in the ids of requests and spans.
+pub(crate) const NODE_SHIFT: u32 = 44;
 
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Timer {
@@ -43,6 +57,16 @@ pub(crate) enum Timer {
     Retry(u64),
     /// A worker has done its own work for the task with this span.
     Worked(u64),
+    /// A core of the instance with this number is free again.
+    CoreFree(u32),
+    /// The task with this span is dropped unless its work has started.
+    Expire(u64),
+    /// The wait for a connection with this span times out.
+    PoolTimeout(u64),
+    /// A global balancer checks its regions.
+    Check,
+    /// The check with this ticket times out.
+    CheckTimeout(u64),
     /// The outbox relay tries again.
     Relay(outbox::Task),
     /// The coordinator repeats a decision.
@@ -59,7 +83,9 @@ pub(crate) struct Io<'a, 'b> {
 impl Io<'_, '_> {
     /// Returns an id that is unique within the run, given a number that is unique within this process.
     pub(crate) fn unique(&self, number: u64) -> u64 {
-        (u64::from(self.ctx.me().0) + 1) << 44 | u64::from(self.ctx.incarnation() & 0xfff) << 32 | number
+        (u64::from(self.ctx.me().0) + 1) << NODE_SHIFT
+            | u64::from(self.ctx.incarnation() & 0xfff) << 32
+            | number
     }
 
     pub(crate) fn next_span_id(&mut self) -> u64 {
@@ -90,6 +116,7 @@ pub(crate) enum Role {
     Cache(cache::Cache),
     Cdn(cdn::Edge),
     Api(api::Api),
+    GlobalBalancer(global_balancer::GlobalBalancer),
     /// The stand-in of a stream processor's source or sink.
     Bridge(bridge::Bridge),
     /// Represents a server of an existing system, so that faults and actions can name it.
@@ -102,6 +129,7 @@ impl Role {
             Self::Users(users) => Some(&mut users.caller),
             Self::Service(service) => Some(&mut service.caller),
             Self::Cdn(edge) => Some(&mut edge.caller),
+            Self::GlobalBalancer(edge) => Some(&mut edge.caller),
             Self::Cache(_) | Self::Api(_) | Self::Bridge(_) | Self::StandIn => None,
         }
     }
@@ -111,6 +139,7 @@ impl Role {
             Self::Service(service) => Some(&service.pool),
             Self::Cache(cache) => Some(&cache.pool),
             Self::Cdn(edge) => Some(&edge.pool),
+            Self::GlobalBalancer(edge) => Some(&edge.pool),
             Self::Api(api) => Some(&api.pool),
             Self::Users(_) | Self::Bridge(_) | Self::StandIn => None,
         }
@@ -121,8 +150,29 @@ impl Role {
             Self::Service(service) => Some(&mut service.pool),
             Self::Cache(cache) => Some(&mut cache.pool),
             Self::Cdn(edge) => Some(&mut edge.pool),
+            Self::GlobalBalancer(edge) => Some(&mut edge.pool),
             Self::Api(api) => Some(&mut api.pool),
             Self::Users(_) | Self::Bridge(_) | Self::StandIn => None,
+        }
+    }
+
+    /// Returns each instance's pool of connections to `store`.
+    pub(crate) fn connection_pools(&self, store: usize) -> Vec<Occupancy> {
+        let Self::Service(service) = self else { return Vec::new() };
+        let connections = &service.caller.connections;
+        let containers = service.pool.containers().filter(|_| connections.size > 0);
+        containers.map(|container| connections.occupancy(PoolId { container, store })).collect()
+    }
+
+    /// Returns true if a deep health check succeeds, which it does while there is room for a request.
+    fn is_healthy(&self) -> bool {
+        self.pool().is_some_and(Pool::has_room)
+    }
+
+    /// Handles a result that may belong to a health check.
+    fn checked(&mut self, ticket: u64, has_passed: bool, io: &mut Io<'_, '_>) {
+        if let Self::GlobalBalancer(edge) = self {
+            edge.checked(ticket, has_passed, io);
         }
     }
 
@@ -138,6 +188,7 @@ impl Role {
             Self::Service(service) => service.serve(task, io),
             Self::Cache(cache) => cache.serve(task, io),
             Self::Cdn(edge) => edge.serve(task, io),
+            Self::GlobalBalancer(edge) => edge.serve(task, io),
             Self::Api(api) => api.serve(task, io),
             Self::Users(_) | Self::Bridge(_) | Self::StandIn => {}
         }
@@ -150,6 +201,7 @@ impl Role {
                 Self::Users(users) => users.call_ended(&ended, io),
                 Self::Service(service) => service.call_ended(&ended, io),
                 Self::Cdn(edge) => edge.call_ended(&ended, io),
+                Self::GlobalBalancer(edge) => edge.call_ended(&ended, io),
                 Self::Cache(_) | Self::Api(_) | Self::Bridge(_) | Self::StandIn => {}
             }
         }
@@ -192,21 +244,32 @@ impl Node for Process {
             Role::Service(service) => service.start(disk, io),
             Role::Cache(cache) => cache.start(io),
             Role::Api(api) => api.start(disk),
+            Role::GlobalBalancer(edge) => edge.check_regions(io),
             Role::Cdn(_) | Role::Bridge(_) | Role::StandIn => {}
         });
     }
 
     fn receive(&mut self, from: NodeId, message: Wire, ctx: &mut Ctx<'_, Self>) {
-        self.handle(ctx, &mut |role, io| match (message, role.caller()) {
-            (Wire::Ask(ask, order), _) => role.admit(ask, order, ReplyTo::Node(from), io),
-            (Wire::Answer { ticket, answer }, Some(caller)) => caller.answered(ticket, answer, io),
-            (Wire::Answer { .. }, None) => {}
+        self.handle(ctx, &mut |role, io| match message {
+            Wire::Ask(ask, order) => role.admit(ask, order, ReplyTo::Node(from), io),
+            Wire::Answer { ticket, answer } => {
+                role.checked(ticket, answer.is_ok(), io);
+                role.caller().into_iter().for_each(|caller| caller.answered(ticket, answer, io));
+            }
+            Wire::Check(ticket) => {
+                let answer = if role.is_healthy() { Answer::Done } else { Answer::Failed(Cause::Overload) };
+                io.ctx.send(from, Wire::Answer { ticket, answer });
+            }
         });
     }
 
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Self>) {
         self.handle(ctx, &mut |role, io| match (timer, role) {
             (Timer::Worked(span), role) => role.worked(span, io),
+            (Timer::CoreFree(instance), Role::Service(service)) => service.pool.release_core(instance, io),
+            (Timer::Expire(span), role) => role.pool_mut().into_iter().for_each(|pool| pool.expire(span, io)),
+            (Timer::Check, Role::GlobalBalancer(edge)) => edge.check_regions(io),
+            (Timer::CheckTimeout(ticket), role) => role.checked(ticket, false, io),
             (Timer::Arrival(schedule), Role::Users(users)) => users.arrive(schedule, io),
             (Timer::Relay(task), Role::Service(service)) => service.relay_again(task, io),
             (Timer::Decide(decision), Role::Service(service)) => decision.send(&mut service.caller, io),
@@ -251,6 +314,7 @@ impl Node for Process {
             Role::Service(service) => service.heap(),
             Role::Cache(cache) => cache.heap(),
             Role::Cdn(edge) => edge.heap(),
+            Role::GlobalBalancer(edge) => edge.caller.heap(),
             Role::Api(api) => api.heap(),
             Role::Bridge(_) | Role::StandIn => 0,
         };
@@ -263,6 +327,7 @@ impl Node for Process {
             Role::Service(_) => NodeView::new(Body::Backend, "role-design-service"),
             Role::Cache(_) => NodeView::new(Body::Backend, "role-design-cache"),
             Role::Cdn(_) => NodeView::new(Body::Backend, "role-design-cdn"),
+            Role::GlobalBalancer(_) => NodeView::new(Body::Backend, "role-design-global-balancer"),
             Role::Api(_) | Role::Bridge(_) | Role::StandIn => NodeView::new(Body::Backend, "role-design-api"),
         };
         if let Some(pool) = self.role.pool().filter(|_| detail >= Detail::Card) {
@@ -278,6 +343,7 @@ impl Host for Process {
     fn input(&mut self, input: Input, ctx: &mut Ctx<'_, Self>) {
         self.handle(ctx, &mut |role, io| match input {
             Input::Returned { ticket, outcome, value } => {
+                role.checked(ticket, matches!(outcome, Outcome::Ok(_)), io);
                 role.caller().into_iter().for_each(|caller| caller.returned(ticket, outcome, value, io));
             }
             Input::Job { id, body } => match body.map(Stored::from) {
@@ -287,15 +353,14 @@ impl Host for Process {
                     let order = Order { id: io.next_span_id(), is_write: true, ..Order::default() };
                     role.admit(Ask::Call, order, ReplyTo::Member(id), io);
                 }
-                // A deep health check, which succeeds while the instance has room for a request.
-                _ => io.ctx.finish_job(id, role.pool().is_some_and(Pool::has_room)),
+                _ => io.ctx.finish_job(id, role.is_healthy()),
             },
         });
     }
 
     fn container_changed(&mut self, key: u64, is_running: bool, ctx: &mut Ctx<'_, Self>) {
         self.handle(ctx, &mut |role, io| match role {
-            Role::Service(service) if is_running => service.pool.add_container(key),
+            Role::Service(service) if is_running => service.pool.add_instance(Some(key)),
             Role::Service(service) => service.container_exited(key, io),
             _ => {}
         });

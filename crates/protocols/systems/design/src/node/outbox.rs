@@ -21,7 +21,8 @@ const RELAY_PAUSE: Nanos = SECOND;
 const ROWS_PER_TABLE: u64 = 1 << 20;
 /// The number of tables that the successive processes of an instance take turns to use.
 const TABLES: u64 = 8;
-const MAX_STEPS: u64 = 32;
+/// The tables are laid out in blocks, each for this many steps of this many nodes.
+const BLOCK: (u64, u64) = (32, 1024);
 /// The number of consecutive rows that were never written at which a scan stops.
 const SCAN_GAP: u8 = 32;
 
@@ -77,7 +78,8 @@ impl Outbox {
 
     /// Returns the key of the first row in the table of an incarnation.
     fn table(&self, incarnation: u32, io: &Io<'_, '_>) -> u64 {
-        let owner = u64::from(io.ctx.me().0) * MAX_STEPS + u64::from(self.step);
+        let (step, (steps, nodes)) = (u64::from(self.step), BLOCK);
+        let owner = (step / steps * nodes + u64::from(io.ctx.me().0)) * steps + step % steps;
         MAX_KEYS + 1 + (owner * TABLES + u64::from(incarnation) % TABLES) * ROWS_PER_TABLE
     }
 

@@ -1,120 +1,110 @@
-//! A node's workers and their first-in, first-out queue.
+//! A node's workers and cores, and the limits that decide which tasks get them.
 //!
-//! A node cannot tell that a caller has stopped waiting, so it processes every task that it has accepted, unless
-//! a load balancer cancels it. On a Kubernetes worker node, each pod's container has its own workers and queue.
+//! A node cannot tell that a caller has stopped waiting, so it processes every task that it has accepted, unless a load
+//! balancer cancels it or it has a deadline. On a Kubernetes worker node, each pod's container is an instance.
+//!
+//! A fractional CPU limit works like a CFS quota: work runs at full speed, and its core is then throttled for as long
+//! as it takes to keep the average.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::BTreeMap;
+use std::sync::Arc;
 
-use netsplit_parts::proxy::Notice;
-use netsplit_sim::NodeId;
-use netsplit_sim::composite::JobId;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::draw::Purpose;
 use netsplit_sim::history::Cause;
-use netsplit_sim::telemetry::{Exchange, status_of};
+use netsplit_sim::telemetry::Exchange;
+use netsplit_sim::time::{Nanos, nanos_from_f64};
 
+use super::rate_limit::{Buckets, RateLimit};
+use super::slots::{Occupancy, Slots};
+use super::task::{ReplyTo, Task};
 use super::{Io, Timer};
-use crate::ledger::Report;
+use crate::endpoint::{Endpoint, EndpointId, EndpointNames};
 use crate::ledger::span::{Action, Ending, Span, SpanKind};
-use crate::message::{Answer, Ask, Order, Wire};
+use crate::ledger::{Gauged, Report};
+use crate::message::{Answer, Ask, DEADLINE_UNIT, Order};
+use crate::params::{RateLimitBy, ServiceConfig};
 
 const WORK: Purpose = Purpose::named("design.work");
 
-#[derive(Clone, Copy, Debug)]
-pub(crate) enum ReplyTo {
-    Node(NodeId),
-    /// A load balancer's backend, a queue's consumer or a cluster's worker node.
-    Member(JobId),
-}
-
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Task {
-    pub span: u64,
-    pub ask: Ask,
-    pub order: Order,
-    reply_to: ReplyTo,
-    /// The member that wants to know when the task gets a worker, and its number for the task.
-    watcher: Option<(u32, u64)>,
-}
-
-impl Task {
-    /// Returns the order for the calls that this task makes.
-    pub(crate) fn child_order(&self) -> Order {
-        Order { parent: self.span, ..self.order }
-    }
-
-    fn container(&self) -> Option<u64> {
-        match self.reply_to {
-            ReplyTo::Node(_) => None,
-            ReplyTo::Member(job) => job.container(),
-        }
-    }
-
-    fn report_start(&self, io: &mut Io<'_, '_>) {
-        if let Some((member, number)) = self.watcher {
-            io.ctx.signal_member(member, Notice::Started(number).encode(), None);
-        }
-    }
-
-    fn reject(&self, ending: Ending, cause: Cause, io: &mut Io<'_, '_>) {
-        io.end(self.span, ending);
-        self.reply(Answer::Failed(cause), io);
-    }
-
-    fn reply(&self, answer: Answer, io: &mut Io<'_, '_>) {
-        let status = match answer {
-            Answer::Failed(cause) => status_of(cause),
-            _ if answer.is_ok() => 200,
-            _ => 500,
-        };
-        io.ctx.count_exchange(Exchange::Response(self.span, status));
-        match self.reply_to {
-            ReplyTo::Node(node) => io.ctx.send(node, Wire::Answer { ticket: self.order.parent, answer }),
-            ReplyTo::Member(job) => io.ctx.finish_job(job, answer.is_ok()),
-        }
-    }
+/// The settings for the tasks of one endpoint.
+#[derive(Clone, Debug)]
+struct Handler {
+    endpoint: EndpointId,
+    work: Distribution,
+    /// The endpoint's own limit, and under the id 0 the one that all endpoints share.
+    rate_limits: Vec<(EndpointId, RateLimit)>,
 }
 
 /// One running copy of the application.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 struct Instance {
+    /// Tells it from an earlier container with the same key.
+    number: u32,
     /// Its container's key, or `None` if it is the node's own process.
     container: Option<u64>,
-    busy: u32,
-    queue: VecDeque<Task>,
+    workers: Slots<Task>,
+    /// Its queue has the spans of tasks that hold a worker. Both queues are sorted by span.
+    cores: Slots<u64>,
+    buckets: Buckets,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Pool {
     /// The workers of each instance.
     workers: u32,
-    /// 0 means no limit.
+    /// For this and the next two, 0 means no limit.
     queue_limit: u32,
-    work: Distribution,
+    max_queue_wait: Nanos,
+    cpu: f64,
+    /// The first one also gets the tasks that name no endpoint of this part.
+    handlers: Arc<[Handler]>,
+    limits_each_client: bool,
     /// Whether the tasks are messages from a queue.
     consumes: bool,
     /// The tasks that hold a worker, by span.
     running: BTreeMap<u64, Task>,
     instances: Vec<Instance>,
-    started: u64,
+    instances_started: u32,
+    tasks_started: u64,
 }
 
 impl Pool {
     pub(crate) fn new(workers: u32, queue_limit: u32, work: Distribution) -> Self {
-        Self {
-            workers,
-            queue_limit,
-            work,
-            consumes: false,
-            running: BTreeMap::new(),
-            instances: vec![Instance::default()],
-            started: 0,
+        let handlers = Arc::new([Handler { endpoint: 0, work, rate_limits: Vec::new() }]);
+        let mut pool = Self { workers, queue_limit, handlers, ..Self::default() };
+        pool.add_instance(None);
+        pool
+    }
+
+    pub(crate) fn of_service(config: &ServiceConfig, endpoints: &[Endpoint], names: &EndpointNames) -> Self {
+        let handler = |Endpoint { name, config, .. }: &Endpoint| {
+            let (endpoint, limit) = (names.id(name), RateLimit::new(config.rate_limit, config.burst));
+            Handler {
+                endpoint,
+                work: config.work.clone(),
+                rate_limits: Vec::from_iter(limit.map(|it| (endpoint, it))),
+            }
+        };
+        let ServiceConfig { workers, queue_limit, max_queue_wait, cpu, .. } = *config;
+        let mut pool = Self { workers, queue_limit, max_queue_wait, cpu, ..Self::default() };
+        pool.handlers = endpoints.iter().map(handler).collect();
+        pool.limits_each_client = config.rate_limit_by == RateLimitBy::Client;
+        pool.add_instance(None);
+        pool.with_rate_limit(RateLimit::new(config.rate_limit, config.burst))
+    }
+
+    /// Adds a limit that all endpoints share.
+    pub(super) fn with_rate_limit(mut self, limit: Option<RateLimit>) -> Self {
+        for handler in Arc::make_mut(&mut self.handlers) {
+            handler.rate_limits.extend(limit.map(|limit| (0, limit)));
         }
+        self
     }
 
     /// Makes this the pool of a consumer. It rejects nothing, because the consumer limits what it fetches.
     pub(crate) fn consuming(self) -> Self {
-        Self { consumes: true, queue_limit: 0, ..self }
+        Self { consumes: true, queue_limit: 0, max_queue_wait: 0, ..self }
     }
 
     /// Makes this the pool of a Kubernetes worker node, which has no workers until a container starts.
@@ -122,21 +112,33 @@ impl Pool {
         Self { instances: Vec::new(), ..self }
     }
 
-    pub(crate) fn add_container(&mut self, key: u64) {
-        self.instances.push(Instance { container: Some(key), ..Instance::default() });
+    pub(crate) fn add_instance(&mut self, container: Option<u64>) {
+        self.instances_started += 1;
+        let (workers, cores) = (Slots::new(self.workers), Slots::new(self.cpu.ceil() as u32));
+        self.instances.push(Instance {
+            number: self.instances_started,
+            container,
+            workers,
+            cores,
+            buckets: Buckets::default(),
+        });
     }
 
-    /// Fails the tasks of a container that has exited, and returns them.
-    pub(crate) fn remove_container(&mut self, key: u64, io: &mut Io<'_, '_>) -> Vec<Task> {
-        let Some(index) = self.instance_of(Some(key)) else { return Vec::new() };
+    /// Fails the tasks of a container that has exited.
+    pub(crate) fn remove_container(&mut self, key: u64, io: &mut Io<'_, '_>) {
+        let Some(index) = self.instance_of(Some(key)) else { return };
         let mut lost: Vec<Task> =
             self.running.values().filter(|task| task.container() == Some(key)).copied().collect();
-        lost.extend(self.instances.remove(index).queue);
+        lost.extend(self.instances.remove(index).workers.queue);
         for task in &lost {
             self.running.remove(&task.span);
             task.reject(Ending::Crashed, Cause::Refused, io);
         }
-        lost
+        self.report_cores(io);
+    }
+
+    pub(super) fn containers(&self) -> impl Iterator<Item = Option<u64>> {
+        self.instances.iter().map(|instance| instance.container)
     }
 
     fn instance_of(&self, container: Option<u64>) -> Option<usize> {
@@ -157,7 +159,11 @@ impl Pool {
 
     /// Returns the distribution of a task's own processing time.
     pub(crate) fn work(&self) -> &Distribution {
-        &self.work
+        &self.handlers[0].work
+    }
+
+    pub(crate) fn cores(&self) -> Occupancy {
+        self.instances.iter().map(|instance| instance.cores.occupancy()).sum()
     }
 
     pub(crate) fn busy(&self) -> u32 {
@@ -165,7 +171,7 @@ impl Pool {
     }
 
     pub(crate) fn queued(&self) -> u32 {
-        self.instances.iter().map(|instance| instance.queue.len() as u32).sum()
+        self.instances.iter().map(|instance| instance.workers.queue.len() as u32).sum()
     }
 
     pub(crate) fn queue_limit(&self) -> u32 {
@@ -177,46 +183,108 @@ impl Pool {
     }
 
     fn has_room_in(&self, instance: &Instance) -> bool {
-        self.queue_limit == 0 || instance.queue.len() < self.queue_limit as usize
+        self.queue_limit == 0 || instance.workers.queue.len() < self.queue_limit as usize
     }
 
     pub(crate) fn admit(&mut self, ask: Ask, order: Order, reply_to: ReplyTo, io: &mut Io<'_, '_>) {
         let action = if self.consumes { Action::Consume } else { Action::of(ask, order.is_undo) };
         let span = Span::new(SpanKind::Serve, action, order.id, order.parent);
         let is_delegated = matches!(reply_to, ReplyTo::Member(_));
-        let task = Task {
-            span: io.begin(Span { is_background: self.consumes, is_delegated, ..span }),
-            ask,
-            order,
-            reply_to,
-            watcher: None,
-        };
-        io.ctx.count_exchange(Exchange::Request(task.span));
+        let handler = self.handlers.iter().position(|it| it.endpoint == order.endpoint).unwrap_or(0);
+        let (Handler { endpoint, rate_limits, .. }, now) = (&self.handlers[handler], io.ctx.elapsed());
+        let span = io.begin(Span { is_background: self.consumes, is_delegated, endpoint: *endpoint, ..span });
+        let time_left = u64::from(order.time_left) * DEADLINE_UNIT;
+        let deadline = (time_left > 0).then_some(now + time_left);
+        let task = Task { span, ask, order, handler, deadline, reply_to, watcher: None };
+        io.ctx.count_exchange(Exchange::Request(span));
         let Some(index) = self.instance_of(task.container()) else {
             return task.reject(Ending::Refused, Cause::Refused, io);
         };
-        if self.instances[index].busy < self.workers {
-            self.instances[index].busy += 1;
-            self.start(task, io);
+        let client = if self.limits_each_client { order.client() } else { 0 };
+        if !self.consumes && !self.instances[index].buckets.admit(rate_limits, client, now) {
+            return task.reject(Ending::RateLimited, Cause::Overload, io);
+        }
+        let is_waiting = if self.instances[index].workers.try_acquire() {
+            !self.start(task, index, io)
         } else if self.has_room_in(&self.instances[index]) {
-            self.instances[index].queue.push_back(task);
+            self.instances[index].workers.queue.push_back(task);
+            true
         } else {
-            task.reject(Ending::Overload, Cause::Overload, io);
+            return task.reject(Ending::Overload, Cause::Overload, io);
+        };
+        if is_waiting
+            && let Some(limit) = [self.max_queue_wait, time_left].into_iter().filter(|it| *it > 0).min()
+        {
+            io.ctx.set_timer(limit, Timer::Expire(span));
         }
     }
 
-    fn start(&mut self, task: Task, io: &mut Io<'_, '_>) {
-        self.started += 1;
+    /// Drops a task if it is still waiting for a worker or a core.
+    pub(crate) fn expire(&mut self, span: u64, io: &mut Io<'_, '_>) {
+        let has_no_core =
+            self.instances.iter().any(|instance| instance.cores.queue.binary_search(&span).is_ok());
+        let queued = self.instances.iter_mut().find_map(|instance| {
+            let queue = &mut instance.workers.queue;
+            queue.remove(queue.binary_search_by_key(&span, |task| task.span).ok()?)
+        });
+        let Some(task) = queued.or(self.running.get(&span).copied().filter(|_| has_no_core)) else { return };
+        let (cause, ending) = if task.has_expired(io) {
+            (Cause::Timeout, Ending::DeadlineExceeded)
+        } else {
+            (Cause::Overload, Ending::Shed)
+        };
+        if has_no_core {
+            self.finish(span, Answer::Failed(cause), ending, io)
+        } else {
+            task.reject(ending, cause, io)
+        }
+    }
+
+    /// Gives a task a worker of the instance at `index`. Returns false if it has to wait for a core.
+    fn start(&mut self, task: Task, index: usize, io: &mut Io<'_, '_>) -> bool {
         task.report_start(io);
-        io.report(Report::Dequeued(task.span));
-        io.ctx.start_work(self.work.sample(io.ctx.draw(WORK, self.started)), Timer::Worked(task.span));
         self.running.insert(task.span, task);
+        let cores = &mut self.instances[index].cores;
+        let has_core = self.cpu <= 0.0 || cores.try_acquire();
+        if has_core {
+            self.start_work(&task, index, io)
+        } else {
+            cores.queue.push_back(task.span)
+        }
+        has_core
+    }
+
+    fn start_work(&mut self, task: &Task, index: usize, io: &mut Io<'_, '_>) {
+        self.tasks_started += 1;
+        io.report(Report::Dequeued(task.span));
+        let work = self.handlers[task.handler].work.sample(io.ctx.draw(WORK, self.tasks_started));
+        if self.cpu > 0.0 {
+            let with_throttling = nanos_from_f64(work as f64 * self.cpu.ceil() / self.cpu);
+            io.ctx.start_work(with_throttling, Timer::CoreFree(self.instances[index].number));
+        }
+        io.ctx.start_work(work, Timer::Worked(task.span));
+        self.report_cores(io);
+    }
+
+    pub(crate) fn release_core(&mut self, instance: u32, io: &mut Io<'_, '_>) {
+        let Some(index) = self.instances.iter().position(|other| other.number == instance) else { return };
+        match self.instances[index].cores.release().map(|span| self.running[&span]) {
+            Some(next) => self.start_work(&next, index, io),
+            None => self.report_cores(io),
+        }
+    }
+
+    fn report_cores(&self, io: &mut Io<'_, '_>) {
+        if self.cpu > 0.0 {
+            io.report(Report::Busy(Gauged::Cores, self.cores().busy));
+        }
     }
 
     /// Tells `member` when its latest task for `order` has a worker.
     pub(crate) fn watch(&mut self, order: Order, member: u32, number: u64, io: &mut Io<'_, '_>) {
         let watcher = Some((member, number));
-        let mut queued = self.instances.iter_mut().flat_map(|instance| instance.queue.iter_mut().rev());
+        let mut queued =
+            self.instances.iter_mut().flat_map(|instance| instance.workers.queue.iter_mut().rev());
         if let Some(task) = queued.find(|task| task.order == order) {
             task.watcher = watcher;
         } else if let Some(task) = self.running.values().find(|task| task.order == order) {
@@ -231,10 +299,10 @@ impl Pool {
 
     /// Drops the oldest queued task for `order`, if there is one.
     pub(crate) fn cancel_queued(&mut self, order: Order, io: &mut Io<'_, '_>) {
-        let task = self.instances.iter_mut().find_map(|instance| {
-            let index = instance.queue.iter().position(|task| task.order == order)?;
-            instance.queue.remove(index)
-        });
+        let task = self
+            .instances
+            .iter_mut()
+            .find_map(|instance| instance.workers.withdraw(|task| task.order == order));
         if let Some(task) = task {
             task.reject(Ending::Timeout, Cause::Timeout, io);
         }
@@ -249,12 +317,14 @@ impl Pool {
     /// Answers a task and gives its worker to the next one.
     pub(crate) fn finish(&mut self, span: u64, answer: Answer, ending: Ending, io: &mut Io<'_, '_>) {
         let Some(task) = self.running.remove(&span) else { return };
-        io.end(span, ending);
-        task.reply(answer, io);
+        task.finish(answer, ending, io);
         let index = self.instance_of(task.container()).expect("a running task has an instance");
-        match self.instances[index].queue.pop_front() {
-            Some(next) => self.start(next, io),
-            None => self.instances[index].busy -= 1,
+        let Instance { workers, cores, .. } = &mut self.instances[index];
+        if let Ok(position) = cores.queue.binary_search(&span) {
+            cores.queue.remove(position);
+        }
+        if let Some(next) = workers.release() {
+            self.start(next, index, io);
         }
     }
 

@@ -7,6 +7,7 @@ use netsplit_sim::draw;
 use netsplit_sim::time::{Nanos, SECOND};
 
 use super::guards::{Breaker, RetryBudget};
+use crate::endpoint::RequestLine;
 use crate::params::StepConfig;
 
 /// How long a client stays away from its first-choice edge after a failure.
@@ -28,6 +29,8 @@ pub(crate) enum Nodes {
 pub(crate) struct Target {
     pub part: usize,
     pub nodes: Nodes,
+    /// Whether a service reaches it through a connection pool.
+    pub is_pooled: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,6 +47,10 @@ pub(crate) struct Route {
     pub policy: StepConfig,
     /// The index of the step, if the caller is a service.
     pub step: Option<u8>,
+    /// That step's number in sentences.
+    pub label: Arc<str>,
+    /// The endpoint that the step asks for.
+    pub line: RequestLine,
     /// The node of an existing system that reads go to.
     pub server: Option<NodeId>,
     pub breaker: Breaker,
@@ -60,6 +67,8 @@ impl Route {
             target,
             fallback: None,
             step: None,
+            label: Arc::default(),
+            line: RequestLine::default(),
             server: None,
             breaker: Breaker::new(policy.breaker, policy.breaker_pause),
             budget: RetryBudget::new(policy.retry_budget),

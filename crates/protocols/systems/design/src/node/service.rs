@@ -1,11 +1,12 @@
-//! An instance of a service, which runs a list of steps for each request.
+//! An instance of a service, which runs the steps of each request's endpoint.
 //!
 //! If a step fails, the instance runs the compensations of that step and the earlier ones in reverse order, as a
 //! saga does (Garcia-Molina and Salem, SIGMOD 1987). The failed step is included because it may have taken effect.
 //! The progress of a request is only in memory, so a crash abandons it between two steps.
 //!
 //! A request that a load balancer cancels is dropped from the queue, or stops before its next step. Once it has
-//! started a step that can change something, it runs to its end.
+//! started a step that can change something, it runs to its end. A deadline stops a request before any step, as an
+//! expired context does in gRPC. Neither affects compensations or steps in the background.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -17,34 +18,26 @@ use super::Io;
 use super::caller::{Call, Caller, Ended, Owner};
 use super::coordinator::Coordinator;
 use super::disk::Disk;
+use super::execution::{Command, Execution, FrameId, ROOT};
 use super::outbox::{self, Outbox};
-use super::pool::{Pool, Task};
+use super::pool::Pool;
+use super::program::{Fill, Program};
+use super::task::Task;
 use crate::ledger::Report;
 use crate::ledger::span::Ending;
 use crate::message::{Answer, Ask, Order, Stored};
-use crate::params::When;
-use crate::spec::{Step, Verb};
+use crate::spec::Verb;
 
-/// A lookup that missed, and that the next successful step after it fills.
-#[derive(Clone, Copy, Debug)]
-struct Fill {
-    step: usize,
-    lease: u64,
-    use_fallback: bool,
-}
-
-#[derive(Clone, Copy, Debug)]
-struct Progress {
+#[derive(Clone, Debug)]
+struct Request {
     task: Task,
-    step: usize,
-    has_missed: bool,
-    is_marked: bool,
-    /// Whether the last step that ran has failed.
-    had_error: bool,
-    fill: Option<Fill>,
-    /// The steps to compensate if the request fails, as a bit set.
-    to_undo: u32,
-    is_undoing: bool,
+    execution: Execution,
+    /// The step and the key of each call to compensate if the request fails, in the order in which they started.
+    to_undo: Vec<(usize, u64)>,
+    /// The step that is being compensated.
+    undoing: Option<usize>,
+    /// The cache that its steps have left unfilled.
+    unfilled: Option<Fill>,
     has_failed: bool,
     /// Whether a step that can change something has started.
     has_effects: bool,
@@ -53,19 +46,26 @@ struct Progress {
 
 #[derive(Clone, Debug)]
 pub(crate) struct Service {
-    steps: Arc<[Step]>,
+    program: Arc<Program>,
     pub pool: Pool,
     /// The route of each step has that step's index. Those of the outbox relays follow.
     pub caller: Caller,
     outboxes: Vec<Outbox>,
     coordinator: Coordinator,
-    /// The requests that are in a step, by span.
-    requests: BTreeMap<u64, Progress>,
+    /// The requests that are in a step, by span. One that has been answered can still have steps in the background.
+    requests: BTreeMap<u64, Box<Request>>,
 }
 
 impl Service {
-    pub(crate) fn new(steps: Arc<[Step]>, pool: Pool, caller: Caller, outboxes: Vec<Outbox>) -> Self {
-        Self { steps, pool, caller, outboxes, coordinator: Coordinator::default(), requests: BTreeMap::new() }
+    pub(crate) fn new(program: Arc<Program>, pool: Pool, caller: Caller, outboxes: Vec<Outbox>) -> Self {
+        Self {
+            program,
+            pool,
+            caller,
+            outboxes,
+            coordinator: Coordinator::default(),
+            requests: BTreeMap::new(),
+        }
     }
 
     pub(crate) fn outbox_rows(&self) -> u64 {
@@ -80,12 +80,15 @@ impl Service {
     /// Abandons the requests of a pod that has exited. The outbox relays and the coordinator belong to the worker
     /// node, so they finish the pod's outbox inserts and abort its transactions.
     pub(crate) fn container_exited(&mut self, key: u64, io: &mut Io<'_, '_>) {
-        for task in self.pool.remove_container(key, io) {
-            let Some(progress) = self.requests.remove(&task.span) else { continue };
-            if self.steps[progress.step].verb != Verb::Outbox {
-                self.caller.abandon(task.span, io);
+        self.pool.remove_container(key, io);
+        self.caller.close_connections(key, io);
+        let tasks = self.requests.values().map(|request| request.task);
+        for task in tasks.filter(|task| task.container() == Some(key)).collect::<Vec<_>>() {
+            self.requests.remove(&task.span);
+            self.caller.abandon(task.span, &|call| self.program.steps[call.route].verb != Verb::Outbox, io);
+            if !self.coordinator.has_committed(task.span) {
+                self.coordinator.decide(task.span, false, &mut self.caller, io);
             }
-            self.coordinator.decide(task.span, false, &mut self.caller, io);
         }
     }
 
@@ -100,77 +103,118 @@ impl Service {
 
     /// Cancels the oldest task for `order`. There are several if the balancer has retried it at this instance.
     fn cancel(&mut self, order: Order, io: &mut Io<'_, '_>) {
-        let is_awaited = |span: &u64| self.requests.get(span).is_none_or(|progress| !progress.is_canceled);
+        let is_awaited = |span: &u64| self.requests.get(span).is_none_or(|request| !request.is_canceled);
         let Some(span) = self.pool.running_for(order).find(is_awaited) else {
             return self.pool.cancel_queued(order, io);
         };
         match self.requests.get_mut(&span) {
-            Some(progress) => progress.is_canceled = true,
+            Some(request) => request.is_canceled = true,
             None => self.pool.finish(span, Answer::Failed(Cause::Timeout), Ending::Timeout, io),
         }
     }
 
-    /// Iterates over the current step of each request that is past its own work.
+    /// Iterates over one current step of each request that holds a worker and is past its own work.
     pub(crate) fn current_steps(&self) -> impl Iterator<Item = usize> {
-        self.requests.values().map(|progress| progress.step)
+        self.requests
+            .values()
+            .filter_map(|request| request.undoing.or(request.execution.awaited_step(&self.program)))
     }
 
     pub(crate) fn serve(&mut self, task: Task, io: &mut Io<'_, '_>) {
-        let mut progress = Progress {
+        let mut request = Box::new(Request {
             task,
-            step: 0,
-            has_missed: false,
-            is_marked: false,
-            had_error: false,
-            fill: None,
-            to_undo: 0,
-            is_undoing: false,
+            execution: Execution::default(),
+            to_undo: Vec::new(),
+            undoing: None,
+            unfilled: None,
             has_failed: false,
             has_effects: false,
             is_canceled: false,
-        };
+        });
+        let (root, scope) = (self.program.roots[task.handler], self.program.scope_of(task.order));
         if task.order.is_undo {
-            let undone = |(_, step): &(u32, &Step)| is_compensated(step) && applies(step, &progress);
-            progress.to_undo = (0..).zip(&*self.steps).filter(undone).map(|(index, _)| 1 << index).sum();
-            self.undo_next(progress, io);
+            self.program.add_compensated(root, scope, &mut request.to_undo);
+            self.undo_next(&mut request, io);
         } else {
-            self.run_from(0, progress, io);
+            request.execution.start(&self.program, root, scope);
         }
+        self.advance(request, io);
     }
 
-    /// Starts the first step from `first` on that applies to the request, or answers the request.
-    fn run_from(&mut self, first: usize, mut progress: Progress, io: &mut Io<'_, '_>) {
-        let Some(index) = (first..self.steps.len()).find(|index| applies(&self.steps[*index], &progress))
-        else {
-            return self.finish(progress, io);
-        };
-        if progress.is_canceled && !progress.has_effects {
-            return self.finish(Progress { has_failed: true, ..progress }, io);
-        }
-        progress.step = index;
-        progress.has_effects |= !self.steps[index].verb.only_reads();
-        let config = &self.steps[index].config;
-        if config.two_phase {
-            if !self.coordinator.enlist(&progress.task, index, io) {
-                return self.undo_next(Progress { has_failed: true, ..progress }, io);
+    /// Runs a request until it has to wait or has nothing left to do.
+    fn advance(&mut self, mut request: Box<Request>, io: &mut Io<'_, '_>) {
+        while let Some(command) = request.execution.next_command(&self.program) {
+            match command {
+                Command::Call { frame, step, key } => self.start_step(&mut request, frame, step, key, io),
+                Command::Fill(fill, version) => self.fill_cache(fill, version, &request.task, io),
+                Command::Release(fill) => self.release_lease(Some(fill), &request.task, io),
+                Command::Detach => {
+                    self.caller.detach(
+                        request.task.span,
+                        &|call| !request.execution.is_awaited(call.frame),
+                        io,
+                    );
+                }
+                Command::Finish(succeeded, unfilled) => {
+                    request.has_failed |= !succeeded;
+                    request.unfilled = unfilled;
+                    if request.has_failed {
+                        self.undo_next(&mut request, io)
+                    } else {
+                        self.answer(&request, io)
+                    }
+                }
             }
-        } else if is_compensated(&self.steps[index]) {
-            progress.to_undo |= 1 << index;
         }
-        self.call(progress, io);
+        if request.undoing.is_some() || !request.execution.is_finished() {
+            self.requests.insert(request.task.span, request);
+        }
     }
 
-    fn undo_next(&mut self, mut progress: Progress, io: &mut Io<'_, '_>) {
-        let Some(index) = progress.to_undo.checked_ilog2() else { return self.finish(progress, io) };
-        progress.to_undo &= !(1 << index);
-        self.call(Progress { step: index as usize, is_undoing: true, ..progress }, io);
+    fn start_step(
+        &mut self,
+        request: &mut Request,
+        frame: FrameId,
+        index: usize,
+        key: u64,
+        io: &mut Io<'_, '_>,
+    ) {
+        let (step, task, is_awaited) =
+            (&self.program.steps[index], request.task, request.execution.is_awaited(frame));
+        if is_awaited {
+            request.has_failed = request.has_failed
+                || (request.is_canceled && !request.has_effects)
+                || task.has_expired(io)
+                || (step.config.two_phase && !self.coordinator.enlist(&task, index, io));
+            if request.has_failed {
+                return request.execution.abort(&self.program, frame);
+            }
+        }
+        request.has_effects |= !step.verb.only_reads();
+        if step.is_compensated() && !step.config.two_phase {
+            request.to_undo.push((index, key));
+        }
+        let mut call = self.call_of(&task, index, Order { key, ..task.child_order() }, io);
+        (call.frame, call.is_background, call.deadline) =
+            (frame, !is_awaited, task.deadline.filter(|_| is_awaited));
+        self.caller.start(call, io);
     }
 
-    fn call(&mut self, progress: Progress, io: &mut Io<'_, '_>) {
-        let order = Order { is_undo: progress.is_undoing, ..progress.task.child_order() };
-        let step = &self.steps[progress.step];
+    /// Starts the next compensation, or answers the request if there is none.
+    fn undo_next(&mut self, request: &mut Request, io: &mut Io<'_, '_>) {
+        let next = request.to_undo.pop();
+        request.undoing = next.map(|(step, _)| step);
+        let Some((step, key)) = next else { return self.answer(request, io) };
+        let mut call =
+            self.call_of(&request.task, step, Order { key, is_undo: true, ..request.task.child_order() }, io);
+        call.frame = ROOT;
+        self.caller.start(call, io);
+    }
+
+    fn call_of(&mut self, task: &Task, index: usize, order: Order, io: &Io<'_, '_>) -> Call {
+        let step = &self.program.steps[index];
         let ask = match step.verb {
-            Verb::Call if step.config.two_phase && !order.is_undo => Ask::Prepare(progress.task.span),
+            Verb::Call if step.config.two_phase && !order.is_undo => Ask::Prepare(task.span),
             Verb::Read => Ask::Read(order.key),
             Verb::Write => Ask::Write(order.key),
             Verb::LookAside => Ask::Get,
@@ -178,20 +222,25 @@ impl Service {
             Verb::Mark => Ask::Set { version: order.id, lease: 0 },
             Verb::Invalidate => Ask::Delete(order.key),
             Verb::Publish => Ask::Publish,
-            Verb::Outbox => Ask::Write(outbox_of(&mut self.outboxes, progress.step).claim_row(io)),
+            Verb::Outbox => Ask::Write(outbox_of(&mut self.outboxes, index).claim_row(io)),
             _ => Ask::Call,
         };
-        self.requests.insert(progress.task.span, progress);
-        self.caller.start(Call::new(Owner::Parent, progress.step, ask, order), io);
+        let mut call = Call::new(Owner::Parent, index, ask, order.asking_for(self.caller.routes[index].line));
+        call.container = task.container();
+        call
     }
 
-    fn finish(&mut self, mut progress: Progress, io: &mut Io<'_, '_>) {
-        self.release_lease(&mut progress, io);
-        let succeeded =
-            self.coordinator.decide(progress.task.span, !progress.has_failed, &mut self.caller, io);
-        let cause = if progress.is_canceled { Cause::Timeout } else { Cause::Error };
-        let answer = if succeeded { Answer::Done } else { Answer::Failed(cause) };
-        self.pool.finish(progress.task.span, answer, Ending::of(answer), io);
+    fn answer(&mut self, request: &Request, io: &mut Io<'_, '_>) {
+        let task = &request.task;
+        self.release_lease(request.unfilled, task, io);
+        let (answer, ending) =
+            match self.coordinator.decide(task.span, !request.has_failed, &mut self.caller, io) {
+                true => (Answer::Done, Ending::Ok),
+                false if task.has_expired(io) => (Answer::Failed(Cause::Timeout), Ending::DeadlineExceeded),
+                false if request.is_canceled => (Answer::Failed(Cause::Timeout), Ending::Timeout),
+                false => (Answer::Failed(Cause::Error), Ending::Error),
+            };
+        self.pool.finish(task.span, answer, ending, io);
     }
 
     pub(crate) fn relay_again(&mut self, task: outbox::Task, io: &mut Io<'_, '_>) {
@@ -210,50 +259,49 @@ impl Service {
     }
 
     fn step_ended(&mut self, ended: &Ended, io: &mut Io<'_, '_>) {
-        if self.steps[ended.call.route].verb == Verb::Outbox {
-            outbox_of(&mut self.outboxes, ended.call.route).inserted(ended, &mut self.caller, io);
+        let Call { route: index, frame, order, use_fallback, .. } = ended.call;
+        let (item, succeeded) = (&self.program.items[index], ended.answer.is_ok());
+        if item.verb == Verb::Outbox {
+            outbox_of(&mut self.outboxes, index).inserted(ended, &mut self.caller, io);
         }
-        let Some(mut progress) = self.requests.remove(&ended.call.order.parent) else { return };
-        let (index, succeeded) = (progress.step, ended.answer.is_ok());
-        let Step { verb, config, .. } = &self.steps[index];
-        let (verb, when, stops) = (*verb, config.when, self.steps[index].is_required());
-        let is_lookup = matches!(verb, Verb::LookAside | Verb::CheckMarker);
-        progress.had_error = !succeeded;
-        match verb {
-            Verb::LookAside => self.looked_aside(&mut progress, ended, io),
-            Verb::CheckMarker => progress.is_marked = matches!(ended.answer, Answer::Hit { .. }),
-            Verb::Write if succeeded => {
-                let store = self.caller.routes[index].target(ended.call.use_fallback).part;
-                let Order { key, id, .. } = ended.call.order;
-                io.report(Report::Wrote { store, key, order: id, took: ended.took });
+        let Some(mut request) = self.requests.remove(&order.parent) else { return };
+        if item.verb == Verb::Write && succeeded {
+            let store = self.caller.routes[index].target(use_fallback).part;
+            io.report(Report::Wrote { store, key: order.key, order: order.id, took: ended.took });
+        }
+        if order.is_undo {
+            request.has_failed |= !succeeded && item.is_required;
+            if let Some(fill) = request.unfilled.take_if(|_| succeeded && item.fills_cache()) {
+                self.fill_cache(fill, 0, &request.task, io);
+            }
+            self.undo_next(&mut request, io);
+            return self.advance(request, io);
+        }
+        let scope = request.execution.scope_mut(frame);
+        match (item.verb, ended.answer) {
+            (Verb::LookAside, _) => self.looked_aside(&mut request, ended, io),
+            (Verb::CheckMarker, answer) => scope.is_marked = matches!(answer, Answer::Hit { .. }),
+            (_, Answer::Row(Some(Stored::Order(writer)))) if order.key == scope.looked_up => {
+                scope.fetched.get_or_insert(writer.id);
             }
             _ => {}
         }
-        if matches!(when, When::Miss | When::Marked) && succeeded && !is_lookup {
-            self.fill_cache(&mut progress, ended.answer, io);
-        }
-        let has_failed = !succeeded && stops;
-        progress.has_failed |= has_failed;
-        if has_failed || progress.is_undoing {
-            self.undo_next(progress, io);
-        } else {
-            self.run_from(index + 1, progress, io);
-        }
+        request.execution.end_round(&self.program, frame, succeeded);
+        self.advance(request, io);
     }
 
-    fn looked_aside(&mut self, progress: &mut Progress, ended: &Ended, io: &mut Io<'_, '_>) {
-        let (step, use_fallback) = (progress.step, ended.call.use_fallback);
-        progress.has_missed = !matches!(ended.answer, Answer::Hit { .. });
-        self.release_lease(progress, io);
+    fn looked_aside(&mut self, request: &mut Request, ended: &Ended, io: &mut Io<'_, '_>) {
+        let Call { route: step, frame, order: Order { key, id, .. }, use_fallback, .. } = ended.call;
+        let scope = request.execution.scope_mut(frame);
+        (scope.looked_up, scope.has_missed) = (key, !matches!(ended.answer, Answer::Hit { .. }));
+        self.release_lease(scope.fill.take(), &request.task, io);
         match ended.answer {
-            Answer::Miss { lease } => progress.fill = Some(Fill { step, lease, use_fallback }),
+            Answer::Miss { lease } => scope.fill = Some(Fill { step, key, lease, use_fallback }),
             Answer::Hit { version, expires: false } => {
-                let Order { key, id, .. } = ended.call.order;
-                let would_fill = |step: &&Step| {
-                    step.verb == Verb::Read && step.config.when == When::Miss && step.config.owns_key(key)
-                };
-                if let Some(read) = self.steps[step + 1..].iter().find(would_fill) {
-                    io.report(Report::Hit { store: read.to, key, order: id, version });
+                if let Some(store) =
+                    self.program.store_behind(self.program.roots[request.task.handler], step, key)
+                {
+                    io.report(Report::Hit { store, key, order: id, version });
                 }
             }
             _ => {}
@@ -261,45 +309,28 @@ impl Service {
     }
 
     /// Stores what a step has fetched in the cache that missed, without waiting for the answer.
-    fn fill_cache(&mut self, progress: &mut Progress, fetched: Answer, io: &mut Io<'_, '_>) {
-        let Some(fill) = progress.fill.take() else { return };
-        let version = if let Answer::Row(Some(Stored::Order(writer))) = fetched { writer.id } else { 0 };
-        self.tell_cache(fill, Ask::Set { version, lease: fill.lease }, &progress.task, io);
+    fn fill_cache(&mut self, fill: Fill, version: u64, task: &Task, io: &mut Io<'_, '_>) {
+        self.tell_cache(fill, Ask::Set { version, lease: fill.lease }, task, io);
     }
 
     /// Gives up on filling the cache that missed, so that another request can take the lease.
-    fn release_lease(&mut self, progress: &mut Progress, io: &mut Io<'_, '_>) {
-        if let Some(fill) = progress.fill.take().filter(|fill| fill.lease != 0) {
-            self.tell_cache(fill, Ask::Release(fill.lease), &progress.task, io);
+    fn release_lease(&mut self, fill: Option<Fill>, task: &Task, io: &mut Io<'_, '_>) {
+        if let Some(fill) = fill.filter(|fill| fill.lease != 0) {
+            self.tell_cache(fill, Ask::Release(fill.lease), task, io);
         }
     }
 
     fn tell_cache(&mut self, fill: Fill, ask: Ask, task: &Task, io: &mut Io<'_, '_>) {
-        let mut call = Call::new(Owner::Nobody, fill.step, ask, task.child_order());
+        let mut call =
+            Call::new(Owner::Nobody, fill.step, ask, Order { key: fill.key, ..task.child_order() });
         call.use_fallback = fill.use_fallback;
         self.caller.start(call, io);
     }
 
     pub(crate) fn heap(&self) -> usize {
-        self.caller.heap() + self.requests.len() * size_of::<Progress>()
+        let requests = self.requests.values().map(|request| size_of::<Request>() + request.execution.heap());
+        self.caller.heap() + requests.sum::<usize>()
     }
-}
-
-fn is_compensated(step: &Step) -> bool {
-    step.config.compensate && !step.verb.only_reads()
-}
-
-fn applies(step: &Step, progress: &Progress) -> bool {
-    step.verb != Verb::Consume
-        && step.config.owns_key(progress.task.order.key)
-        && match step.config.when {
-            When::Always => true,
-            When::Read => !progress.task.order.is_write,
-            When::Write => progress.task.order.is_write,
-            When::Miss => progress.has_missed && !progress.is_marked,
-            When::Marked => progress.is_marked,
-            When::Error => progress.had_error,
-        }
 }
 
 fn outbox_of(outboxes: &mut [Outbox], step: usize) -> &mut Outbox {

@@ -10,6 +10,7 @@ use netsplit_sim::time::{Nanos, SECOND, nanos_from_f64};
 
 use super::caller::{Call, Caller, Ended, Owner};
 use super::{Io, Timer};
+use crate::endpoint::RequestLine;
 use crate::ledger::span::{Action, Ending, Span, SpanKind};
 use crate::message::{Answer, Ask, Order};
 use crate::params::{Traffic, UsersConfig};
@@ -17,6 +18,7 @@ use crate::params::{Traffic, UsersConfig};
 const ARRIVAL: Purpose = Purpose::named("design.arrival");
 const KEY: Purpose = Purpose::named("design.key");
 const HOT_KEY: Purpose = Purpose::named("design.hot");
+const ENDPOINT: Purpose = Purpose::named("design.endpoint");
 const WRITE: Purpose = Purpose::named("design.write");
 /// The most changes of rate to look ahead for one arrival.
 const MAX_PERIODS: usize = 10_000;
@@ -27,6 +29,8 @@ pub(crate) struct Users {
     config: UsersConfig,
     /// The distribution of keys.
     keys: Arc<ClientConfig>,
+    /// The endpoints to ask for, each with its weight.
+    mix: Arc<[(RequestLine, f64)]>,
     /// It has one route, or none if the part is not connected.
     pub caller: Caller,
     requests: u64,
@@ -67,8 +71,13 @@ impl UsersConfig {
 }
 
 impl Users {
-    pub(crate) fn new(config: UsersConfig, keys: Arc<ClientConfig>, caller: Caller) -> Self {
-        Self { config, keys, caller, requests: 0, schedules: 0 }
+    pub(crate) fn new(
+        config: UsersConfig,
+        keys: Arc<ClientConfig>,
+        mix: Arc<[(RequestLine, f64)]>,
+        caller: Caller,
+    ) -> Self {
+        Self { config, keys, mix, caller, requests: 0, schedules: 0 }
     }
 
     /// Schedules the next request, replacing any that is scheduled.
@@ -95,11 +104,22 @@ impl Users {
         let operation =
             Operation { number: operation_number(id), function: Function::Call, key, value: 0, expected: 0 };
         io.ctx.invoke(operation, io.ctx.elapsed());
-        let action = if is_write { Action::Write } else { Action::Read };
-        let parent = io.begin(Span::new(SpanKind::Request, action, id, 0));
-        let order = Order { id, key, is_write, parent, ..Order::default() };
+        let line = self.choose_endpoint(io.ctx.draw(ENDPOINT, number));
+        let mut order = Order { id, key, is_write, ..Order::default() }.asking_for(line);
+        let action = if order.is_write { Action::Write } else { Action::Read };
+        order.parent =
+            io.begin(Span { endpoint: order.endpoint, ..Span::new(SpanKind::Request, action, id, 0) });
         self.caller.start(Call::new(Owner::Parent, 0, Ask::Call, order), io);
         self.schedule(io);
+    }
+
+    fn choose_endpoint(&self, bits: u64) -> RequestLine {
+        let mut rest = draw::unit(bits) * self.mix.iter().map(|(_, weight)| weight).sum::<f64>();
+        let chosen = self.mix.iter().find(|(_, weight)| {
+            rest -= weight;
+            rest < 0.0
+        });
+        chosen.or(self.mix.last()).map(|(line, _)| *line).unwrap_or_default()
     }
 
     pub(crate) fn call_ended(&mut self, ended: &Ended, io: &mut Io<'_, '_>) {

@@ -4,6 +4,8 @@ use netsplit_sim::NodeId;
 use netsplit_sim::composite::Member;
 
 use super::Run;
+use crate::ledger::Gauged;
+use crate::node::Role;
 use crate::spec::Category;
 
 /// The resource that a part's load refers to.
@@ -12,10 +14,12 @@ use crate::spec::Category;
 pub enum Resource {
     /// The workers of a service, a cache, a CDN or an API.
     Workers,
-    /// The processor of a database server or a broker.
+    /// The cores of a service, a database server or a broker.
     Cpu,
     /// The disk of a database server or a broker.
     Disk,
+    /// A service's pool of connections to a database.
+    Connections,
 }
 
 impl Resource {
@@ -26,6 +30,7 @@ impl Resource {
             Self::Workers => "workers",
             Self::Cpu => "cpu",
             Self::Disk => "disk",
+            Self::Connections => "connections",
         }
     }
 }
@@ -39,6 +44,8 @@ pub(super) struct Usage {
     pub load: f64,
     /// The calls that are waiting for the resource.
     pub queued: u32,
+    /// The database that a pool connects to.
+    pub store: Option<usize>,
 }
 
 /// The current values of an existing system's own metrics.
@@ -70,14 +77,7 @@ impl Run<'_> {
     pub(super) fn usages(&self, part: usize) -> Vec<Usage> {
         let running = self.present_nodes(part).filter(|(_, is_running)| *is_running).map(|(node, _)| node);
         let Some(member) = self.member(part) else {
-            let usage = |node: u32| {
-                let pool =
-                    self.composite.nodes()[node as usize].role.pool().filter(|pool| pool.workers() > 0)?;
-                let busy = self.composite.utilization().busy_workers(node as usize);
-                let load = (busy / f64::from(pool.workers())).min(1.0);
-                Some(Usage { resource: Resource::Workers, node, load, queued: pool.queued() })
-            };
-            return running.filter_map(usage).collect();
+            return running.flat_map(|node| self.process_usages(node)).collect();
         };
         // Load balancers take no time, and requests do not pass through the control plane of a cluster or a job.
         if !matches!(self.design().parts[part].category, Category::Store | Category::Queue) {
@@ -89,14 +89,49 @@ impl Run<'_> {
             let Some(server) = server_of(member, node).map(NodeId::index) else { continue };
             if core.meta[server].workers > 0 {
                 let load = utilization.busy_workers(server) / f64::from(core.meta[server].workers);
-                usages.push(Usage { resource: Resource::Cpu, node, load, queued: core.nodes[server].queued });
+                usages.push(Usage {
+                    resource: Resource::Cpu,
+                    node,
+                    load,
+                    queued: core.nodes[server].queued,
+                    store: None,
+                });
             }
             usages.push(Usage {
                 resource: Resource::Disk,
                 node,
                 load: utilization.disk_load(server),
                 queued: 0,
+                store: None,
             });
+        }
+        usages
+    }
+
+    /// Returns the usage of the workers, the cores and the connection pools of a node of the front.
+    fn process_usages(&self, node: u32) -> Vec<Usage> {
+        let role = &self.composite.nodes()[node as usize].role;
+        let is_limited = !matches!(role, Role::GlobalBalancer(_));
+        let Some(pool) = role.pool().filter(|pool| pool.workers() > 0 && is_limited) else {
+            return Vec::new();
+        };
+        let usage = |resource, store, busy: f64, total: u32, queued| Usage {
+            resource,
+            node,
+            load: (busy / f64::from(total)).min(1.0),
+            queued,
+            store,
+        };
+        let busy_workers = self.composite.utilization().busy_workers(node as usize);
+        let mut usages = vec![usage(Resource::Workers, None, busy_workers, pool.workers(), pool.queued())];
+        for (gauged, busy) in self.ledger().gauges[node as usize].averages(self.now()) {
+            let (resource, store, slots) = match gauged {
+                Gauged::Cores => (Resource::Cpu, None, pool.cores()),
+                Gauged::Connections(store) => {
+                    (Resource::Connections, Some(store), role.connection_pools(store).into_iter().sum())
+                }
+            };
+            usages.push(usage(resource, store, busy, slots.total, slots.waiting));
         }
         usages
     }

@@ -4,6 +4,7 @@
 //! the order in which they started.
 
 mod diagnosis;
+mod endpoints;
 mod holdings;
 mod load;
 mod stats;
@@ -20,6 +21,7 @@ use crate::ledger::span::{Span, SpanKind};
 use crate::ledger::{Delivery, Finding, Ledger};
 use crate::message::Stored;
 use crate::node::Process;
+pub use crate::node::slots::Occupancy;
 use crate::spec::Design;
 pub use diagnosis::{Bottleneck, Diagnosis, Incident};
 pub(crate) use diagnosis::{Observer, observe};

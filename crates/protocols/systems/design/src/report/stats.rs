@@ -6,10 +6,10 @@ use netsplit_sim::Simulation;
 use netsplit_sim::scene::{Machine, SceneContext};
 use netsplit_sim::time::{Nanos, SECOND};
 
-use super::Run;
 use super::load::{Resource, busiest};
+use super::{Occupancy, Run};
 use crate::ledger::span::{Ending, Span};
-use crate::ledger::{Totals, WINDOW, is_metered};
+use crate::ledger::{Meter, Totals, WINDOW, is_metered};
 use crate::node::Role;
 use crate::spec::Category;
 
@@ -34,7 +34,7 @@ pub struct PartStats {
     pub errors: Option<f64>,
     /// The fraction of lookups that were hits, for a cache or a CDN.
     pub hit_rate: Option<f64>,
-    /// The number of calls that are waiting for a worker, or in a load balancer for a free connection. A queue adds
+    /// The number of calls that are waiting for a worker, a core or a connection. A queue adds
     /// the messages that wait for its consumers, and a stream processor has its unread records.
     pub queued: u32,
     /// The number of its nodes that are running and not paused.
@@ -74,7 +74,11 @@ impl Run<'_> {
     /// Returns a part's statistics.
     #[must_use]
     pub fn stats(&self, part: usize) -> PartStats {
-        let (meter, now) = (&self.ledger().meters[part], self.now());
+        self.stats_of(part, &self.ledger().meters[part])
+    }
+
+    pub(super) fn stats_of(&self, part: usize, meter: &Meter) -> PartStats {
+        let now = self.now();
         let per_second = |count: usize| count as f64 * SECOND as f64 / now.clamp(1, WINDOW) as f64;
         let share = |count: usize, total: usize| (total > 0).then(|| count as f64 / total as f64);
         let ended = meter.recent_ends(now);
@@ -143,6 +147,29 @@ impl Run<'_> {
             }
         }
         workers
+    }
+
+    /// Returns the pool of connections to `store` in each running instance of a service, if the service has pools.
+    #[must_use]
+    pub fn connection_pools(&self, service: usize, store: usize) -> Vec<Occupancy> {
+        let nodes =
+            self.present_nodes(service).filter(|(node, _)| self.composite.core().nodes[*node as usize].up);
+        nodes
+            .flat_map(|(node, _)| self.composite.nodes()[node as usize].role.connection_pools(store))
+            .collect()
+    }
+
+    /// Returns true if a running edge of a global balancer considers the region with this index unhealthy.
+    #[must_use]
+    pub fn is_region_unhealthy(&self, balancer: usize, region: usize) -> bool {
+        self.present_nodes(balancer).any(|(node, is_running)| {
+            match &self.composite.nodes()[node as usize].role {
+                Role::GlobalBalancer(edge) => {
+                    is_running && edge.regions.get(region).is_some_and(|it| !it.is_healthy)
+                }
+                _ => false,
+            }
+        })
     }
 
     /// Returns a service's worker nodes with their pods, or `None` if it is not deployed on Kubernetes.

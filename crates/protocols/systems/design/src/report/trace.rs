@@ -10,7 +10,7 @@ use crate::spec::Category;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum SegmentKind {
-    /// In a queue, waiting for a worker or for another request's fetch.
+    /// In a queue, waiting for a worker, a core, a connection or another request's fetch.
     Queued,
     /// Being worked on. For a database or a message broker, this includes the network and replication.
     Served,
@@ -122,6 +122,24 @@ fn add_subtree(span: Span, depth: usize, spans: &[Span], rows: &mut Vec<(usize, 
     }
 }
 
+/// Returns the children that a span waited for, in order. Of parallel calls, that is the branch that ended last.
+fn awaited_children<'a>(span: &Span, spans: &'a [Span]) -> Vec<&'a Span> {
+    let mut children: Vec<&Span> =
+        spans.iter().filter(|child| child.parent == span.id && !child.is_background).collect();
+    if span.kind != SpanKind::Serve {
+        return children;
+    }
+    netsplit_sim::small::sort_by_key(&mut children, |child| child.end);
+    let mut chain: Vec<&Span> = Vec::new();
+    for child in children.into_iter().rev() {
+        if chain.last().is_none_or(|next| child.end <= next.start) {
+            chain.push(child);
+        }
+    }
+    chain.reverse();
+    chain
+}
+
 struct PathBuilder<'a> {
     run: Run<'a>,
     spans: &'a [Span],
@@ -145,11 +163,11 @@ impl PathBuilder<'_> {
         self.extend_to(span.worked.min(end), SegmentKind::Served, span.part);
         let rest = match span.kind {
             SpanKind::Backoff => SegmentKind::Backoff,
-            SpanKind::Serve => SegmentKind::Queued,
+            SpanKind::Serve | SpanKind::PoolWait => SegmentKind::Queued,
             SpanKind::Attempt if self.run.is_opaque(span) && !span.ending.is_failure() => SegmentKind::Served,
             SpanKind::Attempt | SpanKind::Request => SegmentKind::Waiting,
         };
-        for child in self.spans.iter().filter(|child| child.parent == span.id && !child.is_background) {
+        for child in awaited_children(span, self.spans) {
             // A load balancer may have given up on a child when it started the next one.
             let is_retry = |next: &&Span| {
                 span.kind == SpanKind::Attempt && next.parent == span.id && next.start > child.start

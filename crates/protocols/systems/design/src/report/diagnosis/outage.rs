@@ -12,7 +12,7 @@ pub(super) enum OutageKind {
     Crashed,
     Paused,
     /// The nodes are separated from the users, and from the neighboring parts that have a bit in this number.
-    CutOff(u32),
+    CutOff(u64),
     /// The nodes are separated from this part, which uses them.
     CutFrom(usize),
     /// The nodes are separated from other nodes of their own part.

@@ -382,7 +382,7 @@ impl Evidence<'_> {
                     has_long_queue || mean_queue >= f64::from(LONG_QUEUE) || sums[Sum::Rejected] > 0;
                 is_overflowing || are_all_busy || (usage.load >= SATURATED && mean_queue >= 1.0)
             }
-            Resource::Cpu => usage.load >= SATURATED || usage.queued >= LONG_QUEUE,
+            Resource::Cpu | Resource::Connections => usage.load >= SATURATED || usage.queued >= LONG_QUEUE,
             Resource::Disk if usage.load >= SATURATED => self.disk_wait(part, usage.node) >= LONG_DISK_WAIT,
             Resource::Disk => {
                 usage.load >= SATURATED_SLOW_DISK && self.disk_wait(part, usage.node) >= SLOW_DISK_WAIT

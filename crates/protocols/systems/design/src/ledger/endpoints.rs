@@ -1,0 +1,48 @@
+//! Counts the calls to each endpoint of each part.
+
+use netsplit_sim::chunked::Chunked;
+use netsplit_sim::small::Map;
+use netsplit_sim::time::Nanos;
+
+use super::Meter;
+use super::span::Span;
+use crate::endpoint::EndpointId;
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct EndpointMeter {
+    pub meter: Meter,
+    /// The latency of each successful call after the warm-up.
+    pub latencies: Chunked<Nanos>,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct EndpointMeters(Map<(u8, EndpointId), EndpointMeter>);
+
+impl EndpointMeters {
+    pub(crate) fn get(&self, part: usize, endpoint: EndpointId) -> Option<&EndpointMeter> {
+        self.0.get(&(part as u8, endpoint))
+    }
+
+    fn of(&mut self, span: &Span) -> Option<&mut EndpointMeter> {
+        (span.endpoint > 0)
+            .then(|| self.0.get_or_insert_with((span.target, span.endpoint), EndpointMeter::default))
+    }
+
+    pub(super) fn begin(&mut self, span: &Span, is_measured: bool) {
+        if let Some(endpoint) = self.of(span) {
+            endpoint.meter.begin(span, is_measured);
+        }
+    }
+
+    pub(super) fn end(&mut self, span: &Span, is_measured: bool) {
+        let Some(endpoint) = self.of(span) else { return };
+        endpoint.meter.end(span, is_measured);
+        if is_measured && !span.ending.is_failure() {
+            endpoint.latencies.push(span.end - span.start);
+        }
+    }
+
+    pub(super) fn heap(&self) -> usize {
+        self.0.values().map(|endpoint| endpoint.meter.heap() + endpoint.latencies.heap()).sum()
+    }
+}

@@ -1,0 +1,37 @@
+//! The results of each endpoint. [`Design::endpoints_of`](crate::Design::endpoints_of) lists a part's endpoints.
+
+use netsplit_sim::time::Nanos;
+
+use super::{PartStats, Run};
+use crate::ledger::span::Span;
+use crate::ledger::{EndpointMeter, Meter};
+
+impl<'a> Run<'a> {
+    /// Returns the name of the endpoint that a span asks for or serves.
+    #[must_use]
+    pub fn endpoint_of(&self, span: &Span) -> Option<&'a str> {
+        self.ledger().layout.endpoints.name(span.endpoint)
+    }
+
+    fn endpoint_meter(&self, part: usize, endpoint: &str) -> Option<&'a EndpointMeter> {
+        self.ledger().endpoints.get(part, self.ledger().layout.endpoints.id(endpoint))
+    }
+
+    /// Like [`Self::stats`], but only for the calls to one endpoint. The load, the queue and the nodes are the part's.
+    #[must_use]
+    pub fn endpoint_stats(&self, part: usize, endpoint: &str) -> PartStats {
+        self.stats_of(part, self.endpoint_meter(part, endpoint).map_or(&Meter::default(), |it| &it.meter))
+    }
+
+    /// Iterates over the latencies of the calls to an endpoint that ended in the last second.
+    pub fn recent_endpoint_latencies(&self, part: usize, endpoint: &str) -> impl Iterator<Item = Nanos> {
+        let ends =
+            self.endpoint_meter(part, endpoint).into_iter().flat_map(|it| it.meter.recent_ends(self.now()));
+        ends.map(|sample| sample.latency)
+    }
+
+    /// Iterates over the latencies of all successful calls to an endpoint since the warm-up.
+    pub fn endpoint_latencies(&self, part: usize, endpoint: &str) -> impl Iterator<Item = Nanos> {
+        self.endpoint_meter(part, endpoint).into_iter().flat_map(|it| it.latencies.iter().copied())
+    }
+}
