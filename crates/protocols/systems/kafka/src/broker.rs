@@ -83,11 +83,14 @@ pub struct Broker {
     pub(super) alter_partition_request: Option<u64>,
     /// When that request was sent (ns of elapsed time).
     pub(super) alter_partition_sent_at: Nanos,
-    /// The consumer group, if this broker is its coordinator.
+    /// The first consumer group, if this broker is its coordinator.
     pub group: Group,
-    /// A committed offset that moved backward in the latest event: partition, old offset, new offset.
+    /// The groups after the first, which only a design has.
+    pub(super) other_groups: Vec<Group>,
+    /// A committed offset that moved backward in the latest event: key in `offsets`, old offset, new offset.
     pub back: Option<(u32, u64, u64)>,
-    /// The group's committed offsets by partition, if this broker is its coordinator.
+    /// The committed offsets, if this broker is the group coordinator. The key is the partition number, plus the
+    /// group's index times the number of partitions.
     pub offsets: Map<u32, u64>,
     /// Offsets that take effect when their transaction commits, by producer id and with the producer epoch.
     pub(super) pending_offsets: PendingOffsets,
@@ -138,6 +141,7 @@ impl Broker {
             alter_partition_request: None,
             alter_partition_sent_at: 0,
             group: Group::default(),
+            other_groups: vec![Group::default(); plan.groups.len() - 1],
             back: None,
             offsets: Map::new(),
             pending_offsets: Map::new(),
@@ -405,12 +409,12 @@ impl Role<Member> for Broker {
         let waiting = self.delayed_fetches.len() as u64 + self.delayed_requests.len() as u64;
         let digest =
             Digest::new().all(self.replicas.iter().flat_map(replica_fields)).all(counts).all(offsets);
-        let members =
-            self.group.members.iter().map(|(node, member)| u64::from(node.0) << 1 | u64::from(member.waits));
-        let digest = match self.group.generation {
-            0 => digest,
-            generation => digest.add(u64::from(generation) << 8 | self.group.stage as u64).all(members),
-        };
+        let groups = self.plan.group_ids().map(|id| self.group(id)).filter(|group| group.generation > 0);
+        let digest = groups.fold(digest, |digest, group| {
+            let members =
+                group.members.iter().map(|(node, member)| u64::from(node.0) << 1 | u64::from(member.waits));
+            digest.add(u64::from(group.generation) << 8 | group.stage as u64).all(members)
+        });
         let transactions = self.transactions.values();
         let digest = digest.all(
             transactions

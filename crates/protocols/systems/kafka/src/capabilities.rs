@@ -10,6 +10,7 @@ pub static CAPABILITIES: Capabilities =
         &PartRules::DEFAULT
             .replacing(&["consumer", "reader"], &["consumers", "processing", "readers"])
             .with_connectors()
+            .with_consumer_groups()
             .ignoring(IGNORED_PARAMS),
     );
 

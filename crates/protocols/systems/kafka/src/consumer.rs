@@ -10,6 +10,7 @@ use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::{Detail, NodeView, Text};
 
 use super::disk::{self, Disk, Spans, Write};
+use super::group_ids::GroupId;
 use super::group_member::Membership;
 use super::handoff::Handoff;
 use super::isolation::Aborted;
@@ -59,6 +60,7 @@ struct ConsumerSettings {
 #[derive(Clone, Debug)]
 pub struct Consumer {
     pub(super) plan: Arc<Plan>,
+    pub(super) group_id: GroupId,
     /// This consumer's own settings.
     settings: ConsumerSettings,
     /// Its group membership, unless partitions are assigned manually.
@@ -95,13 +97,16 @@ pub struct Consumer {
 impl Consumer {
     pub(super) fn new(plan: Arc<Plan>, consumer_config: Config, index: u32) -> Self {
         let config = &plan.config;
+        let (group_id, index) = plan.locate_consumer(index);
         let is_in_group = config.sharing != Sharing::Assigned;
-        let is_assigned = |partition: &u32| !is_in_group && partition % config.consumers == index;
+        let is_assigned =
+            |partition: &u32| !is_in_group && partition % plan.groups[group_id].consumers == index;
         let positions = (0..config.partitions)
             .filter(is_assigned)
             .map(|partition| (partition, PartitionPosition::default()))
             .collect();
         Self {
+            group_id,
             settings: ConsumerSettings {
                 processing_time: consumer_config.processing,
                 max_poll_records: u64::from(consumer_config.max_poll),

@@ -13,6 +13,7 @@ use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::Text;
 
 use super::broker::Broker;
+use super::group_ids::GroupId;
 use super::message::{Code, Kafka, MemberPartitions, MemberStatus};
 use super::{Member, Mistake, Sharing, Timer, envelope};
 
@@ -144,29 +145,33 @@ impl Broker {
     }
 
     pub(super) fn send_member_status(&self, to: NodeId, status: MemberStatus, ctx: &mut Ctx<'_, Member>) {
-        ctx.send(to, envelope(Kafka::Stands(self.group.generation, status)));
+        let id = self.plan.group_of(to);
+        ctx.send(to, envelope(Kafka::Stands(self.group(id).generation, status)));
     }
 
     /// Resigns as coordinator, and tells the waiting members to find the new one.
     pub(super) fn resign_as_group_coordinator(&mut self, ctx: &mut Ctx<'_, Member>) {
-        let group = std::mem::take(&mut self.group);
-        let waiting = group.members.iter().filter(|(_, member)| member.waits);
-        ctx.send_all(
-            waiting.map(|(node, _)| *node),
-            &envelope(Kafka::Stands(group.generation, MemberStatus::Elsewhere)),
-        );
+        for id in self.plan.group_ids() {
+            let group = std::mem::take(self.group_mut(id));
+            let waiting = group.members.iter().filter(|(_, member)| member.waits);
+            ctx.send_all(
+                waiting.map(|(node, _)| *node),
+                &envelope(Kafka::Stands(group.generation, MemberStatus::Elsewhere)),
+            );
+        }
     }
 
     /// Handles a group request from a current or prospective member.
     pub(super) fn handle_group_request(&mut self, from: NodeId, message: Kafka, ctx: &mut Ctx<'_, Member>) {
+        let id = self.plan.group_of(from);
         if !self.leads(self.plan.offsets_partition()) {
             return self.send_member_status(from, MemberStatus::Elsewhere, ctx);
         }
         if let Kafka::NewMember(incarnation) = message {
-            return self.group.record_restart(from, incarnation);
+            return self.group_mut(id).record_restart(from, incarnation);
         }
         let now = ctx.elapsed();
-        if let Some(member) = self.group.members.get_mut(&from) {
+        if let Some(member) = self.group_mut(id).members.get_mut(&from) {
             member.last_heartbeat = now;
         }
         match message {
@@ -176,15 +181,15 @@ impl Broker {
             }
             Kafka::GroupBeat(generation) => {
                 let is_current_member =
-                    self.group.members.contains_key(&from) && generation == self.group.generation;
-                let status = match self.group.stage {
+                    self.group(id).members.contains_key(&from) && generation == self.group(id).generation;
+                let status = match self.group(id).stage {
                     _ if !is_current_member => MemberStatus::Unknown,
                     Stage::Prepares => MemberStatus::Rebalances,
                     _ => MemberStatus::Stays,
                 };
                 self.send_member_status(from, status, ctx);
             }
-            Kafka::LeaveGroup => self.remove_members(&[from], ctx),
+            Kafka::LeaveGroup => self.remove_members(id, &[from], ctx),
             Kafka::ServerBeat(owned_partitions) => {
                 self.handle_consumer_heartbeat(from, owned_partitions, ctx)
             }
@@ -193,55 +198,56 @@ impl Broker {
     }
 
     fn handle_join_group(&mut self, from: NodeId, owned_partitions: Arc<[u32]>, ctx: &mut Ctx<'_, Member>) {
+        let id = self.plan.group_of(from);
         let now = ctx.elapsed();
         let new_member =
             GroupMember { has: owned_partitions, waits: true, last_heartbeat: now, ..GroupMember::default() };
-        if matches!(self.group.stage, Stage::Empty | Stage::Prepares) {
-            self.group.members.insert(from, new_member.clone());
+        if matches!(self.group(id).stage, Stage::Empty | Stage::Prepares) {
+            self.group_mut(id).members.insert(from, new_member.clone());
         }
-        match self.group.stage {
-            Stage::Empty => self.prepare_rebalance(INITIAL_REBALANCE_DELAY, ctx),
+        match self.group(id).stage {
+            Stage::Empty => self.prepare_rebalance(id, INITIAL_REBALANCE_DELAY, ctx),
             Stage::Prepares => {}
             Stage::Completes | Stage::Stable => {
                 ctx.notable(|| Text::new("kafka-rebalances").with("node", from));
-                self.prepare_rebalance(self.plan.config.poll_interval, ctx);
+                self.prepare_rebalance(id, self.plan.config.poll_interval, ctx);
                 // Only the member that triggered the rebalance has joined so far.
-                self.group.members.iter_mut().for_each(|(_, member)| member.waits = false);
-                self.group.members.insert(from, new_member);
+                self.group_mut(id).members.iter_mut().for_each(|(_, member)| member.waits = false);
+                self.group_mut(id).members.insert(from, new_member);
             }
         }
-        self.complete_join_if_ready(ctx);
+        self.complete_join_if_ready(id, ctx);
     }
 
     /// Starts a rebalance, which waits at most `timeout` for the members to rejoin.
-    fn prepare_rebalance(&mut self, timeout: Nanos, ctx: &mut Ctx<'_, Member>) {
+    fn prepare_rebalance(&mut self, id: GroupId, timeout: Nanos, ctx: &mut Ctx<'_, Member>) {
         self.watch_sessions(ctx);
-        if self.group.stage == Stage::Completes {
+        if self.group(id).stage == Stage::Completes {
             // This generation will never get its assignment, so the waiting members must rejoin.
-            let waiting = self.group.members.iter().filter(|(_, member)| member.waits);
+            let waiting = self.group(id).members.iter().filter(|(_, member)| member.waits);
             ctx.send_all(
                 waiting.map(|(node, _)| *node),
-                &envelope(Kafka::Stands(self.group.generation, MemberStatus::Again)),
+                &envelope(Kafka::Stands(self.group(id).generation, MemberStatus::Again)),
             );
         }
-        self.group.stage = Stage::Prepares;
-        self.group.rebalance_timer_id = self.next_request_id();
-        ctx.set_timer(timeout, Timer::Group(self.group.rebalance_timer_id));
+        self.group_mut(id).stage = Stage::Prepares;
+        self.group_mut(id).rebalance_timer_id = self.next_request_id();
+        ctx.set_timer(timeout, Timer::Group(self.group(id).rebalance_timer_id));
     }
 
-    fn complete_join_if_ready(&mut self, ctx: &mut Ctx<'_, Member>) {
-        let is_first_rebalance = self.group.generation == 0;
-        let have_all_joined =
-            self.group.dead_members.is_empty() && self.group.members.values().all(|member| member.waits);
-        if self.group.stage == Stage::Prepares && have_all_joined && !is_first_rebalance {
-            self.start_generation(ctx);
+    fn complete_join_if_ready(&mut self, id: GroupId, ctx: &mut Ctx<'_, Member>) {
+        let is_first_rebalance = self.group(id).generation == 0;
+        let have_all_joined = self.group(id).dead_members.is_empty()
+            && self.group(id).members.values().all(|member| member.waits);
+        if self.group(id).stage == Stage::Prepares && have_all_joined && !is_first_rebalance {
+            self.start_generation(id, ctx);
         }
     }
 
     /// Starts a new generation with the members that have rejoined.
-    pub(super) fn start_generation(&mut self, ctx: &mut Ctx<'_, Member>) {
+    pub(super) fn start_generation(&mut self, id: GroupId, ctx: &mut Ctx<'_, Member>) {
         let now = ctx.elapsed();
-        let group = &mut self.group;
+        let group = self.group_mut(id);
         group.members.retain(|_, member| member.waits);
         group.generation += 1;
         group.dead_members.clear();
@@ -254,14 +260,16 @@ impl Broker {
             ctx.send(*node, envelope(Kafka::Joined(group.generation, members_for_leader)));
         }
         if members.is_empty() {
-            self.store_group(ctx);
+            self.store_group(id, ctx);
         }
     }
 
     /// Handles the rebalance timeout.
     pub(super) fn handle_rebalance_timeout(&mut self, timer_id: u64, ctx: &mut Ctx<'_, Member>) {
-        if self.group.stage == Stage::Prepares && self.group.rebalance_timer_id == timer_id {
-            self.start_generation(ctx);
+        for id in self.plan.group_ids() {
+            if self.group(id).stage == Stage::Prepares && self.group(id).rebalance_timer_id == timer_id {
+                self.start_generation(id, ctx);
+            }
         }
     }
 
@@ -272,27 +280,28 @@ impl Broker {
         assignments: Option<Arc<[MemberPartitions]>>,
         ctx: &mut Ctx<'_, Member>,
     ) {
-        if generation != self.group.generation || !self.group.members.contains_key(&from) {
+        let id = self.plan.group_of(from);
+        if generation != self.group(id).generation || !self.group(id).members.contains_key(&from) {
             return self.send_member_status(from, MemberStatus::Unknown, ctx);
         }
-        if self.group.stage == Stage::Prepares {
+        if self.group(id).stage == Stage::Prepares {
             return self.send_member_status(from, MemberStatus::Again, ctx);
         }
-        if let (Some(assignments), Stage::Completes) = (assignments, self.group.stage) {
-            self.group.stage = Stage::Stable;
+        if let (Some(assignments), Stage::Completes) = (assignments, self.group(id).stage) {
+            self.group_mut(id).stage = Stage::Stable;
             for (node, assignment) in assignments.iter() {
-                if let Some(member) = self.group.members.get_mut(node) {
+                if let Some(member) = self.group_mut(id).members.get_mut(node) {
                     member.assigned_partitions = Arc::clone(assignment);
                 }
             }
-            self.store_group(ctx);
+            self.store_group(id, ctx);
         }
-        if let Some(member) = self.group.members.get_mut(&from) {
+        if let Some(member) = self.group_mut(id).members.get_mut(&from) {
             member.waits = true;
         }
-        if self.group.stage == Stage::Stable {
+        if self.group(id).stage == Stage::Stable {
             let mut assignments = Vec::new();
-            for (node, member) in self.group.members.iter_mut().filter(|(_, member)| member.waits) {
+            for (node, member) in self.group_mut(id).members.iter_mut().filter(|(_, member)| member.waits) {
                 member.waits = false;
                 assignments.push((*node, Arc::clone(&member.assigned_partitions)));
             }
@@ -300,30 +309,35 @@ impl Broker {
         }
     }
 
-    fn remove_members(&mut self, leaving: &[NodeId], ctx: &mut Ctx<'_, Member>) {
-        self.group.members.retain(|node, _| !leaving.contains(node));
+    fn remove_members(&mut self, id: GroupId, leaving: &[NodeId], ctx: &mut Ctx<'_, Member>) {
+        self.group_mut(id).members.retain(|node, _| !leaving.contains(node));
         if self.plan.config.sharing == Sharing::Server {
-            self.group.generation += 1;
-            self.store_group(ctx);
+            self.group_mut(id).generation += 1;
+            self.store_group(id, ctx);
         }
-        if matches!(self.group.stage, Stage::Completes | Stage::Stable) {
-            self.prepare_rebalance(self.plan.config.poll_interval, ctx);
-            self.group.members.iter_mut().for_each(|(_, member)| member.waits = false);
+        if matches!(self.group(id).stage, Stage::Completes | Stage::Stable) {
+            self.prepare_rebalance(id, self.plan.config.poll_interval, ctx);
+            self.group_mut(id).members.iter_mut().for_each(|(_, member)| member.waits = false);
         }
-        self.complete_join_if_ready(ctx);
+        self.complete_join_if_ready(id, ctx);
     }
 
     /// Removes members whose sessions have expired. A member that is waiting for a response need not send
     /// heartbeats.
     pub(super) fn expire_members(&mut self, ctx: &mut Ctx<'_, Member>) {
+        self.plan.group_ids().for_each(|id| self.expire_members_of(id, ctx));
+        ctx.set_timer(SECOND, Timer::Members);
+    }
+
+    fn expire_members_of(&mut self, id: GroupId, ctx: &mut Ctx<'_, Member>) {
         let (now, session) = (ctx.elapsed(), self.plan.config.member_session);
         let has_expired = |member: &GroupMember| !member.waits && member.last_heartbeat + session < now;
-        let expired = self.group.members.iter().filter(|(_, member)| has_expired(member));
+        let expired = self.group(id).members.iter().filter(|(_, member)| has_expired(member));
         let expired: Vec<NodeId> = expired.map(|(node, _)| *node).collect();
         let has_dead_expired =
             |(_, member): &mut (NodeId, GroupMember)| member.last_heartbeat + session < now;
         let dead: Vec<NodeId> =
-            self.group.dead_members.extract_if(.., has_dead_expired).map(|(node, _)| node).collect();
+            self.group_mut(id).dead_members.extract_if(.., has_dead_expired).map(|(node, _)| node).collect();
         if !(expired.is_empty() && dead.is_empty()) && self.leads(self.plan.offsets_partition()) {
             for node in &expired {
                 ctx.notable(|| Text::new("kafka-expels").with("node", *node));
@@ -331,9 +345,8 @@ impl Broker {
             for node in dead {
                 ctx.notable(|| Text::new("kafka-expels-dead").with("node", node));
             }
-            self.remove_members(&expired, ctx);
+            self.remove_members(id, &expired, ctx);
         }
-        ctx.set_timer(SECOND, Timer::Members);
     }
 
     /// Handles a heartbeat in the consumer protocol, where the coordinator computes the assignment.
@@ -343,21 +356,24 @@ impl Broker {
         owned_partitions: Arc<[u32]>,
         ctx: &mut Ctx<'_, Member>,
     ) {
+        let id = self.plan.group_of(from);
         self.watch_sessions(ctx);
         let previous_assignment =
-            self.group.members.get(&from).map(|member| Arc::clone(&member.assigned_partitions));
+            self.group(id).members.get(&from).map(|member| Arc::clone(&member.assigned_partitions));
         if previous_assignment.is_none() {
             // The partitions of an unknown member may have been reassigned.
             if !owned_partitions.is_empty() {
                 return self.send_member_status(from, MemberStatus::Unknown, ctx);
             }
-            self.group.generation += 1;
+            self.group_mut(id).generation += 1;
         }
-        self.group.members.insert(from, GroupMember::assigned(Arc::clone(&owned_partitions), ctx.elapsed()));
-        let live_members = self.group.members.iter().map(|(node, member)| (*node, member));
+        self.group_mut(id)
+            .members
+            .insert(from, GroupMember::assigned(Arc::clone(&owned_partitions), ctx.elapsed()));
+        let live_members = self.group(id).members.iter().map(|(node, member)| (*node, member));
         // Dead members keep their partitions, under ids that no node has.
         let dead = (0..)
-            .zip(&self.group.dead_members)
+            .zip(&self.group(id).dead_members)
             .map(|(index, (_, member))| (NodeId(u32::MAX - index), member));
         let members: Vec<MemberPartitions> =
             live_members.chain(dead).map(|(node, member)| (node, Arc::clone(&member.has))).collect();
@@ -369,21 +385,22 @@ impl Broker {
             .filter(|partition| owned_partitions.contains(partition) || assignment.contains(partition))
             .collect();
         let changed = previous_assignment.as_ref() != Some(&owned);
-        self.group.members.insert(from, GroupMember::assigned(owned, ctx.elapsed()));
+        self.group_mut(id).members.insert(from, GroupMember::assigned(owned, ctx.elapsed()));
         if changed {
-            self.store_group(ctx);
+            self.store_group(id, ctx);
         }
         self.send_assignment((from, assignment), ctx);
     }
 
     /// Checks whether a member of this generation may commit offsets.
     pub(super) fn may_commit(&self, from: NodeId, generation: u32) -> Result<(), Code> {
+        let id = self.plan.group_of(from);
         if !self.leads(self.plan.offsets_partition()) {
             return Err(Code::NotLeader);
         }
-        let is_member = self.group.members.contains_key(&from);
+        let is_member = self.group(id).members.contains_key(&from);
         let is_current_generation =
-            generation == self.group.generation || self.plan.config.sharing == Sharing::Server;
+            generation == self.group(id).generation || self.plan.config.sharing == Sharing::Server;
         let is_allowed = is_member && is_current_generation || self.plan.config.broken == Mistake::OldCommits;
         if is_allowed { Ok(()) } else { Err(Code::OldGeneration) }
     }

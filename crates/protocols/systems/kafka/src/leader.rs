@@ -203,7 +203,7 @@ impl Broker {
                 }
                 if partition == self.plan.offsets_partition() {
                     self.load_offsets();
-                    self.load_group(ctx);
+                    self.plan.group_ids().for_each(|id| self.load_group(id, ctx));
                 } else if partition == self.plan.transaction_partition() {
                     self.load_transactions(ctx);
                 }

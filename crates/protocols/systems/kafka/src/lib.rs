@@ -23,7 +23,8 @@
 //!   add the partition. The coordinator's commit record decides the outcome, and then a marker goes into each partition. A
 //!   read_committed reader (`reader`) stops before the first open transaction and skips aborted ones. Each transaction has a new
 //!   producer epoch (transaction.version 2, KIP-890).
-//! - In a design, a stream processor reads and writes the topic through `connector`s.
+//! - In a design, each consuming service is a separate group (`group_ids`), and a stream processor reads and writes the topic
+//!   through `connector`s.
 
 mod aliases;
 mod broker;
@@ -37,6 +38,7 @@ mod disk;
 mod fetches;
 mod follower;
 mod group;
+mod group_ids;
 mod group_member;
 mod handoff;
 mod isolation;
@@ -89,7 +91,7 @@ pub use watch::Watch;
 
 use netsplit_parts::build_on_demand;
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
-use netsplit_parts::connector::Connectors;
+use netsplit_parts::connector::{Connectors, ConsumerGroup};
 use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Envelope, Hosted, library_cluster};
@@ -174,11 +176,13 @@ pub struct Plan {
     partition_of_key: Vec<u32>,
     keys_per_partition: Vec<u64>,
     connectors: Connectors,
+    /// The consumer groups, of which there is at least one.
+    groups: Vec<ConsumerGroup>,
     limits: params::Limits,
 }
 
 impl Plan {
-    /// The partition that stores the group's offsets (`__consumer_offsets`).
+    /// The partition that stores the groups' offsets (`__consumer_offsets`).
     #[must_use]
     pub fn offsets_partition(&self) -> u32 {
         self.config.partitions
@@ -200,7 +204,8 @@ impl Plan {
         if self.connectors.sinks > 0 { self.config.isolation } else { Isolation::Uncommitted }
     }
 
-    /// The output partition for the results of an input partition.
+    /// The output partition for the results of an input partition. Each further group has its own results topic, for
+    /// which the numbers of the input partitions continue.
     #[must_use]
     pub fn result_partition(&self, source: u32) -> u32 {
         self.config.partitions + 2 + source
@@ -227,7 +232,7 @@ impl Plan {
             None => format!("p{partition}"),
             Some(0) => "offsets".to_owned(),
             Some(1) => "transactions".to_owned(),
-            Some(result) => format!("results-{}", result - 2),
+            Some(result) => self.offset_key_name("results-", result - 2),
         }
     }
 
@@ -366,7 +371,11 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         // transaction.state.log.replication.factor
         image.partitions.extend(Image::new(brokers, 2, 3).partitions.into_iter().skip(1));
     }
-    if config.results() {
+    let mut groups = ConsumerGroup::all_of(&setup.settings);
+    if groups.is_empty() {
+        groups.push(ConsumerGroup::new("", config.consumers));
+    }
+    for _ in groups.iter().filter(|_| config.results()) {
         image.partitions.extend(Image::new(brokers, config.partitions, config.replication).partitions);
     }
     let keys_per_partition = 0..setup.workload.keys.min(PRECOMPUTED_KEYS);
@@ -385,6 +394,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         partition_of_key,
         keys_per_partition,
         connectors,
+        groups,
         limits,
     });
     let meta = |prefix: &str, index: u32, role: u8, sync: &Distribution| {

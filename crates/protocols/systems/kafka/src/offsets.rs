@@ -1,4 +1,4 @@
-//! The group's committed offsets. They are stored as records in an internal partition, whose leader is the
+//! The groups' committed offsets. They are stored as records in an internal partition, whose leader is the
 //! group coordinator.
 
 use std::sync::Arc;
@@ -16,15 +16,15 @@ use super::{Member, envelope};
 /// The offsets of each producer's open transaction, with its epoch.
 pub(super) type PendingOffsets = Map<u64, (u32, Vec<(u32, u64)>)>;
 
-/// Returns each partition's committed offset and the pending offsets, according to a log of the offsets partition.
+/// Returns the committed and the pending offsets by offset key, according to a log of the offsets partition.
 pub(super) fn replay_offsets(log: Option<&Log>) -> (Map<u32, u64>, PendingOffsets) {
     let (mut committed, mut pending) = (Map::new(), PendingOffsets::new());
     for batch in log.into_iter().flat_map(Log::iter) {
         let offset = (batch.key as u32, batch.value);
         if let Some(commit) = batch.marker() {
             let ended = pending.remove(&batch.producer).filter(|_| commit);
-            for (partition, offset) in ended.into_iter().flat_map(|(_, offsets)| offsets) {
-                committed.insert(partition, offset);
+            for (key, offset) in ended.into_iter().flat_map(|(_, offsets)| offsets) {
+                committed.insert(key, offset);
             }
         } else if batch.transactional() {
             pending.get_or_insert_with(batch.producer, || (batch.life, Vec::new())).1.push(offset);
@@ -36,6 +36,12 @@ pub(super) fn replay_offsets(log: Option<&Log>) -> (Map<u32, u64>, PendingOffset
 }
 
 impl Broker {
+    /// Replaces the partition numbers in a consumer's offsets with its group's offset keys.
+    fn keyed_offsets(&self, consumer: NodeId, offsets: &[(u32, u64)]) -> Arc<[(u32, u64)]> {
+        let id = self.plan.group_of(consumer);
+        offsets.iter().map(|(partition, offset)| (self.plan.offset_key(id, *partition), *offset)).collect()
+    }
+
     /// Rebuilds the committed and pending offsets from the log when this broker becomes the coordinator.
     pub(super) fn load_offsets(&mut self) {
         let log = self.replicas.get(&self.plan.offsets_partition()).map(|replica| &replica.log);
@@ -65,7 +71,10 @@ impl Broker {
     /// Responds with the committed offsets, or with `None` if this broker is not the coordinator.
     pub(super) fn send_offsets(&self, to: NodeId, number: u64, ctx: &mut Ctx<'_, Member>) {
         let is_coordinator = self.leads(self.plan.offsets_partition());
-        let offsets = || self.offsets.iter().map(|(partition, offset)| (*partition, *offset)).collect();
+        let id = self.plan.group_of(to);
+        let committed =
+            |partition| Some((partition, *self.offsets.get(&self.plan.offset_key(id, partition))?));
+        let offsets = || (0..self.plan.config.partitions).filter_map(committed).collect();
         ctx.send(to, envelope(Kafka::Committed(number, is_coordinator.then(offsets))));
     }
 
@@ -73,12 +82,13 @@ impl Broker {
         &mut self,
         from: NodeId,
         number: u64,
-        offsets: &Arc<[(u32, u64)]>,
+        offsets: &[(u32, u64)],
         ctx: &mut Ctx<'_, Member>,
     ) {
-        let batch = |(partition, offset): &(u32, u64)| Batch {
+        let offsets = self.keyed_offsets(from, offsets);
+        let batch = |(key, offset): &(u32, u64)| Batch {
             count: 1,
-            key: u64::from(*partition),
+            key: u64::from(*key),
             value: *offset,
             ..Batch::default()
         };
@@ -93,7 +103,7 @@ impl Broker {
                     (from, number),
                     Vec::new(),
                     required_offsets,
-                    OnCommit::ApplyOffsets(Arc::clone(offsets)),
+                    OnCommit::ApplyOffsets(offsets),
                     ctx,
                 );
             }
@@ -103,10 +113,10 @@ impl Broker {
 
     /// Applies committed offsets, and records any that move backward.
     pub(super) fn apply_offsets(&mut self, offsets: &[(u32, u64)]) {
-        for (partition, offset) in offsets {
-            let before = self.offsets.insert(*partition, *offset).unwrap_or(0);
+        for (key, offset) in offsets {
+            let before = self.offsets.insert(*key, *offset).unwrap_or(0);
             if *offset < before {
-                self.back = Some((*partition, before, *offset));
+                self.back = Some((*key, before, *offset));
             }
         }
     }
@@ -121,6 +131,7 @@ impl Broker {
         ctx: &mut Ctx<'_, Member>,
     ) {
         let partition = self.plan.offsets_partition();
+        let offsets = self.keyed_offsets(from, offsets);
         let permission = match generation {
             Some(generation) => self.may_commit(from, generation),
             None => Ok(()),
@@ -134,7 +145,7 @@ impl Broker {
             value: *offset,
             ..Batch::default()
         };
-        let batches = (0..).zip(offsets).map(batch).collect();
+        let batches = (0..).zip(offsets.iter()).map(batch).collect();
         match permission.and_then(|()| self.append(&PartitionRecords { partition, batches }, true, ctx)) {
             Ok(end) => {
                 self.pending_offsets.insert(producer, (epoch, offsets.to_vec()));
@@ -172,7 +183,10 @@ impl Broker {
         ctx: &mut Ctx<'_, Member>,
     ) {
         let mut pending_offsets = self.pending_offsets.values().flat_map(|(_, offsets)| offsets);
-        let has_pending = pending_offsets.any(|(partition, _)| partitions.contains(partition));
+        let has_pending = pending_offsets.any(|(key, _)| {
+            let (id, partition) = self.plan.split_offset_key(*key);
+            id == self.plan.group_of(from) && partitions.contains(&partition)
+        });
         if has_pending {
             ctx.send(from, envelope(Kafka::Committed(number, None)));
         } else {

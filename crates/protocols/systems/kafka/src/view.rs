@@ -10,6 +10,7 @@ use netsplit_sim::view::{
 
 use super::connector::Connector;
 use super::group::Stage;
+use super::group_ids::{GroupId, Subscriber};
 use super::group_member::MembershipState;
 use super::offsets::replay_offsets;
 use super::watch::newest_image;
@@ -34,7 +35,7 @@ const MAX_BANDS: usize = 4;
 measures! {
     /// The cluster-wide metrics.
     pub struct Measured {
-        /// Consumer lag: records after the group's committed offsets.
+        /// Consumer lag: records after the committed offsets of the group that is furthest behind.
         lag: gauge(),
         /// Records above the high watermarks.
         uncommitted: gauge(),
@@ -44,11 +45,11 @@ measures! {
         offline: gauge(),
         /// Records acknowledged to the producers, including those whose clients had already timed out.
         acknowledged: total().in_chart("records"),
-        /// Records processed.
+        /// Records processed, summed over the groups.
         processed: total().in_chart("records"),
-        /// Records that were processed more than once.
+        /// Records that a group processed more than once.
         again: total(),
-        /// Records below the committed offset that no consumer processed.
+        /// Records below a group's committed offset that none of its consumers processed.
         skipped: total(),
         /// Results that readers have received.
         results: total(),
@@ -95,7 +96,8 @@ pub(super) fn broker(broker: &Broker, status: &NodeStatus, detail: Detail) -> No
             if let Some(label) =
                 LOG_LABELS.get(*partition as usize).filter(|_| *partition < broker.plan.config.partitions)
             {
-                let committed = broker.offsets.get(partition).copied();
+                let keys = broker.plan.group_ids().map(|id| broker.plan.offset_key(id, *partition));
+                let committed = keys.filter_map(|key| broker.offsets.get(&key).copied()).min();
                 view.items.push(Item::Strip(label, strip::replica(&replica.log, committed)));
             }
         }
@@ -128,7 +130,7 @@ pub(super) fn broker(broker: &Broker, status: &NodeStatus, detail: Detail) -> No
         let committed_offsets = broker
             .offsets
             .iter()
-            .map(|(partition, offset)| (broker.plan.name(*partition), offset.to_string(), 0));
+            .map(|(key, offset)| (broker.plan.offset_key_name("p", *key), offset.to_string(), 0));
         if broker.leads(broker.plan.offsets_partition()) && status.up {
             view.items.push(Item::Table("kafka-offsets", committed_offsets.collect()));
         }
@@ -280,6 +282,24 @@ impl<'a> ClusterState<'a> {
         self.nodes.iter().filter_map(|(_, member)| member.broker())
     }
 
+    /// A group's consumers, with their node numbers.
+    pub fn consumers_of(&self, id: GroupId) -> impl Iterator<Item = (u32, &'a Consumer)> + Clone {
+        let consumers =
+            self.nodes.iter().filter_map(|(node, member)| Some((*node as u32, member.consumer()?)));
+        consumers.filter(move |(_, consumer)| consumer.group_id == id)
+    }
+
+    /// The lag of the subscriber that is furthest behind, given each one's position in a partition.
+    pub fn largest_lag(&self, position: &dyn Fn(Subscriber, u32) -> u64) -> u64 {
+        let lag = |subscriber| {
+            let behind = |partition| {
+                self.log(partition).map_or(0, Log::end).saturating_sub(position(subscriber, partition))
+            };
+            (0..self.plan.config.partitions).map(behind).sum()
+        };
+        self.plan.subscribers().map(lag).max().unwrap_or(0)
+    }
+
     /// The stream processors' connectors, with their node numbers.
     pub fn connectors(&self) -> impl Iterator<Item = (u32, &'a Connector)> {
         self.nodes
@@ -319,15 +339,16 @@ impl<'a> ClusterState<'a> {
         self.brokers().filter(is_live_leader).max_by_key(epoch)
     }
 
-    /// Each partition's committed offset. Without a coordinator, they are read from the offsets partition's log.
+    /// The committed offsets by offset key. Without a coordinator, they are read from the offsets partition's log.
     pub fn committed_offsets(&self) -> small::Map<u32, u64> {
         let from_log = || replay_offsets(self.log(self.plan.offsets_partition())).0;
         self.coordinator().map_or_else(from_log, |broker| broker.offsets.clone())
     }
 
     /// Adds the group's assignment to the view, and the members that a rebalance is waiting for.
-    fn add_group(&self, view: &mut ClusterView) {
-        let Some(group) = self.coordinator().map(|broker| &broker.group).filter(|group| group.generation > 0)
+    fn add_group(&self, id: GroupId, view: &mut ClusterView) {
+        let Some(group) =
+            self.coordinator().map(|broker| broker.group(id)).filter(|group| group.generation > 0)
         else {
             return;
         };
@@ -338,8 +359,9 @@ impl<'a> ClusterState<'a> {
             .map_or(0, |(index, _)| *index as u32);
         let name = |node: u32| format!("k{}", node + 1 - first_consumer);
         let assignment_of = |(index, member): &(usize, &Member)| {
-            let consumer =
-                member.consumer().filter(|consumer| self.up[*index] && !consumer.lines.is_empty())?;
+            let consumer = member.consumer().filter(|consumer| {
+                consumer.group_id == id && self.up[*index] && !consumer.lines.is_empty()
+            })?;
             let partitions: Vec<String> =
                 consumer.lines.keys().map(|partition| format!("p{partition}")).collect();
             Some((name(*index as u32), partitions.join(" ")))
@@ -383,16 +405,14 @@ impl<'a> ClusterState<'a> {
             measured.results += reader.got as f64;
             measured.results_again += reader.again as f64;
         }
-        let logs = (0..self.plan.config.partitions)
-            .filter_map(|source| self.log(self.plan.result_partition(source)));
+        let logs = self.plan.offset_keys().filter_map(|source| self.log(self.plan.result_partition(source)));
         measured.undecided = logs.map(|log| (log.high - log.last_stable_offset()) as f64).sum();
     }
 
-    /// Counts how often a partition's records were processed. Only gaps below the offset `before` count as
+    /// Counts how often a group processed a partition's records. Only gaps below the offset `before` count as
     /// skipped.
-    fn processing_counts(&self, partition: u32, before: u64) -> ProcessingCounts {
-        let consumers = self.nodes.iter().filter_map(|(_, member)| member.consumer());
-        let spans = consumers.filter_map(|consumer| consumer.done.get(&partition));
+    fn processing_counts(&self, id: GroupId, partition: u32, before: u64) -> ProcessingCounts {
+        let spans = self.consumers_of(id).filter_map(|(_, consumer)| consumer.done.get(&partition));
         let mut spans: Vec<(u64, u64)> = spans.flatten().copied().collect();
         small::sort_by_key(&mut spans, |span| span.0);
         let (mut total, mut duplicates, mut skipped, mut end) =
@@ -411,22 +431,28 @@ impl Overview for Member {
     fn overview(nodes: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         let mut view = ClusterView::default();
         let Some(cluster) = ClusterState::new(nodes, up) else { return view };
-        cluster.add_group(&mut view);
+        cluster.plan.group_ids().for_each(|id| cluster.add_group(id, &mut view));
         let committed = cluster.committed_offsets();
         let mut measured = Measured { smallest_isr: f64::MAX, ..Measured::default() };
+        let offset =
+            |id, partition| committed.get(&cluster.plan.offset_key(id, partition)).copied().unwrap_or(0);
+        measured.lag = cluster.largest_lag(&|subscriber, partition| match subscriber {
+            Subscriber::Group(id) => offset(id, partition),
+            Subscriber::Job => cluster.source_position(partition).unwrap_or(0),
+        }) as f64;
         let count = cluster.plan.config.partitions as usize;
         for (number, metadata) in (0..).zip(&cluster.image.partitions[..count]) {
             let log = cluster.log(number);
             let (end, high) = log.map_or((0, 0), |log| (log.end(), log.high));
-            let offset = committed.get(&number).copied().unwrap_or(0);
-            let counts = cluster.processing_counts(number, offset);
-            measured.lag += end.saturating_sub(cluster.source_position(number).unwrap_or(offset)) as f64;
             measured.uncommitted += (end - high) as f64;
             measured.smallest_isr = measured.smallest_isr.min(metadata.isr.len() as f64);
             measured.offline += f64::from(metadata.leader.is_none());
-            measured.processed += counts.total as f64;
-            measured.again += counts.duplicates as f64;
-            measured.skipped += counts.skipped as f64;
+            for id in cluster.plan.group_ids() {
+                let counts = cluster.processing_counts(id, number, offset(id, number));
+                measured.processed += counts.total as f64;
+                measured.again += counts.duplicates as f64;
+                measured.skipped += counts.skipped as f64;
+            }
             if (number as usize) < MAX_BANDS {
                 let label = match metadata.leader {
                     Some(leader) => localized(

@@ -9,7 +9,7 @@ use netsplit_sim::watch;
 use netsplit_sim::watch::Violation;
 
 use super::group_member::MembershipState;
-use super::{Batch, Broker, Image, Log, Member, Partition, Reader, Replica, coordinator};
+use super::{Batch, Broker, Image, Log, Member, Partition, Plan, Reader, Replica, coordinator};
 use netsplit_parts::host::AsServer;
 
 /// Checks the invariants after every event.
@@ -150,8 +150,8 @@ impl Watch {
         Some(Violation::new("once", &[leader.node as usize], text))
     }
 
-    /// `exactly_once`: each input record has exactly one committed result, in input order.
-    fn exactly_once(&mut self, leader: &PartitionLeader<'_>, source: u32) -> Option<Violation> {
+    /// `exactly_once`: each input record has exactly one committed result per group, in input order.
+    fn exactly_once(&mut self, leader: &PartitionLeader<'_>, plan: &Plan, source: u32) -> Option<Violation> {
         let (log, stable) = (&leader.replica.log, leader.replica.log.last_stable_offset());
         let CheckedResults { end: mut from, last_epoch: epoch, mut next_input } =
             self.checked_results.get(&leader.partition).copied().unwrap_or_default();
@@ -177,7 +177,7 @@ impl Watch {
         let (is_duplicate, offset) = first_mismatch?;
         let text =
             Text::new(if is_duplicate { "breach-kafka-two-results" } else { "breach-kafka-no-result" });
-        let text = text.with("offset", offset).with("partition", format!("p{source}"));
+        let text = text.with("offset", offset).with("partition", plan.offset_key_name("p", source));
         Some(Violation::new("exactly_once", &[leader.node as usize], text))
     }
 
@@ -220,14 +220,14 @@ impl Watch {
         })
     }
 
-    /// `offsets_rise`: the group's committed offsets never move backward.
+    /// `offsets_rise`: a group's committed offsets never move backward.
     fn offsets_rise(broker: &Broker) -> Option<Violation> {
-        let (partition, from, to) = broker.back?;
-        let text = Text::new("breach-kafka-back").with("partition", format!("p{partition}"));
+        let (key, from, to) = broker.back?;
+        let text = Text::new("breach-kafka-back").with("partition", broker.plan.offset_key_name("p", key));
         Some(Violation::new("offsets_rise", &[broker.id as usize], text.with("from", from).with("to", to)))
     }
 
-    /// `one_reader`: in a generation each partition is read by one member.
+    /// `one_reader`: in a group's generation, each partition is read by one member.
     fn one_reader<N: AsServer<Member>>(nodes: &[N], node_id: NodeId, up: &[bool]) -> Option<Violation> {
         let consumer = nodes[node_id.index()].server()?.consumer()?;
         let membership =
@@ -240,7 +240,8 @@ impl Watch {
                     other_membership.place == MembershipState::In
                         && other_membership.assignment_generation == membership.assignment_generation
                 });
-                has_same_generation
+                other.group_id == consumer.group_id
+                    && has_same_generation
                     && other.lines.keys().any(|partition| consumer.lines.contains_key(partition))
             })
         })?;
@@ -310,7 +311,8 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
             } else if let Some(source) =
                 updated_broker.plan.input_partition(*partition).filter(|_| node == node_id.0)
             {
-                (once, exactly_once) = (self.once(&leader), self.exactly_once(&leader, source));
+                (once, exactly_once) =
+                    (self.once(&leader), self.exactly_once(&leader, &updated_broker.plan, source));
             }
             let violations = [
                 (Check::OneLeader, one_leader),

@@ -147,7 +147,7 @@ impl Consumer {
 
     /// Writes one result for each of a partition's records between two offsets.
     pub(super) fn write_result(&mut self, partition: u32, from: u64, to: u64, ctx: &mut Ctx<'_, Member>) {
-        let output_partition = self.plan.result_partition(partition);
+        let output_partition = self.plan.result_partition(self.plan.offset_key(self.group_id, partition));
         let Some(writer) = self.writer.as_mut().filter(|writer| !writer.must_abort) else { return };
         let count = (to - from) as u32;
         let (producer, epoch) = (writer.producer, writer.epoch);

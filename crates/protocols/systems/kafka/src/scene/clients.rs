@@ -7,6 +7,7 @@ use netsplit_sim::time::{Nanos, SECOND};
 
 use super::Snapshot;
 use crate::group::Stage;
+use crate::group_ids::GroupId;
 use crate::group_member::MembershipState;
 use crate::{Acks, Consumer, Phase, Reader, Sharing};
 
@@ -53,12 +54,12 @@ pub(super) fn draw_consumers(snapshot: &Snapshot<'_>, scene: &mut Scene) {
             scene.flows.push(Flow::new(leader, node));
         }
     }
-    let group = match config.sharing {
-        Sharing::Assigned => Group::default(),
-        _ => Group::boxed("group", text!("scene-kafka-group")).note(group_state(snapshot)),
-    };
-    if config.consumers > 0 {
-        scene.columns.push(group.nodes(snapshot.consumers().map(|(node, _)| node)));
+    match snapshot.cluster.plan.groups.len() {
+        _ if config.consumers == 0 => {}
+        1 => scene.columns.push(group_box(snapshot, 0)),
+        groups => scene
+            .columns
+            .push(Group::default().column().groups((0..groups).map(|id| group_box(snapshot, id)))),
     }
 
     let mut readers = Group::default().column();
@@ -73,8 +74,20 @@ pub(super) fn draw_consumers(snapshot: &Snapshot<'_>, scene: &mut Scene) {
     }
 }
 
-fn group_state(snapshot: &Snapshot<'_>) -> Note {
-    match snapshot.cluster.coordinator().map(|broker| broker.group.stage) {
+fn group_box(snapshot: &Snapshot<'_>, id: GroupId) -> Group {
+    let plan = snapshot.cluster.plan;
+    let has_membership = plan.config.sharing != Sharing::Assigned;
+    let group = match plan.group_name(id) {
+        Some(name) => Group::boxed(format!("group-{name}"), text!("scene-kafka-named-group", name = name)),
+        None if has_membership => Group::boxed("group", text!("scene-kafka-group")),
+        None => Group::default(),
+    };
+    let group = group.nodes(snapshot.cluster.consumers_of(id).map(|(node, _)| node));
+    if has_membership { group.note(group_state(snapshot, id)) } else { group }
+}
+
+fn group_state(snapshot: &Snapshot<'_>, id: GroupId) -> Note {
+    match snapshot.cluster.coordinator().map(|broker| broker.group(id).stage) {
         Some(Stage::Prepares | Stage::Completes) => {
             Note::new(text!("scene-kafka-rebalancing"), Tone::Warning)
         }

@@ -2,7 +2,7 @@
 //!
 //! The board depends on the settings. It shows the results topic if consumers use transactions, the group's
 //! progress if they form a group, and otherwise the replicas of one partition. A topic that a stream processor
-//! uses has a board of its own.
+//! uses has a board of its own. With several groups, each has its own rows.
 //!
 //! Stories can spotlight nodes and these ids:
 //! - map: `brokers`, `group`, `isr` (with one partition), and `p0`, `p1` and so on (with several);
@@ -20,9 +20,11 @@ mod topic;
 
 use netsplit_parts::client::Client;
 use netsplit_parts::connector::Connectors;
-use netsplit_sim::scene::{Scene, SceneContext};
+use netsplit_sim::scene::{Header, Scene, SceneContext};
+use netsplit_sim::text;
 
 use super::connector::Direction;
+use super::group_ids::Subscriber;
 use super::view::ClusterState;
 use super::{Broker, Consumer, Member, Partition, Sharing};
 
@@ -65,7 +67,9 @@ pub(super) fn build(
         topic::draw(&snapshot, &mut scene);
     } else if config.transactional() {
         results::draw(&snapshot, &mut scene);
-    } else if config.sharing != Sharing::Assigned && config.consumers > 0 {
+    } else if (config.sharing != Sharing::Assigned && config.consumers > 0)
+        || snapshot.cluster.plan.groups.len() > 1
+    {
         progress::draw(&snapshot, &mut scene);
     } else {
         replicas::draw(&snapshot, &mut scene);
@@ -86,6 +90,31 @@ impl<'a> Snapshot<'a> {
     /// Returns the consumers with their node numbers.
     fn consumers(&self) -> impl Iterator<Item = (u32, &'a Consumer)> + Clone {
         self.cluster.nodes.iter().filter_map(|(node, member)| Some((*node as u32, member.consumer()?)))
+    }
+
+    /// Whether a board has room for a partition. The subscribers share the rows, but each gets at least one.
+    fn is_listed(&self, partition: u32) -> bool {
+        partition < (MAX_ROWS / self.cluster.plan.subscribers().count() as u32).max(1)
+    }
+
+    /// Returns the header of a partition's row, which names the subscriber if there are several.
+    fn header(&self, subscriber: Subscriber, partition: u32) -> Header {
+        let plan = self.cluster.plan;
+        let title = match subscriber {
+            _ if plan.subscribers().count() == 1 => text!("scene-kafka-partition", number = partition),
+            Subscriber::Group(id) => plan.offset_key_name("p", plan.offset_key(id, partition)),
+            Subscriber::Job => format!("Flink/p{partition}"),
+        };
+        Header::new(title).id(plan.name(partition))
+    }
+
+    /// Returns the label of the counter for the consumer lag.
+    fn lag_label(&self) -> String {
+        if self.cluster.plan.subscribers().count() == 1 {
+            text!("scene-kafka-lag")
+        } else {
+            text!("scene-kafka-largest-lag")
+        }
     }
 
     fn consumer_hue(&self, node: u32) -> u32 {

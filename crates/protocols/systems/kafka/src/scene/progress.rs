@@ -1,11 +1,12 @@
-//! The board that shows how far a consumer group has come in each partition.
+//! The board that shows how far each consumer group has come in each partition.
 
 use netsplit_sim::scene::{
     Board, Bracket, Chip, Counter, Fill, Header, Marker, Note, Scene, Span, Tone, Track, Tracks, count,
 };
 use netsplit_sim::{small, text};
 
-use super::{FIRST_HUE, MAX_ROWS, Snapshot, axis};
+use super::{FIRST_HUE, Snapshot, axis};
+use crate::group_ids::{GroupId, Subscriber};
 use crate::group_member::MembershipState;
 use crate::{Consumer, Log};
 
@@ -14,8 +15,9 @@ const MAX_BACKLOG: u64 = 2;
 /// With a single partition, this many consumers get a row of their own.
 const MAX_CONSUMER_ROWS: usize = 4;
 
-/// The group's progress in one partition.
+/// A group's progress in one partition.
 struct Progress {
+    group: GroupId,
     partition: u32,
     /// The first offset that the group has taken, and the offset after the last one.
     first: u64,
@@ -30,17 +32,23 @@ struct Progress {
 }
 
 pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
+    let plan = snapshot.cluster.plan;
+    let committed = snapshot.cluster.committed_offsets();
     let partitions: Vec<Progress> =
-        (0..snapshot.cluster.plan.config.partitions).map(|number| Progress::of(snapshot, number)).collect();
-    let listed = &partitions[..partitions.len().min(MAX_ROWS as usize)];
+        plan.offset_keys().map(|key| Progress::of(snapshot, key, committed.get(&key).copied())).collect();
+    let listed: Vec<&Progress> =
+        partitions.iter().filter(|progress| snapshot.is_listed(progress.partition)).collect();
     let first = listed.iter().map(|progress| progress.first).min().unwrap_or(0);
     let reached = listed.iter().map(|progress| progress.reached).max().unwrap_or(0);
     let end = listed.iter().map(|progress| progress.end).max().unwrap_or(0);
     let (from, to) = axis(first, end.min(reached + MAX_BACKLOG * (reached - first).max(100)));
-    let mut board = Tracks::new(text!("scene-kafka-progress"), from, to)
-        .axis(text!("scene-kafka-offset"))
-        .scale("scene-kafka-scale");
-    match listed {
+    let title = if plan.groups.len() == 1 {
+        text!("scene-kafka-progress")
+    } else {
+        text!("scene-kafka-progress-groups")
+    };
+    let mut board = Tracks::new(title, from, to).axis(text!("scene-kafka-offset")).scale("scene-kafka-scale");
+    match listed[..] {
         [only] => only.draw_by_consumer(snapshot, &mut board),
         _ => board.rows = listed.iter().map(|progress| progress.row(snapshot)).collect(),
     }
@@ -55,7 +63,7 @@ pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
         Chip::new(text!("scene-kafka-legend-in-progress")).hue(FIRST_HUE).fill(Fill::Hatched),
         Chip::new(text!("scene-kafka-legend-waiting")).fill(Fill::Pending),
     ];
-    scene.counters = counters(&partitions);
+    scene.counters = counters(snapshot, &partitions);
 }
 
 fn processed(consumer: &Consumer, partition: u32) -> impl Iterator<Item = (u64, u64)> {
@@ -71,8 +79,9 @@ fn total(ranges: &[(u64, u64)]) -> u64 {
 }
 
 impl Progress {
-    fn of(snapshot: &Snapshot<'_>, partition: u32) -> Self {
-        let consumers = snapshot.consumers();
+    fn of(snapshot: &Snapshot<'_>, key: u32, committed: Option<u64>) -> Self {
+        let (group, partition) = snapshot.cluster.plan.split_offset_key(key);
+        let consumers = snapshot.cluster.consumers_of(group);
         let mut processed_ranges: Vec<(u64, u64)> =
             consumers.clone().flat_map(|(_, consumer)| processed(consumer, partition)).collect();
         small::sort_by_key(&mut processed_ranges, |range| range.0);
@@ -84,13 +93,13 @@ impl Progress {
         };
         let first = taken().map(|(from, _)| from).min().unwrap_or(0);
         let reached = taken().map(|(_, to)| to).max().unwrap_or(0);
-        let committed = snapshot.cluster.committed_offsets().get(&partition).copied();
-        let is_member = |consumer: &Consumer| {
-            consumer.seat.as_ref().is_some_and(|membership| membership.place != MembershipState::Out)
+        let is_member = |node: u32, consumer: &Consumer| match &consumer.seat {
+            Some(membership) => membership.place != MembershipState::Out,
+            None => snapshot.context.is_up(node),
         };
         let owner = consumers
             .clone()
-            .find(|(_, consumer)| consumer.lines.contains_key(&partition) && is_member(consumer));
+            .find(|(node, consumer)| consumer.lines.contains_key(&partition) && is_member(*node, consumer));
 
         let (mut processed_twice, mut skipped) = (Vec::new(), Vec::new());
         let mut covered = processed_ranges.first().map_or(0, |(from, _)| *from);
@@ -102,6 +111,7 @@ impl Progress {
         let (committed, end) =
             (committed.unwrap_or(first), snapshot.cluster.log(partition).map_or(0, Log::end));
         Self {
+            group,
             partition,
             first,
             reached,
@@ -118,8 +128,7 @@ impl Progress {
     }
 
     fn header(&self, snapshot: &Snapshot<'_>) -> Header {
-        let header = Header::new(text!("scene-kafka-partition", number = self.partition));
-        let header = header.id(snapshot.cluster.plan.name(self.partition));
+        let header = snapshot.header(Subscriber::Group(self.group), self.partition);
         match self.owner {
             Some(node) => header.note(snapshot.context.name(node).to_owned()),
             None => header.note(Note::new(text!("scene-kafka-no-consumer"), Tone::Warning)),
@@ -158,7 +167,7 @@ impl Progress {
     /// Draws the partition as one row, in the colors of its consumers.
     fn row(&self, snapshot: &Snapshot<'_>) -> Track {
         let mut row = Track::new(self.header(snapshot));
-        for (node, consumer) in snapshot.consumers() {
+        for (node, consumer) in snapshot.cluster.consumers_of(self.group) {
             self.push_work(&mut row, consumer, snapshot.consumer_hue(node));
         }
         row.push(self.backlog());
@@ -176,7 +185,7 @@ impl Progress {
         log.push(self.backlog());
         self.push_skipped(&mut log);
         board.rows.push(log);
-        for (node, consumer) in snapshot.consumers().take(MAX_CONSUMER_ROWS) {
+        for (node, consumer) in snapshot.cluster.consumers_of(self.group).take(MAX_CONSUMER_ROWS) {
             let mut row = Track::new(Header::node(node));
             self.push_work(&mut row, consumer, snapshot.consumer_hue(node));
             board.rows.push(row);
@@ -187,7 +196,9 @@ impl Progress {
     }
 }
 
-fn counters(partitions: &[Progress]) -> Vec<Counter> {
+fn counters(snapshot: &Snapshot<'_>, partitions: &[Progress]) -> Vec<Counter> {
+    let groups = partitions.chunks(snapshot.cluster.plan.config.partitions as usize);
+    let lag = groups.map(|group| group.iter().map(Progress::lag).sum()).max().unwrap_or(0);
     let assigned = partitions.iter().filter(|progress| progress.owner.is_some()).count() as u64;
     let problem_counter = match partitions.iter().map(|progress| total(&progress.skipped)).sum() {
         0 => Counter::problem(
@@ -199,7 +210,7 @@ fn counters(partitions: &[Progress]) -> Vec<Counter> {
     };
     vec![
         Counter::part(text!("scene-kafka-assigned"), assigned, partitions.len() as u64),
-        Counter::count(text!("scene-kafka-lag"), partitions.iter().map(Progress::lag).sum()),
+        Counter::count(snapshot.lag_label(), lag),
         problem_counter,
     ]
 }

@@ -5,17 +5,17 @@ use netsplit_sim::scene::{
 };
 use netsplit_sim::text;
 
-use super::{FIRST_HUE, MAX_ROWS, Snapshot, axis};
+use super::{FIRST_HUE, Snapshot, axis};
 use crate::coordinator::node_of;
 use crate::{Isolation, Log, Reader};
 
 /// Healthy transactions rarely hold back this many results in a partition.
 const BACKLOG: u64 = 50;
 
-/// Returns the log of each results partition, with the number of its input partition.
+/// Returns the log of each results partition, with the offset key of its input.
 fn logs<'a>(snapshot: &Snapshot<'a>) -> impl Iterator<Item = (u32, &'a Log)> {
     let plan = snapshot.cluster.plan;
-    let sources = (0..plan.config.partitions).filter(|_| plan.config.results());
+    let sources = plan.offset_keys().filter(|_| plan.config.results());
     sources.filter_map(|source| Some((source, snapshot.cluster.log(plan.result_partition(source))?)))
 }
 
@@ -33,7 +33,9 @@ pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
     let mut board = Tracks::new(text!("scene-kafka-results"), from, to)
         .axis(text!("scene-kafka-offset"))
         .scale("scene-kafka-scale");
-    for (source, log) in logs(snapshot).take(MAX_ROWS as usize) {
+    let is_listed =
+        |(key, _): &(u32, &Log)| snapshot.is_listed(snapshot.cluster.plan.split_offset_key(*key).1);
+    for (source, log) in logs(snapshot).filter(is_listed) {
         board.rows.push(row(snapshot, source, log, from));
     }
     let blocked =

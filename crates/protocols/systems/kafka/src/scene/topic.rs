@@ -2,13 +2,14 @@
 //! each partition has been read and what open transactions hold back.
 
 use netsplit_sim::scene::{
-    Board, Chip, Counter, Fill, Group, Header, NodeLabel, Note, Scene, Span, Tone, Track, Tracks, count,
+    Board, Chip, Counter, Fill, Group, NodeLabel, Note, Scene, Span, Tone, Track, Tracks, count,
 };
 use netsplit_sim::text;
 
-use super::{FIRST_HUE, MAX_ROWS, Snapshot, axis};
+use super::{FIRST_HUE, Snapshot, axis};
 use crate::Log;
 use crate::connector::Direction;
+use crate::group_ids::Subscriber;
 
 /// Adds a column with the connectors that read, or with those that write.
 pub(super) fn draw_connectors(snapshot: &Snapshot<'_>, direction: Direction, scene: &mut Scene) {
@@ -44,15 +45,18 @@ pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
     let mut board = Tracks::new(text!("scene-kafka-topic"), from, to)
         .axis(text!("scene-kafka-offset"))
         .scale("scene-kafka-scale");
-    board.rows =
-        logs().take(MAX_ROWS as usize).map(|(partition, log)| row(snapshot, partition, log, from)).collect();
+    for subscriber in plan.subscribers() {
+        let listed = logs().filter(|(partition, _)| snapshot.is_listed(*partition));
+        board.rows.extend(listed.map(|(partition, log)| row(snapshot, subscriber, partition, log, from)));
+    }
     scene.board = Some(Board::Logs(board));
     scene.legend = vec![
         Chip::new(text!("scene-kafka-legend-read")).hue(FIRST_HUE),
         Chip::new(text!("scene-kafka-legend-waiting")).fill(Fill::Pending),
     ];
-    let lag = logs().map(|(partition, log)| log.end().saturating_sub(position(snapshot, partition))).sum();
-    scene.counters = vec![Counter::count(text!("scene-kafka-lag"), lag)];
+    let lag =
+        snapshot.cluster.largest_lag(&|subscriber, partition| position(snapshot, subscriber, partition));
+    scene.counters = vec![Counter::count(snapshot.lag_label(), lag)];
     if plan.connectors.sinks > 0 {
         scene.legend.extend([
             Chip::new(text!("scene-kafka-legend-held-back")).hue(FIRST_HUE).fill(Fill::Hatched),
@@ -63,16 +67,25 @@ pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
     }
 }
 
-/// Returns the offset up to which a connector or a consumer has fetched a partition.
-fn position(snapshot: &Snapshot<'_>, partition: u32) -> u64 {
-    let of_consumers = snapshot.consumers().filter_map(|(_, consumer)| consumer.lines.get(&partition)?.next);
-    of_consumers.chain(snapshot.cluster.source_position(partition)).max().unwrap_or(0)
+/// Returns the offset up to which a subscriber has fetched a partition. A group without a consumer for the partition
+/// is at its committed offset.
+fn position(snapshot: &Snapshot<'_>, subscriber: Subscriber, partition: u32) -> u64 {
+    let cluster = &snapshot.cluster;
+    let Subscriber::Group(id) = subscriber else { return cluster.source_position(partition).unwrap_or(0) };
+    let positions = cluster.consumers_of(id).filter_map(|(_, consumer)| consumer.lines.get(&partition)?.next);
+    let committed = || cluster.committed_offsets().get(&cluster.plan.offset_key(id, partition)).copied();
+    positions.max().or_else(committed).unwrap_or(0)
 }
 
-fn row(snapshot: &Snapshot<'_>, partition: u32, log: &Log, visible_from: u64) -> Track {
-    let header = Header::new(text!("scene-kafka-partition", number = partition));
-    let mut row = Track::new(header.id(snapshot.cluster.plan.name(partition)));
-    let read_until = position(snapshot, partition).min(log.end());
+fn row(
+    snapshot: &Snapshot<'_>,
+    subscriber: Subscriber,
+    partition: u32,
+    log: &Log,
+    visible_from: u64,
+) -> Track {
+    let mut row = Track::new(snapshot.header(subscriber, partition));
+    let read_until = position(snapshot, subscriber, partition).min(log.end());
     let held_from = if log.last_stable_offset() < log.high {
         log.last_stable_offset().max(read_until)
     } else {
