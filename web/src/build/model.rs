@@ -26,6 +26,8 @@ pub enum BuildMsg {
     ClickWire(Hit, (i32, i32)),
     /// Opens the inspector at a part.
     Inspect(String),
+    /// Selects a service and the endpoint with this index, or none of its endpoints.
+    SelectEndpoint(String, Option<usize>),
     /// Starts a wire at a part, or abandons it.
     ToggleWire(String),
     /// Opens a card to show its part's own map and board, or closes it.
@@ -49,6 +51,8 @@ pub struct Editor {
     pub(super) runs: [Status; 2],
     pub(super) open_category: Option<Category>,
     pub(super) selected: Option<String>,
+    /// The index of the selected part's open endpoint.
+    pub(super) open_endpoint: Option<usize>,
     pub(super) open_step: Option<usize>,
     /// The part at which the user has started a wire.
     pub(super) wire_start: Option<String>,
@@ -76,6 +80,12 @@ impl Editor {
     pub(super) fn selected_part(&self) -> Option<(usize, &Part)> {
         let name = self.selected.as_ref()?;
         self.design().parts.iter().enumerate().find(|(_, part)| part.name == *name)
+    }
+
+    /// Returns the name of the selected service, and the index of its selected endpoint.
+    pub fn selected_endpoint(&self) -> Option<(&str, usize)> {
+        let (_, part) = self.selected_part()?;
+        Some((&part.name, self.open_endpoint.filter(|index| *index < part.endpoints.len())?))
     }
 
     pub(super) fn verdicts_of(&self, part: &str) -> &[PartVerdict] {

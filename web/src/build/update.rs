@@ -70,6 +70,10 @@ pub(super) fn update(editor: &mut Editor, stages: &Stages<'_>, cx: &mut Context,
             cx.ui.open_tab(Tab::Inspector);
             (cx.focus.opener, cx.focus.pending_selector) = (None, Some("#panel"));
         }
+        BuildMsg::SelectEndpoint(name, endpoint) => {
+            select(editor, cx, name);
+            (editor.open_endpoint, editor.open_step) = (endpoint, None);
+        }
         BuildMsg::ToggleWire(name) => {
             toggle(&mut editor.wire_start, name);
             cx.request(Command::CancelPartition);
@@ -100,7 +104,7 @@ fn toggle<T: PartialEq>(slot: &mut Option<T>, value: T) {
 
 fn select(editor: &mut Editor, cx: &mut Context, name: String) {
     if editor.selected.as_ref() != Some(&name) {
-        (editor.selected, editor.open_step) = (Some(name), None);
+        (editor.selected, editor.open_endpoint, editor.open_step) = (Some(name), Some(0), None);
     }
     (cx.ui.selection, cx.ui.tab) = (Selection::None, Tab::Inspector);
 }
