@@ -133,7 +133,7 @@ problem-design-parts = der Entwurf hat { $size } Komponenten, erlaubt sind höch
 problem-design-steps = { $name } kann höchstens { $max } Schritte haben
 problem-design-size = die Komponenten haben zusammen { $size } Knoten, erlaubt sind höchstens { $max }
 problem-design-requests = die Nutzer würden einschließlich Lastspitzen etwa { $size } Anfragen senden, erlaubt sind höchstens { $max }; senke ihre Rate, mache die Spitzen niedriger oder kürzer oder verkürze den Lauf
-problem-design-consumers = der Dienst hat { $size } Instanzen, seine Queue unterstützt aber höchstens { $max } Consumer
+problem-design-consumers = { $size } Dienstinstanzen konsumieren aus dieser Queue, sie unterstützt aber höchstens { $max } Consumer
 
 ## Connections in a design. $from and $to are the titles of parts.
 
@@ -152,7 +152,8 @@ problem-wire-passive = { $from } beantwortet Anfragen nur und kann keine an { $t
 problem-wire-consumer = { $to } ist kein Dienst und kann daher keine Nachrichten von { $from } konsumieren
 problem-wire-calls-consumer = { $to } kann nicht zugleich aus einer Queue konsumieren und Aufrufe von { $from } annehmen
 problem-wire-consume-first = { $from } kann nur aus einer Queue konsumieren, und nur im ersten Schritt
-problem-wire-two-consumers = { $first } konsumiert schon aus { $to }, und eine Queue kann nur einen konsumierenden Dienst oder Job haben
+problem-wire-two-consumers = { $first } konsumiert schon aus { $to }, und diese Queue stellt jede Nachricht nur einem Consumer zu; { $from } braucht eine eigene Queue mit denselben Nachrichten, oder beide nutzen ein Kafka-Topic
+problem-wire-two-jobs = { $first } liest schon aus { $to }, und netsplit simuliert einen Job pro Topic; { $from } braucht ein eigenes Topic mit denselben Nachrichten
 problem-wire-fallback = { $to } kann nicht das Ausweichziel sein, weil es eine andere Art von Komponente ist als das Ziel des Schritts
 problem-wire-same-fallback = { $to } kann nicht sein eigenes Ausweichziel sein
 problem-wire-miss = dieser Schritt von { $from } läuft nur nach einem Cache-Miss, aber kein früherer Schritt fragt einen Cache ab

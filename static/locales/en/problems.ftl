@@ -141,7 +141,7 @@ problem-design-calls = the repeated steps would make about { $size } calls, and 
 problem-design-steps = { $name } can have at most { $max } steps
 problem-design-size = the parts have { $size } nodes in total, but the limit is { $max }
 problem-design-requests = the users would send about { $size } requests, including peaks and traffic spikes, but the limit is { $max }; lower their rate, make the peaks lower or shorter, or shorten the run
-problem-design-consumers = the service has { $size } instances, but its queue supports at most { $max } consumers
+problem-design-consumers = { $size } service instances consume from this queue, but it supports at most { $max } consumers
 
 ## Connections in a design. $from and $to are the titles of parts.
 
@@ -160,7 +160,8 @@ problem-wire-passive = { $from } only answers requests, so it can't send any to 
 problem-wire-consumer = { $to } is not a service, so it can't consume from { $from }
 problem-wire-calls-consumer = { $to } can't both consume from a queue and accept calls from { $from }
 problem-wire-consume-first = { $from } can consume from only one queue, and only in its first step
-problem-wire-two-consumers = { $first } already consumes from { $to }, and a queue can have only one consuming service or job
+problem-wire-two-consumers = { $first } already consumes from { $to }, which delivers each message to only one consumer; give { $from } its own queue and publish to both, or use a Kafka topic
+problem-wire-two-jobs = { $first } already reads from { $to }, and netsplit simulates one job per topic; give { $from } its own topic and publish to both
 problem-wire-fallback = { $to } can't be the fallback, because it is a different kind of part than the step's target
 problem-wire-same-fallback = { $to } can't be its own fallback
 problem-wire-miss = this step of { $from } runs only after a cache miss, but no earlier step looks in a cache

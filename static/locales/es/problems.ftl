@@ -133,7 +133,7 @@ problem-design-parts = el diseño tiene { $size } componentes, pero el límite e
 problem-design-steps = { $name } puede tener como máximo { $max } pasos
 problem-design-size = los componentes suman { $size } nodos, pero el límite es { $max }
 problem-design-requests = los usuarios enviarían unas { $size } peticiones, picos incluidos, pero el límite es { $max }; reduce su tasa, haz los picos más bajos o más cortos, o acorta la ejecución
-problem-design-consumers = el servicio tiene { $size } instancias, pero su cola admite como máximo { $max } consumidores
+problem-design-consumers = { $size } instancias de servicio consumen de esta cola, pero admite como máximo { $max } consumidores
 
 ## Connections in a design. $from and $to are the titles of parts.
 
@@ -152,7 +152,8 @@ problem-wire-passive = { $from } solo responde a peticiones, así que no puede e
 problem-wire-consumer = { $to } no es un servicio, así que no puede consumir de { $from }
 problem-wire-calls-consumer = { $to } no puede consumir de una cola y aceptar a la vez llamadas de { $from }
 problem-wire-consume-first = { $from } solo puede consumir de una cola, y solo en su primer paso
-problem-wire-two-consumers = { $first } ya consume de { $to }, y una cola solo puede tener un servicio o job consumidor
+problem-wire-two-consumers = { $first } ya consume de { $to }, que entrega cada mensaje a un solo consumidor; crea otra cola para { $from } y publica en ambas, o usa un topic de Kafka
+problem-wire-two-jobs = { $first } ya lee de { $to }, y netsplit simula un solo job por topic; crea otro topic para { $from } y publica en ambos
 problem-wire-fallback = { $to } no puede ser el respaldo, porque no es del mismo tipo que el destino del paso
 problem-wire-same-fallback = { $to } no puede ser su propio respaldo
 problem-wire-miss = este paso de { $from } solo se ejecuta tras un fallo de caché, pero ningún paso anterior consulta una caché

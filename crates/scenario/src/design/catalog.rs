@@ -25,6 +25,8 @@ pub struct PartDecl {
     pub controlled: Vec<String>,
     /// See [`Self::is_topic`].
     pub has_connectors: bool,
+    /// Whether several parts can consume from the system, each of which receives every message.
+    pub has_consumer_groups: bool,
 }
 
 impl PartDecl {
@@ -37,6 +39,7 @@ impl PartDecl {
             algorithm,
             controlled: Vec::new(),
             has_connectors: false,
+            has_consumer_groups: false,
         }
     }
 

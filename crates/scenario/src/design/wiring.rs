@@ -121,7 +121,7 @@ impl Design {
             if let Some(name) = &part.reads_from {
                 let path = format!("{path}.reads_from");
                 let topic = wiring.check_topic(&path, part, name);
-                problems.extend(topic.and_then(|topic| wiring.check_only_consumer(&path, part, topic)).err());
+                problems.extend(topic.and_then(|topic| wiring.check_other_readers(&path, part, topic)).err());
             }
             if let Some(name) = &part.writes_to {
                 problems.extend(wiring.check_topic(&format!("{path}.writes_to"), part, name).err());
@@ -332,14 +332,21 @@ impl<'a> Wiring<'a> {
             let names = [("from", part.label())];
             return Err(conflict(&format!("{path}.do"), id, &names, ""));
         }
-        self.check_only_consumer(&format!("{path}.to"), part, queue)
+        self.check_other_readers(&format!("{path}.to"), part, queue)
     }
 
-    fn check_only_consumer(&self, path: &str, part: &Part, queue: &Part) -> Result<(), Problem> {
-        match self.design.parts.iter().find(|other| other.input() == Some(&queue.name)) {
+    /// Checks that `part` can read a queue beside its other readers. A topic takes any number of services, and one job.
+    fn check_other_readers(&self, path: &str, part: &Part, queue: &Part) -> Result<(), Problem> {
+        let has_groups = self.find(path, &queue.name)?.1.has_consumer_groups;
+        let is_rival = |other: &&Part| {
+            other.input() == Some(&queue.name)
+                && (!has_groups || (part.reads_from.is_some() && other.reads_from.is_some()))
+        };
+        match self.design.parts.iter().find(is_rival) {
             Some(first) if first.name != part.name => {
                 let names = [("from", part.label()), ("to", queue.label()), ("first", first.label())];
-                Err(conflict(path, "problem-wire-two-consumers", &names, "another queue"))
+                let id = if has_groups { "problem-wire-two-jobs" } else { "problem-wire-two-consumers" };
+                Err(conflict(path, id, &names, "another queue"))
             }
             _ => Ok(()),
         }

@@ -9,6 +9,7 @@
 
 mod build;
 mod capabilities;
+mod consumers;
 mod endpoint;
 mod ledger;
 mod message;

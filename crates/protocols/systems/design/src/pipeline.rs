@@ -81,18 +81,21 @@ impl Design {
     }
 
     /// Iterates over the pipelines whose results can be traced back to their records. In a chain of jobs, windows
-    /// make that impossible.
+    /// make that impossible. Each consuming service has its own pipeline.
     pub fn pipelines(&self) -> impl Iterator<Item = Pipeline> {
         let is_published = |topic: &usize| self.steps().any(|step| step.targets().any(|to| to == *topic));
-        (0..self.parts.len()).filter(is_published).filter_map(|input| {
-            let job = self.job_reading(input)?;
-            let next = |job: &usize| self.job_reading(self.parts[*job].writes_to?);
-            let jobs: Vec<usize> = std::iter::successors(Some(job), next).collect();
-            let output = self.parts[*jobs.last()?].writes_to?;
-            let consumer = self.parts.iter().position(|part| part.consumes() == Some(output))?;
-            let is_traceable = jobs.len() == 1 || jobs.iter().all(|job| self.parts[*job].window() == 0);
-            is_traceable.then_some(Pipeline { input, job, consumer })
-        })
+        let mut pipelines = Vec::new();
+        for input in (0..self.parts.len()).filter(is_published) {
+            let Some(job) = self.job_reading(input) else { continue };
+            let next = |previous: &usize| {
+                let next = self.job_reading(self.parts[*previous].writes_to?)?;
+                (self.parts[*previous].window() == 0 && self.parts[next].window() == 0).then_some(next)
+            };
+            for output in std::iter::successors(Some(job), next).filter_map(|job| self.parts[job].writes_to) {
+                pipelines.extend(self.consumers_of(output).map(|consumer| Pipeline { input, job, consumer }));
+            }
+        }
+        pipelines.into_iter()
     }
 
     /// Returns warnings about jobs that cannot work. They are not errors, because the editor connects parts one at a time.

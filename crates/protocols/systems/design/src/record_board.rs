@@ -5,7 +5,7 @@
 use netsplit_sim::scene::{Board, Chip, Fill, Header, Note, Scene, Span, Tone, Track, Tracks, count};
 use netsplit_sim::text;
 
-use crate::ledger::{Delivery, Finding, Ranges};
+use crate::ledger::{Delivery, Ranges};
 use crate::report::Run;
 
 /// The color of a record that is handled once.
@@ -35,8 +35,8 @@ pub(crate) fn draw(run: &Run<'_>, delivery: &Delivery, scene: &mut Scene) {
     let reread = run.job_totals(pipeline.job).reread;
     let note = Note::new(text!("scene-design-reread-note", count = count(reread)), Tone::Warning);
     mark(&mut job, &delivery.read_again, &|span| span.id("reread").tone(Tone::Warning), note);
-    let duplicates = run.findings(Finding::CountedTwice).count() as u64;
-    let note = Note::new(text!("scene-design-duplicates-note", count = count(duplicates)), Tone::Bad);
+    let note =
+        Note::new(text!("scene-design-duplicates-note", count = count(delivery.duplicates)), Tone::Bad);
     mark(&mut consumer, &delivery.received_again, &|span| span.id("duplicates").tone(Tone::Bad), note);
     let mut gaps = Ranges::default();
     let missing = delivery.missing().map(|(.., number)| gaps.add(number)).count() as u64;

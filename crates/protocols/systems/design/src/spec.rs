@@ -14,8 +14,6 @@ use crate::params::{
     UsersConfig,
 };
 
-/// The most consumers that Kafka and RabbitMQ accept.
-const MAX_CONSUMERS: u32 = 100;
 /// The most workers that a load balancer's backend accepts.
 const MAX_BACKEND_WORKERS: i64 = 10_000;
 /// A member's client gives up this much earlier than its caller, so that it has chosen another server by the
@@ -341,27 +339,10 @@ impl Design {
                     needs.params = vec![("request_time", Value::Duration(work.max(MICROSECOND)))];
                 }
             }
-            Category::Queue => {
-                let consumers = named("k", self.consumer_hosts(index, algorithm));
-                needs.params = vec![("consumers", Value::Int(consumers.len() as i64))];
-                needs.attached.extend(consumers);
-                self.add_connector_needs(index, &mut needs);
-            }
+            Category::Queue => self.add_queue_needs(index, algorithm, &mut needs),
             Category::Processor => self.add_job_needs(index, &mut needs),
             _ => {}
         }
         needs
-    }
-
-    /// Returns the process of each consumer of a queue. A Kafka consumer feeds all workers of its instance. A
-    /// RabbitMQ consumer processes one message at a time, so each worker has its own.
-    fn consumer_hosts(&self, queue: usize, algorithm: &Algorithm) -> Vec<String> {
-        let Some(service) = self.parts.iter().position(|part| part.consumes() == Some(queue)) else {
-            return Vec::new();
-        };
-        let Part { nodes, settings, .. } = &self.parts[service];
-        let workers = if algorithm.id == "kafka" { 1 } else { ServiceConfig::of(settings).workers };
-        let consumers = nodes * workers.min(MAX_CONSUMERS / nodes);
-        self.node_names(service).cycle().take(consumers as usize).collect()
     }
 }

@@ -229,7 +229,8 @@ impl Context {
         true
     }
 
-    /// Checks that the queue from which `service` consumes supports one consumer for each of its instances.
+    /// Checks that the queue from which `service` consumes supports one consumer for each instance of all its
+    /// consuming services. Only the last of them reports the problem.
     fn check_consumer_count(
         &self,
         validator: &mut Validator<'_>,
@@ -239,7 +240,11 @@ impl Context {
     ) -> Option<()> {
         let queue = design.part(&service.consume_step()?.to)?;
         let params = &self.catalog.find(&queue.system)?.algorithm.params;
-        let instances = service.nodes?;
+        let services =
+            design.parts.iter().filter(|part| part.consume_step().is_some_and(|step| step.to == queue.name));
+        services.clone().next_back().filter(|last| last.name == service.name)?;
+        let default = self.catalog.find(&service.system)?.algorithm.nodes.default;
+        let instances: u32 = services.map(|part| part.nodes.unwrap_or(default)).sum();
         if let ParamKind::Int { max, .. } = params.iter().find(|param| param.id == CONSUMERS_PARAM)?.kind
             && i64::from(instances) > max
         {

@@ -1,4 +1,5 @@
-//! Counts the messages that each queue has accepted and that no consumer has taken.
+//! Counts the messages that each queue has accepted and that a consuming service has not taken. Each service that
+//! consumes from a topic receives every message, so each has its own [`Backlog`].
 //!
 //! A broker's own figures mean different things: Kafka's lag includes records that were processed but not committed,
 //! and RabbitMQ's ready messages exclude those that a consumer has prefetched. So the ledger follows each message,
@@ -14,6 +15,7 @@ use netsplit_sim::chunked::Chunked;
 use netsplit_sim::time::Nanos;
 
 use crate::sparse::Sparse;
+use crate::spec::{Category, Design};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum State {
@@ -89,77 +91,64 @@ impl Counts {
     }
 }
 
-#[derive(Clone, Debug)]
-pub(crate) struct Backlogs {
+/// One service's progress through its queue.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Backlog {
+    queue: usize,
+    /// `None` if nothing reads the queue, so that its messages pile up.
+    consumer: Option<usize>,
     messages: Sparse<Message>,
-    /// By part and partition number.
-    partitions: BTreeMap<(usize, u16), Partition>,
-    /// By part.
-    queues: Vec<Counts>,
-    /// The transaction that each sink has begun last, by node.
-    current: BTreeMap<u32, u64>,
-    /// The latest transaction with each id, until it is committed, as `(queue, messages)`.
-    uncommitted: BTreeMap<u64, (usize, Chunked<u64>)>,
+    partitions: BTreeMap<u16, Partition>,
+    counts: Counts,
 }
 
-impl Backlogs {
-    pub(super) fn new(parts: usize) -> Self {
-        Self {
-            messages: Sparse::default(),
-            partitions: BTreeMap::new(),
-            queues: vec![Counts::default(); parts],
-            current: BTreeMap::new(),
-            uncommitted: BTreeMap::new(),
-        }
+impl Backlog {
+    /// Returns the number of messages that wait for the service.
+    pub(crate) fn waiting(&self) -> u32 {
+        self.counts.untaken - self.counts.gone
     }
 
-    /// Returns the number of messages that wait in a queue.
-    pub(crate) fn waiting(&self, queue: usize) -> u32 {
-        self.queues[queue].untaken - self.queues[queue].gone
-    }
-
-    /// Returns the number of messages that a queue's consumers have moved past without processing them.
-    pub(crate) fn skipped(&self, queue: usize) -> u32 {
-        self.queues[queue].skipped + self.skipped_at_start(queue)
+    /// Returns the number of messages that the service has moved past without processing them.
+    pub(crate) fn skipped(&self) -> u32 {
+        self.counts.skipped + self.skipped_at_start()
     }
 
     /// Returns how many of those precede the first message that was taken from their partition.
-    pub(crate) fn skipped_at_start(&self, queue: usize) -> u32 {
-        self.queues[queue].skipped_at_start
+    pub(crate) fn skipped_at_start(&self) -> u32 {
+        self.counts.skipped_at_start
     }
 
     /// Notes that a queue has accepted a message. A consumer may have taken it before the producer learned that.
-    pub(super) fn accepted(&mut self, queue: usize, message: u64) {
+    fn accepted(&mut self, message: u64) {
         if self.messages.get(message).state == State::Unknown {
-            self.queues[queue].set_state(self.messages.get_mut(message), State::Waiting);
+            self.counts.set_state(self.messages.get_mut(message), State::Waiting);
         }
     }
 
     /// Notes the partition of an accepted message, and when its producer sent it.
-    pub(super) fn appended(&mut self, queue: usize, message: u64, partition: u16, sent: Nanos, now: Nanos) {
+    fn appended(&mut self, message: u64, partition: u16, sent: Nanos, now: Nanos) {
         let state = self.messages.get(message).state;
         if state == State::Unknown {
             return;
         }
-        let waits = &mut self.partitions.entry((queue, partition)).or_default().waits;
+        let waits = &mut self.partitions.entry(partition).or_default().waits;
         waits.push(Wait { message, sent, since: now });
         *self.messages.get_mut(message) = Message { state, partition, wait: waits.len() as u32 };
         if state == State::Taken {
-            self.skip_before(queue, message);
+            self.skip_before(message);
         }
     }
 
     /// Returns a message's partition, and its latest wait there.
-    fn latest_wait(&self, queue: usize, message: u64) -> Option<(u16, Wait)> {
+    fn latest_wait(&self, message: u64) -> Option<(u16, Wait)> {
         let (partition, index) = self.messages.get(message).place()?;
-        Some((partition, *self.partitions.get(&(queue, partition))?.waits.get(index as usize)?))
+        Some((partition, *self.partitions.get(&partition)?.waits.get(index as usize)?))
     }
 
     /// Marks the messages as skipped that a consumer would have taken before this one.
-    fn skip_before(&mut self, queue: usize, taken: u64) {
-        let Some((number, Wait { sent, since, .. })) = self.latest_wait(queue, taken) else { return };
-        let (partition, counts) =
-            (self.partitions.entry((queue, number)).or_default(), &mut self.queues[queue]);
+    fn skip_before(&mut self, taken: u64) {
+        let Some((number, Wait { sent, since, .. })) = self.latest_wait(taken) else { return };
+        let (partition, counts) = (self.partitions.entry(number).or_default(), &mut self.counts);
         let first_taken = *partition.first_taken.get_or_insert(since);
         while let Some(wait) = partition.waits.get(partition.passed as usize).filter(|wait| wait.since < sent)
         {
@@ -172,6 +161,86 @@ impl Backlogs {
             }
             partition.passed += 1;
         }
+    }
+
+    /// Notes that a consumer has failed to process a message, so that it waits again.
+    pub(super) fn returned(&mut self, message: u64, now: Nanos) {
+        self.counts.set_state(self.messages.get_mut(message), State::Waiting);
+        if let Some((partition, Wait { sent, .. })) = self.latest_wait(message) {
+            self.appended(message, partition, sent, now);
+        }
+    }
+
+    pub(super) fn taken(&mut self, message: u64) {
+        self.counts.set_state(self.messages.get_mut(message), State::Taken);
+        self.skip_before(message);
+    }
+
+    fn heap(&self) -> usize {
+        let waits: usize = self.partitions.values().map(|partition| partition.waits.heap()).sum();
+        size_of::<Self>() + self.messages.heap() + waits
+    }
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Backlogs {
+    /// A job has no entry, because it counts its own unread records.
+    backlogs: Vec<Backlog>,
+    /// The transaction that each sink has begun last, by node.
+    current: BTreeMap<u32, u64>,
+    /// The latest transaction with each id, until it is committed, as `(queue, messages)`.
+    uncommitted: BTreeMap<u64, (usize, Chunked<u64>)>,
+}
+
+impl Backlogs {
+    pub(super) fn new(design: &Design) -> Self {
+        let backlog = |index: usize| match design.parts[index].consumes() {
+            Some(queue) => Some(Backlog { queue, consumer: Some(index), ..Backlog::default() }),
+            None => {
+                let is_unread = design.parts[index].category == Category::Queue
+                    && design.consumers_of(index).next().or(design.job_reading(index)).is_none();
+                is_unread.then(|| Backlog { queue: index, ..Backlog::default() })
+            }
+        };
+        let backlogs = (0..design.parts.len()).filter_map(backlog).collect();
+        Self { backlogs, current: BTreeMap::new(), uncommitted: BTreeMap::new() }
+    }
+
+    /// Returns a part's backlog, if it is a consuming service.
+    pub(crate) fn of_consumer(&self, part: usize) -> Option<&Backlog> {
+        self.backlogs.iter().find(|backlog| backlog.consumer == Some(part))
+    }
+
+    pub(super) fn of_consumer_mut(&mut self, part: usize) -> Option<&mut Backlog> {
+        self.backlogs.iter_mut().find(|backlog| backlog.consumer == Some(part))
+    }
+
+    fn of_queue_mut(&mut self, queue: usize) -> impl Iterator<Item = &mut Backlog> {
+        self.backlogs.iter_mut().filter(move |backlog| backlog.queue == queue)
+    }
+
+    fn largest(&self, queue: usize, count: fn(&Backlog) -> u32) -> u32 {
+        self.backlogs.iter().filter(|backlog| backlog.queue == queue).map(count).max().unwrap_or(0)
+    }
+
+    /// Returns the most messages that wait in a queue for any one service.
+    pub(crate) fn waiting(&self, queue: usize) -> u32 {
+        self.largest(queue, Backlog::waiting)
+    }
+
+    /// Returns the most messages of a queue that any one service has skipped.
+    pub(crate) fn skipped(&self, queue: usize) -> u32 {
+        self.largest(queue, Backlog::skipped)
+    }
+
+    /// Calls [`Backlog::accepted`] for each of a queue's backlogs.
+    pub(super) fn accepted(&mut self, queue: usize, message: u64) {
+        self.of_queue_mut(queue).for_each(|backlog| backlog.accepted(message));
+    }
+
+    /// Calls [`Backlog::appended`] for each of a queue's backlogs.
+    pub(super) fn appended(&mut self, queue: usize, message: u64, partition: u16, sent: Nanos, now: Nanos) {
+        self.of_queue_mut(queue).for_each(|backlog| backlog.appended(message, partition, sent, now));
     }
 
     /// Notes that a node has begun a transaction, which aborts any earlier one with the same id.
@@ -197,28 +266,15 @@ impl Backlogs {
         }
     }
 
-    /// Notes that a consumer has failed to process a message, so that it waits again.
-    pub(super) fn returned(&mut self, queue: usize, message: u64, now: Nanos) {
-        self.queues[queue].set_state(self.messages.get_mut(message), State::Waiting);
-        if let Some((partition, Wait { sent, .. })) = self.latest_wait(queue, message) {
-            self.appended(queue, message, partition, sent, now);
-        }
-    }
-
-    pub(super) fn taken(&mut self, queue: usize, message: u64) {
-        self.queues[queue].set_state(self.messages.get_mut(message), State::Taken);
-        self.skip_before(queue, message);
-    }
-
-    /// Writes off the messages beyond the number that the broker still holds.
+    /// Writes off the messages beyond the number that the broker still holds for its slowest consumer.
     pub(crate) fn limit(&mut self, queue: usize, held: u32) {
-        let counts = &mut self.queues[queue];
-        counts.gone = counts.gone.max(counts.untaken.saturating_sub(held));
+        for Backlog { counts, .. } in self.of_queue_mut(queue) {
+            counts.gone = counts.gone.max(counts.untaken.saturating_sub(held));
+        }
     }
 
     pub(super) fn heap(&self) -> usize {
         let uncommitted: usize = self.uncommitted.values().map(|(_, messages)| messages.heap()).sum();
-        let waits: usize = self.partitions.values().map(|partition| partition.waits.heap()).sum();
-        self.messages.heap() + waits + size_of_val(&self.queues[..]) + uncommitted
+        self.backlogs.iter().map(Backlog::heap).sum::<usize>() + uncommitted
     }
 }

@@ -43,6 +43,14 @@ struct Pending {
     is_missing: bool,
 }
 
+/// The consumer's history with one of the job's results.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Handover {
+    pub is_delivered: bool,
+    /// Whether the consumer has failed to process it, so that its next delivery does not count.
+    pub awaits_retry: bool,
+}
+
 /// The problems that one result reveals.
 pub(super) struct Receipt {
     /// The number of records that it counts again.
@@ -75,6 +83,8 @@ pub(crate) struct Delivery {
     /// How long after its creation a record can still be counted in a window.
     grace: Nanos,
     records: Sparse<Record>,
+    /// By the id of the result.
+    pub(super) handovers: Sparse<Handover>,
     /// By key, creation time and id.
     pending: BTreeMap<(u64, Nanos, u64), Pending>,
     newest_received: Nanos,
@@ -83,6 +93,7 @@ pub(crate) struct Delivery {
     pub published: u32,
     /// The number of records that the consumer has received, including duplicates.
     pub received: u64,
+    pub duplicates: u64,
     pub read_once: Ranges,
     pub read_again: Ranges,
     pub received_once: Ranges,
@@ -96,11 +107,13 @@ impl Delivery {
             pipeline,
             grace: if job.window() > 0 { job.window() + job.allowed_lateness() } else { 0 },
             records: Sparse::default(),
+            handovers: Sparse::default(),
             pending: BTreeMap::new(),
             newest_received: 0,
             has_missing: false,
             published: 0,
             received: 0,
+            duplicates: 0,
             read_once: Ranges::default(),
             read_again: Ranges::default(),
             received_once: Ranges::default(),
@@ -160,6 +173,7 @@ impl Delivery {
         if duplicates > 0 {
             self.received_again.add(record.number);
         }
+        self.duplicates += u64::from(duplicates);
         self.received += u64::from(count_now);
         self.newest_received = self.newest_received.max(created);
         Receipt { duplicates, missing: self.overtake(key, created, window) }
@@ -202,6 +216,8 @@ impl Delivery {
     }
 
     pub(super) fn heap(&self) -> usize {
-        self.records.heap() + self.pending.len() * size_of::<((u64, Nanos, u64), Pending)>()
+        self.records.heap()
+            + self.handovers.heap()
+            + self.pending.len() * size_of::<((u64, Nanos, u64), Pending)>()
     }
 }

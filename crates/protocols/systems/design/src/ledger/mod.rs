@@ -142,7 +142,7 @@ impl Ledger {
             endpoints: EndpointMeters::default(),
             gauges: vec![Gauges::default(); layout.part_of.len()],
             activity: Activity::new(&layout),
-            backlogs: Backlogs::new(layout.design.parts.len()),
+            backlogs: Backlogs::new(&layout.design),
             observer: Observer::new(&layout),
             findings: Findings::new(&layout.design),
             streams: Streams::new(&layout.design),
@@ -249,12 +249,11 @@ impl Ledger {
         }
     }
 
-    /// Counts a message that a queue has accepted. If a job reads the queue, the job counts its own backlog. A
-    /// message with a `writer` is invisible until that node commits its transaction.
+    /// Counts a message that a queue has accepted. A message with a `writer` is invisible until that node
+    /// commits its transaction.
     fn accept_message(&mut self, queue: usize, message: u64, writer: Option<u32>) {
         self.activity.parts[queue][Sum::Messages] += 1;
         match writer {
-            _ if self.layout.design.job_reading(queue).is_some() => {}
             Some(node) => self.backlogs.written(node, queue, message),
             None => self.backlogs.accepted(queue, message),
         }
@@ -264,11 +263,6 @@ impl Ledger {
     fn is_measured(&self, order: u64, start: Nanos) -> bool {
         let warm_up = self.layout.design.warm_up;
         warm_up == 0 || (start >= warm_up && !self.requests.get(order).started_in_warm_up)
-    }
-
-    /// Returns the queue whose message a service processes in this span.
-    fn queue_of(&self, span: &Span) -> Option<usize> {
-        self.layout.design.parts[usize::from(span.part)].consumes()
     }
 
     /// Returns the guarantees that have been violated for the first time since the last call.
@@ -301,8 +295,8 @@ impl Ledger {
         }
         if span.action == Action::Consume {
             self.streams.received(&span, &mut self.findings);
-            if let Some(queue) = self.queue_of(&span) {
-                self.backlogs.taken(queue, span.parent);
+            if let Some(backlog) = self.backlogs.of_consumer_mut(span.part.into()) {
+                backlog.taken(span.parent);
             }
         }
         self.open[node as usize].insert(span.id, span);
@@ -334,8 +328,8 @@ impl Ledger {
         }
         if span.action == Action::Consume && ending.is_failure() {
             self.streams.failed(&span);
-            if let Some(queue) = self.queue_of(&span) {
-                self.backlogs.returned(queue, span.parent, now);
+            if let Some(backlog) = self.backlogs.of_consumer_mut(span.part.into()) {
+                backlog.returned(span.parent, now);
             }
         }
         if span.kind == SpanKind::Serve {

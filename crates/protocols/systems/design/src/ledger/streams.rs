@@ -1,4 +1,4 @@
-//! Follows each record from the topic that acknowledged it, through the jobs, to the service that consumes its result.
+//! Follows each record from the topic that acknowledged it, through the jobs, to each service that consumes its result.
 //!
 //! A record or a result is identified by the span that produced it, which is the `parent` of its order. A publish that
 //! is retried therefore makes a new record, which a job rightly counts again.
@@ -30,9 +30,6 @@ struct Output {
     origin: u64,
     key: u64,
     window: Option<Window>,
-    deliveries: u8,
-    /// Whether the consumer has failed to process it, so that its next delivery does not count.
-    awaits_retry: bool,
 }
 
 /// A job's counts since the start of the run.
@@ -62,8 +59,16 @@ impl Streams {
         Self { jobs, deliveries, ..Self::default() }
     }
 
-    fn delivery(&mut self, topic: usize) -> Option<&mut Delivery> {
-        self.deliveries.iter_mut().find(|delivery| delivery.pipeline.input == topic)
+    fn deliveries_from(&mut self, topic: usize) -> impl Iterator<Item = &mut Delivery> {
+        self.deliveries.iter_mut().filter(move |delivery| delivery.pipeline.input == topic)
+    }
+
+    /// Returns the pipeline's delivery to the consumer of `span`, if the span's message is a job's result.
+    fn delivery_to(&mut self, span: &Span) -> Option<&mut Delivery> {
+        let origin = Some(self.outputs.get(span.parent).origin).filter(|origin| *origin != 0)?;
+        let topic = self.inputs.get(origin).topic;
+        self.deliveries_from(topic.into())
+            .find(|delivery| delivery.pipeline.consumer == usize::from(span.part))
     }
 
     /// Notes that a queue has acknowledged the record of the publish `attempt`.
@@ -73,7 +78,7 @@ impl Streams {
         if !self.inputs.get(attempt.id).is_read {
             self.jobs[job].unread.push_back(attempt.start);
         }
-        if let Some(delivery) = self.delivery(topic) {
+        for delivery in self.deliveries_from(topic) {
             let order = Order { id: attempt.order, key, parent: attempt.id, ..Order::default() };
             delivery.acknowledged(order, attempt.start, now);
         }
@@ -87,7 +92,7 @@ impl Streams {
         counts.reread += u64::from(is_repeat);
         while counts.unread.pop_front_if(|unread| *unread <= created).is_some() {}
         let is_published = self.outputs.get(order.parent).origin == 0;
-        if let Some(delivery) = self.delivery(topic).filter(|_| is_published) {
+        for delivery in self.deliveries_from(topic).filter(|_| is_published) {
             delivery.read(order, created, now);
         }
     }
@@ -97,28 +102,23 @@ impl Streams {
         self.jobs[usize::from(span.part)].written += 1;
         let origin =
             Some(self.outputs.get(span.parent).origin).filter(|origin| *origin != 0).unwrap_or(span.parent);
-        *self.outputs.get_mut(span.id) = Output { origin, key, window, ..Output::default() };
+        *self.outputs.get_mut(span.id) = Output { origin, key, window };
         self.inputs.get(span.parent).created
     }
 
     /// Notes that a consumer has begun to process a message in `span`.
     pub(super) fn received(&mut self, span: &Span, findings: &mut Findings) {
-        if self.outputs.get(span.parent).origin == 0 {
+        let Output { origin, key, window } = self.outputs.get(span.parent);
+        let created = self.inputs.get(origin).created;
+        let Some(delivery) = self.delivery_to(span) else { return };
+        let handover = delivery.handovers.get_mut(span.parent);
+        if std::mem::take(&mut handover.awaits_retry) {
             return;
         }
-        let output = self.outputs.get_mut(span.parent);
-        if std::mem::take(&mut output.awaits_retry) {
-            return;
-        }
-        output.deliveries = output.deliveries.saturating_add(1);
-        let Output { origin, key, window, deliveries, .. } = *output;
-        let Input { created, topic, .. } = self.inputs.get(origin);
-        let Some(delivery) = self.delivery(topic.into()) else { return };
+        let is_redelivery = std::mem::replace(&mut handover.is_delivered, true);
         let Receipt { duplicates, missing } = delivery.received(origin, key, created, window);
         let case = Case::new(span.order, span.start, span.node);
-        (0..duplicates).for_each(|_| {
-            findings.add(Finding::CountedTwice, Case { is_redelivery: deliveries > 1, ..case })
-        });
+        (0..duplicates).for_each(|_| findings.add(Finding::CountedTwice, Case { is_redelivery, ..case }));
         if let Some(order) = missing {
             findings.add(Finding::Missing, Case { order, ..case });
         }
@@ -126,8 +126,8 @@ impl Streams {
 
     /// Notes that a consumer has failed to process the message of `span`, which the queue will deliver again.
     pub(super) fn failed(&mut self, span: &Span) {
-        if self.outputs.get(span.parent).origin != 0 {
-            self.outputs.get_mut(span.parent).awaits_retry = true;
+        if let Some(delivery) = self.delivery_to(span) {
+            delivery.handovers.get_mut(span.parent).awaits_retry = true;
         }
     }
 

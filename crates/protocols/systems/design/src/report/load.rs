@@ -155,10 +155,10 @@ impl Run<'_> {
         }
     }
 
-    /// Returns the number of messages that wait in a queue for its consumers or its stream processor. A stream
-    /// processor has the same number as its input.
+    /// Returns the number of messages that wait in a queue for the service or the stream processor that is furthest
+    /// behind. For a stream processor, it returns its own unread records.
     pub(super) fn backlog(&self, part: usize) -> u32 {
         let job = self.design().job_reading(part).unwrap_or(part);
-        self.ledger().backlogs.waiting(part) + self.ledger().streams.jobs[job].unread.len() as u32
+        self.ledger().backlogs.waiting(part).max(self.ledger().streams.jobs[job].unread.len() as u32)
     }
 }

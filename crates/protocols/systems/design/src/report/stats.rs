@@ -35,7 +35,7 @@ pub struct PartStats {
     /// The fraction of lookups that were hits, for a cache or a CDN.
     pub hit_rate: Option<f64>,
     /// The number of calls that are waiting for a worker, a core or a connection. A queue adds
-    /// the messages that wait for its consumers, and a stream processor has its unread records.
+    /// the messages that wait for its slowest consumer, and a stream processor has its unread records.
     pub queued: u32,
     /// The number of its nodes that are running and not paused.
     pub nodes_up: u32,
@@ -43,7 +43,8 @@ pub struct PartStats {
     pub nodes_paused: u32,
     /// The number of its nodes.
     pub nodes: u32,
-    /// The number of messages in a Kafka topic that its consumers have moved past without processing them.
+    /// The number of messages in a Kafka topic that its consumers have moved past without processing them. With
+    /// several consumer groups, it is the largest of their numbers.
     pub skipped_messages: u32,
     /// The counts since the start of the run.
     pub totals: Totals,

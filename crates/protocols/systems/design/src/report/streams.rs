@@ -29,11 +29,10 @@ impl Run<'_> {
     /// consumer has received, including duplicates. Returns `None` for any other part.
     #[must_use]
     pub fn pipeline_records(&self, part: usize) -> Option<u64> {
-        let counts = self.ledger().streams.deliveries.iter().filter_map(|delivery| match part {
-            _ if part == delivery.pipeline.input => Some(delivery.published.into()),
-            _ => (part == delivery.pipeline.consumer).then_some(delivery.received),
-        });
-        counts.reduce(|sum, count| sum + count)
+        let deliveries = || self.ledger().streams.deliveries.iter();
+        let published = deliveries().find(|it| it.pipeline.input == part).map(|it| it.published.into());
+        let received = deliveries().filter(|it| it.pipeline.consumer == part).map(|it| it.received);
+        published.or(received.reduce(|sum, count| sum + count))
     }
 
     /// Returns true if a part is a job that has failed, and stays down until an operator submits it again.
@@ -50,12 +49,15 @@ impl Run<'_> {
         self.ledger().streams.deliveries.iter().map(|delivery| self.overdue_in(delivery)).sum()
     }
 
-    /// Returns the number of records in a job's pipeline that are older than `age` and whose results its consumer has
-    /// not received. It is 0 for any other part.
+    /// Returns the number of records in a job's pipeline that are older than `age` and whose results even its
+    /// fastest consumer has not received. It is 0 for any other part.
     pub(super) fn records_in_job(&self, job: usize, age: Nanos) -> u32 {
         let deliveries =
             self.ledger().streams.deliveries.iter().filter(|delivery| delivery.pipeline.job == job);
-        deliveries.map(|delivery| delivery.undelivered(self.now().saturating_sub(age)) as u32).sum()
+        deliveries
+            .map(|delivery| delivery.undelivered(self.now().saturating_sub(age)) as u32)
+            .min()
+            .unwrap_or(0)
     }
 
     fn overdue_in(&self, delivery: &Delivery) -> u64 {

@@ -345,7 +345,6 @@ fn a_job_that_is_wired_wrongly_gets_a_clear_message() {
         (FLINK, "writes_to", json!("clicks"), "problem-wire-cycle"),
         (FLINK, "calls", json!("counts"), "problem-design-job-topics"),
         (1, "reads_from", json!("clicks"), "problem-design-field"),
-        (CONSUMER, "steps", json!([{"do": "consume", "to": "clicks"}]), "problem-wire-two-consumers"),
     ] {
         let mut document = exactly_once("1s", json!([]));
         document["systems"][INPUT]["params"] = json!({});

@@ -174,8 +174,8 @@ impl Run<'_> {
         self.open_spans()
             .filter(|span| !nodes[span.node as usize].paused())
             .for_each(|span| activity.add(&span));
-        let waiting = |part: usize| match parts[part].consumes() {
-            Some(queue) => self.backlog(queue) + self.workers(part).queued,
+        let waiting = |part: usize| match self.ledger().backlogs.of_consumer(part) {
+            Some(backlog) => backlog.waiting() + self.workers(part).queued,
             None if parts[part].category == Category::Processor => self.backlog(part),
             None => 0,
         };

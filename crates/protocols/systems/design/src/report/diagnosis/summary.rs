@@ -131,8 +131,11 @@ impl Run<'_> {
     /// Says how many messages a consumer has skipped and why, and names the setting that prevents it.
     fn describe_skipped_messages(&self, consumer: usize) -> Vec<Text> {
         let (parts, ledger) = (&self.design().parts, self.ledger());
-        let Some(queue) = parts[consumer].consumes() else { return Vec::new() };
-        let (all, at_start) = (ledger.backlogs.skipped(queue), ledger.backlogs.skipped_at_start(queue));
+        let Some((queue, backlog)) = parts[consumer].consumes().zip(ledger.backlogs.of_consumer(consumer))
+        else {
+            return Vec::new();
+        };
+        let (all, at_start) = (backlog.skipped(), backlog.skipped_at_start());
         let later = all - at_start;
         let sentences = match parts[queue].settings.choice("commits") {
             _ if ledger.observer.parts[queue].had_major_outage => {

@@ -1,0 +1,38 @@
+//! The services that consume from a queue, and the consumers that its system runs for them.
+
+use netsplit_parts::connector::ConsumerGroup;
+use netsplit_parts::record::Algorithm;
+use netsplit_sim::declare::Value;
+
+use crate::params::ServiceConfig;
+use crate::spec::{Design, MemberNeeds};
+
+/// The most consumers that Kafka and RabbitMQ accept.
+const MAX_CONSUMERS: u32 = 100;
+
+impl Design {
+    /// Iterates over the services that consume from a queue.
+    pub(crate) fn consumers_of(&self, queue: usize) -> impl Iterator<Item = usize> {
+        (0..self.parts.len()).filter(move |part| self.parts[*part].consumes() == Some(queue))
+    }
+
+    /// Gives a queue one group of consumers for each consuming service, and the connectors of its jobs.
+    ///
+    /// A consumer that polls for batches, like Kafka's, feeds all workers of its instance. A RabbitMQ consumer
+    /// processes one message at a time, so each worker has its own.
+    pub(crate) fn add_queue_needs(&self, queue: usize, algorithm: &Algorithm, needs: &mut MemberNeeds) {
+        let polls_batches = algorithm.params.iter().any(|param| param.id == "max_poll");
+        let (mut hosts, mut groups) = (Vec::new(), Vec::new());
+        for service in self.consumers_of(queue) {
+            let part = &self.parts[service];
+            let workers = if polls_batches { 1 } else { ServiceConfig::of(&part.settings).workers };
+            let consumers = part.nodes * workers.min(MAX_CONSUMERS / part.nodes);
+            hosts.extend(self.node_names(service).cycle().take(consumers as usize));
+            groups.push(ConsumerGroup::new(&part.name, consumers));
+        }
+        needs.params.push(("consumers", Value::Int(hosts.len() as i64)));
+        needs.attached.extend((1..).zip(hosts).map(|(number, host)| (format!("k{number}"), host)));
+        self.add_connector_needs(queue, needs);
+        groups.iter().for_each(|group| group.append_to(&mut needs.attachment));
+    }
+}
