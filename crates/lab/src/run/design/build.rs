@@ -13,6 +13,7 @@ use netsplit_sim::draw;
 use super::convert::to_part;
 use super::{MemberSetup, assemble};
 use crate::catalog::declarations::catalog;
+use crate::catalog::design::added_params;
 use crate::catalog::params::{resolve_settings, value_to_json};
 use crate::run::runner::Assembly;
 use crate::run::setup::{self, BuiltSystem, build_network, find_algorithm, node_index, system_setup};
@@ -40,8 +41,8 @@ pub(in crate::run) fn build(scenario: &Scenario) -> Assembly {
             spec.parts[index].nodes = part_nodes.nodes.len() as u32;
         }
         if let Some((algorithm, member_scenario)) = &member_sources[index] {
-            spec.parts[index].settings =
-                resolve_settings(algorithm.params, &[&member_scenario.system.params]);
+            let params = [algorithm.params, added_params(algorithm)].concat();
+            spec.parts[index].settings = resolve_settings(&params, &[&member_scenario.system.params]);
         }
     }
 
@@ -50,6 +51,10 @@ pub(in crate::run) fn build(scenario: &Scenario) -> Assembly {
     for (index, source) in member_sources.into_iter().enumerate() {
         let Some((algorithm, mut member_scenario)) = source else { continue };
         let (name, needs) = (spec.parts[index].name.clone(), spec.member_needs(index, algorithm));
+        // The member's scenario must also be valid outside the design.
+        for param in added_params(algorithm) {
+            member_scenario.system.params.remove(param.id);
+        }
         apply_needs(&mut member_scenario, &name, &needs);
         let mut settings = resolve_settings(algorithm.params, &[&member_scenario.system.params]);
         settings.set_attachment(needs.attachment);

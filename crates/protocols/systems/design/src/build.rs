@@ -6,7 +6,7 @@ use std::sync::Arc;
 use netsplit_parts::client::{self, ClientConfig};
 use netsplit_parts::record::{Algorithm, Setup};
 use netsplit_parts::workload::Workload;
-use netsplit_sim::composite::{Composite, Wiring};
+use netsplit_sim::composite::{Composite, Wiring, set_cores};
 use netsplit_sim::core::NodeMeta;
 use netsplit_sim::declare::Settings;
 use netsplit_sim::distribution::Distribution;
@@ -29,10 +29,11 @@ use crate::node::service::Service;
 use crate::node::users::Users;
 use crate::node::{Process, Role};
 use crate::params::{
-    ApiConfig, CacheConfig, CdnConfig, GlobalBalancerConfig, ServiceConfig, StepConfig, UsersConfig,
+    ApiConfig, CacheConfig, CdnConfig, GlobalBalancerConfig, ServiceConfig, StepConfig, StoreConfig,
+    UsersConfig,
 };
 use crate::pipeline::End;
-use crate::spec::{Category, Design, Part};
+use crate::spec::{Category, Design, Part, Verb};
 
 /// An existing system, built as [`Design::member_needs`] asks.
 #[non_exhaustive]
@@ -78,7 +79,10 @@ pub fn build(design: &Design, setup: &Setup, members: Vec<BuiltMember>) -> Box<d
     let processes: Vec<Process> =
         (0..design.parts.len()).flat_map(|part| builder.roles(part)).map(Process::new).collect();
     let parts = (0..design.parts.len()).filter(|part| layout.members[*part].is_some());
-    let wire = |(part, member): (usize, BuiltMember)| {
+    let wire = |(part, mut member): (usize, BuiltMember)| {
+        if let Some(cores) = cores_of(design, part) {
+            set_cores(member.simulation.as_mut(), cores);
+        }
         let wiring = builder.wiring(part, &member);
         (member.simulation, wiring)
     };
@@ -89,6 +93,19 @@ pub fn build(design: &Design, setup: &Setup, members: Vec<BuiltMember>) -> Box<d
         front.set_restart_time(NodeId(node), design.parts[usize::from(*part)].restart_time);
     }
     Box::new(Composite::new(front, members, Ledger::new(Arc::new(layout))))
+}
+
+/// Returns the cores of a database's servers. With one core and no query times, it returns `None`, and the servers
+/// handle all messages in order, as they do outside a design.
+fn cores_of(design: &Design, index: usize) -> Option<u32> {
+    let part = &design.parts[index];
+    let cores = (part.category == Category::Store).then(|| StoreConfig::of(&part.settings).cores)?;
+    let has_query_times = design.parts.iter().flat_map(|part| &part.steps).any(|step| {
+        (step.to == index || step.fallback == Some(index))
+            && matches!(step.verb, Verb::Read | Verb::Write | Verb::Outbox)
+            && !matches!(step.config.query_time, Distribution::Constant(0))
+    });
+    (cores > 1 || has_query_times).then_some(cores)
 }
 
 fn lay_out(design: &Design, setup: &Setup, members: &[BuiltMember]) -> (Layout, Vec<NodeMeta>) {

@@ -132,6 +132,15 @@ choices! {
 }
 
 parameters! {
+    /// The parameters that a design adds to those of a database.
+    #[non_exhaustive]
+    pub struct StoreConfig {
+        /// The number of queries that each server runs at the same time.
+        cores: u32 = count(1, 1, 256),
+    }
+}
+
+parameters! {
     /// One server of a cache. Callers hash each key to one server.
     #[non_exhaustive]
     pub struct CacheConfig {

@@ -23,6 +23,7 @@ use crate::ledger::span::{Action, Ending, Span, SpanKind};
 use crate::message::{Answer, Ask, DEADLINE_UNIT, Order, Stored, Wire};
 
 const JITTER: Purpose = Purpose::named("design.jitter");
+const QUERY_TIME: Purpose = Purpose::named("design.query_time");
 /// The first pause before asking again for a key that another caller is filling. It doubles each time.
 const LEASE_PAUSE: Nanos = 5 * MILLISECOND;
 /// The number of times that this pause doubles. The caller keeps asking until it gets the value or the lease.
@@ -216,7 +217,13 @@ impl Caller {
             Destination::Node(node) => io.ctx.send(node, Wire::Ask(call.ask, order)),
             Destination::Member(member) => {
                 let server = route.server.filter(|_| !call.use_fallback && matches!(call.ask, Ask::Read(_)));
-                io.ctx.call(composite::Call { server, ..operation(member, call.ask, order) });
+                let query_time = match (call.owner, call.ask) {
+                    (Owner::Parent, Ask::Read(_) | Ask::Write(_)) => {
+                        route.policy.query_time.sample(io.ctx.draw(QUERY_TIME, ticket))
+                    }
+                    _ => 0,
+                };
+                io.ctx.query(composite::Call { server, ..operation(member, call.ask, order) }, query_time);
             }
         }
         let timer = io.ctx.set_timer(timeout, Timer::Deadline(ticket));
