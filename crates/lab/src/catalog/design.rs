@@ -83,6 +83,7 @@ fn declare_member(algorithm: &'static Algorithm) -> Option<PartDecl> {
     decl.pattern = Some(algorithm.pattern.id.to_owned());
     decl.second_category = rules.can_cache.then_some(Category::Cache);
     decl.has_connectors = rules.has_connectors;
+    decl.has_consumer_groups = rules.has_consumer_groups;
     decl.controlled =
         declared_ids.filter(|id| rules.replaced_params.contains(id)).map(str::to_owned).collect();
     Some(decl)
