@@ -72,6 +72,11 @@ pub(crate) trait Grader {
         warnings::system_warnings(run)
     }
 
+    /// The warnings that depend on what has happened so far.
+    fn run_warnings(&self, _run: &Experiment) -> Vec<String> {
+        Vec::new()
+    }
+
     /// Warns about what the document declares but the run ignores.
     fn ignored_entries(&self, run: &Experiment) -> Vec<String> {
         warnings::leader_fault_warnings(run)
@@ -112,6 +117,10 @@ impl Grader for DesignGrader {
 
     fn setting_warnings(&self, run: &Experiment) -> Vec<String> {
         on_demand!("design", design::part_warnings(run))
+    }
+
+    fn run_warnings(&self, run: &Experiment) -> Vec<String> {
+        on_demand!("design", design::cpu_warnings(run))
     }
 
     fn ignored_entries(&self, run: &Experiment) -> Vec<String> {

@@ -47,6 +47,12 @@ impl Diagnostics<'_> {
         warnings
     }
 
+    /// The warnings that only the run so far can reveal, such as pods that use more CPU than their node has.
+    #[must_use]
+    pub fn run_warnings(&self) -> Vec<String> {
+        self.experiment.grader().run_warnings(self.experiment)
+    }
+
     /// One sentence for each combination of settings that the system warns about, and one for a run that is too short.
     #[must_use]
     pub fn setting_warnings(&self) -> Vec<String> {

@@ -30,7 +30,15 @@ impl Design {
         callers.find(|part| catalog.category(part) == Some(Category::Cluster))
     }
 
-    /// Returns the names of the design's processes and machines.
+    /// Returns the most instances that a part can have, if it is a service that autoscales.
+    pub fn max_instances(&self, catalog: &DesignCatalog, part: &Part) -> Option<u32> {
+        let max = part.params.get("max_instances")?.as_f64()? as u32;
+        let initial = part.nodes.unwrap_or(catalog.find(&part.system)?.algorithm.nodes.default);
+        (max > initial && part.consume_step().is_none() && self.cluster_of(catalog, &part.name).is_none())
+            .then_some(max)
+    }
+
+    /// Returns the names of the design's processes and machines, including those that an autoscaler may add.
     #[inline(never)]
     pub fn nodes(&self, catalog: &DesignCatalog) -> DesignNodes {
         let mut all = Vec::new();
@@ -40,7 +48,8 @@ impl Design {
             let Some(decl) = catalog.find(&owner.system) else { continue };
             let runs_service = decl.category == Category::Cluster && owner.calls.is_some();
             let mut nodes = Vec::new();
-            for (prefix, count) in decl.algorithm.node_ranges(owner.nodes, &decl.effective_params(owner)) {
+            let count = self.max_instances(catalog, part).or(owner.nodes);
+            for (prefix, count) in decl.algorithm.node_ranges(count, &decl.effective_params(owner)) {
                 if runs_service && (prefix == WORKER_PREFIX) != cluster.is_some() {
                     continue;
                 }

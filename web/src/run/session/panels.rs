@@ -142,8 +142,12 @@ impl Session {
             remedy: if_loaded!("viewer", experiment.remedy()),
             warnings: if_loaded!(
                 "viewer",
-                [experiment.diagnostics().setting_warnings(), ignored_settings(experiment.document())]
-                    .concat()
+                [
+                    experiment.diagnostics().setting_warnings(),
+                    experiment.diagnostics().run_warnings(),
+                    ignored_settings(experiment.document())
+                ]
+                .concat()
             ),
             faults: experiment.faults(),
             active_faults: experiment.active_faults(),

@@ -90,6 +90,7 @@ pub(crate) fn run(args: &RunArgs) -> Result<(), Failure> {
         let until = args.until.map_or(experiment.duration(), Duration::nanos);
         while !experiment.advance(until, EVENTS_PER_BATCH).done {}
     }
+    output::print_warnings(&experiment.diagnostics().run_warnings());
 
     if let Some(path) = &args.history {
         write_history(&experiment, path)?;

@@ -139,6 +139,12 @@ pub(super) fn part_warnings(design: &Experiment) -> Vec<String> {
     warnings
 }
 
+/// Warns about pods that have used more CPU than their node has.
+pub(super) fn cpu_warnings(design: &Experiment) -> Vec<String> {
+    let texts = design.design().map(|run| run.cpu_warnings()).unwrap_or_default();
+    texts.iter().map(|text| render_text(text, |node| design.node_name(node))).collect()
+}
+
 /// Warns about sharded steps that leave the keys of another shard unhandled. This is not an error, because the
 /// editor adds steps one at a time.
 fn missing_shard_warnings(design: &Experiment) -> Vec<String> {

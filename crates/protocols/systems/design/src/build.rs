@@ -234,7 +234,12 @@ impl Builder<'_> {
                 let program = Arc::new(Program::new(&part.steps, &endpoints, keys, salt));
                 let pool = Pool::of_service(&ServiceConfig::of(settings), &endpoints, &self.layout.endpoints);
                 let pool = if part.consumes().is_some() { pool.consuming() } else { pool };
-                let pool = if design.cluster_of(index).is_some() { pool.in_containers() } else { pool };
+                let pool = match design.cluster_of(index) {
+                    Some(cluster) => {
+                        pool.in_containers(self.layout.members[cluster].filter(|_| part.reports_cpu_time()))
+                    }
+                    None => pool,
+                };
                 nodes
                     .map(|node| Role::Service(self.service(part, node, Arc::clone(&program), pool.clone())))
                     .collect()
@@ -321,7 +326,8 @@ impl Builder<'_> {
                 netsplit_sim::small::sort_by_key(&mut nodes, |node| u64::from(is_far(node)));
                 Nodes::Steered(nodes.into())
             }
-            (None, _) => Nodes::RoundRobin(nodes.into()),
+            // Any further nodes wait for the autoscaler.
+            (None, _) => Nodes::RoundRobin(nodes[..self.layout.design.parts[part].nodes as usize].into()),
         };
         Target { part, nodes, is_pooled: self.layout.design.parts[part].category == Category::Store }
     }

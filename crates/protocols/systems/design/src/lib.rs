@@ -7,6 +7,7 @@
 //!
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
+mod autoscaler;
 mod build;
 mod capabilities;
 mod consumers;

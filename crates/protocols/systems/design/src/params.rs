@@ -77,6 +77,16 @@ parameters! {
         rate_limit_by: RateLimitBy = RateLimitBy::OPTION.in_group("design_protection"),
         /// The time after which a request that has not started is shed, or 0 for no limit.
         max_queue_wait: Nanos = duration(0, 0, HOUR).in_group("design_protection"),
+        /// The most instances that the autoscaler may run, or 0 for no autoscaler.
+        max_instances: u32 = count(0, 0, 50).in_group("design_autoscaling"),
+        /// Load cannot exceed 1, so a target above 0.9 would always be within the autoscaler's tolerance.
+        target_load: f64 = real(0.8, 0.05, 0.9).in_group("design_autoscaling"),
+        /// Kubernetes' `--horizontal-pod-autoscaler-sync-period`.
+        scale_interval: Nanos = duration(15 * SECOND, SECOND, HOUR).in_group("design_autoscaling"),
+        /// The time until a new instance gets requests.
+        startup_time: Nanos = duration(30 * SECOND, 0, HOUR).in_group("design_autoscaling"),
+        /// Kubernetes' `--horizontal-pod-autoscaler-downscale-stabilization`.
+        scale_down_delay: Nanos = duration(300 * SECOND, 0, HOUR).in_group("design_autoscaling"),
     }
 }
 

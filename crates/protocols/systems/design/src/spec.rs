@@ -174,6 +174,11 @@ impl Part {
         self.steps[step].label.clone().unwrap_or_else(|| (step + 1).to_string())
     }
 
+    /// Returns true if a service's pods report the CPU time of each request. Otherwise, their cluster assumes the mean.
+    pub(crate) fn reports_cpu_time(&self) -> bool {
+        ServiceConfig::of(&self.settings).cpu > 0.0 || self.endpoints.iter().any(|it| !it.name.is_empty())
+    }
+
     /// Returns the queue from which a service takes its requests.
     #[must_use]
     pub fn consumes(&self) -> Option<usize> {
@@ -280,7 +285,8 @@ impl Design {
             Some(cluster) => (cluster, WORKER_PREFIX),
             None => (part, self.parts[part].kind().map_or("", |kind| kind.prefix)),
         };
-        (1..=self.parts[part].nodes).map(move |number| format!("{}.{prefix}{number}", self.parts[owner].name))
+        (1..=self.max_instances(part).unwrap_or(self.parts[part].nodes))
+            .map(move |number| format!("{}.{prefix}{number}", self.parts[owner].name))
     }
 
     /// Returns the number of keys that users ask for.
@@ -330,12 +336,16 @@ impl Design {
                 needs.attached.extend(backends);
                 // This asks it to report how often each of its limits takes effect.
                 needs.attachment = vec![1];
+                // A second number says how many of the backends are in service at first.
+                let scaled = self.parts[index].calls.filter(|service| self.max_instances(*service).is_some());
+                needs.attachment.extend(scaled.map(|service| u64::from(self.parts[service].nodes)));
             }
             Category::Cluster => {
                 if let Some(service) = self.parts[index].calls {
                     needs.attached.extend(named(WORKER_PREFIX, self.node_names(service).collect()));
                     // The autoscaler counts the service's own work as CPU time, but not its waits for other parts.
                     let work = ServiceConfig::of(&self.parts[service].settings).work.mean() as Nanos;
+                    let work = if self.parts[service].reports_cpu_time() { 0 } else { work };
                     needs.params = vec![("request_time", Value::Duration(work.max(MICROSECOND)))];
                 }
             }

@@ -18,9 +18,10 @@ use netsplit_sim::chunked::Chunked;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::watch::Violation;
 
+use crate::autoscaler::Autoscaler;
 use crate::build::Layout;
 use crate::message::Order;
-use crate::report::Observer;
+use crate::report::{NodeCpu, Observer};
 use crate::sparse::Sparse;
 use crate::spec::Category;
 use activity::{Activity, Sum};
@@ -120,6 +121,9 @@ pub(crate) struct Ledger {
     pub activity: Activity,
     pub backlogs: Backlogs,
     pub observer: Observer,
+    /// They are kept here so that they survive every crash, and rewind with the run.
+    pub autoscalers: Vec<Autoscaler>,
+    pub node_cpu: Vec<NodeCpu>,
     pub findings: Findings,
     pub streams: Streams,
     /// The store and the request of each acknowledged write, if users ask for only one key.
@@ -144,6 +148,8 @@ impl Ledger {
             activity: Activity::new(&layout),
             backlogs: Backlogs::new(&layout.design),
             observer: Observer::new(&layout),
+            autoscalers: (0..layout.nodes.len()).filter_map(|part| Autoscaler::of(&layout, part)).collect(),
+            node_cpu: (0..layout.nodes.len()).filter_map(|part| NodeCpu::of(&layout, part)).collect(),
             findings: Findings::new(&layout.design),
             streams: Streams::new(&layout.design),
             single_key_writes: (layout.design.keys() == 1).then(Chunked::default),

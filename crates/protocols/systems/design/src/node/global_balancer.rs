@@ -29,7 +29,7 @@ const CONNECTIONS: u32 = 10_000_000;
 pub(crate) struct Region {
     title: Arc<str>,
     /// A copy of the requests' route, so that checks take their own turns among the instances.
-    route: Route,
+    pub route: Route,
     /// Whether it has a node in the edge's zone.
     is_near: bool,
     pub is_healthy: bool,

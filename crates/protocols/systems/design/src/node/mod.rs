@@ -67,6 +67,12 @@ pub(crate) enum Timer {
     Check,
     /// The check with this ticket times out.
     CheckTimeout(u64),
+    /// An autoscaler is due. It runs after the event, so the node does nothing.
+    Autoscale,
+    /// A service that the node calls now has this many instances.
+    Scaled { part: u8, instances: u32 },
+    /// The same, for the stand-in of a load balancer.
+    BackendsScaled { member: u32, instances: u32 },
     /// The outbox relay tries again.
     Relay(outbox::Task),
     /// The coordinator repeats a decision.
@@ -176,6 +182,15 @@ impl Role {
         }
     }
 
+    fn scale_routes(&mut self, part: usize, instances: u32) {
+        if let Self::GlobalBalancer(edge) = self {
+            edge.regions.iter_mut().for_each(|region| region.route.scale(part, instances));
+        }
+        if let Some(caller) = self.caller() {
+            caller.routes.iter_mut().for_each(|route| route.scale(part, instances));
+        }
+    }
+
     fn admit(&mut self, ask: Ask, order: Order, reply_to: ReplyTo, io: &mut Io<'_, '_>) {
         if let Some(pool) = self.pool_mut() {
             pool.admit(ask, order, reply_to, io);
@@ -268,6 +283,11 @@ impl Node for Process {
             (Timer::Worked(span), role) => role.worked(span, io),
             (Timer::CoreFree(instance), Role::Service(service)) => service.pool.release_core(instance, io),
             (Timer::Expire(span), role) => role.pool_mut().into_iter().for_each(|pool| pool.expire(span, io)),
+            (Timer::Autoscale, _) => {}
+            (Timer::Scaled { part, instances }, role) => role.scale_routes(part.into(), instances),
+            (Timer::BackendsScaled { member, instances }, _) => {
+                io.ctx.signal_member(member, Notice::InService(instances).encode(), None);
+            }
             (Timer::Check, Role::GlobalBalancer(edge)) => edge.check_regions(io),
             (Timer::CheckTimeout(ticket), role) => role.checked(ticket, false, io),
             (Timer::Arrival(schedule), Role::Users(users)) => users.arrive(schedule, io),
@@ -393,6 +413,8 @@ impl Host for Process {
     }
 
     fn after_event(composite: &mut Composite<Self>) {
+        crate::autoscaler::run_all(composite);
+        crate::report::NodeCpu::measure_all(composite);
         crate::report::observe(composite);
     }
 

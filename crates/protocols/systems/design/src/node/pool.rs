@@ -9,6 +9,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use netsplit_parts::proxy::Notice;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::draw::Purpose;
 use netsplit_sim::history::Cause;
@@ -67,6 +68,10 @@ pub(crate) struct Pool {
     instances: Vec<Instance>,
     instances_started: u32,
     tasks_started: u64,
+    /// The sum of those tasks' processing times.
+    total_work: Nanos,
+    /// The member to which containers report their CPU time.
+    reports_cpu_to: Option<u32>,
 }
 
 impl Pool {
@@ -108,8 +113,8 @@ impl Pool {
     }
 
     /// Makes this the pool of a Kubernetes worker node, which has no workers until a container starts.
-    pub(crate) fn in_containers(self) -> Self {
-        Self { instances: Vec::new(), ..self }
+    pub(crate) fn in_containers(self, reports_cpu_to: Option<u32>) -> Self {
+        Self { instances: Vec::new(), reports_cpu_to, ..self }
     }
 
     pub(crate) fn add_instance(&mut self, container: Option<u64>) {
@@ -160,6 +165,10 @@ impl Pool {
     /// Returns the distribution of a task's own processing time.
     pub(crate) fn work(&self) -> &Distribution {
         &self.handlers[0].work
+    }
+
+    pub(crate) fn total_work(&self) -> Nanos {
+        self.total_work
     }
 
     pub(crate) fn cores(&self) -> Occupancy {
@@ -258,6 +267,10 @@ impl Pool {
         self.tasks_started += 1;
         io.report(Report::Dequeued(task.span));
         let work = self.handlers[task.handler].work.sample(io.ctx.draw(WORK, self.tasks_started));
+        self.total_work = self.total_work.saturating_add(work);
+        if let Some((member, container)) = self.reports_cpu_to.zip(task.container()) {
+            io.ctx.signal_member(member, Notice::CpuUsed(container, work).encode(), None);
+        }
         if self.cpu > 0.0 {
             let with_throttling = nanos_from_f64(work as f64 * self.cpu.ceil() / self.cpu);
             io.ctx.start_work(with_throttling, Timer::CoreFree(self.instances[index].number));

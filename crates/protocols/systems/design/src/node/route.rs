@@ -101,6 +101,16 @@ impl Route {
         }
     }
 
+    /// Sends the calls for `part` to this many of its nodes, counted from the first.
+    pub(crate) fn scale(&mut self, part: usize, instances: u32) {
+        for target in self.fallback.iter_mut().chain([&mut self.target]).filter(|target| target.part == part)
+        {
+            if let Nodes::RoundRobin(nodes) = &mut target.nodes {
+                *nodes = (nodes[0].0..nodes[0].0 + instances).map(NodeId).collect();
+            }
+        }
+    }
+
     /// Steers away from a node that has failed, if it is the one in use.
     pub(crate) fn avoid(&mut self, failed: Destination, now: Nanos) {
         if let Nodes::Steered(nodes) = &self.target.nodes

@@ -37,7 +37,7 @@ impl Resource {
 
 /// The fraction of the last second for which one resource of one node was busy.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Usage {
+pub(crate) struct Usage {
     pub resource: Resource,
     /// The node, as the front numbers it.
     pub node: u32,
@@ -74,7 +74,7 @@ pub(super) fn busiest(usages: &[Usage]) -> Option<Usage> {
 
 impl Run<'_> {
     /// Returns the usage of each limited resource on a part's running nodes.
-    pub(super) fn usages(&self, part: usize) -> Vec<Usage> {
+    pub(crate) fn usages(&self, part: usize) -> Vec<Usage> {
         let running = self.present_nodes(part).filter(|(_, is_running)| *is_running).map(|(node, _)| node);
         let Some(member) = self.member(part) else {
             return running.flat_map(|node| self.process_usages(node)).collect();

@@ -7,6 +7,7 @@ mod diagnosis;
 mod endpoints;
 mod holdings;
 mod load;
+mod node_cpu;
 mod stats;
 mod streams;
 mod trace;
@@ -27,6 +28,7 @@ pub use diagnosis::{Bottleneck, Diagnosis, Incident};
 pub(crate) use diagnosis::{Observer, observe};
 pub use holdings::Version;
 pub use load::Resource;
+pub(crate) use node_cpu::NodeCpu;
 pub use stats::{PartStats, Workers};
 pub use streams::JobTotals;
 pub use trace::{Segment, SegmentKind, Trace};
@@ -81,7 +83,7 @@ impl<'a> Run<'a> {
                 core.nodes[server.index()].incarnation() > 0 && !core.nodes[server.index()].up
             })
         };
-        let nodes = self.nodes(part).map(|node| (node, &states[node as usize]));
+        let nodes = self.nodes_in_service(part).map(|node| (node, &states[node as usize]));
         nodes
             .filter(|(_, state)| !state.absent)
             .map(move |(node, state)| (node, state.up && !state.paused() && !has_exited(node)))

@@ -129,7 +129,7 @@ impl Run<'_> {
     /// Returns what a part's workers are doing. Users and existing systems have none.
     #[must_use]
     pub fn workers(&self, part: usize) -> Workers {
-        self.workers_of(part, self.nodes(part))
+        self.workers_of(part, self.nodes_in_service(part))
     }
 
     /// Like [`Self::workers`], but for only some of the part's nodes.
@@ -194,6 +194,6 @@ impl Run<'_> {
             }
             _ => false,
         };
-        self.nodes(part).filter(is_open).count()
+        self.nodes_in_service(part).filter(is_open).count()
     }
 }

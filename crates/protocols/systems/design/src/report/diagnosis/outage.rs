@@ -148,14 +148,15 @@ impl Run<'_> {
         let is_cut = |a: u32, b: u32| core.is_cut(NodeId(a), NodeId(b)) || core.is_cut(NodeId(b), NodeId(a));
         let users = parts.iter().position(|part| part.category == Category::Users);
         let is_cut_off = |node: u32| users.is_some_and(|users| is_cut(self.nodes(users).start, node));
-        let is_cut_from =
-            |peer: usize, node: u32| self.nodes(peer).any(|other| is_cut(other, node) && !is_cut_off(other));
+        let is_cut_from = |peer: usize, node: u32| {
+            self.nodes_in_service(peer).any(|other| is_cut(other, node) && !is_cut_off(other))
+        };
         let uses = |user: usize, used: usize| parts[user].dependencies().any(|other| other == used);
         let cut_off = outage(OutageKind::CutOff(0), &is_cut_off).map(|outage| {
             let is_lost = |peer: &usize| {
-                let mut nodes = self.nodes(part).filter(|node| is_cut_off(*node));
+                let mut nodes = self.nodes_in_service(part).filter(|node| is_cut_off(*node));
                 (uses(*peer, part) || uses(part, *peer))
-                    && nodes.any(|node| self.nodes(*peer).any(|other| is_cut(other, node)))
+                    && nodes.any(|node| self.nodes_in_service(*peer).any(|other| is_cut(other, node)))
             };
             let peers = (0..parts.len()).filter(is_lost).map(|peer| 1 << peer).reduce(|a, b| a | b);
             Outage { kind: OutageKind::CutOff(peers.unwrap_or(1 << users.unwrap_or(0))), ..outage }
