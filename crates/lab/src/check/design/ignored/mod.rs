@@ -9,7 +9,7 @@ mod rules;
 
 use netsplit_protocols::parts::capabilities::ignored::{Condition, Rule};
 use netsplit_protocols::registry;
-use netsplit_scenario::design::{Category, Part, Step, StepKind};
+use netsplit_scenario::design::{Category, Part, Step, StepKind, StepPath, is_write_endpoint};
 use netsplit_scenario::{ParamDecl, Params, Scenario, json};
 use serde_json::Value;
 
@@ -57,6 +57,7 @@ fn find_unconnected(scenario: &Scenario) -> Vec<String> {
             Category::Users | Category::Processor => return None,
             _ if !place.has_senders() && place.receivers().is_empty() => "design-part-unconnected",
             Category::Balancer if part.calls.is_none() => "design-balancer-calls-nothing",
+            Category::GlobalBalancer if part.regions.is_empty() => "design-no-regions",
             Category::Cdn if part.calls.is_none() && place.number("preposition") == 0.0 => {
                 "design-cdn-calls-nothing"
             }
@@ -94,12 +95,21 @@ fn find_ignored(scenario: &Scenario) -> Vec<String> {
                 warnings.push(translate("design-part-text", &[title.clone(), ("text", text)]));
             }
         }
-        for (index, step) in part.steps.iter().enumerate() {
+        for endpoint in &part.endpoints {
+            let decls = designs().endpoint_params(part);
+            let settings = Settings { place, step: None, decls: &decls, values: &endpoint.params };
+            for text in settings.warnings(rules::ENDPOINT) {
+                let args = [("part", format!("{}, {}", part.label(), endpoint.name)), ("text", text)];
+                warnings.push(translate("design-part-text", &args));
+            }
+        }
+        let tree = part.step_tree();
+        for (path, step) in &tree {
             let decls = designs().step_params();
             let settings = Settings { place, step: Some(step), decls, values: &step.params };
-            let idle = idle_step(place, index).map(|id| translate(id, &[]));
+            let idle = idle_step(place, &tree, path).map(|id| translate(id, &[]));
             for text in idle.into_iter().chain(settings.warnings(rules::STEP)) {
-                let args = [title.clone(), ("step", (index + 1).to_string()), ("text", text)];
+                let args = [title.clone(), ("step", part.step_label(path)), ("text", text)];
                 warnings.push(translate("design-step-text", &args));
             }
         }
@@ -108,16 +118,24 @@ fn find_ignored(scenario: &Scenario) -> Vec<String> {
 }
 
 /// Returns the id of a warning if a step never runs, or if nothing uses its result.
-fn idle_step(place: Place<'_>, index: usize) -> Option<&'static str> {
-    let (earlier, [step, later @ ..]) = place.part.steps.split_at(index) else { return None };
+fn idle_step(place: Place<'_>, tree: &[(StepPath, &Step)], path: &StepPath) -> Option<&'static str> {
+    let (part, step) = (place.part, place.part.step(path)?);
+    let is_write = path.endpoint.and_then(|index| is_write_endpoint(&part.endpoints[index].name));
+    let mut earlier = tree.iter().filter(|(at, _)| part.is_result_visible(at, path)).map(|(_, step)| *step);
     let has = |step: &Step, id: &str, value: &str| step.params.get(id).is_some_and(|other| other == value);
-    let is_used = |condition: &str| later.iter().any(|step| has(step, "when", condition));
+    let is_used = |condition: &str| {
+        tree.iter().any(|(at, later)| has(later, "when", condition) && part.is_result_visible(path, at))
+    };
     let survives_failure = |step: &Step| step.kind.is_lookup() || has(step, "on_failure", "continue");
     Some(match step.kind {
         StepKind::Consume => return None,
+        kind if kind.is_group() && step.steps.is_empty() => "design-step-empty-group",
+        _ if is_write.is_some_and(|is_write| has(step, "when", if is_write { "read" } else { "write" })) => {
+            "design-step-other-method"
+        }
         _ if has(step, "when", "write") && place.gets_only_reads() => "design-step-no-writes",
         _ if has(step, "when", "read") && place.gets_only_writes() => "design-step-no-reads",
-        _ if has(step, "when", "error") && !earlier.iter().any(survives_failure) => "design-step-no-errors",
+        _ if has(step, "when", "error") && !earlier.any(survives_failure) => "design-step-no-errors",
         StepKind::LookAside if !is_used("miss") && !is_used("marked") => "design-step-unused-lookup",
         _ => return None,
     })

@@ -1,7 +1,7 @@
 //! Questions about a part's place in its design: what sends work to it, and what is behind it.
 
 use netsplit_scenario::Duration;
-use netsplit_scenario::design::{Category, Design, Part, Step, StepKind};
+use netsplit_scenario::design::{Category, Design, Part, Step, StepKind, is_write_endpoint};
 use serde_json::Value;
 
 use crate::catalog::design::designs;
@@ -58,14 +58,16 @@ impl<'a> Place<'a> {
     }
 
     fn sends_to(self, other: &Part) -> bool {
-        let Part { name, calls, writes_to, steps, .. } = self.part;
-        calls.iter().chain(writes_to).chain(steps.iter().flat_map(targets)).any(|to| *to == other.name)
-            || other.input() == Some(name)
+        self.receivers().iter().any(|receiver| receiver.part.name == other.name)
     }
 
     /// Returns the parts that get requests or messages directly from this one.
     pub(super) fn receivers(self) -> Vec<Self> {
-        self.all().filter(|other| self.sends_to(other.part)).collect()
+        let by_steps = self.part.leaf_steps().into_iter().flat_map(targets);
+        let names: Vec<&String> = self.part.callees().chain(&self.part.writes_to).chain(by_steps).collect();
+        self.all()
+            .filter(|other| names.contains(&&other.part.name) || other.part.input() == Some(&self.part.name))
+            .collect()
     }
 
     pub(super) fn has_senders(self) -> bool {
@@ -105,12 +107,25 @@ impl<'a> Place<'a> {
     }
 
     /// Iterates over the sources whose work can reach the part, and returns the share of writes of each. The messages
-    /// that a queue starts with count as writes.
+    /// that a queue starts with count as writes. An endpoint on the way counts as a source if its name has a method.
     fn write_shares(self) -> impl Iterator<Item = f64> {
         let sources = self.all().filter(move |other| other.is_source() && other.reaches(self.part));
-        sources.map(|source| {
-            if source.category() == Some(Category::Users) { source.number("write_share") } else { 1.0 }
-        })
+        let services =
+            self.all().filter(move |other| !other.part.endpoints.is_empty() && other.reaches(self.part));
+        let methods = services
+            .flat_map(|it| &it.part.endpoints)
+            .filter_map(|endpoint| is_write_endpoint(&endpoint.name));
+        sources
+            .map(
+                |source| {
+                    if source.category() == Some(Category::Users) {
+                        source.number("write_share")
+                    } else {
+                        1.0
+                    }
+                },
+            )
+            .chain(methods.map(f64::from))
     }
 
     /// Returns whether every request that reaches the part is a read.
@@ -139,8 +154,9 @@ impl<'a> Place<'a> {
 
     /// Returns whether a step of one of these kinds uses the part. A step that never runs does not count.
     pub(super) fn is_used_by(self, kinds: &[StepKind]) -> bool {
-        let mut steps =
-            self.all().flat_map(|place| place.part.steps.iter().filter(move |step| place.can_run(step)));
+        let mut steps = self
+            .all()
+            .flat_map(|place| place.part.leaf_steps().into_iter().filter(move |step| place.can_run(step)));
         steps.any(|step| {
             kinds.contains(&step.kind) && targets(step).chain([&step.to]).any(|to| *to == self.part.name)
         })

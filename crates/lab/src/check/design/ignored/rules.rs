@@ -7,7 +7,7 @@ use netsplit_scenario::Duration;
 use netsplit_scenario::design::StepKind::{
     CheckMarker, Consume, Invalidate, LookAside, Mark, Outbox, Publish, Read, Write,
 };
-use netsplit_scenario::design::{Category, Step};
+use netsplit_scenario::design::{Category, Step, is_write_endpoint};
 
 use super::Settings;
 use super::place::Place;
@@ -74,6 +74,13 @@ pub(super) fn of_category(category: Category) -> &'static [Rule] {
 const USERS: &[Rule] = &[
     ("backoff", Off("retries")),
     ("keys skew", Because("design-ignored-keys", |it| !it.place.downstream().into_iter().any(uses_keys))),
+    (
+        "write_share",
+        Because("design-ignored-methods", |it| {
+            let names = it.place.design.endpoints_behind(&it.place.part.name);
+            !names.is_empty() && names.iter().all(|name| is_write_endpoint(name).is_some())
+        }),
+    ),
     ("skew", Is("keys", "1")),
     ("peak_factor peak_at peak_for", Is("traffic", "steady")),
     ("peak_gap", Is("traffic", "steady flash_sale")),
@@ -89,15 +96,43 @@ const USERS: &[Rule] = &[
 fn uses_keys(place: Place<'_>) -> bool {
     let is_keyed = |step: &Step| step.params.contains_key("shards") || step.params.contains_key("two_phase");
     match place.category() {
-        Some(Category::Users | Category::Api | Category::Cluster) => false,
-        Some(Category::Service) => place.part.steps.iter().any(is_keyed),
+        Some(Category::Users | Category::Api | Category::Cluster | Category::GlobalBalancer) => false,
+        Some(Category::Service) => place.part.leaf_steps().into_iter().any(is_keyed),
         Some(Category::Balancer) => place.value("hash_on") == "key",
         _ => true,
     }
 }
 
-const SERVICE: &[Rule] =
-    &[("queue_limit", Because("design-ignored-consumer-queue", |it| it.place.part.consume_step().is_some()))];
+const SERVICE: &[Rule] = &[
+    (
+        "queue_limit max_queue_wait rate_limit burst rate_limit_by",
+        Because("design-ignored-consumer-queue", |it| it.place.part.consume_step().is_some()),
+    ),
+    ("burst", Off("rate_limit")),
+    (
+        "rate_limit_by",
+        Both(
+            &Off("rate_limit"),
+            &Because("", |it| it.place.part.endpoints.iter().all(|it| !it.params.contains_key("rate_limit"))),
+        ),
+    ),
+    ("pool_timeout", Off("pool_size")),
+    (
+        "pool_size pool_timeout",
+        Because("design-ignored-no-database", |it| {
+            it.place.receivers().iter().all(|part| part.category() != Some(Category::Store))
+        }),
+    ),
+    (
+        "work",
+        Because("design-ignored-own-work", |it| {
+            let endpoints = &it.place.part.endpoints;
+            !endpoints.is_empty() && endpoints.iter().all(|endpoint| endpoint.params.contains_key("work"))
+        }),
+    ),
+];
+
+pub(super) const ENDPOINT: &[Rule] = &[("burst", Off("rate_limit"))];
 
 const CACHE: &[Rule] = &[
     ("capacity ttl warm", Because("design-ignored-no-reads", |it| Fact::NoReads.holds(it))),
@@ -116,6 +151,7 @@ const CDN: &[Rule] = &[
 ];
 
 const API: &[Rule] = &[
+    ("burst", Off("rate_limit")),
     ("ship_within", Is("effect", "ship notify none")),
     (
         "ship_within",
@@ -129,6 +165,16 @@ pub(super) const STEP: &[Rule] = &[
     (
         "backoff jitter",
         Both(&Off("retries"), &Because("", |it| it.step.is_some_and(|step| step.fallback.is_none()))),
+    ),
+    (
+        "repeat_up_to",
+        Because("design-ignored-fixed-repeats", |it| {
+            it.step.is_some_and(|step| step.repeats().0 == step.repeats().1)
+        }),
+    ),
+    (
+        "on_failure",
+        Both(&Is("background", "true"), &Because("", |it| it.step.is_some_and(|step| step.repeats().1 == 1))),
     ),
     ("jitter", Off("backoff")),
     ("retry_budget", Off("retries")),
@@ -154,7 +200,7 @@ fn has_side_effects(settings: Settings<'_>) -> bool {
 
 /// Returns whether the compensation of another service's step can reach a part.
 fn is_asked_to_undo(service: Place<'_>) -> bool {
-    let steps = service.design.parts.iter().flat_map(|part| &part.steps);
+    let steps = service.design.parts.iter().flat_map(|part| part.leaf_steps());
     let mut behind =
         steps.filter(|step| step.params.contains_key("compensate")).flat_map(|step| service.behind(step));
     behind.any(|other| other.part.name == service.part.name)

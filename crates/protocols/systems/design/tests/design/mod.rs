@@ -1,16 +1,21 @@
 //! Integration tests of designs.
 
 mod balancers;
+mod cores;
 mod diagnosis;
 mod flink;
+mod format;
 mod ignored;
 mod kubernetes;
 mod laws;
 mod leases;
 mod patterns;
+mod regions;
 mod reports;
+mod resources;
 mod settings;
 mod shards;
+mod steps;
 mod stories;
 
 use netsplit_lab::Experiment;
