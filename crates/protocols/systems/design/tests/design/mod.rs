@@ -5,6 +5,7 @@ mod cores;
 mod diagnosis;
 mod flink;
 mod format;
+mod groups;
 mod ignored;
 mod kubernetes;
 mod laws;
