@@ -52,9 +52,11 @@ impl<'a> Place<'a> {
         self.part.nodes.or_else(default).unwrap_or(0)
     }
 
-    /// Returns the number of instances behind a load balancer.
+    /// Returns the most instances that can be behind a load balancer.
     pub(super) fn backends(self) -> u32 {
-        self.receivers().first().map_or(0, |service| service.nodes())
+        self.receivers().first().map_or(0, |service| {
+            self.design.max_instances(designs(), service.part).unwrap_or(service.nodes())
+        })
     }
 
     fn sends_to(self, other: &Part) -> bool {

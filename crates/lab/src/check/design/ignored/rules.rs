@@ -11,6 +11,7 @@ use netsplit_scenario::design::{Category, Step, is_write_endpoint};
 
 use super::Settings;
 use super::place::Place;
+use crate::catalog::design::designs;
 
 type Predicate = fn(Settings<'_>) -> bool;
 type Rule = ignored::Rule<Predicate>;
@@ -103,7 +104,23 @@ fn uses_keys(place: Place<'_>) -> bool {
     }
 }
 
+const AUTOSCALING: &str = "max_instances target_load scale_interval startup_time scale_down_delay";
+
 const SERVICE: &[Rule] = &[
+    (
+        AUTOSCALING,
+        Because("design-ignored-scaled-by-cluster", |it| {
+            it.place.design.cluster_of(designs(), &it.place.part.name).is_some()
+        }),
+    ),
+    (AUTOSCALING, Because("design-ignored-consumer-scaling", |it| it.place.part.consume_step().is_some())),
+    (AUTOSCALING, Off("max_instances")),
+    (
+        AUTOSCALING,
+        Because("design-ignored-no-room-to-scale", |it| {
+            it.place.design.max_instances(designs(), it.place.part).is_none()
+        }),
+    ),
     (
         "queue_limit max_queue_wait rate_limit burst rate_limit_by",
         Because("design-ignored-consumer-queue", |it| it.place.part.consume_step().is_some()),
