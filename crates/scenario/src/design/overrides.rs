@@ -1,6 +1,6 @@
 //! Overrides: dotted names, such as `checkout.workers`, that change one setting of a design.
 
-use super::{Design, DesignCatalog, Part, SYSTEMS, StepPath};
+use super::{Category, Design, DesignCatalog, Part, SYSTEMS, StepPath};
 use crate::catalogue::{Control, ParamDecl, ParamKind};
 use crate::document::Params;
 use crate::record::{field_names, from_value, to_value};
@@ -83,8 +83,13 @@ fn node_count_param(part: &Part, catalog: &DesignCatalog) -> Option<ParamDecl> {
 }
 
 /// Returns whether `PART.name` refers to a field of the part, as opposed to a parameter.
-pub(crate) fn is_part_field(name: &str) -> bool {
-    !["name", "params"].contains(&name) && field_names::<Part>().contains(&name)
+pub(crate) fn is_part_field(part: &Value, name: &str) -> bool {
+    match name {
+        "name" | "params" => false,
+        // A database can have a parameter with this name.
+        "regions" => part["system"] == Category::GlobalBalancer.id(),
+        _ => field_names::<Part>().contains(&name),
+    }
 }
 
 /// Splits `3.retries` into the step's index (2) and the rest.
@@ -131,7 +136,7 @@ fn apply(parts: &mut Value, key: &str, value: &Value) -> Option<String> {
         (object, path, field) =
             (object.get_mut("steps")?.get_mut(index)?, format!("{path}.steps[{index}]"), rest);
     }
-    if field == setting && !is_part_field(field) {
+    if field == setting && !is_part_field(object, field) {
         object = object.as_object_mut()?.entry("params").or_insert(Map::new().into());
         path += ".params";
     }

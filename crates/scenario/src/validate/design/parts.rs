@@ -279,7 +279,8 @@ fn check_part_params(validator: &mut Validator<'_>, path: &str, value: &Value, d
             validator.report("conflict", &field_path(path, id), message, &format!("no \"{id}\" field"));
         }
     }
-    for name in field_names::<Part>() {
+    let is_param = |name: &str| decl.algorithm.params.iter().any(|param| param.id == name);
+    for name in field_names::<Part>().into_iter().filter(|name| !is_param(name)) {
         if value.as_object_mut().is_some_and(|params| params.shift_remove(name).is_some()) {
             let message = ProblemMessage::new("problem-design-beside-params", &[("name", name)]);
             validator.report("unknown_field", &field_path(path, name), message, "");

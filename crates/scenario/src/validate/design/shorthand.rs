@@ -15,6 +15,7 @@ pub(super) fn expand_document(validator: &mut Validator<'_>, document: &mut Valu
     validator.expand_design("", document, &Value::Null);
     let system = document["system"].clone();
     if is_design(&system) {
+        super::objectives::expand(document);
         if document.as_object_mut().is_some_and(|map| map.shift_remove(PRESET).is_some()) {
             let message = ProblemMessage::new("problem-alone", &[("name", SYSTEMS)]);
             validator.report("conflict", PRESET, message, "a \"preset\" in one of the parts");
@@ -122,10 +123,10 @@ impl Validator<'_> {
         parts: &Value,
     ) -> Option<Vec<(String, Value)>> {
         let (name, setting) = key.split_once('.')?;
-        if value.is_null() || is_part_field(setting) || split_step(setting).is_some() {
+        let part = parts.as_array()?.iter().take(crate::limits::PARTS).find(|part| part["name"] == name)?;
+        if value.is_null() || is_part_field(part, setting) || split_step(setting).is_some() {
             return None;
         }
-        let part = parts.as_array()?.iter().take(crate::limits::PARTS).find(|part| part["name"] == name)?;
         let decl = self.part_decl(part).filter(|_| split_endpoint(part, setting).is_none())?;
         let assignments = self.resolve_setting(path, setting, value, &decl.algorithm)?;
         Some(assignments.into_iter().map(|(id, value)| (format!("{name}.{id}"), value)).collect())
