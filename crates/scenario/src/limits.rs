@@ -69,7 +69,7 @@ pub const GROUPS: usize = 256;
 pub const MIXTURE_PARTS: usize = 16;
 /// The number of quantiles in an empirical distribution.
 pub const QUANTILES: usize = 1024;
-/// The number of promises in `expect`.
+/// The number of promises in `expect`, and of a design's objectives.
 pub const EXPECTATIONS: usize = 64;
 /// The number of fault kinds in a chaos entry.
 pub const CHAOS_KINDS: usize = 64;

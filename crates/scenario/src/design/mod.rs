@@ -22,6 +22,7 @@ mod catalog;
 mod cycles;
 mod endpoints;
 mod nodes;
+pub(crate) mod objectives;
 pub(crate) mod overrides;
 mod part;
 mod step_options;
@@ -32,6 +33,7 @@ pub(crate) use catalog::leave_out_defaults;
 pub use catalog::{DesignCatalog, PartDecl};
 pub use netsplit_wiring::{Category, StepKind, is_write_endpoint};
 pub use nodes::{DesignNodes, PartNodes};
+pub use objectives::{Metric, Objective};
 pub use part::Part;
 pub use steps::{Endpoint, Step, StepPath};
 
@@ -88,12 +90,13 @@ impl Scenario {
         from_value(&parts_with_overrides(&self.system.params)?).ok().map(Design::new)
     }
 
-    /// Replaces the scenario's system, including any overrides, with `design`.
+    /// Replaces the scenario's system, including any overrides, with `design`. Monitoring and objectives stay.
     #[inline(never)]
     pub fn set_design(&mut self, design: &Design) {
-        let monitoring = self.system.take_monitoring();
+        let (monitoring, objectives) = (self.system.take_monitoring(), self.system.take_objectives());
         self.system = design_system(to_value(&design.parts));
         self.system.put_monitoring(monitoring);
+        self.system.put_objectives(objectives);
     }
 }
 

@@ -18,6 +18,7 @@ pub(super) const FIELDS: &[(&str, &str)] = &[
     ("operations", "Scripted requests, which are sent in addition to the workload."),
     ("faults", "The faults to inject."),
     ("actions", "Operator actions, such as adding a node."),
+    ("objectives", "Limits on a design's latency and errors, such as `p99 < 300ms` or `errors < 1%`."),
     ("expect", "The guarantees that must hold for `netsplit run` to succeed."),
     ("branches", "Alternative timelines that split off from this run."),
     ("compare", "A second configuration to run with the same seed, requests and faults."),

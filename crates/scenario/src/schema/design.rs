@@ -4,13 +4,17 @@ use super::{
     NODE_PATTERN, list, name_definitions, object, one_of_values, params, preset_names, settings, tagged,
 };
 use crate::catalogue::AlgorithmDecl;
-use crate::design::{Category, DesignCatalog, PartDecl, SYSTEMS, StepKind};
+use crate::design::{Category, DesignCatalog, PartDecl, SYSTEMS, StepKind, objectives};
 use crate::limits;
 use crate::timeline::LEADER;
 use serde_json::{Value, json};
 
 /// The regular expression for the name of a part or a machine.
 const PART_PATTERN: &str = "[a-z]([a-z0-9_-]*[a-z0-9_])?";
+
+/// The regular expression for an objective. Only validation checks the ranges of its numbers.
+const OBJECTIVE_PATTERN: &str =
+    "^(.+:)? *([pP] *[0-9.]+ *< *([0-9.]+ *[a-zµμ]+ *)+|([eE]rrors|ERRORS) *< *[0-9.]+ *% *)$";
 
 /// Makes a document's schema accept `systems`, and the names that designs use for nodes.
 pub(super) fn allow(schema: &mut Value, catalog: &DesignCatalog) {
@@ -26,6 +30,10 @@ pub(super) fn allow(schema: &mut Value, catalog: &DesignCatalog) {
     );
     let parts: Vec<Value> = catalog.parts().iter().map(|decl| part(decl, catalog)).collect();
     schema["properties"][SYSTEMS] = list(tagged("system", parts), limits::PARTS);
+    let objective =
+        json!({"type": "string", "pattern": OBJECTIVE_PATTERN, "examples": ["p99 < 300ms", "errors < 1%"]});
+    schema["properties"][objectives::FIELD] = list(objective, limits::EXPECTATIONS);
+    schema["properties"]["expect"]["items"]["maxLength"] = json!(limits::TEXT_CHARS);
     // A misspelled "leader" looks like the name of a part, which only a design has.
     let node = json!({"type": "string", "pattern": format!("^({LEADER}|{NODE_PATTERN})$")});
     let targets = json!({"node": node, "nodes": {"items": node}, "groups": {"items": {"items": node}}});

@@ -5,6 +5,7 @@
 
 mod fan_out;
 mod names;
+mod objectives;
 mod parts;
 mod shorthand;
 mod steps;
@@ -62,6 +63,9 @@ fn check_document(validator: &mut Validator<'_>, document: &Value, run_end: Dura
     }
     if let Some(params) = document["compare"]["params"].as_object() {
         context.check_variant(validator, &parts, params, Some("compare.params"));
+    }
+    if let Some(design) = &design {
+        objectives::check_list(validator, document, design);
     }
     let promises = validator.scope.algorithm.map(|algorithm| algorithm.promises.clone()).unwrap_or_default();
     validator.scope.no_operations_message = Some("problem-design-operations");

@@ -25,7 +25,7 @@ pub(in crate::validate) trait DesignScope {
     fn check_node(&self, validator: &mut Validator<'_>, path: &str, name: &str, usage: NodeUsage) -> bool;
     /// Returns the processes that a valid name stands for. A leader stands for itself.
     fn processes(&self, name: &str) -> Vec<String>;
-    /// Checks the id of a guarantee of the design, or of a part as in `db.durable`.
+    /// Checks an objective, or the id of a guarantee of the design, or of a part as in `db.durable`.
     fn check_promise(&self, validator: &mut Validator<'_>, path: &str, value: &Value);
     /// Returns the kinds of action that any of the parts supports.
     fn action_kinds(&self) -> Vec<&str>;
@@ -142,8 +142,9 @@ impl DesignScope for Names {
     }
 
     fn check_promise(&self, validator: &mut Validator<'_>, path: &str, value: &Value) {
-        if self.design.is_none() {
-            return;
+        let Some(design) = &self.design else { return };
+        if value.as_str().is_some_and(|text| text.contains(['<', '>', '='])) {
+            return super::objectives::check(validator, path, value, design);
         }
         let mut known = self.promises.clone();
         for (part, decl) in self.parts() {

@@ -1,0 +1,165 @@
+//! Objectives: limits on the latency and the error rate that a design's users see.
+
+use crate::Duration;
+use crate::document::{Params, Scenario, System};
+use crate::validate::{Problem, ProblemMessage};
+use serde_json::Value;
+use std::fmt;
+use std::str::FromStr;
+
+/// The name of the top-level field. In `expect`, it stands for all objectives.
+pub(crate) const FIELD: &str = "objectives";
+/// The key of [`System::overrides`] that stores the field, because [`Scenario`] cannot gain one.
+const RESERVED_KEY: &str = "$objectives";
+
+/// What an [`Objective`] limits.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum Metric {
+    /// A percentile of latency, such as 99.9. It is measured in milliseconds.
+    Latency(f64),
+    /// The share of requests that fail or time out. It is measured in percent.
+    Errors,
+}
+
+/// A limit that a metric must stay below. Its text is also its id as a guarantee.
+///
+/// ```
+/// use netsplit_scenario::design::{Metric, Objective};
+///
+/// let objective: Objective = "GET /product:p99.9<0.3 s".parse().unwrap();
+/// assert_eq!((objective.metric, objective.limit), (Metric::Latency(99.9), 300.0));
+/// assert_eq!(objective.to_string(), "GET /product: p99.9 < 300ms");
+/// ```
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Objective {
+    /// The endpoint that users ask for, or `None` for all of their requests.
+    pub endpoint: Option<String>,
+    /// What is measured.
+    pub metric: Metric,
+    /// The exclusive upper limit, in the metric's unit.
+    pub limit: f64,
+}
+
+impl Objective {
+    /// Creates an objective for all requests.
+    pub fn new(metric: Metric, limit: f64) -> Self {
+        Self { endpoint: None, metric, limit }
+    }
+
+    /// Returns whether the id of a guarantee is that of an objective. No other id has a `<`.
+    pub fn is_id(id: &str) -> bool {
+        id.contains('<')
+    }
+}
+
+impl fmt::Display for Metric {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Latency(percentile) => write!(f, "p{}", format_percent(*percentile)),
+            Self::Errors => f.write_str("errors"),
+        }
+    }
+}
+
+impl fmt::Display for Objective {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if let Some(endpoint) = &self.endpoint {
+            write!(f, "{endpoint}: ")?;
+        }
+        let Self { metric, limit, .. } = self;
+        match metric {
+            Metric::Latency(_) => write!(f, "{metric} < {}", Duration((limit * 1e6).round() as u64)),
+            Metric::Errors => write!(f, "{metric} < {}%", format_percent(*limit)),
+        }
+    }
+}
+
+impl FromStr for Objective {
+    type Err = Problem;
+
+    fn from_str(text: &str) -> Result<Self, Problem> {
+        let problem = |id, accepted: &str| Problem::new("syntax", "", ProblemMessage::new(id, &[]), accepted);
+        // Split from the right, because an endpoint's name can have both separators, as in `GET /users/:id`.
+        let Some((subject, limit)) = text.rsplit_once('<').filter(|(_, limit)| !limit.starts_with('='))
+        else {
+            let examples = r#""p99 < 300ms", "errors < 1%" or "GET /product: p50 < 80ms""#;
+            return Err(problem("problem-objective", examples));
+        };
+        let (endpoint, metric) = match subject.rsplit_once(':') {
+            Some((endpoint, metric)) => (Some(endpoint.trim().to_owned()), metric.trim()),
+            None => (None, subject.trim()),
+        };
+        if metric.eq_ignore_ascii_case("errors") {
+            let limit = (limit.trim().strip_suffix('%').and_then(parse_percent))
+                .ok_or_else(|| problem("problem-objective-errors", r#"a limit such as "1%" or "0.1%""#))?;
+            return Ok(Self { endpoint, metric: Metric::Errors, limit });
+        }
+        let percentile = metric.strip_prefix(['p', 'P']).and_then(parse_percent).ok_or_else(|| {
+            problem("problem-objective-metric", r#""errors", or a percentile such as "p50" or "p99.9""#)
+        })?;
+        let limit = (limit.parse::<Duration>().ok())
+            .filter(|limit| (Duration::from_micros(1)..=Duration::from_secs(3600)).contains(limit))
+            .ok_or_else(|| problem("problem-objective-latency", r#"a limit such as "300ms" or "1.5s""#))?;
+        Ok(Self { endpoint, metric: Metric::Latency(percentile), limit: limit.nanos() as f64 / 1e6 })
+    }
+}
+
+/// Uses the JSON writer, because the standard library's float formatting would enlarge the page.
+fn format_percent(percent: f64) -> String {
+    crate::json::compact(&percent.into()).trim_end_matches(".0").to_owned()
+}
+
+/// Parses a number that is below 100, and large enough to be written without an exponent.
+fn parse_percent(text: &str) -> Option<f64> {
+    crate::json::to_number(&text.trim().into()).filter(|percent| (0.0001..100.0).contains(percent))
+}
+
+impl Scenario {
+    /// Returns the distinct objectives of the field `objectives`, followed by those that only `expect` has.
+    pub fn objectives(&self) -> Vec<Objective> {
+        let field = self.system.overrides.get(RESERVED_KEY).and_then(|fields| fields.get(FIELD)?.as_array());
+        let texts = field.into_iter().flatten().filter_map(Value::as_str);
+        let mut objectives = Vec::new();
+        for objective in texts.chain(self.expect.iter().map(String::as_str)).flat_map(str::parse) {
+            if !objectives.contains(&objective) {
+                objectives.push(objective);
+            }
+        }
+        objectives
+    }
+
+    /// Replaces the objectives, and removes all others from `expect`.
+    pub fn set_objectives(&mut self, objectives: &[Objective]) {
+        let ids: Vec<String> = objectives.iter().map(Objective::to_string).collect();
+        self.expect.retain(|id| !Objective::is_id(id) || ids.contains(id));
+        self.system.take_objectives();
+        self.system.put_objectives((!ids.is_empty()).then(|| ids.into()));
+    }
+
+    /// Replaces each objective with the result of `edit`, or removes it. `expect` follows the changes.
+    pub fn edit_objectives(&mut self, edit: &dyn Fn(Objective) -> Option<Objective>) {
+        let edited: Vec<Objective> = self.objectives().into_iter().filter_map(edit).collect();
+        for id in &mut self.expect {
+            if let Some(objective) = id.parse().ok().and_then(edit) {
+                *id = objective.to_string();
+            }
+        }
+        self.set_objectives(&edited);
+    }
+}
+
+impl System {
+    pub(crate) fn take_objectives(&mut self) -> Option<Value> {
+        self.overrides.remove(RESERVED_KEY)?.get_mut(FIELD).map(Value::take)
+    }
+
+    pub(crate) fn put_objectives(&mut self, list: Option<Value>) {
+        if let Some(list) = list {
+            let mut fields = Params::new();
+            fields.insert(FIELD.to_owned(), list);
+            self.overrides.insert(RESERVED_KEY.to_owned(), fields);
+        }
+    }
+}
