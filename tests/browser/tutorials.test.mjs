@@ -198,8 +198,8 @@ test('tutorial: check a service in CI', async () => {
     await page.keyboard.press('Enter');
   }
   await statusSays(page, 'customers were charged twice');
-  const step = [page.getByRole('heading', { name: 'Steps for each request' }), page.getByRole('switch', { name: 'Idempotency key' })];
-  await picture(page, 'service-step', step, 8);
+  const step = [page.locator('.flow .open')];
+  await picture(page, 'service-step', step, 4);
   await picture(page, 'service-double-charges', await map.locator('[data-part]').all(), 20);
 
   await press(page, 'Share');

@@ -21,8 +21,8 @@ const STYLE_SHEET: &str = "page.css";
 /// The file that replaces it when the part `styles` loads. It repeats every rule, so that their order stays the same.
 const FULL_STYLE_SHEET: &str = "screens.css";
 /// The style sheets that the home page and a story do not use. A split build has them only in [`FULL_STYLE_SHEET`].
-const LATER_STYLES: [&str; 8] =
-    ["build", "code", "dashboard", "kubernetes", "lesson", "lookup", "result", "trace"];
+const LATER_STYLES: [&str; 9] =
+    ["build", "code", "dashboard", "inspector", "kubernetes", "lesson", "lookup", "result", "trace"];
 /// The script that opens files from disk. Trunk loads it with its own tag, but here it becomes part of `boot.js`.
 const OPEN_FILE_SCRIPT: &str = "openfile.js";
 

@@ -5,6 +5,7 @@ use netsplit_lab::i18n::text::problem_sentence;
 use netsplit_lab::scenario::design::{Category, Design, Part};
 use serde_json::Value;
 
+use super::edit::SERVICE_CPU;
 use super::kinds::category_of;
 
 /// The cluster's parameter for the number of pods.
@@ -23,6 +24,7 @@ pub(super) fn entry_point(design: &Design, name: &str) -> String {
 pub(super) fn deploy(design: &mut Design, cluster: &str, service: &str) -> Result<(), String> {
     undeploy(design, cluster);
     if let Some(part) = design.part_mut(service).filter(|part| category_of(part) == Category::Service) {
+        part.params.entry("cpu".to_owned()).or_insert(SERVICE_CPU.into());
         let instances =
             part.nodes.take().or_else(|| Some(designs().find(&part.system)?.node_count()?.default));
         if let Some(cluster) = design.part_mut(cluster) {
@@ -55,10 +57,23 @@ pub(super) fn undeploy(design: &mut Design, cluster: &str) -> Option<()> {
 
 /// Sends the calls for one part to another.
 fn redirect(design: &mut Design, old: &str, new: &str) {
-    for part in design.parts.iter_mut().filter(|part| category_of(part) != Category::Cluster) {
-        let steps = part.steps.iter_mut().flat_map(|step| [Some(&mut step.to), step.fallback.as_mut()]);
-        for target in steps.chain([part.calls.as_mut()]).flatten().filter(|target| *target == old) {
+    let replace = |target: &mut String| {
+        if target == old {
             new.clone_into(target);
         }
+    };
+    for part in design.parts.iter_mut().filter(|part| category_of(part) != Category::Cluster) {
+        part.calls.iter_mut().for_each(replace);
+        for mut region in std::mem::take(&mut part.regions) {
+            replace(&mut region);
+            if !part.regions.contains(&region) {
+                part.regions.push(region);
+            }
+        }
+        part.edit_step_lists(&mut |steps| {
+            for step in steps {
+                step.fallback.iter_mut().chain([&mut step.to]).for_each(replace);
+            }
+        });
     }
 }

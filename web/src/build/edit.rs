@@ -2,18 +2,23 @@
 
 use netsplit_lab::catalog::design::designs;
 use netsplit_lab::i18n::text::{problem_sentence, translate};
-use netsplit_lab::scenario::design::{Category, Design, Part, Step, StepKind};
+use netsplit_lab::scenario::design::{Category, Design, Part, Step, StepKind, StepPath, is_write_endpoint};
 use netsplit_lab::scenario::{Scenario, Target, limits};
+use netsplit_on_demand::on_demand;
 use serde_json::Value;
 
 use super::deploy::{deploy, entry_point, is_cluster, undeploy};
 use super::kinds::{self, Offer};
 use super::placement;
+use super::service_edit::ServiceEdit;
 
 /// The step parameter that restricts a step to some requests.
 pub const WHEN: &str = "when";
+/// The cores of a new service's instances or pods, and of a new database's servers: a small and a medium virtual machine.
+pub(super) const SERVICE_CPU: u32 = 2;
+const STORE_CORES: u32 = 4;
 
-/// A change to a design. Parts are identified by name, and steps by index.
+/// A change to a design. Parts are identified by name.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Edit {
     /// Adds a part, and connects `caller` to it. A service is deployed on a new cluster instead of calling it.
@@ -36,18 +41,11 @@ pub enum Edit {
         node: String,
         zone: String,
     },
-    AddStep {
+    /// Changes the endpoint or the step at `path`.
+    Service {
         part: String,
-        to: String,
-    },
-    RemoveStep {
-        part: String,
-        index: usize,
-    },
-    /// Exchanges a step with the next one.
-    SwapSteps {
-        part: String,
-        index: usize,
+        path: Box<StepPath>,
+        edit: ServiceEdit,
     },
 }
 
@@ -57,14 +55,27 @@ impl Edit {
     /// # Errors
     /// Returns a sentence that says why the edit makes no sense. Opening the scenario checks the rest.
     pub fn apply(&self, scenario: &mut Scenario) -> Result<(), String> {
+        self.apply_at(scenario, None).map(drop)
+    }
+
+    /// Like [`Self::apply`], but a connection from the `selected` service goes into the endpoint with that index. Returns
+    /// the result of a [`ServiceEdit`].
+    pub(super) fn apply_at(
+        &self,
+        scenario: &mut Scenario,
+        selected: Option<&(String, usize)>,
+    ) -> Result<Option<StepPath>, String> {
         let mut design = scenario.design().unwrap_or_default();
+        let endpoint_of =
+            |from: &String| selected.filter(|(part, _)| part == from).map_or(0, |(_, index)| *index);
+        let mut new_path = None;
         match self {
             Self::Add { offer, caller } => {
                 let name = add(&mut design, offer)?;
                 if let Some(caller) = caller.as_ref().and_then(|caller| design.part(caller)).cloned() {
                     match (offer.category, kinds::category_of(&caller)) {
                         (Category::Cluster, Category::Service) => deploy(&mut design, &name, &caller.name)?,
-                        _ => connect(&mut design, &caller.name, &name)?,
+                        _ => connect_endpoint(&mut design, &caller.name, endpoint_of(&caller.name), &name)?,
                     }
                 }
             }
@@ -73,7 +84,7 @@ impl Edit {
                 remove(&mut design, name);
                 forget(scenario, &|node| node.split('.').next() == Some(name));
             }
-            Self::Connect { from, to } => connect(&mut design, from, to)?,
+            Self::Connect { from, to } => connect_endpoint(&mut design, from, endpoint_of(from), to)?,
             Self::Set { key, value } => {
                 let cluster = key.strip_suffix(".calls").filter(|part| is_cluster(&design, part));
                 match (cluster, value.as_str().filter(|service| !service.is_empty())) {
@@ -81,25 +92,14 @@ impl Edit {
                     (Some(cluster), None) => drop(undeploy(&mut design, cluster)),
                     (None, _) => drop(design.set(key, value)),
                 }
-                match_outbox_queues(&mut design);
             }
             Self::Place { node, zone } => placement::place(scenario, &design, node, zone),
-            Self::AddStep { part, to } => {
-                let to = entry_point(&design, to);
-                design.connect(designs(), part, &to).map_err(|reason| problem_sentence(&reason))?;
-            }
-            Self::RemoveStep { part, index } => {
-                if let Some(part) = design.part_mut(part).filter(|part| *index < part.steps.len()) {
-                    part.steps.remove(*index);
-                    release_misses(&mut part.steps);
-                }
-            }
-            Self::SwapSteps { part, index } => {
-                if let Some(part) = design.part_mut(part).filter(|part| index + 1 < part.steps.len()) {
-                    part.steps.swap(*index, index + 1);
-                }
+            Self::Service { part, path, edit } => {
+                new_path = on_demand!("design_editor", edit.apply(&mut design, part, path))?;
             }
         }
+        tidy_steps(&mut design);
+        design.forget_missing_endpoints();
         forget_replaced_nodes(scenario, &design);
         placement::tidy_zones(scenario, &design);
         if !matches!(self, Self::Set { .. } | Self::Place { .. }) {
@@ -108,12 +108,12 @@ impl Edit {
             scenario.view.compare &= scenario.compare.is_some();
         }
         scenario.set_design(&design);
-        Ok(())
+        Ok(new_path)
     }
 }
 
 /// Appends an unconnected part with an unused name and title, and returns the name.
-fn add(design: &mut Design, offer: &Offer) -> Result<String, String> {
+pub(super) fn add(design: &mut Design, offer: &Offer) -> Result<String, String> {
     if design.parts.len() >= limits::PARTS {
         return Err(translate("build-full", &[("count", limits::PARTS.to_string())]));
     }
@@ -125,6 +125,13 @@ fn add(design: &mut Design, offer: &Offer) -> Result<String, String> {
         };
         let mut part = Part::new(name, offer.system);
         part.title = title;
+        match offer.category {
+            Category::Service => drop(part.params.insert("cpu".to_owned(), SERVICE_CPU.into())),
+            Category::Store if designs().params(&part).iter().any(|decl| decl.id == "cores") => {
+                part.params.insert("cores".to_owned(), STORE_CORES.into());
+            }
+            _ => {}
+        }
         // These products need a tool such as Patroni or Orchestrator to fail over, and most deployments have one.
         if matches!(offer.system, "postgresql" | "mysql") {
             part.params.insert("failover".to_owned(), "timeout".into());
@@ -142,23 +149,53 @@ fn add(design: &mut Design, offer: &Offer) -> Result<String, String> {
     Ok(design.parts.last().map(|part| part.name.clone()).unwrap_or_default())
 }
 
-/// Connects two parts. A service's first connection to a cache or a store serves both reads and writes.
+/// Connects two parts. A service gets the steps in its first endpoint.
 pub fn connect(design: &mut Design, from: &str, to: &str) -> Result<(), String> {
+    connect_endpoint(design, from, 0, to)
+}
+
+/// Connects two parts. An endpoint's first connection to a cache or a store serves both reads and writes, unless its
+/// HTTP method rules one of them out.
+fn connect_endpoint(design: &mut Design, from: &str, endpoint: usize, to: &str) -> Result<(), String> {
     if is_cluster(design, from) {
         return deploy(design, from, to);
     }
     let to = &*entry_point(design, to);
-    let before = design.part(from).map(|part| part.steps.clone()).unwrap_or_default();
-    design.connect(designs(), from, to).map_err(|reason| problem_sentence(&reason))?;
-    let Some(target) = design.part(to).map(kinds::category_of) else { return Ok(()) };
-    let Some(service) = design.part_mut(from).filter(|part| part.steps.len() > before.len()) else {
-        return Ok(());
-    };
+    let source = design.part(from).cloned().unwrap_or_default();
+    let target = design.part(to).map(kinds::category_of);
+    if let Some(region) = &source.calls
+        && target == Some(Category::GlobalBalancer)
+        && design.part(to).is_some_and(|balancer| balancer.regions.is_empty())
+    {
+        // The requests keep flowing, if the part that had them can be a region.
+        drop(design.connect(designs(), to, region));
+    }
+    let list = StepPath::root(source.endpoints.len().checked_sub(1).map(|last| endpoint.min(last)));
+    design.connect_at(designs(), from, &list, to).map_err(|reason| problem_sentence(&reason))?;
+    let mut steps = source.steps_in(&list).cloned().unwrap_or_default();
     // A consumer handles only the messages that writes have published.
-    if service.consume_step().is_some() || before.iter().any(|step| step.to == to) {
+    if kinds::category_of(&source) != Category::Service
+        || source.consume_step().is_some()
+        || steps.iter().any(|step| step.to == to)
+    {
         return Ok(());
     }
-    let mut steps = before;
+    let room = limits::SERVICE_STEPS + steps.len() - source.step_tree().len();
+    match (list.endpoint.and_then(|index| is_write_endpoint(&source.endpoints[index].name)), target) {
+        (None, Some(target)) => add_for_reads_and_writes(&mut steps, target, to),
+        (Some(true), Some(Category::Store)) => steps.push(Step::new(StepKind::Write, to)),
+        (Some(true), Some(Category::Cache)) => steps.push(Step::new(StepKind::Invalidate, to)),
+        _ => return Ok(()),
+    }
+    if let Some(list) =
+        design.part_mut(from).and_then(|part| part.steps_in_mut(&list)).filter(|_| steps.len() <= room)
+    {
+        *list = steps;
+    }
+    Ok(())
+}
+
+fn add_for_reads_and_writes(steps: &mut Vec<Step>, target: Category, to: &str) {
     let step = |kind: StepKind, to: &str, when: &str| {
         let mut step = Step::new(kind, to);
         step.params.insert(WHEN.to_owned(), when.into());
@@ -167,7 +204,7 @@ pub fn connect(design: &mut Design, from: &str, to: &str) -> Result<(), String> 
     let find = |steps: &[Step], kind: StepKind| steps.iter().position(|step| step.kind == kind);
     match target {
         Category::Cache => {
-            let first_read = find(&steps, StepKind::Read);
+            let first_read = find(steps, StepKind::Read);
             if let Some(index) = first_read {
                 steps[index].params.insert(WHEN.to_owned(), "miss".into());
             }
@@ -177,29 +214,32 @@ pub fn connect(design: &mut Design, from: &str, to: &str) -> Result<(), String> 
             }
         }
         Category::Store => {
-            let cache = find(&steps, StepKind::LookAside).map(|index| steps[index].to.clone());
+            let cache = find(steps, StepKind::LookAside).map(|index| steps[index].to.clone());
             steps.push(step(StepKind::Read, to, if cache.is_some() { "miss" } else { "read" }));
             steps.push(step(StepKind::Write, to, "write"));
-            if let Some(cache) = cache.filter(|_| find(&steps, StepKind::Invalidate).is_none()) {
+            if let Some(cache) = cache.filter(|_| find(steps, StepKind::Invalidate).is_none()) {
                 steps.push(step(StepKind::Invalidate, &cache, "write"));
             }
         }
         Category::Queue => steps.push(step(StepKind::Publish, to, "write")),
         Category::Api => steps.push(step(StepKind::Call, to, "write")),
-        _ => return Ok(()),
+        _ => steps.push(Step::new(StepKind::Call, to)),
     }
-    if steps.len() <= limits::SERVICE_STEPS {
-        service.steps = steps;
-    }
-    Ok(())
 }
 
-/// Gives each outbox step a queue, and takes it from the steps that are no longer one.
-fn match_outbox_queues(design: &mut Design) {
+/// Gives each outbox step a queue, and removes the settings that no longer fit a step's kind or target.
+fn tidy_steps(design: &mut Design) {
     let first_queue = design.parts.iter().find(|part| kinds::category_of(part) == Category::Queue);
     let first_queue = first_queue.map(|part| part.name.clone());
-    for step in design.parts.iter_mut().flat_map(|part| &mut part.steps) {
-        step.queue = step.queue.take().or(first_queue.clone()).filter(|_| step.kind == StepKind::Outbox);
+    for part in &mut design.parts {
+        part.edit_step_lists(&mut |steps| {
+            for step in steps {
+                step.queue =
+                    step.queue.take().or(first_queue.clone()).filter(|_| step.kind == StepKind::Outbox);
+                step.fallback.take_if(|fallback| *fallback == step.to);
+                step.params.retain(|id, _| step.kind.has_param(id));
+            }
+        });
     }
 }
 
@@ -210,22 +250,35 @@ fn remove(design: &mut Design, name: &str) {
         for field in [&mut part.calls, &mut part.reads_from, &mut part.writes_to] {
             field.take_if(|other| other == name);
         }
-        part.steps.retain(|step| step.to != name);
-        for step in &mut part.steps {
-            step.fallback.take_if(|fallback| fallback == name);
-            if step.queue.take_if(|queue| queue == name).is_some() {
-                step.kind = StepKind::Write;
+        part.regions.retain(|region| region != name);
+        part.edit_step_lists(&mut |steps| {
+            steps.retain(|step| step.to != name);
+            for step in steps {
+                step.fallback.take_if(|fallback| fallback == name);
+                if step.queue.take_if(|queue| queue == name).is_some() {
+                    step.kind = StepKind::Write;
+                }
             }
-        }
-        release_misses(&mut part.steps);
+        });
+        release_conditions(part);
     }
 }
 
-/// Makes the steps that ran on a cache miss run for every read, if no lookup precedes them anymore.
-fn release_misses(steps: &mut [Step]) {
-    for step in steps.iter_mut().take_while(|step| step.kind != StepKind::LookAside) {
-        if let Some(when) = step.params.get_mut(WHEN).filter(|when| **when == "miss") {
-            *when = "read".into();
+/// Makes the steps that depended on a cache lookup run for every read, if that lookup is gone.
+pub(super) fn release_conditions(service: &mut Part) {
+    let before = service.clone();
+    let tree = before.step_tree();
+    for (path, step) in &tree {
+        let lookup = match step.params.get(WHEN).and_then(Value::as_str) {
+            Some("miss") => StepKind::LookAside,
+            Some("marked") => StepKind::CheckMarker,
+            _ => continue,
+        };
+        if !tree.iter().any(|(at, other)| other.kind == lookup && before.is_result_visible(at, path))
+            && let Some((list, index)) = path.parent()
+            && let Some(steps) = service.steps_in_mut(&list)
+        {
+            steps[index].params.insert(WHEN.to_owned(), "read".into());
         }
     }
 }

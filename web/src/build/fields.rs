@@ -1,7 +1,7 @@
 //! The inspector's form fields. They keep what the user is typing while the page renders during playback.
 
-use netsplit_lab::i18n::text::{raw_message, translate};
-use netsplit_lab::scenario::catalogue::{ParamDecl, ParamKind};
+use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
+use netsplit_lab::scenario::catalogue::{Control, ParamDecl, ParamKind};
 use netsplit_lab::scenario::{Distribution, Params, from_value, to_value};
 use serde_json::Value;
 use yew::prelude::*;
@@ -23,7 +23,8 @@ pub struct Form<'a> {
 }
 
 impl Form<'_> {
-    fn setter(&self, id: &str) -> Callback<Value> {
+    /// Returns the callback that changes a setting.
+    pub fn setter(&self, id: &str) -> Callback<Value> {
         let key = format!("{}.{id}", self.prefix);
         self.dispatch.reform(move |value| BuildMsg::Edit(Edit::Set { key: key.clone(), value }).into())
     }
@@ -41,10 +42,7 @@ impl Form<'_> {
             fragment()
                 .children(decls.map(|decl| self.param(decl, values.get(&decl.id).unwrap_or(&decl.default))))
         };
-        let section = |group: &str| {
-            let summary = el("summary").child(group.to_owned()).child(icon("i-down", "i16"));
-            el("details").class("sec").child(summary).child(fields(group))
-        };
+        let section = |group: &str| folded(group.to_owned(), fields(group));
         fragment().child(fields("")).children(groups.into_iter().map(section))
     }
 
@@ -59,17 +57,35 @@ impl Form<'_> {
                 self.choice(&decl.id, &decl.label, options, value.as_str().unwrap_or_default())
             }
             ParamKind::Distribution { .. } => self.distribution(decl, value),
-            _ => {
-                let FieldText { text, unit } = params::field_text(decl, value);
-                let (own_decl, own_unit, set) = (decl.clone(), unit.clone(), self.setter(&decl.id));
-                let on_change = Callback::from(move |event: Event| {
-                    let value = params::parse_input(&own_decl, &input_value(&event), &own_unit);
-                    commit(&event, value, &params::describe_range(&own_decl), &set);
-                });
-                row(&decl.label, self.input(&decl.id, &decl.label, text, unit, on_change))
-            }
+            _ => row(&decl.label, self.number(decl, value, self.setter(&decl.id))),
         };
         row.attr("title", &decl.help)
+    }
+
+    /// Renders the parameters with these ids, in that order.
+    pub fn only(&self, ids: &[&str], decls: &[ParamDecl], values: &Params) -> El {
+        let decls = ids.iter().filter_map(|id| decls.iter().find(|decl| decl.id == *id));
+        fragment().children(decls.map(|decl| self.param(decl, values.get(&decl.id).unwrap_or(&decl.default))))
+    }
+
+    /// Renders a narrow field beside a few words, such as "3 instances".
+    pub fn short(&self, decl: &ParamDecl, value: &Value, words_id: &str) -> El {
+        el("label")
+            .class("prow build-short")
+            .attr("title", &decl.help)
+            .child(self.number(decl, value, self.setter(&decl.id)))
+            .child(translate_count(words_id, value.as_u64().unwrap_or(0)))
+    }
+
+    /// Renders the field for a number or a duration, which passes valid values to `set`.
+    pub fn number(&self, decl: &ParamDecl, value: &Value, set: Callback<Value>) -> El {
+        let FieldText { text, unit } = params::field_text(decl, value);
+        let (own_decl, own_unit) = (decl.clone(), unit.clone());
+        let on_change = Callback::from(move |event: Event| {
+            let value = params::parse_input(&own_decl, &input_value(&event), &own_unit);
+            commit(&event, value, &params::describe_range(&own_decl), &set);
+        });
+        self.input(&decl.id, &decl.label, text, unit, on_change)
     }
 
     /// Renders a list of `(id, label)` options. Choosing the empty id removes the setting.
@@ -122,13 +138,33 @@ impl Form<'_> {
     }
 }
 
+/// Declares a number that is a field of a part, so that it can be edited like a parameter.
+pub fn declare_number(id: &str, label: String, kind: ParamKind) -> ParamDecl {
+    let (help, unit, group, default) = Default::default();
+    ParamDecl {
+        id: id.to_owned(),
+        label,
+        help,
+        unit,
+        group,
+        kind,
+        default,
+        control: Control::Slider { log: false },
+    }
+}
+
+/// Builds a collapsed section.
+pub fn folded(heading: String, content: El) -> El {
+    el("details").class("sec").child(el("summary").child(heading).child(icon("i-down", "i16"))).child(content)
+}
+
 /// Builds a `select` element from `(id, label)` options.
 pub fn select(label: &String, options: &[(String, String)], current: &str) -> El {
     let options = options.iter().map(|(id, name)| option(id.clone(), name.clone(), id == current));
     el("select").class("select sm").attr("aria-label", label).children(options)
 }
 
-fn row(label: &String, control: El) -> El {
+pub fn row(label: &String, control: El) -> El {
     el("div").class("prow build-field").child(el("span").class("lab").child(label)).child(control)
 }
 

@@ -39,7 +39,11 @@ pub fn next_step(design: &Design) -> Option<Suggestion> {
         (_, None) if !calls_api || find(Category::Balancer).is_some() => Category::Service,
         _ if find(Category::Store).is_some() => return None,
         _ if find(Category::Cache).is_some() => Category::Store,
-        (_, Some(_)) if design.parts.iter().all(|part| part.steps.is_empty()) => Category::Cache,
+        (_, Some(_))
+            if design.parts.iter().all(|part| part.steps.is_empty() && part.endpoints.is_empty()) =>
+        {
+            Category::Cache
+        }
         _ => return None,
     };
     let offer = kinds::offers(category).next()?;
@@ -73,7 +77,9 @@ fn pipeline_step(design: &Design) -> Option<Suggestion> {
 
 /// Finds a part that nothing calls or that has nothing to call, and its most likely partner.
 fn missing_connection<'a>(design: &'a Design, edges: &[Edge]) -> Option<(&'a Part, &'a Part)> {
-    use Category::{Api, Balancer, Cache, Cdn, Cluster, Processor, Queue, Service, Store, Users};
+    use Category::{
+        Api, Balancer, Cache, Cdn, Cluster, GlobalBalancer, Processor, Queue, Service, Store, Users,
+    };
     let parts = |category: Category| {
         design.parts.iter().enumerate().filter(move |(_, part)| category_of(part) == category)
     };
@@ -84,12 +90,17 @@ fn missing_connection<'a>(design: &'a Design, edges: &[Edge]) -> Option<(&'a Par
     // In the order in which a request passes through them.
     let pairs = [
         (Users, Cdn),
+        (Cdn, GlobalBalancer),
+        (Users, GlobalBalancer),
+        (GlobalBalancer, Balancer),
+        (GlobalBalancer, Cluster),
         (Cdn, Balancer),
         (Users, Balancer),
         (Balancer, Service),
         (Cdn, Cluster),
         (Users, Cluster),
         (Cluster, Service),
+        (GlobalBalancer, Service),
         (Cdn, Service),
         (Users, Service),
         (Service, Cache),
@@ -108,6 +119,9 @@ fn missing_connection<'a>(design: &'a Design, edges: &[Edge]) -> Option<(&'a Par
         Service if category_of(target) == Service => {
             !awaits_output && has_caller(*from) && !is_connected(*to, edges)
         }
+        // A global balancer goes in front of the part that was called before.
+        _ if category_of(target) == GlobalBalancer => !has_caller(*to),
+        GlobalBalancer => !has_caller(*to) && design.parts[*from].regions.len() < 2,
         Cluster => !has_callee(*from),
         // A job's second topic is for its results.
         Service if category_of(target) == Queue && awaits_output => !has_caller(*to) && !has_input_topic,

@@ -25,9 +25,10 @@ const fn offer(category: Category, system: &'static str, product: &'static str) 
 }
 
 /// Every offer. The first of each category is its default.
-static OFFERS: [Offer; 19] = [
+static OFFERS: [Offer; 20] = [
     offer(Category::Users, "users", ""),
     offer(Category::Cdn, "cdn", ""),
+    offer(Category::GlobalBalancer, "global_balancer", ""),
     offer(Category::Balancer, "haproxy", "HAProxy"),
     offer(Category::Balancer, "nginx", "NGINX"),
     offer(Category::Balancer, "envoy", "Envoy"),
@@ -56,9 +57,10 @@ pub struct Kind {
 }
 
 /// The categories, in the order of the palette.
-pub static KINDS: [Kind; 10] = [
+pub static KINDS: [Kind; 11] = [
     Kind { category: Category::Users, icon: "i-users", name: "users" },
     Kind { category: Category::Cdn, icon: "i-cdn", name: "cdn" },
+    Kind { category: Category::GlobalBalancer, icon: "i-fork", name: "global" },
     Kind { category: Category::Balancer, icon: "i-balance", name: "lb" },
     Kind { category: Category::Service, icon: "i-service", name: "service" },
     Kind { category: Category::Cache, icon: "i-bolt", name: "cache" },
@@ -70,7 +72,7 @@ pub static KINDS: [Kind; 10] = [
 ];
 
 pub fn kind(category: Category) -> &'static Kind {
-    KINDS.iter().find(|kind| kind.category == category).unwrap_or(&KINDS[3])
+    KINDS.iter().find(|kind| kind.category == category).unwrap_or(&KINDS[4])
 }
 
 pub fn offers(category: Category) -> impl Iterator<Item = &'static Offer> {
@@ -78,7 +80,7 @@ pub fn offers(category: Category) -> impl Iterator<Item = &'static Offer> {
 }
 
 pub fn category_label(category: Category) -> String {
-    translate(&format!("design-kind-{}", category.id()), &[])
+    translate(&format!("design-kind-{}", category.id().replace('_', "-")), &[])
 }
 
 /// Returns the category that the palette lists a part's system under, or else its main category.

@@ -2,7 +2,7 @@
 //!
 //! - `model` holds the editor's state, and `update` handles its messages.
 //! - `edit` changes a design, `guide` suggests the next change, and `kinds` lists the parts on offer.
-//! - `deploy` moves a service onto Kubernetes.
+//! - `service_edit` changes endpoints and steps, and `deploy` moves a service onto Kubernetes.
 //! - `graph` and `layout` arrange the cards and wires, `status` reads the run, and `map` draws them.
 //! - `palette` and `inspector` are the two side panels, `tools` fills the tool row and the menus, and `verdict` is the
 //!   status line.
@@ -31,6 +31,7 @@ mod palette;
 mod placement;
 #[cfg(test)]
 mod screen_tests;
+mod service_edit;
 mod status;
 #[cfg(test)]
 mod tests;

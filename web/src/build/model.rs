@@ -1,6 +1,6 @@
 //! The editor's state, and the messages that change it.
 
-use netsplit_lab::scenario::design::{Category, Design, Part};
+use netsplit_lab::scenario::design::{Category, Design, Part, StepPath};
 
 use super::edit::Edit;
 use super::map::interior::Interior;
@@ -32,8 +32,10 @@ pub enum BuildMsg {
     ToggleWire(String),
     /// Opens a card to show its part's own map and board, or closes it.
     ToggleCard(String),
-    /// Shows or hides the settings of the selected service's step with this index.
-    ToggleStep(usize),
+    /// Shows or hides the settings of one of the selected service's steps or endpoints.
+    ToggleStep(StepPath),
+    /// Shows or hides the steps that can be added to an endpoint or a group.
+    ToggleStepChoices(StepPath),
     /// Shows or hides a category's systems in the palette.
     ToggleCategory(Category),
     RemoveSelected,
@@ -51,9 +53,12 @@ pub struct Editor {
     pub(super) runs: [Status; 2],
     pub(super) open_category: Option<Category>,
     pub(super) selected: Option<String>,
-    /// The index of the selected part's open endpoint.
-    pub(super) open_endpoint: Option<usize>,
-    pub(super) open_step: Option<usize>,
+    /// The service and the index of the endpoint that gets new connections. Selecting a part without endpoints keeps it.
+    pub(super) open_endpoint: Option<(String, usize)>,
+    /// The step or the endpoint whose settings are open.
+    pub(super) open_step: Option<StepPath>,
+    /// The endpoint or the group for which the user is choosing a new step.
+    pub(super) adding_to: Option<StepPath>,
     /// The part at which the user has started a wire.
     pub(super) wire_start: Option<String>,
     pub(super) interior: Option<Interior>,
@@ -85,7 +90,8 @@ impl Editor {
     /// Returns the name of the selected service, and the index of its selected endpoint.
     pub fn selected_endpoint(&self) -> Option<(&str, usize)> {
         let (_, part) = self.selected_part()?;
-        Some((&part.name, self.open_endpoint.filter(|index| *index < part.endpoints.len())?))
+        let (name, index) = self.open_endpoint.as_ref()?;
+        (*name == part.name && *index < part.endpoints.len()).then_some((name, *index))
     }
 
     pub(super) fn verdicts_of(&self, part: &str) -> &[PartVerdict] {

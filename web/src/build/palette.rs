@@ -7,6 +7,7 @@ use super::edit::Edit;
 use super::kinds::{KINDS, Kind, Offer, category_label, offers};
 use super::model::BuildMsg;
 use super::page::Page;
+use crate::loading::parts::once_loaded;
 use crate::shell::model::{Drawer, ShellMsg};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
@@ -18,9 +19,9 @@ pub fn palette(page: &Page<'_>) -> El {
         .child(icon("i-x", ""));
     let heading = el("h2").child(raw_message("build-parts"));
     let hint = el("p").class("hint").child(raw_message("build-parts-hint"));
-    fragment()
-        .child(el("div").class("build-palette-head").child(heading).child(close))
-        .child(el("div").class("scroll build-palette").child(parts(page)).child(hint))
+    fragment().child(el("div").class("build-palette-head").child(heading).child(close)).child(
+        el("div").class("scroll build-palette").child(once_loaded!("design_editor", parts(page))).child(hint),
+    )
 }
 
 fn parts(page: &Page<'_>) -> El {
@@ -31,7 +32,7 @@ fn parts(page: &Page<'_>) -> El {
     let item = |kind: &Kind| {
         let choices: Vec<&'static Offer> = offers(kind.category).collect();
         let is_open = page.editor.open_category == Some(kind.category);
-        let about = translate(&format!("build-about-{}", kind.category.id()), &[]);
+        let about = translate(&format!("build-about-{}", kind.category.id().replace('_', "-")), &[]);
         let button = match choices[..] {
             [only] => add(el("button").class("build-item"), only),
             _ => page

@@ -3,7 +3,8 @@
 use netsplit_lab::catalog::design::designs;
 use netsplit_lab::i18n::text::{problem_sentence, translate};
 use netsplit_lab::scenario::Scenario;
-use netsplit_lab::scenario::design::Design;
+use netsplit_lab::scenario::design::{Design, StepPath};
+use netsplit_on_demand::on_demand;
 
 use super::edit::Edit;
 use super::entry::{EMPTY_DESIGN, member_systems};
@@ -12,6 +13,7 @@ use super::map::interior::Interior;
 use super::map::spotlight::{CALLOUT_ID, part_to_open};
 use super::mechanism::Mechanism;
 use super::model::{BuildMsg, Editor, can_edit};
+use super::service_edit::ServiceEdit;
 use super::trace;
 use super::trace::update::TraceMsg;
 use super::verdict::grade_part;
@@ -30,6 +32,9 @@ use crate::stage::model::StageMsg;
 
 /// The size of map from which a story opens the card that it is about.
 const ROOM_TO_OPEN: (f64, f64) = (900.0, 480.0);
+/// Selectors for the buttons of the inspector that get the focus after an edit.
+const FIRST_CHOICE: &str = ".flow-choices button";
+const ADD_STEP: &str = ".flow-foot button";
 const NOTICE_MS: f64 = 8000.0;
 /// The wall-clock time between two gradings of a part during playback. Grading reads its whole history.
 const GRADING_INTERVAL_MS: f64 = 2000.0;
@@ -38,7 +43,11 @@ const GRADING_STEPS: u64 = 20_000;
 pub(super) fn update(editor: &mut Editor, stages: &Stages<'_>, cx: &mut Context, msg: BuildMsg) {
     let is_editable = can_edit(&cx.ui);
     match msg {
-        BuildMsg::Edit(ref edit) if is_editable => apply_edit(editor, cx, edit, &msg),
+        BuildMsg::Edit(ref edit) if is_editable => {
+            if !defer_until_parts_loaded(cx, &["design_editor"], &msg.clone().into()) {
+                on_demand!("design_editor", apply_edit(editor, cx, edit, &msg));
+            }
+        }
         BuildMsg::RemoveSelected if is_editable => {
             if let Some(name) = editor.selected.clone() {
                 update(editor, stages, cx, BuildMsg::Edit(Edit::Remove(name)));
@@ -71,8 +80,9 @@ pub(super) fn update(editor: &mut Editor, stages: &Stages<'_>, cx: &mut Context,
             (cx.focus.opener, cx.focus.pending_selector) = (None, Some("#panel"));
         }
         BuildMsg::SelectEndpoint(name, endpoint) => {
-            select(editor, cx, name);
-            (editor.open_endpoint, editor.open_step) = (endpoint, None);
+            select(editor, cx, name.clone());
+            editor.open_endpoint = endpoint.map(|index| (name, index));
+            (editor.open_step, editor.adding_to) = (None, None);
         }
         BuildMsg::ToggleWire(name) => {
             toggle(&mut editor.wire_start, name);
@@ -86,10 +96,20 @@ pub(super) fn update(editor: &mut Editor, stages: &Stages<'_>, cx: &mut Context,
             editor.interior = (!was_open).then(|| Interior::new(name));
             cx.focus.scroll_to_id = Some("build-open");
         }
-        BuildMsg::ToggleStep(index) => toggle(&mut editor.open_step, index),
+        BuildMsg::ToggleStep(path) => {
+            toggle(&mut editor.open_step, path);
+            editor.adding_to = None;
+        }
+        BuildMsg::ToggleStepChoices(list) => {
+            toggle(&mut editor.adding_to, list);
+            (editor.open_step, cx.focus.pending_selector) = (None, Some(FIRST_CHOICE));
+        }
         BuildMsg::ToggleCategory(category) => toggle(&mut editor.open_category, category),
         BuildMsg::Trace(subject) => trace::update::update(editor, cx, &TraceMsg::Find { run: 0, subject }),
         BuildMsg::Tracing(msg) => trace::update::update(editor, cx, &msg),
+        BuildMsg::Cancel if editor.adding_to.is_some() => {
+            (editor.adding_to, cx.focus.pending_selector) = (None, Some(ADD_STEP));
+        }
         BuildMsg::Cancel => {
             if editor.wire_start.take().is_none() && editor.trace.take().is_none() {
                 editor.selected = None;
@@ -103,8 +123,12 @@ fn toggle<T: PartialEq>(slot: &mut Option<T>, value: T) {
 }
 
 fn select(editor: &mut Editor, cx: &mut Context, name: String) {
+    let has_endpoints = editor.design().part(&name).is_some_and(|part| !part.endpoints.is_empty());
+    if has_endpoints && editor.open_endpoint.as_ref().is_none_or(|(part, _)| *part != name) {
+        editor.open_endpoint = Some((name.clone(), 0));
+    }
     if editor.selected.as_ref() != Some(&name) {
-        (editor.selected, editor.open_endpoint, editor.open_step) = (Some(name), Some(0), None);
+        (editor.selected, editor.open_step, editor.adding_to) = (Some(name), None, None);
     }
     (cx.ui.selection, cx.ui.tab) = (Selection::None, Tab::Inspector);
 }
@@ -113,15 +137,18 @@ fn select(editor: &mut Editor, cx: &mut Context, name: String) {
 fn apply_edit(editor: &mut Editor, cx: &mut Context, edit: &Edit, msg: &BuildMsg) {
     let Some(session) = cx.run.session.as_ref() else { return };
     let mut edited = session.document_without_cursor();
-    if let Err(reason) = edit.apply(&mut edited) {
-        return cx.show_toast(refusal(&reason));
-    }
+    let endpoint = editor.open_endpoint.as_ref();
+    let new_path = match edit.apply_at(&mut edited, endpoint) {
+        Ok(path) => path,
+        Err(reason) => return cx.show_toast(refusal(&reason)),
+    };
     if defer_until_parts_loaded(cx, &member_systems(&edited), &msg.clone().into()) {
         return;
     }
     let Some(session) = cx.run.session.as_ref() else { return };
     let was_playing = session.playback.playing || session.finished();
-    let reopened = session.reopen_with(&mut |scenario: &mut Scenario| drop(edit.apply(scenario)));
+    let reopened =
+        session.reopen_with(&mut |scenario: &mut Scenario| drop(edit.apply_at(scenario, endpoint)));
     let next = match reopened {
         Ok(next) => next,
         Err(problems) => {
@@ -152,10 +179,11 @@ fn apply_edit(editor: &mut Editor, cx: &mut Context, edit: &Edit, msg: &BuildMsg
         Edit::Connect { from, .. } => {
             browser::announce(&translate("build-connected", &[]));
             select(editor, cx, from.clone());
+            (editor.open_step, editor.adding_to) = (None, None);
         }
         Edit::Remove(_) => cx.show_toast(Toast::undoable(removed, NOTICE_MS)),
-        Edit::RemoveStep { .. } | Edit::SwapSteps { .. } | Edit::AddStep { .. } => {
-            editor.open_step = step_after(edit, editor.open_step);
+        Edit::Service { part, path, edit } => {
+            cx.focus.pending_selector = follow_edit(editor, part, edit, new_path.unwrap_or(*path.clone()));
         }
         Edit::Set { .. } | Edit::Place { .. } => {}
     }
@@ -178,10 +206,28 @@ fn refusal(reason: &str) -> Toast {
     Toast::notice(translate("build-refused", &[("why", reason)]), NOTICE_MS)
 }
 
-/// Returns the index that the open step has after `edit`.
-fn step_after(edit: &Edit, open_step: Option<usize>) -> Option<usize> {
-    let Edit::SwapSteps { index, .. } = edit else { return None };
-    open_step.map(|step| if step == *index { step + 1 } else { *index })
+/// Opens what the user needs after an edit whose result is at `path`. Returns a selector for the element to focus.
+fn follow_edit(
+    editor: &mut Editor,
+    service: &str,
+    edit: &ServiceEdit,
+    path: StepPath,
+) -> Option<&'static str> {
+    editor.open_endpoint = path.endpoint.map(|index| (service.to_owned(), index));
+    let focus;
+    (editor.open_step, editor.adding_to, focus) = match edit {
+        ServiceEdit::RenameEndpoint(_) => return None,
+        ServiceEdit::AddEndpoint => (Some(path), None, ".flow input"),
+        ServiceEdit::RemoveEndpoint => (None, None, ".flow-columns button"),
+        ServiceEdit::AddGroup(_) => (None, Some(path), FIRST_CHOICE),
+        ServiceEdit::MoveStep(_) => (Some(path), None, ".flow-row[aria-expanded=true]"),
+        // A group needs several steps, so its choices stay open.
+        ServiceEdit::AddStep(..) | ServiceEdit::CallNew(_) if !path.indices.is_empty() => return None,
+        ServiceEdit::AddStep(..) | ServiceEdit::CallNew(_) | ServiceEdit::RemoveStep => {
+            (None, None, ADD_STEP)
+        }
+    };
+    Some(focus)
 }
 
 pub(super) fn refresh(editor: &mut Editor, stages: &Stages<'_>, cx: &mut Context) {

@@ -14,6 +14,7 @@ pub fn required_systems(document: &Scenario) -> Vec<&'static str> {
             // The reader can turn on a comparison that is off now.
             scenario.view.compare = true;
             required.extend(systems::for_scenario(&scenario));
+            required.extend(scenario.is_design().then_some("design_editor"));
         }
     };
     add(Some(document.clone()));

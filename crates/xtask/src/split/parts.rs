@@ -41,6 +41,8 @@ const FEATURES: &[(&str, &[&str], &[&str])] = &[
     ("checkers", &[], &[]),
     ("design", &["viewer", CATALOG], &["design"]),
     ("build", &["design", "styles"], &["build", "trace"]),
+    // The palette, the inspector and their edits.
+    ("design_editor", &["build", "workbench"], &["inspector"]),
     ("kubernetes", &["viewer", "styles"], &["kubectl"]),
     ("manifest", &["kubernetes", "workbench", CATALOG], &[]),
     ("prometheus", &["viewer"], &["promql"]),

@@ -1,31 +1,47 @@
 //! The inspector of the selected part: its settings, steps, workers, verdicts and nodes.
 
+mod endpoints;
 mod nodes;
+mod pools;
+mod routing;
+mod step_form;
+mod step_text;
 mod steps;
+pub(super) mod timing;
 
 use netsplit_lab::catalog::design::designs;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use netsplit_lab::run::design::Workers;
-use netsplit_lab::scenario::catalogue::{Control, ParamDecl, ParamKind};
-use netsplit_lab::scenario::design::{Category, Part};
+use netsplit_lab::scenario::catalogue::{ParamDecl, ParamKind};
+use netsplit_lab::scenario::design::{Category, Part, StepPath};
 
-pub(super) use self::steps::step_title;
+pub(super) use self::step_text::step_title;
 use super::edit::Edit;
-use super::fields::Form;
+use super::fields::{Form, declare_number};
 use super::kinds::{category_label, category_of, icon_of, offers};
 use super::model::{BuildMsg, can_edit};
 use super::page::Page;
+use super::service_edit::ServiceEdit;
 use super::verdict::part_verdicts;
 use super::workers::{longest_wait, worker_cells};
+use crate::loading::parts::once_loaded;
 use crate::shell::model::Selection;
+use crate::util::format;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
+
+/// Stands in for a figure that has not been measured.
+const NO_FIGURE: &str = "–";
 
 /// Renders the selected part. Returns `None` if something else is selected.
 pub fn inspector(page: &Page<'_>) -> Option<El> {
     if page.ui.selection != Selection::None {
         return None;
     }
+    once_loaded!("design_editor", selected_part(page)).unwrap_or_else(|| Some(fragment()))
+}
+
+fn selected_part(page: &Page<'_>) -> Option<El> {
     let Some((index, part)) = page.editor.selected_part() else {
         let notes = &page.run.scenario.notes;
         let about = section(None).child((!notes.is_empty()).then(|| el("p").child(notes)));
@@ -36,44 +52,70 @@ pub fn inspector(page: &Page<'_>) -> Option<El> {
         );
     };
     let is_editable = can_edit(page.ui);
-    let header = el("div")
-        .class("build-title")
-        .child(icon(icon_of(part), "i20"))
-        .child(el("h2").child(part.label().to_owned()))
-        .child(el("span").class("muted grow").child(category_label(category_of(part))));
-    let workers = page.run.session.as_ref()?.experiment().design()?.workers(index);
+    let experiment = page.run.session.as_ref()?.experiment();
+    let (run, category) = (experiment.design()?, category_of(part));
+    let workers = run.workers(index);
     let verdicts = page.editor.verdicts_of(&part.name);
     let remove = || {
         let button = page.button("btn sm line", BuildMsg::RemoveSelected).attr("aria-keyshortcuts", "Delete");
         section(None)
             .child(button.child(translate("build-remove-part", &[("part", part.label().to_owned())])))
     };
-    let editable = |content: El| el("fieldset").bool_attr("disabled", !is_editable).child(content);
     let form = Form { prefix: part.name.clone(), dispatch: page.dispatch };
-    let params = || form.params(&designs().params(part), &part.params);
+    let mut decls = designs().params(part);
+    let title = el("div")
+        .class("build-title")
+        .child(icon(icon_of(part), "i20"))
+        .child(el("h2").child(part.label().to_owned()));
+    let top = if category == Category::Service {
+        // These parameters have a place of their own, so they leave the list of settings.
+        let mut take = |id: &str, words_id: &str| {
+            let decl = decls.remove(decls.iter().position(|decl| decl.id == id)?);
+            Some(form.short(&decl, part.params.get(id).unwrap_or(&decl.default), words_id))
+        };
+        let instances =
+            node_count(page, part).map(|decl| form.short(&decl, &decl.default, "build-unit-instances"));
+        let size = fragment().child(instances).child(take("workers", "build-unit-workers"));
+        let pool = fragment()
+            .child(take("pool_size", "build-unit-connections"))
+            .child(take("pool_timeout", "build-wait-at-most"));
+        decls.retain(|decl| decl.id != "work");
+        fragment()
+            .child(title.child(editable(page, size)))
+            .child(endpoints::endpoint_list(page, experiment, index, part))
+            .child(pools::pool_section(page, &run, index, part, pool))
+    } else {
+        fragment().child(title.child(el("span").class("muted grow").child(category_label(category)))).child(
+            match category {
+                Category::Users => routing::traffic_mix(page, part),
+                Category::GlobalBalancer => Some(routing::region_list(page, &run, index, part)),
+                _ => None,
+            },
+        )
+    };
+    let params = || form.params(&decls, &part.params);
     // A product has dozens of settings, which would push its nodes out of view.
-    let is_product = page.run.session.as_ref()?.experiment().member_names().any(|name| name == part.name);
+    let is_product = experiment.member_names().any(|name| name == part.name);
     let body = el("div")
         .key(part.name.clone())
         .class("ins build-inspector")
-        .child(header)
-        .child(
-            section(None).child(editable(
-                fragment().child(basics(page, part, &form)).child((!is_product).then(params)),
-            )),
-        )
-        .child((category_of(part) == Category::Service).then(|| {
-            section(Some(translate("build-steps", &[]))).child(steps::step_list(page, part, is_editable))
-        }))
+        .child(top)
+        .child(section(None).child(editable(
+            page,
+            fragment().child(basics(page, part, &form)).child((!is_product).then(params)),
+        )))
         .child(nodes::worker_list(page, part))
         .child(nodes::node_list(page, part, page.editor.runs[0].nodes.get(index)?))
-        .child(is_product.then(|| section(Some(translate("build-settings", &[]))).child(editable(params()))))
+        .child(
+            is_product
+                .then(|| section(Some(translate("build-settings", &[]))).child(editable(page, params()))),
+        )
         .child(
             (!verdicts.is_empty())
                 .then(|| section(Some(translate("build-guarantees", &[]))).child(part_verdicts(verdicts))),
         )
         .child(is_editable.then(remove))
-        .child((workers.total > 0).then(|| worker_grid(&workers)));
+        .child((workers.total > 0).then(|| worker_grid(part, &workers)));
     Some(fragment().child(body))
 }
 
@@ -81,32 +123,80 @@ fn section(heading: Option<String>) -> El {
     el("section").child(heading.map(|heading| el("h3").child(heading)))
 }
 
-/// Renders the fields that every part has: its name, its callee and its number of nodes.
-fn basics(page: &Page<'_>, part: &Part, form: &Form<'_>) -> El {
-    let count =
-        designs().find(&part.system).and_then(|decl| decl.node_count()).filter(|count| count.min < count.max);
-    let cluster = page.editor.design().cluster_of(designs(), &part.name);
-    let (nodes_label, calls_label) = match category_of(part) {
-        Category::Service => ("build-instances", "build-calls-label"),
-        Category::Cluster => ("build-worker-nodes", "build-runs-label"),
-        _ => ("label-nodes", "build-calls-label"),
+/// Wraps fields, which are disabled unless the user may change the design.
+fn editable(page: &Page<'_>, fields: El) -> El {
+    el("fieldset").bool_attr("disabled", !can_edit(page.ui)).child(fields)
+}
+
+fn icon_button(page: &Page<'_>, msg: BuildMsg, icon_id: &str, label: String) -> El {
+    page.button("btn sm sq", msg).attr("aria-label", &label).attr("title", label).child(icon(icon_id, "i14"))
+}
+
+fn edit_msg(service: &str, path: &StepPath, edit: ServiceEdit) -> BuildMsg {
+    BuildMsg::Edit(Edit::Service { part: service.to_owned(), path: Box::new(path.clone()), edit })
+}
+
+fn short_time(nanos: Option<u64>) -> String {
+    nanos.map_or_else(|| NO_FIGURE.to_owned(), |nanos| format::duration(format::two_digits(nanos)))
+}
+
+/// Lists the parts in these categories that `caller` can use as `(name, label)`, after an empty choice if it is `optional`.
+fn part_options(
+    page: &Page<'_>,
+    caller: &Part,
+    categories: &[Category],
+    optional: bool,
+) -> Vec<(String, String)> {
+    let design = page.editor.design();
+    // A call to the caller itself, or to a part that leads to it, would close a cycle.
+    let (mut upstream, mut next) = (vec![&caller.name], 0);
+    while let Some(&name) = upstream.get(next) {
+        for edge in page.editor.runs[0].edges.iter().filter(|edge| design.parts[edge.to].name == *name) {
+            let source = &design.parts[edge.from];
+            if category_of(source) != Category::Queue && !upstream.contains(&&source.name) {
+                upstream.push(&source.name);
+            }
+        }
+        next += 1;
+    }
+    let fits = |part: &&Part| {
+        !upstream.contains(&&part.name)
+            && part.consume_step().is_none()
+            && design.cluster_of(designs(), &part.name).is_none_or(|cluster| cluster.name == caller.name)
+            && designs().find(&part.system).is_some_and(|decl| decl.is_any(categories))
     };
-    let nodes = count.filter(|_| cluster.is_none()).map(|count| {
-        let decl = ParamDecl {
-            id: "nodes".to_owned(),
-            label: translate(nodes_label, &[]),
-            help: String::new(),
-            unit: String::new(),
-            group: String::new(),
-            kind: ParamKind::Int { min: count.min.into(), max: count.max.into() },
-            default: count.default.into(),
-            control: Control::Slider { log: false },
-        };
-        form.param(&decl, &part.nodes.unwrap_or(count.default).into())
-    });
+    let parts = design.parts.iter().filter(fits).map(|part| (part.name.clone(), part.label().to_owned()));
+    optional.then(|| (String::new(), translate("build-none", &[]))).into_iter().chain(parts).collect()
+}
+
+/// Declares a part's number of nodes, if the user can choose it. The default is the current number.
+fn node_count(page: &Page<'_>, part: &Part) -> Option<ParamDecl> {
+    let is_deployed = page.editor.design().cluster_of(designs(), &part.name).is_some();
+    let count =
+        designs().find(&part.system)?.node_count().filter(|count| count.min < count.max && !is_deployed)?;
+    let label_id = match category_of(part) {
+        Category::Service => "build-instances",
+        Category::Cluster => "build-worker-nodes",
+        _ => "label-nodes",
+    };
+    let kind = ParamKind::Int { min: count.min.into(), max: count.max.into() };
+    Some(ParamDecl {
+        default: part.nodes.unwrap_or(count.default).into(),
+        ..declare_number("nodes", translate(label_id, &[]), kind)
+    })
+}
+
+/// Renders the fields that most parts have: a name, a callee and a number of nodes.
+fn basics(page: &Page<'_>, part: &Part, form: &Form<'_>) -> El {
+    let cluster = page.editor.design().cluster_of(designs(), &part.name);
+    let calls_label =
+        if category_of(part) == Category::Cluster { "build-runs-label" } else { "build-calls-label" };
+    let nodes = node_count(page, part)
+        .filter(|_| category_of(part) != Category::Service)
+        .map(|decl| form.param(&decl, &decl.default));
     let callees = category_of(part).callees();
     let calls = (!callees.is_empty()).then(|| {
-        let options = steps::part_options(page, part, callees, true);
+        let options = part_options(page, part, callees, true);
         form.choice(
             "calls",
             &translate(calls_label, &[]),
@@ -124,7 +214,7 @@ fn basics(page: &Page<'_>, part: &Part, form: &Form<'_>) -> El {
 
 /// Renders the choice of the topics that a stream processor reads and writes.
 fn topics(page: &Page<'_>, job: &Part, form: &Form<'_>) -> El {
-    let options = steps::part_options(page, job, &[Category::Queue], true);
+    let options = part_options(page, job, &[Category::Queue], true);
     let fields = [
         ("reads_from", "build-reads-from", &job.reads_from),
         ("writes_to", "build-writes-to", &job.writes_to),
@@ -153,9 +243,11 @@ fn deployment(page: &Page<'_>, service: &Part, cluster: Option<&Part>) -> El {
 }
 
 /// Renders the workers of all nodes, with a count of each activity.
-fn worker_grid(workers: &Workers) -> El {
+fn worker_grid(part: &Part, workers: &Workers) -> El {
     let (step, waiting) = longest_wait(workers);
-    let waiting_args = [("count", waiting.to_string()), ("step", step.to_string())];
+    let mut leaves = part.step_tree().into_iter().filter(|(_, step)| !step.kind.is_group());
+    let step = leaves.nth(step.saturating_sub(1)).map(|(path, _)| part.step_label(&path)).unwrap_or_default();
+    let waiting_args = [("count", waiting.to_string()), ("step", step)];
     let legend = el("p")
         .child(
             (waiting > 0)

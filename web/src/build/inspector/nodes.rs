@@ -8,7 +8,7 @@ use netsplit_lab::scenario::{Action, Duration, Fault, Target};
 use netsplit_lab::{FaultType, StringId};
 
 use super::section;
-use crate::build::fields::Form;
+use crate::build::fields::{Form, folded};
 use crate::build::kinds::category_of;
 use crate::build::model::can_edit;
 use crate::build::page::Page;
@@ -17,7 +17,6 @@ use crate::build::status::NodeState;
 use crate::run::actions::RunMsg;
 use crate::shell::model::{Selection, ShellMsg};
 use crate::widgets::dom::{El, el, fragment};
-use crate::widgets::icons::icon;
 
 /// Renders a row for each node and one for the whole part, followed by the part's operator actions.
 pub(super) fn node_list(page: &Page<'_>, part: &Part, nodes: &[NodeState]) -> El {
@@ -93,6 +92,5 @@ fn placement(page: &Page<'_>, part: &Part, nodes: &[NodeState]) -> El {
         .children(nodes.iter().map(row))
         .child(form.text("machines", &translate("build-machines", &[]), machines))
         .child(el("p").class("hint").child(raw_message("build-machines-hint")));
-    let summary = el("summary").child(raw_message("build-domains")).child(icon("i-down", "i16"));
-    el("details").class("sec").child(summary).child(fields)
+    folded(translate("build-domains", &[]), fields)
 }

@@ -1,0 +1,70 @@
+## The Build page's inspector and palette, which an embedded story does not download.
+
+build-about-global-balancer = Failover zwischen Regionen
+build-unit-instances = { $count ->
+    [one] Instanz
+   *[other] Instanzen
+}
+build-unit-workers = { $count ->
+    [one] Worker je Instanz
+   *[other] Worker je Instanz
+}
+build-endpoints = Endpunkte
+build-traffic = Anteil
+build-endpoint-add = Endpunkt hinzufügen
+build-endpoint-edit = Endpunkt bearbeiten
+build-endpoint-remove = Endpunkt entfernen
+build-endpoint-name = Name des Endpunkts
+build-endpoint-name-hint = Beginne mit GET für Reads oder POST für Writes, etwa GET /cart. Ohne HTTP-Methode erhält der Endpunkt beides.
+build-weight = Gewicht im Anfragemix
+build-mix = Anfragemix
+build-mix-hint = Jeder Endpunkt erhält Anfragen im Verhältnis zu seinem Gewicht.
+build-own-work = Eigene Arbeit
+build-bars = Balken: mittlere Dauer
+    .help = Jeder Mittelwert umfasst die letzten Anfragen, die den Schritt ausgeführt haben, samt Retries und Wiederholungen.
+build-step = Schritt
+build-step-choices = Mögliche Schritte
+build-step-endpoint = Endpunkt
+build-call-new = Neuen Dienst aufrufen
+build-do-parallel = Parallel
+    .name = Parallele Gruppe
+build-do-sequence = Nacheinander
+    .name = Sequenz
+build-group-add = Schritt zu Gruppe { $step } hinzufügen
+build-group-remove = Gruppe samt Schritten entfernen
+build-move-into = In Gruppe { $step } verschieben
+build-move-out = Aus der Gruppe nehmen
+build-optional = Optional
+    .help = Die Anfrage läuft weiter, auch wenn dieser Schritt fehlschlägt.
+build-more-settings = Weitere Einstellungen
+build-note-at-once = { $times }-mal gleichzeitig
+build-note-in-turn = { $times }-mal nacheinander
+build-note-timeout = { $time } Timeout
+build-note-wait-for = { $count ->
+    [0] wartet auf alle Schritte
+    [one] wartet auf den ersten Erfolg
+   *[other] wartet auf die ersten { $count } Erfolge
+}
+build-note-retries = { $count ->
+    [one] { $count } Retry
+   *[other] { $count } Retries
+}
+build-note-probability = { $share } der Anfragen
+build-note-optional = optional
+build-note-background = ohne zu warten
+build-pool-to = zu { $to }
+build-pool-usage = { $busy } von { $all } belegt, { $count } wartend
+build-pool-unlimited = Unbegrenzt
+build-unit-connections = { $count ->
+    [0] Verbindungen (0: unbegrenzt)
+    [one] Verbindung pro Instanz
+   *[other] Verbindungen pro Instanz
+}
+build-wait-at-most = Wartezeit bis
+build-region-list = Regionen nach Priorität
+build-region-hint = Füge für jede Region den Load Balancer, Cluster oder Dienst hinzu, der ihre Anfragen annimmt.
+build-region-add = { $part } als Region hinzufügen
+build-region-up = { $part } nach oben verschieben
+build-region-down = { $part } nach unten verschieben
+build-region-remove = { $part } aus den Regionen entfernen
+build-region-failing = Gestört

@@ -1,0 +1,70 @@
+## The Build page's inspector and palette, which an embedded story does not download.
+
+build-about-global-balancer = Fails over between regions
+build-unit-instances = { $count ->
+    [one] instance
+   *[other] instances
+}
+build-unit-workers = { $count ->
+    [one] worker each
+   *[other] workers each
+}
+build-endpoints = Endpoints
+build-traffic = Traffic
+build-endpoint-add = Add an endpoint
+build-endpoint-edit = Edit the endpoint
+build-endpoint-remove = Remove the endpoint
+build-endpoint-name = Endpoint name
+build-endpoint-name-hint = Start with GET for reads or POST for writes, as in GET /cart. Without an HTTP method, the endpoint gets both.
+build-weight = Weight in the traffic mix
+build-mix = Traffic mix
+build-mix-hint = Each endpoint gets requests in proportion to its weight.
+build-own-work = Own work
+build-bars = Bars show mean times
+    .help = Each mean covers the recent requests that ran the step, including its retries and repetitions.
+build-step = Step
+build-step-choices = Steps to add
+build-step-endpoint = Endpoint
+build-call-new = Call a new service
+build-do-parallel = In parallel
+    .name = Parallel group
+build-do-sequence = In sequence
+    .name = Sequence
+build-group-add = Add a step to group { $step }
+build-group-remove = Remove the group and its steps
+build-move-into = Move into group { $step }
+build-move-out = Move out of the group
+build-optional = Optional
+    .help = The request continues even if this step fails.
+build-more-settings = More settings
+build-note-at-once = { $times } times at once
+build-note-in-turn = { $times } times in a row
+build-note-timeout = { $time } timeout
+build-note-wait-for = { $count ->
+    [0] waits for all steps
+    [one] waits for the first step to succeed
+   *[other] waits for the first { $count } steps to succeed
+}
+build-note-retries = { $count ->
+    [one] { $count } retry
+   *[other] { $count } retries
+}
+build-note-probability = { $share } of requests
+build-note-optional = optional
+build-note-background = sent without waiting
+build-pool-to = to { $to }
+build-pool-usage = { $busy } of { $all } in use, { $count } waiting
+build-pool-unlimited = No limit
+build-unit-connections = { $count ->
+    [0] connections (0 for no limit)
+    [one] connection per instance
+   *[other] connections per instance
+}
+build-wait-at-most = Wait at most
+build-region-list = Regions, in order of preference
+build-region-hint = Add the load balancer, cluster or service at which requests enter each region.
+build-region-add = Add { $part } as a region
+build-region-up = Move { $part } up
+build-region-down = Move { $part } down
+build-region-remove = Remove { $part } from the regions
+build-region-failing = Unhealthy

@@ -1,0 +1,70 @@
+## The Build page's inspector and palette, which an embedded story does not download.
+
+build-about-global-balancer = Failover entre regiones
+build-unit-instances = { $count ->
+    [one] instancia
+   *[other] instancias
+}
+build-unit-workers = { $count ->
+    [one] worker cada una
+   *[other] workers cada una
+}
+build-endpoints = Endpoints
+build-traffic = Tráfico
+build-endpoint-add = Añadir un endpoint
+build-endpoint-edit = Editar el endpoint
+build-endpoint-remove = Quitar el endpoint
+build-endpoint-name = Nombre del endpoint
+build-endpoint-name-hint = Empieza con GET para lecturas o POST para escrituras, como en GET /cart. Sin método HTTP, el endpoint recibe ambas.
+build-weight = Peso en la mezcla de tráfico
+build-mix = Mezcla de tráfico
+build-mix-hint = Cada endpoint recibe peticiones en proporción a su peso.
+build-own-work = Trabajo propio
+build-bars = Barras: tiempo medio
+    .help = Cada media abarca las peticiones recientes que ejecutaron el paso, con sus reintentos y repeticiones.
+build-step = Paso
+build-step-choices = Pasos que puedes añadir
+build-step-endpoint = Endpoint
+build-call-new = Llamar a un servicio nuevo
+build-do-parallel = En paralelo
+    .name = Grupo paralelo
+build-do-sequence = En secuencia
+    .name = Secuencia
+build-group-add = Añadir un paso al grupo { $step }
+build-group-remove = Quitar el grupo y sus pasos
+build-move-into = Mover al grupo { $step }
+build-move-out = Sacar del grupo
+build-optional = Opcional
+    .help = La petición continúa aunque este paso falle.
+build-more-settings = Más ajustes
+build-note-at-once = { $times } veces en paralelo
+build-note-in-turn = { $times } veces seguidas
+build-note-timeout = timeout de { $time }
+build-note-wait-for = { $count ->
+    [0] espera a todos los pasos
+    [one] espera al primer éxito
+   *[other] espera a los primeros { $count } éxitos
+}
+build-note-retries = { $count ->
+    [one] { $count } reintento
+   *[other] { $count } reintentos
+}
+build-note-probability = { $share } de las peticiones
+build-note-optional = opcional
+build-note-background = sin esperar
+build-pool-to = a { $to }
+build-pool-usage = { $busy } de { $all } en uso, { $count } en espera
+build-pool-unlimited = Sin límite
+build-unit-connections = { $count ->
+    [0] conexiones (0: sin límite)
+    [one] conexión por instancia
+   *[other] conexiones por instancia
+}
+build-wait-at-most = Espera máxima
+build-region-list = Regiones, por orden de preferencia
+build-region-hint = Añade el balanceador, clúster o servicio por el que entran las peticiones en cada región.
+build-region-add = Añadir { $part } como región
+build-region-up = Subir { $part }
+build-region-down = Bajar { $part }
+build-region-remove = Quitar { $part } de las regiones
+build-region-failing = No disponible
