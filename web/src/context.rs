@@ -30,7 +30,7 @@ pub struct Context {
 /// A request from a feature to `app`.
 pub enum Command {
     /// Routes a message to its feature at once, without the checks that a message from the user has to pass.
-    Route(Msg),
+    Route(Box<Msg>),
     /// Starts a timer with this delay (ms), canceling any earlier one of the same kind.
     StartTimer(Timer, f64),
     /// Sends an encoded message to the page that embeds the app, if there is one.
@@ -93,6 +93,11 @@ impl Context {
     /// Queues a command.
     pub fn request(&mut self, command: Command) {
         self.commands.push(command);
+    }
+
+    /// Queues a [`Command::Route`].
+    pub fn route(&mut self, msg: Msg) {
+        self.request(Command::Route(Box::new(msg)));
     }
 
     /// Starts a timer, canceling any earlier one of the same kind.

@@ -20,7 +20,7 @@ impl App {
 
     fn run_command(&mut self, command: Command) {
         match command {
-            Command::Route(msg) => self.route(msg),
+            Command::Route(msg) => self.route(*msg),
             Command::StartTimer(timer, delay_ms) => {
                 self.timers.start(timer, delay_ms, self.cx.dispatch.clone())
             }

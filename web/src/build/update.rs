@@ -70,7 +70,7 @@ pub(super) fn update(editor: &mut Editor, stages: &Stages<'_>, cx: &mut Context,
                 if follows && stages.stage.partition.is_none() {
                     select(editor, cx, to.clone());
                 }
-                cx.request(Command::Route(StageMsg::Click(Hit::Node(to)).into()));
+                cx.route(StageMsg::Click(Hit::Node(to)).into());
             }
         },
         BuildMsg::ClickWire(link, (x, y)) => open_at_point(cx, link, x.into(), y.into()),

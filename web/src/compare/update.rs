@@ -6,7 +6,7 @@ use netsplit_on_demand::on_demand;
 use super::model::{CompareMsg, Comparison};
 use super::view::RESULTS_BELOW_STAGES_QUERY;
 use crate::browser;
-use crate::context::{Command, Context};
+use crate::context::Context;
 use crate::faults::tool::Hit;
 use crate::navigation::edit::apply_effects;
 use crate::run::session::Session;
@@ -28,7 +28,7 @@ pub fn update_comparison(comparison: &Comparison, cx: &mut Context, msg: &Compar
         let Some(name) = name else { return };
         // The menu opens beside the button that has the focus.
         browser::focus(&format!("{SECOND_PANE_SELECTOR} .nodes [data-name='{name}']"));
-        return cx.request(Command::Route(StageMsg::Click(Hit::Node(name)).into()));
+        return cx.route(StageMsg::Click(Hit::Node(name)).into());
     }
     let was_comparing = cx.run.is_comparing();
     let effects = cx.run.update_comparison(msg);

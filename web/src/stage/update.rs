@@ -11,7 +11,7 @@ use super::model::{GestureResult, PointerInput, PointerPhase, StageMsg, StageSta
 use super::render::Line;
 use super::wheel::{self, captures_wheel};
 use crate::browser;
-use crate::context::{Command, Context, Timer};
+use crate::context::{Context, Timer};
 use crate::faults::menu::shortcut_choice;
 use crate::faults::tool::{Hit, isolate};
 use crate::loading::parts::if_loaded;
@@ -184,6 +184,6 @@ fn inject_by_key(cx: &mut Context, kind: &str) {
         open_at_button(cx, hit);
     }
     if let Some(msg) = choice {
-        cx.request(Command::Route(msg));
+        cx.route(msg);
     }
 }

@@ -6,7 +6,7 @@ use netsplit_lab::scenario::encode;
 
 use super::model::{DEFAULT_SEED_COUNT, SweepMsg, SweepSheet};
 use crate::browser;
-use crate::context::{Command, Context};
+use crate::context::Context;
 use crate::loading::systems;
 use crate::navigation::history::clear_run_url;
 use crate::navigation::open::{open_paused, open_request};
@@ -34,8 +34,8 @@ pub fn update_sweep(
             browser::set_scenario_url(&id);
             cx.ui.toast = None;
             refresh_sweep(sweep, sweep_workers, cx);
-            cx.request(Command::Route(SheetMsg::Open(Some(Sheet::Sweep)).into()));
-            cx.request(Command::Route(SweepMsg::Start.into()));
+            cx.route(SheetMsg::Open(Some(Sheet::Sweep)).into());
+            cx.route(SweepMsg::Start.into());
         }
         return;
     }

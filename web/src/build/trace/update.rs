@@ -9,7 +9,7 @@ use super::{Subject, TraceSheet};
 use crate::browser;
 use crate::build::edit::Edit;
 use crate::build::model::{BuildMsg, Editor, can_edit};
-use crate::context::{Command, Context};
+use crate::context::Context;
 use crate::msg::Msg;
 use crate::navigation::edit::apply_effects;
 use crate::navigation::history::SEEK_BUDGET_MS;
@@ -102,9 +102,9 @@ pub fn update(editor: &mut Editor, cx: &mut Context, msg: &TraceMsg) {
                 DiagramMsg::SelectEvent(event),
                 DiagramMsg::SelectEffectIn(name),
             ] {
-                cx.request(Command::Route(msg.into()));
+                cx.route(msg.into());
             }
-            cx.request(Command::Route(ShellMsg::SelectTab(Tab::SpaceTime).into()));
+            cx.route(ShellMsg::SelectTab(Tab::SpaceTime).into());
             cx.focus.pending_selector = Some(".because [aria-current=true]");
         }
         TraceMsg::SelectFix(index) => {
