@@ -198,7 +198,7 @@ export interface Report {
   verdicts: {
     /** The id of the guarantee, or of a violated invariant. */
     promise: string;
-    aspect: "consistency" | "durability" | "liveness" | "invariant";
+    aspect: "consistency" | "durability" | "liveness" | "objective" | "invariant";
     promised: boolean;
     assuming: string[];
     verdict: "kept" | "broken" | "never_promised" | "assumption_broken" | "undecided";

@@ -23,6 +23,18 @@ counterexample-effect = { $property } zu verletzen
     .outcome = { $property } ist verletzt
 counterexample-guarantee = die Garantie „{ $name }“
     .label = Garantie verletzt
+counterexample-objective = das Ziel „{ $name }“ zu verfehlen
+    .outcome = Das Ziel „{ $name }“ wird verfehlt
+    .label = Ziel verfehlt
+counterexample-incident = { $cause }| Das begann etwa bei { $time }.
+    .label = Diagnose
+counterexample-slow-request = Eine typische langsame Anfrage dauert { $total }.| Anfrage { $request } verbringt davon { $spent } { $activity ->
+    [queued] in einer Warteschlange bei { $part }
+    [served] in der Bearbeitung durch { $part }
+    [backoff] mit der Pause vor einem neuen Versuch
+   *[waiting] mit dem Warten auf { $part }
+ }.
+    .label = Langsame Anfrage
 counterexample-invariant = die Invariante „{ $name }“
     .label = Invariante verletzt
 counterexample-effect-stale-read = einen Stale Read zu verursachen

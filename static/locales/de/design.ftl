@@ -28,3 +28,23 @@ counterexample-effect-fresh-cache = einen veralteten Wert für immer im Cache zu
     .outcome = Der Cache behält einen veralteten Wert für immer
 counterexample-effect-acknowledged-kept = eine erfolgreiche Anfrage zu verlieren
     .outcome = Eine erfolgreiche Anfrage geht verloren
+
+objective-title = Ziel „{ $name }“
+objective-metric-errors = Fehler
+objective-latency = Die { $metric }-Latenz der erfolgreichen Anfragen beträgt { $value }.
+objective-errors = Die Fehlerquote beträgt { $value } ({ $unanswered } von { $requests } Anfragen).
+objective-hanging = Die { $metric }-Latenz der erfolgreichen Anfragen beträgt { $value }, aber andere hängen: { $late } von { $requests } Anfragen bekamen innerhalb von { $limit } keine Antwort.
+objective-no-success = Keine Anfrage war erfolgreich.
+objective-too-few = Zu wenige Anfragen für ein Urteil: { $requests } von { $needed } nötigen.
+objective-undecided = Der Lauf hat zu wenige Anfragen, um das Ziel „{ $name }“ zu beurteilen. Dafür braucht es einen längeren Lauf oder mehr solche Anfragen.
+objective-violated = Ziel verfehlt
+objective-violation = Ziel verfehlt: { $name }
+objectives-hold = { $count ->
+    [one] Das Ziel ist erfüllt
+    [2] Beide Ziele sind erfüllt
+   *[other] Alle { $count } Ziele sind erfüllt
+}
+objectives-undecided = { $count ->
+    [one] 1 Ziel braucht mehr Anfragen
+   *[other] { $count } Ziele brauchen mehr Anfragen
+}

@@ -29,6 +29,18 @@ counterexample-effect = violate { $property }
     .outcome = { $property } is violated
 counterexample-guarantee = the guarantee “{ $name }”
     .label = Guarantee violated
+counterexample-objective = violate the objective “{ $name }”
+    .outcome = The objective “{ $name }” is violated
+    .label = Objective violated
+counterexample-incident = { $cause }| This began at about { $time }.
+    .label = Diagnosis
+counterexample-slow-request = A typical slow request takes { $total }.| Request { $request } spends { $spent } of that { $activity ->
+    [queued] in a queue at { $part }
+    [served] being processed by { $part }
+    [backoff] pausing before a retry
+   *[waiting] waiting for { $part }
+ }.
+    .label = Slow request
 counterexample-invariant = the invariant “{ $name }”
     .label = Invariant violated
 counterexample-effect-stale-read = cause a stale read

@@ -29,3 +29,25 @@ counterexample-effect-fresh-cache = leave a stale value in the cache forever
     .outcome = The cache keeps a stale value forever
 counterexample-effect-acknowledged-kept = lose a successful request
     .outcome = A successful request is lost
+
+## Objectives
+
+objective-title = Objective “{ $name }”
+objective-metric-errors = errors
+objective-latency = The { $metric } latency of successful requests is { $value }.
+objective-errors = The error rate is { $value } ({ $unanswered } of { $requests } requests).
+objective-hanging = The { $metric } latency of successful requests is { $value }, but others hang: { $late } of { $requests } requests got no answer within { $limit }.
+objective-no-success = No request has succeeded.
+objective-too-few = Too few requests to decide: { $requests } of the { $needed } needed.
+objective-undecided = The run has too few requests to decide the objective “{ $name }”. Extend the run, or have users send more of them.
+objective-violated = Objective violated
+objective-violation = Objective violated: { $name }
+objectives-hold = { $count ->
+    [one] The objective holds
+    [2] Both objectives hold
+   *[other] All { $count } objectives hold
+}
+objectives-undecided = { $count ->
+    [one] 1 objective needs more requests
+   *[other] { $count } objectives need more requests
+}

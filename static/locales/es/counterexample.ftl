@@ -23,6 +23,18 @@ counterexample-effect = violar { $property }
     .outcome = Se viola { $property }
 counterexample-guarantee = la garantía «{ $name }»
     .label = Garantía violada
+counterexample-objective = incumplir el objetivo «{ $name }»
+    .outcome = Se incumple el objetivo «{ $name }»
+    .label = Objetivo incumplido
+counterexample-incident = { $cause }| Esto empezó hacia los { $time }.
+    .label = Diagnóstico
+counterexample-slow-request = Una petición lenta típica tarda { $total }.| De ese tiempo, la petición { $request } pasa { $spent } { $activity ->
+    [queued] en una cola de { $part }
+    [served] siendo procesada por { $part }
+    [backoff] en pausa antes de un reintento
+   *[waiting] esperando a { $part }
+ }.
+    .label = Petición lenta
 counterexample-invariant = el invariante «{ $name }»
     .label = Invariante violado
 counterexample-effect-stale-read = provocar una lectura obsoleta

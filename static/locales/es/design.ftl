@@ -28,3 +28,23 @@ counterexample-effect-fresh-cache = dejar un valor obsoleto en la caché para si
     .outcome = La caché conserva un valor obsoleto para siempre
 counterexample-effect-acknowledged-kept = perder una petición exitosa
     .outcome = Se pierde una petición exitosa
+
+objective-title = Objetivo «{ $name }»
+objective-metric-errors = errores
+objective-latency = La latencia { $metric } de las peticiones exitosas es de { $value }.
+objective-errors = La tasa de errores es del { $value } ({ $unanswered } de { $requests } peticiones).
+objective-hanging = La latencia { $metric } de las peticiones exitosas es de { $value }, pero otras se quedan colgadas: { $late } de { $requests } peticiones no tuvieron respuesta en { $limit }.
+objective-no-success = Ninguna petición ha tenido éxito.
+objective-too-few = Faltan peticiones para decidir: hay { $requests } de las { $needed } necesarias.
+objective-undecided = La ejecución tiene muy pocas peticiones para decidir el objetivo «{ $name }». Hace falta una ejecución más larga o más peticiones de ese tipo.
+objective-violated = Objetivo incumplido
+objective-violation = Objetivo incumplido: { $name }
+objectives-hold = { $count ->
+    [one] Se cumple el objetivo
+    [2] Se cumplen ambos objetivos
+   *[other] Se cumplen los { $count } objetivos
+}
+objectives-undecided = { $count ->
+    [one] 1 objetivo necesita más peticiones
+   *[other] { $count } objetivos necesitan más peticiones
+}

@@ -103,6 +103,12 @@ impl Grader for BuiltInGrader {}
 struct DesignGrader;
 
 impl Grader for DesignGrader {
+    fn results(&self, run: &Experiment, request: CheckRequest<'_>) -> Vec<CheckResult> {
+        let mut results = on_demand!("design", design::objectives::results(run, request.only_id));
+        results.extend(promises::check_system(run, request));
+        results
+    }
+
     fn nested_results(&self, run: &Experiment, request: CheckRequest<'_>) -> Vec<CheckResult> {
         on_demand!("design", design::part_results(run, request))
     }
@@ -120,7 +126,7 @@ impl Grader for DesignGrader {
     }
 
     fn run_warnings(&self, run: &Experiment) -> Vec<String> {
-        on_demand!("design", design::cpu_warnings(run))
+        on_demand!("design", [design::cpu_warnings(run), design::objectives::warnings(run)].concat())
     }
 
     fn ignored_entries(&self, run: &Experiment) -> Vec<String> {

@@ -8,6 +8,7 @@
 //! - [`promises`] and [`invariants`] produce one result for each promise and invariant.
 //! - [`consistency`] summarizes the online checker's verdict, and [`explain`] shows why an operation is a
 //!   violation.
+//! - [`objectives`] measures a design's latency and errors against their limits.
 //! - [`code`] judges the user's own programs.
 //! - [`client_impact`] measures outages.
 //! - [`remedy`] and [`warnings`] report what needs the user's attention.
@@ -36,3 +37,5 @@ pub mod promises;
 pub mod remedy;
 pub(crate) mod terms;
 pub mod warnings;
+
+pub use design::objectives;

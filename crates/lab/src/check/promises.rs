@@ -39,7 +39,7 @@ pub const DEFAULT_STEP_BUDGET: u64 = 2_000_000;
 pub struct CheckResult {
     /// The property's id, such as `"monotonic_reads"`. A scenario's `expect` uses the same ids.
     pub id: String,
-    /// `"consistency"`, `"durability"` or `"liveness"`, or `"invariant"` for a violated invariant.
+    /// `"consistency"`, `"durability"`, `"liveness"`, `"objective"`, or `"invariant"` for a violated invariant.
     pub aspect: &'static str,
     /// Whether the system promises the property, either directly or through a stronger promise.
     pub promised: bool,
@@ -61,7 +61,7 @@ pub struct CheckResult {
 }
 
 impl CheckResult {
-    /// The `aspect` field as an enum. Returns `None` for the result of an invariant.
+    /// The `aspect` field as an enum. Returns `None` for the result of an invariant or an objective.
     #[must_use]
     pub fn aspect(&self) -> Option<Aspect> {
         Aspect::from_id(self.aspect)

@@ -1,6 +1,7 @@
 //! Says, without running anything, which properties are checked in a run and under which terms they are promised.
 
 use netsplit_protocols::operations::Object;
+use netsplit_scenario::design::Objective;
 use netsplit_sim::declare::{Aspect, Condition};
 use netsplit_sim::history::Function;
 
@@ -14,13 +15,16 @@ use crate::run::experiment::Experiment;
 pub(crate) struct Terms {
     pub promised: bool,
     pub conditions: Vec<Condition>,
-    /// `None` for an invariant.
+    /// `None` for an invariant or an objective.
     pub aspect: Option<Aspect>,
 }
 
 impl Terms {
-    /// The terms of a promise or consistency model. Any other id is taken for an invariant.
+    /// The terms of a promise, objective or consistency model. Any other id is taken for an invariant.
     pub(crate) fn of(experiment: &Experiment, id: &str) -> Self {
+        if Objective::is_id(id) {
+            return Self { promised: true, conditions: Vec::new(), aspect: None };
+        }
         if let Some((part, own_id)) = experiment.part_of_check(id, 0) {
             return Self::of(&part, own_id);
         }
@@ -46,7 +50,7 @@ impl Terms {
 }
 
 /// The distinct ids of the declared promises, the other models that apply to the system's operations, and the
-/// declared invariants. In a design, those of its parts follow.
+/// declared invariants. A design's objectives come first, and the ids of its parts last.
 pub(crate) fn checkable_ids(experiment: &Experiment) -> Vec<String> {
     let algorithm = experiment.instance().algorithm();
     let has_registers = algorithm.operations.iter().any(|object| object.offers(Function::Write));
@@ -55,7 +59,7 @@ pub(crate) fn checkable_ids(experiment: &Experiment) -> Vec<String> {
     let models = MODEL_IDS.into_iter().filter(|_| has_registers);
     // An invariant that is a whole promise is listed as that promise.
     let invariants = algorithm.invariants.iter().filter(|invariant| !invariant.whole);
-    let mut ids = Vec::new();
+    let mut ids = objective_ids(experiment);
     for id in declared.chain(models).chain(invariants.map(|invariant| invariant.id)) {
         if !ids.iter().any(|listed| listed == id) {
             ids.push(id.to_owned());
@@ -67,6 +71,10 @@ pub(crate) fn checkable_ids(experiment: &Experiment) -> Vec<String> {
         ids.extend(own_ids.iter().map(|id| format!("{name}.{id}")));
     }
     ids
+}
+
+pub(crate) fn objective_ids(experiment: &Experiment) -> Vec<String> {
+    experiment.document().objectives().iter().map(Objective::to_string).collect()
 }
 
 /// The ids of the isolation levels that follow from the system's promise about transactions.

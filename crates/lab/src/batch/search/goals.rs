@@ -2,6 +2,7 @@
 
 use netsplit_protocols::registry;
 use netsplit_scenario::Scenario;
+use netsplit_scenario::design::Objective;
 use netsplit_sim::declare::{Aspect, Condition, Promise};
 use netsplit_sim::fault::{FAULTS, FaultDeclaration};
 
@@ -9,6 +10,7 @@ use super::{Query, SearchError, fairness};
 use crate::batch::sweep::check_title;
 use crate::catalog::declarations::capabilities_of;
 use crate::catalog::no_op_faults::no_op_reason;
+use crate::check::objectives;
 use crate::check::terms::{self, Terms};
 use crate::i18n::{labels, text};
 use crate::run::experiment::Experiment;
@@ -29,7 +31,7 @@ fn declared_promises(experiment: &Experiment) -> Vec<(String, Promise)> {
     promises
 }
 
-/// A property that a search can attack: a promise, a consistency model or an invariant.
+/// A property that a search can attack: a promise, an objective, a consistency model or an invariant.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize)]
 #[non_exhaustive]
 pub struct Goal {
@@ -37,7 +39,7 @@ pub struct Goal {
     pub id: String,
     /// The property's name, such as "Linearizability".
     pub title: String,
-    /// The system's own description of the promise. Empty unless the property is `declared`.
+    /// The system's own description of the promise. Empty for an objective, or if it is not `declared`.
     pub statement: String,
     /// Whether the system promises the property with these settings.
     pub promised: bool,
@@ -67,7 +69,7 @@ pub fn goals(scenario: &Scenario) -> Result<Vec<Goal>, SearchError> {
                 .map(|(id, promise)| labels::promise(experiment.algorithm_at(id), promise))
                 .unwrap_or_default(),
             promised: terms.promised,
-            declared: declared.is_some(),
+            declared: declared.is_some() || Objective::is_id(id),
             assuming: terms.conditions.iter().copied().map(text::condition_name).collect(),
             faults: kinds
                 .iter()
@@ -120,6 +122,8 @@ pub(super) struct Attack {
     pub restarts: bool,
     /// Whether the property is liveness, so that a run goes on until the system has had time to recover.
     pub tests_recovery: bool,
+    /// Whether the property is an objective, which is about a share of the whole run's requests.
+    pub is_objective: bool,
 }
 
 impl Attack {
@@ -141,6 +145,7 @@ impl Attack {
             tests_recovery: terms.aspect == Some(Aspect::Liveness)
                 && terms.promised
                 && !capabilities_of(scenario).has_final_phase,
+            is_objective: Objective::is_id(id),
             conditions: terms.conditions,
         }
     }
@@ -160,7 +165,9 @@ pub(super) fn attacks(
     }
     let promises = declared_promises(experiment);
     let promised = promises.iter().filter(|(id, promise)| promise.promised && !is_eventual(id));
-    let mut attacks: Vec<Attack> = promised.map(|(id, _)| attack(id, Terms::of(experiment, id))).collect();
+    let objectives = terms::objective_ids(experiment);
+    let ids = promised.map(|(id, _)| id).chain(&objectives);
+    let mut attacks: Vec<Attack> = ids.map(|id| attack(id, Terms::of(experiment, id))).collect();
     // The invariants that belong to no promise have no common id.
     attacks.push(attack("", Terms::of(experiment, "")));
     Ok(attacks)
@@ -189,7 +196,8 @@ pub(crate) fn check_known(experiment: &Experiment, id: &str) -> Result<(), Searc
     let is_free_invariant = !id.contains('-')
         && text::has_message(&format!("invariant-{}", id.replace('_', "-")))
         && all_declared.all(|declared| declared.id != id && declared.promise != id);
-    if is_free_invariant || ids.iter().any(|known| known == id) {
+    if is_free_invariant || objectives::parse(experiment, id).is_some() || ids.iter().any(|known| known == id)
+    {
         return Ok(());
     }
     ids.retain(|id| !is_eventual(id));

@@ -39,6 +39,7 @@ mod schedule;
 mod shrink;
 
 use netsplit_protocols::registry::Algorithm;
+use netsplit_scenario::design::Objective;
 use netsplit_scenario::{Duration, Scenario};
 use netsplit_sim::declare::Aspect;
 use netsplit_sim::time::SECOND;
@@ -78,7 +79,7 @@ const RUNS_PER_MONITORED_RUN: u64 = 7;
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
 pub struct Query {
-    /// The id of a promise, consistency model or invariant. `None` attacks everything that the system promises.
+    /// The id of a promise, objective, consistency model or invariant. `None` attacks everything that is promised.
     pub promise: Option<String>,
     /// The kinds of fault to inject. `None` allows those that are within the promise's assumptions.
     pub faults: Option<Vec<String>>,
@@ -201,6 +202,8 @@ impl Search {
             _ if !is_named && fairness::excuses(&self.base, &result.id) => {
                 *experiment.document() == self.base
             }
+            // In a shorter run, the same bad requests would be a larger share.
+            _ if Objective::is_id(&result.id) => experiment.now() >= self.base.duration.0,
             Grade::NeverPromised => is_named,
             Grade::AssumptionBroken if is_named => self.attacks.iter().any(is_outside),
             // Almost any long fault stalls requests, which is of no interest unless the user asked about it.

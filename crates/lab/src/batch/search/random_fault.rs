@@ -47,7 +47,7 @@ pub(super) fn clients(experiment: &Experiment) -> Vec<String> {
 
 /// Picks the part of a design that a run concentrates on: the one under attack, or often a random one.
 fn pick_focus(experiment: &Experiment, attack: &Attack, dice: &mut Dice) -> Option<String> {
-    if attack.id.contains('.') {
+    if attack.id.contains('.') && !attack.is_objective {
         return Some(part_name(&attack.id).to_owned());
     }
     let in_parts = experiment.timeline.servers.iter().filter(|name| name.contains('.'));
@@ -66,7 +66,8 @@ impl<'a> FaultMaker<'a> {
         let (servers, mut others): (Vec<_>, Vec<_>) =
             experiment.timeline.servers.iter().cloned().partition(is_in_focus);
         let capabilities = capabilities_of(experiment.document());
-        if !capabilities.has_immune_clients {
+        // No design can meet its objectives for users who are themselves cut off.
+        if !capabilities.has_immune_clients && !attack.is_objective {
             others.extend(clients(experiment));
         }
         Self {

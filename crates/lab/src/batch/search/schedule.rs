@@ -58,7 +58,8 @@ struct Plan {
 
 impl Plan {
     fn new(search: &Search, attack: &Attack, seed: u64, dice: &mut Dice) -> Self {
-        let is_deviation = seed.is_multiple_of(2) && !attack.kinds.is_empty();
+        // Enough faults violate any objective, which would teach nothing.
+        let is_deviation = (seed.is_multiple_of(2) || attack.is_objective) && !attack.kinds.is_empty();
         let fault_count = if attack.kinds.is_empty() {
             0
         } else if is_deviation {
@@ -69,8 +70,8 @@ impl Plan {
             dice.log_uniform(3, MAX_FAULTS as u64) as usize
         };
         let kind_count = if fault_count == 0 { 0 } else { 1 + dice.index(4) };
-        // Only a long fault leaves time for the added action to take effect.
-        let (duration, max_faults_per_window) = if search.added_action.is_some() {
+        // Only a long fault leaves time for the added action to take effect, or affects enough requests.
+        let (duration, max_faults_per_window) = if search.added_action.is_some() || attack.is_objective {
             (search.base.duration.0, 8)
         } else {
             (pick_duration(search, seed, dice), 64)
@@ -84,6 +85,7 @@ impl Plan {
             aimed_percent: match is_deviation {
                 // Waiting for an event would delay the first fault until after the action.
                 _ if search.added_action.is_some() => 0,
+                _ if attack.is_objective => 0,
                 true => 80,
                 false => *dice.pick(&[0, 50, 100]),
             },

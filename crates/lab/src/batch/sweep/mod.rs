@@ -11,12 +11,14 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use netsplit_on_demand::on_demand;
+use netsplit_scenario::design::Objective;
 use netsplit_scenario::{Problems, Scenario, Seed, View};
 use serde::Serialize;
 
 use crate::catalog::declarations::capabilities_of;
 use crate::check::design::part_check_title;
 use crate::check::grade::Grade;
+use crate::check::promises::check_one;
 use crate::i18n::text::{self, translate};
 use crate::present::report::{Report, Verdict};
 use crate::run::experiment::Experiment;
@@ -237,6 +239,9 @@ impl SweepRunner {
 /// invariant and a promise can have similar names.
 #[must_use]
 pub fn check_title(experiment: &Experiment, id: &str) -> String {
+    if Objective::is_id(id) {
+        return check_one(experiment, id, 0).map_or_else(|| id.to_owned(), |result| result.title);
+    }
     if let Some((part, own_id)) = experiment.part_of_check(id, 0) {
         return on_demand!(
             "design",

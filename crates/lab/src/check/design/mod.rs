@@ -5,6 +5,7 @@
 
 pub(super) mod ignored;
 mod lost;
+pub mod objectives;
 
 use netsplit_protocols::systems::design::spec::Step;
 

@@ -19,7 +19,7 @@ use netsplit_on_demand::on_demand;
 use netsplit_protocols::registry::Algorithm;
 use netsplit_protocols::systems::design::{Category, DESIGN};
 use netsplit_scenario::Scenario;
-use netsplit_scenario::design::DesignNodes;
+use netsplit_scenario::design::{DesignNodes, Objective};
 use netsplit_sim::declare::{Promise, Settings};
 
 use crate::run::experiment::Experiment;
@@ -155,7 +155,7 @@ impl Experiment {
 
     /// Splits an id such as `db.durable` into the part, advanced by up to `budget` events, and its own id.
     pub(crate) fn part_of_check<'a>(&self, id: &'a str, budget: u64) -> Option<(Ref<'_, Self>, &'a str)> {
-        let (name, own_id) = id.split_once('.')?;
+        let (name, own_id) = id.split_once('.').filter(|_| !Objective::is_id(id))?;
         Some((self.part_after(name, budget)?, own_id))
     }
 

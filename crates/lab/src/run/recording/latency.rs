@@ -39,10 +39,8 @@ pub struct Latency {
 
 impl Latency {
     /// The statistics of these latencies (ns), or `None` if there are none.
-    pub(crate) fn of_successes(latencies: impl Iterator<Item = u64>) -> Option<Self> {
-        let mut histogram = LatencyHistogram::new(TOTAL_DIGITS);
-        latencies.for_each(|nanos| histogram.add(nanos));
-        histogram.summarize(0)
+    pub(crate) fn of_successes(mut latencies: impl Iterator<Item = u64>) -> Option<Self> {
+        LatencyHistogram::of(&mut latencies).summarize(0)
     }
 }
 
@@ -84,6 +82,13 @@ impl LatencyHistogram {
         Self { histogram, sum: 0, max: 0 }
     }
 
+    /// A histogram of these latencies (ns), with the precision of a report.
+    pub(crate) fn of(latencies: &mut dyn Iterator<Item = u64>) -> Self {
+        let mut histogram = Self::new(TOTAL_DIGITS);
+        latencies.for_each(|nanos| histogram.add(nanos));
+        histogram
+    }
+
     pub(super) fn add(&mut self, nanos: u64) {
         self.sum += u128::from(nanos);
         self.max = self.max.max(nanos);
@@ -104,13 +109,18 @@ impl LatencyHistogram {
         copy
     }
 
-    pub(super) fn count(&self) -> u64 {
+    pub(crate) fn count(&self) -> u64 {
         self.histogram.len()
     }
 
     /// The number of latencies up to `nanos`.
     pub(super) fn count_within(&self, nanos: u64) -> u64 {
         self.histogram.count_between(0, (nanos / 1_000).max(1))
+    }
+
+    /// The number of latencies of `nanos` or more.
+    pub(crate) fn count_from(&self, nanos: u64) -> u64 {
+        if nanos > self.max { 0 } else { self.histogram.count_between(nanos / 1_000, self.max / 1_000) }
     }
 
     /// The latency at a quantile (ms), or `None` if the histogram is empty. The histogram rounds up, so the result is

@@ -151,7 +151,7 @@ pub(crate) struct OperationMetrics {
     pub early_failures: EarlyFailures,
     /// The recorder updates this, because it knows which operations are writes.
     pub write_outages: WriteOutages,
-    latencies: Latencies,
+    pub latencies: Latencies,
 }
 
 impl OperationMetrics {

@@ -8,6 +8,7 @@
 //! A step states only what happened. The steps are in chronological order, and none claims to cause the next.
 
 pub(super) mod deposed;
+pub(super) mod design;
 pub(super) mod draft;
 pub(super) mod faults;
 mod lanes;

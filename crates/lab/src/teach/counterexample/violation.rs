@@ -20,6 +20,7 @@ use crate::run::experiment::Experiment;
 use crate::run::monitors::lost_writes::ACKED_WRITES_SURVIVE;
 use crate::run::recording::records::ViolationRecord;
 use crate::run::timeline::recovery::MIN_RECOVERY_TIME;
+use crate::teach::counterexample::design::violated_objective;
 use crate::teach::counterexample::draft::{
     Draft, Topic, capitalize, join_list, join_sentences, lead_of, phrase, render_system_text, rough_duration,
     shard_of, to_sentence,
@@ -105,7 +106,7 @@ impl Violation {
         let id = if id == ACKED_WRITES_SURVIVE { "durable" } else { id };
         let result =
             grade(experiment, id).filter(|result| !matches!(result.grade, Grade::Kept | Grade::Undecided))?;
-        Some(Self::describe(experiment, id, result))
+        violated_objective(experiment, &result).or_else(|| Some(Self::describe(experiment, id, result)))
     }
 
     /// Like [`Self::find`], but for the occurrence with this event number and time, which is one of the [`marks`].

@@ -2,6 +2,7 @@
 
 use netsplit_checker::Call;
 use netsplit_on_demand::on_demand;
+use netsplit_scenario::design::Objective;
 use netsplit_sim::small;
 
 use super::causes::Causes;
@@ -94,6 +95,9 @@ pub(super) fn nodes_involved(case: &Case) -> Vec<String> {
 /// The operations that show a violation, with the messages that they caused and that did not arrive. If the violation
 /// is that requests fail, one of them stands for all.
 fn evidence(run: &Experiment, id: &str, violation: &Violation, routine_notes: &[&str]) -> Vec<Draft> {
+    if Objective::is_id(id) {
+        return violation.operations.clone();
+    }
     if let Some(spans) = run
         .capabilities
         .traces_requests

@@ -2,13 +2,13 @@
 //!
 //! The candidates are, in this order: removing a planted bug, the fix of the run's story, the settings with which the
 //! system gives the guarantee or assumes less for it, the other values of its key settings, and its other switches.
-//! One is offered only if
-//! the violation is gone in a replay.
+//! For an objective, they add capacity instead. One is offered only if the violation is gone in a replay.
 
 use netsplit_checker::{Call, Event, Outcome};
 use netsplit_on_demand::on_demand;
 use netsplit_protocols::registry;
 use netsplit_scenario::catalogue::{ParamDecl, ParamKind};
+use netsplit_scenario::design::Objective;
 use netsplit_scenario::{Duration, ParamValue, Params, Scenario, to_value, validate};
 use netsplit_sim::declare::{Aspect, Promise};
 use netsplit_sim::small;
@@ -24,6 +24,7 @@ use crate::i18n::numbers::{format_count, format_duration};
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
 use crate::run::instance::Instance;
+use crate::teach::counterexample::design::suspected_parts;
 use crate::teach::counterexample::draft::{join_list, join_sentences};
 
 const MAX_REPLAYS: usize = 20;
@@ -61,7 +62,10 @@ impl FixSearch {
         // The settings of a user's program are those of its test.
         let [reasoned, guesses] = match &case.harm {
             _ if case.run.is_judged_by_workload() => Default::default(),
-            Harm::Violation { id, .. } => candidates(&case.run, &settings, id),
+            Harm::Violation { id, .. } => match suspected_parts(&case.run, id) {
+                Some(parts) => [more_capacity(&settings, &parts), Vec::new()],
+                None => candidates(&case.run, &settings, id),
+            },
             Harm::Request(_) if has_many_failures => candidates(&case.run, &settings, ""),
             Harm::Request(_) => Default::default(),
         };
@@ -111,7 +115,7 @@ impl FixSearch {
                 (!named.is_empty()).then(|| translate("explain-fix-none", &[("settings", join_list(named))]));
             return Some((join_sentences(&[&violation.terms, &result.unwrap_or_default(), &remedy]), None));
         };
-        let message_id = match Terms::of(&run, id).promised {
+        let message_id = match Terms::of(&run, id).promised && !Objective::is_id(id) {
             _ if changes.keys().all(|id| own_id(id) == PLANTED_BUG) => "explain-fix-bug",
             true => "explain-fix",
             false => "explain-fix-this-run",
@@ -221,6 +225,18 @@ fn other_values(setting: &ParamDecl) -> Vec<Value> {
     };
     values.retain(|value| *value != setting.default);
     values
+}
+
+/// Doubles each resource of these parts of a design.
+fn more_capacity(settings: &[ParamDecl], parts: &[&str]) -> Vec<Params> {
+    let double = |setting: &ParamDecl| {
+        let (part, id) = setting.id.split_once('.')?;
+        let value = setting.default.as_f64().filter(|value| *value > 0.0)?;
+        (parts.contains(&part)
+            && ["nodes", "workers", "cpu", "cores", "pool_size", "rate_limit"].contains(&id))
+        .then(|| Params::from_iter([(setting.id.clone(), ((2.0 * value).ceil() as u64).into())]))
+    };
+    settings.iter().filter_map(double).collect()
 }
 
 /// Returns the candidates for which there is a reason, and the guesses.

@@ -1,5 +1,6 @@
 //! Finds the violation or the failed request that a question is about, and looks for it in changed runs.
 
+use netsplit_scenario::design::Objective;
 use netsplit_scenario::{Scenario, Seed};
 use netsplit_sim::history::{Cause, Outcome};
 use netsplit_sim::small;
@@ -80,6 +81,7 @@ impl Case {
         while !run.run_checker(u64::MAX) {}
         let (harm, until) = (find_harm(&run, question)?, run.now());
         let horizon = match &harm {
+            Harm::Violation { id, .. } if Objective::is_id(id) => until,
             Harm::Violation { .. } => until + until.max(MIN_EXTRA_TIME),
             Harm::Request(request) => request.ended + (request.ended - request.sent),
         };
@@ -232,7 +234,7 @@ fn find_harm(run: &Experiment, question: &Question) -> Result<Harm, SearchError>
         Question::Worst => {
             let mut results = violations(run, None, DEFAULT_STEP_BUDGET);
             let since = effective_origins(run).first().map_or(0, |(at, _)| *at);
-            // A bug comes first, then lost data, and then what the faults may have caused.
+            // A violated guarantee or objective comes first, then lost data, and then what the faults may have caused.
             small::sort_by_key(&mut results, |result| {
                 let is_early = result.first.is_some_and(|(_, time)| time < since);
                 4 * u64::from(result.grade != Grade::Broken)

@@ -10,6 +10,7 @@ mod passes;
 mod script;
 
 use netsplit_scenario::Scenario;
+use netsplit_scenario::design::Objective;
 use serde::{Deserialize, Serialize};
 
 use super::goals::check_known;
@@ -19,7 +20,7 @@ use crate::check::grade::Grade;
 use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET};
 use crate::run::experiment::Experiment;
 use edit::{Case, Edit};
-use passes::{FINAL_PHASE_PASSES, Pass, REMOVAL_PASSES, SIMPLIFYING_PASSES};
+use passes::{FINAL_PHASE_PASSES, OBJECTIVE_PASSES, Pass, REMOVAL_PASSES, SIMPLIFYING_PASSES};
 
 /// The result of shrinking.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -105,8 +106,13 @@ impl Shrinker {
             check_known(&experiment, id)?;
             return Err(SearchError::new("problem-shrink-holds", &[("name", id.to_owned())]));
         };
-        let passes =
-            if capabilities_of(&original).has_final_phase { FINAL_PHASE_PASSES } else { SIMPLIFYING_PASSES };
+        let passes = if Objective::is_id(&result.id) {
+            OBJECTIVE_PASSES
+        } else if capabilities_of(&original).has_final_phase {
+            FINAL_PHASE_PASSES
+        } else {
+            SIMPLIFYING_PASSES
+        };
         Ok(Self {
             witness: Witness::new(&experiment, &result),
             promise: result.id,

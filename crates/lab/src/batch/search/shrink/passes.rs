@@ -62,6 +62,10 @@ pub(super) const FINAL_PHASE_PASSES: &[Pass] = &[
     Pass::StopClientsEarly,
 ];
 
+/// The same for an objective. The run keeps its length, because any fault looks worse in a shorter one.
+pub(super) const OBJECTIVE_PASSES: &[Pass] =
+    &[Pass::Remove(List::Faults, usize::MAX), Pass::Remove(List::Actions, usize::MAX), Pass::SimplifyFaults];
+
 /// The passes that are repeated until none of them removes anything.
 pub(super) const REMOVAL_PASSES: &[Pass] =
     &[Pass::Remove(List::Faults, 1), Pass::Remove(List::Actions, 1), Pass::Remove(List::Operations, 1)];

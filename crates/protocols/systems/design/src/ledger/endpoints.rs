@@ -13,6 +13,8 @@ pub(crate) struct EndpointMeter {
     pub meter: Meter,
     /// The latency of each successful call after the warm-up.
     pub latencies: Chunked<Nanos>,
+    /// The same for the calls that failed or timed out.
+    pub failure_latencies: Chunked<Nanos>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -37,12 +39,17 @@ impl EndpointMeters {
     pub(super) fn end(&mut self, span: &Span, is_measured: bool) {
         let Some(endpoint) = self.of(span) else { return };
         endpoint.meter.end(span, is_measured);
-        if is_measured && !span.ending.is_failure() {
-            endpoint.latencies.push(span.end - span.start);
+        if is_measured {
+            let list = if span.ending.is_failure() {
+                &mut endpoint.failure_latencies
+            } else {
+                &mut endpoint.latencies
+            };
+            list.push(span.end - span.start);
         }
     }
 
     pub(super) fn heap(&self) -> usize {
-        self.0.values().map(|endpoint| endpoint.meter.heap() + endpoint.latencies.heap()).sum()
+        self.0.values().map(|it| it.meter.heap() + it.latencies.heap() + it.failure_latencies.heap()).sum()
     }
 }

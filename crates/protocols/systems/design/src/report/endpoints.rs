@@ -34,4 +34,9 @@ impl<'a> Run<'a> {
     pub fn endpoint_latencies(&self, part: usize, endpoint: &str) -> impl Iterator<Item = Nanos> {
         self.endpoint_meter(part, endpoint).into_iter().flat_map(|it| it.latencies.iter().copied())
     }
+
+    /// Like [`Self::endpoint_latencies`], for the calls that failed or timed out.
+    pub fn endpoint_failure_latencies(&self, part: usize, endpoint: &str) -> impl Iterator<Item = Nanos> {
+        self.endpoint_meter(part, endpoint).into_iter().flat_map(|it| it.failure_latencies.iter().copied())
+    }
 }

@@ -10,6 +10,7 @@ mod ignored;
 mod kubernetes;
 mod laws;
 mod leases;
+mod objectives;
 mod patterns;
 mod regions;
 mod reports;

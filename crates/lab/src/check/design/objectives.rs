@@ -1,0 +1,228 @@
+//! Measures and grades a design's objectives, over the users' requests from the warm-up to the cursor.
+//!
+//! An objective allows a share of bad requests: 1% for both `errors < 1%` and `p99 < 300ms`. It assumes nothing, so no
+//! fault excuses a violation. Unlike a safety guarantee, it can hold again after enough good requests.
+
+use netsplit_protocols::systems::design::Category;
+use netsplit_scenario::design::{Metric, Objective};
+
+use crate::check::grade::Grade;
+use crate::check::promises::CheckResult;
+use crate::i18n::numbers::{decimal_separator, format_count, format_decimal, format_duration};
+use crate::i18n::text::translate;
+use crate::run::design::Run;
+use crate::run::experiment::Experiment;
+use crate::run::recording::latency::LatencyHistogram;
+
+/// The fewest requests that show an objective to hold.
+const MIN_REQUESTS: u64 = 20;
+/// It also takes enough requests to allow this many bad ones. By the "rule of three", a sample of that size without
+/// any bad request meets the objective with 95% confidence.
+const MIN_ALLOWANCE: f64 = 3.0;
+
+/// An objective's result at the cursor.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Measurement {
+    /// The objective.
+    pub objective: Objective,
+    /// [`Grade::Kept`], [`Grade::Broken`], or [`Grade::Undecided`] if there are too few requests.
+    pub grade: Grade,
+    /// The latency of the successful requests (ms) or the share of errors (percent), unless there are none to measure.
+    /// If requests hang, a latency objective can be violated although this is below its limit.
+    pub value: Option<f64>,
+    /// The requests that count toward the objective, and how many it takes to decide it.
+    requests: u64,
+    needed: u64,
+    /// Those of them that failed or, for latency, waited beyond the limit without succeeding.
+    unanswered: u64,
+    /// The successful requests that exceeded a latency limit.
+    slow: u64,
+}
+
+/// The requests that an objective is about.
+struct Sample {
+    successes: LatencyHistogram,
+    failed: u64,
+    /// The failed and open requests that have waited longer than a given time.
+    hung: u64,
+}
+
+impl Sample {
+    fn of_all(experiment: &Experiment, limit: u64) -> Self {
+        let metrics = experiment.metrics();
+        let failures = metrics.latencies.failures();
+        let hanging = metrics.warm_up..experiment.now().saturating_sub(limit);
+        let open = experiment.tally().open_start_times().filter(|start| hanging.contains(start));
+        Self {
+            successes: metrics.latencies.successes().clone(),
+            failed: failures.map_or(0, LatencyHistogram::count),
+            hung: open.count() as u64 + failures.map_or(0, |failures| failures.count_from(limit)),
+        }
+    }
+
+    fn of_endpoint(run: Run<'_>, name: &str, limit: u64) -> Self {
+        let parts = &run.design().parts;
+        let users = || (0..parts.len()).filter(|part| parts[*part].category == Category::Users);
+        let failures =
+            LatencyHistogram::of(&mut users().flat_map(|part| run.endpoint_failure_latencies(part, name)));
+        let hanging = run.design().warm_up..run.now().saturating_sub(limit);
+        let open = users()
+            .flat_map(|part| run.open_calls(part))
+            .filter(|span| hanging.contains(&span.start) && run.endpoint_of(span) == Some(name));
+        Self {
+            successes: LatencyHistogram::of(&mut users().flat_map(|part| run.endpoint_latencies(part, name))),
+            failed: failures.count(),
+            hung: open.count() as u64 + failures.count_from(limit),
+        }
+    }
+}
+
+/// Measures each of the scenario's objectives.
+#[must_use]
+pub fn measure_all(experiment: &Experiment) -> Vec<Measurement> {
+    experiment.document().objectives().iter().map(|objective| measure(experiment, objective)).collect()
+}
+
+/// Measures any objective, even one that the scenario lacks. It needs no request traces.
+#[must_use]
+pub fn measure(experiment: &Experiment, objective: &Objective) -> Measurement {
+    let limit = to_nanos(objective.limit);
+    let Sample { successes, failed, hung } = match objective.endpoint.as_ref().zip(experiment.design()) {
+        Some((name, run)) => Sample::of_endpoint(run, name, limit),
+        None => Sample::of_all(experiment, limit),
+    };
+    let succeeded = successes.count();
+    let (allowed_percent, unanswered, slow) = match objective.metric {
+        // Fast failures are left to an objective on errors, unless they are all that users get.
+        Metric::Latency(percentile) if succeeded == 0 && failed >= MIN_REQUESTS => {
+            (100.0 - percentile, failed, 0)
+        }
+        Metric::Latency(percentile) => (100.0 - percentile, hung, successes.count_from(limit)),
+        _ => (objective.limit, failed, 0),
+    };
+    let requests = succeeded + unanswered;
+    let (value, graded_value) = if let Metric::Latency(percentile) = objective.metric {
+        // Unanswered requests rank above all successes, which moves the percentile up among the latter.
+        let quantile = percentile / 100.0 * (requests as f64 / succeeded as f64);
+        (
+            successes.quantile(percentile / 100.0),
+            (quantile <= 1.0).then(|| successes.quantile(quantile)).flatten(),
+        )
+    } else {
+        let percent = (requests > 0).then(|| 100.0 * failed as f64 / requests as f64);
+        (percent, percent)
+    };
+    let needed = MIN_REQUESTS.max((100.0 * MIN_ALLOWANCE / allowed_percent).round() as u64);
+    // Further requests cannot make up for these bad ones by the time that there are enough.
+    let is_lost = unanswered + slow > (needed as f64 * allowed_percent / 100.0).round() as u64;
+    let grade = match graded_value {
+        _ if requests < needed && !is_lost => Grade::Undecided,
+        Some(value) if value < objective.limit => Grade::Kept,
+        _ => Grade::Broken,
+    };
+    Measurement { objective: objective.clone(), grade, value, requests, needed, unanswered, slow }
+}
+
+impl Measurement {
+    /// States the measured value, or the reason that there is no verdict yet.
+    #[must_use]
+    pub fn sentence(&self) -> String {
+        let Objective { metric, limit, .. } = self.objective;
+        let id = match self.value {
+            _ if self.grade == Grade::Undecided => "objective-too-few",
+            _ if metric == Metric::Errors => "objective-errors",
+            None => "objective-no-success",
+            Some(value) if self.grade == Grade::Broken && value < limit => "objective-hanging",
+            Some(_) => "objective-latency",
+        };
+        let args = [
+            ("metric", metric_label(metric)),
+            ("value", format_value(metric, round_beside(self.value.unwrap_or(0.0), limit))),
+            ("limit", format_value(metric, limit)),
+            ("late", format_count(self.unanswered + self.slow)),
+            ("unanswered", format_count(self.unanswered)),
+            ("requests", format_count(self.requests)),
+            ("needed", format_count(self.needed)),
+        ];
+        translate(id, &args)
+    }
+}
+
+/// Rounds to three significant digits, unless that would put the value on the other side of its limit.
+fn round_beside(value: f64, limit: f64) -> f64 {
+    let millionths = (value * 1e6) as u64;
+    let unit = 10u64.pow(millionths.max(1).ilog10().saturating_sub(2));
+    let rounded = ((millionths + unit / 2) / unit * unit) as f64 / 1e6;
+    if (rounded < limit) == (value < limit) { rounded } else { value }
+}
+
+fn to_nanos(millis: f64) -> u64 {
+    (millis * 1e6).round() as u64
+}
+
+/// Formats a limit or a measured value with its unit.
+#[must_use]
+pub fn format_value(metric: Metric, value: f64) -> String {
+    if metric != Metric::Errors {
+        return format_duration(to_nanos(value));
+    }
+    let digits = format_decimal(value, 4);
+    let percent = digits.trim_end_matches('0').trim_end_matches(decimal_separator());
+    translate("share-in-percent", &[("percent", percent.to_owned())])
+}
+
+/// The display name of a metric, such as "p99".
+#[must_use]
+pub fn metric_label(metric: Metric) -> String {
+    if metric == Metric::Errors { translate("objective-metric-errors", &[]) } else { metric.to_string() }
+}
+
+/// The display name of an objective, such as "GET /product: p99 < 300 ms".
+#[must_use]
+pub fn label(objective: &Objective) -> String {
+    let Objective { endpoint, metric, limit, .. } = objective;
+    let prefix = endpoint.as_ref().map(|name| format!("{name}: ")).unwrap_or_default();
+    format!("{prefix}{} < {}", metric_label(*metric), format_value(*metric, *limit))
+}
+
+/// Parses the id of a guarantee, if it is an objective that this run can measure.
+pub(crate) fn parse(experiment: &Experiment, id: &str) -> Option<Objective> {
+    let (run, objective) = (experiment.design()?, id.parse::<Objective>().ok()?);
+    let mut endpoints = run.design().parts.iter().flat_map(|part| &part.endpoints);
+    let exists = objective.endpoint.as_ref().is_none_or(|name| endpoints.any(|it| it.name.trim() == name));
+    exists.then_some(objective)
+}
+
+/// Grades the scenario's objectives, or only the one that `only_id` spells out.
+pub(in crate::check) fn results(experiment: &Experiment, only_id: Option<&str>) -> Vec<CheckResult> {
+    let objectives = match only_id {
+        Some(id) => Vec::from_iter(parse(experiment, id)),
+        None => experiment.document().objectives(),
+    };
+    let to_result = |objective: &Objective| {
+        let measured = measure(experiment, objective);
+        CheckResult {
+            id: only_id.map_or_else(|| objective.to_string(), str::to_owned),
+            aspect: "objective",
+            promised: true,
+            grade: measured.grade,
+            number: if measured.grade == Grade::Broken {
+                (measured.unanswered + measured.slow).max(1)
+            } else {
+                0
+            },
+            title: translate("objective-title", &[("name", label(objective))]),
+            sentence: measured.sentence(),
+            ..CheckResult::default()
+        }
+    };
+    objectives.iter().map(to_result).collect()
+}
+
+/// Warns about the objectives that the whole run leaves undecided, because `expect` does not fail on them.
+pub(in crate::check) fn warnings(experiment: &Experiment) -> Vec<String> {
+    let measured = if experiment.finished() { measure_all(experiment) } else { Vec::new() };
+    let undecided = measured.iter().filter(|it| it.grade == Grade::Undecided);
+    undecided.map(|it| translate("objective-undecided", &[("name", label(&it.objective))])).collect()
+}
