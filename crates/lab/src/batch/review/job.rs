@@ -1,0 +1,157 @@
+//! A review's runs and their results. Results hold only integers, which survive JSON exactly.
+
+use netsplit_scenario::{Problems, Scenario};
+use serde::{Deserialize, Serialize};
+
+use super::measure::JobRunner;
+use super::report::{FailureKind, Outcome};
+
+/// A non-negative number in millionths.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Fixed(u64);
+
+impl Fixed {
+    pub fn new(value: f64) -> Self {
+        Self((value * 1e6).round() as u64)
+    }
+
+    pub fn get(self) -> f64 {
+        self.0 as f64 / 1e6
+    }
+}
+
+/// The rate of all users together, in requests per 1,000 seconds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub(super) struct Load(pub u64);
+
+impl Load {
+    pub fn new(per_second: f64) -> Self {
+        Self((per_second * 1e3).round() as u64)
+    }
+
+    pub fn per_second(self) -> f64 {
+        self.0 as f64 / 1e3
+    }
+
+    /// Rounds to two significant digits.
+    pub fn rounded(self) -> Self {
+        let unit = 10_u64.pow(self.0.max(1).ilog10().saturating_sub(1));
+        Self((self.0 + unit / 2) / unit * unit)
+    }
+}
+
+/// A variation of the design.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum Case {
+    /// A steady load, with autoscaled services at their maximum.
+    Load(Load),
+    /// A steady load, with this many instances of each service.
+    Sized(Load, Vec<u32>),
+    /// Today's load, with the autoscalers at work.
+    Autoscaled,
+    /// The same, with a failure of this node, part or zone.
+    Failure(FailureKind, String),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub(super) struct Key {
+    pub case: Case,
+    pub seed: u64,
+}
+
+/// Identifies a finished run, which [`Review::scenario`](super::Review::scenario) can replay.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RunId {
+    pub(super) key: Key,
+    /// The time at which the run stopped.
+    pub(super) seconds: u64,
+}
+
+/// One run to perform.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Job {
+    pub(super) key: Key,
+    pub(super) scenario: Scenario,
+}
+
+impl Job {
+    /// Returns the scenario. The job stops before its end if the result is clear by then.
+    #[must_use]
+    pub fn scenario(&self) -> &Scenario {
+        &self.scenario
+    }
+
+    /// Starts the run, for a caller that must not block. Call [`JobRunner::advance`] until it returns the result.
+    ///
+    /// # Errors
+    /// Fails if the scenario is invalid, which is never the case for a job from a review.
+    pub fn start(&self) -> Result<JobRunner, Problems> {
+        JobRunner::new(self)
+    }
+
+    /// Performs the whole run.
+    ///
+    /// # Errors
+    /// See [`Self::start`].
+    pub fn run(&self) -> Result<JobResult, Problems> {
+        let mut runner = self.start()?;
+        loop {
+            if let Some(result) = runner.advance(u64::MAX) {
+                return Ok(result);
+            }
+        }
+    }
+}
+
+/// What a [`Job`] has measured. Its sentences are in the language that was active where the job ran.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct JobResult {
+    pub(super) run: RunId,
+    /// The verdict on the first objective that the whole run violates.
+    pub(super) violation: Option<String>,
+    /// The display names of the objectives with too few requests for a verdict.
+    pub(super) undecided: Vec<String>,
+    pub(super) p99_ms: Option<Fixed>,
+    pub(super) goodput: Fixed,
+    pub(super) error_percent: Fixed,
+    pub(super) usages: Vec<Usage>,
+    /// The parts that have a leader.
+    pub(super) led_parts: Vec<String>,
+    pub(super) backlog: Option<Backlog>,
+    pub(super) cause: Option<Cause>,
+    /// For a failure, its outcome and the seconds for which an objective was violated.
+    pub(super) effect: Option<(Outcome, u64)>,
+}
+
+/// The utilization of one of a part's resources, averaged over a run.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Usage {
+    pub part: String,
+    pub resource: String,
+    /// The database that a connection pool leads to.
+    pub store: Option<String>,
+    /// The part's instances or pods that were running at the end.
+    pub instances: u32,
+    pub mean: Fixed,
+    pub busiest_node: Fixed,
+}
+
+/// Messages that piled up in a queue.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Backlog {
+    pub queue: String,
+    pub peak: u32,
+    /// Whether they were still there at the end, and whether their number was still rising.
+    pub remains: bool,
+    pub is_growing: bool,
+}
+
+/// The diagnosis of a run's main incident.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Cause {
+    pub part: Option<String>,
+    /// An [`Incident::cause`](crate::run::design::Incident::cause), or "retries" for an overload by retries.
+    pub kind: String,
+    pub text: String,
+}

@@ -1,0 +1,298 @@
+//! The results of a review. Texts are in the active language, and loads are in requests per second.
+//!
+//! The field names are JSON keys, so compatibility fixes them.
+
+use netsplit_scenario::Params;
+use serde::Serialize;
+
+use super::job::RunId;
+use super::text::Sentence;
+
+/// What a review has found so far.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct Report {
+    /// The design's title.
+    pub title: String,
+    /// Today's load, which is the sum of the users' rates.
+    pub load: f64,
+    /// The objectives' display names.
+    pub objectives: Vec<String>,
+    /// The number of seeds at each load.
+    pub seeds: u64,
+    /// The number of runs that the results come from.
+    pub runs: usize,
+    /// An estimate of the final number of runs.
+    #[serde(skip)]
+    pub expected_runs: usize,
+    /// Whether every run has finished.
+    pub is_complete: bool,
+    /// One sentence about capacity, and one about failures.
+    pub headlines: [Headline; 2],
+    /// How the design behaves as its load grows.
+    pub capacity: Capacity,
+    /// The parts and connection pools, busiest first.
+    pub saturation: Vec<Saturation>,
+    /// The instances for the target load.
+    pub sizing: Sizing,
+    /// The single failures.
+    pub failures: Failures,
+    /// What the results depend on.
+    pub assumptions: Assumptions,
+}
+
+/// A main finding.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct Headline {
+    /// Whether it is good news.
+    pub tone: Tone,
+    /// The finding.
+    pub text: Sentence,
+}
+
+/// How good a result is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Tone {
+    /// There is no result, or none yet.
+    Neutral,
+    /// The objectives hold.
+    Good,
+    /// They are violated for a while, or they hold with a caveat.
+    Warning,
+    /// They stay violated.
+    Bad,
+}
+
+/// Latency and goodput against load. [`Review::charts`](super::Review::charts) draws them.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct Capacity {
+    /// The highest load so far at which every seed meets the objectives.
+    pub highest_load: Option<f64>,
+    /// The lowest load above that at which a seed violates them.
+    pub violated_at: Option<f64>,
+    /// The sentence beside the heading.
+    pub summary: String,
+    /// What goes wrong above the highest load, and any caveats.
+    pub notes: Vec<String>,
+    /// The loads at which all seeds have run, lowest first.
+    pub points: Vec<LoadPoint>,
+}
+
+/// The results of all seeds at one load.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct LoadPoint {
+    /// The offered load.
+    pub load: f64,
+    /// The p99 latency of successful requests, if there were any.
+    pub p99_ms: Option<Spread>,
+    /// The successful requests per second.
+    pub goodput: Spread,
+    /// The share of requests that failed.
+    pub error_percent: Spread,
+    /// The number of seeds that violated an objective.
+    pub violating_seeds: usize,
+    /// The first run that violated an objective, or else the first run.
+    pub run: RunId,
+}
+
+/// A figure's distribution over the seeds.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct Spread {
+    /// The lowest value.
+    pub min: f64,
+    /// The median.
+    pub median: f64,
+    /// The highest value.
+    pub max: f64,
+}
+
+/// The utilization of a part or a connection pool.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct Saturation {
+    /// The name of the part, or of the service that has the pool.
+    pub part: String,
+    /// The display name.
+    pub label: String,
+    /// "workers", "cpu", "disk" or "connections".
+    pub resource: String,
+    /// The utilization of its busiest node at today's load, from 0 to 1.
+    pub utilization: f64,
+    /// The load at which that would reach 1 if it grew in proportion. `None` if it is idle or already saturated.
+    pub saturates_at: Option<f64>,
+}
+
+/// The fewest instances for a target load.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct Sizing {
+    /// The target load.
+    pub target_load: f64,
+    /// The highest mean utilization that a service may have, from 0 to 1.
+    pub max_utilization: f64,
+    /// The measured result, or the reason that there is none.
+    pub summary: Sentence,
+    /// Each service's size. It is empty unless runs with all seeds have confirmed the sizes.
+    pub services: Vec<ServiceSize>,
+    /// The changes to apply with [`Design::set`](netsplit_scenario::design::Design::set). They leave the load as it is.
+    pub overrides: Params,
+    /// A run with these sizes, or else the last attempt.
+    pub run: Option<RunId>,
+}
+
+/// One service's size at the target load.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct ServiceSize {
+    /// The service's name.
+    pub part: String,
+    /// Its display name.
+    pub label: String,
+    /// The instances or pods that it has now.
+    pub current: u32,
+    /// The number that it needs.
+    pub instances: u32,
+    /// The mean utilization of its busiest resource, from 0 to 1.
+    pub utilization: f64,
+    /// For example, "**4** instances, 1 more than now".
+    pub change: Sentence,
+    /// For example, "35 of 48 workers busy, 73% load".
+    pub usage: String,
+}
+
+/// The table of single failures. It has no rows until the design has met its objectives without a failure.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct Failures {
+    /// The sentence beside the heading.
+    pub summary: String,
+    /// A row for each part, with four cells: killed, power cut, slow, and all instances down.
+    pub parts: Vec<FailureRow>,
+    /// A row with one cell for each failure of the whole system.
+    pub system: Vec<FailureRow>,
+    /// How to read the table.
+    pub footnote: String,
+}
+
+/// The failures of one part, or one failure of the whole system.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct FailureRow {
+    /// The name of the part or the zone. It is empty for a change in traffic.
+    pub subject: String,
+    /// The row's heading.
+    pub label: String,
+    /// What happens, for a failure of the whole system.
+    pub description: String,
+    /// The results.
+    pub cells: Vec<FailureCell>,
+    /// The index of the most telling cell, which is shown in bold and explained.
+    pub featured: usize,
+    /// Whether the design recovered from all of them, in words. It is empty while that is unknown.
+    pub recovery: String,
+}
+
+/// The result of one failure, with its worst seed.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct FailureCell {
+    /// The failure.
+    pub kind: FailureKind,
+    /// Its effect.
+    pub outcome: Outcome,
+    /// The time for which an objective was violated.
+    pub violated_seconds: u64,
+    /// For example, "Violated for 6 s".
+    pub text: String,
+    /// The explanation.
+    pub why: String,
+    /// The run, once it has finished.
+    pub run: Option<RunId>,
+}
+
+/// A failure that a review injects.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, serde::Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum FailureKind {
+    /// One instance's process is killed.
+    Killed,
+    /// One instance's machine loses power.
+    PowerCut,
+    /// All of a part's work takes five times as long.
+    Slow,
+    /// All of a part's processes are killed.
+    AllDown,
+    /// A zone loses power.
+    ZoneLost,
+    /// A cache or a CDN loses its entries.
+    ColdCache,
+    /// The load doubles briefly.
+    Spike,
+    /// The traffic peak that the design itself declares.
+    Peak,
+}
+
+/// The effect of a failure, from the least to the most serious.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, serde::Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Outcome {
+    /// It repeats another failure, or its run would exceed a limit.
+    Skipped,
+    /// Its runs have not finished.
+    Pending,
+    /// The objectives held.
+    Held,
+    /// The requests were too few, or the result too close, to tell.
+    Inconclusive,
+    /// An objective was violated, and held again before the run ended.
+    Recovered,
+    /// An objective was still violated when the run ended.
+    NotRecovered,
+}
+
+impl Outcome {
+    /// Returns how good the outcome is.
+    #[must_use]
+    pub const fn tone(self) -> Tone {
+        match self {
+            Self::Skipped | Self::Pending | Self::Inconclusive => Tone::Neutral,
+            Self::Held => Tone::Good,
+            Self::Recovered => Tone::Warning,
+            Self::NotRecovered => Tone::Bad,
+        }
+    }
+}
+
+/// The settings that the results depend on, by their origin.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct Assumptions {
+    /// How the review's runs differ from the document.
+    pub notes: Vec<String>,
+    /// The settings that were measured from traces.
+    pub measured: Vec<Assumption>,
+    /// Those that the author chose.
+    pub typed: Vec<Assumption>,
+    /// Defaults and guesses.
+    pub defaults: Vec<Assumption>,
+}
+
+/// One setting, for all the parts in which it has the same origin.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct Assumption {
+    /// The setting's name.
+    pub label: String,
+    /// Its values, such as "search 500 ms".
+    pub values: Vec<String>,
+    /// Whether the values are guesses.
+    pub is_guessed: bool,
+}
