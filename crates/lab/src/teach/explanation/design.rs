@@ -53,15 +53,36 @@ fn request_steps(
 ) -> Option<Vec<SpanStep>> {
     let (trace, parts) = (run.trace(number)?, &run.design().parts);
     let mut steps: Vec<SpanStep> = Vec::new();
-    for (_, span) in &trace.spans {
+    let mut background_depth = None;
+    for (depth, span) in &trace.spans {
+        // A request cannot fail because of a call that it does not wait for.
+        let is_detached = span.is_background
+            && matches!(span.action, Action::Call | Action::Read | Action::Write | Action::Publish);
+        background_depth = background_depth.filter(|outer| *outer < depth).or(is_detached.then_some(depth));
+        if background_depth.is_some() && !has_effects {
+            continue;
+        }
+        let has_cores = parts[usize::from(span.part)].settings.real("cpu") > 0.0;
         let has_ended = span.end <= until && span.ending != Ending::Open;
         let is_served = trace.spans.iter().any(|(_, child)| child.parent == span.id);
         let (time, id) = match (span.kind, span.ending) {
             (SpanKind::Request, _) => (span.start, "begins"),
-            (SpanKind::Serve, _) if span.dequeued > until => (until, "queued"),
+            (SpanKind::Serve, _) if span.dequeued > until => {
+                (until, if has_cores { "queued-cpu" } else { "queued" })
+            }
+            (SpanKind::PoolWait, _) if !has_ended && !has_effects => (until, "pool-wait"),
             (SpanKind::Attempt, _) if !has_ended && !is_served && !has_effects => (until, "waiting"),
             _ if !has_ended => continue,
-            (SpanKind::Serve, Ending::Overload | Ending::Crashed) => (span.end, span.ending.id()),
+            (SpanKind::PoolWait, Ending::Timeout | Ending::DeadlineExceeded) => (span.end, "pool-timeout"),
+            (SpanKind::Attempt, Ending::DeadlineExceeded) => (span.end, "deadline-call"),
+            (
+                SpanKind::Serve,
+                Ending::Overload
+                | Ending::Crashed
+                | Ending::RateLimited
+                | Ending::Shed
+                | Ending::DeadlineExceeded,
+            ) => (span.end, span.ending.id()),
             (SpanKind::Serve, Ending::Effect) if has_effects => (span.end, "effect"),
             (SpanKind::Attempt, Ending::Timeout | Ending::Refused | Ending::BreakerOpen | Ending::Locked) => {
                 (span.end, span.ending.id())
@@ -86,7 +107,9 @@ fn request_steps(
         ];
         let mut sentence = translate(&format!("explain-span-{id}"), &args);
         let is_retry = |other: &Span| {
-            (other.parent, other.step) == (span.parent, span.step) && other.attempt > span.attempt
+            (other.parent, other.step) == (span.parent, span.step)
+                && other.attempt > span.attempt
+                && other.start >= span.end
         };
         if span.kind == SpanKind::Attempt && trace.spans.iter().any(|(_, other)| is_retry(other)) {
             sentence = format!("{sentence} {}", translate("explain-span-retries", &args));

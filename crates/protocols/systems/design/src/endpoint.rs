@@ -2,8 +2,8 @@
 
 use netsplit_sim::declare::Settings;
 
-use crate::params::{EndpointConfig, OnFailure, ServiceConfig, StepConfig};
-use crate::spec::{Category, Design, Part};
+use crate::params::{EndpointConfig, OnFailure, ServiceConfig, StepConfig, When};
+use crate::spec::{Category, Design, Part, Verb};
 
 /// One kind of request that a service handles.
 #[derive(Clone, Debug)]
@@ -37,21 +37,59 @@ pub enum Flow {
     Parallel(StepConfig, Vec<Flow>),
 }
 
-impl Flow {
-    /// Returns true if it contains a step, and no group on the way hides that step's failures.
-    fn reports_failure_of(&self, step: usize) -> bool {
-        match self {
-            Self::Step(index) => *index == step,
-            Self::Sequence(config, flow) | Self::Parallel(config, flow) => {
-                config.on_failure == OnFailure::Fail
-                    && !config.background
-                    && flow.iter().any(|inner| inner.reports_failure_of(step))
-            }
-        }
-    }
+/// The properties that a step has together with the groups around it.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Placement {
+    /// No request fails because it does.
+    pub is_optional: bool,
+    pub is_parallel: bool,
+    /// It is in a parallel group that needs only some of its branches.
+    pub is_redundant: bool,
+    /// The cache after whose misses it runs.
+    pub missed_cache: Option<usize>,
 }
 
 impl Part {
+    /// Returns the placement of each step.
+    pub(crate) fn placements(&self) -> Vec<Placement> {
+        let mut all = vec![Placement::default(); self.steps.len()];
+        let plain = (0..self.steps.len()).filter(|_| self.endpoints.is_empty()).map(Flow::Step).collect();
+        for flow in self.endpoints.iter().map(|endpoint| &endpoint.flow).chain([&plain]) {
+            let mut cache = None;
+            flow.iter().for_each(|item| self.place(item, Placement::default(), &mut cache, &mut all));
+        }
+        all
+    }
+
+    /// Fills in the placements of an item's steps. `cache` is the target of the latest lookup.
+    fn place(&self, item: &Flow, mut at: Placement, cache: &mut Option<usize>, all: &mut [Placement]) {
+        let config = match item {
+            Flow::Step(step) => &self.steps[*step].config,
+            Flow::Sequence(config, _) | Flow::Parallel(config, _) => config,
+        };
+        if config.when == When::Miss {
+            at.missed_cache = *cache;
+        }
+        let is_optional = at.is_optional || config.on_failure != OnFailure::Fail || config.background;
+        match item {
+            Flow::Step(index) => {
+                let step = &self.steps[*index];
+                all[*index] = Placement { is_optional: at.is_optional || !step.is_required(), ..at };
+                if step.verb == Verb::LookAside {
+                    *cache = Some(step.to);
+                }
+            }
+            Flow::Sequence(_, flow) => {
+                flow.iter().for_each(|inner| self.place(inner, Placement { is_optional, ..at }, cache, all));
+            }
+            Flow::Parallel(_, flow) => {
+                let is_redundant = at.is_redundant || (1..flow.len()).contains(&(config.wait_for as usize));
+                let at = Placement { is_optional, is_parallel: true, is_redundant, ..at };
+                flow.iter().for_each(|inner| self.place(inner, at, &mut { *cache }, all));
+            }
+        }
+    }
+
     /// Returns a service's endpoints, or a single one that runs all of its steps.
     pub(crate) fn endpoints_or_default(&self) -> Vec<Endpoint> {
         if !self.endpoints.is_empty() {
@@ -61,13 +99,6 @@ impl Part {
         let config = EndpointConfig { work, ..EndpointConfig::of(&Settings::default()) };
         vec![Endpoint::new("", config, (0..self.steps.len()).map(Flow::Step).collect())]
     }
-
-    /// Returns true if a request can fail because this step does.
-    pub(crate) fn requires(&self, step: usize) -> bool {
-        let mut flows = self.endpoints.iter().flat_map(|endpoint| &endpoint.flow);
-        self.steps[step].is_required()
-            && (self.endpoints.is_empty() || flows.any(|flow| flow.reports_failure_of(step)))
-    }
 }
 
 impl Design {
@@ -75,13 +106,18 @@ impl Design {
     /// that its requests can reach.
     #[must_use]
     pub fn endpoints_of(&self, part: usize) -> Vec<&str> {
-        let part = &self.parts[part];
-        let behind = part.targets().filter(|_| part.category != Category::Service);
-        let own = part.endpoints.iter().map(|endpoint| endpoint.name.as_str());
-        let mut names = Vec::new();
-        for name in own.chain(behind.flat_map(|target| self.endpoints_of(target))) {
-            if !name.is_empty() && !names.contains(&name) {
-                names.push(name);
+        let (mut names, mut stack, mut is_seen) = (Vec::new(), vec![part], vec![false; self.parts.len()]);
+        while let Some(index) = stack.pop() {
+            if std::mem::replace(&mut is_seen[index], true) {
+                continue;
+            }
+            let (part, pending) = (&self.parts[index], stack.len());
+            stack.extend(part.targets().filter(|_| part.category != Category::Service));
+            stack[pending..].reverse();
+            for name in part.endpoints.iter().map(|endpoint| endpoint.name.as_str()) {
+                if !name.is_empty() && !names.contains(&name) {
+                    names.push(name);
+                }
             }
         }
         names

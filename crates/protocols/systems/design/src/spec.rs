@@ -205,13 +205,6 @@ impl Part {
         }
     }
 
-    /// Returns true if a failed call to `target` can make one of its requests fail.
-    pub(crate) fn fails_with(&self, target: usize) -> bool {
-        let is_for_target = |step: &usize| self.steps[*step].targets().any(|other| other == target);
-        self.calls == Some(target)
-            || (0..self.steps.len()).filter(is_for_target).any(|step| self.requires(step))
-    }
-
     /// Returns the partition for a key's messages, if the part is a Kafka topic.
     pub(crate) fn partition_of(&self, key: u64) -> Option<u16> {
         let partitions = self.settings.int("partitions") as u32;
@@ -263,15 +256,6 @@ impl Design {
     pub(crate) fn routed_service(&self, part: usize) -> Option<usize> {
         let part = &self.parts[part];
         part.calls.filter(|_| matches!(part.category, Category::Balancer | Category::Cluster))
-    }
-
-    /// Returns true if a part starts work, as users and consumers do, or if its failure can make such work fail.
-    pub(crate) fn is_essential(&self, part: usize) -> bool {
-        let mut callers =
-            (0..self.parts.len()).filter(|it| self.parts[*it].targets().any(|to| to == part)).peekable();
-        callers.peek().is_none()
-            || self.parts[part].consumes().is_some()
-            || callers.any(|caller| self.parts[caller].fails_with(part) && self.is_essential(caller))
     }
 
     /// Returns the load balancer or the cluster that routes calls to a service.

@@ -1,11 +1,14 @@
 //! Running sums over all spans. The difference between two of them says what happened in the time between.
 
 use std::ops::{Index, IndexMut};
+use std::sync::Arc;
 
 use netsplit_sim::time::Nanos;
 
-use super::span::{Ending, Span, SpanKind};
+use super::span::{Action, Ending, Span, SpanKind};
 use crate::build::Layout;
+use crate::endpoint::EndpointId;
+use crate::spec::{Category, Endpoint, Part};
 
 /// A count of spans, or the sum of their durations.
 #[derive(Clone, Copy)]
@@ -23,15 +26,28 @@ pub(crate) enum Sum {
     /// The calls that an open circuit breaker kept from the part.
     Blocked,
     CallTime,
-    /// The tasks that have left the part's nodes, with any result.
+    /// The share of that time that the steps' mean `query_time` accounts for.
+    QueryTime,
+    /// The attempts and the tasks that an inherited deadline ended. They do not count as failures, because the time
+    /// may have been spent anywhere.
+    Expired,
+    /// The tasks that a rate limit rejected.
+    RateLimited,
+    /// The other tasks that have left the part's nodes, with any result.
     Served,
     /// The whole time of those tasks, including any that passed before the window.
     ServedTime,
     /// The tasks that found the queue full, or were shed from it.
     Rejected,
+    /// Those of them that were shed.
+    Shed,
     /// The tasks that failed in any other way.
     Errors,
     QueueTime,
+    /// The time that the part's own calls have waited for a connection.
+    PoolTime,
+    /// The waits that ended at its `pool_timeout`.
+    PoolTimeouts,
     WorkTime,
     /// The time in the part's nodes of the tasks that came straight from a caller.
     DirectTime,
@@ -62,13 +78,48 @@ impl IndexMut<Sum> for PartActivity {
     }
 }
 
+/// The settings of one part that determine how its spans count.
+#[derive(Debug)]
+struct Profile {
+    /// The mean work of each endpoint.
+    work: Vec<(EndpointId, Nanos)>,
+    /// The mean query time of each step.
+    query_times: Vec<Nanos>,
+    has_parallel_calls: bool,
+    /// The age at which its spans count as timed out. A global balancer keeps calls open long after its callers have
+    /// given up, but they hold nothing up.
+    max_age: Nanos,
+}
+
+impl Profile {
+    fn new(layout: &Layout, index: usize, part: &Part) -> Self {
+        let work = |it: &Endpoint| (layout.endpoints.id(&it.name), it.config.work.mean() as Nanos);
+        let callers = layout.design.parts.iter().filter(|_| part.category == Category::GlobalBalancer);
+        Self {
+            work: part.endpoints.iter().map(work).collect(),
+            query_times: part.steps.iter().map(|step| step.config.query_time.mean() as Nanos).collect(),
+            has_parallel_calls: part.placements().iter().any(|step| step.is_parallel),
+            max_age: callers.filter_map(|caller| caller.timeout_for(index)).max().unwrap_or(Nanos::MAX),
+        }
+    }
+}
+
+impl Span {
+    /// Returns true if it is part of a call that its parent waits for.
+    pub(super) fn is_awaited_call(&self) -> bool {
+        matches!(self.kind, SpanKind::Attempt | SpanKind::Backoff | SpanKind::PoolWait) && !self.is_background
+    }
+}
+
 #[derive(Clone, Debug)]
 pub(crate) struct Activity {
+    profiles: Arc<[Profile]>,
     pub parts: Vec<PartActivity>,
-    /// For each node, the number of tasks that it has worked on, and the time that this work took.
-    pub work: Vec<[u64; 2]>,
+    /// For each node, the number of tasks that it has worked on, the time that this work took, and the time that their
+    /// endpoints are configured to take.
+    pub work: Vec<[u64; 3]>,
     /// The same, without the open spans.
-    pub closed_work: Vec<[u64; 2]>,
+    pub closed_work: Vec<[u64; 3]>,
 }
 
 /// Adds to a sum, which may wrap around in a long overload. Differences between sums stay right.
@@ -87,19 +138,32 @@ impl Activity {
     pub(crate) fn new(layout: &Layout) -> Self {
         let part = |steps: usize| PartActivity { sums: Default::default(), waits: vec![0; steps.max(1)] };
         let parts = layout.design.parts.iter().map(|spec| part(spec.steps.len())).collect();
-        let work = vec![[0; 2]; layout.part_of.len()];
-        Self { parts, closed_work: work.clone(), work }
+        let work = vec![[0; 3]; layout.part_of.len()];
+        let profiles = (0..).zip(&layout.design.parts).map(|(index, part)| Profile::new(layout, index, part));
+        Self { profiles: profiles.collect(), parts, closed_work: work.clone(), work }
+    }
+
+    /// Returns true if a part's waits have to be [merged](super::parallel_waits) before they are added.
+    pub(crate) fn has_parallel_calls(&self, part: usize) -> bool {
+        self.profiles[part].has_parallel_calls
+    }
+
+    pub(crate) fn add_wait(&mut self, span: &Span) {
+        let waits = &mut self.parts[usize::from(span.part)].waits;
+        add(&mut waits[usize::from(span.step.unwrap_or(0))], span.end - span.start);
     }
 
     /// Adds a span that has ended, or the part of an open span that has passed.
     pub(crate) fn add(&mut self, span: &Span) {
+        let Profile { max_age, has_parallel_calls, .. } = self.profiles[usize::from(span.part)];
         let (duration, ending) = (span.end - span.start, span.ending);
-        let own = &mut self.parts[usize::from(span.part)];
-        if matches!(span.kind, SpanKind::Attempt | SpanKind::Backoff | SpanKind::PoolWait)
-            && !span.is_background
-        {
-            add(&mut own.waits[usize::from(span.step.unwrap_or(0))], duration);
+        if duration > max_age {
+            return self.add(&Span { ending: Ending::Timeout, ..span.until(span.start + max_age) });
         }
+        if span.is_awaited_call() && !has_parallel_calls {
+            self.add_wait(span);
+        }
+        let profile = &self.profiles[usize::from(span.part)];
         let target = &mut self.parts[usize::from(span.target)];
         match span.kind {
             SpanKind::Attempt if ending == Ending::BreakerOpen => target[Sum::Blocked] += 1,
@@ -107,36 +171,50 @@ impl Activity {
                 target[Sum::Calls] += 1;
                 target[Sum::Retries] += u64::from(span.attempt > 0);
                 add(&mut target[Sum::CallTime], duration);
+                if let (Action::Read | Action::Write, Some(step)) = (span.action, span.step) {
+                    add(&mut target[Sum::QueryTime], duration.min(profile.query_times[usize::from(step)]));
+                }
+                target[Sum::Expired] += u64::from(ending == Ending::DeadlineExceeded);
                 target[Sum::TimedOut] += u64::from(ending == Ending::Timeout);
                 // If the caller crashed, the call has neither succeeded nor failed at its target.
-                if !matches!(ending, Ending::Open | Ending::Crashed) {
+                if !matches!(ending, Ending::Open | Ending::Crashed | Ending::DeadlineExceeded) {
                     target[if ending.is_failure() { Sum::Failed } else { Sum::Succeeded }] += 1;
                     add(&mut target[Sum::SucceededTime], if ending.is_failure() { 0 } else { duration });
                 }
             }
+            SpanKind::Serve if ending == Ending::RateLimited => target[Sum::RateLimited] += 1,
             SpanKind::Serve => {
                 let work = span.worked.saturating_sub(span.dequeued);
                 target[Sum::Served] += u64::from(ending != Ending::Open);
-                target[if matches!(ending, Ending::Overload | Ending::Shed) {
-                    Sum::Rejected
-                } else {
-                    Sum::Errors
-                }] += u64::from(ending.is_failure());
+                let failures = match ending {
+                    Ending::Overload | Ending::Shed => Sum::Rejected,
+                    Ending::DeadlineExceeded => Sum::Expired,
+                    _ => Sum::Errors,
+                };
+                target[failures] += u64::from(ending.is_failure());
+                target[Sum::Shed] += u64::from(ending == Ending::Shed);
                 add(&mut target[Sum::QueueTime], span.dequeued.saturating_sub(span.start));
                 add(&mut target[Sum::WorkTime], work);
                 add(
                     &mut target[if span.is_delegated { Sum::DelegatedTime } else { Sum::DirectTime }],
                     duration,
                 );
-                let [tasks, time] = &mut self.work[span.node as usize];
+                let [tasks, time, usual] = &mut self.work[span.node as usize];
                 *tasks += u64::from(work > 0);
                 add(time, work);
+                let endpoint = profile.work.iter().find(|(id, _)| *id == span.endpoint && work > 0);
+                add(usual, endpoint.map_or(0, |(_, mean)| *mean));
                 if ending != Ending::Open {
                     add(&mut target[Sum::ServedTime], duration);
                     self.closed_work[span.node as usize] = self.work[span.node as usize];
                 }
             }
-            SpanKind::Request | SpanKind::Backoff | SpanKind::PoolWait => {}
+            SpanKind::PoolWait => {
+                let own = &mut self.parts[usize::from(span.part)];
+                add(&mut own[Sum::PoolTime], duration);
+                own[Sum::PoolTimeouts] += u64::from(ending == Ending::Timeout);
+            }
+            SpanKind::Request | SpanKind::Backoff => {}
         }
     }
 

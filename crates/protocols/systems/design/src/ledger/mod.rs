@@ -7,6 +7,7 @@ mod endpoints;
 mod findings;
 mod gauge;
 mod meter;
+mod parallel_waits;
 pub(crate) mod span;
 mod span_map;
 mod streams;
@@ -35,6 +36,7 @@ pub(crate) use gauge::Gauged;
 use gauge::Gauges;
 pub use meter::Totals;
 pub(crate) use meter::{Meter, WINDOW};
+use parallel_waits::ParallelWaits;
 use span::{Action, Ending, Span, SpanKind};
 use span_map::SpanMap;
 use streams::Streams;
@@ -119,6 +121,7 @@ pub(crate) struct Ledger {
     pub gauges: Vec<Gauges>,
     /// The sums over the spans that have ended.
     pub activity: Activity,
+    pub parallel_waits: ParallelWaits,
     pub backlogs: Backlogs,
     pub observer: Observer,
     /// They are kept here so that they survive every crash, and rewind with the run.
@@ -146,6 +149,7 @@ impl Ledger {
             endpoints: EndpointMeters::default(),
             gauges: vec![Gauges::default(); layout.part_of.len()],
             activity: Activity::new(&layout),
+            parallel_waits: ParallelWaits::default(),
             backlogs: Backlogs::new(&layout.design),
             observer: Observer::new(&layout),
             autoscalers: (0..layout.nodes.len()).filter_map(|part| Autoscaler::of(&layout, part)).collect(),
@@ -204,7 +208,11 @@ impl Ledger {
             Report::Dequeued(span) => open.get_mut(span).into_iter().for_each(|span| span.dequeued = now),
             Report::Worked(span) => open.get_mut(span).into_iter().for_each(|span| span.worked = now),
             Report::Detached(span) => {
-                open.get_mut(span).into_iter().for_each(|span| span.is_background = true)
+                if let Some(span) = open.get_mut(span) {
+                    // A branch that its group did not need has held nothing up.
+                    self.parallel_waits.end(span, now);
+                    span.is_background = true;
+                }
             }
             Report::Busy(resource, busy) => self.gauges[node as usize].set(resource, busy, now),
             Report::End(span, ending) => {
@@ -305,6 +313,9 @@ impl Ledger {
                 backlog.taken(span.parent);
             }
         }
+        if span.is_awaited_call() && self.activity.has_parallel_calls(span.part.into()) {
+            self.parallel_waits.begin(&span);
+        }
         self.open[node as usize].insert(span.id, span);
     }
 
@@ -312,6 +323,9 @@ impl Ledger {
         let span = Span { ending, ..span.until(now) };
         self.closed.push(span);
         self.activity.add(&span);
+        if let Some(wait) = self.parallel_waits.end(&span, now) {
+            self.activity.add_wait(&wait);
+        }
         let request = self.requests.get_mut(span.order);
         request.spans.1 = self.closed.len() as u32;
         if span.kind == SpanKind::Request {

@@ -97,6 +97,11 @@ impl Call {
     fn time_left(&self, now: Nanos) -> Nanos {
         self.deadline.map_or(Nanos::MAX, |deadline| deadline.saturating_sub(now))
     }
+
+    /// Returns how its attempt or its wait ends, telling the inherited deadline from the step's own timeouts.
+    fn ending(&self, ending: Ending, now: Nanos) -> Ending {
+        if ending == Ending::Timeout && self.time_left(now) == 0 { Ending::DeadlineExceeded } else { ending }
+    }
 }
 
 /// A call that has ended.
@@ -195,7 +200,7 @@ impl Caller {
         if let Some(timer) = timer {
             io.ctx.cancel(timer);
         }
-        io.end(wait, ending);
+        io.end(wait, call.ending(ending, io.ctx.elapsed()));
         Some(call)
     }
 
@@ -324,7 +329,7 @@ impl Caller {
         if call.ask == Ask::Publish && answer.is_ok() {
             io.report(Report::Published { attempt: ticket, key: call.order.key });
         }
-        io.end(ticket, Ending::of(answer));
+        io.end(ticket, call.ending(Ending::of(answer), io.ctx.elapsed()));
         let next = pool.and_then(|pool| self.connections.release(pool, io));
         if let Some(next) = next.and_then(|wait| self.end_wait(wait, Ending::Ok, io)) {
             self.send(next, pool, io);

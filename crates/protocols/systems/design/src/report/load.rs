@@ -68,8 +68,25 @@ pub(super) fn server_of(member: &Member, node: u32) -> Option<NodeId> {
     (0..).zip(&member.wiring().hosts).find(|(_, host)| host.0 == node).map(|(server, _)| NodeId(server))
 }
 
+/// The load from which a resource counts as saturated.
+pub(super) const SATURATED: f64 = 0.9;
+
+/// Returns the usage with the highest load. Workers do not count while they wait for another saturated resource.
 pub(super) fn busiest(usages: &[Usage]) -> Option<Usage> {
-    usages.iter().copied().reduce(|most, usage| if usage.load > most.load { usage } else { most })
+    let blocks_workers =
+        |it: &Usage| it.resource != Resource::Workers && it.load >= SATURATED && it.queued > 0;
+    let are_blocked = usages.iter().any(blocks_workers);
+    usages
+        .iter()
+        .copied()
+        .filter(|usage| !(are_blocked && usage.resource == Resource::Workers))
+        .reduce(|most, usage| if usage.load > most.load { usage } else { most })
+}
+
+/// Returns the mean load of one resource over all nodes that have it.
+pub(super) fn mean_load(usages: &[Usage], of: &Usage) -> f64 {
+    let same = usages.iter().filter(|usage| (usage.resource, usage.store) == (of.resource, of.store));
+    same.clone().map(|usage| usage.load).sum::<f64>() / same.count() as f64
 }
 
 impl Run<'_> {

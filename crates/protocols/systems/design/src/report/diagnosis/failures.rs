@@ -8,6 +8,7 @@ use netsplit_sim::time::Nanos;
 
 use super::symptoms::Evidence;
 use super::{Cause, Finding};
+use crate::endpoint::Placement;
 use crate::ledger::span::{Action, Ending, Span, SpanKind};
 
 impl Evidence<'_> {
@@ -27,8 +28,12 @@ impl Evidence<'_> {
         let mut explanations = vec![None; self.parts.len()];
         let cause_of = |request: &Span| {
             let trace = &traces[&request.order];
-            let path: Vec<Span> =
-                std::iter::successors(Some(*request), |span| decisive_child(span, trace)).collect();
+            // A call that waits for a connection has not reached its target.
+            let next = |span: &Span| {
+                decisive_child(span, trace, self.placements(span.part.into()))
+                    .filter(|child| child.kind != SpanKind::PoolWait)
+            };
+            let path: Vec<Span> = std::iter::successors(Some(*request), next).collect();
             let origin = usize::from(path.last()?.target);
             let parts = path.iter().skip(1).map(|span| usize::from(span.target));
             // The origin may have had its symptom just before the window.
@@ -52,8 +57,8 @@ impl Evidence<'_> {
 }
 
 /// Returns the child that made a span fail or take too long, as it was when that span ended. `trace` has the
-/// request's spans, latest first.
-fn decisive_child(span: &Span, trace: &[Span]) -> Option<Span> {
+/// request's spans, latest first, and `steps` are those of the span's part.
+fn decisive_child(span: &Span, trace: &[Span], steps: &[Placement]) -> Option<Span> {
     let children =
         trace.iter().filter(|child| child.parent == span.id && child.start <= span.end).map(|child| {
             // A span that was still open, or whose parent was too slow, matters for its time and not for its result.
@@ -62,13 +67,15 @@ fn decisive_child(span: &Span, trace: &[Span]) -> Option<Span> {
         });
     let mut calls = children.clone().filter(|child| child.kind != SpanKind::Backoff);
     match (span.kind, span.ending) {
-        (SpanKind::Serve, Ending::Open | Ending::Timeout) => {
+        (SpanKind::Serve, Ending::Open | Ending::Timeout | Ending::DeadlineExceeded) => {
             let time_in_step = |call: &Span| -> Nanos {
-                children
-                    .clone()
-                    .filter(|child| child.step == call.step)
-                    .map(|child| child.end - child.start)
-                    .sum()
+                let (mut sum, mut start, mut end) = (0, call.start, call.end);
+                for child in children.clone().filter(|child| child.step == call.step) {
+                    (sum, start, end) =
+                        (sum + child.end - child.start, start.min(child.start), end.max(child.end));
+                }
+                // The repetitions in a parallel group overlap.
+                sum.min(end - start)
             };
             let slowest = calls
                 .max_by_key(time_in_step)
@@ -76,6 +83,18 @@ fn decisive_child(span: &Span, trace: &[Span]) -> Option<Span> {
             Some(Span { ending: Ending::Open, ..slowest })
         }
         (SpanKind::Serve, Ending::Crashed) => None,
+        // Other branches can end after the one that failed.
+        (SpanKind::Serve, _) if steps.iter().any(|step| step.is_parallel) => {
+            let is_retried = |call: &Span| {
+                children
+                    .clone()
+                    .any(|it| it.step == call.step && it.attempt > call.attempt && it.start >= call.end)
+            };
+            calls.find(|call| {
+                let is_required = call.step.is_some_and(|step| !steps[usize::from(step)].is_optional);
+                call.ending.is_failure() && call.action != Action::Undo && is_required && !is_retried(call)
+            })
+        }
         // Only compensations follow the call that stops a request.
         _ => calls
             .find(|call| call.action != Action::Undo)

@@ -283,7 +283,7 @@ impl Incidents {
             replaced_part: evidence
                 .replaced_by(finding.part)
                 .filter(|_| matches!(finding.cause, Cause::Saturated(_))),
-            is_optional: !evidence.run.design().is_essential(finding.part)
+            is_optional: !evidence.is_essential(finding.part)
                 && evidence.spec(finding.part).category != Category::Cache,
             backlogs,
             saw_failures: failed > 0,

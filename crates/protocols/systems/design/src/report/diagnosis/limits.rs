@@ -50,6 +50,8 @@ pub(super) enum Effect {
     Expires,
     /// It has expired, and the load balancer has therefore taken every instance out of rotation.
     Ejects,
+    /// A token bucket rejects calls, most of them to the endpoint with this index.
+    RateLimits(usize),
     /// A database rejects the calls beyond its capacity.
     Throttles,
     /// A database gives up before a write has been replicated.
@@ -282,8 +284,35 @@ impl Evidence<'_> {
                 limit.or_else(|| self.recent_stall(part)).map(|limit| limit.of(part))
             }
             None => (limits.limit.map(|limit| limit.of(owner)))
+                .or_else(|| self.rate_limit(part))
                 .or(limits.has_no_backend.then_some(Finding::new(owner, Cause::NoBackend))),
         }
+    }
+
+    /// Returns the rate limit of a service or an API if it has rejected calls, whose answers may take a while to arrive.
+    fn rate_limit(&self, part: usize) -> Option<Finding> {
+        if self.run.ledger().activity.parts[part][Sum::RateLimited] == 0 {
+            return None;
+        }
+        let endpoints = &self.spec(part).endpoints;
+        let mut counts = vec![0_u64; endpoints.len().max(1)];
+        let spans = self.run.ended_spans().take_while(|span| span.end + TICK > self.start);
+        for span in spans.filter(|span| span.ending == Ending::RateLimited && usize::from(span.part) == part)
+        {
+            let name = self.run.endpoint_of(span).unwrap_or_default();
+            counts[endpoints.iter().position(|it| it.name == name).unwrap_or(0)] += 1;
+        }
+        let endpoint = (0..counts.len()).filter(|it| counts[*it] > 0).max_by_key(|it| counts[*it])?;
+        Some(Limit::new("rate_limit", Effect::RateLimits(endpoint)).of(part))
+    }
+
+    /// Returns a rate limit that accounts for half of a part's failed calls. Each instance has its own bucket, so a
+    /// limit that is reached only during an outage is not the cause.
+    pub(super) fn dominant_rate_limit(&self, part: usize) -> Option<Finding> {
+        let (symptoms, rejected) = (&self.parts[part], self.sums(part)[Sum::RateLimited]);
+        let failed = self.sums(self.run.design().router_of(part).unwrap_or(part))[Sum::Failed];
+        let is_own = symptoms.outage().is_none() || self.limit_memory(part).blamed.is_some();
+        (symptoms.is_failing && is_own && 2 * rejected >= failed.max(1)).then(|| self.rate_limit(part))?
     }
 
     /// Returns the state in which a database or a queue has recently been unable to answer.
@@ -356,7 +385,7 @@ impl Evidence<'_> {
             span.kind == SpanKind::Attempt
                 && [part, called].contains(&usize::from(span.target))
                 && span.ending.is_failure()
-                && !matches!(span.ending, Ending::Crashed | Ending::BreakerOpen)
+                && !matches!(span.ending, Ending::Crashed | Ending::BreakerOpen | Ending::DeadlineExceeded)
         })
     }
 

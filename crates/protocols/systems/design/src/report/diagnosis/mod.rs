@@ -12,6 +12,7 @@
 //! 4. [`observer`] repeats this every second of the run, [`incidents`] joins the results, and [`summary`] sums them up.
 
 mod aftereffects;
+mod dependencies;
 mod failures;
 mod incidents;
 mod jobs;

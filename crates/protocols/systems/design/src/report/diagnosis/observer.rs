@@ -16,6 +16,7 @@ use super::suspects::{Overload, Suspect, Suspects};
 use crate::build::Layout;
 use crate::ledger::WINDOW;
 use crate::ledger::activity::{Activity, Sum};
+use crate::ledger::span::Span;
 use crate::node::Process;
 use crate::report::Run;
 use crate::report::load::Metrics;
@@ -55,7 +56,7 @@ pub(super) struct PartMemory {
     pub troubled_since: Option<Nanos>,
     /// When it was last seen with work but without any success so far.
     pub unready_at: Option<Nanos>,
-    /// The calls to it while it was healthy, and their time outside its workers and queues.
+    /// The calls to it while it was healthy, and their time outside its workers, queues and queries.
     pub baseline: (u64, Nanos),
     pub peak_load: f64,
     pub failure_origin: Origin,
@@ -150,7 +151,8 @@ pub(crate) fn observe(composite: &mut Composite<Process>) {
             memory.troubled_since = is_troubled.then(|| memory.troubled_since.unwrap_or(now));
             if symptoms.is_calm() {
                 memory.baseline.0 += evidence.sums(part)[Sum::Calls];
-                memory.baseline.1 = memory.baseline.1.saturating_add(symptoms.transit_time);
+                let overhead = symptoms.transit_time.saturating_sub(evidence.sums(part)[Sum::QueryTime]);
+                memory.baseline.1 = memory.baseline.1.saturating_add(overhead);
             }
         }
         observer.diagnosed = Arc::clone(&mark);
@@ -171,9 +173,10 @@ impl Run<'_> {
         let (parts, nodes) = (&self.design().parts, &self.composite.core().nodes);
         let mut activity = self.ledger().activity.clone();
         // The spans of a paused node stay open, but no other part is to blame for that.
-        self.open_spans()
-            .filter(|span| !nodes[span.node as usize].paused())
-            .for_each(|span| activity.add(&span));
+        let is_running = |span: &Span| !nodes[span.node as usize].paused();
+        self.open_spans().filter(is_running).for_each(|span| activity.add(&span));
+        let waits = self.ledger().parallel_waits.open(self.now());
+        waits.filter(is_running).for_each(|wait| activity.add_wait(&wait));
         let waiting = |part: usize| match self.ledger().backlogs.of_consumer(part) {
             Some(backlog) => backlog.waiting() + self.workers(part).queued,
             None if parts[part].category == Category::Processor => self.backlog(part),
@@ -197,7 +200,7 @@ impl Run<'_> {
     /// Returns true if a database, a queue or a consumer has work, but has not completed any since the run began.
     pub(super) fn is_unready(&self, part: usize, mark: &Mark) -> bool {
         let sums = &mark.activity.parts[part];
-        let has_stuck_calls = sums[Sum::CallTime] > TICK / 2 || sums[Sum::Failed] > 0;
+        let has_stuck_calls = sums[Sum::CallTime] > sums[Sum::QueryTime] + TICK / 2 || sums[Sum::Failed] > 0;
         let has_unread_messages = mark.waiting[part] > 0 && self.ledger().meters[part].totals.calls == 0;
         has_unread_messages || (self.stores_data(part) && has_stuck_calls && sums[Sum::Succeeded] == 0)
     }

@@ -9,8 +9,8 @@ use super::outage::Outage;
 use super::symptoms::Evidence;
 use super::{Cause, Finding, Slowdown};
 use crate::ledger::activity::Sum;
-use crate::params::When;
-use crate::spec::{Category, Part, Step, Verb};
+use crate::report::load::{Resource, Usage};
+use crate::spec::{Category, Part};
 
 /// The share of its workers' time that a part must spend waiting for a slow part in order to blame it.
 const LARGE_SHARE: f64 = 1.0 / 3.0;
@@ -165,11 +165,23 @@ impl Evidence<'_> {
     fn explain_server(&self, part: usize) -> Option<Finding> {
         let (symptoms, design) = (&self.parts[part], self.run.design());
         let slow = |(node, slowdown): (u32, Slowdown)| Finding::new(part, Cause::Slow(node, slowdown));
-        let slow_step = self.slow_step(part);
+        let slow_step = match symptoms.saturated {
+            // Only its own database can hold a connection, and no call holds a core.
+            Some(Usage { store: Some(store), .. }) => {
+                let steps =
+                    (0..self.spec(part).steps.len()).filter(|it| self.target_of(part, *it) == Some(store));
+                steps.max_by_key(|step| self.sums(part).waits[*step]).filter(|_| self.is_slow(store))
+            }
+            Some(Usage { resource: Resource::Cpu, .. }) => None,
+            _ => self.slow_step(part),
+        };
         let is_held_up = symptoms.saturated.is_some() || symptoms.slow_node.is_some() || slow_step.is_some();
         let is_late = symptoms.has_timeouts || symptoms.is_behind;
         if design.cluster_of(part).is_some() && self.run.workers(part).instances == 0 {
             return Some(Finding::new(part, Cause::NoPods));
+        }
+        if let Some(limit) = self.dominant_rate_limit(part) {
+            return Some(limit);
         }
         if symptoms.delay.is_some() || symptoms.refuses_calls || (is_late && !is_held_up) {
             // Calls or messages do not arrive, so something on their way is out of order.
@@ -210,7 +222,7 @@ impl Evidence<'_> {
             let targets = self
                 .spec(part)
                 .targets()
-                .filter(|target| failures(target) > 0 && self.spec(part).fails_with(*target));
+                .filter(|target| failures(target) > 0 && self.fails_with(part, *target));
             targets.max_by_key(failures).filter(|_| self.sums(part)[Sum::Errors] > 0)
         };
         // A consumer gets a failed message again, so errors keep its workers busy.
@@ -354,21 +366,6 @@ impl Evidence<'_> {
         spec.steps.get(step).map(|step| step.to).or(spec.calls)
     }
 
-    /// Iterates over a part's steps, each with the share of the workers' time that was spent waiting for its target.
-    pub(super) fn wait_shares(&self, part: usize) -> impl Iterator<Item = (usize, f64)> {
-        let sums = self.sums(part);
-        let held = sums[Sum::WorkTime] as f64 + sums.waits.iter().map(|wait| *wait as f64).sum::<f64>();
-        let steps =
-            move |target| (0..sums.waits.len()).filter(move |step| self.target_of(part, *step) == target);
-        // Of several steps with the same target, the one with the longest wait stands for all.
-        (0..sums.waits.len()).filter_map(move |step| {
-            let siblings = steps(self.target_of(part, step));
-            let wait: f64 = siblings.clone().map(|step| sums.waits[step] as f64).sum();
-            (wait > 0.0 && siblings.max_by_key(|step| sums.waits[*step]) == Some(step))
-                .then_some((step, wait / held))
-        })
-    }
-
     /// Returns the step in which a part's workers wait longest for a part that is slower than it should be.
     fn slow_step(&self, part: usize) -> Option<usize> {
         let steps = self.wait_shares(part).filter(|(step, share)| {
@@ -391,7 +388,7 @@ impl Evidence<'_> {
             || symptoms.delay.is_some()
             || symptoms.slow_node.is_some()
             || symptoms.saturated.is_some()
-            || self.slow_step(part).is_some()
+            || *self.memos[part].has_slow_step.get_or_init(|| self.slow_step(part).is_some())
     }
 
     /// Returns the failing part whose calls go to `fallback` instead.
@@ -405,16 +402,5 @@ impl Evidence<'_> {
             failed as f64 > MANY_FAILURES * self.sums(fallback)[Sum::Calls].max(1) as f64
         })?;
         Some(design.routed_service(primary).unwrap_or(primary))
-    }
-
-    /// Returns the cache whose misses go to a part.
-    pub(super) fn cache_before(&self, part: usize) -> Option<usize> {
-        let router = self.run.design().router_of(part);
-        self.run.design().parts.iter().find_map(|service| {
-            let gets_misses =
-                |step: &Step| step.config.when == When::Miss && (step.to == part || Some(step.to) == router);
-            let earlier = &service.steps[..service.steps.iter().position(gets_misses)?];
-            earlier.iter().rfind(|step| step.verb == Verb::LookAside).map(|step| step.to)
-        })
     }
 }

@@ -12,8 +12,8 @@ use super::outage::{Outage, OutageKind};
 use super::symptoms::{Evidence, LONG_QUEUE, SATURATED, Symptoms};
 use super::{Cause, Finding, NOTICEABLE_FAILURES, Slowdown};
 use crate::ledger::activity::Sum;
-use crate::report::load::{Resource, Usage};
-use crate::spec::Category;
+use crate::report::load::{Resource, Usage, mean_load};
+use crate::spec::{Category, Endpoint};
 
 /// The hit rate below which a cache is worth mentioning when the part behind it is saturated.
 const LOW_HIT_RATE: f64 = 0.5;
@@ -57,16 +57,15 @@ impl Evidence<'_> {
     /// Returns the sentence for a failing part that no request depends on, if nothing else suffers from its failures.
     pub(super) fn describe_tolerated(&self, finding: &Finding) -> Option<Text> {
         let is_harmless = |(part, symptoms): (usize, &Symptoms)| {
-            !self.run.design().is_essential(part) && symptoms.saturated.is_none() || !symptoms.is_troubled()
+            !self.is_essential(part) && symptoms.saturated.is_none() || !symptoms.is_troubled()
         };
-        let (design, errors) =
-            (self.run.design(), self.error_share(finding.part).filter(|share| *share > 0.0)?);
+        let errors = self.error_share(finding.part).filter(|share| *share > 0.0)?;
         let mut users = (0..self.parts.len()).filter(|part| self.spec(*part).category == Category::Users);
-        let is_tolerated = !design.is_essential(finding.part)
+        let is_tolerated = !self.is_essential(finding.part)
             && self.parts.iter().enumerate().all(is_harmless)
             && users
                 .all(|part| self.run.stats(part).errors.is_some_and(|share| share <= NOTICEABLE_FAILURES))
-            && self.failure_causes(self.start).iter().all(|(_, cause)| design.is_essential(cause.part));
+            && self.failure_causes(self.start).iter().all(|(_, cause)| self.is_essential(cause.part));
         is_tolerated.then(|| {
             let text = Text::new("design-tolerated").with("part", self.title(finding.part));
             text.with("errors", percent(errors).max(1))
@@ -91,8 +90,8 @@ impl Evidence<'_> {
                 with_slowdown(if is_whole_part { "design-slow-part" } else { "design-slow" }, slowdown)
                     .with("node", self.node_name(node))
             }
-            Cause::Saturated(usage) if self.parts[part].is_behind => {
-                let is_uneven = self.has_idle_nodes(part);
+            Cause::Saturated(usage) if self.parts[part].is_behind && usage.resource == Resource::Workers => {
+                let is_uneven = self.has_idle_nodes(part, usage);
                 with_queue(if is_uneven { "design-consumer-uneven" } else { "design-consumer-behind" })
                     .with("node", self.node_name(usage.node))
             }
@@ -151,6 +150,7 @@ impl Evidence<'_> {
     fn value_of(&self, part: usize, setting: &str) -> Arg {
         match self.spec(part).settings.get(setting) {
             Some(Value::Duration(time)) => Arg::Time(*time),
+            Some(Value::Real(value)) => value.to_string().into(),
             _ => self.spec(part).settings.int(setting).into(),
         }
     }
@@ -165,6 +165,7 @@ impl Evidence<'_> {
             Effect::Overflows => ("design-limit-overflows", called),
             Effect::Expires => ("design-limit-expires", called),
             Effect::Ejects => ("design-limit-ejects", called),
+            Effect::RateLimits(endpoint) => return self.describe_rate_limit(part, endpoint),
             Effect::Throttles => ("design-limit-throttles", part),
             Effect::AbandonsWrites => ("design-limit-abandons-writes", part),
             Effect::NoLeader => ("design-limit-no-leader", part),
@@ -184,11 +185,36 @@ impl Evidence<'_> {
         }
     }
 
+    fn describe_rate_limit(&self, part: usize, endpoint: usize) -> Text {
+        let (spec, shared) = (self.spec(part), self.value_of(part, "rate_limit"));
+        let text = match spec.endpoints.get(endpoint).filter(|it| it.config.rate_limit > 0.0) {
+            Some(Endpoint { name, config, .. }) => {
+                let text = if spec.settings.real("rate_limit") > 0.0 {
+                    Text::new("design-limit-rates").with("shared", shared)
+                } else {
+                    Text::new("design-limit-endpoint-rate").with("burst", config.burst)
+                };
+                text.with("endpoint", name.clone()).with("value", config.rate_limit.to_string())
+            }
+            None => Text::new("design-limit-rate")
+                .with("value", shared)
+                .with("burst", self.value_of(part, "burst")),
+        };
+        let scope = match spec.settings.choice("rate_limit_by") {
+            _ if spec.category == Category::Api => "all",
+            "client" => "client",
+            _ => "instance",
+        };
+        text.with("scope", scope.to_owned())
+    }
+
     fn describe_timeouts(&self, part: usize, cause: Cause) -> Text {
         let text = match (self.impatient_caller(part), cause) {
             (Some((caller, timeout)), _) => {
                 let id = if matches!(cause, Cause::Unanswered) {
                     "design-unanswered"
+                } else if self.sums(part)[Sum::Expired] > 0 {
+                    "design-deadline"
                 } else if self.mean_serve_time(part) < timeout {
                     "design-caller-timeout-tail"
                 } else {
@@ -265,22 +291,22 @@ impl Evidence<'_> {
     }
 
     /// Returns true if some of a part's nodes, or some of its pods, have free workers.
-    fn has_idle_nodes(&self, part: usize) -> bool {
+    fn has_idle_nodes(&self, part: usize, usage: Usage) -> bool {
         let (usages, workers) = (self.run.usages(part), self.run.workers(part));
-        let mean_load = usages.iter().map(|usage| usage.load).sum::<f64>() / usages.len() as f64;
-        workers.instances > 1 && mean_load < SATURATED && workers.busy < workers.total
+        workers.instances > 1 && mean_load(&usages, &usage) < SATURATED && workers.busy < workers.total
     }
 
     fn describe_saturation(&self, part: usize, usage: Usage) -> Text {
         let cache = self.cache_before(part).and_then(|cache| Some((cache, self.run.stats(cache).hit_rate?)));
         let cold_cache = cache.filter(|(_, hit_rate)| *hit_rate < LOW_HIT_RATE);
-        let long_wait = self.wait_shares(part).find(|(_, share)| *share > MOST);
-        let long_wait = long_wait.and_then(|(step, share)| Some((self.target_of(part, step)?, share)));
+        let long_wait = self.longest_wait(part).filter(|(_, share)| *share > MOST);
         let is_on_pods = self.run.design().cluster_of(part).is_some();
         let called = self.sums(self.run.design().router_of(part).unwrap_or(part));
         let retries = called[Sum::Retries] as f64 / called[Sum::Calls].max(1) as f64;
-        let has_short_queue = self.sums(part)[Sum::Rejected] > 0
-            && self.spec(part).settings.int("queue_limit") < LONG_QUEUE.into();
+        let sums = self.sums(part);
+        let sheds = 2 * sums[Sum::Shed] > sums[Sum::Rejected];
+        let has_short_queue =
+            sums[Sum::Rejected] > 0 && self.spec(part).settings.int("queue_limit") < LONG_QUEUE.into();
         let text = match (usage.resource, cold_cache, long_wait) {
             (Resource::Disk, ..) => Text::new("design-disk-saturated"),
             (_, Some((cache, hit_rate)), _) => {
@@ -295,13 +321,32 @@ impl Evidence<'_> {
             _ if retries >= MANY_RETRIES && usage.load >= SATURATED => {
                 Text::new("design-retry-storm").with("share", percent(retries))
             }
+            _ if let Some(store) = usage.store => {
+                let has_timeouts = sums[Sum::PoolTimeouts] > 0;
+                Text::new(if has_timeouts {
+                    "design-saturated-pool-timeout"
+                } else {
+                    "design-saturated-pool"
+                })
+                .with("target", self.title(store))
+                .with("value", self.value_of(part, "pool_size"))
+                .with("timeout", self.value_of(part, "pool_timeout"))
+            }
+            (Resource::Cpu, ..) if !self.run.stores_data(part) => {
+                Text::new(if sheds { "design-saturated-cpu-shedding" } else { "design-saturated-cpu" })
+                    .with("value", self.value_of(part, "cpu"))
+                    .with("timeout", self.value_of(part, "max_queue_wait"))
+            }
+            _ if sheds => {
+                Text::new("design-saturated-shedding").with("timeout", self.value_of(part, "max_queue_wait"))
+            }
             (Resource::Workers, ..) if has_short_queue && usage.load < SATURATED => {
                 Text::new("design-queue-limit").with("value", self.value_of(part, "queue_limit"))
             }
-            (Resource::Workers, ..) if self.has_idle_nodes(part) && is_on_pods => {
+            (Resource::Workers, ..) if self.has_idle_nodes(part, usage) && is_on_pods => {
                 Text::new("design-pods-full").with("pods", self.run.workers(part).instances)
             }
-            (Resource::Workers, ..) if self.has_idle_nodes(part) => Text::new("design-node-full"),
+            (Resource::Workers, ..) if self.has_idle_nodes(part, usage) => Text::new("design-node-full"),
             (.., Some((target, share))) => Text::new("design-few-workers")
                 .with("target", self.title(target))
                 .with("share", percent(share)),
@@ -323,6 +368,11 @@ impl Evidence<'_> {
         let is_used = |part: &usize| self.sums(*part)[Sum::Calls] + self.sums(*part)[Sum::Served] > 0;
         let used =
             (0..self.parts.len()).filter(|part| self.spec(*part).category != Category::Users).filter(is_used);
+        if let Some((part, region)) = used.clone().find_map(|part| Some((part, self.avoided_region(part)?))) {
+            return Text::new("design-region-avoided")
+                .with("part", self.title(part))
+                .with("region", self.title(region));
+        }
         let is_down = |outage: &Outage| {
             matches!(outage.kind, OutageKind::Crashed | OutageKind::Paused | OutageKind::ShutDown)
                 && !outage.is_over

@@ -194,8 +194,8 @@ impl Run<'_> {
                 0 => 1.0,
                 total => (inside.saturating_sub(sums[Sum::QueueTime]) as f64 / total as f64).min(1.0),
             };
-            let (step, wait) = whole_run.wait_shares(*part).find(|(_, wait)| share * held * wait > MOST)?;
-            let target = whole_run.target_of(*part, step)?;
+            let (target, wait) =
+                whole_run.longest_wait(*part).filter(|(_, wait)| share * held * wait > MOST)?;
             Some((self.design().routed_service(target).unwrap_or(target), share * held * wait))
         };
         // The first two are the users and the part that they call, which has all of the time.

@@ -3,6 +3,7 @@
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
+use super::dependencies::Memo;
 use super::limits::LimitSymptoms;
 use super::observer::{Mark, TICK};
 use super::outage::{Outage, OutageKind, Rival};
@@ -10,12 +11,11 @@ use super::suspects::Suspect;
 use super::{Cause, Finding, Slowdown};
 use crate::ledger::activity::{Activity, PartActivity, Sum};
 use crate::report::Run;
-use crate::report::load::{Resource, Usage, busiest, server_of};
+pub(super) use crate::report::load::SATURATED;
+use crate::report::load::{Resource, Usage, busiest, mean_load, server_of};
 use crate::spec::Category;
 
-/// The load from which a resource counts as saturated.
-pub(super) const SATURATED: f64 = 0.9;
-/// The same for a consumer with a backlog, whose workers rest while it fetches the next batch.
+/// The load from which a consumer with a backlog counts as saturated. It rests while it fetches the next batch.
 const SATURATED_CONSUMER: f64 = 0.7;
 /// The queue length from which a resource counts as saturated, even if its average load has not caught up yet.
 pub(super) const LONG_QUEUE: u32 = 20;
@@ -118,10 +118,11 @@ impl Symptoms {
 pub(super) struct Evidence<'a> {
     pub run: Run<'a>,
     /// The calls and the work during the window.
-    activity: Activity,
+    pub activity: Activity,
     pub start: Nanos,
     duration: Nanos,
     pub parts: Vec<Symptoms>,
+    pub memos: Vec<Memo>,
 }
 
 pub(super) fn seconds(time: Nanos) -> f64 {
@@ -133,7 +134,9 @@ impl<'a> Run<'a> {
     /// than the fraction `tolerated_failures` of the calls to it fail.
     pub(super) fn evidence(&self, start: &Mark, end: &Mark, tolerated_failures: f64) -> Evidence<'a> {
         let (activity, duration) = (end.activity.since(&start.activity), (end.time - start.time).max(1));
-        let mut evidence = Evidence { run: *self, activity, start: start.time, duration, parts: Vec::new() };
+        let memos = vec![Memo::default(); self.design().parts.len()];
+        let mut evidence =
+            Evidence { memos, run: *self, activity, start: start.time, duration, parts: Vec::new() };
         let parts = 0..self.design().parts.len();
         evidence.parts =
             parts.clone().map(|part| evidence.symptoms(part, start, end, tolerated_failures)).collect();
@@ -216,22 +219,29 @@ impl Evidence<'_> {
             Some(service) => (self.sums(service), self.sums(service)[Sum::DelegatedTime]),
             None => (sums, sums[Sum::DirectTime]),
         };
-        let failed = sums[Sum::Failed].max(sums[Sum::Errors]) + sums[Sum::Blocked];
-        let ended = (sums[Sum::Succeeded] + sums[Sum::Failed]).max(sums[Sum::Served]) + sums[Sum::Blocked];
+        // An expired deadline counts only against a part that has an outage.
+        let expired = if outage.is_some_and(|outage| !outage.is_over) { sums[Sum::Expired] } else { 0 };
+        let failed = (sums[Sum::Failed] + expired).max(sums[Sum::Errors] + sums[Sum::RateLimited])
+            + sums[Sum::Blocked];
+        let ended = (sums[Sum::Succeeded] + sums[Sum::Failed])
+            .max(sums[Sum::Served] + sums[Sum::RateLimited])
+            + sums[Sum::Blocked];
         let tolerated_failures = if outage.is_some() { 0.0 } else { tolerated_failures };
         // An error can be sent in one window and arrive in the next, so the two counts may differ a little.
-        let sent_errors = served[Sum::Errors] + served[Sum::Rejected];
+        let sent_errors = served[Sum::Errors] + served[Sum::Rejected] + served[Sum::RateLimited];
         let explained_failures = sums[Sum::TimedOut] + sent_errors + sent_errors.div_ceil(4);
         let transit_time = sums[Sum::CallTime].saturating_sub(serve_time);
         // A part that is starting has no baseline yet.
         let baseline =
             if is_starting { (BASELINE_CALLS, BASELINE_CALLS * NOTICEABLE_DELAY) } else { memory.baseline };
+        let usages = run.usages(part);
+        let chance = CHANCE_DELAY.saturating_add(self.query_variation(part, &usages));
         // A link that has been slow from the start has spoiled the baseline, but its own latency can replace that.
-        let delay = delay(sums[Sum::Calls], transit_time, baseline).or_else(|| {
+        let delay = delay(sums, transit_time, chance, baseline).or_else(|| {
             let transit = transit_time / sums[Sum::Calls].max(1);
             let may_be_delayed = transit > NOTICEABLE_DELAY && !is_starting;
             let round_trip = may_be_delayed.then(|| run.round_trip_of_slow_link(part, transit))??;
-            delay(sums[Sum::Calls], transit_time, (BASELINE_CALLS, BASELINE_CALLS * round_trip))
+            delay(sums, transit_time, chance, (BASELINE_CALLS, BASELINE_CALLS * round_trip))
         });
         let delay = delay.map(|estimate| self.delay_of_whole_calls(part, estimate.usual).unwrap_or(estimate));
         // A pause stretches the work that it interrupts.
@@ -248,16 +258,16 @@ impl Evidence<'_> {
         };
         let waiting = end.waiting[part].max(stuck);
         let is_behind = is_stalled || stuck > 0 || self.is_behind(part, waiting, outage);
-        let usages = run.usages(part);
+
         let extra_time = |slowdown: Slowdown, time: Nanos| {
             seconds(time) * (1.0 - slowdown.usual as f64 / slowdown.mean as f64)
         };
         let saturated = self.saturated(part, &usages, is_behind);
-        let is_tolerated = failed > 0 && !run.design().is_essential(part);
+        let is_tolerated = failed > 0 && !self.is_essential(part);
         let harm = if is_tolerated { HARM_OF_TOLERATED_FAILURES } else { failed as f64 }
             + f64::from(waiting) * HARM_PER_MESSAGE
             + if is_stalled { HARM_OF_STALL } else { 0.0 }
-            + seconds(sums[Sum::QueueTime])
+            + seconds(sums[Sum::QueueTime] + sums[Sum::PoolTime])
             + end.balancers[part].count("waiting") as f64 * seconds(self.duration)
             + delay
                 .or(saturated.map(|_| Slowdown { mean: 1, usual: 0 }))
@@ -299,7 +309,7 @@ impl Evidence<'_> {
             has_slow_network,
             troubled_since: memory.troubled_since,
             is_failing: failed as f64 > tolerated_failures * ended as f64,
-            has_timeouts: sums[Sum::TimedOut] > 0,
+            has_timeouts: sums[Sum::TimedOut] + expired > 0,
             refuses_calls,
             transit_time,
             delay,
@@ -324,19 +334,38 @@ impl Evidence<'_> {
         (sums[Sum::Failed] == 0 && mean > delay_threshold(usual)).then_some(Slowdown { mean, usual })
     }
 
-    /// Compares the work of each node with the part's configured processing time.
+    /// Returns the extra time that all calls to a database may take because a query is long by chance, and because
+    /// others wait behind long queries. In an M/M/1 queue, each waits for `load / (1 - load)` of them.
+    fn query_variation(&self, part: usize, usages: &[Usage]) -> Nanos {
+        let sums = self.sums(part);
+        if sums[Sum::QueryTime] == 0 {
+            return 0;
+        }
+        let cores = usages.iter().filter(|usage| usage.resource == Resource::Cpu);
+        let load = cores.map(|usage| usage.load).fold(0.0, f64::max).min(SATURATED);
+        let waits = sums[Sum::Calls] as f64 * load / (1.0 - load);
+        let steps = self.run.design().parts.iter().flat_map(|caller| &caller.steps);
+        let times =
+            steps.filter(|step| step.targets().any(|to| to == part)).map(|step| &step.config.query_time);
+        times.map(|time| rare_sample(time).saturating_add((waits * time.mean()) as Nanos)).max().unwrap_or(0)
+    }
+
+    /// Compares the work of each node with the configured processing time of its tasks.
     pub(super) fn slow_nodes(&self, part: usize) -> impl Iterator<Item = (u32, Slowdown)> {
-        /// This draw and its complement give the 0.01st and 99.99th percentiles of a distribution, in either order.
-        const RARE_DRAW: u64 = u64::MAX / 10_000;
         let slowdown = move |node: u32| {
             let work: &Distribution = self.run.composite.nodes()[node as usize].role.pool()?.work();
-            let ([tasks, time], usual) = (self.activity.work[node as usize], work.mean() as Nanos);
+            let ([tasks, time, configured], endpoints) =
+                (self.activity.work[node as usize], &self.spec(part).endpoints);
             let tasks = tasks.max(1);
+            let usual = if endpoints.is_empty() { work.mean() as Nanos } else { configured / tasks };
             let limit = usual.saturating_mul(SLOW_FACTOR * tasks);
-            // One task may be very slow by chance.
-            let is_slow = time > limit && time - limit > work.sample(RARE_DRAW).max(work.sample(!RARE_DRAW));
+            // One task may be very slow by chance. An endpoint that takes longer than all tasks together has not run.
+            let possible =
+                endpoints.iter().map(|it| &it.config.work).filter(|it| it.mean() as Nanos <= configured);
+            let is_slow =
+                time > limit && time - limit > possible.map(rare_sample).max().unwrap_or(rare_sample(work));
             // Unfinished tasks count with only their time so far, which lowers the mean.
-            let [finished, finished_time] = self.activity.closed_work[node as usize];
+            let [finished, finished_time, _] = self.activity.closed_work[node as usize];
             let mean = (time / tasks).max(finished_time / finished.max(1));
             is_slow.then_some((node, Slowdown { mean, usual }))
         };
@@ -366,29 +395,38 @@ impl Evidence<'_> {
         is_long || (has_stopped && waiting > 0) || has_late_results || self.run.has_job_failed(part)
     }
 
-    /// Returns the busiest of the resources that make calls wait.
+    /// Returns the busiest of the resources that make calls wait. Workers come last, because a task keeps its worker while
+    /// it waits for any other resource.
     fn saturated(&self, part: usize, usages: &[Usage], is_behind: bool) -> Option<Usage> {
         let sums = self.sums(part);
         let mean_queue = sums[Sum::QueueTime] as f64 / self.duration as f64;
-        let are_all_busy =
-            usages.iter().map(|usage| usage.load).sum::<f64>() >= SATURATED * usages.len() as f64;
-        let has_long_queue = usages.iter().map(|usage| usage.queued).sum::<u32>() >= LONG_QUEUE;
+        let are_all_busy = |usage: &Usage| mean_load(usages, usage) >= SATURATED;
+        let queued: u32 = usages.iter().map(|usage| usage.queued).sum();
+        let is_overflowing =
+            queued >= LONG_QUEUE || mean_queue >= f64::from(LONG_QUEUE) || sums[Sum::Rejected] > 0;
+        let is_busiest = |usage: &Usage| usages.iter().all(|other| other.load <= usage.load);
         let is_consumer = self.run.design().parts[part].consumes().is_some();
         let is_saturated = |usage: &Usage| match usage.resource {
-            // A consumer fetches in batches, so its own queue says nothing.
-            Resource::Workers if is_consumer => is_behind && usage.load >= SATURATED_CONSUMER || are_all_busy,
+            Resource::Connections if sums[Sum::PoolTime] == 0 => false,
+            Resource::Connections if sums[Sum::PoolTimeouts] > 0 => true,
+            // A consumer fetches in batches, so its own queues say nothing.
+            _ if is_consumer => is_behind && usage.load >= SATURATED_CONSUMER || are_all_busy(usage),
             Resource::Workers => {
-                let is_overflowing =
-                    has_long_queue || mean_queue >= f64::from(LONG_QUEUE) || sums[Sum::Rejected] > 0;
-                is_overflowing || are_all_busy || (usage.load >= SATURATED && mean_queue >= 1.0)
+                is_overflowing || are_all_busy(usage) || (usage.load >= SATURATED && mean_queue >= 1.0)
             }
-            Resource::Cpu | Resource::Connections => usage.load >= SATURATED || usage.queued >= LONG_QUEUE,
+            Resource::Cpu | Resource::Connections => {
+                usage.load >= SATURATED
+                    || usage.queued >= LONG_QUEUE
+                    || (is_overflowing && !self.run.stores_data(part) && is_busiest(usage))
+            }
             Resource::Disk if usage.load >= SATURATED => self.disk_wait(part, usage.node) >= LONG_DISK_WAIT,
             Resource::Disk => {
                 usage.load >= SATURATED_SLOW_DISK && self.disk_wait(part, usage.node) >= SLOW_DISK_WAIT
             }
         };
-        busiest(&usages.iter().copied().filter(is_saturated).collect::<Vec<_>>())
+        let (workers, others): (Vec<_>, Vec<_>) =
+            usages.iter().copied().filter(is_saturated).partition(|it| it.resource == Resource::Workers);
+        busiest(&others).or(busiest(&workers))
     }
 
     /// Returns the time per sync of a part's busiest resource, if that is a slow disk.
@@ -418,10 +456,19 @@ fn delay_threshold(usual: Nanos) -> Nanos {
     (SLOW_FACTOR * usual).max(usual + NOTICEABLE_DELAY)
 }
 
-/// Compares the time that calls have taken with a baseline of `(calls, their time)`.
-fn delay(calls: u64, time: Nanos, baseline: (u64, Nanos)) -> Option<Slowdown> {
-    let (calls, usual) = (calls.max(1), baseline.1 / baseline.0.max(1));
+/// Returns the 99.99th percentile of a distribution.
+fn rare_sample(time: &Distribution) -> Nanos {
+    /// This draw and its complement give the 0.01st and 99.99th percentiles, in either order.
+    const RARE_DRAW: u64 = u64::MAX / 10_000;
+    time.sample(RARE_DRAW).max(time.sample(!RARE_DRAW))
+}
+
+/// Compares the time that calls have taken with their query times plus a baseline of `(calls, their time)`. An excess
+/// of up to `chance` is no delay.
+fn delay(sums: &PartActivity, time: Nanos, chance: Nanos, baseline: (u64, Nanos)) -> Option<Slowdown> {
+    let calls = sums[Sum::Calls].max(1);
+    let usual = baseline.1 / baseline.0.max(1) + sums[Sum::QueryTime] / calls;
     let limit = delay_threshold(usual).saturating_mul(calls);
-    let is_delayed = baseline.0 >= BASELINE_CALLS && time.saturating_sub(limit) > CHANCE_DELAY;
+    let is_delayed = baseline.0 >= BASELINE_CALLS && time.saturating_sub(limit) > chance;
     is_delayed.then_some(Slowdown { mean: time / calls, usual })
 }
