@@ -5,6 +5,7 @@ use std::cell::Ref;
 use netsplit_lab::Experiment;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::scenario::validate;
+use netsplit_sim::scene::Board;
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_system_design::{Action, EXACTLY_ONCE, Finding};
 use netsplit_testkit::documents::{advance, open, run};
@@ -169,6 +170,23 @@ fn a_job_reads_beside_the_groups_and_each_of_its_consumers_is_checked() {
     let duplicates = run_of(&experiment).findings(Finding::CountedTwice).count() as u64;
     assert!(duplicates > 0);
     assert_eq!(received("archive"), received("dashboard") + duplicates);
+}
+
+#[test]
+fn the_topic_has_a_box_and_rows_for_each_group() {
+    let params = json!({"partitions": 2, "commits": "after"});
+    let mut experiment = run(&fan_out(params, "6s", outage("email", "2s", "10s")));
+    let topic = checked_topic(&mut experiment);
+    let snapshot = topic.stage_snapshot(&topic.frame(), None, &[]);
+    let boxes = &snapshot.scene.columns.last().expect("the consumers").groups;
+    assert_eq!(
+        Vec::from_iter(boxes.iter().map(|group| snapshot.text(&group.label))),
+        ["Group billing", "Group email"]
+    );
+    let Some(Board::Logs(board)) = &snapshot.scene.board else { panic!("no progress board") };
+    let unread = board.rows.iter().map(|row| row.spans.iter().any(|span| span.id == "unread"));
+    assert_eq!(Vec::from_iter(unread), [false, false, true, true]);
+    assert_eq!(snapshot.text(&snapshot.scene.counters[2].value), "0", "processed twice");
 }
 
 #[test]
