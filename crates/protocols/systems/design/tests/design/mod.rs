@@ -1,5 +1,6 @@
 //! Integration tests of designs.
 
+mod autoscaling;
 mod balancers;
 mod cores;
 mod diagnosis;
