@@ -44,7 +44,7 @@ build-next-service = Füge als Nächstes einen Dienst hinzu, der die Anfragen be
 build-next-cache = Füge als Nächstes einen Cache hinzu, der wiederholte Reads beantwortet.
 build-next-store = Füge als Nächstes eine Datenbank hinzu, die die Daten speichert.
 build-next-connect = Verbinde als Nächstes die Komponenten. Du kannst auch das Pluszeichen an einer Karte anklicken oder ziehen.
-build-next-explore = Klicke auf eine Komponente, um sie zu bearbeiten oder abstürzen zu lassen, oder auf eine Verbindung, um sie zu trennen. Die Anfragerate stellst du bei den Nutzern ein.
+build-next-explore = Klicke auf eine Komponente, um sie zu bearbeiten oder abstürzen zu lassen, oder auf eine Verbindung, um sie zu trennen.
 build-default-latency = Jede Nachricht braucht 5 bis 15 ms, wie es für Dateien voreingestellt ist. In einem Rechenzentrum sind 0,5 ms üblich.
 build-use-data-center = 0,5 ms verwenden
 
@@ -307,3 +307,47 @@ mechanism-breaker = { $count ->
     [0] Circuit Breaker zu { $target }: geschlossen, Aufrufe gehen durch
    *[other] Circuit Breaker zu { $target }: offen auf { $count } von { $all }, Aufrufe scheitern sofort
  }
+
+## Endpoints and regions on the map, and the load
+
+build-rate = Rate
+build-load-cpu = CPU
+build-load-pool = Pool
+build-card-instances = { $count ->
+    [one] { $count } Instanz
+   *[other] { $count } Instanzen
+}
+build-card-nodes = { $count ->
+    [one] { $count } Knoten
+   *[other] { $count } Knoten
+}
+build-endpoint-shares = Endpunkte von { $part } mit ihrem Anteil an den Anfragen
+build-more-endpoints = { $count } weitere
+build-legend-path = Pfad von { $endpoint } mit den Nummern der Schritte
+build-legend-others = Nur von anderen Endpunkten genutzt
+build-legend-load = Die Last ist der Anteil der belegten Worker oder Kerne.
+build-overview = Ganze Karte zeigen
+build-pill-parallel = Parallel
+build-pill-background = Hintergrund
+build-pill-when = { $when ->
+    [read] Bei Reads
+    [write] Bei Writes
+    [miss] Bei Miss
+    [marked] Falls markiert
+   *[error] Bei Fehler
+}
+build-pill-steps = { $count ->
+    [one] { $count } Schritt
+   *[other] { $count } Schritte
+}
+build-pill-endpoints = { $count ->
+    [one] { $count } Endpunkt
+   *[other] { $count } Endpunkte
+}
+build-pill-healthy = Verfügbar
+build-pill-unhealthy = Ausgefallen
+build-load-chip = Last
+build-load-one = { $rate } Anfrage/s
+build-load-rate = { $rate } Anfragen/s
+build-load-hint = Anfragen pro Sekunde außerhalb von Lastspitzen. Eine Änderung startet den Lauf neu.
+mechanism-connections = Verbindungen

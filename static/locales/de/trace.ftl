@@ -64,6 +64,8 @@ build-why-failed = Der Aufruf von { $to } schlägt fehl.
     .help = { $ending ->
         [refused] Die Verbindung wird abgelehnt oder zurückgesetzt.
         [overload] Die Queue ist voll.
+        [rate-limited] Er überschreitet ein Rate Limit.
+        [shed] Er wird verworfen, weil er zu lange in der Queue gewartet hat.
         [breaker-open] Der Circuit Breaker ist offen, deshalb sendet { $from } ihn gar nicht erst.
         [locked] Eine andere Bestellung hält die Sperre auf dem Schlüssel.
         [crashed] { $from } stürzt vorher ab.
@@ -148,3 +150,31 @@ build-fix-read-committed = Nur committete Ergebnisse aus { $to } lesen
     .help = Der Consumer überspringt abgebrochene Transaktionen, erhält aber jedes Ergebnis erst nach dem nächsten Checkpoint.
 build-fix-transaction-timeout = Transaktions-Timeout von { $to } auf { $value } erhöhen
     .help = Eine Transaktion übersteht dann einen längeren Ausfall von { $from }, blockiert aber so lange die Consumer.
+
+## Groups of steps, pools and limits
+
+build-repetition = Aufruf { $number }
+build-in-parallel = parallel
+build-not-awaited = im Hintergrund
+build-row-pool = Connection Pool
+    .help = von { $from } zu { $to }
+build-why-pool = { $from } hat keine freie Verbindung zu { $to }.
+    .help = Die Anfrage wartet { $time } auf den Connection Pool.
+build-why-pool-timeout = { $from } wartet nicht länger auf eine Verbindung.
+    .help = Die Abfrage wird nie an { $to } gesendet.
+build-why-slowest-branch = { $to } braucht { $time }.
+    .help = Der Aufruf liegt im langsamsten der parallelen Zweige, auf die { $from } wartet.
+build-why-deadline = { $to } verwirft die Anfrage.
+    .help = Ihre Deadline ist abgelaufen, der Aufrufer wartet also nicht mehr auf die Antwort.
+build-why-optional = { $from } macht ohne { $to } weiter.
+    .help = Der Erfolg der Anfrage hängt nicht von diesem Aufruf ab.
+build-fix-pool = Poolgröße von { $from } auf { $value } erhöhen
+    .help = Mehr Abfragen laufen gleichzeitig. Das hilft nur, wenn { $to } noch Kapazität hat.
+build-fix-cores = CPU von { $to } verdoppeln
+    .help = Anfragen, die auf einen Kern warten, kommen früher an die Reihe.
+build-fix-rate-limit = Rate Limit von { $to } verdoppeln
+    .help = Weniger Anfragen werden abgelehnt, aber die Last steigt.
+build-fix-endpoint-rate-limit = Rate Limit dieses Endpunkts von { $to } verdoppeln
+    .help = Weniger Anfragen werden abgelehnt, aber die Last steigt.
+build-fix-batch = Aufrufe von { $to } bündeln
+    .help = { $from } sendet einen Aufruf statt mehrerer. Das setzt voraus, dass ein Batch nicht länger dauert als ein einzelner Aufruf.

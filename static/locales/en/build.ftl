@@ -44,7 +44,7 @@ build-next-service = Next, add a service to handle the requests.
 build-next-cache = Next, add a cache to answer repeated reads.
 build-next-store = Next, add a database to keep the data.
 build-next-connect = Next, connect the parts. You can also click or drag the plus sign on a card.
-build-next-explore = Click a part to edit it or crash it, or a wire to cut it. To send more requests, edit the users.
+build-next-explore = Click a part to edit it or crash it, or a wire to cut it.
 build-default-latency = Each message takes 5 to 15 ms, which is the default for a file. Within one data center, 0.5 ms is typical.
 build-use-data-center = Use 0.5 ms
 
@@ -310,3 +310,47 @@ mechanism-breaker = { $count ->
     [0] Breaker to { $target }: closed, so calls go through
    *[other] Breaker to { $target }: open, so calls fail at once (instances: { $count } of { $all })
  }
+
+## Endpoints and regions on the map, and the load
+
+build-rate = rate
+build-load-cpu = CPU
+build-load-pool = pool
+build-card-instances = { $count ->
+    [one] { $count } instance
+   *[other] { $count } instances
+}
+build-card-nodes = { $count ->
+    [one] { $count } node
+   *[other] { $count } nodes
+}
+build-endpoint-shares = Endpoints of { $part }, with their share of its traffic
+build-more-endpoints = { $count } more
+build-legend-path = Path of { $endpoint }, with its step numbers
+build-legend-others = Used only by other endpoints
+build-legend-load = A part’s load is the share of its workers or cores that are busy.
+build-overview = Show the whole map
+build-pill-parallel = In parallel
+build-pill-background = Background
+build-pill-when = { $when ->
+    [read] On a read
+    [write] On a write
+    [miss] On a miss
+    [marked] If marked
+   *[error] On an error
+}
+build-pill-steps = { $count ->
+    [one] { $count } step
+   *[other] { $count } steps
+}
+build-pill-endpoints = { $count ->
+    [one] { $count } endpoint
+   *[other] { $count } endpoints
+}
+build-pill-healthy = Healthy
+build-pill-unhealthy = Unhealthy
+build-load-chip = Load
+build-load-one = { $rate } request/s
+build-load-rate = { $rate } requests/s
+build-load-hint = Requests per second, outside peaks. Changing this restarts the run.
+mechanism-connections = Connections

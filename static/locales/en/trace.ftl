@@ -64,6 +64,8 @@ build-why-failed = The call to { $to } fails.
     .help = { $ending ->
         [refused] The connection is refused or reset.
         [overload] Its queue is full.
+        [rate-limited] It exceeds a rate limit.
+        [shed] It is shed because it has waited in the queue for too long.
         [breaker-open] The circuit breaker is open, so { $from } does not even send it.
         [locked] Another order holds the lock on the key.
         [crashed] { $from } crashes before it is done.
@@ -148,3 +150,31 @@ build-fix-read-committed = Read only committed results from { $to }
     .help = The consumer skips aborted transactions, but gets each result only after the next checkpoint.
 build-fix-transaction-timeout = Raise the transaction timeout of { $to } to { $value }
     .help = A transaction then survives a longer outage of { $from }, but blocks consumers for that long.
+
+## Groups of steps, pools and limits
+
+build-repetition = call { $number }
+build-in-parallel = in parallel
+build-not-awaited = in the background
+build-row-pool = Connection pool
+    .help = from { $from } to { $to }
+build-why-pool = { $from } has no free connection to { $to }.
+    .help = The request waits { $time } for the connection pool.
+build-why-pool-timeout = { $from } stops waiting for a connection.
+    .help = The query is never sent to { $to }.
+build-why-slowest-branch = { $to } takes { $time }.
+    .help = It is in the slowest of the parallel branches that { $from } waits for.
+build-why-deadline = { $to } drops the request.
+    .help = Its deadline has passed, so the caller is no longer waiting for the answer.
+build-why-optional = { $from } continues without { $to }.
+    .help = The request’s success does not depend on this call.
+build-fix-pool = Raise the pool size of { $from } to { $value }
+    .help = More queries run at the same time, which helps only if { $to } has capacity to spare.
+build-fix-cores = Double the CPU of { $to }
+    .help = Requests queue for less time if they are waiting for a core.
+build-fix-rate-limit = Double the rate limit of { $to }
+    .help = Fewer requests are rejected, but the load rises.
+build-fix-endpoint-rate-limit = Double the rate limit of this endpoint of { $to }
+    .help = Fewer requests are rejected, but the load rises.
+build-fix-batch = Batch the calls to { $to }
+    .help = { $from } makes one call instead of several. This assumes that a batch takes no longer than a single call.

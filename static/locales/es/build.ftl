@@ -44,7 +44,7 @@ build-next-service = Ahora añade un servicio que atienda las peticiones.
 build-next-cache = Ahora añade una caché que responda a las lecturas repetidas.
 build-next-store = Ahora añade una base de datos que guarde los datos.
 build-next-connect = Ahora conecta los componentes. También puedes pulsar o arrastrar el signo más de una tarjeta.
-build-next-explore = Haz clic en un componente para editarlo o provocar su caída, o en una conexión para cortarla. Para enviar más peticiones, edita los usuarios.
+build-next-explore = Haz clic en un componente para editarlo o provocar su caída, o en una conexión para cortarla.
 build-default-latency = Cada mensaje tarda de 5 a 15 ms, el valor predeterminado de un archivo. En un centro de datos, lo habitual es 0,5 ms.
 build-use-data-center = Usar 0,5 ms
 
@@ -331,3 +331,47 @@ mechanism-breaker = { $count ->
     [0] Circuit breaker hacia { $target }: cerrado, las llamadas pasan
    *[other] Circuit breaker hacia { $target }: abierto en { $count } de { $all }, las llamadas fallan al instante
  }
+
+## Endpoints and regions on the map, and the load
+
+build-rate = tasa
+build-load-cpu = CPU
+build-load-pool = pool
+build-card-instances = { $count ->
+    [one] { $count } instancia
+   *[other] { $count } instancias
+}
+build-card-nodes = { $count ->
+    [one] { $count } nodo
+   *[other] { $count } nodos
+}
+build-endpoint-shares = Endpoints de { $part }, con su porcentaje del tráfico
+build-more-endpoints = { $count } más
+build-legend-path = Ruta de { $endpoint }, con los números de sus pasos
+build-legend-others = Solo lo usan otros endpoints
+build-legend-load = La carga es la proporción de workers o núcleos ocupados.
+build-overview = Mostrar todo el mapa
+build-pill-parallel = En paralelo
+build-pill-background = Sin esperar
+build-pill-when = { $when ->
+    [read] Al leer
+    [write] Al escribir
+    [miss] Si no está
+    [marked] Si hay marca
+   *[error] Tras un error
+}
+build-pill-steps = { $count ->
+    [one] { $count } paso
+   *[other] { $count } pasos
+}
+build-pill-endpoints = { $count ->
+    [one] { $count } endpoint
+   *[other] { $count } endpoints
+}
+build-pill-healthy = Disponible
+build-pill-unhealthy = No disponible
+build-load-chip = Carga
+build-load-one = { $rate } petición/s
+build-load-rate = { $rate } peticiones/s
+build-load-hint = Peticiones por segundo fuera de los picos. Al cambiar el valor, la ejecución se reinicia.
+mechanism-connections = Conexiones

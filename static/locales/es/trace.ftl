@@ -64,6 +64,8 @@ build-why-failed = La llamada a { $to } falla.
     .help = { $ending ->
         [refused] La conexión se rechaza o se restablece.
         [overload] Su cola está llena.
+        [rate-limited] Supera un límite de tasa.
+        [shed] Se descarta porque ha esperado demasiado en la cola.
         [breaker-open] El circuit breaker está abierto, así que { $from } ni siquiera la envía.
         [locked] Otro pedido tiene el bloqueo de la clave.
         [crashed] { $from } se cae antes de que termine.
@@ -148,3 +150,31 @@ build-fix-read-committed = Leer solo resultados confirmados de { $to }
     .help = El consumidor omite las transacciones abortadas, pero recibe cada resultado solo tras el siguiente checkpoint.
 build-fix-transaction-timeout = Subir el timeout de transacción de { $to } a { $value }
     .help = Así una transacción sobrevive a una caída más larga de { $from }, pero bloquea a los consumidores durante ese tiempo.
+
+## Groups of steps, pools and limits
+
+build-repetition = llamada { $number }
+build-in-parallel = en paralelo
+build-not-awaited = en segundo plano
+build-row-pool = Pool de conexiones
+    .help = de { $from } a { $to }
+build-why-pool = { $from } no tiene conexiones libres a { $to }.
+    .help = La petición espera { $time } en el pool de conexiones.
+build-why-pool-timeout = { $from } deja de esperar una conexión.
+    .help = La consulta nunca se envía a { $to }.
+build-why-slowest-branch = { $to } tarda { $time }.
+    .help = Está en la más lenta de las ramas paralelas que espera { $from }.
+build-why-deadline = { $to } descarta la petición.
+    .help = Su plazo ha vencido, así que el cliente ya no espera la respuesta.
+build-why-optional = { $from } continúa sin { $to }.
+    .help = El éxito de la petición no depende de esta llamada.
+build-fix-pool = Ampliar el pool de { $from } a { $value }
+    .help = Se ejecutan más consultas a la vez, lo que solo ayuda si a { $to } le sobra capacidad.
+build-fix-cores = Duplicar la CPU de { $to }
+    .help = Las peticiones que esperan un núcleo pasan menos tiempo en cola.
+build-fix-rate-limit = Duplicar el límite de tasa de { $to }
+    .help = Se rechazan menos peticiones, pero la carga aumenta.
+build-fix-endpoint-rate-limit = Duplicar el límite de tasa de este endpoint de { $to }
+    .help = Se rechazan menos peticiones, pero la carga aumenta.
+build-fix-batch = Agrupar las llamadas a { $to }
+    .help = { $from } hace una llamada en vez de varias. Se supone que un lote no tarda más que una sola llamada.

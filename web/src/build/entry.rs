@@ -77,6 +77,7 @@ impl Screen for BuildScreen {
             Region::RunMenu => tools::new_design_item(page),
             Region::TargetMenu(target) => tools::part_items(page, target),
             Region::Menu(placement::DOMAINS_MENU) => Some(placement::domain_items(page)),
+            Region::Menu(tools::LOAD_FORM) => Some(tools::load_form(page)),
             Region::Map(run) => map::map_view(page, run),
             Region::Verdict => {
                 trace::counts::counts_strip(page).or_else(|| Some(verdict::design_status_line(page)))

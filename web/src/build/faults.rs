@@ -29,13 +29,14 @@ pub(super) fn node_faults(frame: &Frame, run: &Run<'_>, design: &Design, node: u
 
 /// Returns true if a partition separates the two ends of an edge, or any link between them has a fault.
 pub(super) fn is_faulty(frame: &Frame, run: &Run<'_>, edge: &Edge) -> bool {
-    let (from, to) = (run.nodes(edge.from), run.nodes(edge.to));
+    let [from, to] =
+        [edge.from, edge.to].map(|part| run.present_nodes(part).map(|(node, _)| node).collect::<Vec<_>>());
     let joins =
         |a: &u32, b: &u32| (from.contains(a) && to.contains(b)) || (from.contains(b) && to.contains(a));
     let is_split = frame.partitions.iter().any(|partition| {
         let side_of = |node: u32| partition.sides.iter().position(|side| side.contains(&node));
         let is_apart = |a: u32, b: u32| side_of(a).zip(side_of(b)).is_some_and(|(a, b)| a != b);
-        from.clone().all(|a| to.clone().all(|b| is_apart(a, b)))
+        from.iter().all(|a| to.iter().all(|b| is_apart(*a, *b)))
     });
     is_split || frame.links.iter().any(|link| joins(&link.from, &link.to))
 }

@@ -1,43 +1,57 @@
 //! The connections of a design as a directed graph.
 
-use netsplit_lab::scenario::design::{Design, StepKind};
+use netsplit_lab::scenario::design::{Design, Part, StepKind, StepPath};
 
 /// All connections from one part to another, in the direction in which requests or messages flow.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Edge {
     /// The index of the source in [`Design::parts`].
     pub from: usize,
     /// The index of the target.
     pub to: usize,
-    /// The numbers, from 1, of the source's steps that use the target.
-    pub steps: Vec<usize>,
+    /// The source's steps that use the target, each with the index by which a run refers to it.
+    pub steps: Vec<(usize, StepPath)>,
+    /// The index of the target among the regions of a global balancer.
+    pub region: Option<usize>,
+    /// Whether a step number is not enough to describe it, because its source has endpoints, groups or regions.
+    pub has_pill: bool,
+}
+
+/// Returns the path of each step that is not a group, in the order in which a run numbers them.
+pub fn leaf_paths(part: &Part) -> Vec<StepPath> {
+    part.step_tree().into_iter().filter(|(_, step)| !step.kind.is_group()).map(|(path, _)| path).collect()
 }
 
 /// Returns the edges, ordered by part and then by step.
 pub fn edges(design: &Design) -> Vec<Edge> {
-    let mut edges: Vec<Edge> = Vec::new();
+    fn edge(edges: &mut Vec<Edge>, from: usize, to: usize) -> &mut Edge {
+        match edges.iter().position(|edge| (edge.from, edge.to) == (from, to)) {
+            Some(index) => &mut edges[index],
+            None => edges.push_mut(Edge { from, to, ..Edge::default() }),
+        }
+    }
+    let mut edges = Vec::new();
     let index_of = |name: &String| design.parts.iter().position(|part| part.name == *name);
-    let mut add = |from: usize, to: usize, step: Option<usize>| match edges
-        .iter_mut()
-        .find(|edge| (edge.from, edge.to) == (from, to))
-    {
-        Some(edge) => edge.steps.extend(step),
-        None => edges.push(Edge { from, to, steps: step.into_iter().collect() }),
-    };
     for (index, part) in design.parts.iter().enumerate() {
-        if let Some(topic) = part.reads_from.as_ref().and_then(index_of) {
-            add(topic, index, None);
+        if let Some(queue) = part.input().and_then(index_of) {
+            edge(&mut edges, queue, index);
         }
         if let Some(callee) = part.calls.as_ref().or(part.writes_to.as_ref()).and_then(index_of) {
-            add(index, callee, None);
+            edge(&mut edges, index, callee);
         }
-        for (number, step) in (1..).zip(&part.steps) {
+        for (region, entry_point) in part.regions.iter().filter_map(index_of).enumerate() {
+            let edge = edge(&mut edges, index, entry_point);
+            (edge.region, edge.has_pill) = (Some(region), true);
+        }
+        let has_pills = !part.endpoints.is_empty()
+            || part.steps.iter().any(|step| step.kind.is_group() || step.repeats().1 > 1);
+        for (leaf, path) in leaf_paths(part).into_iter().enumerate() {
+            let Some(step) = part.step(&path).filter(|step| step.kind != StepKind::Consume) else { continue };
             let names = [Some(&step.to), step.fallback.as_ref(), step.queue.as_ref()];
-            for other in names.into_iter().flatten().filter_map(index_of) {
-                match step.kind {
-                    StepKind::Consume => add(other, index, None),
-                    _ => add(index, other, Some(number)),
-                }
+            for target in names.into_iter().flatten().filter_map(index_of) {
+                let edge = edge(&mut edges, index, target);
+                edge.steps.push((leaf, path.clone()));
+                edge.has_pill = has_pills;
             }
         }
     }

@@ -1,8 +1,12 @@
 //! Measures what goes on inside a part: its workers, its queue, its circuit breakers, its cache hits and its charges.
 
 use netsplit_lab::i18n::text::translate;
-use netsplit_lab::run::design::{Effect, Ending, Finding, PartStats, Resource, Run, Span, SpanKind};
+use netsplit_lab::run::design::{
+    Effect, Ending, Finding, Occupancy, PartStats, Resource, Run, Span, SpanKind,
+};
+use netsplit_lab::scenario::design::Category;
 
+use super::graph::leaf_paths;
 use super::status::Status;
 use super::trace::Subject;
 
@@ -59,6 +63,7 @@ impl Mechanism {
             harm(run, status, part),
             // The workers of a cache or a payment provider matter only once they run out.
             capacity(run, stats, part).filter(|_| !has_own_subject || stats.queued > 0),
+            connections(run, stats, part),
             gauge("queue", vec![share("queued", stats.queued.into(), "queued", "")]),
             outcomes(&calls),
         ];
@@ -68,14 +73,15 @@ impl Mechanism {
         } else {
             gauges[1..].rotate_left(1);
         }
+        let paths = leaf_paths(&status.design.parts[part]);
         let breaker = |index: usize| {
             let step = &run.design().parts[part].steps[index];
             let open = run.open_breakers(part, index);
-            let args = [
-                ("target", run.design().parts[step.to].title.clone()),
-                ("count", open.to_string()),
-                ("all", stats.nodes.to_string()),
-            ];
+            let mut target = run.design().parts[step.to].title.clone();
+            if let Some(endpoint) = paths.get(index).and_then(|path| path.endpoint) {
+                target = format!("{target} ({})", status.design.parts[part].endpoints[endpoint].name);
+            }
+            let args = [("target", target), ("count", open.to_string()), ("all", stats.nodes.to_string())];
             (step.config.breaker > 0)
                 .then(|| Breaker { is_open: open > 0, label: translate("mechanism-breaker", &args) })
         };
@@ -84,11 +90,25 @@ impl Mechanism {
     }
 }
 
-/// The workers and what they wait for or, in a database, the load of its busiest resource.
+/// The pools to the database for which a service has the fewest connections left, if they are its busiest resource.
+fn connections(run: &Run<'_>, stats: &PartStats, part: usize) -> Option<Gauge> {
+    let parts = &run.design().parts;
+    let stores = parts[part].steps.iter().filter(|_| stats.resource == Some(Resource::Connections));
+    let pools =
+        stores.map(|step| (step.to, run.connection_pools(part, step.to).into_iter().sum::<Occupancy>()));
+    let (store, pool) = pools.max_by_key(|(_, pool)| (pool.busy + pool.waiting, pool.total))?;
+    let busy = share("waiting", pool.busy.into(), "waiting", &parts[store].title);
+    gauge("connections", vec![busy, share("idle", pool.total.saturating_sub(pool.busy).into(), "idle", "")])
+}
+
+/// The workers and what they wait for, or the load of the processor or the disk if that is busier.
 fn capacity(run: &Run<'_>, stats: &PartStats, part: usize) -> Option<Gauge> {
     let (workers, parts) = (run.workers(part), &run.design().parts);
     let busy_tone = if stats.queued > 0 { "queued" } else { "working" };
-    if workers.total == 0 {
+    if workers.total == 0
+        || stats.resource == Some(Resource::Cpu)
+        || parts[part].category == Category::GlobalBalancer
+    {
         let percent = (stats.load?.min(1.0) * 100.0).round() as u64;
         let shares =
             vec![share("load-busy", percent, busy_tone, ""), share("load-idle", 100 - percent, "idle", "")];
@@ -126,8 +146,8 @@ fn outcomes(calls: &[&Span]) -> Option<Gauge> {
         Ending::Miss => "misses",
         Ending::BreakerOpen => "blocked",
         ending if ending.is_failure() && span.attempt > 0 => "failed-retries",
-        Ending::Timeout => "timed-out",
-        Ending::Overload => "rejected",
+        Ending::Timeout | Ending::DeadlineExceeded => "timed-out",
+        Ending::Overload | Ending::RateLimited | Ending::Shed => "rejected",
         ending if ending.is_failure() => "failed",
         _ if span.attempt > 0 => "retries",
         _ => "succeeded",

@@ -1,17 +1,20 @@
 //! The state of a run at the cursor, as the map shows it.
 
+use std::cell::OnceCell;
+
 use netsplit_lab::Experiment;
 use netsplit_lab::catalog::design::designs;
 use netsplit_lab::catalog::ids::Mark;
 use netsplit_lab::i18n::text::{render_attribute, render_text, translate, translate_count};
 use netsplit_lab::run::design::{Effect, Finding, PartStats, Run, Span, SpanKind};
-use netsplit_lab::scenario::design::{Category, Design, StepKind};
+use netsplit_lab::scenario::design::{Category, Design, Part, StepKind};
 use netsplit_lab::scenario::document::System;
 use netsplit_lab::scene::Process;
 
 use super::faults::{is_faulty, node_faults};
 use super::graph::{Edge, edges};
 use super::kinds::category_of;
+use super::map::routes::Routes;
 use super::mechanism::Mechanism;
 use super::placement::zone_of;
 use super::trace::Subject;
@@ -65,6 +68,12 @@ pub struct Status {
     source: Option<System>,
     pub design: Design,
     pub edges: Vec<Edge>,
+    /// The calls between endpoints, once one has been selected.
+    pub routes: OnceCell<Routes>,
+    /// For each part, the calls per second to each of its own endpoints.
+    pub endpoint_rates: Vec<Vec<f64>>,
+    /// The indices of the edges to the regions that a global balancer considers unhealthy.
+    pub unhealthy_regions: Vec<usize>,
     /// The statistics of each part.
     pub parts: Vec<PartStats>,
     /// The processes of each part.
@@ -140,6 +149,14 @@ impl Status {
         let running_pods = |part| run.design().cluster_of(part).map(|_| run.workers(part).instances);
         self.running_pods = (0..self.parts.len()).map(running_pods).collect();
         self.wire_faults = self.edges.iter().map(|edge| is_faulty(&frame, &run, edge)).collect();
+        let rates = |(index, part): (usize, &Part)| {
+            part.endpoints.iter().map(|endpoint| run.endpoint_stats(index, &endpoint.name).rate).collect()
+        };
+        self.endpoint_rates = self.design.parts.iter().enumerate().map(rates).collect();
+        let is_unhealthy =
+            |edge: &Edge| edge.region.is_some_and(|region| run.is_region_unhealthy(edge.from, region));
+        self.unhealthy_regions =
+            (0..self.edges.len()).filter(|edge| is_unhealthy(&self.edges[*edge])).collect();
         self.holdings = (0..self.parts.len()).map(|part| holding(&run, part, &self.parts[part])).collect();
         self.findings = self.locate_findings(experiment, &run);
         let failed_jobs = (0..self.parts.len()).filter(|part| run.has_job_failed(*part));
@@ -174,7 +191,7 @@ impl Status {
     fn locate_findings(&self, experiment: &Experiment, run: &Run<'_>) -> Vec<(usize, Subject, u64)> {
         let parts = &self.design.parts;
         let provider = (0..parts.len()).find(|part| run.design().effect_of(*part) == Some(Effect::Charge));
-        let lookup = parts.iter().flat_map(|part| &part.steps).find(|step| step.kind == StepKind::LookAside);
+        let lookup = parts.iter().flat_map(Part::leaf_steps).find(|step| step.kind == StepKind::LookAside);
         let cache = lookup.and_then(|step| parts.iter().position(|part| part.name == step.to));
         let consumer = run.design().pipelines().next().map(|pipeline| pipeline.consumer);
         let mut findings = Vec::new();

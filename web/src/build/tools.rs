@@ -1,8 +1,11 @@
 //! The Build page's buttons in the tool row, and its items in the shared menus.
 
-use netsplit_lab::i18n::text::raw_message;
-use netsplit_lab::scenario::design::Category;
+use netsplit_lab::catalog::design::designs;
+use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::scenario::catalogue::ParamDecl;
+use netsplit_lab::scenario::design::{Category, Part};
 
+use super::fields::Form;
 use super::kinds::category_of;
 use super::model::{BuildMsg, can_edit};
 use super::page::Page;
@@ -10,12 +13,57 @@ use super::placement::{DOMAINS_MENU, failure_domains};
 use super::trace::Subject;
 use super::verdict::request_to_trace;
 use crate::faults::tool::Hit;
+use crate::loading::parts::once_loaded;
 use crate::shell::menu::{item, menu_button, separator, with_key};
 use crate::shell::model::{Drawer, Menu, ShellMsg};
-use crate::widgets::dom::{El, fragment};
+use crate::util::format;
+use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
-/// Renders the buttons for the parts, a trace and the zones. A lesson has its trace beside the map's headline.
+/// The message id of the title of the form that sets the users' rates.
+pub const LOAD_FORM: &str = "build-load-chip";
+
+/// Returns each part that stands for users, with the declaration of its rate. The default is its current value.
+fn user_rates<'a>(page: &Page<'a>) -> impl Iterator<Item = (&'a Part, ParamDecl)> {
+    let users = page.editor.design().parts.iter().filter(|part| category_of(part) == Category::Users);
+    users.filter_map(|part| {
+        let mut decl =
+            designs().find(&part.system)?.algorithm.params.iter().find(|decl| decl.id == "rate")?.clone();
+        decl.default = part.params.get("rate").cloned().unwrap_or(decl.default);
+        Some((part, decl))
+    })
+}
+
+/// Renders the chip with the total rate of all users.
+fn load_chip(page: &Page<'_>) -> Option<El> {
+    let rate = user_rates(page).filter_map(|(_, decl)| decl.default.as_f64()).reduce(|a, b| a + b)?;
+    let rate = if rate < 100.0 { format::number(rate) } else { format::count(rate.round() as u64) };
+    let id = if rate == "1" { "build-load-one" } else { "build-load-rate" };
+    let chip = menu_button(Menu::ScreenForm(LOAD_FORM), page.ui, page.dispatch)
+        .class("setting-chip brief build-load-chip")
+        .child(el("span").child(raw_message(LOAD_FORM)))
+        .child(" ")
+        .child(el("b").child(translate(id, &[("rate", rate)])));
+    Some(chip.child(icon("i-down", "i14")))
+}
+
+/// Renders a field for the rate of each part that stands for users.
+pub fn load_form(page: &Page<'_>) -> El {
+    fragment().child(once_loaded!("design_editor", rate_fields(page)))
+}
+
+fn rate_fields(page: &Page<'_>) -> El {
+    let field = |(part, mut decl): (&Part, ParamDecl)| {
+        part.label().clone_into(&mut decl.label);
+        Form { prefix: part.name.clone(), dispatch: page.dispatch }.param(&decl, &decl.default)
+    };
+    el("div")
+        .class("menu-form")
+        .children(user_rates(page).map(field))
+        .child(el("p").class("hint").child(raw_message("build-load-hint")))
+}
+
+/// Renders the load, and the buttons for the parts, a trace and the zones. A lesson has its trace beside the map's headline.
 pub fn tool_buttons(page: &Page<'_>) -> Option<El> {
     let Page { ui, dispatch, .. } = page;
     if !ui.offers_search() {
@@ -36,7 +84,12 @@ pub fn tool_buttons(page: &Page<'_>) -> Option<El> {
         button.child(raw_message(DOMAINS_MENU)).child(icon("i-down", "i14"))
     });
     let has_map = !ui.shows_diagram();
-    Some(fragment().child(can_edit(ui).then_some(add)).child(has_map.then_some(trace)).child(domains))
+    Some(
+        fragment()
+            .child(can_edit(ui).then(|| fragment().child(load_chip(page)).child(add)))
+            .child(has_map.then_some(trace))
+            .child(domains),
+    )
 }
 
 pub fn new_design_item(page: &Page<'_>) -> Option<El> {

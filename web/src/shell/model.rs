@@ -149,6 +149,8 @@ pub enum Menu {
     Speed,
     /// A screen's own menu, by the message id of its title.
     Screen(&'static str),
+    /// Like [`Self::Screen`], but it holds a form instead of items.
+    ScreenForm(&'static str),
     /// The status line's list of guarantees.
     Guarantees,
     /// The patterns that have no room among the home page's tabs.

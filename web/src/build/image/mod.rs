@@ -54,14 +54,14 @@ pub(super) fn save(stages: &Stages<'_>, cx: &mut Context, format: ExportFormat) 
     }
 }
 
-/// Returns the headline and the whole map as an SVG document with its size, or `None` if the page shows no map.
+/// Returns the headline, the whole map and its legend as an SVG document with its size, or `None` if the page shows no map.
 fn draw(stages: &Stages<'_>, cx: &Context, background: &str) -> Option<(String, (f64, f64))> {
-    let screen = stages.surfaces.refs.design_map.cast::<Element>()?.parent_element()?;
+    let screen = stages.surfaces.refs.design_map.cast::<Element>()?.closest(".build-map").ok()??;
     let find = |selector: &str| screen.query_selector(selector).ok().flatten();
     let map = find(".build-canvas")?;
     let font = tracer::Style::of(&map).get("font-family");
     let (mut shapes, mut width, mut height) = (String::new(), 0.0_f64, MARGIN);
-    for element in find(".build-head h2").into_iter().chain([map]) {
+    for element in find(".build-head h2").into_iter().chain([map]).chain(find(".build-path-legend")) {
         let (traced, size) = trace(&element, (MARGIN, height));
         shapes += &traced;
         (width, height) = (width.max(size.0), height + size.1 + MARGIN);

@@ -13,7 +13,7 @@ use crate::browser;
 use crate::widgets::svg::px;
 
 /// The elements that an image leaves out: text for screen readers, and the controls for editing.
-const OMITTED: &str = ".sr, .build-port, .build-toggle";
+const OMITTED: &str = ".sr, .build-port, .build-toggle, select";
 /// The bar that shows a part's load. Its gradient cannot be traced.
 const LOAD_BAR: &str = ".build-load";
 /// The distance from the top of a line of text to its baseline, as a share of its height.

@@ -78,7 +78,7 @@ fn size_of_text(text: &str) -> (f64, f64) {
     (length / lines + slack + PADDING.0, lines * LINE_HEIGHT + PADDING.1)
 }
 
-fn spanned_by(a: Point, b: Point) -> Rect {
+pub(super) fn spanned_by(a: Point, b: Point) -> Rect {
     Rect { x: a.x.min(b.x), y: a.y.min(b.y), width: (a.x - b.x).abs(), height: (a.y - b.y).abs() }
 }
 

@@ -3,14 +3,20 @@
 //! A wire that skips a column gets an invisible *waypoint* in it. Every card and waypoint hangs from its first
 //! caller, and each subtree of that forest has a horizontal band to itself, so nothing overlaps. Parts
 //! without wires wait in rows at the bottom.
+//!
+//! In a design with pills or with many parts, the wires are *bundled*: all that leave one card share a lane.
 
 use netsplit_lab::small::sort_by_key;
 use netsplit_lab::stage::{Point, Rect};
 
-use super::{LABEL_ROOM, LANE_WIDTH, Layout, MARGIN, Wire, assign_lanes, middle};
+use super::{
+    DENSE_CARD, FULL_CARD, LABEL_ROOM, LANE_WIDTH, Layout, MANY_PARTS, MARGIN, PILL_ROOM, ROW_GAP, Wire,
+    assign_lanes, middle,
+};
 use crate::build::graph::{Edge, depths, is_connected};
 
-const ROW_GAP: f64 = 18.0;
+/// In a large design, the furthest that a card's middle is from the top of its band, so that the users start in view.
+const MAX_DROP: f64 = 240.0;
 /// The gap between two columns, without any lanes or labels.
 const MIN_COLUMN_GAP: f64 = 34.0;
 /// The distance from a card to the first lane after it.
@@ -42,16 +48,19 @@ impl Hop {
 }
 
 /// Lays out cards with these sizes. Unconnected ones wrap at `width`.
-pub(super) fn arrange(sizes: &[(f64, f64)], edges: &[Edge], width: f64) -> Layout {
+pub(super) fn arrange(sizes: &[(f64, f64)], edges: &[Edge], width: f64, row_gap: f64) -> Layout {
+    let is_large = sizes.len() >= MANY_PARTS;
+    let is_bundled = is_large || edges.iter().any(|edge| edge.has_pill);
+    let max_drop = if is_large { MAX_DROP } else { f64::INFINITY };
     let (mut vertices, mut hops) = spanning_forest(sizes, edges);
     let (connected, loose): (Vec<usize>, Vec<usize>) =
         (0..sizes.len()).partition(|part| is_connected(*part, edges));
     let mut top = MARGIN;
     for root in connected.iter().filter(|part| hops.iter().all(|hop| hop.to != **part)) {
-        top += place_subtree(&mut vertices, *root, top) + 2.0 * ROW_GAP;
+        top += place_subtree(&mut vertices, *root, top, row_gap, max_drop) + 2.0 * ROW_GAP;
     }
-    place_ports(&vertices, &mut hops);
-    let lane_origins = place_columns(&mut vertices, &mut hops, edges);
+    place_ports(&vertices, &mut hops, edges, is_bundled);
+    let lane_origins = place_columns(&mut vertices, &mut hops, edges, is_bundled);
 
     let graph_width = connected.iter().map(|part| vertices[*part].bounds.right()).fold(0.0, f64::max);
     let (mut x, mut row_height) = (MARGIN, 0.0_f64);
@@ -66,21 +75,22 @@ pub(super) fn arrange(sizes: &[(f64, f64)], edges: &[Edge], width: f64) -> Layou
     }
 
     let wire = |(index, edge): (usize, &Edge)| {
-        let mut points = Vec::new();
+        let (mut points, mut lane_x) = (Vec::new(), 0.0);
         for hop in hops.iter().filter(|hop| hop.edge == index) {
             let (from, to) = (&vertices[hop.from], &vertices[hop.to]);
+            let x = lane_origins[from.column] + hop.lane as f64 * LANE_WIDTH;
             if hop.from == edge.from {
+                lane_x = x;
                 points.push(Point { x: from.bounds.right(), y: hop.start_y });
             }
             if hop.is_bent() {
-                let x = lane_origins[from.column] + hop.lane as f64 * LANE_WIDTH;
                 points.extend([Point { x, y: hop.start_y }, Point { x, y: hop.end_y }]);
             }
             if hop.to == edge.to {
                 points.push(Point { x: to.bounds.x, y: hop.end_y });
             }
         }
-        Wire { edge: edge.clone(), points }
+        Wire { edge: edge.clone(), points, lane_x }
     };
     let wires = edges.iter().enumerate().map(wire).collect();
     Layout::enclosing(vertices[..sizes.len()].iter().map(|vertex| vertex.bounds).collect(), wires)
@@ -123,17 +133,17 @@ fn spanning_forest(sizes: &[(f64, f64)], edges: &[Edge]) -> (Vec<Vertex>, Vec<Ho
 }
 
 /// Stacks the subtree of `root` in a band that starts at `top`, and returns the band's height.
-fn place_subtree(vertices: &mut [Vertex], root: usize, top: f64) -> f64 {
+fn place_subtree(vertices: &mut [Vertex], root: usize, top: f64, gap: f64, max_drop: f64) -> f64 {
     let mut children: Vec<usize> = children_of(vertices, root).collect();
     // Until a vertex is placed, its `y` is its rank.
     sort_by_key(&mut children, |child| vertices[*child].bounds.y as u64);
-    let height = band_height(vertices, root);
-    let mut next = top + (height - children_height(vertices, root)) / 2.0;
+    let height = band_height(vertices, root, gap);
+    let mut next = top + (height - children_height(vertices, root, gap)) / 2.0;
     for child in children {
-        next += place_subtree(vertices, child, next) + ROW_GAP;
+        next += place_subtree(vertices, child, next, gap, max_drop) + gap;
     }
     let bounds = &mut vertices[root].bounds;
-    bounds.y = top + (height - bounds.height) / 2.0;
+    bounds.y = top + (height.min(2.0 * max_drop) - bounds.height).max(0.0) / 2.0;
     height
 }
 
@@ -141,16 +151,16 @@ fn children_of(vertices: &[Vertex], parent: usize) -> impl Iterator<Item = usize
     (0..vertices.len()).filter(move |index| vertices[*index].parent == Some(parent))
 }
 
-fn children_height(vertices: &[Vertex], parent: usize) -> f64 {
-    children_of(vertices, parent).map(|child| band_height(vertices, child) + ROW_GAP).sum::<f64>() - ROW_GAP
+fn children_height(vertices: &[Vertex], parent: usize, gap: f64) -> f64 {
+    children_of(vertices, parent).map(|child| band_height(vertices, child, gap) + gap).sum::<f64>() - gap
 }
 
-fn band_height(vertices: &[Vertex], root: usize) -> f64 {
-    vertices[root].bounds.height.max(children_height(vertices, root))
+fn band_height(vertices: &[Vertex], root: usize, gap: f64) -> f64 {
+    vertices[root].bounds.height.max(children_height(vertices, root, gap))
 }
 
 /// Spreads the wires over the sides of each card, in the vertical order of their other ends.
-fn place_ports(vertices: &[Vertex], hops: &mut [Hop]) {
+fn place_ports(vertices: &[Vertex], hops: &mut [Hop], edges: &[Edge], is_bundled: bool) {
     let port = |own: usize, other: usize, neighbors: Vec<usize>| {
         let bounds = &vertices[own].bounds;
         let is_above = |vertex: &&usize| middle(&vertices[**vertex].bounds) < middle(&vertices[other].bounds);
@@ -161,7 +171,13 @@ fn place_ports(vertices: &[Vertex], hops: &mut [Hop]) {
         let Hop { from, to, .. } = hops[index];
         let targets = hops.iter().filter(|hop| hop.from == from).map(|hop| hop.to).collect();
         let sources: Vec<usize> = hops.iter().filter(|hop| hop.to == to).map(|hop| hop.from).collect();
-        let start_y = port(from, to, targets);
+        let (source, has_pill) = (&vertices[from].bounds, edges[hops[index].edge].has_pill);
+        let start_y = match is_bundled {
+            false => port(from, to, targets),
+            // Further down, the wire would seem to belong to one of the endpoints.
+            true if has_pill && source.height > FULL_CARD.1 => source.y + DENSE_CARD.1 / 2.0,
+            true => middle(source),
+        };
         let target = &vertices[to].bounds;
         let can_run_straight = sources.len() == 1 && (start_y - middle(target)).abs() < target.height * 0.35;
         hops[index].end_y = if can_run_straight { start_y } else { port(to, from, sources) };
@@ -170,7 +186,7 @@ fn place_ports(vertices: &[Vertex], hops: &mut [Hop]) {
 }
 
 /// Sets the vertices' `x` and the hops' lanes. Returns the position of the first lane after each column.
-fn place_columns(vertices: &mut [Vertex], hops: &mut [Hop], edges: &[Edge]) -> Vec<f64> {
+fn place_columns(vertices: &mut [Vertex], hops: &mut [Hop], edges: &[Edge], is_bundled: bool) -> Vec<f64> {
     // In a tree, no wire crosses the band of a leaf, so a wide leaf can reach into the next column.
     let is_tree = hops.iter().all(|hop| vertices[hop.to].parent == Some(hop.from));
     let mut lane_origins = Vec::new();
@@ -186,17 +202,54 @@ fn place_columns(vertices: &mut [Vertex], hops: &mut [Hop], edges: &[Edge]) -> V
         }
         let leaving = || (0..hops.len()).filter(|hop| vertices[hops[*hop].from].column == column);
         let has_label = leaving().any(|hop| !edges[hops[hop].edge].steps.is_empty());
-        let mut bent: Vec<usize> = leaving().filter(|hop| hops[*hop].is_bent()).collect();
-        // The wire with the longest way to go turns first, so that wires from one card do not cross.
-        sort_by_key(&mut bent, |hop| u64::MAX - (hops[*hop].end_y - hops[*hop].start_y).abs() as u64);
-        let spans: Vec<(f64, f64)> = bent.iter().map(|hop| (hops[*hop].start_y, hops[*hop].end_y)).collect();
-        let lanes = assign_lanes(&spans);
-        for (hop, lane) in bent.iter().zip(&lanes) {
-            hops[*hop].lane = *lane;
-        }
-        let lanes_width = lanes.iter().max().map_or(0.0, |last| *last as f64 * LANE_WIDTH);
+        let has_pill =
+            leaving().any(|hop| edges[hops[hop].edge].has_pill && edges[hops[hop].edge].to == hops[hop].to);
+        let lanes_width = place_lanes(vertices, leaving().collect(), hops, edges, is_bundled);
         lane_origins.push(x + width + FIRST_LANE);
-        x += width + lanes_width + if has_label { FIRST_LANE + LABEL_ROOM } else { MIN_COLUMN_GAP };
+        x += width
+            + lanes_width
+            + match (has_pill, has_label) {
+                (true, _) => FIRST_LANE + LANE_WIDTH + PILL_ROOM,
+                (_, true) => FIRST_LANE + LABEL_ROOM,
+                _ => MIN_COLUMN_GAP,
+            };
     }
     lane_origins
+}
+
+/// Sets the lanes of the hops that are `leaving` a column, and returns the distance from the first lane to the last.
+fn place_lanes(
+    vertices: &[Vertex],
+    mut leaving: Vec<usize>,
+    hops: &mut [Hop],
+    edges: &[Edge],
+    is_bundled: bool,
+) -> f64 {
+    // The wire with the longest way to go turns first, so that wires from one card do not cross.
+    sort_by_key(&mut leaving, |hop| u64::MAX - (hops[*hop].end_y - hops[*hop].start_y).abs() as u64);
+    let bundle_of = |index: usize, hop: &Hop| if is_bundled { hop.from } else { index };
+    let (mut bundles, mut spans) = (Vec::new(), Vec::<(f64, f64)>::new());
+    for &index in &leaving {
+        let (hop, card) = (&hops[index], vertices[hops[index].from].bounds);
+        // The wires of an endpoint can start at any row of its card.
+        let (top, bottom) = match edges[hop.edge].has_pill && card.height > 0.0 {
+            true => (card.y, card.bottom()),
+            false if hop.is_bent() => (hop.start_y, hop.start_y),
+            false => continue,
+        };
+        let span = match bundles.iter().position(|bundle| *bundle == bundle_of(index, hop)) {
+            Some(known) => &mut spans[known],
+            None => {
+                bundles.push(bundle_of(index, hop));
+                spans.push_mut((top, bottom))
+            }
+        };
+        *span = (span.0.min(hop.end_y), span.1.max(hop.end_y));
+    }
+    let lanes = assign_lanes(&spans);
+    for index in leaving {
+        let bundle = bundles.iter().position(|bundle| *bundle == bundle_of(index, &hops[index]));
+        hops[index].lane = bundle.map_or(0, |bundle| lanes[bundle]);
+    }
+    lanes.iter().max().map_or(0.0, |last| *last as f64 * LANE_WIDTH)
 }

@@ -1,8 +1,9 @@
 //! Places the cards of a design and routes the wires between them. Lengths are in CSS pixels.
 //!
 //! Where there is room, requests flow from left to right (`columns`). A narrow map has one card per row, with
-//! the wires in its left margin (`rows`).
+//! the wires in its left margin (`rows`). `branches` reroutes the wires of an endpoint, and moves no card.
 
+mod branches;
 mod callout;
 mod columns;
 mod rows;
@@ -11,14 +12,27 @@ mod tests;
 
 use netsplit_lab::stage::{Point, Rect};
 
+use self::callout::{overlap, spanned_by};
 use super::graph::Edge;
 
 /// The empty space around the cards.
 const MARGIN: f64 = 20.0;
+/// The distance between the cards in a column.
+const ROW_GAP: f64 = 18.0;
+const DENSE_ROW_GAP: f64 = 11.0;
 /// The distance between parallel wires.
 const LANE_WIDTH: f64 = 9.0;
 /// The length of wire in front of its target that holds the step numbers.
 const LABEL_ROOM: f64 = 44.0;
+/// The same for a pill. `build.css` keeps pills shorter than this.
+pub const PILL_ROOM: f64 = 126.0;
+/// The height of a row in a card's list of endpoints. `build.css` has it too.
+pub const ENDPOINT_ROW: f64 = 31.0;
+/// The number of parts from which a design is too large to be legible all at once.
+pub const MANY_PARTS: usize = 21;
+const DENSE_CARD: (f64, f64) = (160.0, 76.0);
+/// The width of a card with endpoints, and of a dense one with four figures.
+const WIDE_CARD: f64 = 200.0;
 const FULL_CARD: (f64, f64) = (156.0, 112.0);
 const COMPACT_CARD: (f64, f64) = (156.0, 66.0);
 /// A compact card of the narrow layout, which is wide enough for its subtitle to share a line with its title.
@@ -45,6 +59,15 @@ const CALLOUT_STRIP: f64 = 26.0;
 pub struct Wire {
     pub edge: Edge,
     pub points: Vec<Point>,
+    /// The position of the lane in which it first turns, or would turn if it were not straight.
+    pub lane_x: f64,
+}
+
+/// The content that decides the size of a closed card.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct CardShape {
+    pub endpoint_rows: usize,
+    pub has_load: bool,
 }
 
 /// The card that is open.
@@ -59,6 +82,8 @@ pub struct OpenCard {
 pub enum Style {
     #[default]
     Full,
+    /// The title shares its line with a count of the nodes, which have no chips. Designs with pills use it.
+    Dense,
     /// The statistics are on one line, without labels.
     Compact,
     /// The cards are as low as compact ones, but as wide as the map.
@@ -88,27 +113,37 @@ pub struct Layout {
 }
 
 impl Layout {
-    /// Lays out `count` parts, of which `open` is open, for a viewport of this size.
-    pub fn new(count: usize, edges: &[Edge], open: Option<OpenCard>, viewport: (f64, f64)) -> Self {
-        Self::arrange(count, edges, open, None, false, viewport).enlarged(viewport, MAX_SCALE)
+    /// Lays out the cards, of which `open` is open, for a viewport of this size.
+    pub fn new(shapes: &[CardShape], edges: &[Edge], open: Option<OpenCard>, viewport: (f64, f64)) -> Self {
+        Self::arrange(shapes, edges, open, None, false, viewport).enlarged(viewport, MAX_SCALE)
     }
 
     /// Like [`Self::new`], but larger if there is room, and with space for a callout at the part `annotated`.
     pub fn for_story(
-        count: usize,
+        shapes: &[CardShape],
         edges: &[Edge],
         open: Option<OpenCard>,
         annotated: Option<usize>,
         (width, height): (f64, f64),
     ) -> Self {
         let inner = (width - CALLOUT_ROOM.0, height - CALLOUT_ROOM.1);
-        Self::arrange(count, edges, open, annotated, true, (width, height)).enlarged(inner, MAX_STORY_SCALE)
+        Self::arrange(shapes, edges, open, annotated, true, (width, height)).enlarged(inner, MAX_STORY_SCALE)
     }
 
     /// Returns the strip of a card that the narrow layout keeps free for a callout.
     pub fn callout_strip(&self, part: usize) -> Rect {
         let card = self.cards[part];
         Rect { y: card.bottom() - CALLOUT_STRIP, height: CALLOUT_STRIP, ..card }
+    }
+
+    /// Returns whether no card or wire reaches into an area of the viewport, in which the map is centered.
+    pub fn leaves_free(&self, area: Rect, (width, height): (f64, f64)) -> bool {
+        let [spare_x, spare_y] = [width / self.scale - self.width, height / self.scale - self.height];
+        let [x, y, width, height] = [area.x, area.y, area.width, area.height].map(|it| it / self.scale);
+        let area = Rect { x: x - spare_x / 2.0, y: y - spare_y / 2.0, width, height };
+        let pieces = self.wires.iter().flat_map(|wire| wire.points.windows(2));
+        let mut taken = pieces.map(|ends| spanned_by(ends[0], ends[1])).chain(self.cards.iter().copied());
+        spare_x.min(spare_y) > -1.0 && taken.all(|bounds| overlap(area, bounds, 0.0) <= 0.0)
     }
 
     fn enlarged(self, (width, height): (f64, f64), max_scale: f64) -> Self {
@@ -118,7 +153,7 @@ impl Layout {
 
     /// Chooses the most detailed style that is legible in the viewport.
     fn arrange(
-        count: usize,
+        shapes: &[CardShape],
         edges: &[Edge],
         open: Option<OpenCard>,
         annotated: Option<usize>,
@@ -126,19 +161,28 @@ impl Layout {
         (width, height): (f64, f64),
     ) -> Self {
         let sizes = |closed: (f64, f64)| -> Vec<(f64, f64)> {
-            let size = |index: usize| match open.filter(|open| open.part == index) {
+            let size = |(index, shape): (usize, &CardShape)| match open.filter(|open| open.part == index) {
                 Some(OpenCard { is_tall: true, .. }) => TALL_OPEN_CARD,
                 Some(_) => OPEN_CARD,
+                None if shape.endpoint_rows > 0 || (shape.has_load && closed == DENSE_CARD) => {
+                    (WIDE_CARD, closed.1 + shape.endpoint_rows as f64 * ENDPOINT_ROW)
+                }
                 None => closed,
             };
-            (0..count).map(size).collect()
+            shapes.iter().enumerate().map(size).collect()
         };
         let fit = |layout: &Self| (width / layout.width).min(height / layout.height).min(1.0);
-        let full = columns::arrange(&sizes(FULL_CARD), edges, width);
+        let full = columns::arrange(&sizes(FULL_CARD), edges, width, ROW_GAP);
         if fit(&full) >= MIN_FULL_SCALE {
             return Self { scale: fit(&full), ..full };
         }
-        let compact = columns::arrange(&sizes(COMPACT_CARD), edges, width);
+        if edges.iter().any(|edge| edge.has_pill) {
+            let dense = columns::arrange(&sizes(DENSE_CARD), edges, width, DENSE_ROW_GAP);
+            if fit(&dense) >= MIN_COMPACT_SCALE.max(fit(&full)) {
+                return Self { scale: fit(&dense), style: Style::Dense, ..dense };
+            }
+        }
+        let compact = columns::arrange(&sizes(COMPACT_CARD), edges, width, ROW_GAP);
         // A story's single line of cards leaves most of the height unused, so it turns into rows sooner.
         let is_line = is_story && full.height < 2.0 * FULL_CARD.1;
         if width / compact.width < if is_line { MIN_FULL_SCALE } else { MIN_COMPACT_SCALE } {

@@ -27,8 +27,9 @@ pub(super) fn arrange(sizes: &[(f64, f64)], edges: &[Edge], width: f64) -> Layou
         y += sizes[part].1 + ROW_GAP;
     }
 
-    let is_direct =
-        |edge: &Edge| edge.steps.is_empty() && order.windows(2).any(|pair| pair == [edge.from, edge.to]);
+    let is_direct = |edge: &Edge| {
+        edge.steps.is_empty() && !edge.has_pill && order.windows(2).any(|pair| pair == [edge.from, edge.to])
+    };
     // Lower parts get the inner lanes.
     let mut trunks = Vec::new();
     let mut spans = Vec::new();
@@ -60,7 +61,7 @@ pub(super) fn arrange(sizes: &[(f64, f64)], edges: &[Edge], width: f64) -> Layou
                 [(left, start), (x, start), (x, end), (left, end)].map(|(x, y)| Point { x, y }).to_vec()
             }
         };
-        Wire { edge: edge.clone(), points }
+        Wire { edge: edge.clone(), lane_x: points[1].x, points }
     };
     let wires = edges.iter().map(wire).collect();
     Layout { style: Style::Rows, ..Layout::enclosing(cards, wires) }

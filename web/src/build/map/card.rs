@@ -1,11 +1,12 @@
 //! A part's card on the map. It shows the part's load, p99 latency and errors, or opens into its own stage.
 
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
-use netsplit_lab::run::design::PartStats;
+use netsplit_lab::run::design::{PartStats, Resource};
 use netsplit_lab::scenario::design::{Category, Part};
 use netsplit_lab::stage::Rect;
 
 use super::details::{badge, node_chips, state_badge};
+use super::endpoints::{Focus, endpoint_list};
 use super::instances::instances;
 use super::interior::Interior;
 use super::spotlight::part_of_subject;
@@ -40,10 +41,11 @@ pub(super) struct Card<'a> {
     pub index: usize,
     /// The inside of the card, if it is open.
     pub interior: Option<&'a Interior>,
+    pub focus: Option<&'a Focus>,
     pub is_first_run: bool,
 }
 
-/// One of a card's three numbers.
+/// One of a card's numbers.
 struct Figure {
     value: String,
     label: &'static str,
@@ -57,8 +59,11 @@ impl Card<'_> {
         let (part, Rect { x, y, width, height }) = (&status.design.parts[index], layout.cards[index]);
         let Some(stats) = status.parts.get(index) else { return fragment() };
         let is_wired = is_connected(index, &status.edges);
-        let figures = if is_wired { self.figures(part, stats) } else { Vec::new() };
-        let subtitle = if is_wired {
+        let is_dense = layout.style == Style::Dense && self.interior.is_none();
+        let figures = if is_wired { self.figures(part, stats, is_dense) } else { Vec::new() };
+        let subtitle = if is_wired && is_dense && stats.nodes_up == stats.nodes {
+            size_of_part(part, stats, status.running_pods[index])
+        } else if is_wired {
             subtitle(part, stats, status.running_pods[index])
         } else {
             translate("build-unconnected", &[])
@@ -95,8 +100,9 @@ impl Card<'_> {
         let has_chips = match layout.style {
             Style::Full | Style::FullRows => is_closed,
             Style::Rows => is_closed && nodes.len() > 1,
-            Style::Compact => false,
+            Style::Compact | Style::Dense => false,
         };
+        let has_endpoints = !part.endpoints.is_empty() && self.interior.is_none();
         let [x, y, width, height] = [x, y, width, height].map(px);
         el("li")
             .key(part.name.clone())
@@ -105,6 +111,7 @@ impl Card<'_> {
             .attr("data-part", &part.name)
             .attr("data-css", format!("left:{x}px;top:{y}px;width:{width}px;height:{height}px"))
             .child(select_button)
+            .child(has_endpoints.then(|| endpoint_list(page, status, index, self.focus)))
             .child(has_chips.then(|| node_chips(page, nodes, category_of(part))))
             .child(badge(status, index))
             .child(is_closed.then(|| state_badge(page, status, index)).flatten())
@@ -137,6 +144,9 @@ impl Card<'_> {
             (true, "build-card"),
             (self.interior.is_some(), "open"),
             (!is_wired, "loose"),
+            (is_wired && self.focus.is_some_and(|focus| !focus.includes(self.status, self.index)), "dimmed"),
+            (!has_load(part), "unlimited"),
+            (limiting_resource(part, stats).is_some(), "limited"),
             (stats.nodes_up < stats.nodes, "degraded"),
             (stats.nodes > 1 && category_of(part) == Category::Service, "stacked"),
             (self.status.bottleneck == Some(self.index), "bottleneck"),
@@ -157,38 +167,39 @@ impl Card<'_> {
         classes.iter().filter(|(applies, _)| *applies).map(|(_, name)| *name).collect::<Vec<_>>().join(" ")
     }
 
-    fn figures(&self, part: &Part, stats: &PartStats) -> Vec<Figure> {
+    fn figures(&self, part: &Part, stats: &PartStats, is_dense: bool) -> Vec<Figure> {
         let figure = |value: Option<String>, label: &'static str, tone: Option<&'static str>| Figure {
             value: value.unwrap_or_else(|| "–".to_owned()),
             label,
             tone: tone.unwrap_or_default(),
         };
-        let first = match stats.load {
-            Some(load) => figure(
-                Some(format::percent(load)),
-                raw_message("build-load"),
-                (load >= HIGH_LOAD).then_some("c-warn"),
-            ),
-            None => {
-                let label = match category_of(part) {
-                    Category::Users => raw_message("build-requests"),
-                    Category::Processor => raw_message("build-records"),
-                    _ => raw_message("build-calls"),
-                };
-                figure(Some(format::count(stats.rate.round() as u64)), label, Some("rate"))
-            }
-        };
+        let mut figures = Vec::new();
+        let rate = format::count(stats.rate.round() as u64);
+        if is_dense {
+            figures.push(figure(Some(format!("{rate}/s")), raw_message("build-rate"), None));
+        } else if stats.load.is_none() {
+            let label = match category_of(part) {
+                Category::Users => raw_message("build-requests"),
+                Category::Processor => raw_message("build-records"),
+                _ => raw_message("build-calls"),
+            };
+            figures.push(figure(Some(rate), label, Some("rate")));
+        }
+        if let Some(load) = stats.load {
+            let label = raw_message(limiting_resource(part, stats).unwrap_or("build-load"));
+            figures.push(figure(Some(format::percent(load)), label, (load >= HIGH_LOAD).then_some("c-warn")));
+        }
         let has_errors = stats.errors.is_some_and(|errors| errors >= MANY_ERRORS);
         let bound = if stats.is_p99_cut_off { "≥" } else { "" };
-        vec![
-            first,
+        figures.extend([
             figure(stats.p99.map(|p99| format!("{bound}{}", short_duration(p99))), "p99", None),
             figure(
                 stats.errors.map(format::success_and_error_percent).map(|[_, errors]| errors),
                 raw_message("build-errors"),
                 has_errors.then_some("c-bad"),
             ),
-        ]
+        ]);
+        figures
     }
 
     /// Names the parts that this one sends to, for screen readers.
@@ -240,6 +251,31 @@ impl Card<'_> {
                 None => BuildMsg::ToggleWire(from.clone()),
             }
         }))
+    }
+}
+
+/// Returns whether a part has a resource that can run out.
+pub(super) fn has_load(part: &Part) -> bool {
+    use Category::{Api, Cache, Cdn, Queue, Service, Store};
+    matches!(category_of(part), Api | Cache | Cdn | Queue | Service | Store)
+}
+
+/// Returns the message id of a service's busiest resource, unless that is its workers.
+pub(super) fn limiting_resource(part: &Part, stats: &PartStats) -> Option<&'static str> {
+    match (category_of(part), stats.resource?) {
+        (Category::Service, Resource::Cpu) => Some("build-load-cpu"),
+        (_, Resource::Connections) => Some("build-load-pool"),
+        _ => None,
+    }
+}
+
+/// Counts the pods, instances or nodes of a part that are in service.
+fn size_of_part(part: &Part, stats: &PartStats, running_pods: Option<u32>) -> String {
+    match (category_of(part), running_pods) {
+        (Category::Users | Category::Api, _) => String::new(),
+        (_, Some(pods)) => translate_count("build-pods", pods.into()),
+        (Category::Service, _) => translate_count("build-card-instances", stats.nodes.into()),
+        _ => translate_count("build-card-nodes", stats.nodes.into()),
     }
 }
 

@@ -3,21 +3,29 @@
 pub mod board;
 pub mod card;
 mod details;
+mod endpoints;
 mod instances;
 pub mod interior;
 mod monitoring;
+mod pills;
 mod pods;
+pub mod routes;
 pub mod spotlight;
 mod start;
+#[cfg(test)]
+mod tests;
 mod wires;
 
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::design::Category;
+use netsplit_lab::stage::Rect;
 
+use self::endpoints::Focus;
+use self::pills::Pill;
 use super::guide::next_step;
 use super::kinds::category_of;
-use super::layout::{Layout, OpenCard, Style, WIDE_MAP};
+use super::layout::{CardShape, Layout, MANY_PARTS, OpenCard, Style, WIDE_MAP};
 use super::model::{BuildMsg, can_edit};
 use super::page::Page;
 use super::status::Status;
@@ -31,6 +39,28 @@ use crate::widgets::svg::px;
 
 /// The latency to offer in place of a file's default.
 const DATA_CENTER_LATENCY: &str = "500us";
+/// The width from which the headline and the legend of a design with endpoints can lie in the map's left corners.
+const MIN_OVERLAID_WIDTH: f64 = 800.0;
+/// The size of such a corner. `build.css` has the width too.
+const CORNER: (f64, f64) = (440.0, 100.0);
+/// The height that they take from the map if its corners are not free. `build.css` has it too.
+const INSET: f64 = 52.0 + 28.0;
+
+/// The rendered cards and wires.
+struct Diagram {
+    content: El,
+    legend: Option<El>,
+    style: Style,
+    has_free_corners: bool,
+    /// Whether it has many parts, and has to be scrolled.
+    needs_overview: bool,
+}
+
+impl Diagram {
+    fn placeholder(content: El) -> Self {
+        Self { content, legend: None, style: Style::Full, has_free_corners: false, needs_overview: false }
+    }
+}
 
 /// Renders the map of the open run (0) or of the second run of a comparison (1).
 pub fn map_view(page: &Page<'_>, run: usize) -> Option<El> {
@@ -49,9 +79,23 @@ pub fn map_view(page: &Page<'_>, run: usize) -> Option<El> {
         None => lag.map(|speed| translate("stage-behind", &[("speed", speed)])),
     };
     let scroller = el("div").class("build-scroll").attr("tabindex", "0").attr("role", "group");
-    let (content, style) =
-        if is_empty { (start::start_page(page), Style::Full) } else { diagram(page, status, run == 0) };
-    let is_unlabeled = style == Style::Compact;
+    // This changes the viewport's height, so it must not depend on it.
+    let is_overlaid = status.design.parts.iter().any(|part| !part.endpoints.is_empty())
+        && page.map_size.0 >= MIN_OVERLAID_WIDTH
+        && can_edit(ui)
+        && !(ui.narrates(page.run) || page.run.is_comparing() || page.run.scenario.has_monitoring());
+    let Diagram { content, legend, style, has_free_corners, needs_overview } = if is_empty {
+        Diagram::placeholder(start::start_page(page))
+    } else {
+        diagram(page, status, run == 0, is_overlaid)
+    };
+    let overview = needs_overview.then(|| {
+        el("label")
+            .class("build-overview")
+            .child(el("input").attr("type", "checkbox"))
+            .child(raw_message("build-overview"))
+    });
+    let is_unlabeled = style == Style::Compact && legend.is_none();
     let mut viewport = el("div").class("build-viewport");
     if run == 0 {
         viewport = viewport.node_ref(&page.refs.design_map);
@@ -59,10 +103,16 @@ pub fn map_view(page: &Page<'_>, run: usize) -> Option<El> {
     let viewport = viewport
         .child(scroller.attr("aria-label", raw_message("build-diagram")).child(content))
         .child(is_unlabeled.then(|| el("p").class("build-key").child(raw_message("build-figures-key"))))
+        .child(overview)
+        .child(legend)
         .child(notice.map(|text| el("p").class("slow").attr("role", "status").child(text)));
     let is_moving = session.playback.playing && !session.is_resting();
     let map = el("div")
         .class(if is_moving { "build-map playing" } else { "build-map" })
+        .optional_attr(
+            "data-overlay",
+            is_overlaid.then_some(if has_free_corners { "corners" } else { "edges" }),
+        )
         .child((!is_empty && !ui.narrates(page.run)).then(|| header(page, status, run == 0)))
         .child(el("div").class("build-stage").child(viewport).child(board::board(status)))
         .child((ui.narrates(page.run) && run == 0).then(|| spotlight::legend(status)))
@@ -86,31 +136,53 @@ fn header(page: &Page<'_>, status: &Status, is_first_run: bool) -> El {
         .child(monitoring::monitoring_servers(page).filter(|_| is_first_run))
 }
 
-/// Renders the cards and wires, scaled to fit, and returns the style of the cards too.
-fn diagram(page: &Page<'_>, status: &Status, is_first_run: bool) -> (El, Style) {
+/// Renders the cards and wires, scaled to fit.
+fn diagram(page: &Page<'_>, status: &Status, is_first_run: bool, is_overlaid: bool) -> Diagram {
     let parts = &status.design.parts;
     let interior = page.editor.interior.as_ref().filter(|_| is_first_run);
     let open = interior.and_then(|interior| parts.iter().position(|part| part.name == interior.part));
     if page.map_size.0 < 1.0 {
         // The viewport is measured after its first render.
-        return (fragment(), Style::Full);
+        return Diagram::placeholder(fragment());
     }
     let annotated = spotlight::annotated_part(page, status).filter(|_| is_first_run);
     let open_card =
         open.map(|part| OpenCard { part, is_tall: category_of(&parts[part]) == Category::Processor });
-    let layout = if page.ui.narrates(page.run) || annotated.is_some() {
-        Layout::for_story(parts.len(), &status.edges, open_card, annotated, page.map_size)
-    } else {
-        Layout::new(parts.len(), &status.edges, open_card, page.map_size)
+    let shape = |part: usize| CardShape {
+        endpoint_rows: endpoints::row_count(status, part),
+        has_load: card::has_load(&parts[part]),
     };
+    let shapes: Vec<CardShape> = (0..parts.len()).map(shape).collect();
+    let arrange = |viewport| {
+        if page.ui.narrates(page.run) || annotated.is_some() {
+            Layout::for_story(&shapes, &status.edges, open_card, annotated, viewport)
+        } else {
+            Layout::new(&shapes, &status.edges, open_card, viewport)
+        }
+    };
+    let (mut layout, mut viewport) = (arrange(page.map_size), page.map_size);
+    let is_free =
+        |y: f64| layout.leaves_free(Rect { x: 0.0, y, width: CORNER.0, height: CORNER.1 }, viewport);
+    let has_free_corners = is_overlaid && is_free(0.0) && is_free(viewport.1 - CORNER.1);
+    if is_overlaid && !has_free_corners {
+        viewport.1 -= INSET;
+        layout = arrange(viewport);
+    }
+    let focus = page.editor.selected_endpoint().and_then(|selection| Focus::new(status, selection));
+    let focus = focus.as_ref();
+    if let Some(focus) = focus.filter(|focus| open != Some(focus.service)) {
+        pills::attach_wires(status, focus, &mut layout);
+    }
+    let pills = pills::place_pills(status, focus, &mut layout).into_iter().map(Pill::view);
     let Layout { width, height, scale, .. } = layout;
     let card = |index: usize| {
         let interior = interior.filter(|_| open == Some(index));
-        card::Card { page, status, index, interior, is_first_run }.view(&layout)
+        card::Card { page, status, index, interior, focus, is_first_run }.view(&layout)
     };
     let canvas = el("div")
         .class(match layout.style {
             Style::Full => "build-canvas",
+            Style::Dense => "build-canvas dense",
             Style::Compact => "build-canvas compact",
             Style::Rows if width >= WIDE_MAP => "build-canvas compact rows roomy",
             Style::Rows => "build-canvas compact rows",
@@ -118,13 +190,27 @@ fn diagram(page: &Page<'_>, status: &Status, is_first_run: bool) -> (El, Style) 
         })
         .attr(
             "data-css",
-            format!("width:{}px;height:{}px;transform:scale({scale:.3})", px(width), px(height)),
+            format!(
+                "width:{}px;height:{}px;transform:scale(calc({scale:.3}*var(--zoom,1)))",
+                px(width),
+                px(height)
+            ),
         )
-        .child(wires::wires(page, status, &layout))
+        .child(wires::wires(page, status, &layout, focus).children(pills))
         .child(el("ul").children((0..parts.len()).map(card)))
         .child(annotated.map(|part| spotlight::callout(page, part, &layout)));
-    let size = format!("width:{}px;height:{}px", (width * scale).floor(), (height * scale).floor());
-    (el("div").class("build-fit").attr("data-css", size).child(canvas), layout.style)
+    let (width, height) = ((width * scale).floor(), (height * scale).floor());
+    let fit = ((viewport.0 - 1.0) / width).min((viewport.1 - 1.0) / height);
+    let size = format!("--width:{width}px;--height:{height}px;--fit:{fit:.4}");
+    Diagram {
+        content: el("div").class("build-fit").attr("data-css", size).child(canvas),
+        legend: focus.map(|focus| focus.legend(status)),
+        style: layout.style,
+        has_free_corners,
+        needs_overview: (status.edges.iter().any(|edge| edge.has_pill) || parts.len() >= MANY_PARTS)
+            && fit < 0.98
+            && !layout.style.is_narrow(),
+    }
 }
 
 /// Renders the line under the map that says what to do next.

@@ -1,8 +1,10 @@
 //! The wires between the cards, with their step numbers and the dots that stand for calls.
 
+use netsplit_lab::scenario::design::StepPath;
 use netsplit_lab::stage::Point;
 use yew::MouseEvent;
 
+use super::endpoints::Focus;
 use crate::build::layout::{Layout, Wire};
 use crate::build::model::BuildMsg;
 use crate::build::page::Page;
@@ -13,14 +15,15 @@ use crate::widgets::svg::{path, px};
 
 const CORNER_RADIUS: f64 = 9.0;
 /// The distance from the end of a wire to the center of its step numbers.
-const LABEL_OFFSET: f64 = 26.0;
+pub(super) const LABEL_OFFSET: f64 = 26.0;
 
-pub(super) fn wires(page: &Page<'_>, status: &Status, layout: &Layout) -> El {
+pub(super) fn wires(page: &Page<'_>, status: &Status, layout: &Layout, focus: Option<&Focus>) -> El {
     let selected = page.editor.selected_part().map(|(index, _)| index);
     let is_highlighted = |Wire { edge, .. }: &Wire| {
         selected == Some(edge.from)
-            && page.editor.open_step.is_some_and(|step| edge.steps.contains(&(step + 1)))
+            && edge.steps.iter().any(|(_, path)| page.editor.open_step.as_ref() == Some(path))
     };
+    let is_on_path = |edge: usize| focus.map(|focus| focus.edges.contains(&edge));
     let has_menus =
         page.ui.options.editable && page.stage.partition.is_none() && page.editor.wire_start.is_none();
     // The keyboard reaches the same faults through a card's menu.
@@ -32,19 +35,24 @@ pub(super) fn wires(page: &Page<'_>, status: &Status, layout: &Layout) -> El {
         });
         path("click-area", rounded_path(&wire.points)).attr("data-wire", name).on_click(on_click)
     };
-    let line = |(wire, is_faulty): (&Wire, &bool)| {
+    let line = |index: usize| {
+        let wire = &layout.wires[index];
         let [.., before, end] = wire.points[..] else { return fragment() };
         let tail = toward(end, before, 7.0);
         let (dx, dy) = ((end.y - tail.y) * 0.55, (end.x - tail.x) * 0.55);
         let corners = [(end.x, end.y), (tail.x + dx, tail.y + dy), (tail.x - dx, tail.y - dy)];
         let arrow = corners.map(|(x, y)| format!("{} {}", px(x), px(y))).join("L");
-        let is_blocked =
-            |(part, step): (usize, usize)| wire.edge.from == part && wire.edge.steps.contains(&(step + 1));
-        let class = match is_faulty {
-            true => "faulty",
+        let is_blocked = |(part, step): (usize, usize)| {
+            wire.edge.from == part && wire.edge.steps.iter().any(|(leaf, _)| *leaf == step)
+        };
+        let class = match is_on_path(index) {
+            _ if status.wire_faults[index] => "faulty",
+            _ if status.unhealthy_regions.contains(&index) => "unhealthy",
             _ if is_highlighted(wire) => "on",
             _ if status.blocked.is_some_and(is_blocked) => "blocked",
-            _ => "",
+            Some(true) => "path",
+            Some(false) => "dimmed",
+            None => "",
         };
         el("g")
             .class(class)
@@ -53,16 +61,11 @@ pub(super) fn wires(page: &Page<'_>, status: &Status, layout: &Layout) -> El {
             .child(has_menus.then(|| click_area(wire)))
     };
     let label = |wire: &Wire| {
-        let end = wire.points.last()?;
-        let numbers: Vec<String> = wire.edge.steps.iter().map(usize::to_string).collect();
-        let text = match &numbers[..] {
-            [] => return None,
-            [first, _, .., last] if wire.edge.steps.windows(2).all(|pair| pair[0] + 1 == pair[1]) => {
-                format!("{first}–{last}")
-            }
-            [first, _, _, ..] => format!("{first}…"),
-            _ => numbers.join(","),
-        };
+        if wire.edge.steps.is_empty() || wire.edge.has_pill || focus.is_some() {
+            return None;
+        }
+        let paths: Vec<&StepPath> = wire.edge.steps.iter().map(|(_, path)| path).collect();
+        let (end, text) = (wire.end(), step_numbers(&paths));
         let position = format!("left:{}px;top:{}px", px(end.x - LABEL_OFFSET), px(end.y));
         let class = if is_highlighted(wire) { "build-number on" } else { "build-number" };
         Some(el("span").class(class).attr("data-css", position).child(text))
@@ -73,12 +76,28 @@ pub(super) fn wires(page: &Page<'_>, status: &Status, layout: &Layout) -> El {
             .class(if dot.has_failed { "build-dot failed" } else { "build-dot" })
             .attr("data-css", format!("offset-path:path('{}')", rounded_path(&layout.wires[dot.edge].points)))
     };
+    // Where wires share a lane, those of the path are on top.
+    let mut order: Vec<usize> = (0..status.wire_faults.len()).collect();
+    netsplit_lab::small::sort_by_key(&mut order, |edge| (is_on_path(*edge) == Some(true)).into());
     el("div")
         .class("build-wires")
         .attr("aria-hidden", true)
-        .child(el("svg").children(layout.wires.iter().zip(&status.wire_faults).map(line)))
-        .children(status.dots.iter().map(dot))
+        .child(el("svg").children(order.into_iter().map(line)))
+        .children(status.dots.iter().filter(|dot| is_on_path(dot.edge) != Some(false)).map(dot))
         .children(layout.wires.iter().filter_map(label))
+}
+
+/// Abbreviates the numbers of some steps. A step in a group has the group's number.
+pub(super) fn step_numbers(paths: &[&StepPath]) -> String {
+    let mut numbers: Vec<usize> = paths.iter().map(|path| path.indices[0] + 1).collect();
+    numbers.dedup();
+    match numbers[..] {
+        [] => String::new(),
+        [only] => only.to_string(),
+        [first, second] => format!("{first},{second}"),
+        [first, .., last] if last - first + 1 == numbers.len() => format!("{first}–{last}"),
+        [first, ..] => format!("{first}…"),
+    }
 }
 
 /// Returns the point at `distance` from `from` on the way to `to`, but at most halfway.

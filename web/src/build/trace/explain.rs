@@ -76,14 +76,17 @@ impl Explainer<'_> {
     fn explain_delay(&mut self, index: usize) {
         let case = self.case;
         let (row, root) = (&case.rows[index], &case.rows[0]);
-        let has_timeout = case.rows.iter().any(Row::has_timed_out);
+        let has_timeout = case.rows.iter().any(|row| row.has_timed_out() && !row.span.is_background);
         for kind in [SegmentKind::Queued, SegmentKind::Served] {
             // Ordinary work explains neither an error nor a wrong result.
             let is_relevant = has_timeout
                 || case.subject == Subject::Slow
                 || (case.subject, kind) == (Subject::Failed, SegmentKind::Queued);
             let is_delay = |other: &&Row| {
-                other.part() == row.part() && other.span.start < root.span.end && other.time_spent(kind) > 0
+                (other.part(), other.is_pool_wait()) == (row.part(), row.is_pool_wait())
+                    && other.is_critical
+                    && other.span.start < root.span.end
+                    && other.time_spent(kind) > 0
             };
             let calls = || case.rows.iter().filter(is_delay);
             // Only the first call matters if it timed out, and the attempts may have overlapped.
@@ -95,12 +98,14 @@ impl Explainer<'_> {
             }
             let mut args = vec![("time", format::duration(time)), ("count", count.to_string())];
             let name = match (kind, self.bottleneck_behind(row)) {
+                _ if row.is_pool_wait() => "pool",
                 (SegmentKind::Queued, Some(bottleneck)) => {
                     args.push(bottleneck);
                     "blocked"
                 }
                 (SegmentKind::Queued, None) => "queued",
                 _ if row.has_timed_out() => "slow",
+                _ if row.is_parallel && count == 1 => "slowest-branch",
                 _ => "served",
             };
             self.add(index, Anchor::Start, name, &args);
@@ -125,10 +130,14 @@ impl Explainer<'_> {
             let timeout = (row.duration() + 50_000) / 100_000 * 100_000;
             let args = [("time", format::duration(timeout)), ("number", span.attempt.to_string())];
             self.add(index, Anchor::Timeout, name, &args);
-        } else if let Some(bottleneck) = self.bottleneck_behind(row).filter(|_| row.was_rejected()) {
+        } else if row.is_pool_wait() && span.ending == Ending::Timeout {
+            self.add(index, Anchor::End, "pool-timeout", &[]);
+        } else if let Some(bottleneck) =
+            self.bottleneck_behind(row).filter(|_| row.work_ending() == Some(Ending::Overload))
+        {
             self.add(index, Anchor::End, "rejected", &[bottleneck]);
-        } else if span.ending.is_failure() && is_cause {
-            let ending = if row.was_rejected() { Ending::Overload } else { span.ending };
+        } else if span.ending.is_failure() && is_cause && span.ending != Ending::DeadlineExceeded {
+            let ending = row.work_ending().filter(|_| row.was_rejected()).unwrap_or(row.ending);
             self.add(index, Anchor::End, "failed", &[("ending", ending.id().to_owned())]);
         } else if span.ending == Ending::Hit && case.subject == Subject::StaleRead {
             self.add(index, Anchor::End, "stale", &[]).is_harm = true;
@@ -136,6 +145,18 @@ impl Explainer<'_> {
             self.add(index, Anchor::Start, "acknowledged", &[("time", format::time(span.end))]);
             let reason = self.add(index, Anchor::End, "lost", &[("time", format::time(loss.time))]);
             (reason.is_harm, reason.at) = (true, loss.time);
+        }
+        if row.work_ending() == Some(Ending::DeadlineExceeded) {
+            self.add(index, Anchor::End, "deadline", &[]);
+        }
+        let is_same_step = |other: &Row| (other.span.parent, other.span.step) == (span.parent, span.step);
+        let is_dispensable = row.step.is_some() && (row.is_optional || span.is_background);
+        if case.subject == Subject::Slow
+            && is_dispensable
+            && span.ending.is_failure()
+            && !case.rows[index + 1..].iter().any(is_same_step)
+        {
+            self.add(index, Anchor::End, "optional", &[]).at = span.end + 1;
         }
         if index == 0 && span.ending.is_failure() {
             let reason = self.add(index, Anchor::End, "error", &[("time", format::duration(row.duration()))]);
@@ -175,8 +196,10 @@ impl Explainer<'_> {
         }
         let Some((effect, _)) = row.effect else { return };
         // A retry can finish before the call that it repeats, so this goes by the order of sending.
-        let is_repeat =
-            case.rows[..index].iter().any(|other| other.part() == row.part() && other.effect.is_some());
+        let is_same_call = |other: &Row| {
+            other.part() == row.part() && (row.repetition.is_none() || other.repetition == row.repetition)
+        };
+        let is_repeat = case.rows[..index].iter().any(|other| is_same_call(other) && other.effect.is_some());
         let name = match effect {
             _ if is_repeat => "repeated",
             _ if row.span.ending.is_failure() => "anyway",

@@ -4,6 +4,7 @@ use netsplit_lab::catalog::design::designs;
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::run::design::{Effect, Ending, SegmentKind};
 use netsplit_lab::scenario::catalogue::{ParamDecl, ParamKind};
+use netsplit_lab::scenario::design::StepPath;
 use netsplit_lab::scenario::{Duration, from_value, to_value};
 use serde_json::Value;
 
@@ -53,7 +54,7 @@ fn has_option(decl: &ParamDecl, option: &str) -> bool {
 
 /// A part or a step whose settings can be changed.
 struct Place {
-    /// The start of the dotted names: `payments` or `checkout.2`.
+    /// The start of the dotted names: `payments`, `checkout.2` or `shop.GET /cart.3.1`.
     prefix: String,
     /// The indices of the caller and the target.
     parts: [usize; 2],
@@ -72,7 +73,8 @@ impl Advisor<'_> {
         let parts = [usize::from(row.span.part), row.part()];
         let target = Place { prefix: case.design.parts[row.part()].name.clone(), parts };
         // Only a service has steps, so for other callers this names no setting.
-        let step = self.step(parts, row.span.step.map_or(0, usize::from));
+        let step =
+            row.step.as_ref().map_or(Place { prefix: String::new(), parts }, |path| self.place(parts, path));
         let is_charge = matches!(row.effect, Some((Effect::Charge, _)));
         match case.subject {
             Subject::ChargedTwice if is_charge => {
@@ -97,7 +99,24 @@ impl Advisor<'_> {
                 }
             }
             Subject::CountedTwice | Subject::Missing if case.is_job(row) => _ = self.advise_job(&target),
-            Subject::Failed | Subject::Slow => {
+            Subject::Failed | Subject::Slow if row.is_pool_wait() && case.is_costly(row) => {
+                self.double(&self.place(parts, &StepPath::default()), "pool_size", "pool");
+            }
+            Subject::Failed | Subject::Slow if row.is_critical => {
+                if row.work_ending() == Some(Ending::RateLimited) {
+                    if let endpoint @ Some(_) = case.endpoint_of(row) {
+                        let place = self.place([row.part(); 2], &StepPath::root(endpoint));
+                        self.double(&place, "rate_limit", "endpoint-rate-limit");
+                    }
+                    self.double(&target, "rate_limit", "rate-limit");
+                }
+                if row.repetition == Some(2)
+                    && !row.is_parallel
+                    && case.is_costly(row)
+                    && self.param(&step, "repeat_up_to").is_some_and(|decl| decl.default == 0)
+                {
+                    self.add(&step, "repeat", 1.into(), "batch");
+                }
                 if row.has_timed_out() {
                     self.fail_fast(&step);
                 }
@@ -130,20 +149,34 @@ impl Advisor<'_> {
         Some(())
     }
 
-    fn step(&self, parts: [usize; 2], index: usize) -> Place {
-        Place { prefix: format!("{}.{}", self.case.design.parts[parts[0]].name, index + 1), parts }
+    /// Returns a step or an endpoint of the caller, or with an empty path the caller itself.
+    fn place(&self, parts: [usize; 2], path: &StepPath) -> Place {
+        Place { prefix: self.case.design.parts[parts[0]].dotted_name(path), parts }
+    }
+
+    /// Suggests twice as much of a resource. A value of 0, which means no limit, stays as it is.
+    fn double(&mut self, place: &Place, id: &str, name: &str) {
+        let Some(decl) = self.param(place, id) else { return };
+        let value = 2.0 * decl.default.as_f64().unwrap_or(0.0);
+        match decl.kind {
+            ParamKind::Int { max, .. } => self.add(place, id, (value as i64).min(max).into(), name),
+            ParamKind::Real { max, .. } => self.add(place, id, value.min(max).into(), name),
+            _ => {}
+        }
     }
 
     /// Frees the workers that wait for the bottleneck, or else adds more.
     fn shorten_queue(&mut self, row: &Row, target: &Place) {
-        if let Some((index, bottleneck)) = self.case.step_to_bottleneck(row) {
-            self.fail_fast(&self.step([row.part(), bottleneck], index));
+        if let Some((path, bottleneck)) = self.case.step_to_bottleneck(row) {
+            self.fail_fast(&self.place([row.part(), bottleneck], &path));
+        } else {
+            self.double(target, "cpu", "cores");
+            self.double(target, "cores", "cores");
         }
-        let workers = self.param(target, "workers").and_then(|decl| decl.default.as_u64());
         // Extra workers would only get stuck as well if the bottleneck does not answer at all.
         let is_stuck = self.case.step_to_bottleneck(row).is_some() && self.case.subject == Subject::Failed;
-        if let Some(workers) = workers.filter(|_| !is_stuck) {
-            self.add(target, "workers", (2 * workers).into(), "workers");
+        if !is_stuck {
+            self.double(target, "workers", "workers");
         }
     }
 

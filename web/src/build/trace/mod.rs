@@ -20,7 +20,7 @@ mod waterfall;
 use netsplit_lab::Experiment;
 use netsplit_lab::i18n::text::translate_count;
 use netsplit_lab::run::design::{Finding, LostRequest, Trace};
-use netsplit_lab::scenario::design::Design;
+use netsplit_lab::scenario::design::{Design, StepPath};
 use netsplit_lab::small::sort_by_key;
 
 use self::explain::Reason;
@@ -118,10 +118,28 @@ impl Case<'_> {
         self.rows[0].duration()
     }
 
-    /// Returns the index of the step in which a row's part calls the bottleneck, and the bottleneck's index.
-    fn step_to_bottleneck(&self, row: &Row) -> Option<(usize, usize)> {
+    /// Returns the step in which a row's part calls the bottleneck, and the bottleneck's index. Endpoints share their
+    /// workers, so the step belongs to another endpoint if the row's own has none.
+    fn step_to_bottleneck(&self, row: &Row) -> Option<(StepPath, usize)> {
         let name = &self.design.parts[self.bottleneck?].name;
-        self.design.parts[row.part()].steps.iter().position(|step| step.to == *name).zip(self.bottleneck)
+        let steps =
+            self.design.parts[row.part()].step_tree().into_iter().filter(|(_, step)| step.to == *name);
+        steps
+            .map(|(path, _)| path)
+            .min_by_key(|path| path.endpoint != self.endpoint_of(row))
+            .zip(self.bottleneck)
+    }
+
+    /// Returns the index of the endpoint that serves a row.
+    fn endpoint_of(&self, row: &Row) -> Option<usize> {
+        self.design.parts[row.part()].endpoints.iter().position(|it| Some(&it.name) == row.endpoint.as_ref())
+    }
+
+    /// Returns whether the rows that delayed the answer and are like `row` take over a quarter of the response time.
+    fn is_costly(&self, row: &Row) -> bool {
+        let key = |row: &Row| (row.span.kind, row.span.part, row.span.step);
+        let alike = self.rows.iter().filter(|other| other.is_critical && key(other) == key(row));
+        alike.map(Row::duration).sum::<u64>() * 4 > self.latency()
     }
 
     fn is_job(&self, row: &Row) -> bool {

@@ -122,12 +122,29 @@ impl Table<'_> {
         let (icon_id, title, detail) = if span.kind == SpanKind::Backoff {
             let caller = self.parts[usize::from(span.part)].label().to_owned();
             ("i-skew", translate("build-time-backoff", &[]), translate("build-in-part", &[("part", caller)]))
+        } else if row.is_pool_wait() {
+            let [from, to] =
+                [span.part, span.target].map(|part| self.parts[usize::from(part)].label().to_owned());
+            (
+                "i-queue",
+                translate("build-row-pool", &[]),
+                translate("build-row-pool.help", &[("from", from), ("to", to)]),
+            )
         } else {
-            let action = translate(&format!("design-action-{}", span.action.id()), &[]);
+            let action = row
+                .endpoint
+                .clone()
+                .unwrap_or_else(|| translate(&format!("design-action-{}", span.action.id()), &[]));
+            let repetition =
+                row.repetition.map(|number| translate("build-repetition", &[("number", number.to_string())]));
+            let timing = match span.is_background && row.step.is_some() {
+                true => Some(translate("build-not-awaited", &[])),
+                false => row.is_parallel.then(|| translate("build-in-parallel", &[])),
+            };
             let retry =
                 (span.attempt > 0).then(|| translate("build-retry", &[("number", span.attempt.to_string())]));
             let details: Vec<String> =
-                [Some(action), retry, row.node.clone()].into_iter().flatten().collect();
+                [Some(action), repetition, retry, timing, row.node.clone()].into_iter().flatten().collect();
             let part = &self.parts[row.part()];
             (icon_of(part), part.label().to_owned(), details.join(", "))
         };
@@ -152,14 +169,21 @@ impl Table<'_> {
     fn result(&self, index: usize) -> String {
         let row = &self.sheet.rows[index];
         let ending = |ending: Ending| translate(&format!("design-ending-{}", ending.id()), &[]);
-        let result = match (row.effect, row.work.map(|work| work.ending)) {
-            _ if row.span.kind == SpanKind::Backoff => format::duration(row.duration()),
+        let result = match (row.effect, row.work_ending()) {
+            _ if row.span.kind == SpanKind::Backoff || (row.is_pool_wait() && row.ending == Ending::Ok) => {
+                format::duration(row.duration())
+            }
             _ if self.sheet.lost_row == Some(index) => translate("build-effect-lost", &[]),
             (Some((Effect::Charge, true)), _) => translate("build-effect-charged-again", &[]),
             (Some((Effect::Charge, false)), _) => translate("build-effect-charged", &[]),
             (Some((Effect::Ship, _)), _) => translate("build-effect-shipped", &[]),
-            (_, Some(work @ (Ending::Undone | Ending::Duplicate | Ending::Overload))) => ending(work),
-            _ => ending(row.span.ending),
+            (
+                _,
+                Some(
+                    work @ (Ending::Undone | Ending::Duplicate | Ending::Overload | Ending::DeadlineExceeded),
+                ),
+            ) => ending(work),
+            _ => ending(row.ending),
         };
         match row.end() - self.start {
             time if time > self.length => {

@@ -109,3 +109,54 @@ fn the_sample_is_the_same_however_it_is_read_and_keeps_the_slowest_request() {
         assert!(samples.iter().any(|sample| Some(sample.request) == slowest), "{subject:?}");
     }
 }
+
+/// A service with these settings, whose second endpoint has these fields and gets all requests.
+fn shop(params: &str, endpoint: &str) -> Scenario {
+    open(&format!(
+        r#"{{"network": {{"latency": "100us"}}, "systems": [
+        {{"name": "users", "system": "users", "params": {{"rate": 50}}, "calls": "shop", "mix": {{"GET /a.json": 1}}}},
+        {{"name": "shop", "system": "service", "nodes": 1, "params": {{{params}}}, "endpoints": [
+            {{"name": "GET /", "steps": [{{"do": "read", "to": "db"}}]}},
+            {{"name": "GET /a.json", "work": "1ms", {endpoint}}}]}},
+        {{"name": "fast", "system": "service", "params": {{"work": "60ms"}}}},
+        {{"name": "slow", "system": "service", "params": {{"work": "100ms"}}}},
+        {{"name": "db", "system": "postgresql", "params": {{"cores": 16}}}}]}}"#
+    ))
+}
+
+#[test]
+fn only_the_slowest_parallel_call_explains_a_delay() {
+    let steps = r#""steps": [{"do": "call", "to": "fast", "background": true}, {"do": "parallel", "steps": [
+        {"do": "call", "to": "fast"}, {"do": "call", "to": "slow", "repeat": 3}]}]"#;
+    let sheet = find(Subject::Slow, &run_for(&shop("", steps), 1));
+    assert_eq!(sheet.rows[0].endpoint.as_deref(), Some("GET /a.json"));
+    assert_eq!(titles(&sheet), [format!("slow takes {}.", crate::util::format::duration(SECOND / 10))]);
+    assert_eq!(sheet.rows.iter().filter_map(|row| row.repetition).collect::<Vec<_>>(), [1, 2, 3]);
+}
+
+#[test]
+fn each_limit_has_its_own_explanation_and_a_fix_that_applies() {
+    let read = r#""steps": [{"do": "read", "to": "db", "query_time": "30ms", "repeat": 2}]"#;
+    let late = r#""steps": [{"do": "parallel", "steps": [{"do": "call", "to": "fast"},
+        {"do": "call", "to": "slow", "timeout": "80ms", "on_failure": "continue"}]}]"#;
+    for (params, endpoint, subject, words, key) in [
+        ("", read, Subject::Slow, "total for 2 calls", "shop.GET /a.json.1.repeat"),
+        ("", late, Subject::Slow, "does not depend on", "shop.GET /a.json.1.2.breaker"),
+        ("", r#""rate_limit": 5"#, Subject::Failed, "rate limit", "shop.GET /a.json.rate_limit"),
+        (r#""pool_size": 1, "pool_timeout": "50ms""#, read, Subject::Failed, "never sent", "shop.pool_size"),
+        (
+            r#""cpu": 0.02, "max_queue_wait": "20ms""#,
+            r#""steps": []"#,
+            Subject::Failed,
+            "is shed",
+            "shop.cpu",
+        ),
+    ] {
+        let mut scenario = shop(params, endpoint);
+        let sheet = find(subject, &run_for(&scenario, 1));
+        assert!(sheet.reasons.iter().any(|it| it.detail.contains(words)), "{key}: {:?}", titles(&sheet));
+        assert_eq!(sheet.fixes[0].key, key);
+        apply_first_fix(&sheet, &mut scenario);
+        assert!(Experiment::open(&scenario).is_ok(), "{key}");
+    }
+}
