@@ -326,6 +326,7 @@ build-more-endpoints = { $count } weitere
 build-legend-path = Pfad von { $endpoint } mit den Nummern der Schritte
 build-legend-others = Nur von anderen Endpunkten genutzt
 build-legend-load = Die Last ist der Anteil der belegten Worker oder Kerne.
+build-go-to-part = Zur Komponente
 build-overview = Ganze Karte zeigen
 build-pill-parallel = Parallel
 build-pill-background = Hintergrund

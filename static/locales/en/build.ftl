@@ -329,6 +329,7 @@ build-more-endpoints = { $count } more
 build-legend-path = Path of { $endpoint }, with its step numbers
 build-legend-others = Used only by other endpoints
 build-legend-load = A part’s load is the share of its workers or cores that are busy.
+build-go-to-part = Go to a part
 build-overview = Show the whole map
 build-pill-parallel = In parallel
 build-pill-background = Background

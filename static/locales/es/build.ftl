@@ -350,6 +350,7 @@ build-more-endpoints = { $count } más
 build-legend-path = Ruta de { $endpoint }, con los números de sus pasos
 build-legend-others = Solo lo usan otros endpoints
 build-legend-load = La carga es la proporción de workers o núcleos ocupados.
+build-go-to-part = Ir a un componente
 build-overview = Mostrar todo el mapa
 build-pill-parallel = En paralelo
 build-pill-background = Sin esperar

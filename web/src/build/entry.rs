@@ -56,6 +56,7 @@ impl Screen for BuildScreen {
         layout.classes = match editor.trace {
             _ if editor.design().parts.is_empty() => "design blank",
             Some(_) => "design tracing",
+            None if map::needs_full_width(&editor.runs[0]) => "design full-width",
             None => "design",
         };
         layout.rail_label = can_edit(&cx.ui).then_some("build-parts");

@@ -30,7 +30,7 @@ pub const PILL_ROOM: f64 = 126.0;
 pub const ENDPOINT_ROW: f64 = 31.0;
 /// The number of parts from which a design is too large to be legible all at once.
 pub const MANY_PARTS: usize = 21;
-const DENSE_CARD: (f64, f64) = (160.0, 76.0);
+const DENSE_CARD: (f64, f64) = (166.0, 76.0);
 /// The width of a card with endpoints, and of a dense one with four figures.
 const WIDE_CARD: f64 = 200.0;
 const FULL_CARD: (f64, f64) = (156.0, 112.0);
@@ -178,8 +178,9 @@ impl Layout {
         }
         if edges.iter().any(|edge| edge.has_pill) {
             let dense = columns::arrange(&sizes(DENSE_CARD), edges, width, DENSE_ROW_GAP);
-            if fit(&dense) >= MIN_COMPACT_SCALE.max(fit(&full)) {
-                return Self { scale: fit(&dense), style: Style::Dense, ..dense };
+            // Dense cards need hardly more height than compact ones, but they are wider.
+            if width >= WIDE_MAP && width / dense.width >= MIN_COMPACT_SCALE.max(fit(&full)) {
+                return Self { scale: fit(&dense).max(MIN_COMPACT_SCALE), style: Style::Dense, ..dense };
             }
         }
         let compact = columns::arrange(&sizes(COMPACT_CARD), edges, width, ROW_GAP);

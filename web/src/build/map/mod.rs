@@ -7,6 +7,7 @@ mod endpoints;
 mod instances;
 pub mod interior;
 mod monitoring;
+mod overview;
 mod pills;
 mod pods;
 pub mod routes;
@@ -45,6 +46,15 @@ const MIN_OVERLAID_WIDTH: f64 = 800.0;
 const CORNER: (f64, f64) = (440.0, 100.0);
 /// The height that they take from the map if its corners are not free. `build.css` has it too.
 const INSET: f64 = 52.0 + 28.0;
+
+/// The number of parts from which a design with pills needs the palette's room.
+const MIN_FULL_WIDTH_PARTS: usize = 8;
+
+/// Returns whether the palette should stay closed until it is asked for, unless the window is very wide.
+pub fn needs_full_width(status: &Status) -> bool {
+    let has_pills = status.edges.iter().any(|edge| edge.has_pill);
+    status.design.parts.len() >= if has_pills { MIN_FULL_WIDTH_PARTS } else { MANY_PARTS }
+}
 
 /// The rendered cards and wires.
 struct Diagram {
@@ -89,12 +99,6 @@ pub fn map_view(page: &Page<'_>, run: usize) -> Option<El> {
     } else {
         diagram(page, status, run == 0, is_overlaid)
     };
-    let overview = needs_overview.then(|| {
-        el("label")
-            .class("build-overview")
-            .child(el("input").attr("type", "checkbox"))
-            .child(raw_message("build-overview"))
-    });
     let is_unlabeled = style == Style::Compact && legend.is_none();
     let mut viewport = el("div").class("build-viewport");
     if run == 0 {
@@ -103,7 +107,7 @@ pub fn map_view(page: &Page<'_>, run: usize) -> Option<El> {
     let viewport = viewport
         .child(scroller.attr("aria-label", raw_message("build-diagram")).child(content))
         .child(is_unlabeled.then(|| el("p").class("build-key").child(raw_message("build-figures-key"))))
-        .child(overview)
+        .child(needs_overview.then(|| overview::overview(page, status)))
         .child(legend)
         .child(notice.map(|text| el("p").class("slow").attr("role", "status").child(text)));
     let is_moving = session.playback.playing && !session.is_resting();
@@ -207,9 +211,7 @@ fn diagram(page: &Page<'_>, status: &Status, is_first_run: bool, is_overlaid: bo
         legend: focus.map(|focus| focus.legend(status)),
         style: layout.style,
         has_free_corners,
-        needs_overview: (status.edges.iter().any(|edge| edge.has_pill) || parts.len() >= MANY_PARTS)
-            && fit < 0.98
-            && !layout.style.is_narrow(),
+        needs_overview: needs_full_width(status) && fit < 0.98 && !layout.style.is_narrow(),
     }
 }
 

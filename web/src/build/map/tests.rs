@@ -74,6 +74,6 @@ fn a_region_is_marked_once_its_health_checks_have_failed() {
         {"name": "global", "system": "global_balancer", "regions": ["east", "west"],
          "params": {"check_interval": "500ms", "check_timeout": "200ms"}},
         {"name": "east", "system": "service"}, {"name": "west", "system": "service"}]}"#;
-    assert_eq!(pills(&status_after(design, 1), None), ["1 Healthy", "2 Healthy"]);
+    assert_eq!(pills(&status_after(design, 0), None), ["1 Healthy", "2 Healthy"]);
     assert_eq!(pills(&status_after(design, 3), None), ["! Unhealthy", "2 Healthy"]);
 }

@@ -147,7 +147,7 @@ pub fn rows(trace: &Trace, experiment: &Experiment, design: &Design) -> Vec<Row>
         {
             row.ending = cause;
         }
-        let run = experiment.design().filter(|_| row.span.action == Action::Call);
+        let run = experiment.design().filter(|_| index == 0 || row.span.action == Action::Call);
         row.endpoint = run.and_then(|run| run.endpoint_of(&row.work.unwrap_or(row.span))).map(str::to_owned);
         row.node = row.work.map(|work| experiment.node_name(work.node));
         (row.bars, row.effect) = (bars(row, is_opaque), effect);
