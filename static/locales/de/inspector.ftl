@@ -34,6 +34,7 @@ build-group-add = Schritt zu Gruppe { $step } hinzufügen
 build-group-remove = Gruppe samt Schritten entfernen
 build-move-into = In Gruppe { $step } verschieben
 build-move-out = Aus der Gruppe nehmen
+build-move-to-endpoint = In einen anderen Endpunkt verschieben
 build-optional = Optional
     .help = Die Anfrage läuft weiter, auch wenn dieser Schritt fehlschlägt.
 build-more-settings = Weitere Einstellungen

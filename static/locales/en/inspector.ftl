@@ -34,6 +34,7 @@ build-group-add = Add a step to group { $step }
 build-group-remove = Remove the group and its steps
 build-move-into = Move into group { $step }
 build-move-out = Move out of the group
+build-move-to-endpoint = Move to another endpoint
 build-optional = Optional
     .help = The request continues even if this step fails.
 build-more-settings = More settings

@@ -34,6 +34,7 @@ build-group-add = Añadir un paso al grupo { $step }
 build-group-remove = Quitar el grupo y sus pasos
 build-move-into = Mover al grupo { $step }
 build-move-out = Sacar del grupo
+build-move-to-endpoint = Mover a otro endpoint
 build-optional = Opcional
     .help = La petición continúa aunque este paso falle.
 build-more-settings = Más ajustes

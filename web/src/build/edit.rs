@@ -181,7 +181,7 @@ fn connect_endpoint(design: &mut Design, from: &str, endpoint: usize, to: &str) 
         return Ok(());
     }
     let room = limits::SERVICE_STEPS + steps.len() - source.step_tree().len();
-    match (list.endpoint.and_then(|index| is_write_endpoint(&source.endpoints[index].name)), target) {
+    match (method_writes(&source, &list), target) {
         (None, Some(target)) => add_for_reads_and_writes(&mut steps, target, to),
         (Some(true), Some(Category::Store)) => steps.push(Step::new(StepKind::Write, to)),
         (Some(true), Some(Category::Cache)) => steps.push(Step::new(StepKind::Invalidate, to)),
@@ -193,6 +193,11 @@ fn connect_endpoint(design: &mut Design, from: &str, endpoint: usize, to: &str) 
         *list = steps;
     }
     Ok(())
+}
+
+/// Returns whether the endpoint at `path` writes, or `None` if it has no HTTP method.
+fn method_writes(service: &Part, path: &StepPath) -> Option<bool> {
+    is_write_endpoint(&service.endpoints.get(path.endpoint?)?.name)
 }
 
 fn add_for_reads_and_writes(steps: &mut Vec<Step>, target: Category, to: &str) {
@@ -264,7 +269,8 @@ fn remove(design: &mut Design, name: &str) {
     }
 }
 
-/// Makes the steps that depended on a cache lookup run for every read, if that lookup is gone.
+/// Makes the steps that depended on a cache lookup run for every read, if that lookup is gone. In an endpoint with an
+/// HTTP method, they run for every request.
 pub(super) fn release_conditions(service: &mut Part) {
     let before = service.clone();
     let tree = before.step_tree();
@@ -278,7 +284,10 @@ pub(super) fn release_conditions(service: &mut Part) {
             && let Some((list, index)) = path.parent()
             && let Some(steps) = service.steps_in_mut(&list)
         {
-            steps[index].params.insert(WHEN.to_owned(), "read".into());
+            match method_writes(&before, path) {
+                Some(_) => steps[index].params.remove(WHEN),
+                None => steps[index].params.insert(WHEN.to_owned(), "read".into()),
+            };
         }
     }
 }

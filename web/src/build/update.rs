@@ -32,9 +32,8 @@ use crate::stage::model::StageMsg;
 
 /// The size of map from which a story opens the card that it is about.
 const ROOM_TO_OPEN: (f64, f64) = (900.0, 480.0);
-/// Selectors for the buttons of the inspector that get the focus after an edit.
+/// A selector for the first of the steps that the inspector offers to add.
 const FIRST_CHOICE: &str = ".flow-choices button";
-const ADD_STEP: &str = ".flow-foot button";
 const NOTICE_MS: f64 = 8000.0;
 /// The wall-clock time between two gradings of a part during playback. Grading reads its whole history.
 const GRADING_INTERVAL_MS: f64 = 2000.0;
@@ -107,9 +106,6 @@ pub(super) fn update(editor: &mut Editor, stages: &Stages<'_>, cx: &mut Context,
         BuildMsg::ToggleCategory(category) => toggle(&mut editor.open_category, category),
         BuildMsg::Trace(subject) => trace::update::update(editor, cx, &TraceMsg::Find { run: 0, subject }),
         BuildMsg::Tracing(msg) => trace::update::update(editor, cx, &msg),
-        BuildMsg::Cancel if editor.adding_to.is_some() => {
-            (editor.adding_to, cx.focus.pending_selector) = (None, Some(ADD_STEP));
-        }
         BuildMsg::Cancel => {
             if editor.wire_start.take().is_none() && editor.trace.take().is_none() {
                 editor.selected = None;
@@ -223,9 +219,10 @@ fn follow_edit(
         ServiceEdit::MoveStep(_) => (Some(path), None, ".flow-row[aria-expanded=true]"),
         // A group needs several steps, so its choices stay open.
         ServiceEdit::AddStep(..) | ServiceEdit::CallNew(_) if !path.indices.is_empty() => return None,
-        ServiceEdit::AddStep(..) | ServiceEdit::CallNew(_) | ServiceEdit::RemoveStep => {
-            (None, None, ADD_STEP)
-        }
+        ServiceEdit::AddStep(..)
+        | ServiceEdit::CallNew(_)
+        | ServiceEdit::RemoveStep
+        | ServiceEdit::MoveToEndpoint(_) => (None, None, ".flow-foot button"),
     };
     Some(focus)
 }

@@ -104,6 +104,9 @@ fn selected_part(page: &Page<'_>) -> Option<El> {
             page,
             fragment().child(basics(page, part, &form)).child((!is_product).then(params)),
         )))
+        .child(
+            (workers.total > 0 && category != Category::GlobalBalancer).then(|| worker_grid(part, &workers)),
+        )
         .child(nodes::worker_list(page, part))
         .child(nodes::node_list(page, part, page.editor.runs[0].nodes.get(index)?))
         .child(
@@ -114,8 +117,7 @@ fn selected_part(page: &Page<'_>) -> Option<El> {
             (!verdicts.is_empty())
                 .then(|| section(Some(translate("build-guarantees", &[]))).child(part_verdicts(verdicts))),
         )
-        .child(is_editable.then(remove))
-        .child((workers.total > 0).then(|| worker_grid(part, &workers)));
+        .child(is_editable.then(remove));
     Some(fragment().child(body))
 }
 
@@ -264,7 +266,7 @@ fn worker_grid(part: &Part, workers: &Workers) -> El {
             )),
         );
     section(Some(translate_count("build-workers", workers.total.into())))
-        .class("build-workers")
+        .class("build-worker-grid")
         .child(worker_cells(workers))
         .child(legend)
 }

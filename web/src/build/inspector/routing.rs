@@ -35,11 +35,8 @@ pub(super) fn weight_field(page: &Page<'_>, users: &Part, endpoint: &str, label:
     let names = page.editor.design().endpoints_behind(users.calls.as_ref()?);
     let (weight, total) =
         (users.weight_of(endpoint), names.iter().map(|name| users.weight_of(name)).sum::<f64>());
-    let mut decl = declare_number(
-        &format!("mix.{endpoint}"),
-        label,
-        ParamKind::Real { min: 0.0, max: MAX_WEIGHT },
-    );
+    let mut decl =
+        declare_number(&format!("mix.{endpoint}"), label, ParamKind::Real { min: 0.0, max: MAX_WEIGHT });
     decl.unit = format::percent(weight / total);
     let mix: Map<String, Value> =
         names.iter().map(|&name| (name.to_owned(), users.weight_of(name).into())).collect();

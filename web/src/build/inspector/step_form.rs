@@ -66,6 +66,18 @@ pub(super) fn step_form(page: &Page<'_>, service: &Part, path: &StepPath, step: 
         .child(form.only(&COMMON, &common, &step.params))
         .child(folded(translate("build-more-settings", &[]), more))
         .child(move_buttons(page, service, path))
+        .child(endpoint_buttons(page, service, path))
+}
+
+/// Renders a button for each other endpoint, which moves the step there.
+fn endpoint_buttons(page: &Page<'_>, service: &Part, path: &StepPath) -> Option<El> {
+    let others = service.endpoints.iter().enumerate().filter(|(index, _)| Some(*index) != path.endpoint);
+    let buttons = others.map(|(index, endpoint)| {
+        page.button("btn sm line", edit_msg(&service.name, path, ServiceEdit::MoveToEndpoint(index)))
+            .child(&endpoint.name)
+    });
+    (service.endpoints.len() > 1)
+        .then(|| folded(translate("build-move-to-endpoint", &[]), el("div").class("acts").children(buttons)))
 }
 
 /// Returns whether a parameter can affect a step.

@@ -23,6 +23,8 @@ pub enum ServiceEdit {
     RemoveStep,
     /// Moves the step in front of the one at these indices, which may point just past the end of a list.
     MoveStep(Vec<usize>),
+    /// Moves the step to the end of the endpoint with this index.
+    MoveToEndpoint(usize),
 }
 
 impl ServiceEdit {
@@ -45,6 +47,10 @@ impl ServiceEdit {
                 let to = add(design, offer)?;
                 add_step(design, service, path, Step::new(StepKind::Call, to))
             }
+            Self::MoveToEndpoint(index) => take_step(part, path).map(|step| {
+                append(part, &StepPath::root(Some(*index)), step);
+                release_conditions(part);
+            }),
             Self::RemoveStep => take_step(part, path).map(|_| release_conditions(part)),
         };
         Ok(None)

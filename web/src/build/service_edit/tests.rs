@@ -69,7 +69,9 @@ fn steps_move_into_and_out_of_groups() {
     assert_eq!(outline(scenario), "1 look_aside, 2 parallel, 2.1 call, 2.2 call, 3 call, 4 read");
     assert_eq!(part(scenario, "shop").leaf_steps()[4].params["when"], "miss");
     edit(scenario, "shop", &[0], ServiceEdit::RemoveStep);
-    assert_eq!(part(scenario, "shop").leaf_steps()[3].params["when"], "read");
+    assert_eq!(part(scenario, "shop").leaf_steps()[3].params.get("when"), None);
+    edit(scenario, "shop", &[0], ServiceEdit::MoveToEndpoint(1));
+    assert_eq!(outline(scenario), "1 call, 2 read, 1 parallel, 1.1 call, 1.2 call");
 }
 
 #[test]
