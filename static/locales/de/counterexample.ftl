@@ -26,8 +26,7 @@ counterexample-guarantee = die Garantie „{ $name }“
 counterexample-objective = das Ziel „{ $name }“ zu verfehlen
     .outcome = Das Ziel „{ $name }“ wird verfehlt
     .label = Ziel verfehlt
-counterexample-incident = { $cause }| Das begann etwa bei { $time }.
-    .label = Diagnose
+counterexample-incident = Diagnose
 counterexample-slow-request = Eine typische langsame Anfrage dauert { $total }.| Anfrage { $request } verbringt davon { $spent } { $activity ->
     [queued] in einer Warteschlange bei { $part }
     [served] in der Bearbeitung durch { $part }

@@ -32,8 +32,7 @@ counterexample-guarantee = the guarantee “{ $name }”
 counterexample-objective = violate the objective “{ $name }”
     .outcome = The objective “{ $name }” is violated
     .label = Objective violated
-counterexample-incident = { $cause }| This began at about { $time }.
-    .label = Diagnosis
+counterexample-incident = Diagnosis
 counterexample-slow-request = A typical slow request takes { $total }.| Request { $request } spends { $spent } of that { $activity ->
     [queued] in a queue at { $part }
     [served] being processed by { $part }

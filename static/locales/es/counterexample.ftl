@@ -26,8 +26,7 @@ counterexample-guarantee = la garantía «{ $name }»
 counterexample-objective = incumplir el objetivo «{ $name }»
     .outcome = Se incumple el objetivo «{ $name }»
     .label = Objetivo incumplido
-counterexample-incident = { $cause }| Esto empezó hacia los { $time }.
-    .label = Diagnóstico
+counterexample-incident = Diagnóstico
 counterexample-slow-request = Una petición lenta típica tarda { $total }.| De ese tiempo, la petición { $request } pasa { $spent } { $activity ->
     [queued] en una cola de { $part }
     [served] siendo procesada por { $part }

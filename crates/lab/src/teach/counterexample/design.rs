@@ -8,7 +8,7 @@ use super::draft::{Draft, Topic};
 use super::violation::Violation;
 use crate::check::objectives::{label, parse};
 use crate::check::promises::CheckResult;
-use crate::i18n::numbers::{format_duration, format_time};
+use crate::i18n::numbers::format_duration;
 use crate::i18n::text::{render_attribute, translate};
 use crate::run::design::{Incident, Run, Segment, SegmentKind, Span};
 use crate::run::experiment::Experiment;
@@ -43,10 +43,8 @@ fn incidents(experiment: &Experiment, run: Run<'_>, metric: Metric) -> Vec<Draft
     small::sort_by_key(&mut incidents, harm);
     let to_draft = |incident: &Incident| {
         let cause = render_attribute(&incident.sentence, "past", |node| experiment.node_name(node))?;
-        let args = [("cause", cause), ("time", format_time(incident.from))];
-        let label = translate("counterexample-incident.label", &[]);
-        let sentence = translate("counterexample-incident", &args);
-        Some(Draft::new(incident.to, Topic::Note, sentence, label, Vec::new()))
+        let label = translate("counterexample-incident", &[]);
+        Some(Draft::new(incident.to, Topic::Note, cause, label, Vec::new()))
     };
     incidents.iter().rev().take(MAX_INCIDENTS).filter_map(to_draft).collect()
 }
