@@ -47,5 +47,5 @@ test('selecting an endpoint shows its path, and the chip changes the load', asyn
   await page.getByRole('dialog').getByLabel('users').fill('75');
   await page.keyboard.press('Enter');
   await page.getByRole('button', { name: 'Load 75 requests/s' }).waitFor();
-  assert.deepEqual(errors, []);
+  errors.none();
 });
