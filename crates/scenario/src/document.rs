@@ -83,10 +83,7 @@ impl Record for Scenario {
             visitor.with_default("duration", &mut self.duration, &mut { v1::DURATION });
         }
         let mut monitoring = self.system.take_monitoring();
-        let mut objectives = self.system.take_objectives();
         crate::design::visit_system(self, visitor);
-        visitor.optional(crate::design::objectives::FIELD, &mut objectives);
-        self.system.put_objectives(objectives);
         visitor.optional(crate::monitoring::FIELD, &mut monitoring);
         self.system.put_monitoring(monitoring);
         visitor.optional("topology", &mut self.topology);
@@ -186,8 +183,8 @@ pub struct System {
     pub nodes: Option<u32>,
     /// The algorithm's parameters. Omitted ones have their default values.
     pub params: Params,
-    /// Per-node parameter overrides, keyed by node name. Reserved keys hold [`Scenario::monitoring`] and
-    /// [`Scenario::objectives`].
+    /// Per-node parameter overrides, keyed by node name. Reserved keys hold [`Scenario::monitoring`],
+    /// [`Scenario::objectives`] and [`Scenario::origin`].
     pub overrides: BTreeMap<String, Params>,
     /// The time that a server process needs to start after a crash.
     pub restart_time: Duration,

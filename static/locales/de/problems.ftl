@@ -196,3 +196,6 @@ problem-objective-metric = die Metrik des Ziels ist unbekannt
 problem-objective-errors = der Grenzwert muss ein Prozentsatz ab 0.0001% und unter 100% sein
 problem-objective-latency = der Grenzwert muss eine Dauer von 1us bis 1h sein
 problem-objective-system = nur ein Entwurf mit "systems" kann Ziele haben
+problem-design-endpoint-ambiguous = der Endpunkt "{ $name }" heißt wie ein Schritt des Endpunkts "{ $other }", sodass ihre Einstellungen nicht zu unterscheiden sind; benenne einen der beiden um
+problem-design-marked-twice = diese Einstellung ist schon als geschätzt oder gemessen markiert
+problem-imported-system = nur ein Entwurf, der "systems" hat, kann aus Traces stammen

@@ -214,3 +214,6 @@ problem-recording-line = line { $line } of the recording is damaged or missing
 problem-recording-checksum = the recording is incomplete or has been edited
 problem-recording-version = a different version of netsplit made this recording. Open it with that version, or run the test again
 problem-search-clients-stopped = The clients have already stopped sending requests at this time. Search from an earlier time.
+problem-design-endpoint-ambiguous = the endpoint "{ $name }" has the same name as a step of the endpoint "{ $other }", so their settings cannot be told apart; rename one of them
+problem-design-marked-twice = this setting is already marked as guessed or measured
+problem-imported-system = only a design, which has "systems", can come from traces

@@ -196,3 +196,6 @@ problem-objective-metric = la métrica del objetivo es desconocida
 problem-objective-errors = el límite debe ser un porcentaje de al menos 0.0001% y menor que 100%
 problem-objective-latency = el límite debe ser una duración de 1us a 1h
 problem-objective-system = solo un diseño, que tiene "systems", puede tener objetivos
+problem-design-endpoint-ambiguous = el endpoint "{ $name }" se llama igual que un paso del endpoint "{ $other }", así que sus ajustes no se distinguen; cambia el nombre de uno de ellos
+problem-design-marked-twice = este ajuste ya está marcado como estimado o medido
+problem-imported-system = solo un diseño, que tiene "systems", puede proceder de trazas

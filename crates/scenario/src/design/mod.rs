@@ -25,6 +25,7 @@ mod nodes;
 pub(crate) mod objectives;
 pub(crate) mod overrides;
 mod part;
+pub(crate) mod provenance;
 mod step_options;
 mod steps;
 pub(crate) mod wiring;
@@ -35,6 +36,7 @@ pub use netsplit_wiring::{Category, StepKind, is_write_endpoint};
 pub use nodes::{DesignNodes, PartNodes};
 pub use objectives::{Metric, Objective};
 pub use part::Part;
+pub use provenance::{Mark, Marks, Origin};
 pub use steps::{Endpoint, Step, StepPath};
 
 use crate::document::{Params, Scenario, System};
@@ -48,6 +50,9 @@ pub const PATTERN: &str = "architecture";
 pub const ALGORITHM: &str = "design";
 /// The name of the list of parts, both in a document and in `system.params`.
 pub const SYSTEMS: &str = "systems";
+/// The other top-level fields that only a design has. [`Scenario`] cannot gain fields, so each is stored under a
+/// reserved key of `system.overrides`.
+const FIELDS: [&str; 2] = [objectives::FIELD, provenance::FIELD];
 
 /// Several systems, and the connections between them.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -90,13 +95,38 @@ impl Scenario {
         from_value(&parts_with_overrides(&self.system.params)?).ok().map(Design::new)
     }
 
-    /// Replaces the scenario's system, including any overrides, with `design`. Monitoring and objectives stay.
+    /// Replaces the scenario's system, including any overrides, with `design`. Monitoring, objectives and
+    /// the origin stay.
     #[inline(never)]
     pub fn set_design(&mut self, design: &Design) {
-        let (monitoring, objectives) = (self.system.take_monitoring(), self.system.take_objectives());
+        let (monitoring, fields) = (self.system.take_monitoring(), self.system.take_design_fields());
         self.system = design_system(to_value(&design.parts));
         self.system.put_monitoring(monitoring);
-        self.system.put_objectives(objectives);
+        for (name, value) in fields {
+            self.system.replace_design_field(name, value);
+        }
+    }
+}
+
+impl System {
+    fn design_field(&self, name: &str) -> Option<&Value> {
+        self.overrides.get(&format!("${name}"))?.get(name)
+    }
+
+    /// Sets or removes one of [`FIELDS`], and returns its old value.
+    fn replace_design_field(&mut self, name: &str, value: Option<Value>) -> Option<Value> {
+        let key = format!("${name}");
+        let old = self.overrides.remove(&key);
+        if let Some(value) = value {
+            let mut fields = Params::new();
+            fields.insert(name.to_owned(), value);
+            self.overrides.insert(key, fields);
+        }
+        old?.get_mut(name).map(Value::take)
+    }
+
+    fn take_design_fields(&mut self) -> [(&'static str, Option<Value>); FIELDS.len()] {
+        FIELDS.map(|name| (name, self.replace_design_field(name, None)))
     }
 }
 
@@ -114,8 +144,17 @@ fn parts_with_overrides(params: &Params) -> Option<Value> {
     targets.iter().all(|(_, path)| path.is_some()).then_some(parts)
 }
 
-/// Visits a document's `system`, or its `systems` if it is a design.
+/// Visits a document's `system`, or its `systems` and [`FIELDS`] if it is a design.
 pub(crate) fn visit_system(scenario: &mut Scenario, visitor: &mut FieldVisitor<'_>) {
+    let fields = scenario.system.take_design_fields();
+    visit_system_or_parts(scenario, visitor);
+    for (name, mut value) in fields {
+        visitor.optional(name, &mut value);
+        scenario.system.replace_design_field(name, value);
+    }
+}
+
+fn visit_system_or_parts(scenario: &mut Scenario, visitor: &mut FieldVisitor<'_>) {
     if let Some(parts) = visitor.input(SYSTEMS) {
         scenario.system = design_system(parts.clone());
         return;

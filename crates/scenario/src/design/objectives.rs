@@ -1,7 +1,7 @@
 //! Objectives: limits on the latency and the error rate that a design's users see.
 
 use crate::Duration;
-use crate::document::{Params, Scenario, System};
+use crate::document::Scenario;
 use crate::validate::{Problem, ProblemMessage};
 use serde_json::Value;
 use std::fmt;
@@ -9,8 +9,6 @@ use std::str::FromStr;
 
 /// The name of the top-level field. In `expect`, it stands for all objectives.
 pub(crate) const FIELD: &str = "objectives";
-/// The key of [`System::overrides`] that stores the field, because [`Scenario`] cannot gain one.
-const RESERVED_KEY: &str = "$objectives";
 
 /// What an [`Objective`] limits.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -119,7 +117,7 @@ fn parse_percent(text: &str) -> Option<f64> {
 impl Scenario {
     /// Returns the distinct objectives of the field `objectives`, followed by those that only `expect` has.
     pub fn objectives(&self) -> Vec<Objective> {
-        let field = self.system.overrides.get(RESERVED_KEY).and_then(|fields| fields.get(FIELD)?.as_array());
+        let field = self.system.design_field(FIELD).and_then(Value::as_array);
         let texts = field.into_iter().flatten().filter_map(Value::as_str);
         let mut objectives = Vec::new();
         for objective in texts.chain(self.expect.iter().map(String::as_str)).flat_map(str::parse) {
@@ -134,8 +132,7 @@ impl Scenario {
     pub fn set_objectives(&mut self, objectives: &[Objective]) {
         let ids: Vec<String> = objectives.iter().map(Objective::to_string).collect();
         self.expect.retain(|id| !Objective::is_id(id) || ids.contains(id));
-        self.system.take_objectives();
-        self.system.put_objectives((!ids.is_empty()).then(|| ids.into()));
+        self.system.replace_design_field(FIELD, (!ids.is_empty()).then(|| ids.into()));
     }
 
     /// Replaces each objective with the result of `edit`, or removes it. `expect` follows the changes.
@@ -147,19 +144,5 @@ impl Scenario {
             }
         }
         self.set_objectives(&edited);
-    }
-}
-
-impl System {
-    pub(crate) fn take_objectives(&mut self) -> Option<Value> {
-        self.overrides.remove(RESERVED_KEY)?.get_mut(FIELD).map(Value::take)
-    }
-
-    pub(crate) fn put_objectives(&mut self, list: Option<Value>) {
-        if let Some(list) = list {
-            let mut fields = Params::new();
-            fields.insert(FIELD.to_owned(), list);
-            self.overrides.insert(RESERVED_KEY.to_owned(), fields);
-        }
     }
 }

@@ -1,6 +1,6 @@
 //! Overrides: dotted names, such as `checkout.workers`, that change one setting of a design.
 
-use super::{Category, Design, DesignCatalog, Part, SYSTEMS, StepPath};
+use super::{Category, Design, DesignCatalog, Part, SYSTEMS, StepPath, provenance};
 use crate::catalogue::{Control, ParamDecl, ParamKind};
 use crate::document::Params;
 use crate::record::{field_names, from_value, to_value};
@@ -10,6 +10,7 @@ use serde_json::{Map, Value};
 impl Design {
     /// Applies an override, and returns whether it names an existing part or step and keeps the design well
     /// formed. Parameter names and values are left for validation to check. `null` restores the default.
+    /// The setting loses its [mark](super::Marks).
     ///
     /// | Key | Sets |
     /// |---|---|
@@ -136,6 +137,7 @@ fn apply(parts: &mut Value, key: &str, value: &Value) -> Option<String> {
         (object, path, field) =
             (object.get_mut("steps")?.get_mut(index)?, format!("{path}.steps[{index}]"), rest);
     }
+    clear_mark(object.as_object_mut()?, field);
     if field == setting && !is_part_field(object, field) {
         object = object.as_object_mut()?.entry("params").or_insert(Map::new().into());
         path += ".params";
@@ -147,4 +149,15 @@ fn apply(parts: &mut Value, key: &str, value: &Value) -> Option<String> {
         object.insert(field.to_owned(), value.clone());
     }
     Some(field_path(&path, field))
+}
+
+fn clear_mark(owner: &mut Map<String, Value>, setting: &str) {
+    for list in provenance::LISTS {
+        if let Some(Value::Array(names)) = owner.get_mut(list) {
+            names.retain(|name| name != setting);
+            if names.is_empty() {
+                owner.shift_remove(list);
+            }
+        }
+    }
 }

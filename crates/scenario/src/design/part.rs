@@ -1,6 +1,6 @@
 //! The parts of a design.
 
-use super::{Endpoint, Step, StepKind};
+use super::{Endpoint, Marks, Step, StepKind};
 use crate::Duration;
 use crate::document::Params;
 use crate::record::{FieldVisitor, Record};
@@ -22,6 +22,8 @@ pub struct Part {
     pub nodes: Option<u32>,
     /// The parameters that differ from the preset or the system's defaults.
     pub params: Params,
+    /// The settings that were guessed or measured.
+    pub marks: Marks,
     /// The time that a process needs to start after a crash.
     pub restart_time: Duration,
     /// The name prefix of the part's machines: with `web`, its nodes run on `web1`, `web2`, and so on. Parts
@@ -88,6 +90,7 @@ impl Record for Part {
         visitor.optional("calls", &mut self.calls);
         visitor.optional("mix", &mut self.mix);
         visitor.optional("regions", &mut self.regions);
+        self.marks.visit(visitor);
         visitor.optional("steps", &mut self.steps);
         visitor.optional("endpoints", &mut self.endpoints);
         visitor.optional("reads_from", &mut self.reads_from);

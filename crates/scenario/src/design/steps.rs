@@ -1,6 +1,6 @@
 //! A service's endpoints and their trees of steps.
 
-use super::{Part, StepKind};
+use super::{Marks, Part, StepKind};
 use crate::document::Params;
 use crate::record::{Field, FieldVisitor, ReadError, Record};
 use serde_json::Value;
@@ -15,6 +15,8 @@ pub struct Endpoint {
     pub steps: Vec<Step>,
     /// Its parameters, such as `work`. In JSON they are fields of the endpoint itself.
     pub params: Params,
+    /// The settings that were guessed or measured.
+    pub marks: Marks,
 }
 
 impl Endpoint {
@@ -22,12 +24,21 @@ impl Endpoint {
     pub fn new(name: impl Into<String>) -> Self {
         Self { name: name.into(), ..Self::default() }
     }
+
+    /// Returns whether `name` looks like the [dotted name](Part::dotted_name) of a step of the endpoint `other`, as
+    /// `GET /v1.1` does for `GET /v1`. A service cannot have both.
+    pub fn is_step_name(name: &str, other: &str) -> bool {
+        let numbers = name.strip_prefix(other).and_then(|rest| rest.strip_prefix('.'));
+        numbers.is_some_and(|numbers| {
+            numbers.split('.').all(|number| number.parse::<usize>().is_ok_and(|number| number > 0))
+        })
+    }
 }
 
 impl Record for Endpoint {
     fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
         visitor.required("name", &mut self.name);
-        visit_params_and_steps(&mut self.params, &mut self.steps, visitor);
+        visit_params_and_steps(&mut self.params, &mut self.marks, &mut self.steps, visitor);
     }
 }
 
@@ -49,6 +60,8 @@ pub struct Step {
     pub steps: Vec<Step>,
     /// The step's parameters, such as `timeout`. In JSON they are fields of the step itself.
     pub params: Params,
+    /// The settings that were guessed or measured.
+    pub marks: Marks,
 }
 
 impl Step {
@@ -78,12 +91,18 @@ impl Record for Step {
             visitor.optional("fallback", &mut self.fallback);
             visitor.optional("queue", &mut self.queue);
         }
-        visit_params_and_steps(&mut self.params, &mut self.steps, visitor);
+        visit_params_and_steps(&mut self.params, &mut self.marks, &mut self.steps, visitor);
     }
 }
 
 /// Visits the remaining fields. The steps come last, so that a file does not hide the parameters behind them.
-fn visit_params_and_steps(params: &mut Params, steps: &mut Vec<Step>, visitor: &mut FieldVisitor<'_>) {
+fn visit_params_and_steps(
+    params: &mut Params,
+    marks: &mut Marks,
+    steps: &mut Vec<Step>,
+    visitor: &mut FieldVisitor<'_>,
+) {
+    marks.visit(visitor);
     visitor.flatten(params);
     params.remove("steps");
     visitor.optional("steps", steps);

@@ -4,7 +4,7 @@ use super::{
     NODE_PATTERN, list, name_definitions, object, one_of_values, params, preset_names, settings, tagged,
 };
 use crate::catalogue::AlgorithmDecl;
-use crate::design::{Category, DesignCatalog, PartDecl, SYSTEMS, StepKind, objectives};
+use crate::design::{Category, DesignCatalog, PartDecl, SYSTEMS, StepKind, objectives, provenance};
 use crate::limits;
 use crate::timeline::LEADER;
 use serde_json::{Value, json};
@@ -33,6 +33,10 @@ pub(super) fn allow(schema: &mut Value, catalog: &DesignCatalog) {
     let objective =
         json!({"type": "string", "pattern": OBJECTIVE_PATTERN, "examples": ["p99 < 300ms", "errors < 1%"]});
     schema["properties"][objectives::FIELD] = list(objective, limits::EXPECTATIONS);
+    let count = json!({"type": "integer", "minimum": 0, "maximum": u32::MAX});
+    let sampling = json!({"type": "number", "minimum": 1, "maximum": 1_000_000});
+    let origin = json!({"requests": count, "sampling": sampling, "endpoints": count, "matched": count});
+    schema["properties"][provenance::FIELD] = object(origin, &["requests"]);
     schema["properties"]["expect"]["items"]["maxLength"] = json!(limits::TEXT_CHARS);
     // A misspelled "leader" looks like the name of a part, which only a design has.
     let node = json!({"type": "string", "pattern": format!("^({LEADER}|{NODE_PATTERN})$")});
@@ -99,12 +103,21 @@ fn part(decl: &PartDecl, catalog: &DesignCatalog) -> Value {
         let mut endpoint = Value::from(params(&catalog.endpoint_params));
         endpoint["name"] = endpoint_name();
         endpoint["steps"] = fields["steps"].clone();
-        fields["endpoints"] = list(object(endpoint, &["name"]), limits::ENDPOINTS);
+        fields["endpoints"] = list(marked_object(endpoint, &["name"]), limits::ENDPOINTS);
     }
-    let mut schema = object(fields, &["name", "system"]);
+    let mut schema = marked_object(fields, &["name", "system"]);
     schema["title"] = json!(algorithm.label);
     schema["description"] = json!(algorithm.summary);
     schema
+}
+
+/// An object whose settings can be marked as guessed or measured. Only validation checks their names.
+fn marked_object(mut fields: Value, required: &[&str]) -> Value {
+    for name in provenance::LISTS {
+        let description = format!("The names of the settings whose values were {name}.");
+        fields[name] = json!({"type": "array", "items": {"type": "string"}, "description": description});
+    }
+    object(fields, required)
 }
 
 fn endpoint_name() -> Value {
@@ -117,11 +130,11 @@ fn step(catalog: &DesignCatalog, kinds: &[StepKind]) -> Value {
     fields.insert("do".to_owned(), json!({"enum": kinds.iter().map(|kind| kind.id()).collect::<Vec<_>>()}));
     if kinds == StepKind::GROUPS {
         fields.insert("steps".to_owned(), json!({"$ref": "#/$defs/steps"}));
-        return object(fields.into(), &["do"]);
+        return marked_object(fields.into(), &["do"]);
     }
     fields.insert("endpoint".to_owned(), endpoint_name());
     for name in ["to", "fallback", "queue"] {
         fields.insert(name.to_owned(), json!({"$ref": "#/$defs/part_name"}));
     }
-    object(fields.into(), &["do", "to"])
+    marked_object(fields.into(), &["do", "to"])
 }

@@ -9,7 +9,7 @@ use super::params::effective_decls;
 use super::shorthand::{PRESET, system_names};
 use super::validator::Validator;
 use crate::catalogue::{AlgorithmDecl, CLIENT_PREFIX, NodeUse, PatternDecl};
-use crate::design::objectives;
+use crate::design::{objectives, provenance};
 use crate::document::{Compare, Params, Scenario, Semantics, System, Workload};
 use crate::migrate::v1;
 use crate::names::{NameSet, split_node};
@@ -57,6 +57,9 @@ impl<'a> Validator<'a> {
             self.require("", map, "system", "the name of a system, or an object with \"algorithm\"")
         {
             self.check_system(system, pattern, algorithm);
+            if map.contains_key(provenance::FIELD) {
+                self.report("conflict", provenance::FIELD, "problem-imported-system", "");
+            }
             if map.contains_key(objectives::FIELD) {
                 self.report("conflict", objectives::FIELD, "problem-objective-system", "");
             }

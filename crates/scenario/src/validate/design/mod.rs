@@ -7,6 +7,7 @@ mod fan_out;
 mod names;
 mod objectives;
 mod parts;
+mod provenance;
 mod shorthand;
 mod steps;
 mod traffic;
@@ -66,6 +67,9 @@ fn check_document(validator: &mut Validator<'_>, document: &Value, run_end: Dura
     }
     if let Some(design) = &design {
         objectives::check_list(validator, document, design);
+    }
+    if let Some(origin) = document.get(crate::design::provenance::FIELD) {
+        provenance::check_origin(validator, origin);
     }
     let promises = validator.scope.algorithm.map(|algorithm| algorithm.promises.clone()).unwrap_or_default();
     validator.scope.no_operations_message = Some("problem-design-operations");

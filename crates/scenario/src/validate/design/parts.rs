@@ -2,8 +2,10 @@
 
 use super::Context;
 use super::fan_out::FanOut;
+use super::provenance::check_marks;
 use super::steps::{check_mix, count_steps};
 use super::traffic::expected_requests;
+use crate::design::provenance::PART_FIELDS;
 use crate::design::wiring::too_many_steps;
 use crate::design::{Category, Design, Part, PartDecl, SYSTEMS};
 use crate::names::{NameSet, is_part_name};
@@ -87,6 +89,9 @@ impl Context {
         if let Some((value, path)) = lookup("params") {
             check_part_params(validator, &path, value, decl);
         }
+        let mut settings: Vec<&str> = decl.algorithm.params.iter().map(|param| param.id.as_str()).collect();
+        settings.extend(PART_FIELDS);
+        check_marks(validator, path, map, &settings);
         let is_service = decl.category == Category::Service;
         if is_service && count_steps(value) > limits::SERVICE_STEPS {
             let path = field_path(path, if map.contains_key("endpoints") { "endpoints" } else { "steps" });

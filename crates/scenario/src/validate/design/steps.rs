@@ -1,8 +1,8 @@
 //! Validates the fields of endpoints and steps.
 
 use super::Context;
+use super::provenance::check_marks;
 use crate::design::{Endpoint, Step, StepKind};
-use crate::names::NameSet;
 use crate::record::{field_names, field_names_of};
 use crate::validate::ProblemMessage;
 use crate::validate::format::{field_path, format_list};
@@ -30,18 +30,25 @@ pub(super) fn check_mix(validator: &mut Validator<'_>, path: &str, value: &Value
 impl Context {
     pub(super) fn check_endpoints(&self, validator: &mut Validator<'_>, path: &str, value: &Value) {
         let params: Vec<&ParamDecl> = self.catalog.endpoint_params.iter().collect();
-        let mut names = NameSet::default();
+        let mut names = Vec::new();
         for (index, endpoint) in validator.check_list(path, value, 0, limits::ENDPOINTS).iter().enumerate() {
             let (path, fields) = (format!("{path}[{index}]"), field_names::<Endpoint>());
             let Some(map) = self.check_fields(validator, &path, endpoint, fields, &params) else { continue };
             let name_path = field_path(&path, "name");
             let name = validator.require(&path, map, "name", "a name such as \"GET /cart\"");
-            if name
-                .and_then(|name| validator.check_name(&name_path, name))
-                .is_some_and(|name| !names.insert(name))
-            {
+            let Some(name) = name.and_then(|name| validator.check_name(&name_path, name)) else { continue };
+            if names.contains(&name) {
                 validator.report("duplicate", &name_path, "problem-design-endpoint-twice", "a unique name");
             }
+            let mut pairs = names.iter().flat_map(|&other| [(name, other), (other, name)]);
+            if let Some((long, short)) = pairs.find(|(long, short)| Endpoint::is_step_name(long, short)) {
+                let message = ProblemMessage::new(
+                    "problem-design-endpoint-ambiguous",
+                    &[("name", long), ("other", short)],
+                );
+                validator.report("conflict", &name_path, message, "");
+            }
+            names.push(name);
         }
     }
 
@@ -84,8 +91,10 @@ impl Context {
         mut fields: Vec<&'p str>,
         params: &[&'p ParamDecl],
     ) -> Option<&'v Map<String, Value>> {
-        fields.extend(params.iter().map(|param| param.id.as_str()));
+        let settings: Vec<&str> = params.iter().map(|param| param.id.as_str()).collect();
+        fields.extend(&settings);
         let map = validator.check_object(path, value, &fields)?;
+        check_marks(validator, path, map, &settings);
         for param in params {
             if let Some(value) = map.get(&param.id) {
                 validator.check_param(&field_path(path, &param.id), param, value);
