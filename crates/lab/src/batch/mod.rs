@@ -5,3 +5,4 @@ pub mod cap;
 pub mod compare;
 pub mod search;
 pub mod sweep;
+pub mod trace_import;

@@ -43,6 +43,8 @@ const FEATURES: &[(&str, &[&str], &[&str])] = &[
     ("build", &["design", "styles"], &["build", "trace"]),
     // The palette, the inspector and their edits.
     ("design_editor", &["build", "workbench"], &["inspector"]),
+    // Infers a design from traces.
+    ("trace_import", &["design"], &["import"]),
     ("kubernetes", &["viewer", "styles"], &["kubectl"]),
     ("manifest", &["kubernetes", "workbench", CATALOG], &[]),
     ("prometheus", &["viewer"], &["promql"]),

@@ -1,0 +1,78 @@
+//! Merges the endpoints of a service that has too many.
+
+use crate::Caveat;
+use crate::join::graph::{Graph, Identity, Node};
+use crate::span::{Name, Names};
+use netsplit_scenario::limits;
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+/// The endpoint for requests without a name, and for the rarest ones.
+const OTHER: &str = "*";
+/// The number of values that a path segment must have had only once each to count as an id.
+const MIN_UNIQUE_VALUES: usize = 20;
+
+pub(super) fn merge_rare(graph: &mut Graph, names: &mut Names) {
+    let renamed: Vec<_> = graph.nodes.iter_mut().map(|node| new_names(node, names)).collect();
+    for (id, node) in graph.nodes.iter_mut().enumerate() {
+        for request in &mut node.requests {
+            request.endpoint = renamed[id][&request.endpoint];
+            for target in request.calls.iter_mut().map(|call| &mut call.target) {
+                target.endpoint = renamed[target.node].get(&target.endpoint).copied().unwrap_or_default();
+            }
+        }
+    }
+}
+
+fn new_names(node: &mut Node, names: &mut Names) -> BTreeMap<Name, Name> {
+    let mut counts: BTreeMap<Name, usize> = BTreeMap::new();
+    node.requests.iter().for_each(|request| *counts.entry(request.endpoint).or_default() += 1);
+    if matches!(node.identity, Identity::Consumer(..)) {
+        return counts.into_keys().map(|name| (name, Name::NONE)).collect();
+    }
+    let paths = generalize(
+        counts.iter().map(|(name, count)| (names.text(*name).split('/').collect(), *count)).collect(),
+    );
+    let mut totals: BTreeMap<&str, usize> = BTreeMap::new();
+    paths.iter().zip(counts.values()).for_each(|(path, count)| *totals.entry(path).or_default() += count);
+    let mut kept: Vec<&str> = totals.keys().copied().collect();
+    if kept.len() > limits::ENDPOINTS {
+        kept.sort_by_key(|path| Reverse(totals[path]));
+        kept.truncate(limits::ENDPOINTS - 1);
+        node.caveats.insert(Caveat::MergedEndpoints);
+    }
+    let new = paths.iter().map(|path| {
+        // Beside an endpoint `a`, the dotted name of `a.1` would be that of a step.
+        let is_step_of = |other: &&str| {
+            path.strip_prefix(other)
+                .and_then(|rest| rest.strip_prefix('.'))
+                .is_some_and(|rest| rest.starts_with(char::is_numeric))
+        };
+        if path.is_empty() || !kept.contains(&path.as_str()) {
+            names.intern(OTHER)
+        } else if kept.iter().any(is_step_of) {
+            names.intern(&path.replace('.', "_"))
+        } else {
+            names.intern(path)
+        }
+    });
+    counts.into_keys().zip(new).collect()
+}
+
+/// Replaces the ids that look like words, such as user names. Takes the segments and the requests of each path.
+fn generalize(mut paths: Vec<(Vec<&str>, usize)>) -> Vec<String> {
+    for depth in 1..paths.iter().map(|(path, _)| path.len()).max().unwrap_or(0) {
+        let mut values: BTreeMap<Vec<&str>, BTreeMap<&str, usize>> = BTreeMap::new();
+        for (path, count) in paths.iter().filter(|(path, _)| path.len() > depth) {
+            *values.entry(path[..depth].to_vec()).or_default().entry(path[depth]).or_default() += count;
+        }
+        values.retain(|_, counts| counts.values().filter(|count| **count == 1).count() >= MIN_UNIQUE_VALUES);
+        for (path, count) in paths.iter_mut().filter(|(path, _)| path.len() > depth) {
+            // At the top level, real routes stand beside mistyped ones.
+            if values.contains_key(&path[..depth]) && (depth > 1 || *count == 1) {
+                path[depth] = "{id}";
+            }
+        }
+    }
+    paths.into_iter().map(|(path, _)| path.join("/")).collect()
+}

@@ -1,0 +1,73 @@
+//! Joins spans into traces, and traces into a graph of parts.
+
+pub(crate) mod graph;
+mod tree;
+mod walk;
+
+use crate::span::{Kind, Name, Span};
+use crate::{Repair, Skip, Summary};
+use graph::Graph;
+use netsplit_scenario::Duration;
+use std::collections::BTreeMap;
+use tree::Tree;
+
+pub(crate) fn join(mut spans: Vec<Span>, summary: &mut Summary) -> Graph {
+    let identity = |span: &Span| (span.trace, span.id, span.kind, span.service, span.instance);
+    spans.sort_unstable_by_key(|span| (identity(span), !span.is_timed, span.start));
+    spans.dedup_by(|span, kept| {
+        // Two formats may round the same time differently.
+        let is_duplicate =
+            identity(span) == identity(kept) && (!span.is_timed || span.start - kept.start <= 1);
+        if is_duplicate {
+            summary.count(Repair::Duplicate);
+        }
+        is_duplicate
+    });
+    let mut traces: Vec<&[Span]> = spans.chunk_by(|a, b| a.trace == b.trace).collect();
+    traces.sort_by_cached_key(|trace| trace.iter().map(|span| span.start).min());
+
+    let orphan_votes = orphan_votes(&traces);
+    let is_entry = |span: &Span| {
+        span.parent == 0
+            || span.kind == Kind::Consumer
+            || (span.kind == Kind::Server && orphan_votes[&(span.service, span.operation)] > 0)
+    };
+    let mut graph = Graph::default();
+    for trace in traces {
+        let tree = Tree::new(trace);
+        let roots = || tree.roots.iter().map(|root| &trace[*root]);
+        let skip = [
+            (tree.is_too_deep(), Skip::TooDeep),
+            (!roots().all(is_entry), Skip::MissingParent),
+            (roots().any(|root| !root.is_timed), Skip::MissingTime),
+            (roots().all(|root| root.kind == Kind::Client && root.peer.product.is_some()), Skip::NoRequest),
+        ];
+        if let Some((_, reason)) = skip.into_iter().find(|(applies, _)| *applies) {
+            *summary.skipped.entry(reason).or_default() += 1;
+            let entries = roots().filter(|root| root.kind == Kind::Server && is_entry(root));
+            graph.skipped_entries.extend(entries.map(|root| (root.service, root.operation, root.start)));
+            continue;
+        }
+        summary.traces += 1;
+        graph.arrivals.extend(roots().map(|root| root.start).min());
+        walk::add_trace(&tree, &mut graph, summary);
+    }
+    graph.resolve_unanswered_calls(summary);
+    graph.arrivals.sort_unstable();
+    [summary.start, summary.end] = [graph.arrivals.first(), graph.arrivals.last()]
+        .map(|time| Duration::from_micros(time.map_or(0, |time| *time as u64)));
+    graph
+}
+
+/// Counts each operation's server spans without a parent, minus those with one. This tells a caller that is never
+/// traced, such as a proxy, from a span that got lost.
+fn orphan_votes(traces: &[&[Span]]) -> BTreeMap<(Name, Name), i64> {
+    let mut votes = BTreeMap::new();
+    for trace in traces {
+        for span in trace.iter().filter(|span| span.kind == Kind::Server) {
+            let vote = if tree::parent_of(trace, span).is_none() { 1 } else { -1 };
+            *votes.entry((span.service, span.operation)).or_default() += vote;
+        }
+    }
+    votes
+}

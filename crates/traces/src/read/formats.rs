@@ -1,0 +1,170 @@
+//! Turns the records of OTLP, Jaeger and Zipkin into spans.
+
+use super::attributes::{Attributes, integer, text};
+use super::operation::operation_name;
+use crate::span::{Kind, Micros, Name, Names, Span, hash};
+use crate::{Format, Repair, Summary};
+use serde_json::Value;
+
+/// The latest time that fits into 63 bits as nanoseconds.
+const MAX_TIME: Micros = i64::MAX / 1000;
+/// The longest plausible span: a day.
+const MAX_DURATION: Micros = 86_400_000_000;
+
+#[derive(Debug, Default)]
+pub(super) struct Collector {
+    spans: Vec<Span>,
+    names: Names,
+    pub summary: Summary,
+}
+
+/// The fields that the formats spell differently.
+struct Fields<'a> {
+    format: Format,
+    /// The ids of the trace, the span and its parent.
+    ids: [&'a Value; 3],
+    name: &'a Value,
+    start: Option<Micros>,
+    duration: Option<Micros>,
+    attributes: Attributes<'a>,
+}
+
+fn otlp(span: &Value) -> Fields<'_> {
+    let [start, end] = ["startTimeUnixNano", "endTimeUnixNano"].map(|key| Some(integer(&span[key])? / 1000));
+    Fields {
+        format: Format::Otlp,
+        ids: [&span["traceId"], &span["spanId"], &span["parentSpanId"]],
+        name: &span["name"],
+        start,
+        duration: start.zip(end).map(|(start, end)| end - start),
+        attributes: Attributes::of(&span["attributes"])
+            .with("span.kind", &span["kind"])
+            .with("otel.status_code", &span["status"]["code"]),
+    }
+}
+
+fn jaeger(span: &Value) -> Fields<'_> {
+    let references = span["references"].as_array().into_iter().flatten();
+    let parent = references
+        .filter(|reference| reference.get("traceID").is_none_or(|trace| id(trace) == id(&span["traceID"])))
+        .min_by_key(|reference| reference["refType"] != "CHILD_OF");
+    Fields {
+        format: Format::Jaeger,
+        ids: [
+            &span["traceID"],
+            &span["spanID"],
+            parent.map_or(&span["parentSpanID"], |parent| &parent["spanID"]),
+        ],
+        name: &span["operationName"],
+        start: integer(&span["startTime"]),
+        duration: integer(&span["duration"]),
+        attributes: Attributes::of(&span["tags"]).with("service.name", &span["process"]["serviceName"]),
+    }
+}
+
+fn zipkin(span: &Value) -> Fields<'_> {
+    let local = &span["localEndpoint"];
+    Fields {
+        format: Format::Zipkin,
+        ids: [&span["traceId"], &span["id"], &span["parentId"]],
+        name: &span["name"],
+        start: integer(&span["timestamp"]),
+        duration: integer(&span["duration"]),
+        attributes: Attributes::of(&span["tags"])
+            .with("span.kind", &span["kind"])
+            .with("service.name", &local["serviceName"])
+            .with("ip", local.get("ipv4").unwrap_or(&local["ipv6"]))
+            .with("peer.service", &span["remoteEndpoint"]["serviceName"]),
+    }
+}
+
+/// Hashes an id, which may be hexadecimal or base64. Some exporters omit leading zeros.
+fn id(value: &Value) -> u64 {
+    hash(text(value).trim_start_matches('0').bytes())
+}
+
+impl Collector {
+    pub fn span_count(&self) -> usize {
+        self.spans.len()
+    }
+
+    /// Reads a span, or a record that contained the spans from `first_span` on.
+    pub fn add_record(&mut self, json: &[u8], first_span: usize) {
+        let Ok(record) = serde_json::from_str::<Value>(&String::from_utf8_lossy(json)) else {
+            return self.summary.count(Repair::Unreadable);
+        };
+        let has = |key: &str| record.get(key).is_some();
+        if has("spanId") {
+            self.add_span(&otlp(&record), 0);
+        } else if has("spanID") {
+            self.add_span(&jaeger(&record), hash(text(&record["processID"]).bytes()) as u32);
+        } else if has("traceId") && !has("binaryAnnotations") {
+            self.add_span(&zipkin(&record), 0);
+        } else if has("resource") || has("scopeSpans") {
+            self.set_processes(first_span, vec![("", Attributes::of(&record["resource"]["attributes"]))]);
+        } else if let Some(processes) = record.get("data").unwrap_or(&record)["processes"].as_object() {
+            let processes = processes.iter().map(|(key, process)| {
+                (key.as_str(), Attributes::of(&process["tags"]).with("service.name", &process["serviceName"]))
+            });
+            self.set_processes(first_span, processes.collect());
+        }
+    }
+
+    fn add_span(&mut self, fields: &Fields<'_>, process: u32) {
+        let ([trace, id, parent], attributes, name) =
+            (fields.ids.map(id), &fields.attributes, text(fields.name));
+        if trace == 0 || id == 0 {
+            return self.summary.count(Repair::Unreadable);
+        }
+        let start = fields.start.filter(|start| (0..MAX_TIME).contains(start));
+        let duration = fields.duration.filter(|duration| (0..MAX_DURATION).contains(duration));
+        let kind = attributes.kind();
+        let (peer, action, statement) = attributes.call(kind, name, &mut self.names);
+        // The name of a call may be a statement, a key or a host.
+        let operation = match kind {
+            Kind::Server | Kind::Internal => operation_name(name, attributes.text(&["http.route"])),
+            _ => String::new(),
+        };
+        self.summary.formats.insert(fields.format);
+        self.spans.push(Span {
+            trace,
+            id,
+            parent: if parent == id { 0 } else { parent },
+            start: start.unwrap_or(0),
+            end: start.unwrap_or(0) + duration.unwrap_or(0),
+            is_timed: start.and(duration).is_some(),
+            kind,
+            failed: attributes.has_failed(),
+            service: self.names.intern(attributes.text(&["service.name"])),
+            operation: self.names.intern(&operation),
+            instance: attributes.instance(),
+            process,
+            peer,
+            action,
+            statement,
+        });
+    }
+
+    fn set_processes(&mut self, first_span: usize, processes: Vec<(&str, Attributes<'_>)>) {
+        let mut known = std::collections::BTreeMap::new();
+        for (key, attributes) in processes {
+            let service =
+                self.names.intern(attributes.get(&["service.name"]).map_or("unknown_service", text));
+            known.insert(hash(key.bytes()) as u32, (service, attributes.instance()));
+        }
+        for span in &mut self.spans[first_span..] {
+            if let Some(&(service, instance)) = known.get(&span.process) {
+                span.service = service;
+                span.instance = if span.instance == 0 { instance } else { span.instance };
+            }
+        }
+    }
+
+    pub fn finish(mut self) -> (Vec<Span>, Names, Summary) {
+        for _ in self.spans.extract_if(.., |span| span.service == Name::NONE) {
+            self.summary.count(Repair::Unreadable);
+        }
+        self.summary.spans = self.spans.len();
+        (self.spans, self.names, self.summary)
+    }
+}

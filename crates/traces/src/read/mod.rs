@@ -1,0 +1,106 @@
+//! [`Reader`]: decompresses files as they arrive, and enforces the limit on their size.
+
+mod attributes;
+mod formats;
+mod operation;
+mod splitter;
+
+use crate::{Error, Model};
+use flate2::write::MultiGzDecoder;
+use formats::Collector;
+use splitter::Splitter;
+use std::io::Write;
+
+/// The first byte of a gzip file, with which no JSON starts.
+const GZIP_MAGIC: u8 = 0x1f;
+
+/// Reads trace files in chunks of any size. It keeps under 100 bytes per span, and each distinct name once.
+#[derive(Debug)]
+pub struct Reader {
+    limit: u64,
+    bytes: u64,
+    encoding: Option<Encoding>,
+    splitter: Splitter,
+    collector: Collector,
+}
+
+#[derive(Debug)]
+enum Encoding {
+    Plain,
+    Gzip(Box<MultiGzDecoder<Vec<u8>>>),
+}
+
+impl Reader {
+    /// Creates a reader that accepts `limit` bytes after decompression, in all files together.
+    pub fn new(limit: u64) -> Self {
+        Self {
+            limit,
+            bytes: 0,
+            encoding: None,
+            splitter: Splitter::default(),
+            collector: Collector::default(),
+        }
+    }
+
+    /// Reads the next bytes of the current file.
+    ///
+    /// # Errors
+    /// Fails if the input is too large, corrupt or not JSON. Discard the reader after an error.
+    pub fn push(&mut self, mut chunk: &[u8]) -> Result<(), Error> {
+        while let Some(&first) = chunk.first() {
+            let encoding = self.encoding.get_or_insert_with(|| match first {
+                GZIP_MAGIC => Encoding::Gzip(Box::new(MultiGzDecoder::new(Vec::new()))),
+                _ => Encoding::Plain,
+            });
+            let Encoding::Gzip(decoder) = encoding else { return self.push_text(chunk) };
+            // One write inflates only a small buffer, however well the data was compressed.
+            let used = decoder.write(chunk).ok().filter(|used| *used > 0).ok_or(Error::CorruptGzip)?;
+            let text = std::mem::take(decoder.get_mut());
+            self.push_text(&text)?;
+            chunk = &chunk[used..];
+        }
+        Ok(())
+    }
+
+    fn push_text(&mut self, text: &[u8]) -> Result<(), Error> {
+        self.bytes += text.len() as u64;
+        if self.bytes > self.limit {
+            return Err(Error::TooLarge(self.limit));
+        }
+        self.splitter.push(text, &mut self.collector)
+    }
+
+    /// Ends the current file. A trace may continue in the next one, which may have another format.
+    ///
+    /// # Errors
+    /// Fails for the same reasons as [`Self::push`]. A file that breaks off is not an error.
+    pub fn end_file(&mut self) -> Result<(), Error> {
+        let mut is_intact = true;
+        if let Some(Encoding::Gzip(mut decoder)) = self.encoding.take() {
+            is_intact = decoder.flush().and_then(|()| decoder.try_finish()).is_ok();
+            self.push_text(decoder.get_ref())?;
+        }
+        let mut splitter = std::mem::take(&mut self.splitter);
+        if splitter.is_in_document() || !is_intact {
+            splitter.break_off(&mut self.collector);
+        }
+        Ok(())
+    }
+
+    /// Ends the last file, and analyzes all traces.
+    ///
+    /// # Errors
+    /// Fails if [`Self::end_file`] does, or if there is no usable trace.
+    pub fn finish(mut self) -> Result<Model, Error> {
+        self.end_file()?;
+        let (spans, names, mut summary) = self.collector.finish();
+        if spans.is_empty() {
+            return Err(Error::NoSpans);
+        }
+        let graph = crate::join::join(spans, &mut summary);
+        if summary.traces == 0 {
+            return Err(Error::NoUsableTraces(summary.skipped));
+        }
+        Ok(Model::infer(graph, names, summary))
+    }
+}

@@ -1,0 +1,63 @@
+//! Removes ids, hosts and query strings from the name of an operation.
+
+use netsplit_scenario::design::is_write_endpoint;
+
+/// Returns the endpoint's name for a span, whose `route` may be empty.
+pub(super) fn operation_name(name: &str, route: &str) -> String {
+    let name = name.trim().trim_start_matches("HTTP ");
+    let (first, rest) = name.split_once(' ').unwrap_or((name, ""));
+    // Zipkin turns names into lowercase.
+    let verb = first.to_ascii_uppercase();
+    let is_sql = ["SELECT", "INSERT", "UPDATE", "DELETE"].contains(&verb.as_str())
+        && rest
+            .split_whitespace()
+            .any(|word| ["from", "into", "set"].iter().any(|key| word.eq_ignore_ascii_case(key)));
+    let name = match is_write_endpoint(&verb) {
+        _ if is_sql => verb,
+        Some(_) => format!("{verb} {}", if route.is_empty() { rest } else { route }),
+        None => name.to_owned(),
+    };
+    let words = name.split(['?', ';']).next().unwrap_or_default().split_whitespace();
+    words.map(without_ids).collect::<Vec<_>>().join(" ")
+}
+
+fn without_ids(word: &str) -> String {
+    const SEPARATORS: [char; 4] = ['/', ':', '=', '#'];
+    let path =
+        word.split_once("://").map_or(word, |(_, rest)| rest.find('/').map_or("/", |start| &rest[start..]));
+    let pieces = path.split_inclusive(SEPARATORS).flat_map(|piece| {
+        let segment = piece.trim_end_matches(SEPARATORS);
+        [if is_id(segment) { "{id}" } else { segment }, &piece[segment.len()..]]
+    });
+    pieces.collect()
+}
+
+/// Recognizes numbers, UUIDs, tokens and email addresses, but not `v2` or `oauth2`.
+fn is_id(segment: &str) -> bool {
+    let digits = segment.bytes().filter(u8::is_ascii_digit).count();
+    let is_number = |piece: &str| !piece.is_empty() && piece.bytes().all(|byte| byte.is_ascii_digit());
+    let is_token = segment.len() >= 8
+        && (segment.bytes().all(|byte| byte.is_ascii_hexdigit())
+            || (digits > 0 && !segment.contains(char::is_lowercase)));
+    digits >= 4 || is_token || segment.contains(['@', '%']) || segment.split(['-', '_', ',']).any(is_number)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::operation_name;
+
+    #[test]
+    fn names_lose_their_ids_and_keep_their_words() {
+        for (name, route, expected) in [
+            ("get /v2/users/17/orders/order-3", "", "GET /v2/users/{id}/orders/{id}"),
+            ("HTTP GET https://me:secret@host/oauth2?token=x y", "", "GET /oauth2"),
+            ("PUT /a/7f92225f-8582-4368-9f5a-923a67153d88/ann@example.org", "", "PUT /a/{id}/{id}"),
+            ("GET /users/ann", "/users/:name", "GET /users/:name"),
+            ("shop.v1.Cart/AddItem", "", "shop.v1.Cart/AddItem"),
+            ("delete from users where name = 'ann'", "", "DELETE"),
+            ("größe 12", "", "größe {id}"),
+        ] {
+            assert_eq!(operation_name(name, route), expected);
+        }
+    }
+}

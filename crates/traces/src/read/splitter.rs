@@ -1,0 +1,137 @@
+//! Cuts a stream of JSON into records that are small enough to parse.
+//!
+//! A record is a top-level object, or an object in a top-level array or in one of the [`LISTS`]. It leaves the buffer
+//! as soon as it ends, so the record around it is later parsed with an empty list.
+
+use super::formats::Collector;
+use crate::{Error, Repair};
+
+const LISTS: [&[u8]; 7] = [
+    b"\"spans\":",
+    b"\"scopeSpans\":",
+    b"\"instrumentationLibrarySpans\":",
+    b"\"resourceSpans\":",
+    b"\"batches\":",
+    b"\"data\":",
+    b"\"traces\":",
+];
+const MAX_RECORD_BYTES: usize = 4 << 20;
+const MAX_DEPTH: usize = 120;
+const BYTE_ORDER_MARK: [u8; 3] = [0xef, 0xbb, 0xbf];
+
+/// An open object or array.
+#[derive(Debug)]
+struct Container {
+    closer: u8,
+    /// Its position in the buffer.
+    offset: usize,
+    /// A position at which it can be closed if the input breaks off.
+    checkpoint: usize,
+    /// The number of spans that were read before it.
+    first_span: usize,
+    has_records: bool,
+}
+
+#[derive(Debug, Default)]
+pub(super) struct Splitter {
+    buffer: Vec<u8>,
+    open: Vec<Container>,
+    is_in_string: bool,
+    is_escaped: bool,
+    has_ended_document: bool,
+    /// Whether the first document had a line break. If not, the file is taken for JSON lines.
+    is_multiline: bool,
+    is_skipping_line: bool,
+}
+
+impl Splitter {
+    pub fn is_in_document(&self) -> bool {
+        !self.open.is_empty()
+    }
+
+    pub fn push(&mut self, text: &[u8], collector: &mut Collector) -> Result<(), Error> {
+        for &byte in text {
+            match byte {
+                b'\n' => self.end_line(collector),
+                _ if self.is_in_string => {
+                    self.is_in_string = self.is_escaped || byte != b'"';
+                    self.is_escaped = !self.is_escaped && byte == b'\\';
+                    self.buffer.push(byte);
+                }
+                _ if self.is_skipping_line || byte.is_ascii_whitespace() => {}
+                b'{' | b'[' => self.begin(byte, collector),
+                _ if self.open.is_empty() => self.skip_stray_byte(byte, collector)?,
+                b'}' | b']' => self.close(collector),
+                b',' if self.is_between_records() => {}
+                _ => {
+                    self.is_in_string = byte == b'"';
+                    self.buffer.push(byte);
+                }
+            }
+            if self.buffer.len() > MAX_RECORD_BYTES || self.open.len() > MAX_DEPTH {
+                return Err(Error::RecordTooLarge);
+            }
+        }
+        Ok(())
+    }
+
+    fn is_between_records(&self) -> bool {
+        self.open.last().is_none_or(|list| list.has_records && self.buffer.len() == list.offset + 1)
+    }
+
+    fn skip_stray_byte(&mut self, byte: u8, collector: &mut Collector) -> Result<(), Error> {
+        if !BYTE_ORDER_MARK.contains(&byte) {
+            if !self.has_ended_document {
+                return Err(Error::NotJson);
+            }
+            collector.summary.count(Repair::Unreadable);
+            self.is_skipping_line = true;
+        }
+        Ok(())
+    }
+
+    fn end_line(&mut self, collector: &mut Collector) {
+        self.is_skipping_line = false;
+        if self.is_in_string || (self.is_in_document() && self.has_ended_document && !self.is_multiline) {
+            self.break_off(collector);
+        }
+        self.is_multiline |= self.is_in_document();
+    }
+
+    fn begin(&mut self, opener: u8, collector: &Collector) {
+        let is_array = opener == b'[';
+        self.open.push(Container {
+            closer: if is_array { b']' } else { b'}' },
+            offset: self.buffer.len(),
+            checkpoint: self.buffer.len() + 1,
+            first_span: collector.span_count(),
+            has_records: is_array
+                && (self.is_between_records() || LISTS.iter().any(|key| self.buffer.ends_with(key))),
+        });
+        self.buffer.push(opener);
+    }
+
+    fn close(&mut self, collector: &mut Collector) {
+        let Some(container) = self.open.pop() else { return };
+        self.buffer.push(container.closer);
+        if self.open.last().is_none_or(|parent| parent.has_records) {
+            collector.add_record(&self.buffer[container.offset..], container.first_span);
+            self.buffer.truncate(container.offset);
+        }
+        match self.open.last_mut() {
+            Some(parent) => parent.checkpoint = self.buffer.len(),
+            None => self.has_ended_document = true,
+        }
+    }
+
+    /// Drops the unfinished record, and closes those around it, because they name the service of their spans.
+    pub fn break_off(&mut self, collector: &mut Collector) {
+        collector.summary.count(Repair::Truncated);
+        while self.open.pop_if(|container| container.first_span == collector.span_count()).is_some() {}
+        self.buffer.truncate(self.open.last().map_or(0, |container| container.checkpoint));
+        (self.is_in_string, self.is_escaped) = (false, false);
+        while self.is_in_document() {
+            self.close(collector);
+        }
+    }
+}

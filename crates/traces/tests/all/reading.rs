@@ -1,0 +1,104 @@
+use crate::support::*;
+use netsplit_traces::{Error, Format, Reader, Repair};
+use serde_json::{Value, json};
+use std::io::Write;
+
+const SQL: &str = "SELECT \"secret]}\\\" FROM é";
+
+fn otlp(trace: &str) -> Value {
+    let attribute = |key: &str, value: &str| json!({"key": key, "value": {"stringValue": value}});
+    json!({"resourceSpans": [{"resource": {"attributes": [attribute("service.name", "shop"), attribute("host.name", "secret")]},
+        "scopeSpans": [{"spans": [
+            {"traceId": trace, "spanId": "01", "name": "GET /a/7?secret", "kind": "SPAN_KIND_SERVER",
+             "startTimeUnixNano": "1000000", "endTimeUnixNano": 10_000_000},
+            {"traceId": trace, "spanId": "02", "parentSpanId": "01", "name": SQL, "kind": 3,
+             "startTimeUnixNano": "2000000", "endTimeUnixNano": "6000000",
+             "attributes": [attribute("db.system.name", "mysql"), attribute("server.address", "secret")]}]}]}]})
+}
+
+fn jaeger() -> Value {
+    json!({"data": [{"traceID": "a", "spans": [
+        {"traceID": "a", "spanID": "2", "operationName": SQL, "startTime": 2000, "duration": 4000, "processID": "p1",
+         "references": [{"refType": "CHILD_OF", "spanID": "1"}], "tags": [{"key": "db.type", "value": "mysql"}]},
+        {"traceID": "a", "spanID": "1", "operationName": "GET /a/8", "startTime": 1000, "duration": 9000,
+         "processID": "p1", "tags": null}],
+        "processes": {"p1": {"serviceName": "shop"}}}]})
+}
+
+fn zipkin() -> Value {
+    let shop = json!({"serviceName": "shop"});
+    json!([
+        {"traceId": "a", "id": "1", "kind": "SERVER", "name": "get /a/9", "timestamp": 1000, "duration": 9000,
+         "localEndpoint": shop},
+        {"traceId": "a", "id": "2", "parentId": "1", "kind": "CLIENT", "name": SQL, "timestamp": 2000,
+         "duration": 4000, "localEndpoint": shop, "remoteEndpoint": {"serviceName": "mysql"}}])
+}
+
+fn gzip(bytes: &[u8]) -> Vec<u8> {
+    let mut encoder = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::fast());
+    encoder.write_all(bytes).unwrap();
+    encoder.finish().unwrap()
+}
+
+#[test]
+fn every_format_and_encoding_gives_the_same_design_without_attribute_values() {
+    let expected = read(&[zipkin().to_string().as_bytes()], 4096).unwrap();
+    assert_eq!(outline(&expected, "shop"), "read mysql query_time=3ms");
+    for (format, document) in
+        [(Format::Otlp, otlp("a")), (Format::Jaeger, jaeger()), (Format::Zipkin, zipkin())]
+    {
+        let pretty = format!("\u{feff}{document:#}\n").replace('\n', "\r\n").into_bytes();
+        let members = [gzip(&pretty[..99]), gzip(&pretty[99..])].concat();
+        for file in [document.to_string().into_bytes(), members, pretty] {
+            for chunk in [1, 7, 4096] {
+                let model = read(&[&file], chunk).unwrap();
+                assert_eq!(guessed(&model).scenario, guessed(&expected).scenario);
+                assert_eq!(model.summary().formats, [format].into());
+                assert_eq!(model.summary().repaired, [].into());
+                assert!(!format!("{model:?}").contains("secret"));
+            }
+        }
+    }
+}
+
+#[test]
+fn a_trace_continues_in_another_file() {
+    let [first, second] = [0, 1].map(|index| json!([zipkin()[index]]).to_string().into_bytes());
+    let model = read(&[&gzip(&second), &first, &first], 50).unwrap();
+    assert_eq!(outline(&model, "shop"), "read mysql query_time=3ms");
+    assert_eq!(model.summary().repaired, [(Repair::Duplicate, 1)].into());
+}
+
+#[test]
+fn a_line_that_breaks_off_anywhere_keeps_its_complete_spans() {
+    let [first, second, third] = ["a", "b", "c"].map(|trace| format!("{}\n", otlp(trace)));
+    let span_ends = [second.find(",{\"traceId").unwrap(), second.len() - "]}]}]}\n".len()];
+    for cut in 1..second.len() - 1 {
+        let file = [first.as_bytes(), &second.as_bytes()[..cut], b"\n", third.as_bytes()].concat();
+        let model = read(&[&file], 4096).unwrap();
+        assert_eq!(model.summary().spans, 4 + span_ends.iter().filter(|end| **end <= cut).count(), "{cut}");
+        assert_eq!(model.summary().repaired, [(Repair::Truncated, 1)].into());
+    }
+}
+
+#[test]
+fn a_truncated_gzip_file_keeps_its_beginning() {
+    let file = gzip(
+        (1..=100).map(|trace| otlp(&trace.to_string()).to_string() + "\n").collect::<String>().as_bytes(),
+    );
+    let model = read(&[&file[..file.len() * 3 / 4]], 4096).unwrap();
+    assert!((50..100).contains(&model.summary().traces));
+    assert_eq!(model.summary().repaired[&Repair::Truncated], 1);
+}
+
+#[test]
+fn bad_input_is_refused_with_its_reason() {
+    assert_eq!(Reader::new(100_000).push(&gzip(&vec![b' '; 500_000])), Err(Error::TooLarge(100_000)));
+    let error = |file: &[u8]| read(&[file], 4096).unwrap_err();
+    assert_eq!(error(b"<html>"), Error::NotJson);
+    assert_eq!(error(b""), Error::NoSpans);
+    assert_eq!(error(br#"{"systems": []}"#), Error::NoSpans);
+    assert_eq!(error(&[0x1f; 50]), Error::CorruptGzip);
+    assert_eq!(error(&[b'['; 500]), Error::RecordTooLarge);
+    assert!(matches!(error(zipkin()[1].to_string().as_bytes()), Error::NoUsableTraces(_)));
+}
