@@ -69,3 +69,15 @@ build-region-up = { $part } nach oben verschieben
 build-region-down = { $part } nach unten verschieben
 build-region-remove = { $part } aus den Regionen entfernen
 build-region-failing = Gestört
+
+objectives-heading = Ziele
+objective-form = Ziel
+objective-add = Ziel hinzufügen
+objective-metric = Metrik
+objective-endpoint = Endpunkt
+objective-all-requests = Alle Anfragen
+objective-limit = Grenzwert
+objective-remove = Entfernen
+objective-duplicate = Der Entwurf hat dieses Ziel bereits.
+objective-a-percentage = ein Prozentsatz über 0 und unter 100
+objective-a-latency = eine Latenz wie 300 ms oder 2 s

@@ -69,3 +69,15 @@ build-region-up = Move { $part } up
 build-region-down = Move { $part } down
 build-region-remove = Remove { $part } from the regions
 build-region-failing = Unhealthy
+
+objectives-heading = Objectives
+objective-form = Objective
+objective-add = Add an objective
+objective-metric = Metric
+objective-endpoint = Endpoint
+objective-all-requests = All requests
+objective-limit = Limit
+objective-remove = Remove
+objective-duplicate = The design already has this objective.
+objective-a-percentage = a percentage above 0 and below 100
+objective-a-latency = a latency such as 300 ms or 2 s

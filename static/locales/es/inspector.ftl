@@ -69,3 +69,15 @@ build-region-up = Subir { $part }
 build-region-down = Bajar { $part }
 build-region-remove = Quitar { $part } de las regiones
 build-region-failing = No disponible
+
+objectives-heading = Objetivos
+objective-form = Objetivo
+objective-add = Añadir un objetivo
+objective-metric = Métrica
+objective-endpoint = Endpoint
+objective-all-requests = Todas las peticiones
+objective-limit = Límite
+objective-remove = Quitar
+objective-duplicate = El diseño ya tiene este objetivo.
+objective-a-percentage = un porcentaje mayor que 0 y menor que 100
+objective-a-latency = una latencia como 300 ms o 2 s

@@ -28,42 +28,48 @@ impl App {
 
     fn view_popover(&self, menu: &Menu, anchor: Anchor, class: &'static str) -> El {
         let Context { run, ui, dispatch, .. } = &self.cx;
-        let body =
-            match menu {
-                Menu::Site => Some(site_menu(dispatch)),
-                Menu::Run => Some(run_menu(run, ui, self.view_region(Region::RunMenu), dispatch)),
-                Menu::Rename => Some(rename_form(run, dispatch)),
-                Menu::Systems => Some(systems_menu(run, dispatch)),
-                Menu::Setting(setting) => setting_menu(run, ui, setting, dispatch),
-                Menu::Faults(target, page) => {
-                    let screen_items = self.view_region(Region::TargetMenu(target));
-                    Some(fault_menu(
-                        run,
-                        ui,
-                        self.stage.renderer.snapshot(),
-                        (target, page),
-                        screen_items,
-                        dispatch,
-                    ))
-                }
-                Menu::Speed => speed_menu(run, dispatch),
-                Menu::Screen(title_id) => self
-                    .view_region(Region::Menu(title_id))
-                    .map(|items| MenuBody::list(raw_message(title_id), items)),
-                Menu::ScreenForm(title_id) => self.view_region(Region::Menu(title_id)).map(|content| {
-                    MenuBody { title: raw_message(title_id).to_owned(), detail: Some(String::new()), content }
-                }),
-                Menu::Guarantees => {
-                    let screen_items = self.view_region(Region::Guarantees);
-                    Some(guarantees_menu(run, ui, self.stage.renderer.snapshot(), screen_items, dispatch))
-                }
-                Menu::MorePatterns => Some(more_patterns_menu(run, dispatch)),
+        let body = match menu {
+            Menu::Site => Some(site_menu(dispatch)),
+            Menu::Run => Some(run_menu(run, ui, self.view_region(Region::RunMenu), dispatch)),
+            Menu::Rename => Some(rename_form(run, dispatch)),
+            Menu::Systems => Some(systems_menu(run, dispatch)),
+            Menu::Setting(setting) => setting_menu(run, ui, setting, dispatch),
+            Menu::Faults(target, page) => {
+                let screen_items = self.view_region(Region::TargetMenu(target));
+                Some(fault_menu(
+                    run,
+                    ui,
+                    self.stage.renderer.snapshot(),
+                    (target, page),
+                    screen_items,
+                    dispatch,
+                ))
+            }
+            Menu::Speed => speed_menu(run, dispatch),
+            Menu::Screen(title_id) => self
+                .view_region(Region::Menu(title_id))
+                .map(|items| MenuBody::list(raw_message(title_id), items)),
+            Menu::ScreenForm(title_id) => self.view_region(Region::Menu(title_id)).map(|content| MenuBody {
+                title: raw_message(title_id).to_owned(),
+                detail: Some(String::new()),
+                content,
+            }),
+            Menu::Objective(index) => self.view_region(Region::Objective(*index)).map(|content| MenuBody {
+                title: raw_message("objective-form").to_owned(),
+                detail: Some(String::new()),
+                content,
+            }),
+            Menu::Guarantees => {
+                let screen_items = self.view_region(Region::Guarantees);
+                Some(guarantees_menu(run, ui, self.stage.renderer.snapshot(), screen_items, dispatch))
+            }
+            Menu::MorePatterns => Some(more_patterns_menu(run, dispatch)),
 
-                Menu::Lookup => {
-                    let initial_text = self.cx.ui.lookup_typeahead.as_deref().unwrap_or_default();
-                    return fragment().child(lookup_view(initial_text, dispatch));
-                }
-            };
+            Menu::Lookup => {
+                let initial_text = self.cx.ui.lookup_typeahead.as_deref().unwrap_or_default();
+                return fragment().child(lookup_view(initial_text, dispatch));
+            }
+        };
         body.map_or_else(fragment, |body| popover(anchor, body, class, dispatch))
     }
 }

@@ -290,6 +290,6 @@ fn closes_menu(msg: &Msg, menu: &Menu) -> bool {
         (Msg::LoadParts(_) | Msg::Shell(ShellMsg::SwitchMenu(_) | ShellMsg::OpenFlyout(..)), _) => false,
         (Msg::Setup(_), Menu::Setting(_)) | (Msg::Playback(_), Menu::Speed) => false,
         (Msg::Shell(_) | Msg::Browser(_) | Msg::OpenGalleryScenario(_) | Msg::OpenSystem { .. }, _) => true,
-        _ => *menu != Menu::Lookup,
+        _ => !matches!(menu, Menu::Lookup | Menu::Objective(_)),
     }
 }

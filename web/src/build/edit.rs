@@ -2,13 +2,16 @@
 
 use netsplit_lab::catalog::design::designs;
 use netsplit_lab::i18n::text::{problem_sentence, translate};
-use netsplit_lab::scenario::design::{Category, Design, Part, Step, StepKind, StepPath, is_write_endpoint};
+use netsplit_lab::scenario::design::{
+    Category, Design, Objective, Part, Step, StepKind, StepPath, is_write_endpoint,
+};
 use netsplit_lab::scenario::{Scenario, Target, limits};
 use netsplit_on_demand::on_demand;
 use serde_json::Value;
 
 use super::deploy::{deploy, entry_point, is_cluster, undeploy};
 use super::kinds::{self, Offer};
+use super::objectives;
 use super::placement;
 use super::service_edit::ServiceEdit;
 
@@ -41,6 +44,8 @@ pub enum Edit {
         node: String,
         zone: String,
     },
+    /// Replaces or removes the objective with this index, or appends one.
+    Objective(usize, Option<Box<Objective>>),
     /// Changes the endpoint or the step at `path`.
     Service {
         part: String,
@@ -93,6 +98,10 @@ impl Edit {
                     (None, _) => drop(design.set(key, value)),
                 }
             }
+            Self::Objective(index, new) => {
+                return on_demand!("design_editor", objectives::set(scenario, *index, new.as_deref()))
+                    .map(|()| None);
+            }
             Self::Place { node, zone } => placement::place(scenario, &design, node, zone),
             Self::Service { part, path, edit } => {
                 new_path = on_demand!("design_editor", edit.apply(&mut design, part, path))?;
@@ -100,6 +109,11 @@ impl Edit {
         }
         tidy_steps(&mut design);
         design.forget_missing_endpoints();
+        let new_name = match self {
+            Self::Service { edit: ServiceEdit::RenameEndpoint(name), .. } => Some(name),
+            _ => None,
+        };
+        objectives::follow_endpoints(scenario, &design, new_name);
         forget_replaced_nodes(scenario, &design);
         placement::tidy_zones(scenario, &design);
         if !matches!(self, Self::Set { .. } | Self::Place { .. }) {

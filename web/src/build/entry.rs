@@ -79,6 +79,9 @@ impl Screen for BuildScreen {
             Region::TargetMenu(target) => tools::part_items(page, target),
             Region::Menu(placement::DOMAINS_MENU) => Some(placement::domain_items(page)),
             Region::Menu(tools::LOAD_FORM) => Some(tools::load_form(page)),
+            Region::Objective(index) => {
+                on_demand!("design_editor", super::objectives::objective_form(run, index, dispatch))
+            }
             Region::Map(run) => map::map_view(page, run),
             Region::Verdict => {
                 trace::counts::counts_strip(page).or_else(|| Some(verdict::design_status_line(page)))

@@ -7,6 +7,7 @@
 //! - `palette` and `inspector` are the two side panels, `tools` fills the tool row and the menus, and `verdict` is the
 //!   status line.
 //! - `placement` handles zones and machines, `faults` finds the faults to mark, and `workers` draws a worker pool.
+//! - `objectives` shows and edits the limits on latency and errors.
 //! - `trace` follows one request, and `image` saves the map as a file.
 //!
 //! The rest of the app goes through `entry`, so that the other modules can be downloaded on demand.
@@ -26,6 +27,7 @@ mod layout;
 mod map;
 mod mechanism;
 pub mod model;
+pub mod objectives;
 mod page;
 mod palette;
 mod placement;

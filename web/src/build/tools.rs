@@ -8,6 +8,7 @@ use netsplit_lab::scenario::design::{Category, Part};
 use super::fields::Form;
 use super::kinds::category_of;
 use super::model::{BuildMsg, can_edit};
+use super::objectives::objective_chips;
 use super::page::Page;
 use super::placement::{DOMAINS_MENU, failure_domains};
 use super::trace::Subject;
@@ -63,7 +64,8 @@ fn rate_fields(page: &Page<'_>) -> El {
         .child(el("p").class("hint").child(raw_message("build-load-hint")))
 }
 
-/// Renders the load, and the buttons for the parts, a trace and the zones. A lesson has its trace beside the map's headline.
+/// Renders the load, the objectives, and the buttons for the parts, a trace and the zones.
+/// A lesson has its trace beside the map's headline.
 pub fn tool_buttons(page: &Page<'_>) -> Option<El> {
     let Page { ui, dispatch, .. } = page;
     if !ui.offers_search() {
@@ -83,10 +85,11 @@ pub fn tool_buttons(page: &Page<'_>) -> Option<El> {
         let button = menu_button(Menu::Screen(DOMAINS_MENU), ui, dispatch).class("btn");
         button.child(raw_message(DOMAINS_MENU)).child(icon("i-down", "i14"))
     });
+    let objectives = || once_loaded!("design_editor", objective_chips(page.run, ui, dispatch)).flatten();
     let has_map = !ui.shows_diagram();
     Some(
         fragment()
-            .child(can_edit(ui).then(|| fragment().child(load_chip(page)).child(add)))
+            .child(can_edit(ui).then(|| fragment().child(load_chip(page)).child(objectives()).child(add)))
             .child(has_map.then_some(trace))
             .child(domains),
     )

@@ -181,7 +181,7 @@ fn apply_edit(editor: &mut Editor, cx: &mut Context, edit: &Edit, msg: &BuildMsg
         Edit::Service { part, path, edit } => {
             cx.focus.pending_selector = follow_edit(editor, part, edit, new_path.unwrap_or(*path.clone()));
         }
-        Edit::Set { .. } | Edit::Place { .. } => {}
+        Edit::Set { .. } | Edit::Place { .. } | Edit::Objective(..) => {}
     }
     if let Some(notice) = deployed {
         cx.show_toast(Toast::undoable(notice, NOTICE_MS));

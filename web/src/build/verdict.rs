@@ -1,5 +1,6 @@
 //! The status line of a design, and the verdicts of single parts.
 
+use netsplit_lab::check::objectives::{Measurement, label, measure_all};
 use netsplit_lab::check::promises::check_declared;
 use netsplit_lab::i18n::labels::promise_outcome;
 use netsplit_lab::i18n::text::{lookup, raw_message, translate, translate_count};
@@ -51,9 +52,25 @@ pub fn request_to_trace(page: &Page<'_>) -> Option<(Subject, &'static str)> {
     }
 }
 
-/// Grades the design's own guarantees by the requests that have had a problem so far.
+fn objective_guarantee(measured: &Measurement) -> Guarantee {
+    let (id, name) = (measured.objective.to_string(), label(&measured.objective));
+    let inquiry = Inquiry { question: Question::Promise(id.clone()), run_index: 0, evidence: None };
+    Guarantee {
+        id,
+        grade: measured.grade,
+        finding: measured.sentence(),
+        violation: translate("objective-violation", &[("name", name.clone())]),
+        statement: name,
+        why: (measured.grade == Grade::Broken).then(|| inquiry.into()),
+        // The user asked for it, whereas most findings, such as a stale read, are allowed.
+        rank: u8::MAX,
+        ..Guarantee::default()
+    }
+}
+
+/// Grades the design's objectives, and its own guarantees by the requests that have had a problem so far.
 pub(super) fn end_to_end_guarantees(experiment: &Experiment) -> Vec<Guarantee> {
-    let mut guarantees = Vec::new();
+    let mut guarantees: Vec<_> = measure_all(experiment).iter().map(objective_guarantee).collect();
     for promise in experiment.instance().promises() {
         // Most of them are only checked, so the promise's own sentence would say that they can fail.
         let name = lookup(&format!("judge-{}", promise.id.replace('_', "-")));
@@ -85,6 +102,15 @@ pub(super) fn status_without_findings(experiment: &Experiment) -> Status {
     if let Some(count) = experiment.design().map(|run| run.overdue_records()).filter(|count| *count > 0) {
         let text = translate_count("build-undelivered", count);
         return Status { tone: Tone::Warn, icon: "i-warn", text, detail: String::new() };
+    }
+    let objectives = measure_all(experiment);
+    match (
+        objectives.len() as u64,
+        objectives.iter().filter(|it| it.grade == Grade::Undecided).count() as u64,
+    ) {
+        (0, _) => {}
+        (count, 0) => return Status::new(Grade::Kept, translate_count("objectives-hold", count)),
+        (_, count) => return Status::new(Grade::Undecided, translate_count("objectives-undecided", count)),
     }
     let promises = experiment.design().map(|run| run.design().promises()).unwrap_or_default();
     let has = |id: &str| promises.iter().any(|promise| promise.id == id);

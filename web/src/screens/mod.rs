@@ -70,6 +70,8 @@ pub enum Region<'a> {
     Tools,
     /// The items of the screen's [`Menu::Screen`](crate::shell::model::Menu::Screen) with this title id.
     Menu(&'static str),
+    /// The form of the objective with this index.
+    Objective(usize),
     /// The first items in the menu of something on the map.
     TargetMenu(&'a Hit),
     /// The left column, if there is a [`model::ScreenLayout::rail_label`].

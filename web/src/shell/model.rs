@@ -151,6 +151,8 @@ pub enum Menu {
     Screen(&'static str),
     /// Like [`Self::Screen`], but it holds a form instead of items.
     ScreenForm(&'static str),
+    /// The form of a design's objective, by its index.
+    Objective(usize),
     /// The status line's list of guarantees.
     Guarantees,
     /// The patterns that have no room among the home page's tabs.

@@ -1,6 +1,7 @@
 //! The Guarantees menu, which also has everything that a narrow status line leaves out.
 
 use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::scenario::design::Objective;
 use netsplit_lab::stage::Snapshot;
 use netsplit_lab::{FaultType, Grade, capabilities_of};
 use yew::prelude::*;
@@ -96,8 +97,11 @@ pub fn guarantee_items(list: &[Guarantee], run: &Run, ui: &Ui, dispatch: &Callba
         let why = guarantee.why.clone().filter(|_| ui.options.editable);
         // The finding repeats the violation in more detail, which "Show why" has too. For lost writes, it is their number.
         let is_loss = guarantee.id == DURABLE && !finding.is_empty();
-        // The author of a program needs that detail at once.
-        let is_brief = why.is_some() && !violation.is_empty() && !run.screen_layout.grades_requirements;
+        // The author of a program needs that detail at once. For an objective, it is the measured value.
+        let is_brief = why.is_some()
+            && !violation.is_empty()
+            && !run.screen_layout.grades_requirements
+            && !Objective::is_id(&guarantee.id);
         let (title, details) = match (statement.is_empty(), is_loss) {
             (true, true) => (finding, statement),
             (true, false) => (violation, finding),

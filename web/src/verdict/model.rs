@@ -1,6 +1,7 @@
 //! The data behind the status line, and the icons and labels of grades.
 
 use netsplit_lab::i18n::text::translate;
+use netsplit_lab::scenario::design::Objective;
 use netsplit_lab::{CheckResult, Grade};
 
 use crate::msg::Msg;
@@ -126,6 +127,7 @@ impl Guarantee {
     pub fn grade_in_words(&self) -> String {
         let id = match self.grade {
             Grade::Kept => "summary-kept",
+            Grade::Broken if Objective::is_id(&self.id) => "objective-violated",
             Grade::Broken => "summary-broken",
             Grade::NeverPromised => "summary-unpromised",
             Grade::AssumptionBroken => "summary-excused",
@@ -134,9 +136,10 @@ impl Guarantee {
         translate(id, &[("cause", self.cause.to_owned())])
     }
 
-    /// The violation's name and grade.
+    /// The violation's name, and its grade or an objective's measured value.
     pub fn status(&self) -> Status {
-        Status { detail: self.grade_in_words(), ..Status::new(self.grade, self.violation.clone()) }
+        let detail = if Objective::is_id(&self.id) { self.finding.clone() } else { self.grade_in_words() };
+        Status { detail, ..Status::new(self.grade, self.violation.clone()) }
     }
 }
 
