@@ -75,12 +75,21 @@ impl Evidence<'_> {
         Some((self.target_of(part, step)?, share))
     }
 
-    /// Returns the entry point of an unhealthy region that a global balancer has moved all of its requests away from.
-    pub(super) fn avoided_region(&self, balancer: usize) -> Option<usize> {
-        let (spec, waits) = (self.spec(balancer), &self.sums(balancer).waits);
-        let is_routing = spec.category == Category::GlobalBalancer && waits.iter().any(|wait| *wait > 0);
-        let is_avoided =
-            |it: &usize| is_routing && waits[*it] == 0 && self.run.is_region_unhealthy(balancer, *it);
-        self.target_of(balancer, (0..spec.steps.len()).find(is_avoided)?)
+    /// Iterates over the regions that have failed their health checks, as `(global balancer, its step)`.
+    pub(super) fn unhealthy_regions(&self) -> impl Iterator<Item = (usize, usize)> {
+        let balancers =
+            (0..self.parts.len()).filter(|part| self.spec(*part).category == Category::GlobalBalancer);
+        let regions =
+            balancers.flat_map(|part| (0..self.spec(part).steps.len()).map(move |step| (part, step)));
+        regions.filter(|(part, step)| self.run.is_region_unhealthy(*part, *step))
+    }
+
+    /// Returns a global balancer, and the entry point of an unhealthy region that gets none of its requests.
+    pub(super) fn avoided_region(&self) -> Option<(usize, usize)> {
+        let (part, step) = self.unhealthy_regions().find(|(part, step)| {
+            let waits = &self.sums(*part).waits;
+            waits[*step] == 0 && waits.iter().any(|wait| *wait > 0)
+        })?;
+        Some((part, self.target_of(part, step)?))
     }
 }

@@ -44,6 +44,8 @@ pub struct Incident {
     longest_queue: u32,
     /// The failing part whose calls have overloaded this one, which is its fallback.
     replaced_part: Option<usize>,
+    /// Whether it began while a global balancer considered a region unhealthy that it had been using.
+    follows_failover: bool,
     /// Whether no request depends on its part, and that part takes no load off others as a cache does.
     is_optional: bool,
     /// One bit for each part that has had a backlog during it.
@@ -106,8 +108,8 @@ impl Incident {
     /// Returns true if this is an overload or a limit that took effect when an incident of another kind ended, or the
     /// overload of a fallback during the incident of the part that it replaces.
     pub(super) fn is_triggered_by(&self, before: &Self) -> bool {
-        // Without retries or cache misses to sustain it, an overload that long after is due to the traffic itself.
-        let is_plain = self.sentence.id.starts_with("design-saturated");
+        // Without retries, cache misses or a failover to sustain it, an overload that long after is due to the traffic.
+        let is_plain = self.sentence.id.starts_with("design-saturated") && !self.follows_failover;
         if is_plain && self.to > before.to + RECOVERY {
             return false;
         }
@@ -124,7 +126,9 @@ impl Incident {
             && before.cause() != self.cause()
             && !before.finding.cause.is_reaction()
             && !matches!(before.finding.cause, Cause::Limit(_) | Cause::LimitOrOutage(_));
-        can_follow && is_trigger && (before.to..=before.to + BUILD_UP).contains(&self.from)
+        // Requests in the failed region still time out while the others already get its traffic.
+        let earliest = if self.follows_failover { before.from + 1 } else { before.to };
+        can_follow && is_trigger && (earliest..=before.to + BUILD_UP).contains(&self.from)
     }
 
     /// Adds the effects of an incident that this one has triggered.
@@ -286,6 +290,9 @@ impl Incidents {
             is_optional: !evidence.is_essential(finding.part)
                 && evidence.spec(finding.part).category != Category::Cache,
             backlogs,
+            follows_failover: evidence
+                .unhealthy_regions()
+                .any(|(balancer, region)| evidence.run.ledger().activity.parts[balancer].waits[region] > 0),
             saw_failures: failed > 0,
             is_ongoing: false,
             confirmed_at: to,

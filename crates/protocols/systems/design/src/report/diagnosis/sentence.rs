@@ -368,7 +368,7 @@ impl Evidence<'_> {
         let is_used = |part: &usize| self.sums(*part)[Sum::Calls] + self.sums(*part)[Sum::Served] > 0;
         let used =
             (0..self.parts.len()).filter(|part| self.spec(*part).category != Category::Users).filter(is_used);
-        if let Some((part, region)) = used.clone().find_map(|part| Some((part, self.avoided_region(part)?))) {
+        if let Some((part, region)) = self.avoided_region() {
             return Text::new("design-region-avoided")
                 .with("part", self.title(part))
                 .with("region", self.title(region));

@@ -7,6 +7,7 @@ mod generator;
 mod incidents;
 mod limits;
 mod outages;
+mod resources;
 mod rivals;
 
 use netsplit_lab::present::design::{DesignReport, PartReport};
